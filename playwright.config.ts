@@ -5,37 +5,41 @@ import { HARNESS_PORT, HARNESS_URL } from './e2e/support/ask-harness.ts';
 import { COMMANDS } from './e2e/support/commands.ts';
 import { CHROMIUM_FLAGS, SAME_PICTURES } from './src/node/bench/measure/chromium-flags.ts';
 
-/** `npm test` names the browser that it found or fetched; alone, Playwright takes the system's Chromium or its own. */
+/**
+ * `npm test` passes the browser that it found or downloaded. Otherwise, use the system's Chromium
+ * or Playwright's own.
+ */
 const executablePath = [
   process.env['CHROMIUM_PATH'],
   '/usr/bin/chromium-headless-shell',
   '/usr/bin/chromium',
 ].find((path) => path !== undefined && existsSync(path));
-/** What Linux asks for fonts; elsewhere nobody reads it. */
+/** Fontconfig file, used only on Linux. */
 const FONTS = fileURLToPath(new URL('e2e/fonts.conf', import.meta.url));
 /**
- * The site's port, and the harness's is the next: two checkouts can test side by side with
- * `E2E_PORT=4273 npx playwright test`.
+ * The site's port; the harness uses the next one. To test two checkouts at once, run `E2E_PORT=4273
+ * npx playwright test`.
  */
 const PORT = HARNESS_PORT - 1;
 
-/** Browser tests run against the built site, served under a sub-path as GitHub Pages does. */
+/** Browser tests run against the built site, served under a subpath as on GitHub Pages. */
 export default defineConfig({
   testDir: 'e2e',
-  // They have a configuration of their own.
+  // These have their own config.
   testIgnore: 'engines/**',
   outputDir: 'test-results',
   snapshotPathTemplate: 'e2e/visual/baselines/{arg}{ext}',
   fullyParallel: true,
   forbidOnly: process.env['CI'] !== undefined,
   retries: 0,
-  // Tests wait for their clusters much of the time. Yet more at once make more work: a waiting page plays on.
+  // Tests spend much of their time waiting for the cluster. More workers than this add work,
+  // because a waiting page keeps simulating.
   workers: '150%',
-  // Against what hangs: each thing that a test waits for has its own limit, and a busy machine takes many times as long
-  // for their sum.
+  // Only catches hangs. Each wait has its own timeout, and a busy machine takes many times longer
+  // overall.
   timeout: 180_000,
   expect: {
-    // Against what hangs, too: on a busy machine a page alone may take ten seconds to start.
+    // Also only catches hangs. On a busy machine, a page can take ten seconds just to start.
     timeout: 30_000,
   },
   use: {
@@ -43,14 +47,14 @@ export default defineConfig({
     viewport: { width: 1440, height: 900 },
     locale: 'en-US',
     colorScheme: 'light',
-    // Sixty pictures a second without a graphics card take half a processor for each page. Tests of what moves or is
-    // pictured ask for `FULL_MOTION`.
+    // Rendering 60 frames per second without a GPU costs half a core per page. Animation and
+    // screenshot tests opt in with `FULL_MOTION`.
     contextOptions: { reducedMotion: 'reduce' },
-    // A tenth of the time goes into traces: `--trace on` writes them for who looks into a failure.
+    // Tracing takes about a tenth of the run time. Pass `--trace on` to debug a failure.
     trace: 'off',
     screenshot: 'only-on-failure',
-    // Each test would keep the whole site for use without a network, a quarter of what its start takes. Tests of that
-    // allow it.
+    // Caching the site for offline use would take a quarter of each test's startup time. Offline
+    // tests opt in.
     serviceWorkers: 'block',
     launchOptions: {
       ...(executablePath === undefined ? {} : { executablePath }),
@@ -58,7 +62,7 @@ export default defineConfig({
       args: [
         ...CHROMIUM_FLAGS,
         ...SAME_PICTURES,
-        // A test ends before most of what would be optimized pays for it; what runs long is still optimized.
+        // Most optimizations do not pay off in a short test. Long-running code is still optimized.
         '--js-flags=--invocation-count-for-maglev=5000 --invocation-count-for-turbofan=50000 --no-concurrent-sparkplug',
       ],
     },

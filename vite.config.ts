@@ -9,14 +9,15 @@ import { offline } from './tools/vite/offline.ts';
 import { REAL_PAGE, realPage } from './tools/vite/real-page.ts';
 import { unitTestConfig } from './tools/testing/vitest-config.ts';
 
-/** What a worker begins with is one file, since each further one is found only when that has come. */
+/** Bundle each worker's startup code into one file to avoid a request waterfall. */
 const WORKER_START = { name: 'start', tags: ['$initial' as const] };
 
 const notices = thirdPartyNotices();
 
 /**
- * The page is static files under any path: `base` is relative, nothing is fetched from elsewhere, and no isolation
- * headers are needed. Workers are ES modules, because the conductor's worker starts the members' workers.
+ * The site is static and works under any path: `base` is relative, nothing is fetched from other
+ * origins, and no isolation headers are needed. Workers are ES modules because the simulation
+ * worker starts the member workers.
  */
 export default defineConfig({
   base: './',

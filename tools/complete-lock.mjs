@@ -1,12 +1,12 @@
 /**
- * Completes package-lock.json with the optional packages of other platforms.
+ * Adds other platforms' optional packages to package-lock.json.
  *
- * npm leaves a platform's package out of the lock file when the registry in use does not carry it, and `npm ci` then
- * refuses the lock file on every machine. The version of such a package is exact in its parent's optionalDependencies
- * and its platform is in its name, so the missing entry can be written down here; npm checks the platform before it
- * fetches anything.
+ * npm omits a platform package from the lock file if the configured registry does not have it, and
+ * `npm ci` then rejects the lock file on every machine. The parent's optionalDependencies give the
+ * exact version and the package name gives the platform, so the entry can be reconstructed. npm
+ * checks the platform before fetching anything.
  *
- * `npm run lock` writes, `npm run lock -- --check` only says whether something is missing (exit 1).
+ * `npm run lock` updates the file. `npm run lock -- --check` exits with 1 if anything is missing.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -36,7 +36,7 @@ const PROCESSORS = {
   s390x: 's390x',
 };
 
-/** The platform fields of a package by its name, such as `@oxlint/binding-linux-arm64-musl`. */
+/** Derives the platform fields from a package name such as `@oxlint/binding-linux-arm64-musl`. */
 function platformOf(name) {
   const words = name.split(/[/-]/);
   const os = words.find((word) => SYSTEMS.includes(word));
@@ -52,7 +52,7 @@ function platformOf(name) {
   return { cpu: [cpu], os: [os], ...(libc === undefined ? {} : { libc }) };
 }
 
-/** Names of the optional packages that the lock file mentions but does not hold, with their entries. */
+/** Returns entries for the optional packages that the lock file references but does not contain. */
 function missingEntries(packages) {
   const missing = new Map();
   for (const [path, entry] of Object.entries(packages)) {

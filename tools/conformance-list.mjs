@@ -1,23 +1,30 @@
 /**
- * Replays the recordings of real etcd and compares the failures with `tools/known-failures.txt`. Every listed case must
- * fail, and every other case must pass. The scripts of etcd-io/raft are third-party data, and are skipped when absent.
+ * Replays the recordings of real etcd and compares the failures with `tools/known-failures.txt`.
+ * Every listed case must fail, and every other case must pass. The scripts of etcd-io/raft are
+ * third-party data, and are skipped when absent.
  *
- * `npm run conformance-list -- --update` rewrites the list. It keeps existing reasons and gives each new case the first
- * line of the runner's report, so review the result before you commit it.
+ * `npm run conformance-list -- --update` rewrites the list. It keeps existing reasons and gives
+ * each new case the first line of the runner's report, so review the result before you commit it.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { ROOT } from './setup.mjs';
 
-/** Relative to the root, so that spaces or version numbers in the checkout's path cannot confuse the runner. */
+/**
+ * Relative to the root, so that spaces or version numbers in the checkout's path cannot confuse the
+ * runner.
+ */
 const DATA = join('testdata', 'etcd');
 const BUNDLE = join(ROOT, 'node_modules', '.cache', 'conformance');
 const LIST = join(ROOT, 'tools', 'known-failures.txt');
-/** Compiling is much of the time of a process that lives for seconds. */
+/** JIT compilation takes a large share of a short-lived process's time. */
 const LESS_INLINING = '--max-inlined-bytecode-size-cumulative=150';
 
-/** Each suite has a name in the list, a runner and a folder. Only a suite with a `skipReason` may be absent. */
+/**
+ * Each suite has a name in the list, a runner and a folder. Only a suite with a `skipReason` may be
+ * absent.
+ */
 const SUITES = [
   {
     name: 'raft',
@@ -43,7 +50,10 @@ function hasCases({ kind, path }) {
   );
 }
 
-/** The list, case to reason: `SUITE FILE  reason` a line; `#` begins a comment. */
+/**
+ * Returns the known failures and their reasons. Each line is `SUITE FILE reason`, and `#` starts a
+ * comment.
+ */
 function knownFailures() {
   const lines = existsSync(LIST) ? readFileSync(LIST, 'utf8').split('\n') : [];
   return new Map(
@@ -56,7 +66,7 @@ function knownFailures() {
   );
 }
 
-/** Writes the list of these cases. */
+/** Rewrites the list with these failing cases. */
 function writeList(failing) {
   const comments = readFileSync(LIST, 'utf8')
     .split('\n')
@@ -68,8 +78,8 @@ function writeList(failing) {
 }
 
 /**
- * Runs the suites of one kind, in one process since each optimizes the engine anew. The runner prints `FAIL PATH` for
- * each failing file and ends with `N passed, M failed`.
+ * Runs all suites of one kind in a single process, because each process must JIT-compile the engine
+ * again. The runner prints `FAIL PATH` for each failing file and ends with `N passed, M failed`.
  */
 function runSuites(kind, suites) {
   const args = [

@@ -1,12 +1,13 @@
 /**
- * Generates src/etcd/api/gen from src/etcd/api/proto: one TypeScript file of codecs per .proto file (ts-proto through buf), the
- * descriptor table that the JSON form reads (schema.ts), and the table of methods (services.ts). Run it after a change
- * of a .proto file:
+ * Generates src/etcd/api/gen from src/etcd/api/proto: a codec file per .proto file (using ts-proto
+ * and buf), the descriptor table for JSON encoding (schema.ts), and the method table (services.ts).
+ * Run `node tools/generate-api.mjs` after changing a .proto file.
  *
- *   node tools/generate-api.mjs
- *
- * What ts-proto writes is rewritten in four ways, so that it suits an engine layer: our own wire reader and writer;
- * unions discriminate on `type`; drafts are typed instead of `any`; every codec has `create`.
+ * The ts-proto output is adapted for the engine in four ways:
+ * - It uses our own wire reader and writer.
+ * - Unions discriminate on `type`.
+ * - Drafts are typed instead of `any`.
+ * - Every codec has `create`.
  */
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -47,7 +48,10 @@ function buf(args, cwd) {
   return stdout;
 }
 
-/** Runs buf over the .proto files; returns the descriptors as JSON and leaves ts-proto's files in `out`. */
+/**
+ * Runs buf on the .proto files, writes the ts-proto output to `out`, and returns the descriptors as
+ * JSON.
+ */
 function runBuf(work, out) {
   writeFileSync(
     join(work, 'buf.yaml'),
@@ -122,7 +126,7 @@ function fieldEntry(message, field) {
   return `    { name: ${quote(field.name)}, prop: ${quote(camel(field.name))}, kind: ${quote(kind)}${type}${repeated}${oneof} },\n`;
 }
 
-/** Full names of all enums and messages with what the JSON form needs of them. */
+/** Generates the enum and message descriptors needed for JSON encoding, keyed by full name. */
 function schema(files) {
   let enums = '';
   let messages = '';

@@ -1,4 +1,7 @@
-/** The modules of `src`. Each one is a TypeScript project whose references are the modules it may import. */
+/**
+ * The modules of `src`. Each one is a TypeScript project whose references are the modules it may
+ * import.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ROOT } from './setup.mjs';

@@ -1,7 +1,7 @@
 /**
- * `npm run picture`: takes the README's picture, docs/picture.png, and the one that other sites show beside a link,
- * public/social.png, of the built site: a real election, a put, the death of the leader. Build first. The page is
- * driven as a visitor would, by the lines of its terminal.
+ * `npm run picture`: captures the README screenshot (docs/picture.png) and the link preview image
+ * (public/social.png). Drives the built site through its terminal to show an election, a put and a
+ * leader failure. Run the build first.
  */
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,23 +13,23 @@ import { ROOT } from './setup.mjs';
 
 const BASE = '/etcd-playground/';
 
-/** Waits for the headline to say something. */
+/** Waits for the headline to match a pattern. */
 const headline = (page, pattern) =>
   page.getByRole('banner').getByRole('status', { name: pattern }).waitFor({ timeout: 60_000 });
 
-/** Types a line in the terminal and waits for its end. */
+/** Runs a command in the terminal and waits for it to finish. */
 async function type(page, line) {
   await page.getByRole('textbox', { name: 'Command line' }).fill(line);
   await page.keyboard.press('Enter');
-  await page.waitForTimeout(200); // until the page shows that it runs
+  await page.waitForTimeout(200); // wait for the page to show the command as running
   await page
     .getByRole('button', { name: 'Interrupt' })
     .waitFor({ state: 'hidden', timeout: 60_000 });
 }
 
 /**
- * A real election, a few writes, the death of the leader, a write to its successor; then time stands still while that
- * one travels.
+ * Runs an election, a few writes and a leader failure, then pauses while a write to the new leader
+ * is in flight.
  */
 async function play(page) {
   await headline(page, /leads term/);
@@ -76,12 +76,12 @@ try {
   mkdirSync(join(ROOT, 'docs'), { recursive: true });
   await page.screenshot({ path: join(ROOT, 'docs', 'picture.png') });
   console.log('docs/picture.png');
-  // What stands in the type of a preview must be large: the stage and the tape.
+  // Previews are displayed small, so show only the cluster view and timeline.
   await page.setViewportSize({ width: 1200, height: 630 });
   for (const panel of ['Details', 'Terminal', 'Log'])
     await page.getByRole('button', { name: panel, exact: true }).click();
   await page.mouse.move(0, 0);
-  await page.waitForTimeout(500); // until the stage has its new size
+  await page.waitForTimeout(500); // wait for the cluster view to resize
   await page.screenshot({ path: join(ROOT, 'public', 'social.png') });
   console.log('public/social.png');
 } finally {

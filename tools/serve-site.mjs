@@ -1,6 +1,8 @@
 /**
- * Serves the built site as static hosting does, under a sub-path: no server logic, no isolation headers, 404 for what
- * is not there. `node tools/serve-site.mjs [--port 4173] [--base /etcd-playground/] [--dir dist]`
+ * Serves the built site under a subpath like a static host: no server logic, no isolation headers,
+ * and 404 for missing files.
+ *
+ * Usage: `node tools/serve-site.mjs [--port 4173] [--base /etcd-playground/] [--dir dist]`
  */
 import { createReadStream, existsSync, statSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -21,9 +23,9 @@ const MEDIA_TYPES = {
 };
 
 /**
- * Answers requests with the files of a folder.
- * @param {{ dir: string, base: string }} options `base` is the path that the folder appears under, with a slash at both
- * ends
+ * Returns a request listener that serves a folder's files.
+ * @param {{ dir: string, base: string }} options `base` is the URL prefix, with leading and
+ * trailing slashes
  * @returns {import('node:http').RequestListener}
  */
 export function filesOf({ dir, base }) {
@@ -37,7 +39,7 @@ export function filesOf({ dir, base }) {
     response.writeHead(200, {
       'content-type': MEDIA_TYPES[extname(file)] ?? 'application/octet-stream',
       'content-length': statSync(file).size,
-      // As long as GitHub Pages allows, for files whose names change with their contents.
+      // Cache content-hashed files for as long as GitHub Pages does.
       'cache-control': pathname.startsWith(`${base}assets/`) ? 'max-age=600' : 'no-cache',
     });
     if (request.method === 'HEAD') response.end();
@@ -46,9 +48,9 @@ export function filesOf({ dir, base }) {
 }
 
 /**
- * Serves a folder; resolves when the server listens.
- * @param {{ dir: string, base: string, port: number }} options as for {@link filesOf}; port 0 takes a free one of
- * 127.0.0.1
+ * Serves a folder on 127.0.0.1 and resolves once the server is listening.
+ * @param {{ dir: string, base: string, port: number }} options as for {@link filesOf}. Port 0 picks
+ * a free port.
  * @returns {Promise<import('node:http').Server>}
  */
 export function serveSite({ dir, base, port }) {

@@ -1,4 +1,7 @@
-/** Installs the npm dependencies. This runs before any of them exist, so it imports only Node's own modules. */
+/**
+ * Installs the npm dependencies. This runs before any of them exist, so it imports only Node's own
+ * modules.
+ */
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -35,8 +38,8 @@ function npm(command) {
 }
 
 /**
- * Installs the dependencies unless they already match the lock file. Falls back to `npm install` when the local version
- * of npm rejects the lock file.
+ * Installs the dependencies unless they already match the lock file. Falls back to `npm install`
+ * when the local version of npm rejects the lock file.
  * @throws Error if the installation fails or Node is too old
  */
 export function ensureDependencies() {

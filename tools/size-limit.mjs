@@ -1,8 +1,10 @@
 /**
- * What the built site weighs, gzipped. The first line is a promise to the visitor: the scripts that index.html asks for
- * at once. The workers of the cluster are loaded beside it, and after the first picture what can be asked of the
- * conductor: the shell, all programs, reasons. The other workers come with what somebody brings or asks. Their lines
- * keep them from growing by accident.
+ * Gzipped size budgets for the built site.
+ *
+ * The first budget covers the scripts that index.html loads immediately, and matters most to users.
+ * The cluster's workers load in parallel with them. The shell, programs and explanations load after
+ * the first paint, and the remaining workers load on demand. Their budgets guard against accidental
+ * growth.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -21,7 +23,7 @@ const scripts = existsSync(join(DIST, 'assets'))
 const workers = scripts
   .filter((name) => /-(?:worker|thread)-/.test(name))
   .map((name) => join(DIST, 'assets', name));
-/** A script and what it imports, at once or later. */
+/** Returns a script and its transitive static and dynamic imports. */
 function withImports(path, found = new Set()) {
   if (found.has(path) || !existsSync(path)) return found;
   found.add(path);
@@ -40,7 +42,10 @@ const beside = named('simulation-worker', 'node-worker', 'member-thread').flatMa
 const ofCluster = controller === undefined ? [] : [controller, ...beside];
 const others = workers.filter((path) => !ofCluster.includes(path));
 
-/** size-limit takes glob patterns relative to this file, and those cannot contain Windows separators. */
+/**
+ * size-limit takes glob patterns relative to this file, and those cannot contain Windows
+ * separators.
+ */
 const patterns = (paths) => paths.map((path) => `../dist/assets/${basename(path)}`);
 
 export default [

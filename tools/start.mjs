@@ -1,6 +1,6 @@
 /**
- * `npm start`: installs what is missing, then runs `etcd-playground` from the sources, with the same flags. Vite serves
- * the page, with hot reload.
+ * `npm start`: installs missing dependencies, then runs `etcd-playground` from source with the same
+ * flags. Vite serves the page with hot reload.
  */
 import { ensureDependencies, ROOT } from './setup.mjs';
 
@@ -11,12 +11,13 @@ try {
   process.exit(1);
 }
 
-/** `PageFiles` of `src/node/server/page/site.ts`. */
+/** Implements `PageFiles` from `src/node/server/page/site.ts`. */
 async function sourceFiles(server) {
   const { createServer } = await import('vite');
   const vite = await createServer({
     root: ROOT,
-    // Vite does not look into workers by itself, and reloads the page when one imports a package later.
+    // Vite does not scan workers by default, and would reload the page when one later imports a
+    // package.
     optimizeDeps: { entries: ['index.html', 'src/runtime/browser/**/*-{worker,thread}.ts'] },
     server: { middlewareMode: true, ws: { server } },
     logLevel: 'warn',

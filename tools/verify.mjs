@@ -1,6 +1,7 @@
 /**
- * `npm test`: sets up anything that is missing, then runs the stages of a tier. A failed stage does not stop the
- * others. The last line is `N passed, M failed`, where each test counts once, and so does each stage without tests.
+ * `npm test`: sets up anything that is missing, then runs the stages of a tier. A failed stage does
+ * not stop the others. The last line is `N passed, M failed`, where each test counts once, and so
+ * does each stage without tests.
  */
 import { parseOptions, USAGE } from './runner/options.mjs';
 import { ensureDependencies } from './setup.mjs';

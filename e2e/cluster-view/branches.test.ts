@@ -1,8 +1,8 @@
-/** The branches of a run, in their dialog. */
+/** Tests for the Branches dialog. */
 import { findings } from '../support/access.ts';
 import { expect, test, type Playground } from '../support/playground.ts';
 
-/** A run that stands still on its second branch: the first has a put that was undone. */
+/** Leaves the run paused on a second branch. The first branch contains a put that was undone. */
 async function branchOff(playground: Playground): Promise<void> {
   const { page } = playground;
   await playground.open();
@@ -13,7 +13,7 @@ async function branchOff(playground: Playground): Promise<void> {
   await expect(page.getByRole('button', { name: '2 branches' })).toBeVisible();
 }
 
-test('branches are named, gone to and deleted in a dialog that breaks no rule of access', async ({
+test('renames, switches and deletes branches in an accessible dialog', async ({
   playground,
   page,
 }) => {
@@ -32,7 +32,7 @@ test('branches are named, gone to and deleted in a dialog that breaks no rule of
   await dialog.getByRole('button', { name: /^Go.*with the put/ }).click();
   await expect.poll(async () => playground.seconds()).toBeGreaterThan(before);
   await page.getByRole('button', { name: /^2 branches/ }).click();
-  // The branch that one is on cannot be deleted: until that is the other one, there is nothing to delete.
+  // The current branch cannot be deleted, so wait for the switch to finish.
   await expect(dialog.getByRole('listitem').filter({ hasText: 'with the put' })).toContainText(
     'you are here',
   );
@@ -43,7 +43,7 @@ test('branches are named, gone to and deleted in a dialog that breaks no rule of
   await expect(dialog.getByRole('list').first().getByRole('listitem')).toHaveCount(1);
 });
 
-test('a button that moves while it is pressed is pressed; taken off it, the mouse presses nothing', async ({
+test('a click counts if the button moves while pressed, but not if the mouse is dragged off it', async ({
   playground,
   page,
 }) => {
@@ -59,7 +59,7 @@ test('a button that moves while it is pressed is pressed; taken off it, the mous
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await page.mouse.move(x, y);
   await page.mouse.down();
-  // As if something above it had become smaller: the button is no longer under the mouse.
+  // Simulate a layout shift that moves the button out from under the mouse.
   await button.evaluate((element) => {
     element.style.transform = 'translateY(-60px)';
   });

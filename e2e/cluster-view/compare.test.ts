@@ -1,15 +1,15 @@
-/** Two branches side by side. */
+/** Tests for comparing two branches side by side. */
 import { findings } from '../support/access.ts';
 import { expect, test } from '../support/playground.ts';
 
-test('what was done in the past is held against what went before: where they part, and what differs', async ({
+test('comparing two branches shows where they diverge and how they differ', async ({
   playground,
   page,
 }) => {
   await playground.open();
   await playground.request('put', 'foo', { value: 'first' });
   await expect(playground.answers).toContainText('OK');
-  // The first branch goes on for a while, so that the second one ends within it.
+  // Let the first branch run for a while so that it is longer than the second.
   await playground.setSpeed('2×');
   const put = await playground.seconds();
   await expect.poll(async () => playground.seconds(), { timeout: 20_000 }).toBeGreaterThan(put + 3);

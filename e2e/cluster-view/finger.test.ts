@@ -1,10 +1,10 @@
-/** A finger on the stage. */
+/** Tests for touch input in the cluster view. */
 import type { Page } from '@playwright/test';
 import { expect, test } from '../support/playground.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-test('a long press on a member opens its menu, and what is chosen is done', async ({
+test('a long press on a member opens its menu, and tapping an item runs it', async ({
   playground,
   page,
 }) => {
@@ -17,7 +17,7 @@ test('a long press on a member opens its menu, and what is chosen is done', asyn
   const menu = page.getByRole('menu', { name: 'etcd-2' });
   await expect(menu).toBeVisible();
   await finger.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
-  // Letting go neither closes it nor chooses what lies under the finger.
+  // Lifting the finger must not close the menu or activate the item under it.
   await page.waitForTimeout(300);
   await expect(menu).toBeVisible();
   await expect(playground.lastLine).toBeHidden();
@@ -28,7 +28,7 @@ test('a long press on a member opens its menu, and what is chosen is done', asyn
   await expect(member).toHaveAccessibleName(/frozen/);
 });
 
-test('a finger that moves on opens no menu', async ({ playground, page }) => {
+test('a touch that moves does not open the menu', async ({ playground, page }) => {
   await playground.open();
   const box = (await playground.member('etcd-2').locator('.disc').boundingBox()) ?? {
     x: 0,
@@ -38,7 +38,7 @@ test('a finger that moves on opens no menu', async ({ playground, page }) => {
   };
   const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
   const finger = await page.context().newCDPSession(page);
-  // All sent at once: a finger that rests for a while before it moves on has pressed.
+  // Send all events at once. A delay before the first move would count as a long press.
   await Promise.all([
     finger.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x, y }] }),
     ...[1, 2, 3, 4, 5].map((step) =>
@@ -48,14 +48,15 @@ test('a finger that moves on opens no menu', async ({ playground, page }) => {
       }),
     ),
   ]);
-  // Longer than a press has to rest.
+  // Wait longer than the long-press threshold.
   await page.waitForTimeout(700);
   await expect(page.getByRole('menu')).toBeHidden();
   await finger.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
 });
 
 /**
- * What a finger would miss: controls that are seen and less than 44 px high or wide, with their label if they have one.
+ * Lists visible controls that are less than 44 px high or wide, counting their label as part of the
+ * target.
  */
 const tooSmall = async (page: Page): Promise<readonly string[]> =>
   page.evaluate(() =>
@@ -67,7 +68,7 @@ const tooSmall = async (page: Page): Promise<readonly string[]> =>
           Math.max(own.width, label.width),
           Math.max(own.height, label.height),
         ];
-        // Half a pixel is rounding.
+        // Allow half a pixel for rounding.
         return own.width === 0 || (width >= 43.5 && height >= 43.5)
           ? []
           : [
@@ -77,7 +78,7 @@ const tooSmall = async (page: Page): Promise<readonly string[]> =>
     ),
   );
 
-test('everything that can be touched in the tabs is large enough for a finger', async ({
+test('all controls in the side panel tabs are large enough to tap', async ({
   playground,
   page,
 }) => {
@@ -93,7 +94,7 @@ test('everything that can be touched in the tabs is large enough for a finger', 
   }
 });
 
-test('so is everything in the dialogs', async ({ playground, page }) => {
+test('all controls in dialogs are large enough to tap', async ({ playground, page }) => {
   await playground.open();
   for (const open of [
     async () => page.getByRole('button', { name: 'New cluster' }).click(),

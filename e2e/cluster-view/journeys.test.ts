@@ -2,9 +2,11 @@ import { expect, FULL_MOTION, test } from '../support/playground.ts';
 
 test.use({ ...FULL_MOTION, pace: 'adaptive' });
 
-/** What a visitor does in the first minutes, found as a visitor finds it. */
-test.describe('a visitor', () => {
-  test('sees a calm page and an election in the first eight seconds of the cluster', async ({
+/**
+ * A user's first few minutes, with elements located by role and label as a user would find them.
+ */
+test.describe('a new user', () => {
+  test('sees an uncluttered page and an election within the first eight simulated seconds', async ({
     playground,
     page,
   }) => {
@@ -12,8 +14,8 @@ test.describe('a visitor', () => {
     const { term } = await playground.waitForLeader();
     expect(term).toBeGreaterThan(0);
     expect(await playground.seconds()).toBeLessThan(8);
-    // Nobody leads before an election, and no election comes before a timeout has passed. The tape's scale follows
-    // time.
+    // The leader marker must follow the election marker, which must follow an election timeout.
+    // Position on the timeline increases with time.
     await playground.pause();
     const mark = async (kind: string): Promise<number> =>
       (
@@ -65,7 +67,7 @@ test.describe('a visitor', () => {
     await expect(answer).toContainText('bar');
   });
 
-  test('opens a watch beside a put and sees it fire', async ({ playground }) => {
+  test('starts a watch and receives the event for a put', async ({ playground }) => {
     await playground.open();
     const watch = await playground.request('watch', 'foo', { through: 'etcd-2' });
     await expect(watch).toContainText('watching');
@@ -89,20 +91,21 @@ test.describe('a visitor', () => {
     });
   });
 
-  test('cuts the network by choosing sides, writes to the minority, heals', async ({
+  test('partitions the network by selecting members, writes to the minority, and heals the partition', async ({
     playground,
     page,
   }) => {
     await playground.open();
     const { leader, term } = await playground.waitForLeader();
-    // All three have published themselves: one that is cut off before that takes no requests for seven seconds, as
-    // etcd's.
+    // Wait until all three members have published their attributes. As in etcd, a member
+    // partitioned before that serves no requests for seven seconds.
     await expect(playground.headline).toContainText(/Committed up to (8|9|\d\d)\./, {
       timeout: 15_000,
     });
     await page.getByRole('button', { name: 'Cut the network' }).click();
     await playground.member(leader).click();
-    // The member that was clicked has the focus: Enter cuts, and does not take it out again.
+    // The clicked member has focus. Enter must confirm the partition rather than deselect the
+    // member.
     await page.keyboard.press('Enter');
     await expect(playground.lastLine).toContainText('play partition');
     const minority = await playground.request('put', 'foo', { value: 'lost', through: leader });
@@ -126,7 +129,7 @@ test.describe('a visitor', () => {
     await expect(answer).toContainText('kept');
   });
 
-  test('pauses, steps and changes the pace', async ({ playground, page }) => {
+  test('pauses, steps and changes the speed', async ({ playground, page }) => {
     await playground.open();
     await playground.pause();
     const time = page.getByRole('region', { name: 'Time' });
@@ -142,7 +145,7 @@ test.describe('a visitor', () => {
     await expect.poll(async () => playground.seconds()).toBeGreaterThan(running + 10);
   });
 
-  test('begins a new cluster of five', async ({ playground, page }) => {
+  test('starts a new five-member cluster', async ({ playground, page }) => {
     await playground.open();
     await page.getByRole('button', { name: 'New cluster' }).click();
     const dialog = page.getByRole('dialog');
@@ -152,7 +155,7 @@ test.describe('a visitor', () => {
     await playground.waitForLeader();
   });
 
-  test('begins a cluster of another etcd version, from the version in the head', async ({
+  test("starts a cluster with a different etcd version from the header's version button", async ({
     playground,
     page,
   }) => {
@@ -167,8 +170,8 @@ test.describe('a visitor', () => {
   });
 });
 
-test.describe('by keyboard alone', () => {
-  test('a visitor chooses, kills and restarts a member, cuts and heals the network, and finds the keys', async ({
+test.describe('keyboard navigation', () => {
+  test('selects, kills and restarts a member, partitions and heals the network, and lists the shortcuts', async ({
     playground,
     page,
   }) => {
@@ -196,7 +199,7 @@ test.describe('by keyboard alone', () => {
     await expect(page.getByRole('dialog')).toBeHidden();
   });
 
-  test('tab reaches every member, and Enter chooses it', async ({ playground, page }) => {
+  test('Tab reaches every member and Enter selects it', async ({ playground, page }) => {
     await playground.open();
     await playground.pause();
     for (const name of ['etcd-1', 'etcd-2', 'etcd-3']) {

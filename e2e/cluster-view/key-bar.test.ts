@@ -1,4 +1,4 @@
-/** The keys that a touch keyboard lacks, over the terminal of a phone: each does what the key of that name does. */
+/** Tests for the terminal key bar on phones, which provides keys that touch keyboards lack. */
 import type { Locator, Page } from '@playwright/test';
 import { expect, test, type Playground } from '../support/playground.ts';
 
@@ -19,7 +19,7 @@ async function openTerminal(playground: Playground): Promise<void> {
   await expect(playground.page.getByRole('toolbar', { name: 'Terminal keys' })).toBeVisible();
 }
 
-test('the bar is there, within reach and large enough for a finger', async ({
+test('the key bar fits the screen and its keys are large enough to tap', async ({
   playground,
   page,
 }) => {
@@ -38,7 +38,9 @@ test('the bar is there, within reach and large enough for a finger', async ({
   }
 });
 
-/** Nothing of it lies under the tape, which stands over the lower end of the page. */
+/**
+ * Asserts that the element is not covered by the timeline, which overlays the bottom of the page.
+ */
 async function expectClearOfTimeline(page: Page, what: Locator): Promise<void> {
   await expect
     .poll(async () => {
@@ -51,7 +53,7 @@ async function expectClearOfTimeline(page: Page, what: Locator): Promise<void> {
     .toBeLessThanOrEqual(0.5);
 }
 
-test('what was clicked leaves the buttons of the panels and the bar in sight, and its line stands over the tape', async ({
+test('the last command appears above the timeline without hiding the panel buttons or the key bar', async ({
   playground,
   page,
 }) => {
@@ -69,7 +71,7 @@ test('what was clicked leaves the buttons of the panels and the bar in sight, an
   const bar = page.getByRole('toolbar', { name: 'Terminal keys' });
   await playground.openPanel('Terminal');
   await expectClearOfTimeline(page, bar);
-  // One branch more makes the tape higher.
+  // An extra branch makes the timeline taller.
   await page.getByRole('button', { name: 'Terminal', exact: true }).click();
   await page.keyboard.press('Control+z');
   await expect(page.getByRole('button', { name: /^2 branches/ })).toBeVisible();
@@ -77,7 +79,7 @@ test('what was clicked leaves the buttons of the panels and the bar in sight, an
   await expectClearOfTimeline(page, bar);
 });
 
-test('Tab completes, and the keyboard stays', async ({ playground, page }) => {
+test('Tab completes the command and keeps the input focused', async ({ playground, page }) => {
   await openTerminal(playground);
   await commandLine(page).fill('etcdctl pu');
   await key(page, 'Complete (Tab)').tap();
@@ -85,7 +87,7 @@ test('Tab completes, and the keyboard stays', async ({ playground, page }) => {
   await expect(commandLine(page)).toBeFocused();
 });
 
-test('the arrows recall lines and move the caret', async ({ playground, page }) => {
+test('the arrow keys recall history and move the caret', async ({ playground, page }) => {
   await openTerminal(playground);
   await playground.type('etcdctl version');
   await expect(playground.output).toContainText('etcdctl version: 3.5');
@@ -107,7 +109,7 @@ test('the arrows recall lines and move the caret', async ({ playground, page }) 
   await expect(commandLine(page)).toBeFocused();
 });
 
-test('Ctrl-C ends what runs, and clears what is typed', async ({ playground, page }) => {
+test('Ctrl-C interrupts the running command and clears the input', async ({ playground, page }) => {
   await openTerminal(playground);
   await playground.type('etcdctl watch foo');
   const interrupt = playground.terminal.getByRole('button', { name: 'Interrupt', exact: true });

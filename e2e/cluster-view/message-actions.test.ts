@@ -1,5 +1,6 @@
 /**
- * What can be done to a message on its way, by click: each button is a line, and the line does what the button says.
+ * Tests for the actions on an in-flight message. Each button runs an equivalent `play message`
+ * command.
  */
 import type { Locator, Page } from '@playwright/test';
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
@@ -8,7 +9,7 @@ import { etcdctlAt, standingLink } from '../support/standing-link.ts';
 
 test.use(FULL_MOTION);
 
-/** A put is sent at 1.5 s; the page opens a little later, with time standing still. */
+/** A put is sent at 1.5 s. The page opens paused just after that. */
 const OPENS_AT = 1_501_000;
 const LINK = standingLink(
   {
@@ -32,13 +33,13 @@ async function step(playground: Playground): Promise<void> {
   await expect.poll(async () => playground.seconds()).toBeGreaterThanOrEqual(before);
 }
 
-/** Virtual seconds at which the chosen message arrives. */
+/** Returns the arrival time of the selected message, in virtual seconds. */
 async function arrival(page: Page): Promise<number> {
   const text = (await inspector(page).locator('p').first().textContent()) ?? '';
   return Number(/arrives at ([\d.]+) s/.exec(text)?.[1]);
 }
 
-/** Chooses an append between members that is on its way. */
+/** Selects an in-flight MsgApp. */
 async function chooseAppend(playground: Playground): Promise<void> {
   const { page } = playground;
   await page.goto(`./#${LINK}`);
@@ -52,7 +53,7 @@ async function chooseAppend(playground: Playground): Promise<void> {
   await expect(inspector(page)).toBeVisible();
 }
 
-/** The fields of the chosen message, as words and values. */
+/** Returns the selected message's field values, keyed by label. */
 async function fields(page: Page): Promise<Readonly<Record<string, string>>> {
   const rows = await inspector(page).locator('dl > div').all();
   return Object.fromEntries(
@@ -68,7 +69,7 @@ async function fields(page: Page): Promise<Readonly<Record<string, string>>> {
 const press = async (page: Page, name: string): Promise<void> =>
   page.getByRole('group', { name: 'What can happen to it' }).getByRole('button', { name }).click();
 
-test('all fields of a message are said in words', async ({ playground, page }) => {
+test('shows every message field with a descriptive label', async ({ playground, page }) => {
   await chooseAppend(playground);
   const said = await fields(page);
   const [, sender, receiver] =
@@ -85,7 +86,7 @@ test('all fields of a message are said in words', async ({ playground, page }) =
   });
 });
 
-test('a message is delayed: it arrives 50 ms later', async ({ playground, page }) => {
+test('a delayed message arrives 50 ms later', async ({ playground, page }) => {
   await chooseAppend(playground);
   const before = await arrival(page);
   await press(page, 'Delay by 50 ms');
@@ -94,7 +95,7 @@ test('a message is delayed: it arrives 50 ms later', async ({ playground, page }
   await expect.poll(async () => arrival(page)).toBeCloseTo(before + 0.05, 3);
 });
 
-test('a message is duplicated: one more of it is on its way', async ({ playground, page }) => {
+test('duplicating a message puts a second copy in flight', async ({ playground, page }) => {
   await chooseAppend(playground);
   const title = (await appends(page).first().textContent()) ?? '';
   const same = page.locator('[data-hit="message"]').filter({ hasText: title });
@@ -106,7 +107,10 @@ test('a message is duplicated: one more of it is on its way', async ({ playgroun
   await expect(same).toHaveCount(before + 1);
 });
 
-test('a message is delivered now: it is no longer on its way', async ({ playground, page }) => {
+test('"Deliver now" delivers a message before its scheduled arrival', async ({
+  playground,
+  page,
+}) => {
   await chooseAppend(playground);
   const before = await arrival(page);
   await press(page, 'Deliver now');
@@ -116,14 +120,14 @@ test('a message is delivered now: it is no longer on its way', async ({ playgrou
   expect(await playground.seconds()).toBeLessThan(before);
 });
 
-test('a message is dropped: it arrives nowhere', async ({ playground, page }) => {
+test('a dropped message is never delivered', async ({ playground, page }) => {
   await chooseAppend(playground);
   await press(page, 'Drop');
   await expect(playground.lastLine).toHaveText(/^play message \d+ --drop$/);
   await step(playground);
-  // What is lost cannot be tampered with.
+  // A dropped message has no actions.
   await expect(page.getByRole('group', { name: 'What can happen to it' })).toBeHidden();
-  // The buttons also go when a message is delivered, so check that it was lost.
+  // The buttons also disappear when a message is delivered, so check that it was lost.
   await expect(page.getByRole('list', { name: 'Events' })).toContainText(
     /lost an append from etcd-\d to etcd-\d: you dropped it/,
   );

@@ -1,6 +1,6 @@
 /**
- * A visitor decides for a member: by keyboard, by finger, against the clock, in turns. What is right the engine's own
- * tests hold (src/analysis/checker/raft/decisions.test.ts).
+ * UI tests for taking over a member: by keyboard, on a phone, with a time limit and with several
+ * players. The correct answers are tested in src/analysis/checker/raft/decisions.test.ts.
  */
 import type { Page } from '@playwright/test';
 import { findFaults } from '../support/geometry.ts';
@@ -10,7 +10,7 @@ const panelOf = (page: Page) =>
   page.getByRole('region', { name: 'The member that you decide for' });
 const lessonOf = (page: Page) => page.getByRole('region', { name: 'Lesson' });
 
-/** The scenario that one sends to a friend: two members want the vote of the third. */
+/** Opens the lesson in which two candidates request the third member's vote. */
 async function openVote(page: Page): Promise<void> {
   await page.goto('./?lesson=two-candidates');
   await expect(lessonOf(page)).toContainText('etcd-1 asks for your vote in term 2.', {
@@ -18,7 +18,9 @@ async function openVote(page: Page): Promise<void> {
   });
 }
 
-/** The question, its three answers and the three members are seen without scrolling. */
+/**
+ * Asserts that the question, its three answers and the three members are visible without scrolling.
+ */
 async function expectAllSeen(page: Page): Promise<void> {
   const parts = page.locator(
     '.takeover-question, .takeover-turn .lesson-answers button, .member-button .disc',
@@ -28,7 +30,7 @@ async function expectAllSeen(page: Page): Promise<void> {
   await expect.poll(async () => findFaults(page)).toEqual([]);
 }
 
-test('one vote makes a leader: by keyboard, each answer with its reason', async ({
+test('granting one vote by keyboard elects a leader, and each answer is explained', async ({
   page,
   playground,
 }) => {
@@ -49,7 +51,7 @@ test('one vote makes a leader: by keyboard, each answer with its reason', async 
   await expect(playground.headline).toContainText('etcd-1 leads term 2.');
 });
 
-test('two votes make two leaders, and the guarantee falls when they lead: on a phone', async ({
+test('voting twice on a phone elects two leaders and violates election safety', async ({
   page,
   playground,
 }) => {
@@ -71,7 +73,7 @@ test('two votes make two leaders, and the guarantee falls when they lead: on a p
   await expect(lessonOf(page).getByText('Broken:')).toBeHidden();
 });
 
-test('a member is taken over from its card, answers in turns and against the clock, and is handed back', async ({
+test('a member taken over from its card supports turns and a time limit, and can be handed back', async ({
   page,
   playground,
 }) => {
@@ -92,7 +94,7 @@ test('a member is taken over from its card, answers in turns and against the clo
   await panel.getByRole('button', { name: 'No hints', exact: true }).click();
   const players = panel.getByRole('list', { name: 'Players' }).getByRole('listitem');
   const next = panel.getByRole('button', { name: 'Next decision' });
-  // The terminal talks to the first member, which passes it on to the leader.
+  // The terminal connects to the first member, which forwards the write to the leader.
   expect(leader).not.toBe('etcd-1');
   await playground.type('etcdctl put a 1');
   await panel.getByRole('button', { name: 'Append it and send it to everyone' }).click();
@@ -101,7 +103,7 @@ test('a member is taken over from its card, answers in turns and against the clo
   await next.click();
   await expect(panel).toContainText('Decision 2 · Ada');
   await expect(panel).toContainText('How far is the log committed?');
-  // The index is typed: what is before it counts as little as what is behind.
+  // The index is typed in, and an out-of-range value cannot be submitted.
   const index = panel.getByRole('spinbutton', { name: 'Committed up to entry' });
   const decide = panel.getByRole('button', { name: 'Decide' });
   await index.fill('99');
@@ -122,7 +124,7 @@ test('a member is taken over from its card, answers in turns and against the clo
   await expect(playground.output).toContainText(/--print-value-only2$/);
 });
 
-test('a link that is shared while a member is asked asks whoever opens it the same', async ({
+test('a link shared during a pending decision opens at the same question', async ({
   page,
   playground,
 }) => {

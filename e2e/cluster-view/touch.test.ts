@@ -2,7 +2,10 @@ import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
 import { expect, test, type Playground } from '../support/playground.ts';
 import { standingLink } from '../support/standing-link.ts';
 
-/** What a visitor does to the cluster with the pointer and the keys, found as a visitor finds it. */
+/**
+ * Tests for pointer and keyboard interaction with the cluster, with elements located as a user
+ * would find them.
+ */
 
 interface Spot {
   readonly x: number;
@@ -16,7 +19,8 @@ async function middleOf(playground: Playground, name: string): Promise<Spot> {
 }
 
 /**
- * A spot on the link of two members where nothing else lies over it. Time stands, so that nothing comes to lie there.
+ * Returns an uncovered point on the link between two members. Pauses first so that nothing moves
+ * over it.
  */
 async function spotOnLink(playground: Playground, from: string, to: string): Promise<Spot> {
   await playground.pause();
@@ -48,8 +52,8 @@ const between = (a: Spot, b: Spot, share: number): Spot => ({
   y: a.y + (b.y - a.y) * share,
 });
 
-test.describe('the network is cut by hand', () => {
-  test('by a line drawn through the ring', async ({ playground }) => {
+test.describe('network fault gestures', () => {
+  test('drawing a line through the ring creates a partition', async ({ playground }) => {
     await playground.open();
     const [top, right, left] = [
       await middleOf(playground, 'etcd-1'),
@@ -65,7 +69,7 @@ test.describe('the network is cut by hand', () => {
     await expect(playground.page.getByRole('button', { name: 'Heal' }).first()).toBeVisible();
   });
 
-  test('by a line drawn around a member', async ({ playground }) => {
+  test('circling a member isolates it', async ({ playground }) => {
     await playground.open();
     const { x, y } = await middleOf(playground, 'etcd-2');
     const ring = Array.from({ length: 13 }, (_, at) => ({
@@ -76,7 +80,7 @@ test.describe('the network is cut by hand', () => {
     await expect(playground.lastLine).toHaveText('play partition etcd-2 / etcd-1,etcd-3');
   });
 
-  test('one way, by the menu of a link', async ({ playground, page }) => {
+  test("a link's menu cuts it in one direction", async ({ playground, page }) => {
     await playground.open();
     const { x, y } = await spotOnLink(playground, 'etcd-1', 'etcd-2');
     await page.mouse.click(x, y);
@@ -84,7 +88,7 @@ test.describe('the network is cut by hand', () => {
     await expect(playground.lastLine).toHaveText('play link etcd-1 > etcd-2 --cut');
   });
 
-  test('slowed down by pulling a link aside', async ({ playground }) => {
+  test('dragging a link sideways adds latency', async ({ playground }) => {
     await playground.open();
     const at = await spotOnLink(playground, 'etcd-3', 'etcd-2');
     await draw(playground, [at, { x: at.x, y: at.y - 40 }]);
@@ -93,7 +97,7 @@ test.describe('the network is cut by hand', () => {
 });
 
 test.describe('menus and commands', () => {
-  test('a menu opens by the keyboard, is walked through, shows its line and closes', async ({
+  test("a member's menu works by keyboard, previews the command and restores focus on close", async ({
     playground,
     page,
   }) => {
@@ -117,7 +121,10 @@ test.describe('menus and commands', () => {
     await expect(playground.member('etcd-2')).toBeFocused();
   });
 
-  test('the palette finds a situation and a typed line', async ({ playground, page }) => {
+  test('the command palette runs a fault preset and a typed command', async ({
+    playground,
+    page,
+  }) => {
     await playground.open();
     await page.keyboard.press('Control+k');
     await page.getByRole('combobox', { name: 'Commands' }).fill('isolate the leader');
@@ -132,7 +139,7 @@ test.describe('menus and commands', () => {
     await expect(playground.lastLine).toHaveText('play heal');
   });
 
-  test('a situation is chosen from the menu of the cluster', async ({ playground, page }) => {
+  test('the Actions menu applies a fault preset', async ({ playground, page }) => {
     await playground.open();
     await page.getByRole('button', { name: 'Actions' }).click();
     await page.getByRole('menuitem', { name: 'Ready-made faults…' }).click();
@@ -143,7 +150,10 @@ test.describe('menus and commands', () => {
     await expect(page.getByText('every link: 5ms..60ms, loss 10%')).toBeVisible();
   });
 
-  test('what was done last is undone, and can be gone back to', async ({ playground, page }) => {
+  test('Ctrl-Z undoes the last action and keeps the original branch', async ({
+    playground,
+    page,
+  }) => {
     await playground.open();
     const { leader } = await playground.waitForLeader();
     await playground.toMember(leader, 'Kill');
@@ -156,8 +166,8 @@ test.describe('menus and commands', () => {
   });
 });
 
-test.describe('time', () => {
-  test('an instant is bookmarked, named and gone to; it survives a reload', async ({
+test.describe('time controls', () => {
+  test('a bookmark can be added, visited and renamed, and survives a reload', async ({
     playground,
     page,
   }) => {
@@ -180,7 +190,10 @@ test.describe('time', () => {
     await expect(page.getByRole('button', { name: 'Go to calm' })).toBeVisible({ timeout: 20_000 });
   });
 
-  test('steps of one state change go forth and back by as much', async ({ playground, page }) => {
+  test('stepping forward and backward by one state change visits the same states', async ({
+    playground,
+    page,
+  }) => {
     // Seed 7, just before its first election.
     await page.goto(`./#${standingLink(newRunSpec(7, defaultRunOptions()), 500_000, {})}`);
     await expect.poll(() => playground.seconds(), { timeout: 60_000 }).toBe(0.5);
@@ -215,7 +228,10 @@ test.describe('time', () => {
     }
   });
 
-  test('a breakpoint stops time when its condition comes to hold', async ({ playground, page }) => {
+  test('a breakpoint pauses the run when its condition becomes true', async ({
+    playground,
+    page,
+  }) => {
     await playground.open();
     await page.getByRole('button', { name: 'Breakpoints' }).click();
     const dialog = page.getByRole('dialog');
@@ -235,7 +251,7 @@ test.describe('time', () => {
 });
 
 test.describe('history', () => {
-  test('the space-time diagram is searched, zoomed and moved, and a message in it can be chosen', async ({
+  test('the space-time diagram supports search, zoom, panning and message selection', async ({
     playground,
     page,
   }) => {
@@ -256,8 +272,8 @@ test.describe('history', () => {
     await page.getByLabel('Messages shown').selectOption({ label: 'clients' });
     await expect.poll(() => diagram.locator('.flight-append:not(.flight-other)').count()).toBe(0);
 
-    // Choose before zooming in, which may leave only the idle time between the put and the pause in view.
-    // Lines overlap, so click one that is on top at its midpoint.
+    // Select before zooming in, which may leave only the idle time between the put and the pause in
+    // view. Lines overlap, so click one that is on top at its midpoint.
     await playground.drawn();
     const target = await diagram.evaluate((root) =>
       [...root.querySelectorAll('.flight-hit')]
@@ -278,7 +294,7 @@ test.describe('history', () => {
     await expect(diagram.locator('.flight-selected')).toHaveAttribute('data-flight', target.id);
 
     const label = (): Promise<string | null> => diagram.getByRole('img').getAttribute('aria-label');
-    // All of a short run is seen at first, and then there is nowhere to go.
+    // A short run fits in the initial view, so zoom in before panning.
     const whole = await label();
     await diagram.focus();
     for (let n = 0; n < 3; n++) await page.keyboard.press('+');
@@ -293,7 +309,7 @@ test.describe('history', () => {
     await expect.poll(label).not.toBe(first);
   });
 
-  test('a long log is scrolled back to entries that no frame carries', async ({
+  test('scrolling a long log loads older entries that are not in the frame', async ({
     playground,
     page,
   }) => {
@@ -319,13 +335,13 @@ test.describe('history', () => {
   });
 });
 
-test.describe('without sight of the stage', () => {
-  test('the ring is a table with the same actions, and what happens is told', async ({
+test.describe('accessible alternatives', () => {
+  test("the table view offers the ring's actions, and events are announced", async ({
     playground,
     page,
   }) => {
     await playground.open();
-    // So that nothing else happens of which the newest few sentences would be told instead.
+    // Pause so that newer events do not displace the expected announcement.
     await playground.pause();
     await page.keyboard.press('a');
     const table = page.getByRole('region', { name: 'The ring as a table' });
@@ -340,7 +356,10 @@ test.describe('without sight of the stage', () => {
     });
   });
 
-  test('panels are resized with the keys, and stay so', async ({ playground, page }) => {
+  test('panels can be resized by keyboard and keep their size after a reload', async ({
+    playground,
+    page,
+  }) => {
     await playground.open();
     await playground.openPanel('Details');
     const splitter = page.getByRole('separator', { name: 'Width of the side panels' });

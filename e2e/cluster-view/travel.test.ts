@@ -4,7 +4,7 @@ import { standingLink } from '../support/standing-link.ts';
 
 test.use(FULL_MOTION);
 
-/** Drags the tape to a share of its width. */
+/** Drags the timeline to a fraction of its width. */
 async function dragTo(playground: Playground, share: number): Promise<void> {
   const box = await playground.timeline.boundingBox();
   if (box === null) throw new Error('the tape is not there');
@@ -15,9 +15,12 @@ async function dragTo(playground: Playground, share: number): Promise<void> {
   await playground.page.mouse.up();
 }
 
-/** Going back in time as a visitor does it. */
-test.describe('the past', () => {
-  test('is looked at by dragging the tape, and left again', async ({ playground, page }) => {
+/** Tests for rewinding through the UI. */
+test.describe('time travel', () => {
+  test('rewinds when the timeline is dragged, then returns to the present', async ({
+    playground,
+    page,
+  }) => {
     await playground.open();
     const first = await playground.waitForLeader();
     await playground.toMember(first.leader, 'Kill');
@@ -36,10 +39,7 @@ test.describe('the past', () => {
     await expect.poll(() => playground.seconds()).toBe(head);
   });
 
-  test('is walked through with the keyboard, in steps that go both ways', async ({
-    playground,
-    page,
-  }) => {
+  test('steps backward and forward by keyboard', async ({ playground, page }) => {
     await playground.open();
     await expect.poll(() => playground.seconds(), { timeout: 20_000 }).toBeGreaterThan(2);
     await playground.pause();
@@ -57,7 +57,7 @@ test.describe('the past', () => {
     );
   });
 
-  test('is changed by acting in it: a branch begins, the old one is kept, also over a reload', async ({
+  test('starts a new branch on an action in the past and keeps the original across a reload', async ({
     playground,
     page,
   }) => {
@@ -87,7 +87,7 @@ test.describe('the past', () => {
     await expect(playground.output).toContainText(/print-value-only\s*one/);
   });
 
-  test('of a link is changed, and the way back to its branch leads to the instant that was shared', async ({
+  test("returns to the shared time when switching back to a link's original branch", async ({
     playground,
     page,
   }) => {

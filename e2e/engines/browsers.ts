@@ -1,4 +1,4 @@
-/** The three engines, each as one that opens an address. */
+/** Launchers for the three browser engines. */
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,16 +9,19 @@ import { DEBIAN_PACKAGES } from '../../tools/install/extras.mjs';
 import { openFirefox } from './firefox.ts';
 import { openWebkit } from './webkit.ts';
 
-/** Starts a browser on an address; gives what ends it. */
+/** Launches a browser at a URL and returns a function that closes it. */
 export type OpenBrowser = (address: string) => Promise<() => Promise<void>>;
 
 export interface Engine {
   readonly name: string;
-  /** Finds the browser without installing anything. @throws Error saying why there is none */
+  /**
+   * Finds the browser without installing anything.
+   * @throws Error if the browser is unavailable, with the reason
+   */
   readonly find: () => Promise<OpenBrowser>;
 }
 
-/** By Playwright, with a profile as a visitor has one. */
+/** Launches through Playwright with a persistent profile, like a real user's. */
 const byPlaywright =
   (
     type: BrowserType,

@@ -2,7 +2,7 @@ import { test } from '@playwright/test';
 import { ENGINES, type OpenBrowser } from './browsers.ts';
 import { openJourneyServer, type JourneyServer, type Told } from './journey-server.ts';
 
-/** A browser that has not shown the first page by then hangs. */
+/** A browser that has not loaded the first page within this time is considered hung. */
 const START_MILLIS = 90_000;
 
 let server: JourneyServer;
@@ -11,7 +11,10 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => server.close());
 
-/** Goes on the journey in a browser. @returns false if that hung */
+/**
+ * Runs the user journey in a browser.
+ * @returns false if the browser failed to start
+ */
 async function travel(open: OpenBrowser, tell: (line: string) => void): Promise<boolean> {
   let close: (() => Promise<void>) | undefined;
   let hear = (_told: Told): void => undefined;
@@ -38,9 +41,9 @@ async function travel(open: OpenBrowser, tell: (line: string) => void): Promise<
   }
 }
 
-test.describe('the main journey', () => {
+test.describe('main user journey', () => {
   for (const { name, find } of ENGINES) {
-    test(`in ${name}: leader, put, kill, cut, heal, terminal, link, layouts, and coming back`, async () => {
+    test(`works in ${name}: election, put, kill, partition, heal, terminal, link, layouts and back navigation`, async () => {
       let open: OpenBrowser | undefined;
       let missing = '';
       try {
@@ -53,7 +56,8 @@ test.describe('the main journey', () => {
       const tell = (line: string): void => console.log(`${name}: ${line}`);
       for (let left = 3; left > 0; left--) {
         if (await travel(open, tell)) return;
-        // A browser that never starts says nothing about the site. A journey that fails is not repeated.
+        // Retry only when the browser fails to start, which is not the site's fault. A failed
+        // journey is not retried.
         test.info().annotations.push({
           type: 'notice',
           description: `${name} did not start and was launched again.`,

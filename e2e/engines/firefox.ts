@@ -1,14 +1,14 @@
-/** Debian's Firefox without any remote protocol: driven by WebDriver BiDi it sometimes hangs as it starts. */
+/**
+ * Launches Debian's Firefox without a remote protocol, because it sometimes hangs on startup under
+ * WebDriver BiDi.
+ */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { start } from './process.ts';
 import type { OpenBrowser } from './browsers.ts';
 
-/**
- * Nothing is shown first, and nothing is asked of the network but this machine: all else goes to a proxy that is not
- * there.
- */
+/** Skips first-run pages and blocks non-local traffic by sending it to a nonexistent proxy. */
 const PREFERENCES = {
   'browser.aboutwelcome.enabled': false,
   'browser.shell.checkDefaultBrowser': false,

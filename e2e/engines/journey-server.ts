@@ -1,4 +1,4 @@
-/** Serves the built site and the journey's page from one origin, and hears how the journeys go. */
+/** Serves the built site and the journey page from one origin, and collects progress reports. */
 import { createServer, type IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
@@ -6,21 +6,25 @@ import { build } from 'vite';
 import { filesOf } from '../../tools/serve-site.mjs';
 import { ROOT } from '../../tools/setup.mjs';
 
-/** What the journey's page posts. */
+/** A progress report posted by the journey page. */
 export type Told =
   | { readonly type: 'step'; readonly name: string; readonly millis?: number | undefined }
   | { readonly type: 'done' }
   | { readonly type: 'failed'; readonly message: string };
 
 export interface JourneyServer {
-  /** The address of a journey of its own. @param hear what its page posts */
+  /**
+   * Registers a new journey and returns its URL.
+   * @param hear called with each report that the page posts
+   */
   begin(hear: (told: Told) => void): string;
   close(): void;
 }
 
 async function textOf(request: IncomingMessage): Promise<string> {
   const parts: Buffer[] = [];
-  for await (const part of request) parts.push(part as Buffer); // a request without an encoding gives buffers
+  // With no encoding set, the chunks are Buffers.
+  for await (const part of request) parts.push(part as Buffer);
   return Buffer.concat(parts).toString('utf8');
 }
 
@@ -41,13 +45,14 @@ export async function openJourneyServer(): Promise<JourneyServer> {
     const { pathname, searchParams } = new URL(request.url ?? '/', 'http://stand');
     if (request.method === 'POST' && pathname === '/journey/told') {
       void textOf(request).then((text) => {
-        heard.get(searchParams.get('journey') ?? '')?.(JSON.parse(text) as Told); // our own page wrote it
+        // Posted by our own test page.
+        heard.get(searchParams.get('journey') ?? '')?.(JSON.parse(text) as Told);
         response.writeHead(204).end();
       });
     } else (pathname.startsWith('/journey/') ? journey : site)(request, response);
   });
   await new Promise<void>((resolve) => void server.listen(0, '127.0.0.1', resolve));
-  const { port } = server.address() as AddressInfo; // it listens on a port
+  const { port } = server.address() as AddressInfo; // A TCP server's address is an AddressInfo.
   return {
     begin: (hear) => {
       const id = String(heard.size + 1);

@@ -1,6 +1,9 @@
 import { defineConfig } from '@playwright/test';
 
-/** The main journey in all engines, against the built site; each test starts its own browser. */
+/**
+ * Runs the main user journey against the built site in every engine. Each test launches its own
+ * browser.
+ */
 export default defineConfig({
   testDir: '.',
   outputDir: '../../test-results/engines',

@@ -1,4 +1,4 @@
-/** A program that a journey needs, and the end of it with all that it started. */
+/** A helper process, with a function that kills it and its descendants. */
 import { spawn, type ChildProcess, type StdioOptions } from 'node:child_process';
 
 export interface Started {
@@ -6,7 +6,7 @@ export interface Started {
   readonly end: () => Promise<void>;
 }
 
-/** Starts a program in a group of its own. */
+/** Starts a program in its own process group. */
 export function start(
   command: string,
   args: readonly string[],
@@ -22,10 +22,10 @@ export function start(
     try {
       if (child.pid !== undefined) process.kill(-child.pid, 'SIGKILL');
     } catch {
-      // All of it has ended.
+      // The process group has already exited.
     }
   };
-  // A test that takes too long is left before it has ended what it started.
+  // A test that times out is abandoned before it can clean up.
   process.once('exit', kill);
   const ended = new Promise<void>((resolve) => {
     child.once('exit', () => resolve());

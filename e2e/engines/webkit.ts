@@ -1,4 +1,4 @@
-/** Debian's WebKitGTK: its small browser on a screen that nobody sees, driven by plain WebDriver calls. */
+/** Runs Debian's WebKitGTK MiniBrowser on a virtual display, using plain WebDriver calls. */
 import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -10,7 +10,7 @@ const CALL_MILLIS = 60_000;
 async function freePort(): Promise<number> {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
-  const { port } = server.address() as AddressInfo; // it listens on a port
+  const { port } = server.address() as AddressInfo; // A TCP server's address is an AddressInfo.
   server.close();
   await once(server, 'close');
   return port;
@@ -22,12 +22,13 @@ async function call(address: string, body: unknown): Promise<unknown> {
     body: JSON.stringify(body),
     signal: AbortSignal.timeout(CALL_MILLIS),
   });
-  const answer = (await response.json()) as { readonly value: unknown }; // as WebDriver says
+  // Response shape from the WebDriver spec.
+  const answer = (await response.json()) as { readonly value: unknown };
   if (!response.ok) throw new Error(`WebDriver: ${JSON.stringify(answer.value)}`);
   return answer.value;
 }
 
-/** Calls until the driver listens. */
+/** Polls until the driver is listening. */
 async function ready(address: string): Promise<void> {
   for (let waited = 0; waited < CALL_MILLIS; waited += 100) {
     const answer = await fetch(`${address}/status`).catch(() => undefined);
@@ -38,7 +39,7 @@ async function ready(address: string): Promise<void> {
 }
 
 export const openWebkit: OpenBrowser = async (address) => {
-  // The screen takes the first free number and says which, on its third channel.
+  // Xvfb picks the first free display number and writes it to file descriptor 3.
   const screen = start(
     '/usr/bin/Xvfb',
     ['-displayfd', '3', '-screen', '0', '1440x900x24', '-nolisten', 'tcp'],
@@ -55,13 +56,13 @@ export const openWebkit: OpenBrowser = async (address) => {
       signal: AbortSignal.timeout(CALL_MILLIS),
     });
     const port = await freePort();
-    // Without a graphics card, imitating one takes more than all the rest.
+    // Without a GPU, emulating one costs more than everything else combined.
     const env = {
       DISPLAY: `:${String(said[0]).trim()}`,
       WEBKIT_DISABLE_COMPOSITING_MODE: '1',
       WEBKIT_SKIA_ENABLE_CPU_RENDERING: '1',
     };
-    // Its output goes nowhere: the driver waits when nobody reads it.
+    // Discard the driver's output, since it blocks if the output is not read.
     ends.push(
       start('/usr/bin/WebKitWebDriver', ['--host=127.0.0.1', `--port=${port}`], { env }).end,
     );
@@ -69,7 +70,7 @@ export const openWebkit: OpenBrowser = async (address) => {
     await ready(driver);
     const session = (await call(`${driver}/session`, { capabilities: {} })) as {
       readonly sessionId: string;
-    }; // as WebDriver says
+    }; // Response shape from the WebDriver spec.
     await call(`${driver}/session/${session.sessionId}/url`, { url: address });
     return close;
   } catch (error) {

@@ -1,4 +1,7 @@
-/** The harness's page: hands requests to a worker that plays the runs, as the playground's page has a conductor. */
+/**
+ * The harness page. Forwards requests to a worker that runs the simulation, as the playground does
+ * with its simulation worker.
+ */
 import type { HarnessAnswer, HarnessRequest } from './requests.ts';
 
 declare global {

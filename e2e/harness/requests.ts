@@ -1,17 +1,17 @@
-/** What the tests ask of the harness: runs with members in workers, without the page around them. */
+/** A request to the harness, which runs members in workers without the UI. */
 
 import type { LoadBench, LoadBenchOptions } from '#runtime/workers/bench-load.ts';
 import type { ContractReport } from '#runtime/workers/contract.ts';
 
 export type HarnessRequest =
-  /** Plays a scenario file as fast as possible. */
+  /** Runs a scenario file as fast as possible. */
   | { readonly type: 'scenario'; readonly text: string }
   /**
-   * Requests per second of closed-loop clients; `workers`: each member in one of its own, else all in one, as at the
-   * fastest pace.
+   * Measures requests per second with closed-loop clients. With `workers`, each member has its own
+   * worker. Otherwise they share one, as they do at maximum speed.
    */
   | { readonly type: 'load'; readonly workers: boolean; readonly options: LoadBenchOptions }
-  /** Holds members in workers to the contract of hosts. */
+  /** Runs the member host contract tests against members in workers. */
   | { readonly type: 'contract' };
 
 export interface ScenarioAnswer {
@@ -20,7 +20,7 @@ export interface ScenarioAnswer {
   readonly failure: string | undefined;
 }
 
-/** The answer to a request of a type. */
+/** The result type for each request type. */
 export interface HarnessAnswers {
   readonly scenario: ScenarioAnswer;
   readonly load: LoadBench;

@@ -1,4 +1,4 @@
-/** Plays runs with each member in a worker of its own: the world of the page without the page. */
+/** Runs the simulator with one worker per member, as the playground does, but without the UI. */
 import { benchLoad, type LoadBench } from '#runtime/workers/bench-load.ts';
 import { playContract, type ContractReport } from '#runtime/workers/contract.ts';
 import { inWorkers } from '#runtime/testing/in-workers.ts';
@@ -19,7 +19,10 @@ const createHost = (): MemberHost =>
     () => new Promise((resolve) => environment.after(10, resolve)),
   );
 
-/** Members of one instant work in parallel; their results are taken in the order of the members. */
+/**
+ * Handles a driver request. Members work in parallel within a step, and their results are collected
+ * in member order.
+ */
 async function supplyFor(demand: DriverRequest, host: MemberHost): Promise<DriverResponse> {
   switch (demand.type) {
     case 'reset':

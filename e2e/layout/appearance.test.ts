@@ -2,23 +2,23 @@ import type { Locator, Page } from '@playwright/test';
 import { findings, findingsInBothThemes } from '../support/access.ts';
 import { expect, test, type Playground } from '../support/playground.ts';
 
-/** The lower edge of what is seen, px; Infinity while it is not there. */
+/** Returns the element's bottom edge in px, or Infinity if it is not visible. */
 async function endOf(what: Locator): Promise<number> {
   const box = await what.boundingBox();
   return box === null ? Infinity : box.y + box.height;
 }
 
-/** The right edge, px; Infinity while it is not there. */
+/** Returns the element's right edge in px, or Infinity if it is not visible. */
 async function rightOf(what: Locator): Promise<number> {
   const box = await what.boundingBox();
   return box === null ? Infinity : box.x + box.width;
 }
 
-/** How much wider than its window the page is, px. */
+/** Returns the page's horizontal overflow in px. */
 const tooWide = async (page: Page): Promise<number> =>
   page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
 
-/** States of the page, and how a visitor comes to each. */
+/** Page states to test, each with the steps to reach it. */
 const STATES: readonly (readonly [string, (playground: Playground) => Promise<void>])[] = [
   ['at first sight', async () => undefined],
   [
@@ -105,7 +105,7 @@ const STATES: readonly (readonly [string, (playground: Playground) => Promise<vo
 
 test.describe('accessibility', () => {
   for (const [state, prepare] of STATES) {
-    test(`axe finds nothing ${state}`, async ({ playground, page }) => {
+    test(`axe finds no violations ${state}`, async ({ playground, page }) => {
       await playground.open();
       await prepare(playground);
       await playground.pause();
@@ -113,7 +113,7 @@ test.describe('accessibility', () => {
     });
   }
 
-  test('axe finds nothing in dialogs', async ({ playground, page }) => {
+  test('axe finds no violations in dialogs', async ({ playground, page }) => {
     await playground.open();
     await playground.pause();
     for (const open of [
@@ -125,14 +125,14 @@ test.describe('accessibility', () => {
     ]) {
       await open();
       await expect(page.getByRole('dialog')).toBeVisible();
-      // What is below cannot be reached meanwhile, and has tests of its own.
+      // The page behind the dialog is unreachable and is tested separately.
       expect(await findingsInBothThemes(page, '[role=dialog], dialog')).toEqual([]);
       await page.keyboard.press('Escape');
       await expect(page.getByRole('dialog')).toBeHidden();
     }
   });
 
-  test('the page speaks Chinese', async ({ playground, page }) => {
+  test('the page switches to Chinese and remains accessible', async ({ playground, page }) => {
     await playground.open();
     const heights = (): Promise<readonly number[]> =>
       page
@@ -142,7 +142,7 @@ test.describe('accessibility', () => {
     expect(inEnglish).not.toEqual([]);
     await page.getByRole('button', { name: 'Language: 中文' }).click();
     await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
-    // Higher ones lose their lower edge to their row.
+    // Taller buttons would be clipped by their row.
     expect(await heights()).toEqual(inEnglish);
     await expect(page.getByRole('banner').getByRole('status')).toHaveAttribute(
       'aria-label',
@@ -158,8 +158,8 @@ test.describe('accessibility', () => {
   });
 });
 
-test.describe('every size', () => {
-  test('stage, headline and tape are seen without scrolling sideways', async ({
+test.describe('responsive layout', () => {
+  test('the cluster view, headline and timeline are visible without horizontal scrolling', async ({
     playground,
     page,
   }) => {
@@ -180,7 +180,7 @@ test.describe('every size', () => {
     }
   });
 
-  test('a small phone scrolls in one direction', async ({ playground, page }) => {
+  test('a small phone has no horizontal overflow', async ({ playground, page }) => {
     await page.setViewportSize({ width: 320, height: 640 });
     await playground.open();
     await playground.openPanel('Details');
@@ -198,7 +198,10 @@ test.describe('every size', () => {
     }
   });
 
-  test('on 1024 × 768 stage, log and terminal are seen at once', async ({ playground, page }) => {
+  test('the cluster view, log and terminal are all visible at 1024 × 768', async ({
+    playground,
+    page,
+  }) => {
     await page.setViewportSize({ width: 1024, height: 768 });
     await playground.open();
     await playground.openPanel('Terminal');
@@ -206,7 +209,7 @@ test.describe('every size', () => {
     for (const name of ['Stage', 'Log', 'Terminal', 'Time']) {
       await expect(page.getByRole('region', { name, exact: true })).toBeInViewport({ ratio: 1 });
     }
-    // Nor does one lie behind the tape.
+    // The log must not extend behind the timeline.
     const tape = async (): Promise<number> =>
       (await page.getByRole('region', { name: 'Time' }).boundingBox())?.y ?? 0;
     await expect
@@ -217,7 +220,7 @@ test.describe('every size', () => {
       .toBeLessThanOrEqual(0);
   });
 
-  test('on 1024 × 768 the request form is whole beside the log and the details', async ({
+  test('the request form is fully visible next to the log and details at 1024 × 768', async ({
     playground,
     page,
   }) => {
@@ -227,7 +230,7 @@ test.describe('every size', () => {
     await expect(playground.answers).toContainText('OK');
     await playground.openPanel('Log');
     await playground.openPanel('Details');
-    // Nothing lies over it, and no card cuts it off.
+    // It must not be covered or clipped by a card.
     const hint = page.getByRole('region', { name: 'What to do next' });
     for (const part of [playground.requestForm, playground.answers]) {
       await expect(part).toBeInViewport({ ratio: 1 });
@@ -241,7 +244,10 @@ test.describe('every size', () => {
       });
   });
 
-  test('the stage has at least 60 % of the first sight', async ({ playground, page }) => {
+  test('the cluster view fills at least 60% of the initial screen', async ({
+    playground,
+    page,
+  }) => {
     await playground.open();
     const share = async (): Promise<number> => {
       const box = await page.getByRole('region', { name: 'Stage' }).boundingBox();
@@ -251,7 +257,7 @@ test.describe('every size', () => {
   });
 });
 
-test('the theme follows the system until the visitor chooses one', async ({ page, playground }) => {
+test('the theme follows the system until the user chooses one', async ({ page, playground }) => {
   await page.goto('./');
   const root = page.locator('html');
   await expect(root).toHaveAttribute('data-theme', 'light');

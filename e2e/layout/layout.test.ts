@@ -1,6 +1,6 @@
 /**
- * Nothing is cut off or covered, whatever is open, in both languages: a walk over the sizes of windows, by geometry
- * (geometry.ts). One page for each size stays open, and time stands in it.
+ * Checks that nothing is clipped or covered across window sizes, panel combinations and both
+ * languages (see geometry.ts). Each size uses one page with a paused run.
  */
 import type { Page } from '@playwright/test';
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
@@ -21,10 +21,10 @@ const SIZES = [
   [844, 390],
   [320, 640],
 ] as const;
-/** Keys of the panels that are open together. */
+/** Panel combinations to test, as shortcut keys. */
 const OPEN = ['', 'l', 'n', 'ln', 'e', 't', 'lnt', 'lnet', 'v', 'a'] as const;
 
-/** Standing still after three writes. */
+/** Returns a link to a run paused after three writes. */
 function standing(nodes: number): string {
   const commands = [1, 2, 3].map((at) =>
     etcdctlAt(at * 500_000, 'put', `/registry/pods/default/web-${at}`, 'running'),
@@ -47,7 +47,7 @@ async function open(page: Page, link: string, query = ''): Promise<void> {
 
 async function press(page: Page, keys: string): Promise<void> {
   for (const key of keys) {
-    // What is typed into a field is no key of the page.
+    // Shortcuts are ignored while a field has focus.
     await page.evaluate(() =>
       document.activeElement instanceof HTMLElement ? document.activeElement.blur() : undefined,
     );
@@ -55,13 +55,19 @@ async function press(page: Page, keys: string): Promise<void> {
   }
 }
 
-/** On a small page one panel closes another: by keys alone one does not come back to where one was. */
+/**
+ * Closes all panels. On small screens opening one panel closes another, so repeating the shortcuts
+ * would not restore the layout.
+ */
 async function closePanels(page: Page): Promise<void> {
   const open = page.locator('.panel-buttons [aria-pressed="true"]');
   while ((await open.count()) > 0) await open.first().click();
 }
 
-/** The page comes to be without faults: a panel may still be loaded, and a drawing follows its new size. */
+/**
+ * Polls until the layout has no defects. A panel may still be loading, or a drawing may still be
+ * resizing.
+ */
 async function expectNoFaults(page: Page, what: string): Promise<void> {
   await expect.poll(async () => findFaults(page), { message: what, timeout: 20_000 }).toEqual([]);
 }
@@ -70,7 +76,7 @@ for (const [width, height] of SIZES) {
   test.describe(`${width} × ${height}`, () => {
     test.use({ viewport: { width, height } });
 
-    test('everything can be reached and read, and nothing moves when something is told', async ({
+    test('all content is reachable and readable, and a notice causes no layout shift', async ({
       page,
     }) => {
       await open(page, FEW);
@@ -78,7 +84,7 @@ for (const [width, height] of SIZES) {
         for (const keys of OPEN) {
           await press(page, keys);
           await expectNoFaults(page, `${language}, open: ${keys}`);
-          // A phone has its legend in the help.
+          // On phones, the legend is in the help dialog.
           if (width > 1000 && !/[va]/.test(keys))
             await expect(page.locator('.cluster-view-top > .legend'), keys).toBeInViewport({
               ratio: 1,
@@ -102,10 +108,7 @@ for (const [width, height] of SIZES) {
   });
 }
 
-test('a window that is made low shows the whole ring and the log of every member', async ({
-  page,
-  playground,
-}) => {
+test("a short window shows the whole ring and every member's log", async ({ page, playground }) => {
   await playground.openCluster(7);
   await playground.openPanel('Log');
   await page.setViewportSize({ width: 1280, height: 600 });
@@ -113,7 +116,7 @@ test('a window that is made low shows the whole ring and the log of every member
   await expect(page.getByRole('region', { name: 'Stage' })).toBeInViewport({ ratio: 1 });
 });
 
-test('the safety panel, a typed line and the card of a member fit a low window', async ({
+test('the safety panel, a long command and the member card fit a short window', async ({
   page,
   playground,
 }) => {
@@ -138,9 +141,10 @@ test('the safety panel, a typed line and the card of a member fit a low window',
   await expect(page.locator('.member-card')).toBeInViewport({ ratio: 1 });
 });
 
-test('on a phone each hint leads to where its result is', async ({ page, playground }) => {
+test('on a phone, each hint scrolls its result into view', async ({ page, playground }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  // Its leader is etcd-3, so the line of a put names an endpoint and takes two rows.
+  // With this seed etcd-3 is the leader, so the put command includes an endpoint and wraps to two
+  // lines.
   await playground.openCluster(7);
   const next = page.getByRole('region', { name: 'What to do next' });
   await next.getByRole('button', { name: 'Not now' }).click();
@@ -158,7 +162,7 @@ const PROJECTORS = [
   [1024, 768],
   [1440, 900],
 ] as const;
-/** The first is the size that “Share” proposes. */
+/** Embed sizes. The first is the one that the Share dialog suggests. */
 const FRAMES = [
   [800, 520],
   [800, 600],
@@ -167,7 +171,7 @@ const FRAMES = [
   [360, 520],
 ] as const;
 
-/** Opens each in each size, and closes it again. */
+/** Opens and closes each panel at each size, checking the layout. */
 async function walk(
   page: Page,
   sizes: readonly (readonly [number, number])[],
@@ -186,7 +190,9 @@ async function walk(
 }
 
 for (const [members, link] of Object.entries({ three: FEW, five: MANY })) {
-  test(`a room sees the whole ring of ${members}, whatever else is open`, async ({ page }) => {
+  test(`presentation mode shows the whole ring of ${members} members with any panel open`, async ({
+    page,
+  }) => {
     await open(page, link);
     await press(page, 'w');
     await expect(page.locator('.presentation-leave')).toBeVisible();
@@ -201,18 +207,13 @@ for (const [members, link] of Object.entries({ three: FEW, five: MANY })) {
     await walk(page, PROJECTORS, {});
   });
 
-  test(`inside another page the whole ring of ${members} is seen, whatever its size`, async ({
-    page,
-  }) => {
+  test(`an embed shows the whole ring of ${members} members at any size`, async ({ page }) => {
     await open(page, link, '?embed');
     await walk(page, FRAMES, { n: '.request-form' });
   });
 }
 
-test('a room that asks why sees the answer in the place of the terminal', async ({
-  page,
-  playground,
-}) => {
+test('in presentation mode, an explanation replaces the terminal', async ({ page, playground }) => {
   await open(page, FEW);
   await press(page, 'wt');
   await expect(playground.terminal).toBeVisible();
@@ -226,7 +227,7 @@ for (const [scenario, part] of Object.entries({
   'two-leaders': '.cut',
   'log-truncated': '.log-card',
 })) {
-  test(`a room sees every member of the scenario ${scenario} with its name, beside what is said of it`, async ({
+  test(`presentation mode shows every member's name next to the text of scenario ${scenario}`, async ({
     page,
   }) => {
     await page.goto(`./?lesson=${scenario}&beat=2`);

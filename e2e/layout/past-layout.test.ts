@@ -1,7 +1,7 @@
 /**
- * The page while an instant of the past is looked at, on the screens that have least room: nothing of the row under the
- * stage lies under the tape, nothing is cut off, everything that is touched is large enough, and the way back is there.
- * Nothing moves when the past is entered.
+ * Layout tests for viewing the past on small screens. The timeline must not cover the row below the
+ * cluster view, nothing may be clipped, touch targets must be large enough, and the button back to
+ * the present must be visible. Entering the past must not shift the layout.
  */
 import type { Locator, Page } from '@playwright/test';
 import { defaultRunOptions, newRunSpec, runToFragment } from '../support/engine.ts';
@@ -42,18 +42,18 @@ const boxOf = async (
   readonly height: number;
 }> => (await locator.boundingBox()) ?? { x: 0, y: 0, width: 0, height: 0 };
 
-/** Half a pixel is rounding. */
+/** Allow half a pixel for rounding. */
 const ROUNDING = 0.5;
 
 /**
- * Its leader is elected within the first second and stays: what the page says of it does not change from one step to
- * the next.
+ * A run that elects a stable leader in its first second, so the status text does not change between
+ * steps.
  */
 const CALM = runToFragment(newRunSpec(7, { ...defaultRunOptions(), nodes: 3 }));
 
 /**
- * A run that stands still a moment before its end, so that the past is one key away. By classes: the page speaks
- * another language in some of these.
+ * Opens a paused run, one keypress away from the past. Uses class selectors because some tests run
+ * in Chinese.
  */
 async function openPaused(page: Page): Promise<void> {
   await page.goto(`./#${CALM}`);
@@ -82,7 +82,7 @@ async function lookBack(page: Page): Promise<void> {
 }
 
 async function expectNothingCovered(page: Page, buttons: readonly string[]): Promise<void> {
-  // A panel that opens may still be loaded.
+  // A newly opened panel may still be loading.
   await expect(async () => {
     const tape = await boxOf(page.locator('.timeline-card'));
     for (const name of buttons) {
@@ -112,7 +112,7 @@ async function expectWayBack(page: Page, present: string): Promise<void> {
   expect(box.height).toBeGreaterThanOrEqual(44 - ROUNDING);
   expect(box.width).toBeGreaterThanOrEqual(44);
   expect(box.x + box.width).toBeLessThanOrEqual(tape.x + tape.width);
-  // The time that is shown is not cut off.
+  // The displayed time must not be clipped.
   const [row, time] = [
     await boxOf(page.locator('.past-bar p').first()),
     await boxOf(page.locator('.past-bar strong').first()),
@@ -133,7 +133,7 @@ for (const { language, locale, colorScheme, buttons, present } of LOOKS) {
         isMobile: true,
       });
 
-      test('shows the past without hiding or moving anything, whatever panel is open', async ({
+      test('shows the past without hiding or moving anything, with any panel open', async ({
         page,
       }) => {
         await openPaused(page);
@@ -147,14 +147,14 @@ for (const { language, locale, colorScheme, buttons, present } of LOOKS) {
         expect(await boxOf(page.locator('.cluster-view-card'))).toEqual(stage);
         expect(await boxOf(page.locator('.timeline-card'))).toEqual(tape);
         await expectNoSideways(page);
-        // One panel at a time, between its buttons and the tape.
+        // One panel is open at a time, between the panel buttons and the timeline.
         for (const button of buttons) {
           await page.getByRole('button', { name: button, exact: true, pressed: false }).click();
           const panel = page.locator(button === buttons[0] ? '.log-card' : '.side > .card');
           await expect(panel).toHaveCount(1);
           await expect(panel).toBeInViewport();
           await expectNoSideways(page);
-          // The last line of the page can be scrolled clear of the tape.
+          // The bottom of the page can be scrolled clear of the timeline.
           await expect
             .poll(async () => {
               await page.evaluate(() => {
@@ -180,7 +180,7 @@ for (const { language, locale, colorScheme, buttons, present } of LOOKS) {
       isMobile: true,
     });
 
-    test('shows the past beside all panels', async ({ page }) => {
+    test('shows the past with all panels open', async ({ page }) => {
       await openPaused(page);
       await lookBack(page);
       for (const button of buttons)
@@ -203,7 +203,7 @@ for (const { language, locale, colorScheme, buttons, present } of LOOKS) {
   });
 }
 
-test('a phone that has branches still shows the buttons of the panels', async ({
+test('the panel buttons stay visible on a phone when the run has branches', async ({
   page,
   playground,
 }: {

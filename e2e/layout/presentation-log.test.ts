@@ -1,4 +1,4 @@
-/** The log in presentation mode: a room reads at most eight columns of it, however wide the projector is. */
+/** In presentation mode, the log shows at most eight columns regardless of screen width. */
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
 import { expect, test } from '../support/playground.ts';
 import { etcdctlAt, standingLink } from '../support/standing-link.ts';
@@ -22,7 +22,7 @@ for (const [width, height] of [
   [1920, 1080],
   [3840, 2160],
 ] as const) {
-  test(`a room that looks at ${width} × ${height} sees at most ${COLUMNS_MAX} columns of a long log`, async ({
+  test(`presentation mode at ${width} × ${height} shows at most ${COLUMNS_MAX} columns of a long log`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height });
@@ -37,7 +37,7 @@ for (const [width, height] of [
     await page.getByRole('button', { name: 'Present', exact: true }).click();
     const scroller = page.locator('.log-scroller');
     await expect(scroller).toBeVisible();
-    /** Numbers of the columns of which more than half is seen. */
+    /** Returns the indexes of the columns that are more than half visible. */
     const seen = async (): Promise<readonly string[]> =>
       scroller.evaluate((element) => {
         const box = element.getBoundingClientRect();
@@ -48,7 +48,7 @@ for (const [width, height] of [
         });
       });
     await expect.poll(async () => (await seen()).length).toBeLessThanOrEqual(COLUMNS_MAX);
-    // The newest ones, and more than one.
+    // Several columns are visible, including the newest.
     await expect.poll(async () => (await seen()).length).toBeGreaterThan(1);
     await expect.poll(async () => Number((await seen()).at(-1))).toBeGreaterThanOrEqual(WRITES);
     expect((await seen()).length).toBeLessThanOrEqual(COLUMNS_MAX);

@@ -1,11 +1,11 @@
-/** The page for a room, and inside another page. */
+/** Tests for presentation and embed modes. */
 import type { Locator } from '@playwright/test';
 import { findings } from '../support/access.ts';
 import { findFaults } from '../support/geometry.ts';
 import { expect, test } from '../support/playground.ts';
 import { FRESH_BROWSER } from '../support/shared-tab.ts';
 
-/** The size of type as it stands on the screen, px. */
+/** Returns the rendered font size in px, including CSS zoom. */
 const typeSize = (locator: Locator): Promise<number> =>
   locator.evaluate(
     (element) =>
@@ -18,10 +18,10 @@ for (const viewport of [
   { width: 1440, height: 900 },
   { width: 1920, height: 1080 },
 ]) {
-  test.describe(`a room that looks at ${viewport.width} × ${viewport.height}`, () => {
+  test.describe(`presentation mode at ${viewport.width} × ${viewport.height}`, () => {
     test.use({ viewport });
 
-    test('reads the sentence, the members and the tape from its last row', async ({
+    test('enlarges the headline, members and timeline to be readable from a distance', async ({
       playground,
       page,
     }) => {
@@ -52,7 +52,7 @@ for (const viewport of [
           typeSize(page.getByRole('region', { name: 'Time' }).locator('text').first()),
         )
         .toBeGreaterThanOrEqual(30);
-      // All members lie on the stage, and nothing scrolls.
+      // All members fit in the cluster view, and nothing scrolls.
       const inside = async (): Promise<boolean> =>
         stage.evaluate((card) => {
           const box = card.getBoundingClientRect();
@@ -66,7 +66,7 @@ for (const viewport of [
             );
           });
         });
-      // The stage is drawn anew once its card has its new size.
+      // The cluster view is redrawn after its card is resized.
       await expect(stage.locator('.member-button')).toHaveCount(3);
       await expect.poll(inside).toBe(true);
       await expect
@@ -79,7 +79,7 @@ for (const viewport of [
   });
 }
 
-test("a presenter's clicker steps through an election, a change at a time", async ({
+test('a presentation clicker steps through an election one state change at a time', async ({
   playground,
   page,
 }) => {
@@ -91,7 +91,7 @@ test("a presenter's clicker steps through an election, a change at a time", asyn
   await page.keyboard.press('k');
   await expect(playground.member(leader)).toHaveAccessibleName(/down/);
   await expect(page.getByLabel('Step size')).toHaveValue('state');
-  // The focus may lie on the tape, which has a use of its own for these keys elsewhere.
+  // The timeline may have focus, and it handles these keys differently outside presentation mode.
   await playground.timeline.focus();
   let presses = 0;
   const ledTerm = async (): Promise<number> =>
@@ -99,7 +99,7 @@ test("a presenter's clicker steps through an election, a change at a time", asyn
       /leads term (\d+)/.exec((await playground.headline.getAttribute('aria-label')) ?? '')?.[1] ??
         0,
     );
-  // One election in a hundred is a split vote, and a later term has the leader.
+  // About one election in a hundred is a split vote, so the leader may come from a later term.
   while ((await ledTerm()) <= term) {
     const before = await playground.seconds();
     await page.keyboard.press('PageDown');
@@ -113,7 +113,7 @@ test("a presenter's clicker steps through an election, a change at a time", asyn
 });
 
 test(
-  'two on one page of a course have a cluster each, and leave it its wheel',
+  'two embeds on one page have separate clusters and do not capture the scroll wheel',
   FRESH_BROWSER,
   async ({ page }) => {
     await page.goto('./');
@@ -151,7 +151,7 @@ test(
   },
 );
 
-test('inside another page only the stage, the sentence and the tape are there, with a cluster of its own', async ({
+test('an embed has its own cluster and shows only the cluster view, headline and timeline', async ({
   page,
 }) => {
   await page.goto('./?embed');
@@ -164,7 +164,7 @@ test('inside another page only the stage, the sentence and the tape are there, w
   expect(await findings(page)).toEqual([]);
 });
 
-test('a room that follows a lesson sees whole what is asked while sides are chosen', async ({
+test('in presentation mode, the lesson prompt stays fully visible while selecting a partition', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 800 });

@@ -1,7 +1,7 @@
-/** The pictures that stand for the site elsewhere: in a tab, on a home screen, beside a link. */
+/** Tests for the site's favicon, home screen icons and link preview image. */
 import { expect, test, type APIRequestContext, type Page } from '@playwright/test';
 
-/** Its size in px, as the browser decodes it. */
+/** Returns the image's decoded size in px. */
 async function sizeOf(
   page: Page,
   address: string,
@@ -24,7 +24,7 @@ async function expectLoads(
   expect(answer.headers()['content-type'], address).toContain(type);
 }
 
-test('every icon that the page names loads, and is as large as it says', async ({
+test('every icon linked from the page loads and has its declared size', async ({
   page,
   request,
 }) => {
@@ -47,7 +47,7 @@ test('every icon that the page names loads, and is as large as it says', async (
   }
 });
 
-test('so does every icon of the manifest, one large enough for a splash screen', async ({
+test('every manifest icon has its declared size, and one is large enough for a splash screen', async ({
   page,
   request,
 }) => {
@@ -58,7 +58,7 @@ test('so does every icon of the manifest, one large enough for a splash screen',
   ).href;
   const { icons } = (await (await request.get(manifest)).json()) as {
     readonly icons: readonly { readonly src: string; readonly sizes: string }[];
-  }; // a manifest's shape
+  }; // Shape of a web app manifest.
   const found = await Promise.all(
     icons.map(async ({ src, sizes }) => ({
       sizes,
@@ -70,10 +70,7 @@ test('so does every icon of the manifest, one large enough for a splash screen',
   expect(Math.max(...found.map(({ size }) => size.width))).toBeGreaterThanOrEqual(512);
 });
 
-test('the social picture is there, in the size that other sites ask for', async ({
-  page,
-  request,
-}) => {
+test('the social preview image loads and is 1200 × 630', async ({ page, request }) => {
   await page.goto('./');
   const address = new URL('social.png', page.url()).href;
   await expectLoads(request, address, 'image/png');

@@ -1,7 +1,4 @@
-/**
- * The page, the room, the phone and the page inside another one are one page in other sizes: the same things are done
- * in each, and do what they say.
- */
+/** Runs the same interactions in the desktop, presentation, phone and embed layouts. */
 import type { Locator, Page } from '@playwright/test';
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
 import { expect, test, type Playground } from '../support/playground.ts';
@@ -24,7 +21,7 @@ async function middleOf(locator: Locator): Promise<Spot> {
 const discOf = (playground: Playground, name: string): Locator =>
   playground.member(name).locator('.disc');
 
-/** Opens the menu of a place by the second button; it opens there. */
+/** Right-clicks a point and returns its context menu. */
 async function menuAt(page: Page, { x, y }: Spot): Promise<Locator> {
   await page.mouse.click(x, y, { button: 'right' });
   const menu = page.getByRole('menu');
@@ -32,7 +29,7 @@ async function menuAt(page: Page, { x, y }: Spot): Promise<Locator> {
   return menu;
 }
 
-/** A place of the stage where nothing is, right of the top member. */
+/** Returns an empty point in the cluster view, to the right of the top member. */
 async function ground(playground: Playground): Promise<Spot> {
   const [top, right] = [
     await middleOf(discOf(playground, 'etcd-1')),
@@ -41,7 +38,7 @@ async function ground(playground: Playground): Promise<Spot> {
   return { x: right.x, y: top.y };
 }
 
-/** Draws a line between the top member and the two others. */
+/** Draws a line between the top member and the other two. */
 async function cutTopOff(playground: Playground): Promise<void> {
   const [top, right, left] = await Promise.all(
     ['etcd-1', 'etcd-2', 'etcd-3'].map((name) => middleOf(discOf(playground, name))),
@@ -97,7 +94,7 @@ for (const { name, viewport, address, present, phone } of SIZES) {
       if (present) await page.getByRole('button', { name: 'Present', exact: true }).click();
     });
 
-    test('a step goes on from where a click on the tape points, the run is shared, and why is answered where it can be read', async ({
+    test('the user can step from a clicked time, share the run and read an explanation', async ({
       page,
       playground,
     }) => {
@@ -141,7 +138,7 @@ for (const { name, viewport, address, present, phone } of SIZES) {
       });
     });
 
-    test('a drawn cut cuts where it is drawn, and a killed member leaves the election to be seen', async ({
+    test('a drawn line partitions the right members, and no card hides the election after a kill', async ({
       page,
       playground,
     }) => {
@@ -171,7 +168,7 @@ for (const { name, viewport, address, present, phone } of SIZES) {
       }
     });
 
-    test('a put is sent from the menu, and answered', async ({ page, playground }) => {
+    test('a put sent from the menu succeeds', async ({ page, playground }) => {
       const form = async (): Promise<void> => {
         if (await playground.requestForm.isVisible()) return;
         await (

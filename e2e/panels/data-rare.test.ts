@@ -1,4 +1,4 @@
-/** What few runs come to see: a full database, authentication, v2 keys, a backend that is busy. */
+/** Tests for less common states: a full database, authentication, v2 keys and a busy backend. */
 import type { Locator, Page } from '@playwright/test';
 import { expect, test, type Playground } from '../support/playground.ts';
 
@@ -13,7 +13,7 @@ async function openView(playground: Playground, name: string): Promise<void> {
   await button.click();
 }
 
-/** A new cluster by a line, at the pace of the cluster itself. */
+/** Starts a new cluster from a command, at 1× speed. */
 async function newCluster(playground: Playground, line: string): Promise<void> {
   await playground.open();
   await playground.begin(async () => playground.type(line));
@@ -22,7 +22,7 @@ async function newCluster(playground: Playground, line: string): Promise<void> {
 
 const said = (page: Page): Locator => page.getByRole('region', { name: 'What the last click ran' });
 
-test('a database over its quota raises an alarm, which is seen, explained and disarmed', async ({
+test('exceeding the quota raises an alarm that is explained and can be disarmed', async ({
   playground,
   page,
 }) => {
@@ -41,7 +41,7 @@ test('a database over its quota raises an alarm, which is seen, explained and di
   await expect(await playground.request('put', 'small', { value: '1' })).toContainText('OK');
 });
 
-test('authentication is turned on in the users view: nobody may act without a name then', async ({
+test('enabling authentication in the Users view rejects anonymous requests', async ({
   playground,
   page,
 }) => {
@@ -71,7 +71,7 @@ test('authentication is turned on in the users view: nobody may act without a na
   await expect(await playground.request('put', 'a', { value: '1' })).toContainText('OK');
 });
 
-test('v2 keys are a tree that follows what is set and deleted', async ({ playground, page }) => {
+test('the v2 key tree reflects sets and deletes', async ({ playground, page }) => {
   await playground.open();
   await openView(playground, 'v2 keys');
   await playground.begin(async () =>
@@ -87,20 +87,20 @@ test('v2 keys are a tree that follows what is set and deleted', async ({ playgro
   await expect(tree).toHaveCount(2);
   await expect(tree.nth(0)).toContainText('app/');
   await expect(tree.nth(1)).toContainText('one');
-  // By another way than the view's own.
+  // Change the key from outside the view.
   await playground.type('curl http://127.0.0.1:2379/v2/keys/app/name -XPUT -d value=two');
   await expect(tree.nth(1)).toContainText('two');
   await page.getByRole('button', { name: 'Delete /app', exact: true }).click();
   await expect(page.getByText('No v2 keys yet.')).toBeVisible();
 });
 
-test('a member that defragments says that it answers nothing meanwhile, and for how long', async ({
+test('a defragmenting member shows how long it will be unresponsive', async ({
   playground,
   page,
 }) => {
   await playground.open();
   await openView(playground, 'Storage');
-  // Event by event: it takes milliseconds.
+  // Defragmentation takes only milliseconds, so step one event at a time.
   await playground.pause();
   await page.getByRole('button', { name: 'Defragment etcd-1' }).click();
   const meanwhile = page.getByText(/^defragmenting: no answers for another [\d.]+ s$/);
@@ -115,7 +115,7 @@ test('a member that defragments says that it answers nothing meanwhile, and for 
   await expect(page.getByText(/^defragmenting/)).toBeHidden();
 });
 
-test('a transaction within a transaction, guarded by a compare of a whole prefix, goes through the gateway', async ({
+test('a nested transaction with a prefix comparison runs through the gateway', async ({
   playground,
   page,
 }) => {

@@ -1,9 +1,9 @@
-/** The data views: what etcd holds, seen and changed without typing a command. */
+/** Tests for the data views, which show and edit etcd's data without typed commands. */
 import type { Locator, Page } from '@playwright/test';
 import { findingsInBothThemes } from '../support/access.ts';
 import { expect, test, type Playground } from '../support/playground.ts';
 
-/** Opens the data tab with one of its views. */
+/** Opens a view in the Data tab. */
 async function openView(playground: Playground, name: string): Promise<void> {
   const { page } = playground;
   await playground.openPanel('Details');
@@ -16,7 +16,7 @@ async function openView(playground: Playground, name: string): Promise<void> {
   await button.click();
 }
 
-/** At the pace of the cluster itself, so that journeys take no longer than they have to. */
+/** Opens the view at 1× speed to keep the tests short. */
 async function open(playground: Playground, view: string): Promise<void> {
   await playground.open();
   await playground.setSpeed('1×');
@@ -37,11 +37,14 @@ async function putKey(page: Page, key: string, value: string): Promise<void> {
   ).toHaveText('done');
 }
 
-/** The line of the last click can be stopped as well, for as long as it runs: it stands below. */
+/**
+ * Stops the load. The last command has its own Stop button further down while it runs, so pick the
+ * first.
+ */
 const stopLoad = (page: Page): Promise<void> =>
   page.getByRole('button', { name: 'Stop', exact: true }).first().click();
 
-test('a key is put, found in the tree by keyboard, edited and deleted; each step echoes its line', async ({
+test('a key can be put, selected by keyboard, edited and deleted, and each command is echoed', async ({
   playground,
   page,
 }) => {
@@ -87,7 +90,7 @@ test('Watch and Delete act on the exact bytes of a binary key', async ({ playgro
   await expect(rows).toHaveText([/short/]);
 });
 
-test('a key has its menu, by mouse and by keyboard', async ({ playground, page }) => {
+test("a key's context menu opens by mouse and by keyboard", async ({ playground, page }) => {
   await open(playground, 'Keys');
   await putKey(page, 'color', 'red');
   const row = page.getByRole('treeitem').filter({ hasText: 'color' });
@@ -103,7 +106,7 @@ test('a key has its menu, by mouse and by keyboard', async ({ playground, page }
   await expect(row).toBeHidden();
 });
 
-test('a key’s history shows what changed, its end, and the way back', async ({
+test("a key's history shows diffs and the tombstone, and restores an old value", async ({
   playground,
   page,
 }) => {
@@ -124,7 +127,7 @@ test('a key’s history shows what changed, its end, and the way back', async ({
   await expect(rows.nth(0)).toContainText('dark red');
 });
 
-test('the revision slider shows the store as it was, and etcd’s words for what was compacted', async ({
+test("the revision slider shows past revisions, and etcd's error for compacted ones", async ({
   playground,
   page,
 }) => {
@@ -148,7 +151,7 @@ test('the revision slider shows the store as it was, and etcd’s words for what
   await expect(page.getByText('This revision is gone')).toBeVisible();
 });
 
-test('a watch runs in a terminal of its own, is listed with its events, and can be stopped', async ({
+test('a watch runs in its own terminal, is listed with its events, and can be stopped', async ({
   playground,
   page,
 }) => {
@@ -170,7 +173,7 @@ test('a watch runs in a terminal of its own, is listed with its events, and can 
   await expect(page.getByText('Nobody is watching.')).toBeVisible();
 });
 
-test('a lease counts down at the leader alone, and takes its key with it', async ({
+test('a lease counts down only on the leader and deletes its key on expiry', async ({
   playground,
   page,
 }) => {
@@ -199,7 +202,7 @@ test('a lease counts down at the leader alone, and takes its key with it', async
   await expect(page.getByText('No keys yet.')).toBeVisible();
 });
 
-test('a transaction lights the branch that was taken', async ({ playground, page }) => {
+test('a transaction highlights the branch that was taken', async ({ playground, page }) => {
   await open(playground, 'Transaction');
   await expect(page.getByLabel('The same for etcdctl')).toContainText('create("lock") = "0"');
   await page.getByRole('button', { name: 'Run', exact: true }).last().click();
@@ -214,13 +217,13 @@ test('a transaction lights the branch that was taken', async ({ playground, page
   await expect(page.getByRole('region', { name: 'else, taken' })).toContainText('me');
 });
 
-test('a learner is added, started, watched as it catches up, and promoted', async ({
+test('a learner can be added, started and promoted after catching up', async ({
   playground,
   page,
 }) => {
   await open(playground, 'Members');
   await expect(page.getByText('3 voters: a majority is 2.')).toBeVisible();
-  // etcd refuses changes while its members have not been connected for five seconds.
+  // etcd rejects membership changes until its members have been connected for five seconds.
   await page.getByRole('button', { name: 'Add etcd-4 as a learner' }).click();
   const said = page.getByRole('region', { name: 'What the last click ran' }).getByRole('status');
   await expect(said).toHaveText(/done|failed/);
@@ -241,7 +244,7 @@ test('a learner is added, started, watched as it catches up, and promoted', asyn
   await expect(playground.member('etcd-4')).toBeVisible();
 });
 
-test('leadership is handed over, and a dead member is replaced in the right order', async ({
+test('leadership can be transferred, and a dead member is replaced by removing it first', async ({
   playground,
   page,
 }) => {
@@ -250,7 +253,7 @@ test('leadership is handed over, and a dead member is replaced in the right orde
   const other = ['etcd-1', 'etcd-2', 'etcd-3'].find((name) => name !== leader) ?? '';
   await page.getByRole('button', { name: `Transfer leadership to ${other}` }).click();
   expect((await playground.waitForLeader({ after: term })).leader).toBe(other);
-  // etcd takes a member for healthy after five seconds of its own.
+  // etcd considers a member healthy only after five seconds of virtual time.
   const handed = await playground.seconds();
   await expect.poll(() => playground.seconds(), { timeout: 30_000 }).toBeGreaterThan(handed + 6);
   await playground.toMember(leader, 'Kill');
@@ -266,7 +269,7 @@ test('leadership is handed over, and a dead member is replaced in the right orde
   await expect(playground.member('etcd-4')).toHaveAccessibleName(/follower/, { timeout: 30_000 });
 });
 
-test('compaction and defragmentation give space back', async ({ playground, page }) => {
+test('compaction and defragmentation reclaim space', async ({ playground, page }) => {
   await open(playground, 'Storage');
   await expect(page.getByText('No alarm.')).toBeVisible();
   const database = page
@@ -293,13 +296,14 @@ test('compaction and defragmentation give space back', async ({ playground, page
   await expect.poll(fileSize).toBeLessThan(50);
 });
 
-test('a load runs, is measured, survives a leader’s death in its figures, and stops', async ({
+test('a load test reports metrics, counts unknown outcomes after the leader dies, and stops', async ({
   playground,
   page,
 }) => {
   await open(playground, 'Load');
   await expect(page.getByText('No load yet.')).toBeVisible();
-  // Few enough that a busy machine keeps up with the pace: an outcome is unknown some seconds after the leader's death.
+  // Use a low rate so that a busy machine can keep up. Outcomes become unknown only several seconds
+  // after the leader dies.
   await page.getByRole('form', { name: 'Load' }).getByLabel('Requests per second').fill('20');
   await page.getByRole('button', { name: 'Start', exact: true }).click();
   await expect(page.getByRole('img', { name: /^Answers per second: now [1-9]/ })).toBeVisible({
@@ -324,10 +328,7 @@ test('a load runs, is measured, survives a leader’s death in its figures, and 
   await expect(page.getByRole('status').getByText('stopped')).toBeVisible();
 });
 
-test('users, roles and v2 keys stay out of sight until they are asked for', async ({
-  playground,
-  page,
-}) => {
+test('the users, roles and v2 views are hidden until requested', async ({ playground, page }) => {
   await open(playground, 'Keys');
   const buttons = page.getByRole('navigation', { name: 'Data views' });
   await expect(buttons.getByRole('button', { name: 'Users' })).toBeHidden();
@@ -343,10 +344,7 @@ test('users, roles and v2 keys stay out of sight until they are asked for', asyn
   await expect(page.getByText('This cluster runs without --enable-v2.')).toBeVisible();
 });
 
-test('the quorum is asked, and does not answer without a majority', async ({
-  playground,
-  page,
-}) => {
+test('a linearizable read fails without a quorum', async ({ playground, page }) => {
   await open(playground, 'Keys');
   await putKey(page, 'k', 'v');
   await page
@@ -365,7 +363,7 @@ test('the quorum is asked, and does not answer without a majority', async ({
   await expect(page.getByText('The quorum did not answer:')).toBeVisible({ timeout: 30_000 });
 });
 
-test('axe finds nothing in any data view', async ({ playground, page }) => {
+test('axe finds no violations in any data view', async ({ playground, page }) => {
   test.slow();
   await open(playground, 'Keys');
   await putKey(page, '/a/b', '{"x":1}');
@@ -400,7 +398,7 @@ test('axe finds nothing in any data view', async ({ playground, page }) => {
       await stopLoad(page);
     }
     await page.waitForTimeout(300);
-    // What is around it is the same each time.
+    // The rest of the page is the same for every view, so check it only once.
     expect(
       await findingsInBothThemes(page, view === 'Keys' ? undefined : '.data-view'),
       view,
@@ -408,7 +406,7 @@ test('axe finds nothing in any data view', async ({ playground, page }) => {
   }
 });
 
-test('on a phone every data view fits, and its buttons are as large as a finger', async ({
+test('every data view fits a phone and has buttons large enough to tap', async ({
   playground,
   page,
 }) => {

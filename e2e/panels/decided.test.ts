@@ -1,12 +1,12 @@
 /**
- * "When was it decided?": an outcome is asked about, the run played again beside the cluster, and the answer drawn over
- * the tape.
+ * Tests for "When was it decided?", which replays the run in the background and draws an outcome's
+ * decision points on the timeline.
  */
 
 import { findings } from '../support/access.ts';
 import { expect, test } from '../support/playground.ts';
 
-test('an election was decided by the death of the leader, and by the timeouts that were drawn long before', async ({
+test("attributes an election to the leader's death and to timeouts randomized much earlier", async ({
   playground,
   page,
 }) => {
@@ -19,9 +19,9 @@ test('an election was decided by the death of the leader, and by the timeouts th
   await page.getByRole('button', { name: 'When was it decided?' }).click();
   const answer = page.getByRole('region', { name: 'When was it decided?' });
   await expect(answer.getByRole('heading')).toHaveText(/^etcd-\d won the election in term 3$/);
-  // The cluster is there all the while.
+  // The cluster stays visible during the analysis.
   await expect(playground.member(leader)).toBeVisible();
-  // The way back of the answer is no garbage.
+  // The channel for the result must survive garbage collection.
   await page.requestGC();
   const death = answer.getByRole('listitem').filter({ hasText: 'play kill leader' });
   await expect(death).toContainText('Before it, 0% of the replays end this way; after it, 100%.', {
@@ -31,13 +31,13 @@ test('an election was decided by the death of the leader, and by the timeouts th
   await expect(page.locator('.timeline-decided .decided-untouched')).toBeVisible();
   await death.getByRole('button', { name: 'Go to just before' }).click();
   await expect(page.getByText(/^The past: /)).toBeVisible();
-  // There it has not happened yet.
+  // At that time the leader is still alive.
   await expect(playground.member(leader)).toHaveAccessibleName(/leader, term 2/);
   await answer.getByRole('button', { name: 'Close the answer' }).click();
   await expect(page.locator('.timeline-decided')).toHaveCount(0);
 });
 
-test('a fallen guarantee is asked about where it is told, on a phone too, and the question can be taken back', async ({
+test('a violation can be analyzed from the Safety panel on a phone, and the analysis canceled', async ({
   playground,
   page,
 }) => {
@@ -67,7 +67,7 @@ test('a fallen guarantee is asked about where it is told, on a phone too, and th
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
 });
 
-test('a scenario sends its reader to ask, and has the answer in its panel', async ({
+test('a scenario offers the analysis and shows the result in its panel', async ({
   playground,
   page,
 }) => {

@@ -1,9 +1,9 @@
-/** Defects and surprises of etcd: found by their names, opened by their links. */
+/** Tests for opening known etcd issues from the list and by link. */
 
 import { DEFECT_IDS } from '../../src/protocol/defects.ts';
 import { expect, test } from '../support/playground.ts';
 
-test('a defect of etcd is opened from the list, and says where it was reported', async ({
+test('a known issue opens from the list and links to the upstream report', async ({
   playground,
   page,
 }) => {
@@ -27,13 +27,13 @@ test('a defect of etcd is opened from the list, and says where it was reported',
   await expect(dialog).toBeVisible();
 });
 
-test('the link to a defect opens it at the moment', async ({ page }) => {
+test('a link to a known issue opens it at the relevant step', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 600 });
   await page.goto('?lesson=issue-9563&beat=1');
   const panel = page.getByRole('region', { name: 'Lesson' });
   await expect(panel).toContainText('the healthy cluster lost its leader', { timeout: 60_000 });
   await expect(panel.getByRole('button', { name: /^Next/ })).toBeEnabled({ timeout: 60_000 });
-  // An explanation that is longer than the panel is shown from its beginning.
+  // An explanation taller than the panel is scrolled to its top.
   await panel.getByRole('button', { name: /^Next/ }).click();
   await expect(panel.getByRole('link', { name: 'etcd issue 9563' })).toBeAttached();
   await expect(panel.getByRole('heading', { level: 2 })).toBeInViewport({ ratio: 1 });

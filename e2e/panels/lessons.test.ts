@@ -1,6 +1,6 @@
 /**
- * Lessons in the browser: twelve of them, two whole, the others begun at a beat by their link. That all of them come
- * out right is shown without one (src/runtime/lessons/lessons.test.ts).
+ * Browser tests for twelve lessons. Two run in full, and the others start at a linked step. All
+ * lessons are verified without a browser in src/runtime/lessons/lessons.test.ts.
  */
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -11,7 +11,7 @@ import { expect, test } from '../support/playground.ts';
 
 const PHONE = { width: 390, height: 844 };
 
-/** The panel of a lesson, as a learner finds it. */
+/** Page object for the lesson panel. */
 class Lesson {
   readonly #page: Page;
   readonly panel: Locator;
@@ -26,7 +26,10 @@ class Lesson {
     await this.isAt(beat);
   }
 
-  /** A lesson is played beforehand, and its beats take as long as they do: the limit is against what hangs. */
+  /**
+   * Waits for a lesson step. The lesson is simulated in advance and steps vary in length, so the
+   * timeout only catches hangs.
+   */
   async isAt(beat: number): Promise<void> {
     await expect(this.panel).toContainText(new RegExp(`${beat} of \\d`), { timeout: 60_000 });
   }
@@ -35,7 +38,7 @@ class Lesson {
     return this.panel.getByRole('button', { name: /^(Next|End)/ });
   }
 
-  /** Everything of this beat was seen. */
+  /** Waits until the current step has finished playing. */
   async isSeen(): Promise<void> {
     await expect(this.next).toBeEnabled({ timeout: 60_000 });
   }
@@ -46,7 +49,7 @@ class Lesson {
 }
 
 test.describe('a lesson', () => {
-  test('refutes a wrong prediction by the run, and what is new is in view', async ({ page }) => {
+  test('disproves a wrong prediction and keeps the explanation in view', async ({ page }) => {
     await page.setViewportSize({ width: 1440, height: 900 });
     const lesson = new Lesson(page);
     await lesson.open('03-first-election', 3);
@@ -62,7 +65,7 @@ test.describe('a lesson', () => {
     await lesson.isAt(4);
   });
 
-  test('leads on to the next one from its last beat', async ({ page }) => {
+  test('links to the next lesson from its last step', async ({ page }) => {
     const lesson = new Lesson(page);
     await lesson.open('05-split-vote', 5);
     await lesson.isSeen();
@@ -73,7 +76,7 @@ test.describe('a lesson', () => {
     });
   });
 
-  test('is answered by keyboard alone, and goes on at its beat after a reload', async ({
+  test('can be answered by keyboard and resumes at the same step after a reload', async ({
     playground,
     page,
   }) => {
@@ -94,7 +97,7 @@ test.describe('a lesson', () => {
     await expect(lesson.panel).toContainText(`You chose ${leader}. This is what happened.`);
   });
 
-  // What is pressed at each beat; Enter goes on to the next.
+  // Keys to press at each step. Enter advances to the next step.
   for (const { name, title, beats } of [
     {
       name: '01-one-is-not-enough',
@@ -107,10 +110,7 @@ test.describe('a lesson', () => {
       beats: ['', '2', '2', 'leader', ''],
     },
   ])
-    test(`is done from its first beat to its last by keyboard alone: ${name}`, async ({
-      playground,
-      page,
-    }) => {
+    test(`can be completed by keyboard alone: ${name}`, async ({ playground, page }) => {
       const lesson = new Lesson(page);
       await lesson.open(name);
       for (const [at, keys] of beats.entries()) {
@@ -127,10 +127,7 @@ test.describe('a lesson', () => {
       await expect(lesson.panel).toContainText(title, { timeout: 60_000 });
     });
 
-  test('has a drill that is solved by typing, and shows how it was done', async ({
-    playground,
-    page,
-  }) => {
+  test('accepts a typed solution to a drill and shows the result', async ({ playground, page }) => {
     const lesson = new Lesson(page);
     await lesson.open('33-remove-the-leader', 3);
     await playground.type('etcdctl move-leader 72ab37cc61e2023b');
@@ -152,7 +149,7 @@ test.describe('a lesson', () => {
       because: 'A member gives its vote only to somebody',
     },
   ])
-    test(`tells a screen reader what came out: ${name}`, async ({ page }) => {
+    test(`announces the outcome to screen readers: ${name}`, async ({ page }) => {
       const lesson = new Lesson(page);
       await lesson.open(name, beat);
       const told = lesson.panel.locator('[aria-live="polite"]');
@@ -171,7 +168,7 @@ test.describe('a lesson', () => {
     { name: '13-unknown-outcome', beat: 2, choice: 'The value 1, on every member.' },
     { name: '23-old-answers', beat: 3, choice: 'Still nothing.' },
   ])
-    test(`fits a phone, stage and question together: ${name}`, async ({ page }) => {
+    test(`fits the cluster view and the question on a phone: ${name}`, async ({ page }) => {
       await page.setViewportSize(PHONE);
       const lesson = new Lesson(page);
       await lesson.open(name, beat);
@@ -182,16 +179,16 @@ test.describe('a lesson', () => {
       await expect(lesson.panel.locator('.lesson-because')).toBeInViewport();
     });
 
-  test('shows whole what a client was answered', async ({ page }) => {
+  test("shows a client's response in full", async ({ page }) => {
     const lesson = new Lesson(page);
     await lesson.open('17-older-term', 2);
     await lesson.isSeen();
     await expect(lesson.panel.getByText('transport is closing')).toBeVisible();
-    // Of the command the beginning is enough; the answer breaks into lines.
+    // The command may be truncated, but the response must wrap.
     expect((await findFaults(page)).filter((fault) => fault.includes('Error:'))).toEqual([]);
   });
 
-  test('has a code that a camera can read in the plan to print', async ({ page }) => {
+  test('includes a black-on-white QR code in the printable plan', async ({ page }) => {
     await page.goto('./');
     await page.getByRole('button', { name: 'Course', exact: true }).click();
     await page.getByRole('button', { name: 'For class: print the plan' }).first().click();
@@ -203,7 +200,7 @@ test.describe('a lesson', () => {
     await expect(code.locator('path')).toHaveCSS('fill', 'rgb(0, 0, 0)');
   });
 
-  test('fits a low window', async ({ page }) => {
+  test('fits a short window', async ({ page }) => {
     await page.setViewportSize({ width: 1280, height: 600 });
     const lesson = new Lesson(page);
     await lesson.open('12-taken-back', 4);
@@ -213,7 +210,7 @@ test.describe('a lesson', () => {
     await expect(lesson.next).toBeInViewport({ ratio: 1 });
   });
 
-  test('ends its chapter with a quiz that says what deserves another look', async ({ page }) => {
+  test('ends its chapter with a quiz that suggests lessons to review', async ({ page }) => {
     const lesson = new Lesson(page);
     await lesson.open('07q-one-leader', 5);
     await lesson.answer('The old leader. It never stopped.').click();
@@ -225,7 +222,7 @@ test.describe('a lesson', () => {
     await expect(lesson.panel).toContainText('The leader dies', { timeout: 60_000 });
   });
 
-  test('waits before a class until the hands are counted', async ({ page }) => {
+  test('waits for the show of hands in presentation mode', async ({ page }) => {
     const lesson = new Lesson(page);
     await lesson.open('08-one-put', 2);
     await page.keyboard.press('w');
@@ -237,7 +234,7 @@ test.describe('a lesson', () => {
     await expect(lesson.panel).toContainText('This is what happened.', { timeout: 60_000 });
   });
 
-  test('is left at any beat: the cluster stays, and the way back is at hand', async ({
+  test('can be left at any step, keeping the cluster and offering a way back', async ({
     playground,
     page,
   }) => {
@@ -251,7 +248,7 @@ test.describe('a lesson', () => {
     await lesson.isAt(4);
   });
 
-  test('that is broken says where, and leaves the cluster as it is', async ({
+  test('reports the line of an error in its file and leaves the cluster unchanged', async ({
     playground,
     page,
   }) => {

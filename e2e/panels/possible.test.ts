@@ -1,4 +1,7 @@
-/** "Can this happen?": a state is drawn, and answered by a run or by a rule. */
+/**
+ * Tests for "Can this happen?", which answers a state sketch with a run that reaches it or a rule
+ * that forbids it.
+ */
 
 import type { Locator, Page } from '@playwright/test';
 import { expect, test } from '../support/playground.ts';
@@ -9,7 +12,7 @@ async function openQuestion(page: Page): Promise<Locator> {
   return page.getByRole('dialog', { name: 'Can this happen?' });
 }
 
-test('a drawn state is answered by a run that leads there, or by the rule that forbids it', async ({
+test('a sketch yields either a run that reaches it or the rule that forbids it', async ({
   playground,
   page,
 }) => {
@@ -24,7 +27,7 @@ test('a drawn state is answered by a run that leads there, or by the rule that f
     'No. Terms never decrease within a log. Entry 4 of S1 is from term 2',
   );
   await expect(dialog.getByRole('img', { name: 'S1, entry 4: term 2' })).toBeVisible();
-  // By keyboard: the entry that is wrong, and the one after it.
+  // Fix the invalid entry and delete the next one, by keyboard.
   await dialog.getByRole('button', { name: 'S1, entry 3: term 3' }).focus();
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('4');
@@ -43,7 +46,10 @@ test('a drawn state is answered by a run that leads there, or by the rule that f
   await expect(playground.member('etcd-1')).toBeVisible();
 });
 
-test('terms of members that do not lead, and who is dead', async ({ playground, page }) => {
+test('a sketch can include dead members and the terms of non-leaders', async ({
+  playground,
+  page,
+}) => {
   await playground.open();
   const dialog = await openQuestion(page);
   const ask = dialog.getByRole('button', { name: 'Can this happen?' });
@@ -66,7 +72,7 @@ test('terms of members that do not lead, and who is dead', async ({ playground, 
   );
   await dialog.getByRole('button', { name: 'Play this run' }).click();
   await expect(dialog).toBeHidden();
-  // The run ends as it was drawn, and is drawn so again.
+  // The run ends in the sketched state, so sketching the running cluster reproduces it.
   await page.keyboard.press('Control+k');
   await page.getByRole('combobox', { name: /command/i }).fill('Can this happen');
   await page.keyboard.press('Enter');
@@ -81,7 +87,7 @@ test('terms of members that do not lead, and who is dead', async ({ playground, 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-  test('the running cluster is drawn, with a finger too', async ({ playground, page }) => {
+  test('the running cluster can be sketched and edited by touch', async ({ playground, page }) => {
     await playground.open();
     await playground.waitForLeader();
     const dialog = await openQuestion(page);
@@ -94,7 +100,7 @@ test.describe('on a phone', () => {
   });
 });
 
-test('a scenario sends its reader to ask, with a state that only a star forbids', async ({
+test('a scenario opens a sketch that is unreachable only because of a commit marker', async ({
   page,
 }) => {
   await page.goto('./?lesson=two-pasts&beat=2');

@@ -1,4 +1,4 @@
-/** The Safety panel shows the same for the same time of a run, however the page got there. */
+/** The Safety panel must show the same content for a given time, however the page reached it. */
 import type { Locator, Page } from '@playwright/test';
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
 import { expect, test, type Playground } from '../support/playground.ts';
@@ -34,7 +34,7 @@ test('a reload keeps the requests and the number of checks', async ({ page, play
   await expect(panel.getByRole('status')).toHaveText(verdict);
 });
 
-test('a link shows requests from long before its time, and states the limits of the panel', async ({
+test("a shared link shows much earlier requests and states the panel's limits", async ({
   page,
   playground,
 }) => {

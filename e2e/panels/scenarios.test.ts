@@ -1,11 +1,12 @@
 /**
- * Scenarios: out of sight until asked for, opened in a click just before what they show, handed to a room as a code.
+ * Tests for scenarios, which are hidden until requested, open just before the event they show, and
+ * can be shared as QR codes.
  */
 import { findings } from '../support/access.ts';
 import { expect, Playground, test } from '../support/playground.ts';
 import { FRESH_BROWSER } from '../support/shared-tab.ts';
 
-test('a scenario is found by its name, opens just before what it shows, and says what that was', async ({
+test('a scenario is found by name, opens just before its event, and explains it', async ({
   playground,
   page,
 }) => {
@@ -22,14 +23,14 @@ test('a scenario is found by its name, opens just before what it shows, and says
     scenario.getByRole('img', { name: 'The link to “The leader dies” as a QR code' }),
   ).toBeVisible();
   expect(await findings(page)).toEqual([]);
-  // The code fills the screen; Escape puts it away, and nothing else.
+  // The QR code fills the screen. Escape closes only the code, not the dialog.
   await page.keyboard.press('Escape');
   await scenario.getByRole('button', { name: 'Open' }).click();
   await expect(dialog).toBeHidden({ timeout: 30_000 });
   const panel = page.getByRole('region', { name: 'Lesson' });
   await expect(panel).toContainText('Watch the arcs of the other two');
   await expect(playground.member('etcd-1')).toHaveAccessibleName(/down/, { timeout: 30_000 });
-  // What the client was answered afterwards.
+  // The client's subsequent request and its response.
   await expect(panel.getByText('etcdctl get a')).toBeVisible({ timeout: 60_000 });
   await panel.getByRole('button', { name: /^Next/ }).click();
   await expect(panel).toContainText('Another member leads the next term');
@@ -39,7 +40,7 @@ test('a scenario is found by its name, opens just before what it shows, and says
 });
 
 test(
-  'the link to a scenario opens the same on another page, and the help and the share dialog know of them',
+  'scenarios are listed in the Help and Share dialogs, and a copied link opens in another tab',
   FRESH_BROWSER,
   async ({ playground, page }) => {
     await page.addInitScript(() => {

@@ -1,9 +1,12 @@
-/** Where a terminal talks to, and what it says while nobody answers there. */
+/** Tests for a terminal's endpoint and its behavior when that member is unresponsive. */
 import { expect, test } from '../support/playground.ts';
 import { FRESH_BROWSER } from '../support/shared-tab.ts';
 
 test.describe('a terminal', () => {
-  test('says that its member does not answer, and offers another', async ({ playground, page }) => {
+  test('reports an unresponsive member and offers a different one', async ({
+    playground,
+    page,
+  }) => {
     await playground.open();
     await playground.openPanel('Terminal');
     await expect(playground.terminal.getByText('is not answering')).toBeHidden();
@@ -12,14 +15,15 @@ test.describe('a terminal', () => {
     await expect(playground.terminal.getByText('etcd-1 is not answering')).toBeVisible();
     await playground.terminal.getByRole('button', { name: 'Talk to etcd-2' }).click();
     await expect(playground.terminal.getByText('etcd-1 is not answering')).toBeHidden();
-    // What is sent to a leader that has just died is lost, as with etcd: the put would end at its deadline.
+    // As in etcd, a request forwarded to a leader that just died is lost, so the put would time
+    // out.
     if (leader === 'etcd-1') await playground.waitForLeader({ after: term });
     await playground.type('etcdctl put foo bar');
     await expect(playground.output).toContainText('OK', { timeout: 20_000 });
     await expect(page.getByText('etcd-2 $').last()).toBeVisible();
   });
 
-  test('has the keyboard when a key opens it, on a narrow page too', async ({
+  test('receives focus when opened by shortcut, even on a narrow screen', async ({
     playground,
     page,
   }) => {
@@ -33,7 +37,7 @@ test.describe('a terminal', () => {
   });
 
   test(
-    'takes no key of the page while it is being loaded',
+    'suppresses page shortcuts while it is loading',
     FRESH_BROWSER,
     async ({ playground, page }) => {
       let release = (): void => undefined;

@@ -2,7 +2,7 @@ import { defaultRunOptions, newRunSpec, runToFragment } from '../support/engine.
 import { findings } from '../support/access.ts';
 import { expect, test } from '../support/playground.ts';
 
-/** The terminal prints what etcdctl prints, and says plainly what it does not know. */
+/** Tests that the terminal reproduces etcdctl's output and reports unknown commands clearly. */
 test.describe('the terminal', () => {
   test.beforeEach(async ({ playground }) => {
     await playground.open();
@@ -22,7 +22,7 @@ test.describe('the terminal', () => {
     await expect(playground.output).toContainText(/etcdctl del foo\s*1/);
   });
 
-  test('prints the members with the ids of the documentation', async ({ playground }) => {
+  test("lists members with the IDs from etcd's documentation", async ({ playground }) => {
     await playground.type('etcdctl member list');
     await expect(playground.output).toContainText(
       '47a42fb96a975854, started, etcd-1, http://127.0.0.1:2380, http://127.0.0.1:2379, false',
@@ -40,7 +40,7 @@ test.describe('the terminal', () => {
     await expect(playground.output).toContainText('etcdctl version: 3.5');
   });
 
-  test('answers bad input with etcd’s own words, and goes on', async ({ playground }) => {
+  test("reports bad input with etcd's error messages and keeps working", async ({ playground }) => {
     const cases: readonly (readonly [line: string, answer: RegExp])[] = [
       ['etcdctl putt a b', /unknown command "putt" for "etcdctl"/],
       ['etcdctl put', /put command needs 1 argument and input from stdin or 2 arguments/],
@@ -59,7 +59,7 @@ test.describe('the terminal', () => {
     await expect(playground.output).toContainText('OK');
   });
 
-  test('shows the last lines again with the arrow keys', async ({ playground, page }) => {
+  test('recalls history with the arrow keys', async ({ playground, page }) => {
     await playground.type('etcdctl version');
     await playground.type('play status');
     const input = page.getByRole('textbox', { name: 'Command line' });
@@ -71,7 +71,7 @@ test.describe('the terminal', () => {
     await expect(input).toHaveValue('play status');
   });
 
-  test('goes on in the next line until a command is whole, or until Ctrl-C', async ({
+  test('continues an incomplete command on the next line until it is complete or interrupted', async ({
     playground,
     page,
   }) => {
@@ -85,7 +85,7 @@ test.describe('the terminal', () => {
     await expect(playground.output).toContainText(/grep k2\s*k2/);
   });
 
-  test('completes words with Tab, and finds typed lines with Ctrl-R', async ({
+  test('completes words with Tab and searches history with Ctrl-R', async ({
     playground,
     page,
   }) => {
@@ -107,7 +107,7 @@ test.describe('the terminal', () => {
     await expect(input).toHaveValue('etcdctl put food 1');
   });
 
-  test('has several shells side by side, each talking to a member of its own', async ({ page }) => {
+  test('runs several shells side by side, each connected to its own member', async ({ page }) => {
     await page.getByRole('button', { name: 'New terminal' }).click();
     await page.getByLabel('Which member etcdctl talks to').selectOption('etcd-2');
     const second = page.getByRole('textbox', { name: 'Command line, terminal 2' });
@@ -133,10 +133,7 @@ test.describe('the terminal', () => {
     await expect(second).toBeHidden();
   });
 
-  test('takes a pasted example with its prompts and what it printed', async ({
-    playground,
-    page,
-  }) => {
+  test('runs a pasted example, ignoring its prompts and output', async ({ playground, page }) => {
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
     await page.evaluate(() =>
       navigator.clipboard.writeText('$ etcdctl put foo bar\nOK\n$ etcdctl get foo\nfoo\nbar\n'),
@@ -146,7 +143,7 @@ test.describe('the terminal', () => {
     await expect(playground.output).toContainText(/OK\s*foo\s*bar/);
   });
 
-  test('has one row of words, and the rest in a menu for the keyboard alone', async ({
+  test('has a one-row header with the remaining actions in a keyboard-accessible menu', async ({
     playground,
     page,
   }) => {
@@ -164,7 +161,7 @@ test.describe('the terminal', () => {
     await page.keyboard.press('Enter');
     const chunks: Buffer[] = [];
     for await (const chunk of await (await saved).createReadStream())
-      chunks.push(Buffer.from(chunk as Uint8Array)); // a stream of bytes
+      chunks.push(Buffer.from(chunk as Uint8Array)); // The stream yields bytes.
     expect(Buffer.concat(chunks).toString()).toMatch(/ \$ etcdctl put foo bar\nOK\n/);
     await expect(more).toBeFocused();
     await page.keyboard.press('Enter');
@@ -173,10 +170,7 @@ test.describe('the terminal', () => {
     await expect(more).toBeFocused();
   });
 
-  test('plays a script file of the visitor’s in the place of the cluster', async ({
-    playground,
-    page,
-  }) => {
+  test('replaces the cluster with one from an uploaded script', async ({ playground, page }) => {
     const chosen = page.waitForEvent('filechooser');
     await page.getByRole('button', { name: 'More terminal actions' }).click();
     await page.getByRole('menuitem', { name: 'Play a script…' }).click();
@@ -185,7 +179,7 @@ test.describe('the terminal', () => {
     await expect(playground.member('etcd-5')).toHaveAccessibleName(/frozen/, { timeout: 30_000 });
   });
 
-  test('reads a flood by its size and its last line', async ({ playground, page }) => {
+  test('announces long output as a line count and the last line', async ({ playground, page }) => {
     await playground.type('seq 1 2000');
     const voice = page.getByRole('status', { name: 'What the terminal prints' });
     await expect(voice).toHaveText(/^\d+ more lines, the last: 2000$/);
@@ -193,7 +187,7 @@ test.describe('the terminal', () => {
     await expect(voice).toHaveText('few');
   });
 
-  test('offers to run when a command needs time and time is paused', async ({
+  test('offers to resume when a command is waiting on a paused run', async ({
     playground,
     page,
   }) => {
@@ -204,13 +198,13 @@ test.describe('the terminal', () => {
     await expect(playground.output).toContainText('OK');
   });
 
-  test('shows a member that fails a check of its own, with a report that carries the run', async ({
+  test("shows a member's failed assertion with a report that includes the run", async ({
     playground,
     page,
   }) => {
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-    // Its log is gone and it joins again as itself; but the leader knows what it had: no such member may go on (paper
-    // §5.1: stable storage).
+    // The member rejoins under the same identity with its log wiped. The leader remembers how much
+    // of the log it had, so the member must stop (paper §5.1: stable storage).
     const victim = 'etcd-2';
     const initialCluster = ['2380', '2480', '2580'].map((port, i) => ({
       name: `etcd-${i + 1}`,
@@ -246,7 +240,7 @@ test.describe('the terminal', () => {
     expect(report).toContain('wipe');
   });
 
-  test('shows the line of every click', async ({ playground }) => {
+  test('echoes the command for each UI action', async ({ playground }) => {
     await playground.toMember('etcd-2', 'Freeze');
     await expect(playground.output).toContainText('play freeze etcd-2');
   });
@@ -255,7 +249,7 @@ test.describe('the terminal', () => {
 test.describe('the terminal on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-  test('has the keys that a touch keyboard lacks', async ({ playground, page }) => {
+  test('provides the keys that a touch keyboard lacks', async ({ playground, page }) => {
     await playground.open();
     await playground.type('etcdctl put food 1');
     await expect(playground.output).toContainText('OK');
@@ -295,9 +289,9 @@ test.describe('the terminal on a phone', () => {
   });
 });
 
-test.describe('the terminal for all', () => {
+test.describe('terminal accessibility', () => {
   for (const colorScheme of ['light', 'dark'] as const) {
-    test(`axe finds nothing in two terminals and their menu, ${colorScheme}`, async ({
+    test(`axe finds no violations in two terminals and their menu, ${colorScheme}`, async ({
       playground,
       page,
     }) => {

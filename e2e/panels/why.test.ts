@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect, test, type Playground } from '../support/playground.ts';
 
-/** What a visitor asks of the run, found as a visitor finds it. */
+/** Tests for the explanation panels, with elements located as a user would find them. */
 
 const why = (playground: Playground): Locator =>
   playground.page.getByRole('region', { name: 'Why', exact: true });
@@ -10,7 +10,7 @@ const tab = (playground: Playground, name: string): Locator =>
 const feed = (playground: Playground): Locator =>
   playground.page.getByRole('list', { name: 'Events' });
 
-/** A cluster of a seed, with the rail open; time passes at its own pace. */
+/** Opens a cluster with a fixed seed, waits for a leader and opens the side panel. */
 async function begin(
   playground: Playground,
   nodes: number,
@@ -21,7 +21,10 @@ async function begin(
   return found;
 }
 
-/** Waits until a member answers: one that is cut off before it was ever ready takes no requests. */
+/**
+ * Waits until the member serves requests. A member partitioned before it is ready never accepts
+ * any.
+ */
 async function serves(playground: Playground, member: string): Promise<void> {
   await playground.setSpeed('1×');
   await expect(await playground.request('get', 'nothing', { through: member })).toContainText(
@@ -29,7 +32,7 @@ async function serves(playground: Playground, member: string): Promise<void> {
   );
 }
 
-/** Makes a request in the terminal, and chooses it among the requests; its stages as a table. */
+/** Sends a request from the terminal, selects it, and returns the table of its stages. */
 async function lifeOf(playground: Playground, line: string): Promise<Locator> {
   const { page } = playground;
   await playground.type(`etcdctl ${line}`);
@@ -37,12 +40,12 @@ async function lifeOf(playground: Playground, line: string): Promise<Locator> {
   const choice = page.getByLabel('Which request');
   const option = choice.locator('option', { hasText: line });
   await expect(option).toHaveCount(1);
-  // By value: the text of the option grows with what becomes of the request.
+  // Select by value, because the option's text changes as the request progresses.
   await choice.selectOption((await option.getAttribute('value')) ?? '');
   return page.getByRole('table', { name: 'The life of a request' });
 }
 
-/** The middle of an append on its way over which nothing lies; undefined if there is none. */
+/** Returns the center of an uncovered in-flight MsgApp, or undefined if there is none. */
 const seenAppend = async (
   page: Page,
 ): Promise<{ readonly x: number; readonly y: number } | undefined> =>
@@ -56,8 +59,8 @@ const seenAppend = async (
     return undefined;
   });
 
-test.describe('why', () => {
-  test('a leader leads is answered before anybody asks, with the votes and the paper', async ({
+test.describe('the Why panel', () => {
+  test('explains the current leader by default, citing the votes and the paper', async ({
     playground,
   }) => {
     const { leader } = await begin(playground, 3);
@@ -68,14 +71,14 @@ test.describe('why', () => {
     await expect(why(playground)).toContainText('Raft §5.2');
   });
 
-  test('a request hangs in a partition: who has not acknowledged its entry, and when the leader steps down', async ({
+  test('explains a request stuck in a partition: missing acknowledgments and when the leader steps down', async ({
     playground,
     page,
   }) => {
     const { leader } = await begin(playground, 5);
     await serves(playground, leader);
-    // So slow that the leader is a leader for a minute of ours: it steps down after an election timeout without a
-    // majority.
+    // Run slowly enough that the leader lasts about a minute of real time. It steps down after an
+    // election timeout without a quorum.
     await playground.setSpeed('1/50×');
     await playground.type(`play isolate ${leader}`);
     await playground.request('put', 'foo', { value: 'lost', through: leader });
@@ -92,7 +95,10 @@ test.describe('why', () => {
     await expect(why(playground)).toContainText(`${leader} will step down at a quorum check in`);
   });
 
-  test('an entry is not committed is answered at its cell', async ({ playground, page }) => {
+  test('explains why an entry is uncommitted when its cell is clicked', async ({
+    playground,
+    page,
+  }) => {
     const { leader } = await begin(playground, 5);
     await serves(playground, leader);
     await playground.setSpeed('1/50×');
@@ -113,7 +119,7 @@ test.describe('why', () => {
     await expect(why(playground)).toContainText('1 of 5; a majority is 3.');
   });
 
-  test('a reason leads to its moment', async ({ playground, page }) => {
+  test('jumps to the time of a clicked reason', async ({ playground, page }) => {
     await begin(playground, 3);
     await why(playground)
       .getByRole('button', { name: /voted for it;/ })
@@ -122,7 +128,10 @@ test.describe('why', () => {
     await expect.poll(() => playground.seconds()).toBeLessThan(2);
   });
 
-  test('a vote was refused: the leader was heard a moment ago', async ({ playground, page }) => {
+  test('explains a vote rejected because of recent contact with the leader', async ({
+    playground,
+    page,
+  }) => {
     const { leader } = await begin(playground, 3);
     const other = ['etcd-1', 'etcd-2', 'etcd-3'].find((name) => name !== leader) ?? '';
     await playground.type(`play timeout ${other}`);
@@ -139,7 +148,7 @@ test.describe('why', () => {
   });
 });
 
-test('the feed is searched and filtered', async ({ playground, page }) => {
+test('the event feed can be searched and filtered', async ({ playground, page }) => {
   const { leader } = await begin(playground, 3);
   await playground.type('etcdctl put needle 1');
   await page.getByRole('searchbox', { name: 'Search' }).fill('needle');
@@ -155,8 +164,8 @@ test('the feed is searched and filtered', async ({ playground, page }) => {
   await expect(feed(playground)).not.toContainText('needle');
 });
 
-test.describe('the life of a request', () => {
-  test('a put is followed from the client to every disk and back', async ({ playground }) => {
+test.describe('request lifecycle', () => {
+  test('traces a put from the client to every disk and back', async ({ playground }) => {
     await begin(playground, 3);
     const table = await lifeOf(playground, 'put a 1');
     for (const stage of [
@@ -171,14 +180,14 @@ test.describe('the life of a request', () => {
       await expect(table.getByRole('rowheader', { name: stage }).first()).toBeAttached();
   });
 
-  test('its stages are walked by keyboard; one that is chosen shows its instant and stays among the others', async ({
+  test('navigates stages by keyboard, and selecting one rewinds to it without hiding the others', async ({
     playground,
     page,
   }) => {
     await begin(playground, 3);
     const table = await lifeOf(playground, 'put a 1');
     await expect(table.getByRole('rowheader', { name: /^answer/ })).toBeAttached();
-    // The last that happens: no more stages come.
+    // Wait for the final stages so that the count is stable.
     await expect(table.getByRole('rowheader', { name: /applies$/ })).toHaveCount(3);
     await playground.pause();
     const stages = table.getByRole('rowheader').getByRole('button');
@@ -197,7 +206,10 @@ test.describe('the life of a request', () => {
     await expect(stages.first()).toHaveAttribute('aria-pressed', 'true');
   });
 
-  test('what it led to lights up in the log and on the tape', async ({ playground, page }) => {
+  test("highlights a request's effects in the log and on the timeline", async ({
+    playground,
+    page,
+  }) => {
     const { leader } = await begin(playground, 3);
     const table = await lifeOf(playground, 'put a 1');
     await expect(table.getByRole('rowheader', { name: /acknowledges/ })).toHaveCount(2);
@@ -209,7 +221,8 @@ test.describe('the life of a request', () => {
     await expect(
       page.getByRole('region', { name: 'Time' }).locator('.timeline-effect').first(),
     ).toBeAttached();
-    // The entry of the leader lit up: what made it is a cause, what followers wrote because of it an effect.
+    // With the leader's entry selected, the request is a cause and only the followers' entries are
+    // effects.
     await page
       .getByRole('table', { name: 'Log' })
       .getByRole('row', { name: leader })
@@ -219,7 +232,7 @@ test.describe('the life of a request', () => {
   });
 });
 
-test('a member shows its log, and it is searched', async ({ playground, page }) => {
+test("a member's process log can be viewed and searched", async ({ playground, page }) => {
   const { leader } = await begin(playground, 3);
   await tab(playground, 'Member').click();
   await page
@@ -235,7 +248,7 @@ test('a member shows its log, and it is searched', async ({ playground, page }) 
   await expect(page.getByText(/\d+ of \d+ ticks of 100 ms/)).toBeVisible();
 });
 
-test('a guarantee that a broken rule breaks is shown, and its moment is gone to', async ({
+test('a violation caused by a broken rule is reported and links to its time', async ({
   playground,
   page,
 }) => {
@@ -247,7 +260,7 @@ test('a guarantee that a broken rule breaks is shown, and its moment is gone to'
   await expect(page.getByText(/^3 members · seed 7 ·/)).toBeVisible();
   const { leader } = await playground.waitForLeader({ after: 1 });
   await serves(playground, leader);
-  // In one line, so that the leader has no time to step down in between.
+  // Use a single command line so that the leader cannot step down in between.
   const port = 2279 + 100 * Number(leader.replace('etcd-', ''));
   await playground.type(`play isolate ${leader}; etcdctl --endpoints 127.0.0.1:${port} put a lost`);
   await expect(page.getByText(/guarantees? (was|were) broken/)).toBeVisible({ timeout: 30_000 });
@@ -258,11 +271,11 @@ test('a guarantee that a broken rule breaks is shown, and its moment is gone to'
   await expect(page.getByRole('button', { name: 'Back to the present' })).toBeVisible();
 });
 
-test('a message on its way is dropped by a click', async ({ playground, page }) => {
+test('an in-flight message can be clicked and dropped', async ({ playground, page }) => {
   await begin(playground, 3);
   await playground.pause();
   await playground.type('etcdctl put a 1');
-  // One message after another, until one travels between members where nothing lies over it.
+  // Step one message at a time until an uncovered one is in flight between members.
   await page.getByLabel('Step size').selectOption({ label: 'one message' });
   let append = await seenAppend(page);
   await expect(async () => {

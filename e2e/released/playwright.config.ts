@@ -4,8 +4,8 @@ import base from '../../playwright.config.ts';
 const PORT = Number(process.env['E2E_PORT'] ?? 4173);
 
 /**
- * Records what a released site stores: `SITE=path/to/its/dist npx playwright test --config e2e/released` (see the
- * README here).
+ * Records the data that a released site stores. Run `SITE=path/to/its/dist npx playwright test
+ * --config e2e/released` (see the README in this folder).
  */
 export default defineConfig({
   ...base,

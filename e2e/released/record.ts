@@ -1,6 +1,6 @@
 /**
- * Records sessions of a released site, for the tests that open them in every later one. Not part of the suite: see the
- * README here.
+ * Records sessions from a released site as fixtures for backward compatibility tests. Not part of
+ * the test suite; see the README in this folder.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
@@ -12,9 +12,9 @@ import { leavePlayground, readStorage } from './storage.ts';
 
 const FOLDER = join(dirname(fileURLToPath(import.meta.url)), process.env['VERSION'] ?? 'new');
 
-test.use({ serviceWorkers: 'block' }); // so that the blank document is ours
+test.use({ serviceWorkers: 'block' }); // Lets the test's route serve the blank page.
 
-/** Runs lines in the terminal, each to its end. */
+/** Runs commands in the terminal, waiting for each to finish. */
 async function run(playground: Playground, ...lines: readonly string[]): Promise<void> {
   for (const line of lines) {
     await playground.type(line);
@@ -24,18 +24,18 @@ async function run(playground: Playground, ...lines: readonly string[]): Promise
   }
 }
 
-/** Begins a cluster of its own seed, at the fastest pace. */
+/** Starts a new cluster from a command, at maximum speed. */
 async function begin(playground: Playground, line: string): Promise<void> {
   await playground.open();
   await playground.page.getByLabel('Pace').selectOption('fastest');
   await playground.begin(async () => playground.type(line));
 }
 
-/** The tab ends here: what it stored is kept, and the instant that the page showed. */
+/** Leaves the page, saves its storage as a fixture, and logs the time that it showed. */
 async function keep(playground: Playground, name: string): Promise<void> {
   const seconds = await playground.seconds();
   await leavePlayground(playground.page);
-  // The workers of the page before may hold the files for a moment.
+  // The previous page's workers may hold the files open briefly.
   await playground.page.waitForTimeout(3000);
   const files = await readStorage(playground.page);
   mkdirSync(FOLDER, { recursive: true });
@@ -47,7 +47,7 @@ async function keep(playground: Playground, name: string): Promise<void> {
   );
 }
 
-/** Links and the file of the run that stands still, as the page gives them. */
+/** Saves the paused run's shared links and exported file as fixtures. */
 async function give(playground: Playground, name: string): Promise<void> {
   const { page } = playground;
   await page.getByRole('button', { name: 'Share' }).click();
@@ -73,7 +73,7 @@ async function give(playground: Playground, name: string): Promise<void> {
 
 const ROOT = '--user root:secret';
 
-test('a cluster with a bit of everything', async ({ playground, page }) => {
+test('records a cluster that uses many features', async ({ playground, page }) => {
   await begin(playground, 'play new --nodes 3 --seed 42');
   await run(
     playground,
@@ -107,7 +107,7 @@ test('a cluster with a bit of everything', async ({ playground, page }) => {
   await keep(playground, 'everything');
 });
 
-test('in the middle of a loop at the fastest pace', async ({ playground }) => {
+test('records a run in the middle of a loop at maximum speed', async ({ playground }) => {
   await begin(playground, 'play new --nodes 5 --seed 5');
   await playground.type('for i in $(seq 1 5000); do etcdctl put loop/$i v; done');
   await expect
@@ -118,7 +118,10 @@ test('in the middle of a loop at the fastest pace', async ({ playground }) => {
   await keep(playground, 'loop');
 });
 
-test('at an earlier instant, with what follows still to come', async ({ playground, page }) => {
+test('records a run rewound to an earlier time, with commands still ahead', async ({
+  playground,
+  page,
+}) => {
   await begin(playground, 'play new --nodes 3 --seed 8');
   await run(
     playground,
@@ -142,7 +145,7 @@ test('at an earlier instant, with what follows still to come', async ({ playgrou
   await keep(playground, 'past');
 });
 
-test('divided, with a member down and a slow disk', async ({ playground }) => {
+test('records a partitioned cluster with a member down and a slow disk', async ({ playground }) => {
   await begin(playground, 'play new --nodes 5 --seed 3');
   await run(
     playground,

@@ -1,8 +1,8 @@
-/** What lies in a browser's storage of this site, taken out and put back. */
+/** Reads and restores the site's browser storage. */
 import type { Page } from '@playwright/test';
 import type { StoredFiles } from '#runtime/testing/packed-files.ts';
 
-/** Goes to a document of this site without the playground in it, which therefore holds no file. */
+/** Navigates to a blank same-origin page, which holds no files open. */
 export async function leavePlayground(page: Page): Promise<void> {
   await page.route('**/blank', async (route) =>
     route.fulfill({ contentType: 'text/html', body: '<link rel="icon" href="data:,">' }),
@@ -10,7 +10,7 @@ export async function leavePlayground(page: Page): Promise<void> {
   await page.goto('./blank');
 }
 
-/** Everything that the site stored in files. No page of the playground may be open. */
+/** Returns all files that the site has stored. No playground page may be open. */
 export async function readStorage(page: Page): Promise<StoredFiles> {
   const entries = await page.evaluate(async () => {
     const found: [string, string][] = [];
@@ -34,7 +34,7 @@ export async function readStorage(page: Page): Promise<StoredFiles> {
   );
 }
 
-/** Puts files where the site will look for them. No page of the playground may be open. */
+/** Writes files into the site's storage. No playground page may be open. */
 export async function writeStorage(page: Page, files: StoredFiles): Promise<void> {
   const entries = [...files].map(
     ([path, bytes]) => [path, Buffer.from(bytes).toString('base64')] as const,

@@ -1,4 +1,4 @@
-/** The page of a real cluster: `etcd-playground --attach` over an etcd that runs here. */
+/** Tests for the remote cluster page, using `etcd-playground --attach` with a local etcd. */
 import { expect, test } from '@playwright/test';
 import { ETCD_RELEASES } from '#node/server/testing/etcd-releases.ts';
 import { startEtcd, type RealEtcd } from '#node/server/testing/real-etcd.ts';
@@ -20,7 +20,7 @@ const put = (key: string, value: string): Promise<Response> => {
 for (const release of ETCD_RELEASES)
   test.describe(release.title, () => {
     test.skip(release.isMissing, release.title);
-    // In order and in one worker: they share a cluster, of which the last one kills a member.
+    // Run in order in one worker. The tests share a cluster, and the last one kills a member.
     test.describe.configure({ mode: 'default' });
 
     test.beforeAll(async () => {
@@ -38,7 +38,7 @@ for (const release of ETCD_RELEASES)
       await etcd.stop();
     });
 
-    test('--write: a change is shown as a command, and sent when somebody agrees', async ({
+    test('with --write, a change is previewed as a command and sent after confirmation', async ({
       page,
     }) => {
       await page.goto(writingAddress);
@@ -88,7 +88,7 @@ for (const release of ETCD_RELEASES)
       await question.getByRole('button', { name: 'Send it' }).click();
       await expect(page.getByRole('status').first()).not.toHaveText(before);
 
-      // What was seen before is still there.
+      // Earlier samples are still available.
       const changes = page.getByRole('list', { name: /What changed/ });
       await expect(changes.getByRole('listitem').first()).toContainText('leads in term');
       await page.getByRole('slider', { name: 'Sample' }).fill('0');
@@ -97,7 +97,7 @@ for (const release of ETCD_RELEASES)
       await page.getByRole('button', { name: 'Now' }).click();
       await expect(page.getByRole('status').first()).not.toHaveText(before);
 
-      // Also after a reload.
+      // They also survive a reload.
       const count = await changes.getByRole('listitem').count();
       await page.reload();
       await expect(changes.getByRole('listitem')).toHaveCount(count);
@@ -105,7 +105,7 @@ for (const release of ETCD_RELEASES)
       await expect(page.getByRole('status').first()).toHaveText(before);
     });
 
-    test('its keys become the beginning of a cluster in the tab, which has client ports', async ({
+    test("a remote cluster's keys can be copied into a simulated cluster with client ports", async ({
       page,
     }) => {
       await put('copied', 'from a real cluster');
@@ -131,7 +131,7 @@ for (const release of ETCD_RELEASES)
       await expect(page.getByText('A real cluster, read only')).toBeVisible();
     });
 
-    test('the hosted site has a page that asks a cluster by itself, as far as that allows the site', async ({
+    test('the hosted site connects to a cluster directly if its CORS settings allow it', async ({
       page,
     }) => {
       await put('direct', 'from the browser');
@@ -171,7 +171,7 @@ for (const release of ETCD_RELEASES)
 
     // These do not depend on the release.
     if (release === ETCD_RELEASES[0]) {
-      test('the page of a simulated cluster goes over to a real one, and back', async ({
+      test('the page switches from a simulated cluster to a remote one and back', async ({
         page,
       }) => {
         await page.goto(await servePage('--client-port', '0'));
@@ -192,7 +192,7 @@ for (const release of ETCD_RELEASES)
         await expect(page.getByRole('region', { name: 'Stage' })).toBeVisible();
       });
 
-      test('on a phone the pages open at their top, with room beside their cards', async ({
+      test('on a phone, the pages open scrolled to the top and have side margins', async ({
         page,
       }) => {
         await page.setViewportSize({ width: 390, height: 844 });
@@ -203,7 +203,7 @@ for (const release of ETCD_RELEASES)
         await expect(page.getByText('A real cluster, read only')).toBeInViewport();
       });
 
-      test('axe finds nothing on the pages of real clusters', async ({ page }) => {
+      test('axe finds no violations on the remote cluster pages', async ({ page }) => {
         test.slow();
         await page.goto('./real.html');
         await expect(page.getByRole('button', { name: 'Show it' })).toBeVisible();
@@ -229,7 +229,8 @@ for (const release of ETCD_RELEASES)
           const question = page.getByRole('dialog', { name: 'Change the real cluster?' });
           if (view === 'Leases') await expect(question).toBeVisible();
           await page.waitForTimeout(300);
-          // What is around it is the same each time; the question lies over it.
+          // The rest of the page is the same for every view, except when the confirmation dialog
+          // covers it.
           expect(
             await findingsInBothThemes(
               page,
@@ -242,7 +243,7 @@ for (const release of ETCD_RELEASES)
       });
     }
 
-    test('a real cluster is shown with its leader, its members and its keys, and nothing offers to change it', async ({
+    test('a read-only remote cluster shows its leader, members and keys without editing controls', async ({
       page,
     }) => {
       await page.goto(address);

@@ -1,10 +1,12 @@
-/** Files that a visitor brings, the cluster that they take the place of, and lines that are typed while others run. */
+/**
+ * Tests for importing files, restoring the replaced cluster, and typing commands while others run.
+ */
 
 import { readFileSync } from 'node:fs';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { expect, test } from '../support/playground.ts';
 
-test('a file that is no run leaves the cluster, one that is a scenario takes its place, and undo brings it back', async ({
+test('an unrecognized file is rejected, a scenario replaces the cluster, and undo restores it', async ({
   playground,
   page,
 }) => {
@@ -30,12 +32,12 @@ test('a file that is no run leaves the cluster, one that is a scenario takes its
   await page.getByRole('button', { name: 'Bring the earlier cluster back' }).click();
   await expect(playground.member('etcd-3')).toBeVisible();
   await playground.type('clear; etcdctl get mine');
-  // Time stands still in it: the terminal says so itself.
+  // The restored cluster is paused, so the terminal offers to resume it.
   await playground.terminal.getByRole('status').getByRole('button', { name: 'Run' }).click();
   await expect(playground.output).toHaveText(/^mine\s*1$/);
 });
 
-test('a history of clients is judged beside the cluster', async ({ playground, page }) => {
+test('a client history is checked without replacing the cluster', async ({ playground, page }) => {
   await playground.open();
   const run = (await playground.runLine.textContent()) ?? '';
   await page.getByRole('button', { name: 'Share' }).click();
@@ -66,7 +68,7 @@ test('a history of clients is judged beside the cluster', async ({ playground, p
   await expect(playground.runLine).toHaveText(run);
 });
 
-test('logs of real members tell what happened beside the cluster, and it can be played in it', async ({
+test('imported etcd logs are analyzed without replacing the cluster and can be reproduced', async ({
   playground,
   page,
 }) => {
@@ -112,7 +114,7 @@ test('logs of real members tell what happened beside the cluster, and it can be 
   await killed.getByText('’s process').click();
   await expect(killed).toContainText('one.log:4');
   await expect(killed).toContainText('unexpected EOF');
-  // The log of the other member proves it, and has its name.
+  // The other member's log confirms the guess and supplies its name.
   await dialog.locator('input[type=file]').setInputFiles([two]);
   await expect(killed).toContainText(/\d db-2’s process ends/);
   await dialog.getByRole('button', { name: 'Explain' }).click();
@@ -125,7 +127,7 @@ test('logs of real members tell what happened beside the cluster, and it can be 
   await expect(playground.runLine).toHaveText(run);
 });
 
-test('a line typed while another runs is the next one, also where a breakpoint stopped time', async ({
+test('a command typed while another is running is queued, even across a breakpoint', async ({
   playground,
   page,
 }) => {
@@ -143,7 +145,7 @@ test('a line typed while another runs is the next one, also where a breakpoint s
   await expect(playground.output).toContainText(/OK\s*after/);
 });
 
-test('Enter starts the cluster that a dialog asks for', async ({ playground, page }) => {
+test('Enter submits the New cluster dialog', async ({ playground, page }) => {
   await playground.open();
   await page.getByRole('button', { name: 'New cluster' }).first().click();
   await expect(page.getByRole('radio', { name: '3 members' })).toBeFocused();
@@ -153,7 +155,7 @@ test('Enter starts the cluster that a dialog asks for', async ({ playground, pag
   await expect(playground.member('etcd-5')).toBeVisible();
 });
 
-test('a snapshot file of a real etcd begins a cluster; one that is damaged changes nothing', async ({
+test('an etcd snapshot file starts a cluster, and a corrupt one changes nothing', async ({
   playground,
   page,
 }) => {

@@ -5,11 +5,11 @@ import { expect, test } from '@playwright/test';
 import { ask, HARNESS_URL } from '../support/ask-harness.ts';
 import { hashInNode, runCommand } from '../support/commands.ts';
 
-/** Seeds that are compared; CHAOS_SEEDS=50 for all that the documentation speaks of. */
+/** Number of seeds to compare. Set CHAOS_SEEDS=50 to cover all that the docs mention. */
 const SEEDS = Number(process.env['CHAOS_SEEDS'] ?? 2);
 const FIRST = 301;
 
-test(`chaos: the traces of ${SEEDS} seeds are the same in Node and in Chromium with a worker for each member`, async ({
+test(`chaos traces for ${SEEDS} seeds match between Node and Chromium with one worker per member`, async ({
   page,
 }) => {
   test.setTimeout(180_000 + SEEDS * 60_000);

@@ -1,4 +1,6 @@
-/** Programs on this machine talk to the cluster of the page that `etcd-playground` serves. */
+/**
+ * Tests for external clients connecting to the page's cluster through the `etcd-playground` server.
+ */
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { promisify } from 'node:util';
@@ -31,7 +33,10 @@ const isHealthy = (port: number): Promise<boolean> =>
     () => false,
   );
 
-/** Runs `npm start` until the test ends. @returns the address on the last line of what it prints at the start */
+/**
+ * Runs `npm start` until the tests end.
+ * @returns the URL on the last line of its startup output
+ */
 async function npmStart(...args: readonly string[]): Promise<string> {
   const child = spawn(process.execPath, ['tools/start.mjs', '--no-open', '--port', '0', ...args], {
     stdio: ['ignore', 'pipe', 'inherit'],
@@ -47,7 +52,10 @@ async function npmStart(...args: readonly string[]): Promise<string> {
   return printed.trim().split('\n').at(-1) ?? '';
 }
 
-/** Opens the page and waits until its three members serve. @returns their client ports */
+/**
+ * Opens the page and waits until all three members are healthy.
+ * @returns their client ports
+ */
 async function openWithPorts({ page }: Playground): Promise<readonly number[]> {
   const first = await freeClientPort(3);
   await page.goto(await servePage('--client-port', String(first)));
@@ -57,13 +65,13 @@ async function openWithPorts({ page }: Playground): Promise<readonly number[]> {
   return ports;
 }
 
-// Without a browser: loading all sources one by one takes it many seconds.
+// Avoids a browser, which takes many seconds to load the unbundled sources.
 test('npm start serves the sources with hot reload, and opens client ports for its page', async () => {
   const port = await freeClientPort(1);
   const { href, host, origin, searchParams } = new URL(
     await npmStart('--client-port', String(port)),
   );
-  // What the first release stored lies under this name.
+  // The first release stored its data under this host name.
   expect(host).toMatch(/^localhost:/);
   expect(await (await fetch(`${origin}/real.html`)).text()).toContain('/src/web/app/real.tsx');
   expect(searchParams.get('client-port')).toBe(String(port));
@@ -89,9 +97,7 @@ test('npm start serves the sources with hot reload, and opens client ports for i
   ).toPass();
 });
 
-test('what a program outside puts is in the cluster of the page, and the other way round', async ({
-  page,
-}) => {
+test('writes from an external client appear in the page, and vice versa', async ({ page }) => {
   const port = await freeClientPort(3);
   await page.goto(await servePage('--client-port', String(port)));
   const post = async (member: number, path: string, body: unknown): Promise<string> => {
@@ -111,7 +117,7 @@ test('what a program outside puts is in the cluster of the page, and the other w
   await page.getByRole('button', { name: 'Details' }).click();
   await page.getByRole('tab', { name: 'Data' }).click();
   await expect(page.getByRole('treeitem', { name: /outside/ })).toContainText('hello');
-  // It stands on the stage with its name.
+  // The client appears by name in the cluster view.
   await expect(
     page.getByRole('region', { name: 'Stage' }).getByRole('button', { name: /^shop-1/ }),
   ).toBeVisible();
@@ -162,7 +168,7 @@ test('the details of a member show its simulated URL and its URL on the host', a
 });
 
 for (const { title, program, isMissing } of ETCDCTL_RELEASES)
-  test(`${title} writes to the cluster of the page, is followed there, and reads after the leader is killed`, async ({
+  test(`${title} writes to the page's cluster, is traced there, and reads after the leader is killed`, async ({
     playground,
     page,
   }) => {
@@ -196,7 +202,7 @@ for (const { title, program, isMissing } of ETCDCTL_RELEASES)
     expect(await etcdctl('get', 'hello')).toBe('hello\nworld\n');
   });
 
-test('a program outside is frozen, cut off, kept waiting, and loses its streams to a rewind', async ({
+test('an external client can be frozen, isolated and paused, and a rewind closes its streams', async ({
   playground,
   page,
 }) => {

@@ -1,8 +1,11 @@
 import { expect, test } from '@playwright/test';
 import { ask, HARNESS_URL } from '../support/ask-harness.ts';
 
-/** Members in workers keep what members in one thread keep: the same suite, and the traces are equal byte for byte. */
-test('members in workers keep the contract of hosts', async ({ page }) => {
+/**
+ * Runs the same contract suite against members in workers as against members in one thread. The
+ * traces must be byte-identical.
+ */
+test('members in workers satisfy the host contract', async ({ page }) => {
   test.slow();
   await page.goto(HARNESS_URL);
   const reports = await ask(page, 'contract', { type: 'contract' });

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { expect, test } from '../support/playground.ts';
 import { FRESH_BROWSER } from '../support/shared-tab.ts';
 
-/** Cuts the stored run short; no page of the playground may be open. */
+/** Truncates the stored run. No playground page may be open. */
 async function damage(page: Page): Promise<void> {
   await page.evaluate(async () => {
     const settled = <T>(request: IDBRequest<T>): Promise<T> =>
@@ -21,15 +21,15 @@ async function damage(page: Page): Promise<void> {
   });
 }
 
-test.describe('damage', () => {
+test.describe('error handling', () => {
   test(
-    'to the stored run is said plainly, and nothing goes before the visitor says so',
+    'a corrupt stored run is reported and kept until the user starts over',
     FRESH_BROWSER,
     async ({ playground, page }) => {
       await playground.open();
       await playground.request('put', 'foo', { value: 'bar' });
       await expect(playground.answers).toContainText('OK');
-      // A document of this site without the playground in it.
+      // Serve a blank same-origin page.
       await page.route('**/blank', async (route) =>
         route.fulfill({ contentType: 'text/html', body: '<link rel="icon" href="data:,">' }),
       );
@@ -48,12 +48,12 @@ test.describe('damage', () => {
     },
   );
 
-  test('by a value that is too large is refused with etcd’s own text, and the next one fits', async ({
+  test("an oversized value is rejected with etcd's error, and the next write succeeds", async ({
     playground,
   }) => {
     await playground.open();
-    // 1.7 MB, where a request may have 1.5: made by the shell, since no browser lays out a typed line of that length
-    // quickly.
+    // 1.7 MB, over the 1.5 MB request limit. The shell generates it because browsers are slow to
+    // lay out a typed line that long.
     await playground.type('etcdctl put big "$(seq 1 260000)"');
     await expect(
       playground.output.getByText('Error: etcdserver: request is too large').last(),

@@ -3,7 +3,9 @@ import { expect, test } from '@playwright/test';
 import { ask, HARNESS_URL } from '../support/ask-harness.ts';
 import { hashInNode } from '../support/commands.ts';
 
-/** The same run is the same, byte for byte, in Node without workers and in Chromium with a worker for each member. */
+/**
+ * A run must be byte-identical in Node without workers and in Chromium with one worker per member.
+ */
 for (const name of ['three-members', 'five-members']) {
   test(`${name}: the trace is the same in Node and in workers`, async ({ page }) => {
     test.slow();

@@ -2,7 +2,8 @@ import { expect, test, type CDPSession, type Page } from '@playwright/test';
 import { Playground } from '../support/playground.ts';
 
 /**
- * The members' workers are made by the conductor's, which Playwright does not list; Chromium's debugging protocol does.
+ * Controls the member workers through the Chrome DevTools Protocol. The simulation worker spawns
+ * them, and Playwright does not list nested workers.
  */
 class MemberWorkers {
   readonly #session: CDPSession;
@@ -21,7 +22,7 @@ class MemberWorkers {
     return new MemberWorkers(await browser.newBrowserCDPSession(), targetInfo.browserContextId);
   }
 
-  /** All of this page. */
+  /** Returns the target IDs of this page's member workers. */
   async list(): Promise<string[]> {
     const { targetInfos } = await this.#session.send('Target.getTargets', { filter: [{}] });
     const own = targetInfos.filter(
@@ -31,7 +32,7 @@ class MemberWorkers {
     return own.map(({ targetId }) => targetId);
   }
 
-  /** Has one run a script. */
+  /** Evaluates an expression in a worker. */
   async run(targetId: string, expression: string): Promise<void> {
     const { sessionId } = await this.#session.send('Target.attachToTarget', {
       targetId,
@@ -42,10 +43,12 @@ class MemberWorkers {
   }
 }
 
-/** As when an allocation fails in the middle of a step. */
+/** Simulates an allocation failure in the middle of a step. */
 const DIES = "setTimeout(() => { throw new RangeError('Array buffer allocation failed'); }); 0";
 
-test('each member has a worker of its own, and nobody notices when these die', async ({ page }) => {
+test('each member has its own worker and recovers transparently when it crashes', async ({
+  page,
+}) => {
   const playground = new Playground(page);
   await playground.open();
   const workers = await MemberWorkers.of(page);
@@ -68,7 +71,7 @@ test('each member has a worker of its own, and nobody notices when these die', a
     }
     await put(key);
   }
-  // Nobody could follow the fastest pace: there all members are in one thread.
+  // At maximum speed, which is too fast to watch, all members run in one thread.
   await page.getByLabel('Pace').selectOption('fastest');
   await expect.poll(async () => workers.list()).toHaveLength(0);
   await put('c');

@@ -11,10 +11,13 @@ test.use(LOADS_PAGE);
 const released = (file: string): Buffer =>
   readFileSync(new URL(`../released/version-1/${file}`, import.meta.url));
 
-/** A stored file begins with its name. */
+/** Each stored file starts with a header containing its name. */
 const HEADER_BYTES = 512;
 
-/** The same, as if version 7 of the engine had played it: what it stored, and a replay that comes to another trace. */
+/**
+ * Rewrites the stored run as if engine version 7 had recorded it, so that replaying it yields a
+ * different trace.
+ */
 function asOlder(files: StoredFiles): StoredFiles {
   return new Map(
     [...files].map(([path, bytes]) => {
@@ -31,7 +34,7 @@ function asOlder(files: StoredFiles): StoredFiles {
   );
 }
 
-/** What a visitor of the first release comes back to. */
+/** Asserts that a session from the first release is fully restored. */
 async function expectEverything(playground: Playground): Promise<void> {
   const { page } = playground;
   await expect(page.getByText('You are back where you were, at 460.105 s.')).toBeVisible({
@@ -43,20 +46,21 @@ async function expectEverything(playground: Playground): Promise<void> {
   await page.getByLabel('Pace').selectOption('fastest');
   await playground.resume();
   await playground.openPanel('Terminal');
-  await page.getByRole('button', { name: 'New terminal' }).click(); // in the first the watch of then goes on
+  // The first terminal is still running the recorded watch.
+  await page.getByRole('button', { name: 'New terminal' }).click();
   await playground.type('etcdctl --user root:secret get key/7 --print-value-only');
   await expect(playground.output).toContainText(/print-value-only\s*changed/, { timeout: 20_000 });
 }
 
-test.describe('what the first released page stored', FRESH_BROWSER, () => {
-  test('opens whole', async ({ playground, page }) => {
+test.describe('a session stored by the first release', FRESH_BROWSER, () => {
+  test('is fully restored', async ({ playground, page }) => {
     await leavePlayground(page);
     await writeStorage(page, unpack(released('everything.storage')));
     await page.goto('./');
     await expectEverything(playground);
   });
 
-  test('opens whole where another version of the engine played it, and one line says so', async ({
+  test('is restored with a notice when a different engine version recorded it', async ({
     playground,
     page,
   }) => {
@@ -77,15 +81,15 @@ test.describe('what the first released page stored', FRESH_BROWSER, () => {
   });
 });
 
-test('links of the first released page open at their instant, standing, and running inside another page', async ({
+test('links from the first release open at their shared time, either paused or running in an embed', async ({
   playground,
   page,
 }) => {
   const { stands, runs } = JSON.parse(released('everything.links.json').toString()) as Record<
     'stands' | 'runs',
     string
-  >; // as it was recorded
-  test.slow(); // each is played from its beginning: 460 virtual seconds
+  >; // Shape written by record.ts.
+  test.slow(); // Each link replays 460 virtual seconds from the start.
   for (const [address, isPaused] of [
     [`./#${stands}`, true],
     [`./?embed#${runs}`, false],

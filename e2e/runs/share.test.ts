@@ -1,4 +1,4 @@
-/** What can be taken away of a run: files, pictures, texts for other tools. */
+/** Tests for exporting a run as files, images and text for other tools. */
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
@@ -6,7 +6,7 @@ import { findings } from '../support/access.ts';
 import { expect, Playground, test } from '../support/playground.ts';
 import { etcdctlAt, standingLink } from '../support/standing-link.ts';
 
-/** Clicks, and reads the file that the page saves. */
+/** Clicks a button and reads the downloaded file. */
 async function savedBy(
   page: Page,
   button: string,
@@ -18,7 +18,6 @@ async function savedBy(
   return { name: download.suggestedFilename(), bytes: await readFile(await download.path()) };
 }
 
-/** What the page put on the clipboard last. */
 const copied = (page: Page): Promise<string> => page.evaluate(() => navigator.clipboard.readText());
 
 test.describe('sharing', () => {
@@ -33,13 +32,13 @@ test.describe('sharing', () => {
     await page.getByRole('button', { name: 'Share' }).click();
   });
 
-  test('saves the space-time diagram as a picture that stands alone', async ({ page }) => {
+  test('exports the space-time diagram as a standalone image', async ({ page }) => {
     const svg = await savedBy(page, 'Space-time diagram (SVG)');
     const text = svg.bytes.toString('utf8');
     expect(svg.name).toBe('space-time.svg');
     expect(text).toMatch(/^<svg /);
     expect(text).toContain('etcd-2');
-    // Nothing in it needs the page's style sheet.
+    // The SVG must not depend on the page's stylesheet.
     expect(text).not.toContain('class=');
     expect(text).not.toContain('var(--');
     const png = await savedBy(page, 'Space-time diagram (PNG)');
@@ -49,7 +48,7 @@ test.describe('sharing', () => {
     expect(png.bytes.length).toBeGreaterThan(10_000);
   });
 
-  test('speaks to Mermaid, to ShiViz, and to whoever reads JSON', async ({ page }) => {
+  test('exports to Mermaid, ShiViz and JSON', async ({ page }) => {
     await page.getByRole('button', { name: 'Copy as Mermaid' }).click();
     await expect(page.getByText('Copied.')).toBeVisible();
     expect(await copied(page)).toMatch(
@@ -61,12 +60,12 @@ test.describe('sharing', () => {
     const file = JSON.parse(trace.bytes.toString('utf8')) as {
       events: { type: string }[];
       run: { commands: unknown[] };
-    }; // just saved
+    }; // The page just exported this file.
     expect(file.events.some((event) => event.type === 'applied')).toBe(true);
     expect(file.run.commands.length).toBeGreaterThan(0);
   });
 
-  test('shows the link as a code for a camera, and breaks no rule of access', async ({ page }) => {
+  test('shows the link as a QR code without accessibility violations', async ({ page }) => {
     await page.getByRole('button', { name: 'QR code' }).click();
     await expect(
       page.getByRole('img', { name: 'The link to this run as a QR code' }),
@@ -74,7 +73,7 @@ test.describe('sharing', () => {
     expect(await findings(page)).toEqual([]);
   });
 
-  test('opens a saved trace at its last instant, and says what is wrong with another file', async ({
+  test('opens a saved trace at its end, and reports an invalid file', async ({
     page,
     playground,
   }) => {
@@ -91,7 +90,8 @@ test.describe('sharing', () => {
     await expect(page.getByRole('alert')).toContainText('The current cluster is unchanged.');
     await open(trace.name, trace.bytes);
     await expect(page.getByRole('dialog')).toBeHidden();
-    // The run before stood at the same instant, but at its present.
+    // The previous run was at the same time, so the past indicator confirms that the trace has
+    // loaded.
     await expect(
       page.getByText(`The past: ${instant.toFixed(3)} s of ${instant.toFixed(3)} s.`),
     ).toBeVisible();
@@ -99,7 +99,7 @@ test.describe('sharing', () => {
     await expect(await playground.request('get', 'foo')).toContainText('bar');
   });
 
-  test('gives a link that opens at this instant, standing still, with the panel that was open', async ({
+  test('creates a link that opens paused at the same time with the same panel', async ({
     page,
     browser,
     baseURL,
@@ -125,7 +125,7 @@ test.describe('sharing', () => {
   });
 });
 
-test('another link in the address opens without a reload, and the way back leads to the stored cluster', async ({
+test('changing the URL opens a link without a reload, and Back restores the stored cluster', async ({
   page,
   playground,
 }) => {
@@ -146,12 +146,12 @@ test('another link in the address opens without a reload, and the way back leads
   await expect(await playground.request('get', 'foo')).toContainText('mine');
   await page.goForward();
   await expect(page.getByRole('button', { name: /1 bookmark/ })).toBeVisible();
-  // The conductor and these five members: none of the stored cluster is left.
+  // Only the simulation worker and five member workers remain; the stored cluster's are gone.
   await expect.poll(() => page.workers().length).toBeLessThanOrEqual(6);
   expect(await page.evaluate(() => performance.timeOrigin)).toBe(loadedAt);
 });
 
-test('a reload keeps a run from a link with its bookmarks, and a scenario that was opened here', async ({
+test('a reload keeps a linked run with its bookmarks, and an opened scenario', async ({
   page,
   playground,
 }) => {

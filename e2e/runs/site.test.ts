@@ -1,11 +1,14 @@
 import { expect, test } from '@playwright/test';
 import { Playground } from '../support/playground.ts';
 
-/** The built site as a static host serves it: under a sub-path, with its own policy, nothing fetched from elsewhere. */
+/**
+ * Tests for the built site as a static host serves it: under a subpath, with its own Content
+ * Security Policy and no third-party requests.
+ */
 test.describe('the built site', () => {
   test.use({ serviceWorkers: 'allow' });
 
-  test('loads under a sub-path, asks no other host and breaks no policy', async ({ page }) => {
+  test('loads under a subpath with no third-party requests or CSP violations', async ({ page }) => {
     const problems: string[] = [];
     page.on('console', (message) => {
       if (message.type() === 'error') problems.push(message.text());
@@ -24,7 +27,7 @@ test.describe('the built site', () => {
     expect([...hosts]).toEqual([new URL(page.url()).host]);
   });
 
-  test('refuses an inline script and a foreign request', async ({ page }) => {
+  test('blocks inline scripts and cross-origin requests', async ({ page }) => {
     await page.goto('./');
     const outcome = await page.evaluate(async () => {
       const violations: string[] = [];
@@ -35,7 +38,7 @@ test.describe('the built site', () => {
       script.textContent = 'globalThis.smuggled = true';
       document.body.append(script);
       await fetch('https://example.com/').catch(() => undefined);
-      // They are told after what they are about.
+      // Violation events fire asynchronously.
       for (let waited = 0; violations.length < 2 && waited < 100; waited++)
         await new Promise((resolve) => setTimeout(resolve, 50));
       return { violations, smuggled: 'smuggled' in globalThis };
@@ -45,7 +48,7 @@ test.describe('the built site', () => {
     expect(outcome.violations).toContain('connect-src');
   });
 
-  test('opens again without a network', async ({ page }) => {
+  test('reloads offline', async ({ page }) => {
     await page.goto('./');
     await page.evaluate(async () =>
       navigator.serviceWorker.ready.then((registration) => registration.active?.state),
@@ -105,10 +108,7 @@ test.describe('the built site', () => {
       });
   });
 
-  test('opens the third-party licenses from the help, even without a network', async ({
-    page,
-    context,
-  }) => {
+  test('opens the third-party licenses from Help while offline', async ({ page, context }) => {
     await page.goto('./');
     await page.evaluate(async () =>
       navigator.serviceWorker.ready.then((registration) => registration.active?.state),
@@ -123,11 +123,11 @@ test.describe('the built site', () => {
     await expect(notices).toContainText('SIL OPEN FONT LICENSE');
   });
 
-  test('asks the browser for no frames while it is paused', async ({ page }) => {
+  test('requests no animation frames while paused', async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'no-preference' });
     const playground = new Playground(page);
     await playground.open();
-    /** How often the page asks for a frame during ten of them. */
+    /** Counts the page's `requestAnimationFrame` calls over ten frames. */
     const asked = async () =>
       page.evaluate(async () => {
         const request = window.requestAnimationFrame.bind(window);
@@ -145,7 +145,7 @@ test.describe('the built site', () => {
     await expect.poll(asked).toBe(0);
   });
 
-  test('names itself for installation', async ({ page, request }) => {
+  test('serves a web app manifest', async ({ page, request }) => {
     await page.goto('./');
     const href = await page.locator('link[rel=manifest]').getAttribute('href');
     const answer = await request.get(new URL(href ?? '', page.url()).href);

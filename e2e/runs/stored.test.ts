@@ -3,9 +3,11 @@ import { FRESH_BROWSER, LOADS_PAGE } from '../support/shared-tab.ts';
 
 test.use(LOADS_PAGE);
 
-/** What a reload, a second tab and a browser without files do to the cluster. */
+/**
+ * Tests for the stored cluster across reloads, in a second tab, and in a browser without storage.
+ */
 test.describe('the stored cluster', () => {
-  test('is at the same instant after a reload, with its keys on its disks', async ({
+  test('resumes at the same time after a reload, with its keys intact', async ({
     playground,
     page,
   }) => {
@@ -23,7 +25,7 @@ test.describe('the stored cluster', () => {
       page.getByText(`You are back where you were, at ${String(instant)}`),
     ).toBeVisible();
     await expect(playground.member(leader)).toHaveAccessibleName(/down/);
-    // Time was stopped, and it stays so.
+    // The run was paused and stays paused.
     await expect.poll(() => playground.seconds()).toBe(instant);
     await playground.resume();
 
@@ -33,7 +35,7 @@ test.describe('the stored cluster', () => {
     await expect(answer).toContainText('kept');
   });
 
-  test('comes back from the middle of a loop at the fastest pace, with all that was answered on its disks', async ({
+  test('keeps every acknowledged write when reloaded mid-loop at maximum speed', async ({
     playground,
     page,
   }) => {
@@ -59,7 +61,7 @@ test.describe('the stored cluster', () => {
     }
   });
 
-  test('belongs to one tab; a second one gets its own and says so', async ({
+  test('belongs to one tab, and a second tab gets its own cluster with a notice', async ({
     playground,
     context,
   }) => {
@@ -86,7 +88,7 @@ test.describe('the stored cluster', () => {
     await expect(answer).toContainText('first');
   });
 
-  test('goes when the visitor deletes it', async ({ playground, page }) => {
+  test('is removed when the user deletes all stored data', async ({ playground, page }) => {
     await playground.open();
     await playground.request('put', 'foo', { value: 'gone' });
     await expect(playground.answers).toContainText('OK');
@@ -130,13 +132,16 @@ test.describe('the stored cluster', () => {
   );
 });
 
-test.describe('a browser that keeps nothing', FRESH_BROWSER, () => {
-  // Where site data is blocked, the lock is refused as well.
+test.describe('a browser without storage', FRESH_BROWSER, () => {
+  // When site data is blocked, lock requests are rejected too.
   for (const [what, type, method] of [
     ['databases', 'IDBFactory', 'open'],
     ['locks', 'LockManager', 'request'],
   ] as const) {
-    test(`runs on memory and says so, where it refuses ${what}`, async ({ playground, page }) => {
+    test(`runs in memory and shows a notice when ${what} are blocked`, async ({
+      playground,
+      page,
+    }) => {
       const refuse = `Object.defineProperty(${type}.prototype, '${method}', { value: () => { throw new DOMException('refused', 'SecurityError'); } });\n`;
       await page.route('**/assets/*.js', async (route) => {
         const response = await route.fetch();
@@ -150,8 +155,8 @@ test.describe('a browser that keeps nothing', FRESH_BROWSER, () => {
   }
 });
 
-test.describe('a start', FRESH_BROWSER, () => {
-  test('that takes long says so, and can be tried again', async ({ playground, page }) => {
+test.describe('startup', FRESH_BROWSER, () => {
+  test('shows a notice and a retry button when it takes too long', async ({ playground, page }) => {
     let hangs = true;
     await page.route('**/*simulation*.js', async (route) => {
       if (!hangs) await route.continue();
@@ -166,7 +171,7 @@ test.describe('a start', FRESH_BROWSER, () => {
     await expect(page.getByText('The cluster is taking a long time to start.')).toBeHidden();
   });
 
-  test('whose worker never begins goes on with another one', async ({ playground, page }) => {
+  test('replaces a worker that never starts', async ({ playground, page }) => {
     await page.route(
       '**/simulation-worker*.js',
       (route) => route.fulfill({ contentType: 'text/javascript', body: '' }),
@@ -179,7 +184,7 @@ test.describe('a start', FRESH_BROWSER, () => {
       .toHaveLength(1);
   });
 
-  test('in a browser that is too old is a sentence', async ({ page }) => {
+  test('shows a message in an unsupported browser', async ({ page }) => {
     await page.addInitScript(() => {
       Reflect.deleteProperty(Array.prototype, 'toSorted');
     });
@@ -188,8 +193,8 @@ test.describe('a start', FRESH_BROWSER, () => {
   });
 });
 
-test.describe('a link', () => {
-  test('that holds no run is refused with a reason, and nothing is lost', async ({
+test.describe('a shared link', () => {
+  test('is rejected with a reason if invalid, and the stored cluster is kept', async ({
     playground,
     page,
   }) => {
@@ -208,7 +213,7 @@ test.describe('a link', () => {
   });
 
   test(
-    'brings another browser to the same run',
+    'opens the same run in another browser',
     FRESH_BROWSER,
     async ({ playground, page, browser, baseURL }) => {
       await page.addInitScript(() => {
@@ -229,7 +234,7 @@ test.describe('a link', () => {
       const other = new Playground(await context.newPage());
       await other.page.goto(link ?? '');
       await other.waitForLeader();
-      // A link that was copied while time stood opens with time standing.
+      // A link copied while paused opens paused.
       await other.setSpeed('10×');
       await other.resume();
       const run = await page.getByText(/^3 members · seed \d+/).textContent();

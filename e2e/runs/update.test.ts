@@ -7,10 +7,8 @@ import { serveSite } from '../../tools/serve-site.mjs';
 
 test.use({ serviceWorkers: 'allow' });
 
-/** A published update reaches a visitor whose browser keeps the old site. */
-test('a kept site does not hold an update back, and works again without a network after it', async ({
-  page,
-}) => {
+/** A new release must reach users whose browser has cached the old site. */
+test('a cached site picks up an update and then works offline again', async ({ page }) => {
   const dir = mkdtempSync(join(tmpdir(), 'site-'));
   cpSync('dist', dir, { recursive: true });
   const server = await serveSite({ dir, base: '/moved/here/', port: 0 });
@@ -33,8 +31,8 @@ test('a kept site does not hold an update back, and works again without a networ
       worker,
       readFileSync(worker, 'utf8').replace(/'[0-9a-f]{16}'/, "'0123456789abcdef'"),
     );
-    // A page that stays open hears of it, and offers to reload. In a private window, as here, files are written through
-    // the browser's own process, which keeps it from looking for updates: time stands still meanwhile.
+    // An open page detects the update and offers to reload. Pause first: in a private window like
+    // this one, file writes go through the browser process and keep it from checking for updates.
     await new Playground(page).pause();
     await page.evaluate(async () =>
       navigator.serviceWorker.getRegistration().then((registration) => registration?.update()),
@@ -45,14 +43,13 @@ test('a kept site does not hold an update back, and works again without a networ
     await page.getByRole('button', { name: 'Reload' }).click();
     await expect(description).toHaveAttribute('content', 'newer');
 
-    // In a private window, as here, files are written through the browser's own process, which keeps it from looking
-    // for updates.
+    // Pause again so that file writes do not block the update check.
     await new Playground(page).pause();
     await expect
       .poll(async () => page.evaluate(async () => caches.keys()), { timeout: 30_000 })
       .toContain('etcd-playground-0123456789abcdef');
-    // The newer worker takes over when the last tab of the old one is gone; the browser may take its time to notice, so
-    // the tab leaves again.
+    // The new service worker takes over once the old one's last tab has closed. The browser may be
+    // slow to notice, so retry.
     await expect(async () => {
       await page.goto('about:blank');
       await page.waitForTimeout(500);

@@ -1,11 +1,11 @@
-/** What axe finds in a page, in short. */
+/** Helpers that run axe and summarize its violations. */
 import AxeBuilder from '@axe-core/playwright';
 import type { Page } from '@playwright/test';
 
 interface Looked {
-  /** A selector of what is looked at; all of the page without one. */
+  /** Selector for the part to check. Defaults to the whole page. */
   readonly part?: string;
-  /** The rules that are asked; all without them. */
+  /** Rules to run. Defaults to all. */
   readonly rules?: readonly string[];
 }
 
@@ -13,10 +13,10 @@ export async function findings(
   page: Page,
   { part, rules }: Looked = {},
 ): Promise<readonly string[]> {
-  // Sending and compiling axe takes longer than most looks.
+  // Injecting and compiling axe takes longer than most scans, so do it only once.
   const isThere = await page.evaluate(() => 'axe' in globalThis);
-  // The site has no frames of others, and only what is wrong is wanted: without that each look would open a page of its
-  // own and keep every element.
+  // The site has no third-party frames, and only violations are needed. Without these options, each
+  // scan would open its own page and retain every element.
   const builder = new AxeBuilder({ page, ...(isThere ? { axeSource: ';' } : {}) })
     .setLegacyMode(true)
     .options({ resultTypes: ['violations'] });
@@ -28,7 +28,7 @@ export async function findings(
   );
 }
 
-/** At once, and not by the page's own button, which may lie under a dialog. */
+/** Sets the theme immediately, bypassing the theme button, which a dialog may cover. */
 const showTheme = (page: Page, theme: 'light' | 'dark'): Promise<void> =>
   page.evaluate((wanted) => {
     document.documentElement.dataset['theme'] = wanted;
@@ -36,7 +36,10 @@ const showTheme = (page: Page, theme: 'light' | 'dark'): Promise<void> =>
       if (animation instanceof CSSTransition) animation.finish();
   }, theme);
 
-/** The same in both themes; they differ in their colours alone, and so does what is asked. */
+/**
+ * Runs axe in both themes. They differ only in color, so the dark theme is checked only for
+ * contrast.
+ */
 export async function findingsInBothThemes(page: Page, part?: string): Promise<readonly string[]> {
   const looked = part === undefined ? {} : { part };
   const light = await findings(page, looked);

@@ -1,12 +1,15 @@
-/** Commands of the project, started for a test. */
+/** Runs the project's CLI commands from tests. */
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 
-/** Where they are bundled before the tests begin. */
+/** Folder that the commands are bundled into before the tests start. */
 export const COMMANDS = 'node_modules/.cache/commands';
 
 const commands: ChildProcess[] = [];
 
-/** Starts `etcd-playground` on a free port. @returns the address that it prints, with its secret */
+/**
+ * Starts `etcd-playground` on a free port.
+ * @returns the URL that it prints, including the secret
+ */
 export function servePage(...args: readonly string[]): Promise<string> {
   const command = spawn(
     process.execPath,
@@ -31,7 +34,11 @@ export function endServing(): void {
   for (const command of commands.splice(0)) command.kill('SIGTERM');
 }
 
-/** Runs a command to its end. @returns what it printed @throws Error if it fails */
+/**
+ * Runs a command to completion.
+ * @returns its stdout
+ * @throws Error if it fails
+ */
 export function runCommand(name: 'chaos' | 'scenario', ...args: readonly string[]): string {
   const { stdout, stderr, status } = spawnSync(
     process.execPath,
@@ -42,7 +49,7 @@ export function runCommand(name: 'chaos' | 'scenario', ...args: readonly string[
   return stdout;
 }
 
-/** The hash of a scenario played in Node, in one thread, without a page. */
+/** Returns the trace hash of a scenario run single-threaded in Node. */
 export function hashInNode(file: string, ...args: readonly string[]): string {
   const printed = runCommand('scenario', file, '--hash', ...args);
   const hash = /^trace sha256 ([0-9a-f]{64})$/.exec(

@@ -1,4 +1,4 @@
-/** What tests need of the engine in Node. They take it from `engine.ts`. */
+/** The parts of the engine that tests use in Node. Import them through `engine.ts`. */
 import { seal, unseal } from '#runtime/run/checksummed.ts';
 import { runToFragment } from '#runtime/share/give-run.ts';
 import { simTime } from '#base/brand.ts';
@@ -9,7 +9,10 @@ import { decodeRunSpec, encodeRunSpec, newRunSpec, type RunSpec } from '#sim/run
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 
-/** The hash of a run's trace up to an instant. @param at virtual µs */
+/**
+ * Returns a run's trace hash up to the given time.
+ * @param at virtual time in µs
+ */
 function traceUntil(spec: RunSpec, at: number): string {
   const sim = Simulator.begin({ spec, programs: PROGRAMS });
   advanceTo(sim, createEtcdHost(), simTime(at));

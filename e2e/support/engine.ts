@@ -1,11 +1,14 @@
-/** The engine for tests, bundled: Playwright would compile each of its files, and load them one by one. */
+/**
+ * Loads the engine as a bundle. Otherwise Playwright would compile and load each of its files
+ * separately.
+ */
 import { execFileSync } from 'node:child_process';
 import type { ENGINE } from './engine-exports.ts';
 
 const ROOT = new URL('../../', import.meta.url);
 const FOLDER = 'node_modules/.cache/engine';
 
-// The process that lists the tests loads this before any that runs them.
+// The process that lists the tests loads this module before any test worker does.
 if (process.env['TEST_WORKER_INDEX'] === undefined)
   execFileSync(
     process.execPath,

@@ -1,12 +1,15 @@
-/** Asks a page what of it is cut off or covered, and where its controls lie. */
+/** Helpers for finding clipped or covered content and the positions of controls. */
 import type { Page } from '@playwright/test';
 import { faultsOf } from './page-faults.ts';
 
-/** All that is wrong, in words; nothing if all is well. @param fits the page must not scroll as a whole */
+/**
+ * Returns a description of each layout defect.
+ * @param fits whether the page must fit the window without scrolling
+ */
 export const findFaults = async (page: Page, fits = true): Promise<readonly string[]> =>
   page.evaluate(faultsOf, { fits });
 
-/** Where what a person aims at lies: controls by name, without what moves with time. */
+/** Returns the bounds of each control by name, excluding those that move over time. */
 export const placesOf = async (page: Page): Promise<Readonly<Record<string, string>>> =>
   page.evaluate(() =>
     Object.fromEntries(

@@ -1,20 +1,23 @@
 /**
- * What of a page is cut off or covered, found by where things lie. It runs in the page, or in one that has it in a
- * frame, so it is one function that uses nothing outside itself.
+ * Finds clipped or covered content from element geometry. The check runs inside the page or its
+ * parent frame, so it must be one self-contained function.
  */
 
 interface Rules {
-  /** The page fits its window: it is not scrolled itself. */
+  /** Whether the page must fit the window without scrolling. */
   readonly fits: boolean;
 }
 
-/** All that is wrong, in words. @param view the window of the page */
+/**
+ * Returns a description of each layout defect.
+ * @param view the page's window
+ */
 export function faultsOf(
   { fits }: Rules,
   view: Window & typeof globalThis = window,
 ): readonly string[] {
   const { document, innerWidth, innerHeight, HTMLElement, SVGElement } = view;
-  /** Half a pixel is rounding, and a border may lie over an edge. */
+  /** Allows for half a pixel of rounding and a border that overlaps an edge. */
   const slack = 1.5;
   interface Box {
     readonly left: number;
@@ -67,7 +70,7 @@ export function faultsOf(
       box,
     );
   const window_ = { left: 0, top: 0, right: innerWidth, bottom: innerHeight };
-  /** It was put where it is not seen, as a whole: there was no room for it. */
+  /** Whether the element was moved entirely out of view for lack of space. */
   const isPutAway = (element: Element): boolean => {
     const own = element.getBoundingClientRect();
     return parentsOf(element).some(
@@ -76,7 +79,7 @@ export function faultsOf(
     );
   };
 
-  /** Why a control cannot be pressed, even where it is scrolled to. */
+  /** Returns why a control cannot be clicked even after scrolling to it, if there is a reason. */
   const faultOf = (control: Element): string | undefined => {
     const parents = parentsOf(control).filter(clips);
     const places = parents.map((parent) => [parent, parent.scrollLeft, parent.scrollTop] as const);
@@ -85,7 +88,7 @@ export function faultsOf(
       if (isInside(own, around)) continue;
       const [x, y] = middleOf(own);
       const [toX, toY] = middleOf(around);
-      // A room enlarges its parts, and they scroll in px of their own.
+      // Presentation mode zooms its panels, which scroll in unzoomed pixels.
       const zoom =
         around.width / (parent instanceof HTMLElement ? parent.offsetWidth : around.width);
       parent.scrollBy({ left: (x - toX) / zoom, top: (y - toY) / zoom, behavior: 'instant' });
@@ -110,7 +113,7 @@ export function faultsOf(
       : `${nameOf(control)} is covered by ${hit === null ? 'nothing' : nameOf(hit).slice(0, 60)}`;
   };
 
-  /** Where a text is seen: its glyphs without the air of the line, within all that cuts it off. */
+  /** Returns the visible box of each line of text, without leading and clipped to its ancestors. */
   const textsIn = (
     root: Element,
   ): readonly {
@@ -124,7 +127,8 @@ export function faultsOf(
     for (let at = walker.nextNode(); at !== null; at = walker.nextNode()) {
       const node = at.parentElement;
       const text = at.textContent?.trim() ?? '';
-      // What moves lies over what it passes; what is chosen from is drawn by the browser.
+      // Skip moving messages, which overlap other content by design, and options, which the browser
+      // draws.
       if (
         node === null ||
         text === '' ||
@@ -134,7 +138,7 @@ export function faultsOf(
         continue;
       const outer = [node, ...parentsOf(node)].filter(clips);
       const around = outer.map((parent) => parent.getBoundingClientRect());
-      // What is scrolled out of sight can be scrolled to; what is cut off inside of that cannot.
+      // Text scrolled out of view is still reachable, but text clipped inside the scroller is not.
       const scroller = outer.findIndex(scrolls);
       const fixed = scroller === -1 ? around : around.slice(0, scroller);
       const range = document.createRange();
@@ -157,14 +161,17 @@ export function faultsOf(
           kept.bottom - kept.top < (box.bottom - box.top) * 0.8;
         found.push({ text, node, box: seen, isCut });
       }
-      // A text is there whole or not at all.
+      // Text must be either fully shown or fully hidden.
       const shown = found[first];
       if (shown !== undefined && isPartGone) shown.isCut = true;
     }
     return found;
   };
 
-  /** Members that are not seen whole. A page may be scrolled to them, a room and an embedded page may not. */
+  /**
+   * Lists members that are not fully visible. Scrolling to them is acceptable only outside
+   * presentation and embed modes.
+   */
   const hiddenMembers = (): readonly string[] =>
     [...document.querySelectorAll('.member-button .disc')].flatMap((disc) => {
       const box = disc.getBoundingClientRect();
@@ -194,7 +201,7 @@ export function faultsOf(
         : [`${name} is covered by ${cover === null ? 'nothing' : nameOf(cover).slice(0, 60)}`];
     });
 
-  /** Words of command lines that stand on two lines, though they would fit on one. */
+  /** Lists words in command lines that wrap even though they would fit on one line. */
   const brokenWords = (root: Element): readonly string[] =>
     [...root.querySelectorAll('code, .tline:not(.tline-output, .tline-error)')]
       .filter(isSeen)
@@ -220,7 +227,7 @@ export function faultsOf(
         return broken;
       });
 
-  /** Lists to choose from that are too narrow for what is chosen, and do not show that by an ellipsis. */
+  /** Lists selects that clip their selected option without an ellipsis. */
   const cutChoices = (root: Element): readonly string[] => {
     const ARROW = 14;
     const pen = document.createElement('canvas').getContext('2d');

@@ -1,13 +1,13 @@
 /**
- * The page as a visitor finds it: by roles and names. Every test also fails on a console error, a page error or a
- * broken policy.
+ * Page object that locates elements by role and name. Every test also fails on a console error, a
+ * page error or a CSP violation.
  */
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { RunOptions } from '#sim/run/options.ts';
 import { defaultRunOptions, newRunSpec, runToFragment } from './engine.ts';
 import { test as base } from './shared-tab.ts';
 
-/** What went wrong without being shown: collected over the life of a page. */
+/** Collects console and page errors for the lifetime of a page. */
 export function collectProblems(page: Page): readonly string[] {
   const problems: string[] = [];
   page.on('console', (message) => {
@@ -17,20 +17,22 @@ export function collectProblems(page: Page): readonly string[] {
   return problems;
 }
 
-/** One open page of the playground. */
+/** An open playground page. */
 export class Playground {
   readonly page: Page;
   readonly #pace: string;
 
-  /** @param pace how time passes once the cluster serves, as the page's choice has it */
+  /**
+   * @param pace the speed to select once the cluster is serving, as a value of the speed selector
+   */
   constructor(page: Page, pace = '1') {
     this.page = page;
     this.#pace = pace;
   }
 
   /**
-   * Opens the page and waits for a leader; without a fragment (what stands after `#`) until the cluster serves, which
-   * nobody needs to watch here.
+   * Opens the page and waits for a leader. Without a URL fragment, also fast-forwards until the
+   * cluster is serving.
    */
   async open(fragment = ''): Promise<void> {
     await this.page.goto(fragment === '' ? './' : `./#${fragment}`);
@@ -38,7 +40,7 @@ export class Playground {
     else await this.waitForLeader();
   }
 
-  /** Opens the page with a cluster of a seed, as a link does: the same one every time. Nothing of it is kept. */
+  /** Opens a seeded, reproducible cluster through a link. The cluster is not stored. */
   async openCluster(seed: number, options: Partial<RunOptions> = {}): Promise<void> {
     const all = { ...defaultRunOptions(), ...options };
     await this.page.goto(`./#${runToFragment(newRunSpec(seed, all))}`);
@@ -46,14 +48,15 @@ export class Playground {
   }
 
   /**
-   * Lets time pass quickly until there is a leader and all members have published themselves: the page's own pace shows
-   * each message of that, for seconds. One that is cut off before it has takes no requests, as etcd's.
+   * Fast-forwards until there is a leader and all members have published their attributes, which
+   * takes seconds at the default speed. As in etcd, a member partitioned before publishing serves
+   * no requests.
    */
   async #untilServing(members: number): Promise<void> {
     const pace = this.page.getByLabel('Pace');
     await pace.selectOption('2');
-    // Each member is an entry and publishes itself with one; the first of the term and the cluster's version are two
-    // more.
+    // Each member has one entry that adds it and one that publishes it. The term's first entry and
+    // the cluster version make two more.
     await this.#untilHeadline('Committed up to (\\d+)\\.', 2 * members + 2, 60_000);
     await pace.selectOption(this.#pace);
   }
@@ -62,7 +65,9 @@ export class Playground {
     return this.page.getByRole('banner').getByRole('status');
   }
 
-  /** A member on the stage, by name; its accessible name says role, term and state. */
+  /**
+   * Returns a member in the cluster view. Its accessible name includes its role, term and state.
+   */
   member(name: string): Locator {
     return this.page
       .getByRole('region', { name: 'Stage' })
@@ -74,9 +79,9 @@ export class Playground {
   }
 
   /**
-   * Waits for the headline to name a leader; returns it with its term. Of a hundred elections with random seeds one is
-   * a split vote and takes twice as long: the limit is against what hangs, and how long an election may take at which
-   * pace is a test of the conductor.
+   * Waits for the headline to name a leader, and returns the leader and term. About one election in
+   * a hundred is a split vote and takes twice as long, so the timeout only catches hangs. The
+   * controller's tests cover election time at each speed.
    */
   async waitForLeader(
     options: { readonly after?: number; readonly timeout?: number } = {},
@@ -90,9 +95,9 @@ export class Playground {
   }
 
   /**
-   * Waits until the headline has a number that is at least so great; the page looks itself, since each question from
-   * here costs both sides.
-   * @returns what the pattern found
+   * Waits until the number that `pattern` captures from the headline is at least `least`. Polls
+   * inside the page to avoid costly round trips.
+   * @returns the match
    */
   async #untilHeadline(
     pattern: string,
@@ -107,20 +112,20 @@ export class Playground {
         return match !== null && Number(match[1]) >= wanted.least ? [...match] : undefined;
       },
       { pattern, least },
-      // Not with each animation frame, which would make the browser draw sixty a second.
+      // Polling on animation frames would make the browser render 60 frames per second.
       { timeout, polling: 20 },
     );
     return (await found.jsonValue()) ?? [];
   }
 
-  /** Members, seed and profile of the run, as the page says them. */
+  /** The line showing the run's member count, seed and profile. */
   get runLine(): Locator {
     return this.page.getByText(/^\d+ members? · seed \d+ · etcd /);
   }
 
   /**
-   * Does what begins another run, and waits until the page shows that one, with a leader: what is done before would go
-   * with the old one.
+   * Performs an action that starts a new run, then waits until that run is shown and has a leader.
+   * Anything done sooner would go to the old run.
    */
   async begin(
     another: () => Promise<unknown>,
@@ -132,16 +137,16 @@ export class Playground {
     await this.waitForLeader();
   }
 
-  /** Chooses a member and presses one of its buttons. */
+  /** Selects a member and clicks one of its buttons. */
   async toMember(
     name: string,
     button: 'Kill' | 'Restart' | 'Freeze' | 'Thaw' | 'Isolate' | 'Time out now',
   ): Promise<void> {
     const card = this.page.getByRole('region', { name, exact: true });
-    // On its disc: between that and its name is the stage.
+    // Click the disc, because the gap between it and the name is background.
     if (!(await card.isVisible())) await this.member(name).locator('.disc').click();
     await card.getByRole('button', { name: button }).click();
-    // Where it lies over the ring it goes by itself.
+    // The card closes automatically when it overlaps the ring.
     if (await card.isVisible()) await card.getByRole('button', { name: 'Close' }).click();
   }
 
@@ -154,7 +159,8 @@ export class Playground {
   }
 
   async openRequests(): Promise<void> {
-    // By the button, not by the form: that may still be on its way, and a second click would close it.
+    // Check the button rather than the form. The form may still be loading, and a second click
+    // would close it.
     const button = this.page
       .getByRole('toolbar', { name: 'Stage' })
       .getByRole('button', { name: 'Request' });
@@ -162,7 +168,10 @@ export class Playground {
     await expect(this.requestForm).toBeVisible();
   }
 
-  /** Sends a request by the form; the newest answer is first. */
+  /**
+   * Sends a request through the form and returns its item in the response list, which is sorted
+   * newest first.
+   */
   async request(
     what: 'put' | 'get' | 'delete' | 'watch',
     key: string,
@@ -176,7 +185,8 @@ export class Playground {
     if (options.through !== undefined)
       await form.getByLabel('through').selectOption(options.through);
     await form.getByRole('button', { name: 'Send' }).click();
-    // Until this request is listed, the first item is the previous one, whose text could satisfy an assertion.
+    // Until this request is listed, the first item is the previous one, whose text could satisfy an
+    // assertion.
     return this.answers
       .getByRole('listitem')
       .first()
@@ -190,15 +200,15 @@ export class Playground {
   async openPanel(name: 'Log' | 'Details' | 'Terminal'): Promise<void> {
     const button = (pressed: boolean): Locator =>
       this.page.getByRole('button', { name, exact: true, pressed });
-    // The page may open it by itself meanwhile, as the log after the first request: a click that comes then would close
-    // it.
+    // The page may open the panel on its own (such as the log after the first request), in which
+    // case the click would close it.
     await expect(async () => {
       if (await button(false).isVisible()) await button(false).click({ timeout: 5_000 });
       await expect(button(true)).toBeVisible({ timeout: 1_000 });
     }).toPass({ timeout: 20_000 });
   }
 
-  /** Types a line in the terminal, once the command before it has ended. */
+  /** Runs a command in the terminal once the previous one has finished. */
   async type(line: string): Promise<void> {
     await this.openPanel('Terminal');
     await expect(this.terminal.getByRole('button', { name: 'Interrupt', exact: true })).toBeHidden({
@@ -217,14 +227,15 @@ export class Playground {
     const time = this.page.getByRole('region', { name: 'Time' });
     const pause = time.getByRole('button', { name: 'Pause', exact: true });
     const run = time.getByRole('button', { name: 'Run', exact: true });
-    // While the page starts, neither can be pressed yet. Once only: a second click might let time run again.
+    // Both buttons are disabled during startup. Click only once, since a second click could resume
+    // the run.
     await expect(pause.or(run)).toBeEnabled({ timeout: 20_000 });
     if (await pause.isVisible()) await pause.click();
     await expect(run).toBeVisible({ timeout: 20_000 });
     await this.drawn();
   }
 
-  /** Waits until the page has drawn what it was told: the clock and what moves follow with the next picture. */
+  /** Waits for pending updates to render. The clock and animations update on the next frame. */
   async drawn(): Promise<void> {
     await this.page.evaluate(
       () =>
@@ -240,26 +251,26 @@ export class Playground {
     await expect(time.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
   }
 
-  /** The tape; its value is the virtual time that the page shows. */
+  /** The timeline slider, whose value is the displayed virtual time. */
   get timeline(): Locator {
     return this.page.getByRole('slider', { name: 'Go to a moment of the run' });
   }
 
-  /** Virtual seconds that the page shows. */
+  /** Returns the displayed virtual time in seconds. */
   async seconds(): Promise<number> {
     return Number.parseFloat((await this.timeline.getAttribute('aria-valuetext')) ?? '');
   }
 
   /**
-   * Steps on until the clock shows it: a step goes by one event, and the next may come less than the shown millisecond
-   * later.
+   * Steps forward until the clock changes. A step covers one event, which may be less than the
+   * clock's 1 ms resolution away.
    */
   async stepUntilLater(step: () => Promise<void>): Promise<void> {
     const before = await this.seconds();
     await this.#stepUntil(step, (now) => now > before);
   }
 
-  /** The same, back. */
+  /** Steps backward until the clock changes. */
   async stepUntilEarlier(step: () => Promise<void>): Promise<void> {
     const before = await this.seconds();
     await this.#stepUntil(step, (now) => now < before);
@@ -271,12 +282,12 @@ export class Playground {
   ): Promise<void> {
     await expect(async () => {
       await step();
-      // A step that is asked for before the last one was looked up takes its place.
+      // A step requested while the previous one is pending replaces it.
       await expect.poll(async () => isThere(await this.seconds()), { timeout: 2_000 }).toBe(true);
     }).toPass({ timeout: 30_000 });
   }
 
-  /** Takes the network away, and the browser's own cache: what opens now, the site has kept itself. */
+  /** Goes offline and clears the HTTP cache, so that only the site's own cache remains. */
   async goOffline(): Promise<void> {
     const context = this.page.context();
     await context.setOffline(true);
@@ -288,19 +299,19 @@ export class Playground {
   }
 }
 
-/** For `test.use`: messages glide and cells fall, as most visitors see them. */
+/** Options for `test.use` that enable animations, as most users see them. */
 export const FULL_MOTION = { contextOptions: { reducedMotion: 'no-preference' } } as const;
 
 interface Fixtures {
   readonly playground: Playground;
   /**
-   * How time passes once the cluster serves: `1` as in a real cluster, `adaptive` for tests that have to see messages
-   * travel, as a visitor does.
+   * Speed once the cluster is serving: `1` for real time, or `adaptive` for tests that need to see
+   * messages in flight.
    */
   readonly pace: string;
 }
 
-/** Tests with a page; what the browser complains of fails them. */
+/** Test function with a `playground` fixture that fails on browser errors. */
 export const test = base.extend<Fixtures>({
   pace: ['1', { option: true }],
   playground: async ({ page, pace }, use) => {

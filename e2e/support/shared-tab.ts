@@ -1,25 +1,26 @@
 /**
- * Tests follow each other in one tab, and most of them in one loaded page, which opens the next address as it opens
- * another link: with a new store, a new conductor and nothing stored. What stays is compiled code: making that anew
- * takes half of a usual test. Playwright's own `reuseContext` keeps no code of workers.
+ * Runs tests one after another in a shared tab. Most also reuse the loaded page, which opens each
+ * URL like a new link: with a new store, a new simulation worker and empty storage. Only compiled
+ * code is kept, because recompiling it takes half of a typical test's time. Playwright's
+ * `reuseContext` does not keep worker code.
  */
 import { randomUUID } from 'node:crypto';
 import { test as base, type BrowserContext, type Page } from '@playwright/test';
 
-/** For a test or a group, after its title: a browser that has never seen the site, and may be changed. */
+/** Pass after a test or group title to get a pristine browser context that the test may modify. */
 export const FRESH_BROWSER = { tag: '@fresh' } as const;
 
-/** For `test.use`: tests of loading, of other pages, and of what two visits share. */
+/** Options for `test.use` in tests of page loading, other pages, or state shared between visits. */
 export const LOADS_PAGE = { loadsPage: true } as const;
 
 const refuse = (): never => {
   throw new Error('this would outlast the test in a shared tab: use FRESH_BROWSER');
 };
 
-/** As the last test left it. */
+/** The page that the previous test left behind. */
 let used: Page | undefined;
 
-/** Takes back what a test did to the browser. */
+/** Undoes a test's changes to the browser. */
 async function reset(context: BrowserContext): Promise<void> {
   const [page = await context.newPage(), ...others] = context.pages();
   Reflect.deleteProperty(page, 'goto');
@@ -32,11 +33,11 @@ async function reset(context: BrowserContext): Promise<void> {
   used = page;
 }
 
-/** Leaves the site for an empty page of its origin, which keeps the process, and empties the storage. */
+/** Navigates to an empty same-origin page, which keeps the process alive, and clears storage. */
 async function unload(page: Page): Promise<void> {
   await page.goto('./no-page');
   await page.evaluate(async () => {
-    // The conductor may write for as long as it holds its lock.
+    // The simulation worker may keep writing until it releases its lock.
     const { held = [] } = await navigator.locks.query();
     await Promise.all(held.map(({ name = '' }) => navigator.locks.request(name, () => undefined)));
     sessionStorage.clear();
@@ -50,7 +51,7 @@ async function unload(page: Page): Promise<void> {
   await session.detach();
 }
 
-/** Whether a page shows a cluster of the site, so that it would open another link without being loaded again. */
+/** Returns whether the page shows a cluster and can open another link without reloading. */
 const isReady = async (page: Page, site: string): Promise<boolean> =>
   page.url().split(/[?#]/)[0] === site &&
   page.evaluate(
@@ -59,7 +60,7 @@ const isReady = async (page: Page, site: string): Promise<boolean> =>
       document.querySelector('.notice-grave') === null,
   );
 
-/** The first address that the test goes to is opened in the loaded page, with a database of its own. */
+/** Makes the test's first navigation reuse the loaded page, with its own database. */
 function keepLoaded(page: Page, site: string): void {
   page.goto = async (address) => {
     Reflect.deleteProperty(page, 'goto');
@@ -78,7 +79,7 @@ function keepLoaded(page: Page, site: string): void {
 }
 
 export interface WorkerFixtures {
-  /** By the options that a context cannot change once it is made. */
+  /** Contexts keyed by the options that cannot change after creation. */
   readonly sharedContexts: Map<string, BrowserContext>;
 }
 
@@ -92,7 +93,7 @@ export const test = base.extend<{ readonly loadsPage: boolean }, WorkerFixtures>
     },
     { scope: 'worker' },
   ],
-  // A new context gets the options of the test from Playwright.
+  // Playwright applies the test's options to new contexts.
   context: async ({ browser, sharedContexts, locale, hasTouch, isMobile }, use, { tags }) => {
     if (tags.includes(FRESH_BROWSER.tag)) {
       const context = await browser.newContext();

@@ -1,11 +1,14 @@
 /**
- * A link to a run at an instant, standing still, as “Share” gives it: with the trace up to there, so that the page
- * knows how far the run goes.
+ * Builds links to a paused run, like the Share dialog does. They include the trace hash so that the
+ * page knows how far the run extends.
  */
 import type { RunSpec, TimedCommand } from '#sim/run/spec.ts';
 import { runToFragment, traceUntil } from './engine.ts';
 
-/** etcdctl is started by the visitor at an instant. @param at virtual µs */
+/**
+ * Returns a command in which the user runs etcdctl.
+ * @param at virtual time in µs
+ */
 export const etcdctlAt = (at: number, ...words: readonly string[]): TimedCommand => ({
   at,
   command: {
@@ -19,7 +22,11 @@ export const etcdctlAt = (at: number, ...words: readonly string[]): TimedCommand
   },
 });
 
-/** @param at virtual µs @param view what is open beside the stage @returns what stands after `#` */
+/**
+ * @param at virtual time in µs
+ * @param view the panels to open
+ * @returns the URL fragment, without `#`
+ */
 export function standingLink(
   spec: RunSpec,
   at: number,

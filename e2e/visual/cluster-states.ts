@@ -1,4 +1,7 @@
-/** Cluster states for the visual tests. Each is a seeded run at a fixed instant, so it always looks the same. */
+/**
+ * Cluster states for the visual tests. Each is a seeded run at a fixed time, so it always looks the
+ * same.
+ */
 import { expect, type Page } from '@playwright/test';
 import type { SimCommand } from '#terminal/sim-command.ts';
 import type { RunOptions } from '#sim/run/options.ts';
@@ -113,7 +116,7 @@ export const STATES: readonly State[] = [
   },
 ];
 
-/** Opens a link to a state, paused at its instant. `view` selects the panels, as in a shared link. */
+/** Opens a link to a state, paused at its time. `view` selects the panels, as in a shared link. */
 export async function openState(
   page: Page,
   state: State,

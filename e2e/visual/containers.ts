@@ -1,10 +1,14 @@
 /**
- * Drawings are laid out to fill their containers, whose sizes depend slightly on fonts, scrollbars and native controls.
- * Text snapshots record those sizes, so that another platform can use them and arrive at the same coordinates.
+ * Drawings are laid out to fill their containers, whose sizes depend slightly on fonts, scrollbars
+ * and native controls. Text snapshots record those sizes, so that another platform can use them and
+ * arrive at the same coordinates.
  */
 import type { Page } from '@playwright/test';
 
-/** How far a size may be from the baseline's on another platform, in px. Missing Chinese fonts alone cause 27. */
+/**
+ * How far a size may be from the baseline's on another platform, in px. Missing Chinese fonts alone
+ * cause 27.
+ */
 export const SIZE_SLACK = 64;
 
 /** The elements that the product measures, and the dimensions that it uses. */
@@ -41,8 +45,8 @@ const parse = (sizes: string): Map<string, number> =>
   );
 
 /**
- * Returns CSS that gives the containers their recorded sizes. A container that is too far off keeps its own size, so
- * that the text comparison reports it.
+ * Returns CSS that gives the containers their recorded sizes. A container that is too far off keeps
+ * its own size, so that the text comparison reports it.
  */
 export function pinningStyles(recorded: string, actual: string): string {
   const [wanted, found] = [parse(recorded), parse(actual)];
@@ -54,7 +58,10 @@ export function pinningStyles(recorded: string, actual: string): string {
   }).join('\n');
 }
 
-/** Replaces the style sheet in a slot. The page's content security policy forbids `<style>` elements. */
+/**
+ * Replaces the style sheet in a slot. The page's content security policy forbids `<style>`
+ * elements.
+ */
 export async function setStyles(page: Page, slot: number, css: string): Promise<void> {
   await page.evaluate(
     ([index, text]) => {

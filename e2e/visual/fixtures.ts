@@ -1,4 +1,7 @@
-/** Compares a paused page and its components with their baselines, as text and as pixels. See docs/visual-tests.md. */
+/**
+ * Compares a paused page and its components with their baselines, as text and as pixels. See
+ * docs/visual-tests.md.
+ */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -26,17 +29,23 @@ const COMPONENTS = {
 
 export type Component = keyof typeof COMPONENTS;
 
-/** Repeated runs give identical pixels. The threshold allows for rounding: 2 of 255 levels in a color channel. */
+/**
+ * Repeated runs give identical pixels. The threshold allows for rounding: 2 of 255 levels in a
+ * color channel.
+ */
 const STRICT = { threshold: 0.01, maxDiffPixels: 0 } as const;
 /** Allows for other fonts and line breaks. */
 const LOOSE = { threshold: 0.3, maxDiffPixelRatio: 0.12 } as const;
 
-/** How long the page must stay unchanged to be recorded. Panels refresh at most 350 ms after a change. */
+/**
+ * How long the page must stay unchanged to be recorded. Panels refresh at most 350 ms after a
+ * change.
+ */
 const QUIET_TO_RECORD_MILLIS = 1_500;
 /** How long a page that differs from its baseline gets to catch up, on a busy machine. */
 const CATCH_UP_MILLIS = 20_000;
 
-/** Tells whether the run was started with `--update-snapshots`. */
+/** Returns whether the run was started with `--update-snapshots`. */
 export const isUpdating = (): boolean =>
   ['all', 'changed'].includes(base.info().config.updateSnapshots);
 
@@ -95,7 +104,8 @@ async function expectPixels(
   });
   if (!isLoose) return expect.soft(page).toHaveScreenshot(path, { ...STRICT, clip: box });
 
-  // Playwright would write this platform's pixels into the baselines, both on an update and where one is missing.
+  // Playwright would write this platform's pixels into the baselines, both on an update and where
+  // one is missing.
   if (isUpdating()) return undefined;
   const file = join(BASELINES, ...path);
   if (!existsSync(file)) throw new Error(`${file} is missing. Record it with --update-snapshots.`);

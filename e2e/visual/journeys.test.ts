@@ -1,6 +1,6 @@
 /**
- * Pages that a user reaches by clicking. Time stays paused and advances only in steps, and each action is awaited
- * before the next step, so it always happens at the same virtual instant.
+ * Pages that a user reaches by clicking. The run stays paused and advances only in steps. Each
+ * action is awaited before the next step, so it always happens at the same virtual time.
  */
 import { expect, FULL_MOTION, type Playground } from '../support/playground.ts';
 import { CALM, openState } from './cluster-states.ts';
@@ -34,7 +34,7 @@ async function stepUntil(playground: Playground, size: StepSize, headline: RegEx
 async function electFirstLeader(playground: Playground): Promise<string> {
   const { page } = playground;
   await openState(page, { ...CALM, seed: 1, seconds: 2, commands: [] }, {});
-  // At this pace, the new cluster would take minutes to send its first message.
+  // At this speed, the new cluster would take minutes to send its first message.
   await playground.setSpeed('1/1000×');
   await page.getByRole('button', { name: 'New cluster' }).click();
   const dialog = page.getByRole('dialog');

@@ -1,11 +1,12 @@
 /**
- * Describes the rendered DOM as indented text. HTML contributes its words and control states, because its geometry
- * depends on fonts. SVG also contributes coordinates and paint, which the product computes without measuring text.
+ * Describes the rendered DOM as indented text. HTML contributes its words and control states,
+ * because its geometry depends on fonts. SVG also contributes coordinates and paint, which the
+ * product computes without measuring text.
  */
 
 /**
- * Returns an outline of the first match of each selector. A match inside another one appears there by name only.
- * This runs in the page, so it cannot use anything outside its own body.
+ * Returns an outline of the first match of each selector. A match inside another one appears there
+ * by name only. This runs in the page, so it cannot use anything outside its own body.
  */
 export function outlines(selectors: Readonly<Record<string, string>>): Record<string, string> {
   const roots = Object.entries(selectors).map(([name, selector]) => ({
@@ -127,7 +128,7 @@ export function outlines(selectors: Readonly<Record<string, string>>): Record<st
         lines.push(...(root === undefined ? block(node) : [`(see ${root.name}.txt)`]));
       }
     };
-    // Text directly inside a closed <details> has no element that could be asked whether it is shown.
+    // Text directly inside a closed <details> has no element whose visibility could be checked.
     for (const node of element.matches('details:not([open])')
       ? element.children
       : element.childNodes)

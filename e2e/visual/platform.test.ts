@@ -1,4 +1,4 @@
-/** How the visual tests behave on a platform other than the baselines'. */
+/** Tests for the visual comparison on platforms other than the baselines'. */
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, FULL_MOTION } from '../support/playground.ts';

@@ -1,4 +1,6 @@
-/** Tracks the platform that the screenshots were taken on. Other platforms render text differently. */
+/**
+ * Tracks the platform that the screenshots were taken on. Other platforms render text differently.
+ */
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 
@@ -6,7 +8,9 @@ export interface Platform {
   /** Includes the release on Linux, where the distribution supplies the font rasterizer. */
   readonly os: string;
   readonly arch: string;
-  /** The executable's name, which tells the headless shell from Chrome, Chromium and Edge. */
+  /**
+   * The executable's name, which distinguishes the headless shell from Chrome, Chromium and Edge.
+   */
   readonly browser: string;
   readonly browserMajor: number;
 }
@@ -45,7 +49,8 @@ const nameOf = ({ os, arch, browser, browserMajor }: Platform): string =>
 
 /** Chooses how to compare screenshots with the baselines in `root`. */
 export function chooseComparison(root: string, current: Platform, forceLoose: boolean): Comparison {
-  const recorded = JSON.parse(readFileSync(join(root, 'platform.json'), 'utf8')) as Platform; // written by adoptPlatform
+  // Written by `adoptPlatform`.
+  const recorded = JSON.parse(readFileSync(join(root, 'platform.json'), 'utf8')) as Platform;
   const folder = nameOf(recorded);
   if (folder === nameOf(current) && !forceLoose) return { folder, notice: undefined };
   const reason = forceLoose
@@ -58,8 +63,9 @@ export function chooseComparison(root: string, current: Platform, forceLoose: bo
 }
 
 /**
- * Makes `current` the baselines' platform and deletes the screenshots of any other. After a partial update, the
- * remaining tests therefore fail for lack of a baseline. Several workers may call this at once.
+ * Makes `current` the baselines' platform and deletes the screenshots of any other. After a partial
+ * update, the remaining tests therefore fail for lack of a baseline. Several workers may call this
+ * at once.
  */
 export function adoptPlatform(root: string, current: Platform): Comparison {
   const folder = nameOf(current);

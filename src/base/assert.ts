@@ -1,31 +1,31 @@
 /**
- * Assertions for conditions that cannot happen. A failed assertion stops the member that made it, visibly, and keeps
- * its trace. Expected failures are values, never assertions.
+ * Assertions for impossible conditions. A failed assertion visibly stops the member that made it
+ * and preserves its trace. Expected failures are returned as values instead.
  */
 
-/** A broken invariant. `message` names the rule and carries the values that contradict it. */
+/** A violated invariant. `message` names the rule and the offending values. */
 export class AssertionError extends Error {
   override readonly name = 'AssertionError';
 }
 
 /**
  * Throws {@link AssertionError} unless `condition` holds.
- * @param message the rule, with both numbers in it; a function is only called on failure, so a hot path pays nothing
- * for the text.
+ * @param message the rule and the values involved. Pass a function on hot paths, since it is called
+ * only on failure.
  */
 export function assert(condition: boolean, message: string | (() => string)): asserts condition {
   if (!condition) throw new AssertionError(typeof message === 'string' ? message : message());
 }
 
 /**
- * Closes a switch over a discriminated union: the compiler refuses a missing case, and a value from outside fails
- * loudly.
+ * Makes a switch over a discriminated union exhaustive. A missing case fails to compile, and an
+ * unexpected runtime value throws.
  */
 export function unreachable(value: never, what: string): never {
   throw new AssertionError(`${what}: unexpected ${JSON.stringify(value)}`);
 }
 
-/** Returns `value`, or fails naming what was expected to be there. */
+/** Returns `value`, or throws an error naming what is missing. */
 export function assertDefined<T>(value: T | undefined, what: string | (() => string)): T {
   if (value === undefined)
     throw new AssertionError(typeof what === 'string' ? `missing ${what}` : `missing ${what()}`);

@@ -17,8 +17,8 @@ const codec = (): BlockCodec<Item> =>
 const items = (from: number, to: number): Item[] =>
   Array.from({ length: to - from }, (_, i) => ({ number: from + i, text: `item ${from + i}` }));
 
-describe('blocks of a growing list', () => {
-  test('hold all but the last one, and come back', () => {
+describe('BlockCodec', () => {
+  test('round-trips all blocks except the last', () => {
     const blocks: Bytes[] = [];
     const list = items(2, 14);
     const held = codec().write(list, blocks);
@@ -27,7 +27,7 @@ describe('blocks of a growing list', () => {
     const read = new BlockSource(blocks).take(3).flatMap((block) => again.read(block));
     expect(read).toEqual(list.slice(0, 10));
   });
-  test('are the same objects while the list only grows, and after a round trip', () => {
+  test('reuses block objects while the list only grows, and after a round trip', () => {
     const own = codec();
     const list = items(0, 9);
     const first: Bytes[] = [];
@@ -40,7 +40,7 @@ describe('blocks of a growing list', () => {
     own.write([...first.flatMap((block) => own.read(block)), ...items(8, 9)], third);
     expect(third[0]).toBe(first[0]);
   });
-  test('are made anew where items were taken out or replaced', () => {
+  test('re-encodes blocks whose items were removed or replaced', () => {
     const own = codec();
     const list = items(0, 9);
     const before: Bytes[] = [];
@@ -64,7 +64,7 @@ describe('blocks of a growing list', () => {
     );
     expect(own.read(replaced[0] ?? new Uint8Array())[2]).toEqual({ number: 2, text: 'other' });
   });
-  test('are cut by numbers alone, however many items have one, and however many numbers have none', () => {
+  test('splits by item number alone, with duplicate and missing numbers', () => {
     const draws = createPrng(1, 'items');
     for (let round = 0; round < 200; round++) {
       const list: Item[] = [];
@@ -86,7 +86,7 @@ describe('blocks of a growing list', () => {
       expect(blocks.flatMap((block) => own.read(block))).toEqual(list.slice(0, held));
     }
   });
-  test('that are missing are told', () => {
+  test('throws when blocks are missing', () => {
     expect(() => new BlockSource([]).take(1)).toThrow('1 blocks wanted, 0 left');
   });
 });

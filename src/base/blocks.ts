@@ -1,13 +1,13 @@
 /**
- * Long lists that only grow at their end, encoded for checkpoints in blocks that are kept apart from the rest: a block
- * is encoded once and is the same bytes (the same object) in every later checkpoint, and decoded once however many
- * members hold it.
+ * Encodes long append-only lists for checkpoints as separately stored blocks. Each block is encoded
+ * once and shared (as the same object) by all later checkpoints. It is also decoded only once,
+ * however many members hold it.
  */
 
 import type { Bytes } from '#base/bytes.ts';
 import { DecodeError, Reader, Writer } from '#base/codec.ts';
 
-/** Hands out the blocks of a checkpoint in the order in which they were put. */
+/** Returns a checkpoint's blocks in the order they were written. */
 export class BlockSource {
   readonly #blocks: readonly Bytes[];
   #at = 0;
@@ -16,7 +16,7 @@ export class BlockSource {
     this.#blocks = blocks;
   }
 
-  /** @throws DecodeError if there are fewer */
+  /** @throws DecodeError if fewer blocks remain */
   take(count: number): readonly Bytes[] {
     const taken = this.#blocks.slice(this.#at, this.#at + count);
     if (taken.length < count) throw new DecodeError(`${count} blocks wanted, ${taken.length} left`);
@@ -31,7 +31,7 @@ interface Encoded<T> {
   readonly bytes: Bytes;
 }
 
-/** How one kind of item is put into blocks. What it remembers changes no result, only how long one takes. */
+/** Encodes one item type into blocks. Its caches affect only speed, never results. */
 export class BlockCodec<T extends object> {
   readonly #numberOf: (item: T) => number;
   readonly #write: (w: Writer, item: T) => void;
@@ -42,9 +42,9 @@ export class BlockCodec<T extends object> {
   readonly #decoded = new WeakMap<Bytes, readonly T[]>();
 
   /**
-   * @param size numbers that one block spans
-   * @param numberOf an item's place in the whole list, rising: it decides which block the item is in, whatever was cut
-   * off before it
+   * @param size how many item numbers one block spans
+   * @param numberOf an item's ascending position in the whole list, which determines its block even
+   * if earlier items were removed
    */
   constructor(
     size: number,
@@ -58,7 +58,10 @@ export class BlockCodec<T extends object> {
     this.#read = read;
   }
 
-  /** Puts all blocks that will not grow any more into `blocks`. @returns how many of the items they hold */
+  /**
+   * Appends all complete blocks to `blocks`.
+   * @returns the number of items they hold
+   */
   write(items: readonly T[], blocks: Bytes[]): number {
     let from = 0;
     for (let end = this.#endOf(items, 0); end < items.length; end = this.#endOf(items, from)) {
@@ -69,8 +72,8 @@ export class BlockCodec<T extends object> {
   }
 
   /**
-   * Where the block that begins at `from` ends. Most lists have an item for each number, so it is looked for around a
-   * whole block later.
+   * Returns the end of the block that starts at `from`. Most lists have one item per number, so the
+   * search starts a full block ahead.
    */
   #endOf(items: readonly T[], from: number): number {
     const first = items[from];
@@ -96,7 +99,8 @@ export class BlockCodec<T extends object> {
     const first = items[from];
     const last = items[to - 1];
     const known = first === undefined ? undefined : this.#encoded.get(first);
-    // What follows the first of a block changes only with all that comes after it, or by being taken out.
+    // An item can only be removed, or replaced along with all later ones, so the last item and
+    // count identify the block.
     if (known?.last === last && known?.count === to - from) return known.bytes;
     const w = this.#writer;
     w.reset();
@@ -110,7 +114,10 @@ export class BlockCodec<T extends object> {
     return bytes;
   }
 
-  /** The items of a block; they may share memory with it. @throws DecodeError */
+  /**
+   * Decodes a block. The items may share memory with it.
+   * @throws DecodeError
+   */
   read(block: Bytes): readonly T[] {
     const known = this.#decoded.get(block);
     if (known !== undefined) return known;

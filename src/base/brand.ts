@@ -1,24 +1,24 @@
 /**
- * The nominal types of the engine. One constructor each, the only place that casts.
- * Ids are 64-bit and therefore bigint; counters that never pass 2^53 are numbers.
+ * The engine's branded types. Each has one constructor, which is the only place that casts. IDs are
+ * 64-bit and therefore bigints, while counters that stay below 2^53 are numbers.
  */
 
 declare const brand: unique symbol;
 type Brand<T, Name extends string> = T & { readonly [brand]: Name };
 
-/** Raft and member id, unsigned 64-bit; 0n is "none". */
+/** Raft node and member ID, unsigned 64-bit. 0n means none. */
 export type NodeId = Brand<bigint, 'NodeId'>;
-/** Raft term, a whole number from 0. */
+/** Raft term, a non-negative integer. */
 export type Term = Brand<number, 'Term'>;
-/** Index of a Raft log entry; the first entry has index 1, 0 is "before the log". */
+/** Raft log index. The first entry is 1, and 0 means "before the log". */
 export type LogIndex = Brand<number, 'LogIndex'>;
-/** MVCC main revision; an empty store is at 1. */
+/** MVCC main revision. An empty store is at 1. */
 export type Revision = Brand<number, 'Revision'>;
-/** Lease id, positive signed 64-bit; 0n is "no lease". */
+/** Lease ID, positive signed 64-bit. 0n means no lease. */
 export type LeaseId = Brand<bigint, 'LeaseId'>;
-/** Virtual time: whole microseconds since the start of the run. */
+/** Virtual time in whole microseconds since the start of the run. */
 export type SimTime = Brand<number, 'SimTime'>;
-/** Identifies one event of a trace: `actor * 2^40 + n`, see {@link eventId}. 0 is "no cause". */
+/** Trace event ID: `actor * 2^40 + n` (see {@link eventId}). 0 means no cause. */
 export type EventId = Brand<number, 'EventId'>;
 
 export const nodeId = (value: bigint): NodeId => value as NodeId;
@@ -35,18 +35,22 @@ export const NO_EVENT = 0 as EventId;
 const ACTOR_STRIDE = 2 ** 40;
 
 /**
- * Packs an event id.
- * @param actor small number of the actor that emitted the event (0 the world, 1.. members, 1000.. clients), below 8192
- * @param n counter of that actor's events, from 1, below 2^40
+ * Packs an event ID.
+ * @param actor the emitting actor, below 8192 (0 is the simulator, members start at 1, and clients
+ * at 1000)
+ * @param n that actor's event counter, from 1 and below 2^40
  */
 export const eventId = (actor: number, n: number): EventId => (actor * ACTOR_STRIDE + n) as EventId;
-/** The actor that emitted an event. */
+/** Returns the actor that emitted an event. */
 export const eventActor = (id: EventId): number => Math.floor(id / ACTOR_STRIDE);
 
-/** Reads an event id back from its encoding. */
+/** Converts an encoded number back to an event ID. */
 export const eventIdFromNumber = (value: number): EventId => value as EventId;
 
 export const MICROS_PER_MILLI = 1000;
 export const MICROS_PER_SECOND = 1_000_000;
-/** @param ms milliseconds, fractions allowed down to one microsecond */
+/**
+ * Converts milliseconds to whole microseconds.
+ * @param ms may be fractional, down to one microsecond
+ */
 export const millis = (ms: number): number => Math.round(ms * MICROS_PER_MILLI);

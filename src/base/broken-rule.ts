@@ -1,9 +1,10 @@
 /**
- * The vocabulary of rules that a run can break on purpose: known to the command language (`play new --break`), to the
- * members, which have the seams (`#etcd/server/contract/broken-rules.ts`), and to the checkers, which have to find them.
+ * The rules that a run can deliberately break. Shared by the command language (`play new --break`),
+ * the members that implement them (`#etcd/server/contract/broken-rules.ts`), and the checkers that
+ * must detect them.
  */
 
-/** Names for `--break`, in the order in which the documentation lists them. */
+/** Names for `--break`, in documentation order. */
 export const BROKEN_RULES = [
   // Raft
   'forget-vote-on-restart',
@@ -19,7 +20,7 @@ export const BROKEN_RULES = [
   'ignore-outgoing',
   'count-learners',
   'skip-log-matching',
-  // liveness
+  // Liveness
   'no-pre-vote',
   'no-check-quorum',
   'no-empty-entry',
@@ -28,13 +29,13 @@ export const BROKEN_RULES = [
   'swap-applies',
   'watch-resume',
   'compact-too-far',
-  // bugs that etcd once had
+  // Historical etcd bugs
   'watch-back-in-time',
   'compact-tombstone',
   'revision-regression',
   'ack-alone',
   'watch-skip-slow',
-  // what clients are promised: planted to prove that each promise is looked at
+  // Client guarantees, broken to prove that each one is checked
   // (src/analysis/checker/guarantees/planted-faults.test.ts)
   'watch-no-filter',
   'watch-reorder',

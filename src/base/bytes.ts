@@ -1,12 +1,16 @@
 /**
- * Byte strings: comparison in etcd's order, hex, UTF-8, concatenation. The engine has no TextEncoder, so UTF-8 is here.
+ * Byte string utilities: comparison in etcd's order, hex, UTF-8 and concatenation. UTF-8 is
+ * implemented here because the engine has no TextEncoder.
  */
 
 export type Bytes = Uint8Array<ArrayBufferLike>;
 
 export const EMPTY_BYTES: Bytes = new Uint8Array(0);
 
-/** Lexicographic order of unsigned bytes, shorter first on a tie: negative, 0 or positive. */
+/**
+ * Compares unsigned bytes lexicographically, with a prefix sorting first. Returns a negative
+ * number, 0 or a positive number.
+ */
 export function compareBytes(a: Bytes, b: Bytes): number {
   const n = Math.min(a.length, b.length);
   for (let i = 0; i < n; i++) {
@@ -19,10 +23,16 @@ export function compareBytes(a: Bytes, b: Bytes): number {
 export const equalBytes = (a: Bytes, b: Bytes): boolean =>
   a.length === b.length && compareBytes(a, b) === 0;
 
-/** V8 keeps arrays up to this size in the JavaScript heap. A view of one moves it out, which costs more than a copy. */
+/**
+ * V8 keeps arrays up to this size on the JavaScript heap. Creating a view moves one off the heap,
+ * which costs more than a copy.
+ */
 const IN_HEAP_BYTES_MAX = 64;
 
-/** The bytes in [from, to), to be read only: a view or a copy, whichever is cheaper. */
+/**
+ * Returns the bytes in [from, to) as a view or a copy, whichever is cheaper. The result must not be
+ * modified.
+ */
 export const partOf = (bytes: Bytes, from: number, to: number): Bytes =>
   bytes.length <= IN_HEAP_BYTES_MAX ? bytes.slice(from, to) : bytes.subarray(from, to);
 
@@ -40,31 +50,31 @@ export function concatBytes(parts: readonly Bytes[]): Bytes {
 
 const HEX = Array.from({ length: 256 }, (_, i) => i.toString(16).padStart(2, '0'));
 
-/** Lower-case hex, two digits a byte. */
+/** Formats bytes as lowercase hex, two digits per byte. */
 export function toHex(bytes: Bytes): string {
   let s = '';
   for (const b of bytes) s += HEX[b] ?? '';
   return s;
 }
 
-/** Encodes text as UTF-8; a lone surrogate becomes U+FFFD, as TextEncoder does. */
+/** Encodes text as UTF-8. A lone surrogate becomes U+FFFD, as with TextEncoder. */
 export const utf8 = (text: string): Bytes => encoded(text, false);
 
-/** Decodes UTF-8; every malformed byte becomes U+FFFD. */
+/** Decodes UTF-8. Each malformed byte becomes U+FFFD. */
 export const fromUtf8 = (bytes: Bytes): string => decoded(bytes, false);
 
-/** The same of the bytes in [from, to). ASCII, which nearly all is, needs no view of them. */
+/** Decodes the bytes in [from, to) as UTF-8. The common ASCII case avoids creating a view. */
 export function fromUtf8Between(bytes: Bytes, from: number, to: number): string {
   for (let i = from; i < to; i++)
     if ((bytes[i] ?? 0) >= 0x80) return fromUtf8(bytes.subarray(from, to));
   return fromLatin1(bytes, from, to);
 }
 
-/** Lists of arguments by their length, used again: spreading a typed array takes several times as long. */
+/** Reusable argument arrays, by length. Spreading a typed array is several times slower. */
 const UNITS: number[][] = [];
 const UNITS_MAX = 256;
 
-/** The bytes in [from, to) as one UTF-16 unit each. */
+/** Decodes the bytes in [from, to) as one UTF-16 code unit each. */
 export function fromLatin1(bytes: Bytes, from: number, to: number): string {
   let text = '';
   for (let at = from; at < to; at += UNITS_MAX) {
@@ -77,15 +87,16 @@ export function fromLatin1(bytes: Bytes, from: number, to: number): string {
 }
 
 /**
- * Bytes as a text that {@link bytesOfText} makes the same bytes of. One that belongs to no character is kept as the
- * lone surrogate U+DC80..U+DCFF, which no UTF-8 can name: what people pipe, quote and store need not be text.
+ * Decodes bytes losslessly, so that {@link bytesOfText} restores them. Piped, quoted and stored
+ * data need not be text, so each malformed byte becomes a lone surrogate in U+DC80..U+DCFF, which
+ * valid UTF-8 cannot produce.
  */
 export const textOfBytes = (bytes: Bytes): string => decoded(bytes, true);
 
-/** The bytes of a text of {@link textOfBytes}; any other text as UTF-8. */
+/** Reverses {@link textOfBytes}. Any other text is encoded as UTF-8. */
 export const bytesOfText = (text: string): Bytes => encoded(text, true);
 
-/** A value may have megabytes: no list of its bytes is made first. */
+/** Encodes text directly into a typed array, since values can be megabytes long. */
 function encoded(text: string, hasBytes: boolean): Bytes {
   const out = new Uint8Array(text.length);
   for (let i = 0; i < text.length; i++) {
@@ -97,7 +108,7 @@ function encoded(text: string, hasBytes: boolean): Bytes {
 }
 
 function encodedBeyondAscii(text: string, hasBytes: boolean): Bytes {
-  // A unit of UTF-16 takes three bytes at most, two of them together four.
+  // A UTF-16 code unit takes at most three bytes, and a surrogate pair takes four.
   const out = new Uint8Array(3 * text.length);
   let size = 0;
   for (const ch of text) {
@@ -124,10 +135,10 @@ function encodedBeyondAscii(text: string, hasBytes: boolean): Bytes {
   return out.slice(0, size);
 }
 
-/** Where the surrogates begin that stand for single bytes. */
+/** Base of the surrogates that represent single bytes. */
 const BYTE = 0xdc00;
 
-/** @param keeps a malformed byte stands for itself, and not for U+FFFD */
+/** @param keeps whether to preserve malformed bytes instead of replacing them with U+FFFD */
 function decoded(bytes: Bytes, keeps: boolean): string {
   if (bytes.length > TEXT_UNITS) return decodedLong(bytes, keeps);
   let s = '';
@@ -140,16 +151,16 @@ function decoded(bytes: Bytes, keeps: boolean): string {
   return s;
 }
 
-/** Units of UTF-16 that become text at once: as many arguments as every engine takes. */
+/** Number of UTF-16 code units converted at once, within every engine's argument limit. */
 const TEXT_UNITS = 8192;
 
 /**
- * The same of a file, which has megabytes: text that grows by single letters takes a hundred times as long there, and
- * less in short ones.
+ * Decodes large inputs in chunks. Appending one character at a time is faster for short inputs, but
+ * a hundred times slower for megabytes.
  */
 function decodedLong(bytes: Bytes, keeps: boolean): string {
   const units = new Uint16Array(TEXT_UNITS);
-  // Reflect does not say what a function gives.
+  // Reflect.apply does not infer the return type.
   const text = (): string =>
     Reflect.apply(String.fromCharCode, undefined, units.subarray(0, size)) as string;
   let s = '';
@@ -170,10 +181,10 @@ function decodedLong(bytes: Bytes, keeps: boolean): string {
   return s + text();
 }
 
-/** Bytes of a character in UTF-8; one for a malformed byte, -1. */
+/** Returns a code point's length in UTF-8, or 1 for a malformed byte (-1). */
 const sizeOf = (c: number): number => (c < 0x80 ? 1 : c < 0x800 ? 2 : c < 0x10000 ? 3 : 4);
 
-/** The character whose bytes begin at `i`, the first of them no ASCII; -1 where they are malformed. */
+/** Decodes the non-ASCII code point that starts at `i`. Returns -1 if it is malformed. */
 function codePointAt(bytes: Bytes, i: number): number {
   const b = bytes[i] ?? 0;
   const extra =

@@ -1,4 +1,4 @@
-/** The civil calendar, without a clock: which day is how many days after 1970-01-01. */
+/** Converts between calendar dates and days since 1970-01-01, without using a clock. */
 
 export interface CivilDate {
   readonly year: number;
@@ -8,9 +8,12 @@ export interface CivilDate {
   readonly day: number;
 }
 
-/** The date of a day, in the Gregorian calendar. @param days whole days after 1970-01-01, negative before */
+/**
+ * Returns the Gregorian date of a day.
+ * @param days whole days since 1970-01-01, negative for earlier dates
+ */
 export function civilDate(days: number): CivilDate {
-  // Counted in eras of 400 years that begin in March, so that leap days come last.
+  // Count in 400-year eras that start in March, so that leap days come last.
   const shifted = days + 719_468;
   const era = Math.floor(shifted / 146_097);
   const dayOfEra = shifted - era * 146_097;
@@ -32,7 +35,7 @@ export function civilDate(days: number): CivilDate {
   };
 }
 
-/** Whole days from 1970-01-01 to a date, negative before. */
+/** Returns the whole days from 1970-01-01 to a date, negative for earlier dates. */
 export function civilDays({ year, month, day }: CivilDate): number {
   const shifted = month <= 2 ? year - 1 : year;
   const era = Math.floor(shifted / 400);

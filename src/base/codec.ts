@@ -1,20 +1,21 @@
 /**
- * Binary writer and reader for engine state, trace events and worker messages: little-endian, varints for counters,
- * length-prefixed bytes. Reading past the end or a malformed varint throws {@link DecodeError}; nothing else does.
+ * Binary writer and reader for engine state, trace events and worker messages. The format is
+ * little-endian, with varints for counters and length-prefixed bytes. Only reading past the end or
+ * a malformed varint throws {@link DecodeError}.
  */
 
 import { EMPTY_BYTES, fromUtf8Between, utf8, type Bytes } from '#base/bytes.ts';
 import { crc32c } from '#base/crc32c.ts';
 
-/** Stored or received bytes that are not what their format says. */
+/** Stored or received bytes that do not match their format. */
 export class DecodeError extends Error {
   override readonly name = 'DecodeError';
 }
 
 /**
- * Reads the number of a form. What a later form added is not there in an earlier one: whoever reads it gives it the
- * value that it had for runs of before.
- * @throws DecodeError if the number is none from `oldest` to `newest`
+ * Reads a format version. For fields added in later versions, the caller must supply the value that
+ * older runs implicitly had.
+ * @throws DecodeError if the version is not between `oldest` and `newest`
  */
 export function readForm(
   r: Reader,
@@ -28,13 +29,14 @@ export function readForm(
 }
 
 /**
- * Numbers of a fixed width pass through these bytes. A DataView for each reader and writer costs more than most of them
- * read or write: asking a short array for its buffer moves it out of the JavaScript heap.
+ * Shared scratch space for fixed-width numbers. A DataView per reader or writer would usually cost
+ * more than the encoding itself, because accessing a short array's buffer moves it off the
+ * JavaScript heap.
  */
 const FIXED_BYTES = new Uint8Array(8);
 const FIXED = new DataView(FIXED_BYTES.buffer);
 
-/** So many bytes are copied faster by a loop than by a call of `set`. */
+/** Up to this many bytes, a loop copies faster than `set`. */
 const LOOP_BYTES_MAX = 16;
 
 /** Appends values to a growing buffer. */
@@ -65,7 +67,7 @@ export class Writer {
     this.#capacity = capacity;
   }
 
-  /** Appends the first bytes of {@link FIXED}. */
+  /** Appends the first `width` bytes of {@link FIXED}. */
   #fixed(width: number): this {
     this.#reserve(width);
     const buffer = this.#buffer;
@@ -95,26 +97,29 @@ export class Writer {
     return this.#fixed(8);
   }
 
-  /** Unsigned 64-bit. */
+  /** Writes an unsigned 64-bit integer. */
   u64(value: bigint): this {
     FIXED.setBigUint64(0, value, true);
     return this.#fixed(8);
   }
 
-  /** A whole number in [0, 2^53). */
+  /** Writes an integer in [0, 2^53). */
   varint(value: number): this {
-    this.#reserve(10); // a number out of a request may have 64 bits
+    this.#reserve(10); // A number from a request may have 64 bits.
     const buffer = this.#buffer;
     let at = this.#length;
     let v = value;
-    // `&` sees the lowest 32 bits of any whole number, and `%` of one beyond them is slow.
+    // `&` uses the low 32 bits of any integer, whereas `%` is slow on larger ones.
     for (; v >= 0x80; v = Math.floor(v / 0x80)) buffer[at++] = (v & 0x7f) | 0x80;
     buffer[at] = v;
     this.#length = at + 1;
     return this;
   }
 
-  /** Begins length-prefixed bytes that are written in place. @returns what {@link endBytes} takes */
+  /**
+   * Starts length-prefixed bytes that are written in place.
+   * @returns the offset to pass to {@link endBytes}
+   */
   beginBytes(): number {
     return this.u8(0).#length;
   }
@@ -132,13 +137,13 @@ export class Writer {
     this.#length += size;
   }
 
-  /** Length-prefixed bytes. */
+  /** Writes length-prefixed bytes. */
   bytes(value: Bytes): this {
     this.varint(value.length);
     return this.raw(value);
   }
 
-  /** Bytes without a length. */
+  /** Writes bytes without a length prefix. */
   raw(value: Bytes): this {
     const { length } = value;
     this.#reserve(length);
@@ -152,7 +157,7 @@ export class Writer {
 
   text(value: string): this {
     const n = value.length;
-    // Short ASCII, nearly all that is written, needs no bytes of its own in between.
+    // Short ASCII strings, by far the most common, need no intermediate array.
     if (n >= 0x80) return this.bytes(utf8(value));
     this.#reserve(n + 1);
     const buffer = this.#buffer;
@@ -167,45 +172,51 @@ export class Writer {
     return this;
   }
 
-  /** A copy of what was written. */
+  /** Returns a copy of the written bytes. */
   finish(): Uint8Array<ArrayBuffer> {
     return this.#buffer.slice(0, this.#length);
   }
 
-  /** Forgets everything and keeps the buffer. */
+  /** Discards the contents but keeps the buffer. */
   reset(): void {
     this.#length = 0;
   }
 
-  /** What was written from `from` on, without a copy: valid until the next reset. */
+  /** Returns a view of the bytes from `from` on, valid until the next reset. */
   view(from = 0): Uint8Array<ArrayBuffer> {
     return this.#buffer.subarray(from, this.#length);
   }
 
-  /** CRC-32C of what was written. @param previous that of what came before */
+  /**
+   * Returns the CRC-32C of the written bytes.
+   * @param previous the CRC of the preceding data
+   */
   crc(previous: number): number {
     return crc32c(this.#buffer, previous, this.#length);
   }
 }
 
-/** The writer between two calls of {@link encodeWith}: a new buffer costs more than most encodings. */
+/**
+ * A writer reused across {@link encodeWith} calls, since a new buffer costs more than most
+ * encodings.
+ */
 let idle: Writer | undefined;
 const IDLE_BYTES_MAX = 256 * 1024;
 
-/** Encodes one value with its writer. */
+/** Encodes one value with the given write function. */
 export function encodeWith<T>(
   write: (w: Writer, value: T) => void,
   value: T,
 ): Uint8Array<ArrayBuffer> {
   const w = idle ?? new Writer();
-  idle = undefined; // `write` may come back here
+  idle = undefined; // `write` may call this function recursively.
   w.reset();
   write(w, value);
   if (w.length <= IDLE_BYTES_MAX) idle = w;
   return w.finish();
 }
 
-/** Reads what {@link Writer} wrote. */
+/** Reads values written by {@link Writer}. */
 export class Reader {
   readonly #bytes: Bytes;
   readonly #length: number = 0;
@@ -224,7 +235,10 @@ export class Reader {
     return this.#at >= this.#length;
   }
 
-  /** Passes over `n` bytes. @returns where they begin */
+  /**
+   * Skips `n` bytes.
+   * @returns their start offset
+   */
   skip(n: number): number {
     const at = this.#at;
     if (n < 0 || at + n > this.#length) this.#lack(n);
@@ -236,7 +250,7 @@ export class Reader {
     throw new DecodeError(`need ${n} bytes at offset ${this.#at}, have ${this.#length - this.#at}`);
   }
 
-  /** Takes the next bytes into {@link FIXED}. */
+  /** Copies the next bytes into {@link FIXED}. */
   #fixed(width: number): DataView {
     const bytes = this.#bytes;
     const at = this.skip(width);
@@ -282,12 +296,12 @@ export class Reader {
     throw new DecodeError(`varint too long at offset ${this.#at}`);
   }
 
-  /** Length-prefixed bytes, as a view into the source. */
+  /** Reads length-prefixed bytes as a view into the source. */
   bytes(): Bytes {
     return this.raw(this.varint());
   }
 
-  /** Length-prefixed bytes that outlive the source. */
+  /** Reads length-prefixed bytes as a copy that can outlive the source. */
   copy(): Bytes {
     const n = this.varint();
     return n === 0 ? EMPTY_BYTES : this.#bytes.slice(this.skip(n), this.#at);

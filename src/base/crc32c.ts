@@ -1,6 +1,6 @@
 /**
- * CRC-32C (Castagnoli), the checksum of etcd's write-ahead log records and of its hash calls. Eight bytes a turn
- * through eight tables ("slicing by 8"): measured 1.5 GB/s against 0.45 GB/s byte by byte on 300-byte records.
+ * CRC-32C (Castagnoli), the checksum used by etcd's WAL records and hash RPCs. Uses slicing-by-8,
+ * measured at 1.5 GB/s versus 0.45 GB/s bytewise on 300-byte records.
  */
 
 import type { Bytes } from '#base/bytes.ts';
@@ -8,7 +8,10 @@ import type { Bytes } from '#base/bytes.ts';
 const POLYNOMIAL = 0x82f63b78;
 const SLICES = 8;
 
-/** Table k at 256 * k: the effect of a byte that is followed by k zero bytes. */
+/**
+ * Builds the lookup tables. Table k starts at 256 * k and holds the CRC of a byte followed by k
+ * zero bytes.
+ */
 function makeTables(): Int32Array {
   const tables = new Int32Array(256 * SLICES);
   for (let n = 0; n < 256; n++) {
@@ -26,9 +29,9 @@ function makeTables(): Int32Array {
 const TABLES = /* @__PURE__ */ makeTables();
 
 /**
- * @param previous the checksum of what came before, 0 at the start
- * @param length how many of the bytes count
- * @returns the checksum of everything up to and with `bytes`, unsigned 32-bit
+ * @param previous the running checksum, or 0 at the start
+ * @param length the number of bytes to include
+ * @returns the updated checksum as an unsigned 32-bit integer
  */
 export function crc32c(bytes: Bytes, previous = 0, length = bytes.length): number {
   let c = ~previous;

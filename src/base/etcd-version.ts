@@ -1,13 +1,13 @@
-/** The releases of etcd that are modelled, by the names that people choose them by. */
+/** The etcd releases that the simulator models, identified by profile name. */
 
 /** Oldest first. */
 export const PROFILES = ['3.4.23', '3.5', '3.6'] as const;
 export type EtcdVersion = (typeof PROFILES)[number];
 
-/** What programs of a release say of themselves. */
+/** The version strings that a release's binaries report. */
 export interface Release {
   readonly version: string;
-  /** Of the API: the binary's major and minor number. */
+  /** API version: the binary's major and minor version. */
   readonly api: string;
 }
 
@@ -17,26 +17,31 @@ const RELEASES: Readonly<Record<EtcdVersion, Release>> = {
   '3.6': { version: '3.6.14', api: '3.6' },
 };
 
-/** What is chosen where nothing is said. */
 export const DEFAULT_PROFILE: EtcdVersion = '3.5';
 
-/** A name from outside; undefined if there is no such profile. */
+/** Validates a profile name. Returns undefined if it is unknown. */
 export const profileOf = (name: unknown): EtcdVersion | undefined =>
   PROFILES.find((profile) => profile === name);
 
-/** The release that a version belongs to, such as `3.6`, `v3.6.14` or `3.6.2`; patches are not told apart. */
+/**
+ * Returns the profile for a version such as `3.6`, `v3.6.14` or `3.6.2`. The patch number is
+ * ignored.
+ */
 export function profileOfVersion(version: string): EtcdVersion | undefined {
   const [, api] = /^v?(3\.\d+)(?:\.\d+)?$/.exec(version) ?? [];
   return PROFILES.find((profile) => RELEASES[profile].api === api);
 }
 
-/** @param profile a name that was checked before; any other is the default */
+/** @param profile a validated profile name; unknown names fall back to the default */
 export const releaseOf = (profile: string): Release =>
   RELEASES[profileOf(profile) ?? DEFAULT_PROFILE];
 
-/** Whether a release is another one or newer. @param profile as for {@link releaseOf} */
+/**
+ * Returns whether `profile` is `first` or newer.
+ * @param profile see {@link releaseOf}
+ */
 export const isFrom = (profile: string, first: EtcdVersion): boolean =>
   PROFILES.indexOf(profileOf(profile) ?? DEFAULT_PROFILE) >= PROFILES.indexOf(first);
 
-/** What may stand after `--profile`, as a sentence. */
+/** The valid values of `--profile`, formatted for use in a sentence. */
 export const PROFILE_CHOICE = `${PROFILES.slice(0, -1).join(', ')} or ${PROFILES.at(-1) ?? ''}`;

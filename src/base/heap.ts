@@ -1,12 +1,15 @@
 /**
- * A binary min-heap with an explicit order. Equal items leave in an unspecified order: give every item a sequence
- * number.
+ * Binary min-heap with a custom comparator. Equal items are popped in unspecified order, so give
+ * every item a sequence number.
  */
 export class Heap<T> {
   readonly #less: (a: T, b: T) => boolean;
   #items: T[] = [];
 
-  /** @param less whether `a` leaves before `b`; must be a strict total order for a deterministic run */
+  /**
+   * @param less whether `a` is popped before `b`; must be a strict total order to keep runs
+   * deterministic
+   */
   constructor(less: (a: T, b: T) => boolean) {
     this.#less = less;
   }
@@ -19,7 +22,7 @@ export class Heap<T> {
     return this.#items[0];
   }
 
-  /** The items in heap order (not sorted), for checkpoints and drawings. */
+  /** Returns the items in heap order (unsorted), for checkpoints and rendering. */
   items(): readonly T[] {
     return this.#items;
   }
@@ -47,7 +50,8 @@ export class Heap<T> {
     for (;;) {
       let child = 2 * i + 1;
       if (child >= items.length) break;
-      if (child + 1 < items.length && this.#less(items[child + 1] as T, items[child] as T)) child++; // both in range
+      // Both in range.
+      if (child + 1 < items.length && this.#less(items[child + 1] as T, items[child] as T)) child++;
       const next = items[child] as T; // child < length
       if (!this.#less(next, last)) break;
       items[i] = next;

@@ -9,7 +9,7 @@ import { decodePlain, encodePlain, type Serializable } from '#base/serializable.
 import { createPrng, restorePrng } from '#base/prng.ts';
 
 describe('base64', () => {
-  test('agrees with the platform in both directions, with line breaks too', () => {
+  test("matches the platform's encoder and decoder, including line breaks", () => {
     fc.assert(
       fc.property(fc.uint8Array({ size: 'large' }), (bytes) => {
         const text = Buffer.from(bytes).toString('base64');
@@ -25,7 +25,7 @@ describe('base64', () => {
     ['Y===', 1],
     ['YQ==YQ==', 4],
     ['YWJ\u00e9', 3],
-  ])('refuses %s as Go does', (text, at) => {
+  ])("rejects %s with Go's error", (text, at) => {
     expect(fromBase64(text)).toEqual({
       type: 'error',
       message: `illegal base64 data at input byte ${at}`,
@@ -34,7 +34,7 @@ describe('base64', () => {
 });
 
 describe('bytes', () => {
-  test('UTF-8 agrees with the platform in both directions', () => {
+  test("matches the platform's UTF-8 encoder and decoder", () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (s) => {
         expect([...utf8(s)]).toEqual([...new TextEncoder().encode(s)]);
@@ -44,14 +44,14 @@ describe('bytes', () => {
       }),
     );
   });
-  test('order is that of unsigned bytes', () => {
+  test('compares bytes as unsigned', () => {
     expect(compareBytes(Uint8Array.of(0x80), Uint8Array.of(0x7f))).toBeGreaterThan(0);
     expect(compareBytes(Uint8Array.of(1), Uint8Array.of(1, 0))).toBeLessThan(0);
   });
 });
 
 describe('codec', () => {
-  test('varints and 64-bit values come back', () => {
+  test('round-trips varints and 64-bit values', () => {
     fc.assert(
       fc.property(
         fc.maxSafeNat(),
@@ -64,7 +64,7 @@ describe('codec', () => {
       ),
     );
   });
-  test('plain data comes back and a truncated encoding is refused', () => {
+  test('round-trips plain data and rejects a truncated encoding', () => {
     const value: Serializable = {
       a: [1, -1, 0.5, null, undefined, true],
       b: 12345678901234567890n,
@@ -89,7 +89,7 @@ test('crc32c matches the published check value', () => {
   expect(crc32c(long.subarray(13), crc32c(long.subarray(0, 13)))).toBe(byByte);
 });
 
-test('the heap leaves in order', () => {
+test('the heap pops items in sorted order', () => {
   fc.assert(
     fc.property(fc.array(fc.integer()), (xs) => {
       const h = new Heap<number>((a, b) => a < b);
@@ -101,7 +101,7 @@ test('the heap leaves in order', () => {
   );
 });
 
-test('a random stream repeats, restores, and differs from its neighbours', () => {
+test('a PRNG stream is reproducible, restorable and distinct from other streams', () => {
   const draw = (seed: number, name: string): number[] => {
     const p = createPrng(seed, name);
     return Array.from({ length: 8 }, () => p.nextUint32());

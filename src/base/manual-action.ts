@@ -1,37 +1,37 @@
 /**
- * What a person can have a member do with one message, in the place of the member's own step, and the words in which
- * that is asked and judged: known to the command language, to the Raft core and to the page.
+ * Types for manual control, where the user decides how a member handles a message. Shared by the
+ * command language, the Raft core and the UI.
  */
 
-/** What each of them does with which message stands in `#etcd/raft/takeover`. */
+/** See `#etcd/raft/takeover` for the effect of each decision on each message type. */
 export const DECISIONS = [
-  /** Vote for who asks. */
+  /** Grant the vote. */
   'grant',
-  /** No vote; or: these entries do not fit, or their sender's term is over. */
+  /** Reject the vote, or reject entries that do not match or come from a stale term. */
   'refuse',
-  /** As if it had never come. */
+  /** Drop the message. */
   'ignore',
-  /** Take over what is sent, whatever stands in the log. */
+  /** Append the entries regardless of the local log. */
   'append',
-  /** Say that it is stored, and store nothing. */
+  /** Acknowledge the entries without storing them. */
   'acknowledge',
-  /** Follow. */
+  /** Become a follower. */
   'step-down',
-  /** Lead from now on. */
+  /** Become the leader. */
   'lead',
-  /** Count it and go on waiting. */
+  /** Record the response and keep waiting. */
   'wait',
-  /** Call everything up to an index committed. */
+  /** Commit up to an index. */
   'commit',
-  /** Take a refusal for a yes. */
+  /** Count a rejection as an acceptance. */
   'count',
-  /** Go back in the log and send from there. */
+  /** Resend from an earlier log index. */
   'resend',
-  /** Hear the others first. */
+  /** Check with the other members first. */
   'ask',
-  /** Answer at once. */
+  /** Respond immediately. */
   'answer',
-  /** Ask for votes now. */
+  /** Start an election now. */
   'campaign',
 ] as const;
 
@@ -39,40 +39,42 @@ export type DecisionName = (typeof DECISIONS)[number];
 
 export interface ManualAction {
   readonly does: DecisionName;
-  /** Of `commit`: up to which index. */
+  /** For `commit`: the new commit index. */
   readonly index?: number;
 }
 
-/** Of `commit` alone an index is said. */
 export const takesIndex = (does: DecisionName): boolean => does === 'commit';
 
-/** What a message asks its receiver to decide. */
+/** The decision that a message requires from its receiver. */
 export type QuestionKind =
-  /** Does this candidate get the vote? */
+  /** Whether to vote for the candidate. */
   | 'vote'
-  /** Would it? (dissertation §9.6) */
+  /** Whether to grant a pre-vote (dissertation §9.6). */
   | 'pre-vote'
-  /** Does this answer make it leader? */
+  /** Whether this vote response wins the election. */
   | 'votes'
-  /** Are these entries taken over? */
+  /** Whether to accept the entries. */
   | 'append'
-  /** The sender led an earlier term, and does not know that it is over. */
+  /** The sender still acts as the leader of an earlier term. */
   | 'old-leader'
-  /** Somebody else is in a later term, or leads this one. */
+  /** Another member has a higher term or is the leader of this term. */
   | 'other-leader'
-  /** How far is the log committed? */
+  /** How far to advance the commit index. */
   | 'commit'
-  /** A follower could not use what it was sent. */
+  /** A follower rejected an append. */
   | 'refused'
   | 'snapshot'
   | 'read'
   | 'proposal'
-  /** The leader hands over. */
+  /** The leader is transferring leadership. */
   | 'timeout-now';
 
-/** Why a member does what it does. */
+/** The reason for the decision that a member would make automatically. */
 export type OwnReason =
-  /** A vote: nobody has it yet, and the log is at least as new; it has this vote already. */
+  /**
+   * Votes. `free`: not yet voted, and the candidate's log is up to date. `again`: already voted for
+   * this candidate.
+   */
   | 'free'
   | 'again'
   | 'voted-for-other'
@@ -81,8 +83,8 @@ export type OwnReason =
   | 'lower-term'
   | 'in-lease'
   /**
-   * Entries: the one before them is here; own ones give way; all are here; another one stands there; the log ends
-   * before.
+   * Appends, in order: the previous entry matches; conflicting local entries are replaced; all
+   * entries are present; the previous entry differs; the log is too short.
    */
   | 'fits'
   | 'conflict'
@@ -92,11 +94,11 @@ export type OwnReason =
   | 'old-term'
   | 'higher-term'
   | 'elected'
-  /** Votes, and copies of an entry. */
+  /** Applies to both vote counts and replica counts. */
   | 'majority'
   | 'no-majority'
   | 'lost'
-  /** A majority has them, and they are of an earlier term (paper, figure 8). */
+  /** The entries are on a quorum but belong to an earlier term (Raft paper, figure 8). */
   | 'older-term'
   | 'goes-back'
   | 'behind'
@@ -107,7 +109,7 @@ export type OwnReason =
   | 'asked-by-leader'
   | 'cannot-lead';
 
-/** Guarantees that a wrong decision can break, by their names in docs/checkers.md. */
+/** Guarantees that a wrong decision can violate, named as in docs/checkers.md. */
 export type Guarantee =
   | 'election-safety'
   | 'log-matching'

@@ -1,19 +1,20 @@
 /**
- * The one source of randomness: xoshiro128** seeded by splitmix32, split into named streams so that a new draw in one
- * place shifts no draw in another. State is four 32-bit words and encodes as such.
+ * The only source of randomness: xoshiro128** seeded by splitmix32. Each use has its own named
+ * stream, so adding a draw in one place does not shift the others. The state is stored as four
+ * 32-bit words.
  */
 
-/** A stream of pseudo-random numbers. Mutable; one owner. */
+/** A mutable stream of pseudorandom numbers with a single owner. */
 export interface Prng {
-  /** Uniform whole number in [0, 2^32). */
+  /** Returns a uniform integer in [0, 2^32). */
   nextUint32(): number;
-  /** Uniform whole number in [0, bound); bound from 1 to 2^32. */
+  /** Returns a uniform integer in [0, bound), where 1 <= bound <= 2^32. */
   nextBelow(bound: number): number;
-  /** Uniform in [0, 1) with 32 bits. */
+  /** Returns a uniform float in [0, 1) with 32 bits of precision. */
   nextFloat(): number;
-  /** The four words of state, for checkpoints. */
+  /** Returns the state, for checkpoints. */
   save(): readonly [number, number, number, number];
-  /** Goes on as another stream, from what that one saved. */
+  /** Replaces the state with one saved from another stream. */
   load(state: readonly [number, number, number, number]): void;
 }
 
@@ -31,7 +32,7 @@ function* splitmix32(seed: number): Generator<number, never> {
   }
 }
 
-/** FNV-1a over UTF-16 code units: turns a stream's name into a number. */
+/** Hashes a stream name with FNV-1a over UTF-16 code units. */
 function hashName(name: string): number {
   let h = 0x811c9dc5;
   for (let i = 0; i < name.length; i++) {
@@ -43,7 +44,7 @@ function hashName(name: string): number {
 
 /** Continues a stream from saved state. */
 export function restorePrng(state: readonly [number, number, number, number]): Prng {
-  // Signed between two draws: an unsigned word of 32 bits takes memory of its own each time that it is stored.
+  // The words stay signed between draws, because storing an unsigned 32-bit value allocates.
   let [a, b, c, d] = state;
   const nextUint32 = (): number => {
     const result = Math.imul(rotl(Math.imul(b, 5), 7), 9) >>> 0;
@@ -67,9 +68,9 @@ export function restorePrng(state: readonly [number, number, number, number]): P
 }
 
 /**
- * A fresh stream.
- * @param seed the run's seed, a whole number in [0, 2^53)
- * @param stream the name of the use, e.g. `election/etcd-1` or `network`
+ * Creates a stream.
+ * @param seed the run's seed, an integer in [0, 2^53)
+ * @param stream the stream name, such as `election/etcd-1` or `network`
  */
 export function createPrng(seed: number, stream: string): Prng {
   const mix = splitmix32(

@@ -1,6 +1,7 @@
 /**
- * One deterministic encoding for plain data: null, undefined, booleans, numbers, bigints, strings, byte arrays, arrays
- * and objects with string keys (kept in insertion order). Used for checkpoints of actors whose state is plain data.
+ * One deterministic encoding for plain data: null, undefined, booleans, numbers, bigints, strings,
+ * byte arrays, arrays and objects with string keys (kept in insertion order). Used for checkpoints
+ * of actors whose state is plain data.
  */
 
 import { AssertionError } from '#base/assert.ts';
@@ -20,21 +21,22 @@ export type Serializable =
   | { readonly [key: string]: Serializable };
 
 /**
- * A value of an interface whose parts are all plain: interfaces have no index signature, so the compiler does not see
- * it.
+ * Casts a value of an interface type whose fields are all serializable. The compiler cannot infer
+ * this, because interfaces have no index signature.
  */
-export const asPlain = (value: object): Serializable => value as unknown as Serializable; // see above
+// Interfaces have no index signature.
+export const asPlain = (value: object): Serializable => value as unknown as Serializable;
 
 /**
- * `{ ...base, ...more }` for what is made or read all the time. V8 11 gives the results of a literal that begins with
- * a spread ever new shapes, which are slow to make and slow all who read them.
+ * Equivalent to `{ ...base, ...more }`, for hot paths. V8 11 keeps creating new hidden classes for
+ * literals that start with a spread, which slows down both creation and access.
  */
 export const extended = <Base extends object, More extends object>(
   base: Base,
   more: More,
 ): Base & More => Object.assign({}, base, more);
 
-/** Whether plain data is an object with keys. */
+/** Returns whether a serializable value is a keyed object. */
 export const isPlainRecord = (
   value: Serializable,
 ): value is Readonly<Record<string, Serializable>> =>
@@ -64,7 +66,10 @@ function writeBigint(w: Writer, tag: number, magnitude: bigint): void {
   w.u8(tag).text(magnitude.toString(16));
 }
 
-/** UTF-8 cannot carry half of a character, which stands for a byte that is none in the v2 API's texts. */
+/**
+ * Writes a string. UTF-8 cannot encode lone surrogates, which represent invalid bytes in v2 API
+ * strings.
+ */
 function writeText(w: Writer, text: string): void {
   if (!/\p{Surrogate}/u.test(text)) {
     w.u8(TAG.text).text(text);
@@ -91,9 +96,10 @@ function write(w: Writer, value: Serializable, depth = 0): void {
   else if (Array.isArray(value)) {
     w.u8(TAG.array).varint(value.length);
     for (const item of value as readonly Serializable[])
-      /* isArray forgets the items' type */ write(w, item, depth + 1);
+      /* Array.isArray loses the element type */ write(w, item, depth + 1);
   } else {
-    const record = value as { readonly [key: string]: Serializable }; // all that is left of Plain
+    // The only remaining case of Serializable.
+    const record = value as { readonly [key: string]: Serializable };
     const keys = Object.keys(record);
     w.u8(TAG.object).varint(keys.length);
     for (const key of keys) {
@@ -142,19 +148,22 @@ function read(r: Reader, depth: number): Serializable {
       const entries: [string, Serializable][] = [];
       const n = r.varint();
       for (let i = 0; i < n; i++) entries.push([r.text(), read(r, depth + 1)]);
-      return Object.fromEntries(entries); // own properties even for a key such as __proto__
+      return Object.fromEntries(entries); // creates own properties, even for __proto__
     }
     default:
       throw new DecodeError(`unknown tag ${tag} at offset ${r.offset - 1}`);
   }
 }
 
-/** Encodes plain data; the same value always gives the same bytes. */
+/** Encodes plain data. The same value always produces the same bytes. */
 export function encodePlain(value: Serializable): Uint8Array<ArrayBuffer> {
   return encodeWith(write, value);
 }
 
-/** Decodes {@link encodePlain}'s bytes. @throws DecodeError on anything else */
+/**
+ * Decodes the output of {@link encodePlain}.
+ * @throws DecodeError on any other input
+ */
 export function decodePlain(bytes: Bytes): Serializable {
   const r = new Reader(bytes);
   const value = read(r, 0);
@@ -162,10 +171,10 @@ export function decodePlain(bytes: Bytes): Serializable {
   return value;
 }
 
-/** An object with names, as JSON has them: neither a list nor null. */
+/** Returns whether the value is a JSON-style object, not an array or null. */
 export const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** The names of what may be an object; of anything else none. */
+/** Returns the value if it is a record, or an empty object otherwise. */
 export const fieldsOf = (value: unknown): Readonly<Record<string, unknown>> =>
   isRecord(value) ? value : {};

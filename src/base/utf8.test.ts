@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { bytesOfText, concatBytes, fromUtf8, textOfBytes, utf8 } from '#base/bytes.ts';
 
-it('text is encoded as TextEncoder does, lone surrogates too, and comes back', () => {
+it('encodes and decodes like the platform, including lone surrogates', () => {
   fc.assert(
     fc.property(
       fc.oneof(
@@ -20,7 +20,7 @@ it('text is encoded as TextEncoder does, lone surrogates too, and comes back', (
   );
 });
 
-it('a text longer than what is decoded at once comes back, also where a character lies across', () => {
+it('round-trips long text when a character spans a chunk boundary', () => {
   for (const first of ['', 'a', 'ab']) {
     const text = first + '\u{1f600}é成'.repeat(5000);
     expect(fromUtf8(utf8(text))).toBe(text);
@@ -28,7 +28,7 @@ it('a text longer than what is decoded at once comes back, also where a characte
   }
 });
 
-it('any bytes come back from their text, also from pieces of it, and text is what it always was', () => {
+it('round-trips arbitrary bytes through a string, even when split, and leaves valid text unchanged', () => {
   fc.assert(
     fc.property(
       fc.uint8Array({ maxLength: 40 }),

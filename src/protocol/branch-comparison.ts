@@ -1,18 +1,21 @@
-/** How two branches of a run differ: where their traces part, and what their members are at one instant. */
+/**
+ * Comparison of two branches of a run: where their traces diverge and how their members differ at a
+ * given time.
+ */
 
-/** One event of a trace, for a reader. */
+/** Human-readable trace event. */
 export interface TraceLine {
   /** Virtual µs. */
   readonly at: number;
-  /** The member or client that it happened at, or `world`. */
+  /** Member or client where the event occurred, or `world`. */
   readonly actor: string;
-  /** Its kind, in the words of the trace: `message-sent`, `command`, `became-leader`, … */
+  /** Trace event name, such as `message-sent`, `command` or `became-leader`. */
   readonly kind: string;
-  /** What it says: names and values as text. */
+  /** Field names and values as text. */
   readonly fields: readonly (readonly [name: string, value: string])[];
 }
 
-/** What a member is on one of the branches. */
+/** A member's state on one branch. */
 export interface ComparedMember {
   readonly alive: boolean;
   readonly role: string;
@@ -23,9 +26,9 @@ export interface ComparedMember {
   readonly revision: number;
 }
 
-/** Something of which the branches say different things; undefined: it is not there. */
+/** A value that differs between the branches. Undefined means that it is absent. */
 export interface Difference {
-  /** Log index, or key. */
+  /** Log index or key. */
   readonly name: string;
   readonly a: string | undefined;
   readonly b: string | undefined;
@@ -33,14 +36,14 @@ export interface Difference {
 
 export interface MemberComparison {
   readonly member: string;
-  /** Undefined: it was never started there. */
+  /** Undefined if the member never started on that branch. */
   readonly a: ComparedMember | undefined;
   readonly b: ComparedMember | undefined;
-  /** Log entries that differ, by index; the first {@link DIFFERENCES_MAX}. */
+  /** The first {@link DIFFERENCES_MAX} differing log entries, by index. */
   readonly entries: readonly Difference[];
-  /** Keys that differ, in their order; the first {@link DIFFERENCES_MAX}. */
+  /** The first {@link DIFFERENCES_MAX} differing keys, in key order. */
   readonly keys: readonly Difference[];
-  /** How many entries and keys differ in all; of a very large store only a part is looked at. */
+  /** Total number of differing entries and keys. Very large stores are only partly compared. */
   readonly entriesCount: number;
   readonly keysCount: number;
 }
@@ -48,15 +51,20 @@ export interface MemberComparison {
 export const DIFFERENCES_MAX = 100;
 
 export interface BranchComparison {
-  /** Ids of the branches. */
+  /** Branch IDs. */
   readonly a: number;
   readonly b: number;
-  /** The first event at which the traces differ; one of them may have none. Undefined: up to `at` they are equal. */
+  /**
+   * First event at which the traces differ. One branch may have no such event. Undefined if the
+   * traces are equal up to `at`.
+   */
   readonly divergence:
     | { readonly a: TraceLine | undefined; readonly b: TraceLine | undefined }
     | undefined;
-  /** Virtual µs at which the members are compared: the end of the branch that ends first. */
+  /**
+   * Time at which the members are compared, in virtual µs. This is the end of the shorter branch.
+   */
   readonly at: number;
-  /** Members of which anything differs, or all that were compared. */
+  /** Members that differ, or all members that were compared. */
   readonly members: readonly MemberComparison[];
 }

@@ -1,27 +1,32 @@
-/** Breakpoints: conditions that stop the time of the page when they come to hold. They are no part of the run. */
+/**
+ * Breakpoints pause the simulation when their condition becomes true. They are not part of the run.
+ */
 
 export interface BreakpointView {
-  /** From 1, never used again in this tab. */
+  /** Starts at 1 and is never reused within a tab. */
   readonly id: number;
-  /** In the predicate language of `play until`, as it was typed. */
+  /** Condition as typed, in the predicate language of `play until`. */
   readonly condition: string;
   readonly enabled: boolean;
-  /** How often it stopped time. */
+  /** Number of times it has paused the simulation. */
   readonly hits: number;
-  /** When it did last, virtual µs of the run of then. */
+  /** Time of the last hit, in virtual µs of the run that was active then. */
   readonly lastHitAt: number | undefined;
-  /** Why it cannot hold in the present cluster: it names a member that there is not. */
+  /** Why the condition cannot hold in the current cluster, because it names an unknown member. */
   readonly problem: string | undefined;
 }
 
-/** Breakpoint `id` stopped time at the instant `at` (virtual µs). */
+/** Reports that breakpoint `id` paused the simulation at time `at` (virtual µs). */
 export interface BreakpointHit {
   readonly id: number;
   readonly condition: string;
   readonly at: number;
 }
 
-/** `column` counts from 1 in the text of the condition; 0 if the text is not what is wrong. */
+/**
+ * Result of adding a breakpoint. `column` is the 1-based position in the condition, or 0 if the
+ * error is not in the text.
+ */
 export type BreakpointAnswer =
   | { readonly type: 'ok'; readonly id: number }
   | { readonly type: 'error'; readonly message: string; readonly column: number };

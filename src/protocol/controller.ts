@@ -1,6 +1,6 @@
 /**
- * What the page can ask of the conductor (the worker that owns the world), and what the conductor tells the page.
- * Comlink carries the calls; updates are pushed. All of it is plain data.
+ * API between the page and the simulation worker. Calls go through Comlink, and the worker pushes
+ * updates. All values are plain data.
  */
 
 import type { BrokenRule } from '#base/broken-rule.ts';
@@ -23,16 +23,16 @@ import type {
   ViewOptions,
 } from '#protocol/shared-run.ts';
 
-/** Options of a new run; undefined keeps the default. Times in µs. */
+/** Options for a new run. Omitted options keep their defaults. Times are in µs. */
 export interface NewRunOptions {
   readonly nodes?: 1 | 3 | 5 | 7;
   readonly seed?: number;
   readonly profile?: EtcdVersion;
-  /** Rules to break on purpose, to see the checks find it. */
+  /** Rules to break deliberately, to demonstrate that the checkers catch the violations. */
   readonly broken?: readonly BrokenRule[];
 }
 
-/** Output of a terminal's or form's command. */
+/** Output of a command run from a terminal or form. */
 export type TerminalEvent =
   | {
       readonly type: 'output';
@@ -40,31 +40,36 @@ export type TerminalEvent =
       readonly stderr: boolean;
       readonly text: string;
     }
-  /** The foreground command ended: a prompt may be shown. */
+  /** The foreground command exited, so a prompt can be shown. */
   | { readonly type: 'exit'; readonly terminal: string; readonly code: number }
-  /** The line is not whole: what is typed next goes on with it. */
+  /** The line is incomplete and continues with the next input. */
   | { readonly type: 'more'; readonly terminal: string }
-  /** What stands before the next typed line from now on. */
+  /** Sets the prompt for subsequent lines. */
   | { readonly type: 'prompt'; readonly terminal: string; readonly text: string }
-  /** Time is paused and the command needs time: the page offers to run. */
+  /** The command cannot proceed while the simulation is paused, so the page offers to resume. */
   | { readonly type: 'needs-time'; readonly terminal: string };
 
-/** Something that concerns storage, shown once. */
+/** A one-time notification for the user. */
 export type Notice =
-  /** The browser keeps nothing, or nothing more. */
+  /** Browser storage is unavailable or no longer accepts writes. */
   | { readonly type: 'no-storage'; readonly detail: string }
   | { readonly type: 'second-tab' }
   /**
-   * The visitor is back at the stored instant. `older`: another version of the engine had played the run, and the
-   * present one goes on with what that left, or has played its commands again.
+   * The saved run was restored at its saved time. `older` is set if a different engine version
+   * produced it, and says whether the current version continues from its state or replayed its
+   * commands.
    */
   | { readonly type: 'restored'; readonly now: number; readonly older?: 'goes-on' | 'played-again' }
-  /** What was stored cannot be used; `detail` says what is wrong. Nothing is deleted until the user says so. */
+  /**
+   * The saved run is unusable, for the reason in `detail`. Nothing is deleted until the user
+   * confirms.
+   */
   | { readonly type: 'stored-run-broken'; readonly detail: string }
   | { readonly type: 'bad-link'; readonly detail: string }
   /**
-   * The link or file was made by another version of the engine: its commands are played, and may come out differently.
-   * `isWhole`: the file has the state that the run was in, and the present version goes on with that.
+   * The link or file comes from a different engine version, so replaying its commands may give
+   * different results. With `isWhole`, the file includes the run's state, and the current version
+   * continues from there.
    */
   | {
       readonly type: 'other-engine';
@@ -73,8 +78,8 @@ export type Notice =
       readonly isWhole?: true;
     }
   /**
-   * A run that was given away was replayed up to where it was then (`at`): its trace is the same, or another. Told of a
-   * run of another engine, and whenever it is another.
+   * A shared run was replayed up to the time it was shared (`at`), and its trace was compared. Sent
+   * for runs from a different engine version and whenever the traces differ.
    */
   | {
       readonly type: 'trace-compared';
@@ -83,17 +88,19 @@ export type Notice =
       readonly made: string;
     }
   /**
-   * What happened before `since` (virtual µs) fell away, so that memory stays bounded: nothing earlier can be gone to.
+   * History before `since` (virtual µs) was discarded to bound memory use and can no longer be
+   * viewed.
    */
   | { readonly type: 'past-forgotten'; readonly since: number }
   /**
-   * Another version of the engine played what happened before `since` (virtual µs). `isLost`: the present one plays it
-   * otherwise, so that nothing earlier can be gone to; else that is still being found out.
+   * History before `since` (virtual µs) was produced by a different engine version. With `isLost`,
+   * the current version replays it differently, so it cannot be viewed. Otherwise, the check is
+   * still running.
    */
   | { readonly type: 'older-past'; readonly since: number; readonly isLost: boolean }
   /**
-   * Something was done in the past: `left` is kept. `pending`: commands of it that had not played yet. `at`: where
-   * (virtual µs).
+   * An action in the past created a branch at `at` (virtual µs). `left` is the previous branch,
+   * which is kept, and `pending` is the number of its commands that had not run yet.
    */
   | {
       readonly type: 'branched';
@@ -101,16 +108,19 @@ export type Notice =
       readonly pending: number;
       readonly at: number;
     }
-  /** The last command was taken back: `line` says what it was, `left` is the branch that still has it. */
+  /** The last command, `line`, was undone. `left` is the branch that still contains it. */
   | { readonly type: 'undone'; readonly left: number; readonly line: string }
   /**
-   * Another cluster took the place of the one that was there, which can be brought back as `left`. `back`: the one that
-   * came is an earlier one itself.
+   * The cluster was replaced, and the previous one can be restored with the ID `left`. `back` is
+   * true if the new cluster is itself a restored one.
    */
   | { readonly type: 'replaced'; readonly left: number; readonly back: boolean }
-  /** Programs outside of the page ask, and time stands still, or the past is looked at. */
+  /** External clients are waiting while the simulation is paused or showing the past. */
   | { readonly type: 'clients-wait' }
-  /** A failed check stopped one member, or, without `member`, the engine itself. `report` carries the run. */
+  /**
+   * A failed assertion stopped a member, or the whole engine if `member` is undefined. `report`
+   * contains the run.
+   */
   | {
       readonly type: 'engine-failed';
       readonly member: string | undefined;
@@ -118,63 +128,66 @@ export type Notice =
       readonly report: string;
     };
 
-/** Pushed at most once per animation frame. */
+/** State pushed to the page, at most once per animation frame. */
 export interface Update {
   readonly frame: Frame;
-  /** New facts since the last update, oldest first; the page keeps a bounded number. */
+  /** New events since the last update, oldest first. The page keeps a bounded number. */
   readonly feed: readonly FeedItem[];
-  /** The whole tape when it changed, else undefined. */
+  /** The full timeline, or undefined if unchanged. */
   readonly tape: readonly TimelineItem[] | undefined;
   readonly terminal: readonly TerminalEvent[];
   readonly notices: readonly Notice[];
-  /** `feed` does not continue what was told before: another instant is shown now. */
+  /** Whether `feed` replaces the earlier items because a different time is now shown. */
   readonly feedReset: boolean;
-  /** The branches of the run when they changed, else undefined. */
+  /** The run's branches, or undefined if unchanged. */
   readonly branches: readonly BranchView[] | undefined;
-  /** The bookmarks of the run when they or the branches changed, else undefined. */
+  /** The run's bookmarks, or undefined if neither they nor the branches changed. */
   readonly bookmarks: readonly BookmarkView[] | undefined;
-  /** The breakpoints when they changed, else undefined. */
+  /** The breakpoints, or undefined if unchanged. */
   readonly breakpoints: readonly BreakpointView[] | undefined;
-  /** A breakpoint has just stopped time. */
+  /** The breakpoint that just paused the simulation. */
   readonly stopped: BreakpointHit | undefined;
-  /** A run that somebody gave away was opened: how they looked at it. Told once. */
+  /** View options of a shared run that was just opened. Sent once. */
   readonly opened: ViewOptions | undefined;
-  /** Where the learner stands in a lesson when that changed, `none` when there is none any more, else undefined. */
+  /** Lesson progress, `none` if the lesson was closed, or undefined if unchanged. */
   readonly lesson: LessonView | 'none' | undefined;
   /**
-   * What a person is asked who decides for a member, when that changed; `none` when nobody does any more, else
-   * undefined.
+   * Prompt for the user who controls a member manually, `none` if the takeover ended, or undefined
+   * if unchanged.
    */
   readonly takeover: TakeoverView | 'none' | undefined;
 }
 
-/** A named instant of the run. */
+/** A named point in time in the run. */
 export interface BookmarkView {
   readonly id: number;
-  /** The branch that it was set on. */
+  /** Branch on which it was created. */
   readonly branch: number;
   /** Virtual µs. */
   readonly at: number;
   readonly name: string;
-  /** The present branch has this instant too: it can be looked at without leaving the branch. */
+  /**
+   * Whether the current branch also contains this point, so that it can be viewed without switching
+   * branches.
+   */
   readonly here: boolean;
 }
 
-/** A stretch of the members' logs; both ends belong to it. */
+/** Inclusive range of log indexes. */
 export interface LogQuery {
   readonly from: number;
   readonly to: number;
 }
 
-/** What the members hold of a stretch of their logs, as far as it is neither compacted nor unknown. */
+/** Each member's log entries in a range, excluding compacted and unknown ones. */
 export interface LogWindow extends LogQuery {
   readonly members: readonly { readonly name: string; readonly cells: readonly LogCell[] }[];
 }
 
-/** A branch of the run: acting in the past begins one. Times in virtual µs. */
+/** A branch of the run, created by acting in the past. Times are in virtual µs. */
 export interface BranchView {
   readonly id: number;
-  /** Given by the visitor; empty if none. */
+  /** User-assigned name, or empty. */
   readonly name: string;
   readonly parent: number | undefined;
   readonly forkedAt: number;
@@ -182,82 +195,91 @@ export interface BranchView {
   readonly current: boolean;
 }
 
-/**
- * Ways to go on with a word of a line: each of `words` may stand in the place of what is between `from` and the cursor.
- */
+/** Tab completions. Each of `words` can replace the text between `from` and the cursor. */
 export interface Completion {
   readonly from: number;
   readonly words: readonly string[];
 }
 
-/** How far a single step goes. */
+/** Granularity of a single step. */
 export type StepSize = 'event' | 'message' | 'state' | 'term';
 
 export interface BootOptions {
-  /** Fragment of the page's address, which may hold a run; or the text of a file with one. */
+  /** URL fragment, which may encode a run, or the contents of a run file. */
   readonly fragment: string;
-  /** Extra storage name for tests that run side by side. */
+  /** Extra storage name that isolates tests running in parallel. */
   readonly scope: string;
-  /** Nothing is kept: a page inside another one begins as its link says, each time. */
+  /** Disables persistence, so that an embedded page always starts from its link. */
   readonly forgets?: boolean;
   /**
-   * The visitor has seen no request answered yet: the first election and the first request are slow enough to be read.
+   * Whether the user has yet to see a request complete. If so, the first election and request run
+   * slowly enough to follow.
    */
   readonly newcomer?: boolean;
 }
 
-/** How time passes, and the instant that is shown. */
+/** Playback and time travel controls. */
 export interface TimeControls {
   play(): Promise<void>;
   pause(): Promise<void>;
   step(size: StepSize): Promise<void>;
   setSpeed(pace: PlaybackSpeed): Promise<void>;
-  /** The page cannot be seen: time stands still. */
+  /** Reports page visibility. Time stops while the page is hidden. */
   setVisible(visible: boolean): Promise<void>;
-  /** The visitor asked for reduced motion: time that passes is told a few times a second, what they do at once. */
+  /**
+   * With reduced motion, playback updates are sent only a few times a second. User actions still
+   * update immediately.
+   */
   setReducedMotion(reduced: boolean): Promise<void>;
   /**
-   * Looks at an instant of the branch (virtual µs), without changing anything; at or after its head, comes back to the
-   * present.
+   * Shows a past time (virtual µs) on the branch without modifying it. Seeking to or past the head
+   * returns to the present.
    */
   seek(at: number): Promise<void>;
-  /** Looks at what was before the last step of a size. */
+  /** Rewinds by one step of the given size. */
   stepBack(size: StepSize): Promise<void>;
 }
 
-/** Every click sends the line that it stands for through `execute`. */
+/**
+ * Terminal controls. Every click in the UI also sends its equivalent command line through
+ * `execute`.
+ */
 export interface TerminalControls {
-  /** Runs a typed line in a terminal (`main`, or a form's name). Output comes in updates. */
+  /** Runs a command line in a terminal (`main` or a form's name). Output arrives in updates. */
   execute(terminal: string, line: string): Promise<void>;
-  /** Standard input for the terminal's foreground program. */
+  /** Writes to the stdin of the terminal's foreground program. */
   input(terminal: string, text: string, end: boolean): Promise<void>;
-  /** Ctrl-C. */
+  /** Sends Ctrl-C. */
   interrupt(terminal: string): Promise<void>;
-  /** Ways to go on with the word at the cursor: commands, flags, keys of the store, members, endpoints, files. */
+  /** Completes the word at the cursor with commands, flags, keys, members, endpoints or files. */
   complete(terminal: string, line: string, cursor: number): Promise<Completion>;
   /**
-   * Pasted text without the prompts, line numbers and marks that it brings from where it was printed; what is to be run
-   * one after another.
+   * Strips prompts, line numbers and markup from pasted text and returns the commands to run in
+   * order.
    */
   cleanPaste(text: string): Promise<readonly string[]>;
 }
 
-/** Which run there is, and how it is taken away and brought back. */
+/** Controls for creating, saving, sharing and restoring runs. */
 export interface RunControls {
   newRun(options: NewRunOptions): Promise<void>;
-  /** Goes back to a run whose place another has taken (`replaced`); time is paused then. */
+  /** Restores a run that was replaced (see the `replaced` notice) and pauses. */
   bringBack(id: number): Promise<void>;
-  /** Answers a `stored-run-broken` notice: a new cluster takes the place of what is stored. */
+  /** Replaces the saved run with a new cluster, in response to a `stored-run-broken` notice. */
   startOver(): Promise<void>;
-  /** Deletes everything this site stored in the browser and starts afresh. */
+  /** Deletes all of this site's browser storage and starts over. */
   deleteStored(): Promise<void>;
-  /** The run as a link fragment and as text for a file. @param view how the page looks at it */
+  /**
+   * Exports the run as a URL fragment and as file contents.
+   * @param view the page's current view options
+   */
   share(view?: ViewOptions): Promise<SharedRun>;
   /**
-   * Opens a file that somebody brings: a saved run, a trace, a link or a scenario. Of anything else is told what it is,
-   * and the present run goes on.
-   * @param name for messages @param terminal where a scenario prints
-   * @param toEnd its end can be looked at before time has come there
+   * Opens a saved run, trace, link or scenario. For any other file, reports its type and keeps the
+   * current run.
+   * @param name file name for messages
+   * @param terminal terminal for a scenario's output
+   * @param toEnd allows viewing the end before playback reaches it
    */
   openFile(
     name: string,
@@ -271,32 +293,32 @@ export interface RunControls {
    */
   openCopy(text: string): Promise<OpenFileError | undefined>;
   /**
-   * Opens a run from the text of a file, or from a link (or its fragment). What is wrong with it is told, and the
-   * present run goes on.
+   * Opens a run from file contents, a link or a link's fragment. On error, reports it and keeps the
+   * current run.
    */
   openRun(text: string): Promise<OpenRunAnswer>;
   /**
-   * The trace up to the shown instant as JSON, with the run that made it. Rejects for a run that cannot be replayed
-   * from its beginning.
+   * Returns the trace up to the displayed time as JSON, along with its run. Rejects if the run
+   * cannot be replayed from the start.
    */
   traceJson(): Promise<string>;
 }
 
-/** The branches of the run, and its bookmarks. */
+/** Branch and bookmark controls. */
 export interface BranchControls {
-  /** Goes over to another branch, at its head; time is paused then. */
+  /** Switches to the head of another branch and pauses. */
   switchBranch(id: number): Promise<void>;
   renameBranch(id: number, name: string): Promise<void>;
-  /** Deletes a branch that is not the present one. */
+  /** Deletes a branch other than the current one. */
   deleteBranch(id: number): Promise<void>;
-  /** What two branches have not in common; undefined if one of them is not there. */
+  /** Compares two branches. Returns undefined if either does not exist. */
   compareBranches(a: number, b: number): Promise<BranchComparison | undefined>;
   /**
-   * Goes back to just before the last command of what is shown and leaves it out: another branch; the one that has it
-   * is kept. Time is paused then. Where nothing was done since the run took the place of another, that one comes back.
+   * Starts a new branch just before the last displayed command and pauses. The original branch is
+   * kept. If nothing was done since this run replaced another, restores that run instead.
    */
   undo(): Promise<void>;
-  /** Marks an instant (virtual µs) of the present branch; kept with the run. */
+  /** Bookmarks a time (virtual µs) on the current branch. Bookmarks are saved with the run. */
   bookmark(at: number, name: string): Promise<void>;
   renameBookmark(id: number, name: string): Promise<void>;
   deleteBookmark(id: number): Promise<void>;
@@ -304,80 +326,86 @@ export interface BranchControls {
 
 export interface BreakpointControls {
   breakpoints(): Promise<readonly BreakpointView[]>;
-  /** @param condition of the predicate language */
+  /** @param condition expression in the predicate language */
   addBreakpoint(condition: string): Promise<BreakpointAnswer>;
   removeBreakpoint(id: number): Promise<void>;
   enableBreakpoint(id: number, enabled: boolean): Promise<void>;
 }
 
-/** A lesson over the run. Each call is answered when it was taken in; what comes of it is told by updates. */
+/** Lesson controls. Each call resolves once it is accepted, and its effects arrive in updates. */
 export interface LessonControls {
-  /** Titles of lessons, from their texts. Texts that are none are left out. */
+  /** Returns summaries of the given lesson files, skipping files that are not lessons. */
   lessonHeads(
     files: readonly (readonly [name: string, text: string])[],
   ): Promise<readonly LessonSummary[]>;
-  /** A lesson as it is printed for who teaches it; undefined if it cannot be played. */
+  /**
+   * Returns the printable teacher's sheet for a lesson, or undefined if the lesson cannot be run.
+   */
   lessonSheet(name: string, text: string): Promise<LessonSheet | undefined>;
   /**
-   * Opens one at a beat (an index), in a cluster of its own. If something is wrong with it, the present cluster stays.
-   * @param name in the course, or empty
+   * Opens a lesson at a step index in a new cluster. On error, keeps the current cluster.
+   * @param name the lesson's name in the course, or empty
    */
   openLesson(name: string, text: string, beat: number): Promise<OpenLessonAnswer>;
   /**
-   * @param choice the number of an answer from 1, or the name of what was clicked; empty: the run answers, and nobody
-   * chose
+   * Answers the current question.
+   * @param choice 1-based answer number, the name of the clicked item, or empty to reveal the
+   * outcome without choosing
    */
   answerLesson(choice: string): Promise<void>;
-  /** The next beat; after the last one the lesson is over. */
+  /** Advances to the next step, or finishes the lesson after the last one. */
   nextStep(): Promise<void>;
-  /** Shows a way to the goal. */
+  /** Demonstrates a solution to the current goal. */
   showWay(): Promise<void>;
-  /** The cluster stays, and time runs. */
+  /** Leaves the lesson, keeping the cluster and resuming playback. */
   leaveLesson(): Promise<void>;
 }
 
-/** A person decides for a member; what is asked is told by updates. */
+/** Controls for operating a member manually. Prompts arrive in updates. */
 export interface TakeoverControls {
   takeOver(member: string): Promise<void>;
   /**
-   * @param event of the message about which it is
-   * @param decision undefined: nobody chose in time, and the member takes its own step
+   * @param event event ID of the message being decided
+   * @param decision undefined if the user did not choose in time, in which case the member acts on
+   * its own
    */
   decide(event: number, decision: ManualAction | undefined): Promise<void>;
-  /** The member decides for itself again. */
+  /** Returns control to the member. */
   handBack(): Promise<void>;
 }
 
 /**
- * Programs outside of the page, whose connections a server on this machine carries here (`src/sim/external-clients/wire.ts`).
+ * Controls for external clients, whose connections a local server relays to the page
+ * (`src/sim/external-clients/wire.ts`).
  */
 export interface ExternalControls {
   /**
    * Begins anew with nobody connected.
    * @param tell what is for the server
-   * @param clientPort the host port of the first member (2379 by default); it does not affect the run
+   * @param clientPort the host port of the first member (2379 by default); it does not affect the
+   * run
    */
   serveExternal(tell: (text: string) => void, clientPort?: number): Promise<void>;
-  /** The server said something. */
+  /** Handles a message from the server. */
   receiveExternal(text: string): Promise<void>;
-  /** The server has gone. */
+  /** Handles the server disconnecting. */
   endExternal(): Promise<void>;
 }
 
-/** What the page looks up in the run, at the instant that is shown; nothing is changed by it. */
+/** Read-only queries about the run at the displayed time. */
 export interface Lookups {
-  /** Cells of the members' logs, for what lies before the newest cells that frames carry; at most 400 indexes of it. */
+  /** Returns log cells older than those included in frames, up to 400 indexes at a time. */
   log(query: LogQuery): Promise<LogWindow>;
-  /** What happened between members and clients in a stretch of time, as far as it is remembered. */
+  /** Returns the retained activity between members and clients in a time range. */
   history(query: HistoryQuery): Promise<SpaceTimeData>;
-  /** A question of the data views. Rejects before there is a run. */
+  /** Runs a query for the data views. Rejects if there is no run yet. */
   data(query: DataQuery): Promise<DataAnswer>;
 }
 
 /**
- * The conductor's calls. Each is declared here, in its group, and answered in the file of the same name in
- * `host/conductor`; what carries it between page and worker (`runtime/browser/open-controller.ts`) knows no names. Arguments and
- * answers are plain data, and a function stands directly among the arguments.
+ * API of the simulation worker. Each method is declared here in its group and implemented in the
+ * matching file of the host's controller. The transport (`runtime/browser/open-controller.ts`) is
+ * generic. Arguments and results must be plain data, and callbacks must be top-level arguments.
  */
 export interface SimController
   extends
@@ -391,6 +419,6 @@ export interface SimController
     ExternalControls,
     Lookups,
     Explainer {
-  /** Opens or restores the stored run, or starts a new one; calls `onUpdate` from then on. */
+  /** Opens or restores the saved run, or starts a new one. Calls `onUpdate` from then on. */
   boot(options: BootOptions, onUpdate: (update: Update) => void | Promise<void>): Promise<void>;
 }

@@ -1,12 +1,12 @@
 /**
- * Defects and surprises of etcd, as lessons of two steps: by the names of their files in content/known-issues, which are
- * those of etcd's issues.
+ * Known etcd issues and surprising behaviors, each a two-step lesson. Files in content/known-issues
+ * are named after the etcd issue numbers.
  */
 
-/** Defects that are brought back on purpose; their files lie in a folder of their own. */
+/** Fixed bugs that are deliberately reintroduced. Their files are in a separate folder. */
 const MENDED: readonly string[] = ['issue-14370', 'issue-17780', 'issue-18089', 'issue-15271'];
 
-/** In the order in which they are listed: what happens today first, then defects that are mended. */
+/** Display order: current behavior first, then fixed bugs. */
 export const DEFECT_IDS = [
   'issue-13433',
   'issue-18424',
@@ -31,7 +31,7 @@ export const DEFECT_IDS = [
   ...MENDED,
 ] as const;
 
-/** Within content/known-issues. */
+/** Returns the lesson's path relative to content/known-issues. */
 export const defectFile = (id: string): string =>
   `${MENDED.includes(id) ? 'mended/' : ''}${id}.play`;
 

@@ -1,11 +1,14 @@
 /**
- * Facts for the event feed, the tape and, later, the why panel: typed, with the id of the trace event and of its cause.
- * The catalogue in #words turns them into sentences; nothing here is prose.
+ * Typed facts for the event feed, the timeline and the Why panel, each with the IDs of its trace
+ * event and its cause. They contain no prose; the message catalogs turn them into sentences.
  */
 
-/** The fields common to all. `at` is µs; `member` the member that it happened at; `term` its term then. */
+/**
+ * Fields common to all feed items. `at` is in µs, `member` is where the event occurred, and `term`
+ * is that member's term at the time.
+ */
 export interface FeedBase {
-  /** Counts up over the run; the order of the feed. */
+  /** Increases over the run and determines the feed order. */
   readonly seq: number;
   readonly id: number;
   readonly cause: number;
@@ -15,7 +18,10 @@ export interface FeedBase {
 }
 
 export type FeedEvent =
-  /** `skipped`: etcd skips ticks when it starts, so that less time went by than the ticks say. */
+  /**
+   * `skipped` means that etcd fast-forwarded ticks at startup, so less time passed than `ticks`
+   * suggests.
+   */
   | {
       readonly type: 'election-timeout';
       readonly afterMicros: number;
@@ -39,7 +45,7 @@ export type FeedEvent =
       readonly pre: boolean;
       readonly reason: 'already-voted' | 'log-behind' | 'lease' | 'lower-term';
       readonly votedFor: string | undefined;
-      /** Of a lease: whom it hears. */
+      /** For a `lease` rejection, the leader that the voter is still in contact with. */
       readonly leader?: string | undefined;
     }
   | {
@@ -56,8 +62,8 @@ export type FeedEvent =
     }
   | { readonly type: 'acknowledged'; readonly index: number; readonly from: string }
   /**
-   * `hint`: where the follower proposes to go on; `missing`: its log ends before, or begins after; undefined: that is
-   * not remembered.
+   * `hint` is the index at which the follower suggests retrying. `missing` is true if the index is
+   * outside its log, or undefined if that is no longer known.
    */
   | {
       readonly type: 'append-refused';
@@ -118,12 +124,14 @@ export type FeedEvent =
   | { readonly type: 'thawed' }
   | { readonly type: 'wiped' }
   | { readonly type: 'crashed'; readonly reason: string }
-  /** It ended by itself, as it should. */
+  /** The member shut down cleanly on its own. */
   | { readonly type: 'stopped'; readonly reason: string }
-  /** A member's process will die when it next comes to a crash point; `''`: no longer. */
+  /**
+   * The member will crash the next time it reaches this crash point. An empty `point` disarms it.
+   */
   | { readonly type: 'crash-armed'; readonly point: string; readonly powerLoss: boolean }
   | { readonly type: 'crash-point'; readonly point: string; readonly powerLoss: boolean }
-  /** `setting`: `name=value` with blanks between, as in the trace. */
+  /** `setting` is a space-separated list of `name=value`, as in the trace. */
   | { readonly type: 'disk-changed'; readonly setting: string }
   | { readonly type: 'clock-changed'; readonly setting: string }
   | { readonly type: 'timer-set'; readonly ticks: number }
@@ -150,7 +158,7 @@ export type FeedEvent =
 
 export type FeedItem = FeedBase & { readonly fact: FeedEvent };
 
-/** A mark or band of the tape (the scrubber). Terms as bands: who leads from when. */
+/** A marker or band on the timeline. Each band is a term and shows its leader's tenure. */
 export type TimelineItem =
   | {
       readonly type: 'term';
@@ -158,7 +166,7 @@ export type TimelineItem =
       readonly from: number;
       readonly leader: string | undefined;
       readonly leaderFrom: number | undefined;
-      /** When it led no more; undefined while it leads. */
+      /** When the leader lost leadership, or undefined while it is still leader. */
       readonly leaderTo?: number | undefined;
     }
   | {

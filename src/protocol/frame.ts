@@ -1,7 +1,7 @@
 /**
- * What the page may know, as plain data. The conductor builds a frame after the instants that it played; the page draws
- * it and decides no protocol fact. Times are virtual microseconds, ids are hex strings, members are named by their
- * name.
+ * Plain-data view of the simulation for the page. The simulation worker builds a frame after
+ * running steps, and the page renders it without computing protocol facts. Times are in virtual µs,
+ * IDs are hex strings, and members are identified by name.
  */
 
 import type { SafetyView } from '#protocol/safety.ts';
@@ -10,7 +10,7 @@ export type MemberRole = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 export type ProcessStatus = 'up' | 'frozen' | 'dead' | 'crashed';
 export type VoteState = 'granted' | 'refused' | 'pending';
 
-/** A peer's progress as the leader keeps it. */
+/** A peer's replication progress as tracked by the leader. */
 export interface PeerProgress {
   readonly name: string;
   readonly state: 'probe' | 'replicate' | 'snapshot';
@@ -23,19 +23,19 @@ export interface PeerProgress {
 
 export interface MemberView {
   readonly name: string;
-  /** Hex, as etcdctl prints it. */
+  /** Member ID in hex, as etcdctl prints it. */
   readonly id: string;
-  /** 1.. in the order of the ring. */
+  /** 1-based position in the ring. */
   readonly number: number;
   readonly clientUrl: string;
   readonly peerUrl: string;
   readonly life: ProcessStatus;
-  /** Why it crashed, if it did. */
+  /** Reason for the crash, if any. */
   readonly crash: string | undefined;
   readonly incarnation: number;
   readonly role: MemberRole;
   readonly learner: boolean;
-  /** A leader that a majority of the voters does not follow in its term. */
+  /** Whether it is a leader that a quorum of voters does not follow in its term. */
   readonly leadsWithoutQuorum: boolean;
   readonly term: number;
   readonly vote: string | undefined;
@@ -48,69 +48,75 @@ export interface MemberView {
   readonly revision: number;
   readonly compactRevision: number;
   /**
-   * The election timer: when it was reset, when it fires (µs, virtual); undefined for a leader and for a member that is
-   * not up.
+   * Election timer's reset and expiry times, in virtual µs. Undefined for a leader or a member that
+   * is not up.
    */
   readonly timer:
     | { readonly startedAt: number; readonly firesAt: number; readonly ticks: number }
     | undefined;
-  /** Votes that a candidate has asked for, by name; empty otherwise. */
+  /** A candidate's vote requests by voter. Empty for other roles. */
   readonly votes: readonly { readonly name: string; readonly vote: VoteState }[];
-  /** A leader's bookkeeping; empty otherwise. */
+  /** A leader's replication progress. Empty for other roles. */
   readonly progress: readonly PeerProgress[];
-  /** Started again it would not go on as it was: it was removed, or its disk is gone or damaged. Left out otherwise. */
+  /**
+   * Set if a restart cannot recover the member, because it was removed or its disk is wiped or
+   * corrupted.
+   */
   readonly isLost?: true;
-  /** A save is under way on its disk. */
+  /** Whether a disk write is in progress. */
   readonly saving: boolean;
-  /** What is broken about it on purpose, as facts; left out while nothing is. */
+  /** Active faults. Omitted if there are none. */
   readonly inForce?: MemberFaults;
-  /** What kind of end it was if it stopped by itself: it is dead after `removed` and `crash-point`, else crashed. */
+  /**
+   * Why the member exited on its own. It counts as dead after `removed` and `crash-point`, and as
+   * crashed otherwise.
+   */
   readonly ended?: 'assertion' | 'disk' | 'removed' | 'start' | 'crash-point';
   readonly log: LogView;
 }
 
-/** µs, uniform between both; `spiky`: mostly near the least, seldom near the greatest. */
+/**
+ * Latency range in µs. Uniform unless `spiky`, which is usually near the minimum and occasionally
+ * near the maximum.
+ */
 export interface LatencyView {
   readonly minMicros: number;
   readonly maxMicros: number;
   readonly spiky: boolean;
 }
 
-/**
- * A clock that does not run as the world's: how fast all that it times is, and by how much (µs) the time of day that it
- * tells is off.
- */
+/** A skewed clock: its rate relative to simulation time, and its wall-clock offset in µs. */
 export interface ClockView {
   readonly rate: number;
   readonly offsetMicros: number;
 }
 
-/** The faults of one member that are in force. */
+/** A member's active faults. */
 export interface MemberFaults {
-  /** fsync of the write-ahead log and commit of the backend, where they are not as the run's options say. */
+  /** WAL fsync and backend commit latencies, if they differ from the run's options. */
   readonly walLatency: LatencyView | undefined;
   readonly backendLatency: LatencyView | undefined;
   readonly full: boolean;
   readonly failFsync: boolean;
-  /** Bytes of a write that is not flushed which the next loss of power leaves behind. */
+  /** Bytes of an unsynced write that will survive the next power loss. */
   readonly tear: number | undefined;
-  /** A bit was flipped on its disk: the member finds it when it is started. */
+  /** Whether a bit was flipped on its disk. The member detects this at startup. */
   readonly corrupt: boolean;
-  /** The crash point at which its process will die. */
+  /** The armed crash point. */
   readonly armed: { readonly point: string; readonly powerLoss: boolean } | undefined;
   readonly clock: ClockView | undefined;
 }
 
-/** A member's log, as far as the page shows it. */
+/** The visible part of a member's log. */
 export interface LogView {
-  /** Entries up to this index are in the snapshot and gone from the log; 0 if none. */
+  /** Last index compacted into a snapshot, or 0 if none. */
   readonly compactedTo: number;
   /**
-   * Entries up to this index were made by bootstrap (configuration changes, first empty entry, publishes, cluster
-   * version); drawn as one block.
+   * Last index written by bootstrap (configuration changes, the first empty entry, publishes and
+   * the cluster version). These entries are drawn as one block.
    */
   readonly bootstrapTo: number;
-  /** The newest cells (bounded), ascending by index. */
+  /** A bounded number of the newest cells, in ascending index order. */
   readonly cells: readonly LogCell[];
 }
 
@@ -126,9 +132,9 @@ export interface LogCell {
   readonly stable: boolean;
 }
 
-/** A message on its way: between members, or between a client and a member. */
+/** A message in flight between members, or between a client and a member. */
 export interface MessageView {
-  /** The id of its `message-sent` (or call) event: stable while in flight. */
+  /** ID of its `message-sent` or call event. Stable while in flight. */
   readonly id: number;
   readonly from: string;
   readonly to: string;
@@ -154,18 +160,21 @@ export interface MessageView {
     | 'watch-event';
   readonly sentAt: number;
   readonly arrivesAt: number;
-  /** Set when it is or will be lost on the way: where, as a fraction of the way, and why. */
+  /**
+   * Set if the message is or will be lost. `at` is the fraction of the distance at which that
+   * happens.
+   */
   readonly lost:
     | { readonly at: number; readonly reason: 'cut' | 'loss' | 'dead' | 'tls' | 'dropped' }
     | undefined;
   readonly term: number;
   /** Number of entries carried. */
   readonly entries: number;
-  /** All fields by their Raft names, as short text, for the inspector. */
+  /** All fields as short text under their Raft names, for the inspector. */
   readonly fields: readonly (readonly [string, string])[];
 }
 
-/** Further messages of a kind on one way. */
+/** Count of additional messages of one kind on one link. */
 export interface CrowdView {
   readonly from: string;
   readonly to: string;
@@ -176,16 +185,18 @@ export interface CrowdView {
 export interface ClientView {
   readonly name: string;
   readonly frozen: boolean;
-  /** What it is doing, such as `put foo bar`, and with whom. */
+  /** Current activity, such as `put foo bar`. */
   readonly activity: string | undefined;
   readonly endpoint: string | undefined;
-  /** It sends again whatever got no answer; left out if it does as etcd's client does. */
+  /**
+   * Set if the client retries every unanswered request. Omitted if it behaves like etcd's client.
+   */
   readonly retry?: 'blind';
-  /** Left out while it runs as the world's. */
+  /** Omitted unless the clock is skewed. */
   readonly clock?: ClockView;
 }
 
-/** A link that is not as it was made. */
+/** A link with non-default settings. */
 export interface LinkView {
   readonly from: string;
   readonly to: string;
@@ -194,20 +205,20 @@ export interface LinkView {
   readonly settings?: LinkSettingsView;
 }
 
-/** What a link does to what it carries. Probabilities from 0 to 1. */
+/** A link's network conditions. Probabilities range from 0 to 1. */
 export interface LinkSettingsView {
   readonly latency: LatencyView | undefined;
   readonly loss: number;
   readonly duplicate: number;
   readonly reorder: number;
-  /** Bytes a second; 0 is no limit. */
+  /** Bytes per second, or 0 for unlimited. */
   readonly bandwidth: number;
 }
 
-/** A step towards a majority that can meet. */
+/** An action that helps restore quorum. */
 export type Remedy = { readonly type: 'heal' } | { readonly type: 'thaw'; readonly member: string };
 
-/** The headline's facts; the words are made by the page. */
+/** Facts for the headline. The page supplies the wording. */
 export type Headline =
   | { readonly type: 'booting' }
   | {
@@ -215,11 +226,14 @@ export type Headline =
       readonly electing: readonly string[];
       readonly quorumPossible: boolean;
       /**
-       * The fewest members that need only be started again for a majority to meet; empty if none can meet so, or one
-       * can already.
+       * Smallest set of members whose restart would restore quorum. Empty if restarts are not
+       * enough or not needed.
        */
       readonly rescue: readonly string[];
-      /** Where starting members is not enough: a step that it takes. Left out if no healing or thawing can help. */
+      /**
+       * An action that is required if restarts are not enough. Omitted if healing or thawing cannot
+       * help.
+       */
       readonly remedy?: Remedy;
     }
   | {
@@ -235,14 +249,19 @@ export interface RunView {
   readonly profile: string;
   readonly seed: number;
   readonly nodes: number;
-  /** Counts up with each new run of this tab. */
+  /** Increments with each new run in this tab. */
   readonly generation: number;
-  /** µs: one tick, and the base election timeout. */
+  /** Tick interval and base election timeout, in µs. */
   readonly heartbeatMicros: number;
   readonly electionMicros: number;
-  /** Where the run is kept: `browser` for the next visit, `memory` as long as the page is open. */
+  /**
+   * Where the run is stored. `browser` persists across visits, and `memory` lasts while the page is
+   * open.
+   */
   readonly storage: 'browser' | 'memory';
-  /** Another tab owns the stored cluster; this one has a cluster of its own that is not kept. */
+  /**
+   * Whether another tab owns the saved cluster, so that this tab runs its own without saving it.
+   */
   readonly secondTab: boolean;
 }
 
@@ -253,34 +272,42 @@ export type PlaybackSpeed =
 
 export interface Frame {
   readonly run: RunView;
-  /** Virtual now, µs, at the moment the frame was made. */
+  /** Virtual time of the frame, in µs. */
   readonly now: number;
-  /** Virtual µs that pass in one µs of wall time just now; the page interpolates with it, never past `until`. */
+  /**
+   * Current virtual µs per wall-clock µs. The page uses it to interpolate, but never past `until`.
+   */
   readonly rate: number;
-  /** The page must not draw a later instant than this: the next event happens there. */
+  /** Time of the next event. The page must not render beyond it. */
   readonly until: number;
   readonly playing: boolean;
   readonly pace: PlaybackSpeed;
   readonly members: readonly MemberView[];
   readonly clients: readonly ClientView[];
   readonly messages: readonly MessageView[];
-  /** Messages on their way that are not among `messages`, because there are too many: counted by their way and kind. */
+  /**
+   * In-flight messages omitted from `messages` because there are too many, counted by link and
+   * kind.
+   */
   readonly crowd: readonly CrowdView[];
   readonly links: readonly LinkView[];
-  /** Sides of the present partition, by name; empty if there is none. */
+  /** Names on each side of the current partition, or empty if there is none. */
   readonly partition: readonly (readonly string[])[];
   readonly headline: Headline;
-  /** False once any safety property was violated. */
+  /** False once any safety property has been violated. */
   readonly safe: boolean;
-  /** How each property stands that the page watches, in the order of `SAFETY_GROUPS`. */
+  /** Status of each monitored property, in the order of `SAFETY_GROUPS`. */
   readonly safety: readonly SafetyView[];
-  /** Virtual µs up to which this branch of the run was played: `now`, unless the past is looked at or played again. */
+  /**
+   * Latest simulated time on this branch, in virtual µs. Equals `now` unless the past is being
+   * viewed or replayed.
+   */
   readonly head: number;
-  /** An earlier instant is looked at; the run itself stands at its head. */
+  /** Whether a past time is being viewed. The run itself stays at its head. */
   readonly looking: boolean;
-  /** The earliest instant (virtual µs) of this branch that can be gone to: 0 until something falls away. */
+  /** Earliest viewable time on this branch, in virtual µs. It is 0 until history is discarded. */
   readonly since: number;
 }
 
-/** Wall time between two pictures of a running cluster for a visitor who asked for reduced motion. */
+/** Wall time between frames when the user prefers reduced motion. */
 export const REDUCED_MOTION_MILLIS = 250;

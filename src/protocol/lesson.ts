@@ -1,35 +1,38 @@
 /**
- * A lesson as the page knows it: what stands in the panel at this moment, and what can be chosen. Plain data; what is
- * true was found by playing.
+ * Plain-data view of a lesson: the panel's current contents and the available choices. Correct
+ * answers are determined by running the simulation.
  */
 
-/** A text in the languages in which somebody wrote it, by tag (`en`, `zh-CN`); the first is that of the file. */
+/** Translations of a text by language tag (`en`, `zh-CN`). The file's own language comes first. */
 export type LessonText = Readonly<Record<string, string>>;
 
 /**
- * What a lesson can have asked about when it was decided: who leads at the end of a beat, or the first guarantee that
- * fell.
+ * Outcomes whose decision point a lesson can query: the leader at the end of a step, or the first
+ * violated guarantee.
  */
 export const DECIDED_QUESTIONS = ['leader', 'violated'] as const;
 export type DecidedQuestion = (typeof DECIDED_QUESTIONS)[number];
 
-/** Panels beside the stage that a beat needs. */
+/** Panels that a lesson step can show next to the cluster view. */
 export const LESSON_PANELS = ['log', 'details', 'terminal'] as const;
 export type LessonPanel = (typeof LESSON_PANELS)[number];
 
 /**
- * Where a learner stands in a beat. `playing`: time runs to its end. `asking`: time waits for an answer. `doing`: time
- * runs until the goal is reached. `standing`: all of it was seen, and Next goes on.
+ * Phase of a lesson step:
+ * - `playing`: the simulation runs to the end of the step.
+ * - `asking`: it is paused for an answer.
+ * - `doing`: it runs until the goal is reached.
+ * - `standing`: the step is complete, and Next advances.
  */
 export type LessonPhase = 'playing' | 'asking' | 'doing' | 'standing';
 
-/** An answer that can be chosen; once the run has shown it, whether it is true. */
+/** An answer choice. `isTrue` is set once the run has revealed it. */
 export interface AnswerView {
   readonly text: LessonText;
   readonly isTrue: boolean | undefined;
 }
 
-/** What a client asked in a beat, and what it was answered, as its terminal would show both. */
+/** A client request and its response during a lesson step, as shown in a terminal. */
 export interface HeardAnswer {
   readonly client: string;
   readonly line: string;
@@ -37,61 +40,69 @@ export interface HeardAnswer {
   readonly isError: boolean;
 }
 
-/** Lessons of the course are named by their place in it; scenarios, their short siblings, are not. */
+/**
+ * Returns whether a lesson is part of the course. Course lessons have a numeric prefix, and
+ * scenarios do not.
+ */
 export const isOfCourse = (name: string): boolean => /^\d/.test(name);
 
-/** A question of a quiz, for its last page. */
+/** A quiz question, for the summary page. */
 export interface QuizQuestion {
-  /** Index of its beat. */
+  /** Index of its lesson step. */
   readonly beat: number;
   readonly text: LessonText;
-  /** Lessons of the course that explain it, by name. */
+  /** Names of the course lessons that explain it. */
   readonly again: readonly string[];
 }
 
 export interface LessonView {
-  /** Its name in the course; empty for a file that somebody brought. */
+  /** Name in the course, or empty for an imported file. */
   readonly name: string;
   readonly title: LessonText;
   readonly chapter: LessonText | undefined;
-  /** Index of the beat, and how many there are. */
+  /** Index of the current step, and the number of steps. */
   readonly beat: number;
   readonly beats: number;
   readonly type: 'see' | 'predict' | 'do' | 'understand';
   readonly phase: LessonPhase;
   readonly text: LessonText;
   readonly answers: readonly AnswerView[];
-  /** What is to be clicked on, instead of an answer. */
+  /** Kind of item to click instead of choosing an answer. */
   readonly click: 'member' | 'entry' | undefined;
-  /** The number of an answer, from 1, or the name of what was clicked. */
+  /** 1-based answer number, or the name of the clicked item. */
   readonly chosen: string | undefined;
-  /** What was true, named like {@link chosen}; undefined until it was seen. */
+  /** Correct answer in the same form as {@link chosen}. Undefined until revealed. */
   readonly right: string | undefined;
-  /** What those thought who chose what they did; undefined if they were right. */
+  /** The misconception behind the chosen answer. Undefined if it was correct. */
   readonly idea: LessonText | undefined;
   readonly because: LessonText | undefined;
   readonly source: LessonText | undefined;
-  /** The instant to look at again, virtual µs. */
+  /** Time to revisit, in virtual µs. */
   readonly moment: number | undefined;
   readonly hint: LessonText | undefined;
   readonly panels: readonly LessonPanel[];
-  /** A state of a cluster, as text, of which to ask whether it can happen; left out if there is none. */
+  /** State sketch to check for reachability, as text, if any. */
   readonly draw?: string;
-  /** An outcome of which to ask when it was decided; left out if there is none. */
+  /** Outcome whose decision point can be queried, if any. */
   readonly decided?: DecidedQuestion;
-  /** The learner's cluster did not fit what comes next: the lesson goes on in its own. */
+  /**
+   * Whether the lesson switched to its own cluster because the learner's did not fit the next step.
+   */
   readonly isAnew: boolean;
-  /** What clients were answered in it; the last ones. */
+  /** Most recent client responses in this step. */
   readonly heard: readonly HeardAnswer[];
-  /** Of a task that must keep them: confirmed keys that are gone or old, though its goal is reached otherwise. */
+  /**
+   * For a task that must preserve data: acknowledged keys that are missing or stale, although the
+   * goal is otherwise met.
+   */
   readonly lost: readonly string[];
-  /** Of such a task once it is solved: the learner's commands, and the fewest that are known to do it. */
+  /** Once such a task is solved: the learner's commands and the shortest known solution. */
   readonly ways: { readonly own: readonly string[]; readonly known: readonly string[] } | undefined;
-  /** Once all of a quiz was seen: what it asked. */
+  /** The quiz's questions, once it is finished. */
   readonly asked: readonly QuizQuestion[];
 }
 
-/** A lesson in the list of the course. */
+/** A lesson's entry in the course list. */
 export interface LessonSummary {
   readonly name: string;
   readonly title: LessonText;
@@ -100,7 +111,7 @@ export interface LessonSummary {
   readonly isQuiz: boolean;
 }
 
-/** A beat on paper. */
+/** A lesson step on the printed sheet. */
 export interface SheetStep {
   readonly type: LessonView['type'];
   readonly text: LessonText;
@@ -110,15 +121,15 @@ export interface SheetStep {
     readonly idea: LessonText | undefined;
     readonly isTrue: boolean;
   }[];
-  /** What is to be clicked on. */
+  /** The correct item to click. */
   readonly clicked: string | undefined;
-  /** Lines that reach the goal of a task. */
+  /** Commands that solve the task. */
   readonly way: readonly string[];
-  /** With time to read and to talk. */
+  /** Duration, including time for reading and discussion. */
   readonly seconds: number;
 }
 
-/** A lesson on paper, for who teaches it. */
+/** Printable lesson sheet for teachers. */
 export interface LessonSheet {
   readonly name: string;
   readonly title: LessonText;
@@ -128,7 +139,7 @@ export interface LessonSheet {
   readonly beats: readonly SheetStep[];
 }
 
-/** `line` counts from 1. */
+/** Result of opening a lesson. `line` is 1-based. */
 export type OpenLessonAnswer =
   | { readonly type: 'ok' }
   | { readonly type: 'error'; readonly line: number; readonly message: string };

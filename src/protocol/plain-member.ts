@@ -1,4 +1,4 @@
-/** A member that has done nothing yet, to draw or to test with. */
+/** A member in its initial state, for rendering and tests. */
 
 import type { MemberView } from '#protocol/frame.ts';
 

@@ -1,19 +1,19 @@
 /**
- * A real cluster as its members tell of themselves, and what the page and its server say to each other about it. What
- * etcd does not tell (messages, votes, timers) is not here.
+ * Status that a remote cluster reports, and the protocol between the page and its server. Excludes
+ * anything that etcd does not expose, such as messages, votes and timers.
  */
 
 import { base64, fromBase64 } from '#base/text/base64.ts';
 import type { Bytes } from '#base/bytes.ts';
 
-/** Why an endpoint tells nothing. */
+/** Why an endpoint could not be queried. */
 export type RemoteFailure =
-  /** Nothing listens there. */
+  /** Nothing is listening. */
   | 'refused'
   | 'silent'
   | 'unknown-host'
   | 'unreachable'
-  /** It closed the connection: it wants TLS, or has none. */
+  /** The connection was closed because of a TLS mismatch. */
   | 'wants-tls'
   | 'has-no-tls'
   /** Its certificate is not trusted, or was issued for a different host. */
@@ -22,65 +22,71 @@ export type RemoteFailure =
   /** The client certificate is missing or not accepted. */
   | 'wants-certificate'
   | 'rejects-certificate'
-  /** The JSON gateway rejects client certificates with a common name while authentication is enabled. */
+  /**
+   * The JSON gateway rejects client certificates with a common name while authentication is
+   * enabled.
+   */
   | 'common-name'
-  /** A browser can read `/version` but not the gateway's response, which is how `common-name` looks from there. */
+  /**
+   * A browser can read `/version` but not the gateway's response, which is how `common-name` looks
+   * from there.
+   */
   | 'gateway-blocked'
   | 'not-etcd'
   | 'too-old'
-  /** An etcd whose JSON gateway is not there: its port for other members, or it was started without one. */
+  /** An etcd without a JSON gateway: either this is its peer port or the gateway is disabled. */
   | 'no-gateway'
-  /** A member of another cluster than the one before it. */
+  /** The member belongs to a different cluster than the preceding endpoint. */
   | 'other-cluster'
-  /** A browser does not say more. */
+  /** The request failed, and the browser gives no details. */
   | 'no-answer'
   | 'too-large'
   /** Any other error. Only its detail is known. */
   | 'failed'
-  /** In etcd's own words. */
+  /** etcd returned an error message. */
   | 'said';
 
 export interface RealStatus {
   readonly version: string;
   readonly term: number;
-  /** Hex; empty while it knows none. */
+  /** Leader ID in hex, or empty if unknown. */
   readonly leader: string;
   readonly index: number;
   readonly applied: number;
   readonly revision: number;
-  /** Bytes. */
+  /** Size in bytes. */
   readonly dbSize: number;
   readonly dbSizeInUse: number;
-  /** Bytes; undefined where its metrics do not tell. */
+  /** Quota in bytes, or undefined if the metrics do not include it. */
   readonly quota: number | undefined;
 }
 
 export interface RealEndpoint {
   readonly url: string;
-  /** Of its member, hex; empty if it was never told. */
+  /** Member ID in hex, or empty if it was never reported. */
   readonly id: string;
   readonly trouble: { readonly kind: RemoteFailure; readonly detail: string } | undefined;
 }
 
 export interface RealMember {
-  /** Hex. */
+  /** Member ID in hex. */
   readonly id: string;
-  /** Empty until it was started. */
+  /** Empty until the member has started. */
   readonly name: string;
   readonly isLearner: boolean;
   readonly clientUrls: readonly string[];
   readonly peerUrls: readonly string[];
-  /** Undefined: it does not answer, or was not asked. */
+  /** Undefined if the member did not respond or was not queried. */
   readonly status: RealStatus | undefined;
-  /** Its addresses among those that were given; empty: it is not asked. */
+  /** The configured endpoints that belong to this member. If empty, it is not queried. */
   readonly endpoints: readonly string[];
   readonly alarms: readonly string[];
 }
 
 export interface RealCluster {
-  /** Whether the command was started for changes, too. */
+  /** Whether the server was started with writes enabled. */
   readonly mayWrite: boolean;
-  /** Hex; empty if nobody answers. */
+  /** Cluster ID in hex, or empty if no endpoint responds. */
   readonly id: string;
   readonly members: readonly RealMember[];
   readonly endpoints: readonly RealEndpoint[];
@@ -90,12 +96,12 @@ export interface RealCluster {
   readonly isSignInBlocked?: true;
 }
 
-/** Asks for a {@link RealCluster}; everything else is a query of the data views. */
+/** Requests a {@link RealCluster}. */
 export interface LookQuery {
   readonly type: 'look';
 }
 
-/** Asks for the keys with a prefix (empty: all) as the beginning of a cluster in the tab. */
+/** Requests the keys with a prefix (empty for all), to seed a simulated cluster. */
 export interface CopyQuery {
   readonly type: 'copy';
   readonly member: string;
@@ -103,31 +109,36 @@ export interface CopyQuery {
 }
 
 export interface CopyAnswer {
-  /** A scenario file. */
+  /** Scenario source. */
   readonly text: string;
   readonly copied: number;
-  /** Keys that there are. */
+  /** Total number of matching keys. */
   readonly count: number;
-  /** In etcd's words, if it refuses. */
+  /** etcd's error message, if it rejected the request. */
   readonly error: string | undefined;
 }
 
-/** Runs a line of etcdctl. */
+/** Runs an etcdctl command. */
 export interface LineQuery {
   readonly type: 'line';
   readonly line: string;
-  /** Whoever asks has seen the line, and agreed that it changes the cluster. */
+  /** Whether the user has seen the command and confirmed that it may modify the cluster. */
   readonly agreed: boolean;
 }
 
 export interface LineAnswer {
   readonly printed: readonly { readonly stderr: boolean; readonly text: string }[];
   readonly code: number;
-  /** It would change the cluster, and that was not agreed to: nothing was sent that does. */
+  /**
+   * Whether the command was blocked because it would modify the cluster without confirmation. No
+   * write was sent.
+   */
   readonly changes: boolean;
 }
 
-/** Asks for the page of a cluster at these addresses. Certificates and key are PEM; empty: none. */
+/**
+ * Request to attach the cluster at these endpoints. Certificates and key are PEM-encoded, or empty.
+ */
 export interface AttachQuery {
   readonly endpoints: string;
   readonly user: string;
@@ -138,7 +149,7 @@ export interface AttachQuery {
 }
 
 export type AttachAnswer =
-  /** `secret`: of the page of that cluster. */
+  /** `secret` grants access to the attached cluster. */
   | { readonly type: 'ok'; readonly secret: string }
   | {
       readonly type: 'error';
@@ -146,19 +157,22 @@ export type AttachAnswer =
       readonly detail: string;
     };
 
-/** Where a page with the secret of the printed address asks for another cluster. */
+/** Path for attaching a cluster. Requires the secret from the printed URL. */
 export const ATTACH_PATH = '/attach';
 
-/** Where the page asks its server. */
+/** Path for queries about an attached cluster. */
 export const ATTACHED_PATH = '/attached';
 
-/** Plain data with bytes in it, as text. */
+/** Serializes plain data as JSON, encoding byte arrays as base64. */
 export const textWithBytes = (data: unknown): string =>
   JSON.stringify(data, (_key, value: unknown) =>
     value instanceof Uint8Array ? { base64: base64(value) } : value,
   );
 
-/** @throws SyntaxError if it is no JSON */
+/**
+ * Parses JSON and decodes its byte arrays.
+ * @throws SyntaxError if it is not valid JSON
+ */
 export function readWithBytes(text: string): unknown {
   return JSON.parse(text, (_key, value: unknown) => {
     if (

@@ -1,12 +1,15 @@
 /**
- * What must hold in every run, as the page watches it: each property with how it stands, and the first violation with
- * what shows it. Plain data; the words are made by the page. Names are those of the checkers (docs/checkers.md), so the
- * page and the command line say the same.
+ * Safety properties that the page monitors, with each one's status and first violation. Plain data;
+ * the page supplies the wording. Names match the checkers (docs/checkers.md), so the page and the
+ * CLI agree.
  */
 
-/** All watched properties, in the order in which they are shown, by what they are about. */
+/** All monitored properties by topic, in display order. */
 export const SAFETY_GROUPS = {
-  /** Raft paper, figure 3 and §5.2; what must be durable before it is said (§5, figure 2). */
+  /**
+   * Raft paper, figure 3 and §5.2, plus the state that must be durable before a message is sent
+   * (§5, figure 2).
+   */
   raft: [
     'election-safety',
     'leader-append-only',
@@ -18,7 +21,7 @@ export const SAFETY_GROUPS = {
     'monotone-commit',
     'durable-before-sent',
   ],
-  /** etcd's promises to those who read and write. */
+  /** etcd's read and write guarantees. */
   clients: [
     'linearizability',
     'serializable-read',
@@ -27,7 +30,7 @@ export const SAFETY_GROUPS = {
     'lease-floor',
     'v2-order',
   ],
-  /** etcd's promises to those who watch. */
+  /** etcd's watch guarantees. */
   watch: [
     'watch-filter',
     'watch-ordered',
@@ -39,39 +42,39 @@ export const SAFETY_GROUPS = {
     'watch-prev-kv',
     'watch-is-create',
   ],
-  /** Members that applied the same hold the same. */
+  /** Members that applied the same entries have the same data. */
   stores: ['hash-kv'],
 } as const;
 
 export type SafetyGroup = keyof typeof SAFETY_GROUPS;
 export type SafetyProperty = (typeof SAFETY_GROUPS)[SafetyGroup][number];
 
-/** One thing that cannot be, and the least that shows it. */
+/** A violation and its minimal evidence. */
 export interface SafetyViolation {
   /** Virtual µs. */
   readonly at: number;
   /**
-   * Names of the members, or of the clients' calls (`client#7`), that contradict each other, or the one that is wrong.
+   * Members or client calls (`client#7`) that contradict each other, or the single one at fault.
    */
   readonly members: readonly string[];
-  /** Log index, 0 if it is not about one. */
+  /** Log index, or 0 if not applicable. */
   readonly index: number;
-  /** One sentence, as the command line prints it. */
+  /** One-sentence description, as printed by the CLI. */
   readonly detail: string;
-  /** What shows it, one line each, in the order of time; may be empty. */
+  /** Evidence in chronological order, one line each. May be empty. */
   readonly events: readonly string[];
 }
 
-/** How one property stands. */
+/** Status of one property. */
 export interface SafetyView {
   readonly property: SafetyProperty;
   readonly group: SafetyGroup;
-  /** `unchecked`: nothing has happened yet that could break it. */
+  /** `unchecked` means that nothing has happened yet that could violate it. */
   readonly state: 'holds' | 'violated' | 'unchecked';
-  /** Virtual µs: the first moment that it was looked at, or of the first violation; undefined while unchecked. */
+  /** Time of the first check or the first violation, in virtual µs. Undefined while unchecked. */
   readonly since: number | undefined;
-  /** How often it was looked at. */
+  /** Number of checks performed. */
   readonly checks: number;
-  /** The first one. */
+  /** The first violation. */
   readonly violation: SafetyViolation | undefined;
 }

@@ -1,6 +1,9 @@
-/** Scenarios: lessons of two steps that show one thing each, by the names of their files in content/scenarios. */
+/**
+ * Scenarios are two-step lessons that each demonstrate one thing. Their IDs are file names in
+ * content/scenarios.
+ */
 
-/** In the order in which they are listed. */
+/** In display order. */
 export const SCENARIO_IDS = [
   'leader-killed',
   'two-leaders',

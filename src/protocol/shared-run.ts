@@ -1,56 +1,65 @@
-/** A run as it is given away: as a link and as a file, with how whoever gave it looked at it. */
+/** A run shared as a link or file, along with the sender's view options. */
 
 import type { OtherKind } from '#base/files/kind.ts';
 import type { FileProblem } from '#base/files/problem.ts';
 
 /**
- * How a page looks at a run: the instant, playing or paused, the chosen view and panel. The engine only carries it: at
- * most {@link VIEW_ENTRIES_MAX} names of letters, digits, `-` with values of at most {@link VIEW_VALUE_MAX} characters.
- * A page checks what it reads, since anybody can write a link.
+ * View state of a page: time, playing or paused, and the selected view and panel. Opaque to the
+ * engine. Has at most {@link VIEW_ENTRIES_MAX} names made of letters, digits and `-`, with values
+ * of at most {@link VIEW_VALUE_MAX} characters. The page must validate these, since anyone can
+ * craft a link.
  */
 export type ViewOptions = Readonly<Record<string, string>>;
 export const VIEW_ENTRIES_MAX = 16;
 export const VIEW_VALUE_MAX = 100;
 
 /**
- * Longest link that is given out, in characters: what Firefox, Safari, Chromium, mail and chat programs pass on
- * unharmed.
+ * Maximum link length in characters that Firefox, Safari, Chromium, and mail and chat apps handle
+ * intact.
  */
 export const LINK_CHARACTERS_MAX = 32_000;
 
-/** Characters of a link above which a phone's camera no longer reads its QR code from across a room. */
+/** Maximum link length whose QR code a phone can scan from across a room. */
 export const QR_TEXT_MAX = 900;
 
 export interface SharedRun {
-  /** Fragment of a link (without `#`); undefined if the run is too long for one, so that only the file is left. */
+  /**
+   * URL fragment without `#`. Undefined if the run is too long for a link and can only be shared as
+   * a file.
+   */
   readonly fragment: string | undefined;
-  /** Length that the fragment has, or would have, in characters. */
+  /** Length of the fragment in characters, even if it is too long. */
   readonly fragmentLength: number;
-  /** Text of the file. */
+  /** File contents. */
   readonly file: string;
 }
 
-/** `where` is a path into the run with the line of the file, such as `commands.3.at (line 12)`; empty for the whole. */
+/**
+ * Result of opening a run. `where` is a path and line number such as `commands.3.at (line 12)`, or
+ * empty if the error concerns the whole file.
+ */
 export type OpenRunAnswer =
   | { readonly type: 'ok' }
   | { readonly type: 'error'; readonly where: string; readonly message: string };
 
 /**
- * Why a file was not opened. `other`: what it was taken for. `run`: something is wrong in a saved run (as in
- * {@link OpenRunAnswer}). `script`: a line of a scenario is no command, or failed; `message` says which.
+ * Why a file could not be opened:
+ * - `other`: it was recognized as a different kind of file.
+ * - `run`: a saved run is invalid (see {@link OpenRunAnswer}).
+ * - `script`: a scenario line is invalid or failed, as described in `message`.
  */
 export type OpenFileError =
   | { readonly type: 'unreadable' }
   | { readonly type: 'problem'; readonly problem: FileProblem }
   | { readonly type: 'other'; readonly kind: OtherKind }
-  /** It was taken for the log of a member, and is none. */
+  /** The file looked like a member's log but is not one. */
   | { readonly type: 'no-log' }
   | { readonly type: 'run'; readonly where: string; readonly message: string }
   | { readonly type: 'script'; readonly message: string };
 
 export type OpenFileAnswer =
-  /** `end`: of a scenario, if it was asked for; virtual µs. */
+  /** `end` is the scenario's end time in virtual µs, if requested. */
   | { readonly type: 'ok'; readonly end?: number }
-  /** It is one, to be opened as one. */
+  /** The file is a lesson and should be opened as one. */
   | { readonly type: 'lesson'; readonly text: string }
   | { readonly type: 'error'; readonly reason: OpenFileError };

@@ -1,29 +1,29 @@
 /**
- * What happened between members and clients, for the space-time diagram: plain data, times in virtual µs, members and
- * clients by name.
+ * Activity between members and clients, for the space-time diagram. Plain data, with times in
+ * virtual µs and members and clients identified by name.
  */
 
 import type { ProcessStatus, MemberRole, MessageView } from '#protocol/frame.ts';
 
-/** A message on its way from one lane to another. */
+/** A message from one lane to another. */
 export interface FlightRecord {
-  /** The event that sent it. */
+  /** ID of the event that sent it. */
   readonly id: number;
   readonly kind: MessageView['kind'];
   readonly from: string;
   readonly to: string;
   readonly sentAt: number;
-  /** When it arrived or was lost; undefined while it travels. */
+  /** When it arrived or was lost. Undefined while in flight. */
   readonly endedAt: number | undefined;
   readonly lost: boolean;
-  /** Term of a Raft message, 0 for others. */
+  /** Term of a Raft message, or 0 for other messages. */
   readonly term: number;
   readonly entries: number;
-  /** What it is about, such as `put foo bar`; may be empty. */
+  /** Description such as `put foo bar`. May be empty. */
   readonly label: string;
 }
 
-/** A member was this from `at` on. */
+/** A member's role starting at time `at`. */
 export interface RoleRecord {
   readonly lane: string;
   readonly at: number;
@@ -37,15 +37,15 @@ export interface LifeRecord {
   readonly life: ProcessStatus;
 }
 
-/** A write of the log with its flush. */
+/** A WAL write and its fsync. */
 export interface SaveRecord {
   readonly lane: string;
   readonly from: number;
-  /** Undefined while it lasts. */
+  /** Undefined while in progress. */
   readonly to: number | undefined;
 }
 
-/** Entries up to `index` were applied. */
+/** Records that entries up to `index` were applied. */
 export interface AppliedRecord {
   readonly lane: string;
   readonly at: number;
@@ -53,11 +53,11 @@ export interface AppliedRecord {
 }
 
 export interface SpaceTimeData {
-  /** Nothing before this is known. */
+  /** Start of the retained history. */
   readonly since: number;
   readonly members: readonly string[];
   readonly clients: readonly string[];
-  /** By the time at which they were sent. */
+  /** Ordered by send time. */
   readonly flights: readonly FlightRecord[];
   readonly roles: readonly RoleRecord[];
   readonly lives: readonly LifeRecord[];
@@ -65,9 +65,9 @@ export interface SpaceTimeData {
   readonly applied: readonly AppliedRecord[];
 }
 
-/** What of the history is asked for. */
+/** Query for a range of the history. */
 export interface HistoryQuery {
-  /** Virtual µs; both ends belong to it. */
+  /** Inclusive time range in virtual µs. */
   readonly from: number;
   readonly to: number;
   readonly heartbeats: boolean;

@@ -1,17 +1,17 @@
 /**
- * A member that a person decides for, as the page shows it: what waits, what can be done with it, and what the member
- * would have done. Plain data.
+ * Plain-data view of a manually controlled member: the pending message, the available choices and
+ * the member's own choice.
  */
 
 import type { ManualAction, Guarantee, OwnReason, QuestionKind } from '#base/manual-action.ts';
 
-/** The end of a log, or a place in one. */
+/** A log position, such as the end of a log. */
 export interface LogPlace {
   readonly index: number;
   readonly term: number;
 }
 
-/** A message that waits for a decision, and what the member knows when it comes. */
+/** A message awaiting a decision, and the member's state when it arrives. */
 export interface DecisionPrompt {
   /** The event that sent the message. */
   readonly event: number;
@@ -19,8 +19,8 @@ export interface DecisionPrompt {
   readonly from: string;
   readonly term: number;
   /**
-   * Of a vote: where the candidate's log ends. Of entries: what stands before them. Of an answer: up to where it is
-   * stored, or what did not fit.
+   * For a vote request, the candidate's last entry. For an append, the preceding entry. For an
+   * append response, the acknowledged or rejected position.
    */
   readonly place: LogPlace;
   readonly entries: readonly LogPlace[];
@@ -32,32 +32,32 @@ export interface DecisionPrompt {
     readonly commit: number;
   };
   /**
-   * Of a leader: up to where each voter's log is known to be as its own, with what this message says; of a candidate:
+   * For a leader, each voter's match index, including this message. For a candidate, `votes` lists
    * who has voted for it.
    */
   readonly others: readonly { readonly name: string; readonly index: number }[];
   readonly votes: readonly string[];
-  /** A majority of the voters. */
+  /** Quorum size. */
   readonly majority: number;
   readonly choices: readonly ManualAction[];
 }
 
 export interface VerdictView {
   readonly asked: DecisionPrompt;
-  /** Undefined: nobody chose in time, and the member took its own step. */
+  /** Undefined if the user did not choose in time and the member acted on its own. */
   readonly chosen: ManualAction | undefined;
   readonly isRight: boolean;
   readonly own: ManualAction;
   readonly reason: OwnReason;
-  /** What the choice puts at risk; undefined if nothing that was promised can break by it. */
+  /** The guarantee that the choice could violate, if any. */
   readonly risk: Guarantee | undefined;
 }
 
 export interface TakeoverView {
   readonly member: string;
-  /** Time stands still while something is asked. */
+  /** The pending prompt. The simulation is paused while there is one. */
   readonly asked: DecisionPrompt | undefined;
-  /** How many questions were answered. */
+  /** Number of prompts answered. */
   readonly answers: number;
   readonly last: VerdictView | undefined;
 }

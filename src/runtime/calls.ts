@@ -1,4 +1,4 @@
-/** What the page can ask of the conductor once there is a run, by group. */
+/** Controller methods that are available once a run exists. */
 
 import { branchControls } from '#runtime/controller/branch-controls.ts';
 import { breakpointControls } from '#runtime/controller/breakpoint-controls.ts';

@@ -1,6 +1,6 @@
 /**
- * The conductor: owns the run that the page shows, plays it as wall time passes, and answers the page. Its calls stand
- * by group in `host/conductor`.
+ * The controller owns the displayed run, advances it in real time and serves the page. Its methods
+ * are grouped in the `controller` folder.
  */
 
 import type { Calls } from '#runtime/calls.ts';
@@ -11,8 +11,8 @@ import type { SimController } from '#protocol/controller.ts';
 type Call = (...args: readonly unknown[]) => unknown;
 
 /**
- * A conductor of its own for each tab. It begins with what shows a cluster; all that can be asked of it is loaded after
- * the first picture, and what is asked before that waits.
+ * Creates a tab's controller. Only the code needed to show a cluster loads up front. The methods
+ * load after the first frame, and earlier calls wait for them.
  */
 export function createController(
   environment: Environment,
@@ -32,13 +32,15 @@ export function createController(
   const boot: SimController['boot'] = (options, onUpdate) =>
     session.boot(options, onUpdate).finally(begin);
   const later = (name: string): Call => {
+    // Every property of `Calls` is a method.
     return async (...args) =>
-      ((await calls) as unknown as Readonly<Record<string, Call>>)[name]?.(...args); // all that it has are calls
+      ((await calls) as unknown as Readonly<Record<string, Call>>)[name]?.(...args);
   };
-  // An object with a `then` would be waited for.
+  // Hide `then`, or the proxy would be awaited as a promise.
   const get = (own: object, name: string | symbol): unknown =>
     name in own || typeof name !== 'string' || name === 'then'
       ? Reflect.get(own, name)
       : later(name);
-  return new Proxy<object>({ boot }, { get }) as SimController; // `boot` and all of `Calls`
+  // The proxy provides `boot` and every method of `Calls`.
+  return new Proxy<object>({ boot }, { get }) as SimController;
 }

@@ -1,8 +1,9 @@
 /**
- * What etcd does with `--discovery URL` before there is a member: it writes itself down below the URL, a folder of keys
- * at some other cluster's v2 API, and waits until as many have done so as `_config/size` says. A program of the world,
- * so that its requests are part of the run. It says its log lines and its result as JSON, a line each, to whoever
- * starts the member.
+ * Implements `--discovery URL`, which runs before the member starts. It registers in a key
+ * directory on another cluster's v2 API and waits until `_config/size` members have registered.
+ *
+ * It is a simulated program, so its requests are part of the run. It prints its log lines and
+ * result as JSON lines for the code that starts the member.
  */
 
 import {
@@ -33,16 +34,16 @@ import type { ServerLine } from '#terminal/etcd-flags/start.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
 
-/** The first word behind `etcd`, which nobody types. */
+/** The internal subcommand of `etcd` that runs discovery. Users never type it. */
 export const JOIN = '(join)';
 
-/** What the program says. */
+/** One line of the program's output. */
 export type DiscoveryWord =
   | { readonly type: 'line'; readonly line: ServerLine }
   | { readonly type: 'cluster'; readonly text: string }
   | { readonly type: 'failed'; readonly message: string };
 
-/** A member that has written itself down. */
+/** A registered member. */
 interface Node {
   readonly id: string;
   readonly value: string;
@@ -52,7 +53,7 @@ interface Node {
 export const REQUEST_MICROS = 5_000_000;
 const RETRY_TIMER = 2;
 const SECOND_MICROS = 1_000_000;
-/** Doublings of the pause, so that it stays a number. */
+/** Maximum number of backoff doublings, which keeps the delay finite. */
 const RETRIES_MAX = 16;
 const KEY_EXISTS = 105;
 
@@ -65,7 +66,7 @@ const log = (
   fields: Readonly<Record<string, Serializable>>,
 ): void => say(ctx, { type: 'line', line: { level, message, fields } });
 
-/** Whom it asks. */
+/** The discovery service to query. */
 interface Place {
   readonly endpoint: Endpoint;
   readonly path: string;
@@ -103,7 +104,10 @@ function* ask(
   return { ok: true, body: parseJson(fromUtf8(outcome.body)), index: Number(index) };
 }
 
-/** `100: Key not found (/discovery) [3]`; undefined for what is no error. */
+/**
+ * Formats an error response, such as `100: Key not found (/discovery) [3]`. Returns undefined on
+ * success.
+ */
 function refusal(body: JsonValue): string | undefined {
   if (body === undefined)
     return 'client: response is invalid json. The endpoint is probably not valid etcd cluster endpoint';
@@ -122,7 +126,9 @@ class Failed extends Error {
   override readonly name = 'Failed';
 }
 
-/** An answer that is none of an etcd ends the attempt; one that does not come is waited for. */
+/**
+ * Sends a GET, retrying until a response arrives. An error or invalid response aborts discovery.
+ */
 function* must(
   ctx: ScriptContext,
   place: Place,
@@ -166,7 +172,9 @@ interface Found {
   readonly index: number;
 }
 
-/** Who is there, in the order in which they came. One too many is told so. */
+/**
+ * Lists registered members in registration order. Fails if the cluster is full without this member.
+ */
 function* look(ctx: ScriptContext, place: Place): Generator<IoRequest, Found, IoResult> {
   const { path, self } = place;
   const what = 'cluster status check';
@@ -213,7 +221,7 @@ function* join(ctx: ScriptContext): Script {
       place: { ...place },
       ...(yield* look(ctx, place)),
       isFirst: true,
-    } as unknown as Serializable); // made of plain values
+    } as unknown as Serializable); // Contains only plain values.
   } catch (error) {
     return failed(ctx, error);
   }
@@ -225,9 +233,10 @@ function failed(ctx: ScriptContext, error: unknown): ReturnType<typeof exit> {
   return exit(1);
 }
 
-/** Waits for the next one, until all are there. */
+/** Waits for the next member until all have registered. */
 function* wait(ctx: ScriptContext, plain: Serializable): Script {
-  const data = plain as unknown as Found & { readonly place: Place; readonly isFirst: boolean }; // only this file enters the phase
+  // Only this file enters the phase.
+  const data = plain as unknown as Found & { readonly place: Place; readonly isFirst: boolean };
   const { place, nodes, size, index, isFirst } = data;
   const url = place.endpoint.base;
   for (const { id } of isFirst ? nodes : nodes.slice(-1)) {
@@ -260,13 +269,13 @@ function* wait(ctx: ScriptContext, plain: Serializable): Script {
       nodes: [...nodes, node],
       index: next,
       isFirst: false,
-    } as unknown as Serializable); // made of plain values
+    } as unknown as Serializable); // Contains only plain values.
   } catch (error) {
     return failed(ctx, error);
   }
 }
 
-/** Of `etcd (join) URL ID NAME=URL,…`, which begins with `join`. */
+/** Phases of `etcd (join) URL ID NAME=URL,…`, starting with `join`. */
 export const URL_PHASES = new Map([
   ['join', join],
   ['await', wait],

@@ -1,7 +1,7 @@
 /**
- * What etcd 3.6 does with `--discovery-token` and `--discovery-endpoints`: it puts a key for itself below
- * `/_etcd/registry/TOKEN` in another cluster and watches until there are as many as `_config/size` says. It reports as
- * discovery-program.ts does.
+ * Implements etcd 3.6's `--discovery-token` and `--discovery-endpoints`. It registers a key under
+ * `/_etcd/registry/TOKEN` in another cluster and watches until `_config/size` members have
+ * registered. The output format matches discovery-program.ts.
  */
 
 import type { KeyValue } from '#etcd/api/gen/kv.ts';
@@ -34,7 +34,7 @@ import type { Serializable } from '#base/serializable.ts';
 
 const STREAM = 1;
 const RETRY_TIMER = 1;
-/** Doublings of the pause between attempts. */
+/** Maximum number of backoff doublings. */
 const DOUBLINGS_MAX = 8;
 
 type Peer = Readonly<Record<'memberKey' | 'memberInfo', string>>;
@@ -68,7 +68,7 @@ function giveUp(ctx: ScriptContext, error: string): PhaseResult {
   return exit(1);
 }
 
-/** Those that are known and the new ones among some keys, in the order in which they came. */
+/** Returns the known peers plus any new ones in `kvs`, in registration order. */
 function withPeers(
   ctx: ScriptContext,
   known: readonly Peer[],
@@ -106,9 +106,10 @@ function* retry(
   return enterPhase('look', { isRegistered, failures: failures + 1 } satisfies Attempt);
 }
 
-/** Reads the size and who is there: before it registers, and after. */
+/** Reads the cluster size and member list. Runs both before and after registering. */
 function* look(ctx: ScriptContext, plain: Serializable): Script {
-  const attempt = (plain ?? { isRegistered: false, failures: 0 }) as Attempt; // only this file enters the phase with data
+  // Only this file enters the phase with data.
+  const attempt = (plain ?? { isRegistered: false, failures: 0 }) as Attempt;
   const [clusterSizeKey, membersKeyPrefix] = [keyOf(ctx, '_config/size'), keyOf(ctx, 'members')];
   const config = yield* call(KVService.Range, RangeRequest.create({ key: utf8(clusterSizeKey) }));
   if (!config.ok) {
@@ -171,11 +172,11 @@ function* register(ctx: ScriptContext, attempt: Attempt): Script {
 }
 
 /**
- * Takes one answer of the watch. Deviation: after a watch that broke it reads the list again, where etcd's client
- * resumes.
+ * Handles one watch response. Deviation: if the watch breaks, this lists the members again, whereas
+ * etcd's client resumes the watch.
  */
 function* watch(ctx: ScriptContext, plain: Serializable): Script {
-  const { size, peers: known } = plain as Waiting; // only this file enters the phase
+  const { size, peers: known } = plain as Waiting; // Only this file enters the phase.
   const event = yield { type: 'next', lines: false };
   endOnSignal(event);
   const response = event.type === 'stream' ? WatchResponse.decode(event.body) : undefined;
@@ -203,7 +204,7 @@ function finish(ctx: ScriptContext, peers: readonly Peer[]): PhaseResult {
   return exit();
 }
 
-/** Of `etcd (join) TOKEN ID NAME=URL,… ENDPOINT,…`, which begins with `look`. */
+/** Phases of `etcd (join) TOKEN ID NAME=URL,… ENDPOINT,…`, starting with `look`. */
 export const TOKEN_PHASES = new Map<string, Phase>([
   ['look', look],
   ['watch', watch],

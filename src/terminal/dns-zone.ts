@@ -1,15 +1,14 @@
 /**
- * The name service of the playground's machine: a file with records as `dig` prints them. Only SRV records mean
- * something, since every name of them is this machine's.
+ * The playground's DNS, a file of records in `dig` format. Only SRV records matter, since every
+ * host name resolves to the local machine.
  *
  *     _etcd-server._tcp.example.com. 300 IN SRV 0 0 2380 infra0.example.com.
  */
 
-/** Where it is. */
 export const ZONE_FILE = '/etc/dns.zone';
 
 export interface SrvRecord {
-  /** With its dot at the end. */
+  /** Includes the trailing dot. */
   readonly target: string;
   readonly port: number;
 }
@@ -17,7 +16,7 @@ export interface SrvRecord {
 const RECORD =
   /^([\w.-]+?)\.?\s+(?:\d+\s+)?(?:IN\s+)?SRV\s+\d+\s+\d+\s+(\d{1,5})\s+([\w.-]+?)\.?\s*(?:;.*)?$/i;
 
-/** Records of a service, in the order of the file. A text says that there are none, as Go does. */
+/** Returns a service's records in file order, or Go's error message if there are none. */
 export function lookUpService(
   zone: string,
   service: string,
@@ -33,5 +32,5 @@ export function lookUpService(
   return found.length > 0 ? found : `lookup ${name} on 127.0.0.1:53: no such host`;
 }
 
-/** What a person is told who has no such file. */
+/** Hint shown when the zone file is missing. */
 export const ZONE_HINT = `# ${ZONE_FILE} is the name service here, a line a record: _etcd-server._tcp.example.com. 300 IN SRV 0 0 2380 infra0.example.com.\n`;

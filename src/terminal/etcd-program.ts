@@ -1,4 +1,7 @@
-/** `etcd` as a process of the world: its version, and the search for other members before there is one. */
+/**
+ * `etcd` as a simulated program. It handles `--version` and the discovery that precedes a member's
+ * start.
+ */
 
 import type { Program, ProgramEffect, ProgramStart, ProgramStep } from '#terminal/program.ts';
 import { JOIN, REQUEST_MICROS, URL_PHASES } from '#terminal/discovery-program.ts';
@@ -13,7 +16,7 @@ interface Said {
   readonly code: number;
 }
 
-/** A program that answers at once. */
+/** Creates a program that prints its output and exits immediately. */
 const atOnce = (run: (args: readonly string[], start: ProgramStart) => Said): Program => ({
   start: (s) => {
     const { stdout, stderr, code } = run(s.argv.slice(1), s);

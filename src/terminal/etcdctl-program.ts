@@ -1,4 +1,4 @@
-/** etcdctl as a program of the world: arguments and environment in, a running command out. */
+/** etcdctl as a simulated program, which starts a command from its arguments and environment. */
 
 import { bytesOfText } from '#base/bytes.ts';
 import {
@@ -40,7 +40,7 @@ import { txnCommand } from '#terminal/etcdctl/commands/txn.ts';
 import { watchCommand } from '#terminal/etcdctl/commands/watch.ts';
 import { startV2, V2_PHASES } from '#terminal/etcdctl-v2/program.ts';
 
-/** Flags of every command, in the order of etcdctl's help. */
+/** Global flags, in the order of etcdctl's help. */
 const GLOBAL_FLAGS: readonly FlagSpec[] = [
   {
     name: 'cacert',
@@ -124,7 +124,7 @@ const GLOBAL_FLAGS: readonly FlagSpec[] = [
   },
 ];
 
-/** From 3.6 on. */
+/** Added in 3.6. */
 const SIZE_FLAGS: readonly FlagSpec[] = [
   {
     name: 'max-recv-bytes',
@@ -151,7 +151,7 @@ function* version(ctx: ScriptContext): Script {
   return exit();
 }
 
-/** In etcdctl's own order, which its suggestions follow. */
+/** Builds the command tree in etcdctl's order, which determines the order of suggestions. */
 function buildTree(profile: EtcdVersion): Command {
   const newer = isFrom(profile, '3.5');
   const newest = isFrom(profile, '3.6');
@@ -195,7 +195,7 @@ const PHASES: Readonly<Record<EtcdVersion, ReadonlyMap<string, Phase>>> = {
 const pick = <T>(of: Readonly<Record<EtcdVersion, T>>, profile: string): T =>
   of[profileOf(profile) ?? DEFAULT_PROFILE];
 
-/** Commands that etcdutl has from 3.6 on. */
+/** Commands that moved to etcdutl in 3.6. */
 const MOVED = {
   'snapshot status': 'etcdutl snapshot status',
   'snapshot restore': 'etcdutl snapshot restore',
@@ -216,8 +216,8 @@ const finished = (
 });
 
 /**
- * Global flags that the environment sets: ETCDCTL_COMMAND_TIMEOUT is --command-timeout; a flag on the command line
- * beside it ends the command (connect.ts).
+ * Returns the global flags with defaults from the environment, such as ETCDCTL_COMMAND_TIMEOUT for
+ * --command-timeout. Also passing the flag is an error (see connect.ts).
  */
 function globalsFromEnv({ env, profile }: ProgramStart): readonly FlagSpec[] {
   return globalFlags(profile).map((spec) => {
@@ -229,7 +229,7 @@ function globalsFromEnv({ env, profile }: ProgramStart): readonly FlagSpec[] {
 }
 
 function startEtcdctl(start: ProgramStart): ProgramStep {
-  // 3.6 has no v2 and reads the variable no more.
+  // 3.6 has no v2 API and ignores the variable.
   const api = isFrom(start.profile, '3.6') ? '3' : (start.env['ETCDCTL_API'] ?? '3');
   if (api === '2') {
     const v2 = startV2(start, releaseOf(start.profile).version);
@@ -268,13 +268,13 @@ function startEtcdctl(start: ProgramStart): ProgramStep {
   });
 }
 
-/** 3.6 says once what is wrong with a command line, earlier ones twice. */
+/** Removes the duplicate usage error for 3.6. Earlier versions print it twice. */
 const problemText = (profile: string, stderr: string): string =>
   isFrom(profile, '3.6')
     ? stderr.replace(/^(Error: [^]*?)\n(|Run '.*' for usage\.)\n\1\n$/, '$1\n$2\n')
     : stderr;
 
-/** Whether another release has what was not found; for people at a terminal alone. */
+/** Returns a note if another release has the unknown command or flag. Only shown at a terminal. */
 function noteOn(
   { argv, profile, columns, env }: ProgramStart,
   found: Exclude<Invocation, { readonly type: 'run' }>,
@@ -288,16 +288,14 @@ function noteOn(
   return noteOnCommand(TREES, own, argv.slice(1), MOVED);
 }
 
-/** The program `etcdctl`. */
+/** The `etcdctl` program. */
 export const etcdctl: Program = {
   start: startEtcdctl,
   step: (state, event, now) => resume(pick(PHASES, startedAs(state)), state, event, now),
   reads: readsInput,
 };
 
-/**
- * What can follow `etcdctl WORDS`: names of commands, and of flags of the command that the words name. For completion.
- */
+/** Returns completions for `etcdctl WORDS`: the subcommands and flags of the named command. */
 export function etcdctlWords(
   profile: string,
   words: readonly string[],

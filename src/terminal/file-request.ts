@@ -1,48 +1,53 @@
 /**
- * Files as programs ask for them: requests, answers and the texts of errors. Paths are absolute, or relative to the
- * process's `PWD`.
+ * The file API for programs: requests, results and error messages. Paths are absolute or relative
+ * to the process's `PWD`.
  */
 
 import type { RestoreAnswer, RestoreRequest } from '#terminal/restore-request.ts';
 import type { Bytes } from '#base/bytes.ts';
 
-/** Where a terminal's shell and a scenario begin, and where members keep their data directories. */
+/**
+ * The initial working directory of terminals and scenarios, and the location of member data
+ * directories.
+ */
 export const HOME = '/home/you';
 
-/** What is done to the files themselves. */
+/** A basic file system operation. */
 export type PlainFileRequest =
   | { readonly type: 'read'; readonly path: string }
-  /** `append` adds to what is there; either way the file is made if needed, its folder is not. */
+  /** Creates the file if needed, but not its directory. `append` keeps existing content. */
   | {
       readonly type: 'write';
       readonly path: string;
       readonly data: Bytes;
       readonly append: boolean;
     }
-  /** A file, or an empty folder; `recursive` a folder with all that is in it. */
+  /**
+   * Removes a file or an empty directory. With `recursive`, removes a directory and its contents.
+   */
   | { readonly type: 'remove'; readonly path: string; readonly recursive: boolean }
-  /** `parents`: makes the folders above it too, and has nothing against one that is there. */
+  /** With `parents`, creates missing parents and accepts an existing directory. */
   | { readonly type: 'mkdir'; readonly path: string; readonly parents: boolean }
   | { readonly type: 'rename'; readonly path: string; readonly to: string }
-  /** A folder's names, or the file itself. */
+  /** Lists a directory's entries, or the file itself. */
   | { readonly type: 'list'; readonly path: string };
 
-/** What a snapshot of etcd's backend holds, which only the engine can read. */
+/** Reads the status of a backend snapshot, which only the engine can parse. */
 export interface SnapshotStatusRequest {
   readonly type: 'snapshot-status';
   readonly path: string;
-  /** Up to which revision keys are hashed; 0: all. */
+  /** The revision up to which keys are hashed, or 0 for all. */
   readonly at?: number;
 }
 
-/** Reads the storage version of a data directory, such as `3.6.0`, or sets it. */
+/** Reads or sets a data directory's storage version, such as `3.6.0`. */
 export interface StorageRequest {
   readonly type: 'storage-version';
   readonly path: string;
   readonly set?: string;
 }
 
-/** Also what makes files of files, a data directory out of a snapshot, and what looks into one. */
+/** Any file request, including those that restore or inspect snapshots and data directories. */
 export type FileRequest =
   | PlainFileRequest
   | SnapshotStatusRequest
@@ -60,34 +65,34 @@ export type FileErrorCode =
   | 'ENAMETOOLONG'
   | 'EINVAL';
 
-/** One name in a folder. `bytes` is 0 for a folder. */
+/** A directory entry. `bytes` is 0 for a directory. */
 export interface FolderEntry {
   readonly name: string;
   readonly folder: boolean;
   readonly bytes: number;
-  /** When a file was written last, virtual µs; undefined for what is as old as the run. */
+  /** Modification time in virtual µs. Undefined if unchanged since the run started. */
   readonly changedAt?: number | undefined;
 }
 
 export interface FileFailure {
   readonly type: 'error';
   readonly code: FileErrorCode;
-  /** The operating system's words for it, such as `no such file or directory`, in lower case as Go prints them. */
+  /** The OS error message in lowercase, as Go prints it, such as `no such file or directory`. */
   readonly message: string;
 }
 
-/** What is in a snapshot. */
+/** The status of a snapshot. */
 export interface SnapshotAnswer {
   readonly type: 'snapshot';
-  /** CRC-32C over everything in it. */
+  /** CRC-32C of its entire contents. */
   readonly hash: number;
   readonly revision: number;
-  /** Pairs in all buckets. */
+  /** Number of key-value pairs in all buckets. */
   readonly keys: number;
   readonly bytes: number;
-  /** Of the release that its form belongs to, such as `3.6.0`; '' up to 3.5. */
+  /** The storage version, such as `3.6.0`. Empty up to 3.5. */
   readonly version?: string;
-  /** What HashKV says of its keys, from 3.6 on; a text says why it does not. */
+  /** The HashKV result (3.6 and later), or an error message. */
   readonly keysHash?:
     | { readonly hash: number; readonly revision: number; readonly compactRevision: number }
     | string;
@@ -95,12 +100,12 @@ export interface SnapshotAnswer {
 
 export type FileAnswer =
   | { readonly type: 'data'; readonly data: Bytes }
-  /** Sorted by name. `folder`: whether the path itself is a folder. */
+  /** Entries sorted by name. `folder` is set if the path itself is a directory. */
   | { readonly type: 'names'; readonly folder: boolean; readonly entries: readonly FolderEntry[] }
   | { readonly type: 'done' }
   | RestoreAnswer
   | SnapshotAnswer
-  /** `logVersion`: the oldest release that can read the log behind the last snapshot. */
+  /** `logVersion` is the oldest release that can read the log after the last snapshot. */
   | { readonly type: 'storage'; readonly version: string; readonly logVersion: string }
   | FileFailure;
 
@@ -122,7 +127,9 @@ export const fileFailure = (code: FileErrorCode): FileFailure => ({
   message: TEXTS[code],
 });
 
-/** An absolute path without `.`, `..` and doubled slashes; `~` is {@link HOME}. */
+/**
+ * Resolves a path to an absolute one without `.`, `..` or repeated slashes. `~` is {@link HOME}.
+ */
 export function resolvePath(path: string, cwd: string = HOME): string {
   const full =
     path === '~' || path.startsWith('~/')

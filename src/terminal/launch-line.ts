@@ -1,4 +1,4 @@
-/** The `etcd` command line that a {@link LaunchFlags} stands for. */
+/** Converts {@link LaunchFlags} back to an `etcd` command line. */
 
 import type { LaunchFlags, LaunchServerSettings, LaunchSettings } from '#terminal/launch.ts';
 
@@ -6,7 +6,7 @@ const duration = (micros: number): string =>
   micros % 1_000_000 === 0 ? `${micros / 1_000_000}s` : `${micros / 1000}ms`;
 const milliseconds = (micros: number): string => `${micros / 1000}`;
 
-/** Words of the flags that are given, `etcd` first. */
+/** Returns the command line for the given flags, starting with `etcd`. */
 export function launchWords(flags: LaunchFlags): readonly string[] {
   const words = ['etcd'];
   const add = (name: string, value: string | undefined): void => {
@@ -31,7 +31,7 @@ export function launchWords(flags: LaunchFlags): readonly string[] {
   return words;
 }
 
-/** Words of the flags that change how a member works. */
+/** Returns the arguments for the flags that tune a member's behavior. */
 export function settingWords(settings: LaunchSettings): readonly string[] {
   const given: readonly (readonly [string, string | number | boolean | undefined])[] = [
     [

@@ -1,8 +1,8 @@
 /**
- * A member's process as a recorded command: etcd's command line after it was read. Flags that are left out have the
- * run's value where the run has one (heartbeat, snapshot count, …: `play new` sets them for everybody), otherwise
- * etcd's default. Whoever reads a command line makes one of these; what it does is in src/sim/simulator/launch.ts. Times
- * are virtual microseconds.
+ * A parsed `etcd` command line, recorded as the command that launches a member (see
+ * src/sim/simulator/launch.ts). An omitted flag uses the run's value if there is one, and otherwise
+ * etcd's default. `play new` sets run-wide values such as the heartbeat interval and snapshot
+ * count. Times are in virtual microseconds.
  */
 
 /** One member of `--initial-cluster`. */
@@ -11,11 +11,11 @@ export interface LaunchMember {
   readonly peerUrls: readonly string[];
 }
 
-/** Flags that change how a member works, not who it is. */
+/** Flags that tune a member's behavior rather than set its identity. */
 export interface LaunchSettings {
   /** `--heartbeat-interval`. */
   readonly heartbeatMicros?: number;
-  /** `--election-timeout`; at least five heartbeats. */
+  /** `--election-timeout`. Must be at least five heartbeat intervals. */
   readonly electionMicros?: number;
   readonly preVote?: boolean;
   readonly snapshotCount?: number;
@@ -23,16 +23,19 @@ export interface LaunchSettings {
   readonly snapshotCatchUpEntries?: number;
   readonly maxRequestBytes?: number;
   readonly maxTxnOps?: number;
-  /** `--quota-backend-bytes`; 0 is etcd's default of 2 GiB, negative switches it off. */
+  /**
+   * `--quota-backend-bytes`. 0 means etcd's default of 2 GiB, and a negative value disables the
+   * quota.
+   */
   readonly quotaBackendBytes?: number;
   readonly strictReconfigCheck?: boolean;
   /** `--experimental-max-learners`. */
   readonly learnersMax?: number;
-  /** The rest of etcd's flags that mean something here. */
+  /** The remaining supported etcd flags. */
   readonly settings?: LaunchServerSettings;
 }
 
-/** See `ServerSettings` of `#etcd/server/contract/settings.ts`, which has the same names. */
+/** Mirrors `ServerSettings` in `#etcd/server/contract/settings.ts`. */
 export interface LaunchServerSettings {
   /** `--auto-compaction-mode` and `--auto-compaction-retention`. */
   readonly autoCompaction?:
@@ -59,13 +62,13 @@ export interface LaunchServerSettings {
   readonly enableV2?: boolean;
   readonly backendBatchMicros?: number;
   readonly backendBatchLimit?: number;
-  /** TLS on the clients' port. */
+  /** TLS settings for the client port. */
   readonly certFile?: string;
   readonly keyFile?: string;
   readonly trustedCaFile?: string;
   readonly clientCertAuth?: boolean;
   readonly autoTls?: boolean;
-  /** The same of the peers' port. */
+  /** TLS settings for the peer port. */
   readonly peerCertFile?: string;
   readonly peerKeyFile?: string;
   readonly peerTrustedCaFile?: string;
@@ -73,26 +76,29 @@ export interface LaunchServerSettings {
   readonly peerAutoTls?: boolean;
 }
 
-/** Who the member is, where it listens, and what it starts from. */
+/** A member's identity, listen addresses and bootstrap settings. */
 export interface LaunchFlags extends LaunchSettings {
-  /** `--name`. It also names the member's machine if the data directory is new: letters, digits, `.`, `_`, `-`. */
+  /**
+   * `--name`: letters, digits, `.`, `_` and `-`. It also names the member's machine if the data
+   * directory is new.
+   */
   readonly name: string;
   /** `--data-dir`, default `NAME.etcd`. */
   readonly dataDir?: string;
   /** `--initial-advertise-peer-urls`, default `http://localhost:2380`. */
   readonly peerUrls?: readonly string[];
-  /** `--listen-peer-urls`, default the advertised ones. */
+  /** `--listen-peer-urls`. Defaults to the advertised URLs. */
   readonly listenPeerUrls?: readonly string[];
   /** `--advertise-client-urls`, default `http://localhost:2379`. */
   readonly clientUrls?: readonly string[];
-  /** `--listen-client-urls`, default the advertised ones. */
+  /** `--listen-client-urls`. Defaults to the advertised URLs. */
   readonly listenClientUrls?: readonly string[];
-  /** `--initial-cluster`, default the member alone. */
+  /** `--initial-cluster`. Defaults to this member only. */
   readonly initialCluster?: readonly LaunchMember[];
   /** `--initial-cluster-token`, default `etcd-cluster`. */
   readonly initialClusterToken?: string;
   /** `--initial-cluster-state`, default `new`. */
   readonly initialClusterState?: 'new' | 'existing';
-  /** `--force-new-cluster`. It holds for this start only: `play restart` leaves it out. */
+  /** `--force-new-cluster`. Applies to this start only, so `play restart` omits it. */
   readonly forceNewCluster?: boolean;
 }

@@ -1,20 +1,20 @@
-/** What `play traffic start` takes, and the words of the client programs that it starts. */
+/** The settings of `play traffic start` and the command lines of the clients it starts. */
 
-/** What a load client can ask for. */
+/** The kinds of requests a load client can send. */
 export const LOAD_KINDS = ['put', 'get', 'list', 'del', 'txn', 'watch', 'lease'] as const;
 export type LoadKind = (typeof LOAD_KINDS)[number];
 
 export interface LoadSettings {
   readonly clients: number;
-  /** Requests a second, all clients together. */
+  /** Requests per second across all clients. */
   readonly rate: number;
   readonly mix: LoadMix;
-  /** Keys that are asked for. */
+  /** Number of distinct keys. */
   readonly keys: number;
-  /** Bytes of a value. */
+  /** Value size in bytes. */
   readonly size: number;
   readonly prefix: string;
-  /** Member that all talk to; undefined: each to another one, in turn. */
+  /** The member that all clients connect to. If undefined, members are assigned round-robin. */
   readonly through: string | undefined;
 }
 
@@ -34,16 +34,15 @@ export const LOAD_DEFAULTS: LoadSettings = {
   through: undefined,
 };
 
-/** The client (an actor of the world) that the load's programs belong to. */
+/** The simulated client that owns the load processes. */
 export const LOAD_CLIENT = 'load';
-/** The program's name. */
 export const LOAD_PROGRAM = 'traffic-client';
 
 export const LOAD_LIMITS = { clients: 32, rate: 5000, keys: 100_000, size: 65_536 } as const;
 
 const isKind = (text: string): text is LoadKind => LOAD_KINDS.some((kind) => kind === text);
 
-/** `put:50,get:40,txn:10`; undefined if it is not one. */
+/** Parses a mix such as `put:50,get:40,txn:10`. Returns undefined if it is invalid. */
 export function parseMix(text: string): LoadMix | undefined {
   const mix: (readonly [LoadKind, number])[] = [];
   for (const part of text.split(',')) {
@@ -59,7 +58,7 @@ export function parseMix(text: string): LoadMix | undefined {
 export const mixText = (mix: LoadMix): string =>
   mix.map(([kind, weight]) => `${kind}:${weight}`).join(',');
 
-/** The whole line, as it could be typed. */
+/** Formats the settings as a `play traffic start` command. */
 export function loadLine({
   clients,
   rate,
@@ -79,7 +78,10 @@ export function loadLine({
   ].join(' ');
 }
 
-/** The words of the client number `client` (from 1). Its last word says in the drawing what it does. */
+/**
+ * Returns the command line of a load client, numbered from 1. The last argument is its label in the
+ * cluster view.
+ */
 export function loadArgv(
   settings: LoadSettings,
   client: number,
@@ -103,7 +105,7 @@ export function loadArgv(
   ];
 }
 
-/** The flag of a program's words that begins `--name=`. */
+/** Returns the value of the `--name=` argument. */
 export function argvFlag(argv: readonly string[], name: string): string | undefined {
   const head = `--${name}=`;
   return argv.find((word) => word.startsWith(head))?.slice(head.length);

@@ -1,7 +1,8 @@
 /**
- * A program that a client runs in the world (etcdctl, curl, …), as a reducer over plain state: `start` gives the first
- * state and effects, `step` takes a state and one event. Plain state makes a running program part of a checkpoint.
- * Programs never read a clock: events carry the client's time.
+ * A simulated client program (etcdctl, curl, etc.), written as a reducer. `start` returns the
+ * initial state and effects, and `step` handles one event. The state is plain data, so running
+ * programs can be checkpointed. Programs never read a clock; the client's time is passed in with
+ * each event.
  */
 
 import type { Bytes } from '#base/bytes.ts';
@@ -10,35 +11,44 @@ import type { Serializable } from '#base/serializable.ts';
 import type { FileAnswer, FileRequest } from '#terminal/file-request.ts';
 import type { ConnectionFailure, TlsClient } from '#base/tls/handshake.ts';
 
-/** How a program was started. */
 export interface ProgramStart {
-  /** The words, the program's name first. */
+  /** Command line, starting with the program name. */
   readonly argv: readonly string[];
   readonly env: Readonly<Record<string, string>>;
   readonly now: SimTime;
-  /** Unix milliseconds at virtual time 0. */
+  /** Unix time in milliseconds at virtual time 0. */
   readonly epochMillis: number;
-  /** Width of the terminal in columns, 0 if the output is not a terminal. */
+  /** Terminal width in columns, or 0 if the output is not a terminal. */
   readonly columns: number;
-  /** Modelled etcd release, for version texts. */
+  /** The modeled etcd release, used in version output. */
   readonly profile: string;
-  /** A member of the run speaks TLS. Without one, certificates of runbooks are passed over. */
+  /**
+   * Set if any member uses TLS. Otherwise, certificates in commands pasted from runbooks are
+   * ignored.
+   */
   readonly hasTls?: true;
 }
 
-/** How a program connects. It knows its certificates; whom it reaches and when is the world's. */
+/**
+ * A program's transport settings. The program supplies the certificates, and the simulator supplies
+ * the host and time.
+ */
 export type Connection = 'plain' | Omit<TlsClient, 'host' | 'now'>;
 
-/** What became of a call; `call` is the number that the program chose when it opened it. */
+/** An event on a call. The program chooses the `call` number when it opens the call. */
 export type CallEvent =
   | { readonly type: 'message'; readonly body: Bytes }
-  /** The call ended with a gRPC status: 0 is OK. */
+  /** The call ended with a gRPC status (0 is OK). */
   | { readonly type: 'end'; readonly code: number; readonly message: string }
   /**
-   * The endpoint's port is closed: `connect: connection refused`. `why`: it is open, and the two did not come together.
+   * The endpoint's port is closed (`connect: connection refused`). If `why` is set, the port is
+   * open but the handshake failed.
    */
   | { readonly type: 'refused'; readonly why?: ConnectionFailure }
-  /** The connection broke after it was made: `code = Unavailable desc = transport is closing` in etcdctl's words. */
+  /**
+   * An established connection broke. etcdctl reports this as `code = Unavailable desc = transport
+   * is closing`.
+   */
   | { readonly type: 'broken' }
   | {
       readonly type: 'http-head';
@@ -47,13 +57,13 @@ export type CallEvent =
     }
   | { readonly type: 'http-body'; readonly body: Bytes; readonly last: boolean };
 
-/** What a child process does. */
+/** An event from a child process. */
 export type ChildEvent =
-  /** Only of a child whose output is `piped`. */
+  /** Sent only if the child's output is `piped`. */
   | { readonly type: 'output'; readonly stderr: boolean; readonly data: Bytes }
-  /** It ended; 137 if it was killed. */
+  /** The child exited. The code is 137 if it was killed. */
   | { readonly type: 'exit'; readonly code: number }
-  /** There is no program of that name, or there are too many processes. */
+  /** The program does not exist, or there are too many processes. */
   | { readonly type: 'failed'; readonly message: string };
 
 export type ProgramEvent =
@@ -62,7 +72,7 @@ export type ProgramEvent =
   | { readonly type: 'signal'; readonly signal: 'INT' | 'TERM' }
   | { readonly type: 'timer'; readonly timer: number }
   | { readonly type: 'call'; readonly call: number; readonly event: CallEvent }
-  /** Answer to the `file` effect of that number, in the same instant. */
+  /** Response to the `file` effect with the same number, delivered in the same step. */
   | { readonly type: 'file'; readonly file: number; readonly answer: FileAnswer }
   | { readonly type: 'child'; readonly child: number; readonly event: ChildEvent };
 
@@ -70,7 +80,7 @@ export type ProgramEffect =
   | { readonly type: 'stdout'; readonly data: Bytes }
   | { readonly type: 'stderr'; readonly data: Bytes }
   /**
-   * Opens a call to an endpoint (`host:port`); `token` is the auth token or ''. An unroutable endpoint answers
+   * Opens a call to `host:port`. `token` is the auth token or ''. An unroutable endpoint results in
    * `refused`.
    */
   | {
@@ -80,11 +90,17 @@ export type ProgramEffect =
       readonly method: string;
       readonly body: Bytes;
       readonly token: string;
-      /** Metadata `hasleader`: a member without a leader is to refuse it, and to end it if it has lost its leader. */
+      /**
+       * The `hasleader` metadata: the member rejects the call if it has no leader, and ends the
+       * call if it loses its leader.
+       */
       readonly requireLeader?: boolean;
-      /** The program tells with `take` how much of the answers it has taken; otherwise a client takes what arrives. */
+      /**
+       * Enables flow control: the program reports consumed bytes with `take`. Otherwise, responses
+       * are consumed on arrival.
+       */
       readonly paced?: true;
-      /** Left out: as the port wants it, for programs that are the playground's own. */
+      /** If omitted, matches whatever the port requires. Used by the playground's own programs. */
       readonly connection?: Connection;
     }
   | {
@@ -95,27 +111,30 @@ export type ProgramEffect =
       readonly target: string;
       readonly headers: readonly (readonly [string, string])[];
       readonly body: Bytes;
-      /** Both as with `open`. */
+      /** Same as in `open`. */
       readonly paced?: true;
       readonly connection?: Connection;
     }
-  /** So many bytes of a paced call's answers have been taken: the member may send as many more. */
+  /**
+   * Reports that `bytes` of a flow-controlled call's responses were consumed, so the member may
+   * send that many more.
+   */
   | { readonly type: 'take'; readonly call: number; readonly bytes: number }
   | { readonly type: 'send'; readonly call: number; readonly body: Bytes }
   | { readonly type: 'half-close'; readonly call: number }
   | { readonly type: 'cancel'; readonly call: number }
-  /** Fires once, `afterMicros` from now; a timer of the same number is replaced. */
+  /** Fires once after `afterMicros`. Replaces any timer with the same number. */
   | { readonly type: 'timer'; readonly timer: number; readonly afterMicros: number }
   | { readonly type: 'cancel-timer'; readonly timer: number }
   /**
-   * Does something with the machine's files; the answer comes as an event. A relative path begins at `PWD` of the
-   * environment.
+   * Performs a file operation, whose result arrives as an event. Relative paths are resolved
+   * against `PWD`.
    */
   | { readonly type: 'file'; readonly file: number; readonly request: FileRequest }
   /**
-   * Runs another program, a millisecond from now. `inherit`: what it says is said in this program's name, and a Ctrl-C
-   * reaches it too; `piped`: it comes as events. Without `input` its standard input stays open for `child-input`. It
-   * ends with its parent at the latest.
+   * Starts a child program after one millisecond. With `inherit`, the child writes to the parent's
+   * output and also receives Ctrl-C. With `piped`, its output arrives as events. Without `input`,
+   * its stdin stays open for `child-input`. A child never outlives its parent.
    */
   | {
       readonly type: 'spawn';
@@ -136,10 +155,10 @@ export type ProgramEffect =
       readonly child: number;
       readonly signal: 'INT' | 'TERM' | 'KILL';
     }
-  /** Ends the program: open calls are cancelled, timers dropped, children killed. */
+  /** Exits the program, canceling open calls and timers and killing its children. */
   | { readonly type: 'exit'; readonly code: number };
 
-/** The new state and what to do. */
+/** The next state and the effects to perform. */
 export interface ProgramStep {
   readonly state: Serializable;
   readonly effects: readonly ProgramEffect[];
@@ -148,9 +167,11 @@ export interface ProgramStep {
 export interface Program {
   start(start: ProgramStart): ProgramStep;
   step(state: Serializable, event: ProgramEvent, now: SimTime): ProgramStep;
-  /** Whether it waits for its standard input in this state; undefined for one that never does. */
+  /**
+   * Returns whether the program is waiting for stdin. Undefined for programs that never read it.
+   */
   readonly reads?: (state: Serializable) => boolean;
 }
 
-/** Programs by the name that starts them. */
+/** Programs by command name. */
 export type ProgramRegistry = Readonly<Record<string, Program>>;

@@ -8,12 +8,12 @@ import type { Program, ProgramRegistry } from '#terminal/program.ts';
 import { etcd } from '#terminal/etcd-program.ts';
 import { SHELL_PROGRAM_NAMES, shellProgram } from '#terminal/shell/shell-program.ts';
 
-/** What the shell starts as a process of the world; everything else it does itself. */
+/** Programs that the shell starts as simulated processes. All other commands are built in. */
 const EXTERNAL: ProgramRegistry = { etcdctl, curl, http: httpie, etcd, etcdutl };
 
 const SHELL: Program = shellProgram(EXTERNAL);
 
-/** A program that starts another finds the shell's commands too: `lock NAME sh -c …`. */
+/** Includes the shell's commands so that programs can spawn them, as in `lock NAME sh -c …`. */
 export const PROGRAMS: ProgramRegistry = {
   ...Object.fromEntries(SHELL_PROGRAM_NAMES.map((name) => [name, SHELL] as const)),
   ...EXTERNAL,

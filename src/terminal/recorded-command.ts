@@ -1,7 +1,7 @@
 /**
- * Commands that a run records and nobody types: a program with everything that belongs to it, its input, a signal, a
- * change of the files, a member's process. Their lines say all of it, so that a script plays the run again exactly
- * (`play script`).
+ * Commands that a run records but users do not normally type: starting a program, stdin, signals,
+ * file changes and member launches. Their text form is lossless, so `play script` reproduces the
+ * run exactly.
  */
 
 import { goQuote } from '#base/text/go-quote.ts';
@@ -24,10 +24,10 @@ type Recorded = Extract<
 >;
 type Result = { readonly type: 'ok'; readonly command: PlayCommand } | SyntaxProblem;
 
-/** The client that `play exec` means without `--client`. */
+/** Default for `play exec --client`. */
 const CLIENT = 'client';
 
-/** The line that is read back as the same command. */
+/** Formats a command as a line that parses back to the same command. */
 export function recordedLine(command: Recorded): string {
   switch (command.type) {
     case 'start':
@@ -152,7 +152,7 @@ function readLaunch({ words }: PlayWords, head: Word): Result {
   return read.type === 'error' ? read : sim({ type: 'launch', flags: read.flags });
 }
 
-/** Commands by name, with the flags that they know. */
+/** Parsers and accepted flags, by command name. */
 export const RECORDED_COMMANDS: Readonly<
   Record<
     string,

@@ -1,6 +1,6 @@
 /**
- * `play launch NAME FLAG…`: a member's process exactly as a run recorded it. The flags are etcd's; the line is read
- * back as the same record.
+ * Formats and parses `play launch NAME FLAG…`, which starts a member exactly as recorded. The flags
+ * are etcd's, and the line round-trips losslessly.
  */
 
 import { parseMicros } from '#terminal/text/duration.ts';
@@ -9,7 +9,7 @@ import type { Word } from '#terminal/text/lexer.ts';
 import type { SyntaxProblem } from '#terminal/text/syntax-problem.ts';
 import { timeText } from '#terminal/text/time-text.ts';
 
-/** How a value is written. */
+/** The syntax of a flag value. */
 type Kind = 'text' | 'list' | 'cluster' | 'switch' | 'number' | 'time' | 'compaction';
 type Value =
   | string
@@ -19,7 +19,7 @@ type Value =
   | number
   | LaunchServerSettings['autoCompaction'];
 
-/** Fields of the flags themselves, by flag. */
+/** Top-level `LaunchFlags` fields, by flag name. */
 const OWN: Readonly<Record<string, readonly [keyof Omit<LaunchFlags, 'settings' | 'name'>, Kind]>> =
   {
     'data-dir': ['dataDir', 'text'],
@@ -43,7 +43,7 @@ const OWN: Readonly<Record<string, readonly [keyof Omit<LaunchFlags, 'settings' 
     'experimental-max-learners': ['learnersMax', 'number'],
   };
 
-/** Fields of its `settings`, by flag. */
+/** `settings` fields, by flag name. */
 const SETTINGS: Readonly<Record<string, readonly [keyof LaunchServerSettings, Kind]>> = {
   'auto-compaction': ['autoCompaction', 'compaction'],
   'experimental-enable-lease-checkpoint': ['leaseCheckpoint', 'switch'],
@@ -84,7 +84,7 @@ const FIELDS: ReadonlyMap<string, readonly [flag: string, kind: Kind]> = new Map
   ]),
 );
 
-/** The words after `play launch --`. */
+/** Returns the arguments that follow `play launch --`. */
 export function recordedLaunchWords(flags: LaunchFlags): readonly string[] {
   const { name, settings = {}, ...own } = flags;
   return [name, ...words(own), ...words(settings)];
@@ -93,7 +93,8 @@ export function recordedLaunchWords(flags: LaunchFlags): readonly string[] {
 const words = (fields: object): readonly string[] =>
   Object.entries(fields).flatMap(([key, value]) => {
     const [flag, kind] = FIELDS.get(key) ?? [key, 'text'];
-    return value === undefined ? [] : [`--${flag}=${written(kind, value as Value)}`]; // fields of the tables
+    // Every field is listed in the tables above.
+    return value === undefined ? [] : [`--${flag}=${written(kind, value as Value)}`];
   });
 
 function written(kind: Kind, value: Value): string {
@@ -115,7 +116,7 @@ function written(kind: Kind, value: Value): string {
 
 export type RecordedLaunch = { readonly type: 'ok'; readonly flags: LaunchFlags } | SyntaxProblem;
 
-/** Reads {@link recordedLaunchWords}'s words. */
+/** Parses the output of {@link recordedLaunchWords}. */
 export function readRecordedLaunch(words: readonly Word[], column: number): RecordedLaunch {
   const [name, ...rest] = words;
   const problem = (message: string, at: number): SyntaxProblem => ({

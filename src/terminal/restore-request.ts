@@ -1,13 +1,12 @@
-/** What `etcdutl snapshot restore` (and the older `etcdctl snapshot restore`) asks of the machine. */
+/** The request made by `etcdutl snapshot restore` and the older `etcdctl snapshot restore`. */
 
 import type { LaunchMember } from '#terminal/launch.ts';
 
 /** Paths are absolute, or relative to the process's `PWD`. */
 export interface RestoreRequest {
   readonly type: 'restore';
-  /** The snapshot file. */
   readonly snapshot: string;
-  /** `--data-dir`: must not be there. */
+  /** `--data-dir`, which must not exist yet. */
   readonly dataDir: string;
   /** `--name`. */
   readonly name: string;
@@ -16,7 +15,7 @@ export interface RestoreRequest {
   readonly initialCluster: readonly LaunchMember[];
   readonly initialClusterToken: string;
   readonly skipHashCheck: boolean;
-  /** `--bump-revision`; from 0. */
+  /** `--bump-revision` (0 or more). */
   readonly bumpRevision: number;
   readonly markCompacted: boolean;
 }
@@ -24,17 +23,17 @@ export interface RestoreRequest {
 export type RestoreAnswer =
   | {
       readonly type: 'restored';
-      /** Hex. */
+      /** In hex. */
       readonly clusterId: string;
-      /** The new cluster's members in the order of their ids; ids in hex. */
+      /** Members of the new cluster, sorted by ID. IDs are in hex. */
       readonly members: readonly { readonly id: string; readonly peerUrls: readonly string[] }[];
-      /** The newest of the snapshot. */
+      /** The latest revision in the snapshot. */
       readonly revision: number;
     }
-  /** `message` in etcd's words, without `Error: ` in front. */
+  /** `message` is etcd's error text without the `Error: ` prefix. */
   | {
       readonly type: 'refused';
       readonly message: string;
-      /** It had begun to read the snapshot. */
+      /** Whether the failure occurred after the restore started reading the snapshot. */
       readonly isBegun: boolean;
     };

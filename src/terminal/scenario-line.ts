@@ -1,4 +1,7 @@
-/** One line of a scenario file: a time, a name for the background, a command, its input, or an expectation. */
+/**
+ * Parses one line of a scenario file: a time, a background job name, a command, its input, or an
+ * expectation.
+ */
 
 import { parseMicros } from '#terminal/text/duration.ts';
 import type { SyntaxProblem } from '#terminal/text/syntax-problem.ts';
@@ -7,16 +10,22 @@ import { playWords } from '#terminal/shell/play-words.ts';
 
 export type ScenarioBody =
   | { readonly type: 'blank' }
-  /** `< text`: a line of input of the command before it; the text with its newline. */
+  /** `< text`: one line of input for the preceding command, including the newline. */
   | { readonly type: 'input'; readonly data: string }
   /** The output of the last finished command must contain the text. */
   | { readonly type: 'expect'; readonly text: string }
   | { readonly type: 'expect-exit'; readonly code: number }
   | { readonly type: 'wait'; readonly name: string }
   | { readonly type: 'signal'; readonly name: string; readonly signal: 'INT' | 'TERM' | 'KILL' }
-  /** `input NAME "text\n"`: more input for a background command; `input NAME end` ends it. */
+  /**
+   * `input NAME "text"` sends more input (a JSON string) to a background command, and `input NAME
+   * end` closes its input.
+   */
   | { readonly type: 'more-input'; readonly name: string; readonly data: string | undefined }
-  /** `name` is that of `&NAME`. `open`: more lines must follow, as after `do`. */
+  /**
+   * `name` comes from `&NAME`. `open` means that the command continues on the next line, as after
+   * `do`.
+   */
   | {
       readonly type: 'command';
       readonly name: string | undefined;
@@ -24,14 +33,14 @@ export type ScenarioBody =
       readonly open: boolean;
     };
 
-/** `atMicros` is the virtual time of `@1500ms`. */
+/** `atMicros` is the virtual time from a prefix such as `@1500ms`. */
 export type ScenarioLine =
   | { readonly type: 'line'; readonly atMicros: number | undefined; readonly body: ScenarioBody }
   | SyntaxProblem;
 
 const NAME = /^[A-Za-z][A-Za-z0-9_-]*$/;
 
-/** Reads a line; columns of problems count in the whole line. */
+/** Parses a line. Error columns are relative to the whole line. */
 export function parseScenarioLine(text: string): ScenarioLine {
   const input = /^<(?: (.*))?$/s.exec(text);
   if (input !== null)
@@ -130,7 +139,7 @@ function parseNamed(text: string): ScenarioBody | SyntaxProblem {
   return checked(line, name, text.length - text.slice(skipped).trimStart().length);
 }
 
-/** @param offset of the line in the whole */
+/** @param offset Position of `line` within the full scenario line. */
 function checked(
   line: string,
   name: string | undefined,

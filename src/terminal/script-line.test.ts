@@ -7,7 +7,7 @@ import { playWords } from '#terminal/shell/play-words.ts';
 import { anySimCommand } from '#terminal/testing/any-sim-command.ts';
 import { scriptLine } from '#terminal/sim-command-line.ts';
 
-it('every command has a line of a script that is read back as the same command, field for field', () => {
+it('round-trips every command through its script line', () => {
   fc.assert(
     fc.property(anySimCommand, (given) => {
       const line = parseScenarioLine(`@1500001us ${scriptLine(given)}`);

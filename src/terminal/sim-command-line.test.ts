@@ -57,9 +57,9 @@ const COMMANDS: readonly SimCommand[] = [
   { type: 'crash', nodes: ['etcd-1', 'leader'] },
 ];
 
-describe('the line of a command', () => {
+describe('command line formatting', () => {
   it.each(COMMANDS.map((command) => [simCommandLine(command) ?? '', command] as const))(
-    '%s is read back as the same command',
+    '%s parses back to the same command',
     (line, command) => {
       const words = playWords(line);
       if (words === undefined || 'type' in words) throw new Error(`not a play line: ${line}`);
@@ -70,7 +70,7 @@ describe('the line of a command', () => {
     },
   );
 
-  it('of a program is what was typed, and input and signals are no lines', () => {
+  it('formats a program as typed and returns undefined for stdin and signals', () => {
     const start: SimCommand = {
       type: 'start',
       process: 'main/1',
@@ -96,7 +96,7 @@ describe('the line of a command', () => {
     ).toBeUndefined();
   });
 
-  it("is etcd's own for a launch", () => {
+  it('formats a launch as an etcd command line', () => {
     const flags = {
       name: 'm4',
       dataDir: 'm4.etcd',

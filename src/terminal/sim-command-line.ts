@@ -1,4 +1,4 @@
-/** The line that a world command stands for, as it would be typed. */
+/** Formats a simulator command as the user would type it. */
 
 import { launchWords } from '#terminal/launch-line.ts';
 import { quoteWords } from '#base/text/shell-quote.ts';
@@ -6,10 +6,10 @@ import { recordedLine } from '#terminal/recorded-command.ts';
 import { timeText as time } from '#terminal/text/time-text.ts';
 import type { LatencyRange, SimCommand } from '#terminal/sim-command.ts';
 
-/** A latency as a flag. */
+/** Formats a latency range as a flag value. */
 export const rangeText = (r: LatencyRange): string =>
   `${r.spiky === true ? 'spiky:' : ''}${r.minMicros === r.maxMicros ? time(r.minMicros) : `${time(r.minMicros)}..${time(r.maxMicros)}`}`;
-/** The shortest percentage that is read back as the share. */
+/** Returns the shortest percentage that parses back to the same fraction. */
 function percent(share: number): string {
   for (let digits = 0; digits < 15; digits++) {
     const text = (share * 100).toFixed(digits);
@@ -19,8 +19,8 @@ function percent(share: number): string {
 }
 
 /**
- * The line of a script, which is read back as the same command to the byte: it names what a visitor need not (process,
- * client, width, input).
+ * Formats a script line that parses back to exactly the same command. It includes details that
+ * users can omit: process, client, terminal width and input.
  */
 export function scriptLine(command: SimCommand): string {
   switch (command.type) {
@@ -35,7 +35,9 @@ export function scriptLine(command: SimCommand): string {
   }
 }
 
-/** Undefined for input and signals, which are not lines. */
+/**
+ * Formats a command as typed. Returns undefined for stdin and signals, which have no command line.
+ */
 export function simCommandLine(command: SimCommand): string | undefined {
   switch (command.type) {
     case 'kill':

@@ -1,6 +1,7 @@
 /**
- * What can be done to a run. A run records these, never shell lines: at virtual time t, applied before the events of
- * the next unplayed instant, in order. Shell lines, forms and clicks only produce them.
+ * The commands that can be applied to a run. Shell input, forms and clicks produce them, and a run
+ * records them instead of shell lines. Each has a virtual time and is applied in order, before the
+ * events of the next step.
  */
 
 import type { BrokenRule } from '#base/broken-rule.ts';
@@ -10,13 +11,15 @@ import type { LoadSettings } from '#terminal/load-settings.ts';
 import type { LaunchFlags, LaunchSettings } from '#terminal/launch.ts';
 
 /**
- * A member by name, number or role: `etcd-1`, `1`, `leader`, `followers`, `all`; resolved when the command is applied.
+ * A member name, number or role (`etcd-1`, `1`, `leader`, `followers`, `all`), resolved when the
+ * command is applied.
  */
 export type NodeRef = string;
 
 /**
- * Microseconds, uniform between both. `spiky`: heavy-tailed instead, mostly near the least; each doubling of what is
- * above it comes half as often, up to the greatest (one draw in 256 is uniform over the whole range).
+ * A latency in microseconds, uniform between the bounds. With `spiky` it is heavy-tailed: mostly
+ * near the minimum, with each doubling of the excess half as likely, up to the maximum. One draw in
+ * 256 is uniform over the whole range.
  */
 export interface LatencyRange {
   readonly minMicros: number;
@@ -24,70 +27,74 @@ export interface LatencyRange {
   readonly spiky?: true;
 }
 
-/** Undefined leaves a setting as it is. Probabilities from 0 to 1. */
+/** Changes to a link. Undefined fields are left unchanged, and probabilities range from 0 to 1. */
 export interface LinkSettings {
   readonly cut?: boolean;
   readonly latency?: LatencyRange;
   readonly loss?: number;
   readonly duplicate?: number;
   readonly reorder?: number;
-  /** Bytes a second that go through; 0 is no limit. */
+  /** Bytes per second, or 0 for no limit. */
   readonly bandwidth?: number;
 }
 
-/** Undefined leaves a setting as it is. */
+/** Changes to a disk. Undefined fields are left unchanged. */
 export interface DiskSettings {
   readonly walLatency?: LatencyRange;
   readonly backendLatency?: LatencyRange;
-  /** No write finds space. */
+  /** Whether all writes fail for lack of space. */
   readonly full?: boolean;
   readonly failFsync?: boolean;
-  /** Bytes of what is not flushed that the next loss of power leaves behind; `false` leaves that to chance again. */
+  /** Number of unsynced bytes that survive the next power loss. `false` makes it random again. */
   readonly tear?: number | false;
-  /** A bit of a file is flipped: at a byte of it, or somewhere. */
+  /** Flips one bit in a file, at a given byte offset or at random. */
   readonly corrupt?: number | 'random';
   /**
-   * Which: `wal` (left out: that) is the newest segment of the log, `snap` the newest snapshot; or a name in the data
-   * directory.
+   * The file to corrupt: `wal` (the default) for the newest WAL segment, `snap` for the newest
+   * snapshot, or a name in the data directory.
    */
   readonly corruptFile?: string;
 }
 
 /**
- * `none`: a program's own, etcd's: what may have taken effect is not sent again. `blind`: sends it again until it is
- * answered.
+ * `none` keeps etcd's behavior and never retries a request that may have taken effect. `blind`
+ * retries until it gets a response.
  */
 export type RetryPolicy = 'none' | 'blind';
 
 export type SimCommand =
-  /** `powerLoss`: what was not flushed is gone too; otherwise only the process dies and written bytes stay. */
+  /**
+   * With `powerLoss`, unsynced writes are lost. Otherwise only the process dies, and written data
+   * survives.
+   */
   | {
       readonly type: 'kill';
       readonly nodes: readonly NodeRef[];
       readonly powerLoss: boolean;
       /**
-       * Not now, but when the member's process next comes to this crash point (`src/etcd/server/contract/crash-points.ts`).
+       * Defers the kill until the member next reaches this crash point (see
+       * `src/etcd/server/contract/crash-points.ts`).
        */
       readonly at?: string;
-      /** SIGTERM: a leader hands its leadership over first. */
+      /** Sends SIGTERM, so a leader transfers leadership first. */
       readonly term?: true;
     }
   /**
-   * An assertion fails in each of them, as a defect of its own would make it; or it ends for a reason that lay outside
-   * of the run, such as the loss of its worker.
+   * Crashes each member with a failed assertion, as a bug would, or for a `reason` outside the run,
+   * such as losing its worker.
    */
   | { readonly type: 'crash'; readonly nodes: readonly NodeRef[]; readonly reason?: string }
-  /** `etcd`: with the program of another release; one that runs is ended for it. */
+  /** `etcd` restarts with a different release, stopping the member first if it is running. */
   | { readonly type: 'restart'; readonly nodes: readonly NodeRef[]; readonly etcd?: EtcdVersion }
   /**
-   * Starts a member's process as an `etcd` command line would, in the place of its data directory; a name not known yet
-   * gets a machine of its own.
+   * Starts a member as an `etcd` command line would, wherever its data directory is. A new name
+   * gets its own machine.
    */
   | { readonly type: 'launch'; readonly flags: LaunchFlags }
   /**
-   * Starts a member that does not run: one that ran before with its old flags, changed by `changes`; one that was added
-   * by `etcdctl member add` and never started, or whose disk was wiped, joins the cluster with flags made from what the
-   * cluster's members know.
+   * Starts a stopped member. One that ran before reuses its flags, with `changes` applied. One that
+   * was wiped, or added by `etcdctl member add` and never started, joins with flags derived from
+   * the cluster's membership.
    */
   | {
       readonly type: 'start-member';
@@ -99,15 +106,17 @@ export type SimCommand =
   | { readonly type: 'wipe'; readonly nodes: readonly NodeRef[] }
   /** Takes a Raft snapshot now and frees the log behind it. */
   | { readonly type: 'trim'; readonly nodes: readonly NodeRef[] }
-  /** Members of different sides do not reach each other; members in no side form one more side. */
+  /**
+   * Members on different sides cannot reach each other. Unlisted members form one additional side.
+   */
   | { readonly type: 'partition'; readonly sides: readonly (readonly NodeRef[])[] }
   | { readonly type: 'isolate'; readonly nodes: readonly NodeRef[] }
   /**
-   * Mends the network: partitions and all links. `all`: every fault that is in force, disks and clocks too; who does
-   * not run stays so.
+   * Clears partitions and link faults. With `all`, clears every active fault, including disk and
+   * clock faults. Stopped members stay stopped.
    */
   | { readonly type: 'heal'; readonly all?: true }
-  /** One direction, or `both`. Ends may be members or clients. */
+  /** Changes a link in one direction, or in `both`. Each end may be a member or a client. */
   | {
       readonly type: 'link';
       readonly from: NodeRef;
@@ -117,8 +126,8 @@ export type SimCommand =
     }
   | { readonly type: 'disk'; readonly nodes: readonly NodeRef[]; readonly settings: DiskSettings }
   /**
-   * Of members or clients. `rate`: of all that they time. `jumpMicros`: by how much the time of day that they tell
-   * moves, back if negative.
+   * Changes member or client clocks. `rate` scales all their timers. `jumpMicros` shifts their
+   * wall-clock time, backward if negative.
    */
   | {
       readonly type: 'clock';
@@ -126,19 +135,25 @@ export type SimCommand =
       readonly rate?: number;
       readonly jumpMicros?: number;
     }
-  /** Election timers begin anew: `align` to fire together, `spread` as far apart as the timeout allows. */
+  /**
+   * Resets election timers. `align` makes them fire together, and `spread` spaces them as far apart
+   * as the timeout allows.
+   */
   | {
       readonly type: 'timers';
       readonly nodes: readonly NodeRef[];
       readonly mode: 'align' | 'spread';
     }
-  /** How a client goes about requests that got no answer. The client of that name is made when needed. */
+  /** Sets how a client handles unanswered requests. The client is created if needed. */
   | { readonly type: 'client'; readonly client: string; readonly retry: RetryPolicy }
-  /** An election timeout now. `stepDown`: one in which a leader heard from nobody; it changes nothing for others. */
+  /**
+   * Triggers an election timeout now. `stepDown` simulates one during which a leader heard from no
+   * peers, and has no effect on other members.
+   */
   | { readonly type: 'timeout'; readonly nodes: readonly NodeRef[]; readonly stepDown?: true }
   /**
-   * Starts a program as a process of a client. `process` is unique in the run; the client of that name is made when
-   * needed.
+   * Starts a program as a client process. `process` must be unique within the run. The client is
+   * created if needed.
    */
   | {
       readonly type: 'start';
@@ -155,22 +170,22 @@ export type SimCommand =
       readonly data: string;
       readonly end: boolean;
     }
-  /** `KILL` ends a process without asking it. */
+  /** `KILL` ends a process without letting it handle the signal. */
   | { readonly type: 'signal'; readonly process: string; readonly signal: 'INT' | 'TERM' | 'KILL' }
   /**
-   * Changes the machine's files; paths are absolute. Text that is no UTF-8 comes as base64. `remove` takes a folder
-   * with all that is in it, `mkdir` makes what is missing above. One that fails when its time comes (the disk is full)
-   * changes nothing.
+   * Modifies the simulated file system. Paths are absolute, and non-UTF-8 content is
+   * base64-encoded. `remove` is recursive, and `mkdir` creates missing parents. A command that
+   * fails when applied (a full disk) changes nothing.
    */
   | {
       readonly type: 'file';
       readonly action: 'write' | 'append' | 'remove' | 'mkdir' | 'rename';
       readonly path: string;
-      /** Content, or the new path. */
+      /** The content, or the new path for `rename`. */
       readonly text: string;
       readonly base64: boolean;
     }
-  /** Faults on one message in flight, named by its `message-sent` event. */
+  /** Injects a fault into one in-flight message, identified by its `message-sent` event. */
   | {
       readonly type: 'message';
       readonly event: number;
@@ -178,7 +193,8 @@ export type SimCommand =
       readonly delayMicros: number;
     }
   /**
-   * A person decides what a member does with a message that is on its way to it, named like that. `index`: of `commit`.
+   * Lets the user decide how a member handles an in-flight message, identified by its
+   * `message-sent` event. `index` applies to `commit`.
    */
   | {
       readonly type: 'decide';
@@ -187,20 +203,20 @@ export type SimCommand =
       readonly index?: number;
     };
 
-/** What `play certs` is to make. */
+/** Options for `play certs`. */
 export interface CertsSettings {
-  /** Whose: each is a file's name and the certificate's common name. */
+  /** Each name is used as both the file name and the certificate's common name. */
   readonly names: readonly string[];
-  /** File name of the authority; one that is there signs again. */
+  /** File name of the CA. An existing CA is reused. */
   readonly authority: string;
   readonly folder: string;
   readonly hosts: readonly string[];
   readonly days: number;
-  /** It ended yesterday. */
+  /** Whether the certificates expired yesterday. */
   readonly isExpired: boolean;
 }
 
-/** A `play` line: something done to the world, or to the session that plays it. */
+/** A parsed `play` command, which acts on either the simulator or the session. */
 export type PlayCommand =
   | { readonly type: 'world'; readonly command: SimCommand }
   | { readonly type: 'new'; readonly options: RunOptionsInput }
@@ -210,24 +226,24 @@ export type PlayCommand =
   | { readonly type: 'status' }
   /** Prints the run so far as a scenario file. */
   | { readonly type: 'script' }
-  /** Plays a scenario file in the place of the present run. */
+  /** Replaces the current run with a scenario file. */
   | { readonly type: 'load'; readonly path: string }
-  /** Whether the state that a file describes can happen. */
+  /** Checks whether the state described in a file is reachable. */
   | { readonly type: 'possible'; readonly path: string }
-  /** Makes certificates. */
+  /** Generates certificates. */
   | { readonly type: 'certs'; readonly settings: CertsSettings }
-  /** The load generator: one process for each of its clients; undefined: they are to stop. */
+  /** Starts the load generator, with one process per client. An undefined `load` stops it. */
   | { readonly type: 'traffic'; readonly load: LoadSettings | undefined }
   | { readonly type: 'step' }
   | { readonly type: 'help' };
 
-/** What `play break` does to the breakpoints of the page: they stop time and are no part of the run. */
+/** A `play break` action. Breakpoints pause the simulation and are not part of the run. */
 export type BreakAction =
   | { readonly type: 'add'; readonly condition: string }
   | { readonly type: 'list' | 'delete-all' }
   | { readonly type: 'delete' | 'enable' | 'disable'; readonly id: number };
 
-/** Flags of `play new`; what is not given keeps the default of the profile. */
+/** Flags of `play new`. Omitted ones use the profile's defaults. */
 export interface RunOptionsInput {
   readonly nodes?: number;
   readonly seed?: number;
@@ -241,7 +257,7 @@ export interface RunOptionsInput {
   readonly clientLatency?: LatencyRange;
   readonly backendLatency?: LatencyRange;
   readonly snapshotLatency?: LatencyRange;
-  /** Unix milliseconds at virtual time 0. */
+  /** Unix time in milliseconds at virtual time 0. */
   readonly epochMillis?: number;
   readonly maxRequestBytes?: number;
   readonly maxTxnOps?: number;
@@ -252,6 +268,6 @@ export interface RunOptionsInput {
   readonly storage?: 'sync' | 'async';
   readonly enableV2?: boolean;
   readonly clientPort?: number;
-  /** Names of rules to break on purpose (`--break`). */
+  /** Rules to break deliberately (`--break`). */
   readonly broken?: readonly BrokenRule[];
 }

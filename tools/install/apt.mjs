@@ -15,5 +15,8 @@ export async function installPackages(machine, packages) {
   }
 }
 
-/** Returns the command with which users can install the packages themselves. @param {string[]} packages */
+/**
+ * Returns the command with which users can install the packages themselves. @param {string[]}
+ * packages
+ */
 export const installCommand = (packages) => ['sudo apt-get', ...INSTALL, ...packages].join(' ');

@@ -6,8 +6,8 @@ import { describeFailure, runPlaywright, thisMachine } from './machine.mjs';
 /** @typedef {import('./machine.mjs').Machine} Machine */
 
 /**
- * In order of preference. The headless shell needs a quarter less CPU time. `chromium-browser` is last because on
- * Ubuntu it is a snap, whose sandbox hides the tests' files.
+ * In order of preference. The headless shell needs a quarter less CPU time. `chromium-browser` is
+ * last because on Ubuntu it is a snap, whose sandbox hides the tests' files.
  */
 const UNIX_PROGRAMS = [
   'chromium-headless-shell',
@@ -50,7 +50,10 @@ function installLocations({ platform, env }) {
   ];
 }
 
-/** On Linux, a browser may lack its system libraries or be only a stub for a snap. @param {Machine} machine */
+/**
+ * On Linux, a browser may lack its system libraries or be only a stub for a snap. @param {Machine}
+ * machine
+ */
 async function isUsable(machine, path) {
   if (!machine.exists(path)) return false;
   if (machine.platform !== 'linux') return true;
@@ -80,7 +83,10 @@ export async function findChromium(machine = thisMachine) {
   return (await isUsable(machine, downloaded)) ? downloaded : undefined;
 }
 
-/** Yields the ways to get a browser, least intrusive first, as [announcement, action]. @param {Machine} machine */
+/**
+ * Yields the ways to get a browser, least intrusive first, as [announcement, action]. @param
+ * {Machine} machine
+ */
 async function* installMethods(machine) {
   const download = await machine.playwrightPath('chromium');
   yield [
@@ -93,7 +99,8 @@ async function* installMethods(machine) {
     `Installing the system package ${name} with apt-get…`,
     () => installPackages(machine, [name]),
   ];
-  // Ubuntu's package is a snap, which does not run in a container. There, the download only lacks its libraries.
+  // Ubuntu's package is a snap, which does not run in a container. There, the download only lacks
+  // its libraries.
   if (machine.exists(download)) {
     yield [
       "Installing the system libraries for Playwright's Chromium with apt-get…",
@@ -103,7 +110,8 @@ async function* installMethods(machine) {
 }
 
 /**
- * Returns the path of a browser, getting one if necessary. Installs a system package only when running as root.
+ * Returns the path of a browser, getting one if necessary. Installs a system package only when
+ * running as root.
  * @param {Machine} machine
  * @returns {Promise<string>}
  * @throws Error with instructions if there is no way to get one

@@ -1,6 +1,6 @@
 /**
- * Unpacks Debian's etcd packages into the checkout. Installing them would need root and would start a service on etcd's
- * default ports.
+ * Unpacks Debian's etcd packages into the checkout. Installing them would need root and would start
+ * a service on etcd's default ports.
  */
 import { mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,7 +10,10 @@ import { ROOT } from '../setup.mjs';
 
 const KEYRING = '/usr/share/keyrings/debian-archive-keyring.gpg';
 
-/** Each release with the Debian suite that has it. `src/node/server/testing/etcd-releases.ts` looks in these folders. */
+/**
+ * Each release with the Debian suite that has it. `src/node/server/testing/etcd-releases.ts` looks
+ * in these folders.
+ */
 export const ETCD_RELEASES = [
   { version: '3.4.23', suite: 'bookworm' },
   { version: '3.5.16', suite: 'trixie' },
@@ -38,7 +41,10 @@ async function findMirror(machine) {
   return mirror;
 }
 
-/** Downloads etcd and etcdctl using private package lists, which leaves the system alone. @param {Machine} machine */
+/**
+ * Downloads etcd and etcdctl using private package lists, which leaves the system alone. @param
+ * {Machine} machine
+ */
 export async function unpackEtcd(machine, { suite, folder }) {
   const work = `${folder}.partial`;
   const options = Object.entries({

@@ -1,4 +1,6 @@
-/** The programs that only `npm test -- --all` installs: real etcd, its clients, Firefox and WebKit. */
+/**
+ * The programs that only `npm test -- --all` installs: real etcd, its clients, Firefox and WebKit.
+ */
 import { installCommand, installPackages } from './apt.mjs';
 import { ETCD_RELEASES, unpackEtcd } from './etcd.mjs';
 import { describeFailure, runPlaywright } from './machine.mjs';
@@ -6,7 +8,9 @@ import { describeFailure, runPlaywright } from './machine.mjs';
 /** @typedef {import('./machine.mjs').Machine} Machine */
 /** @typedef {{ description: string, install: () => Promise<unknown>, packages?: string[] }} Installation */
 
-/** Debian's packages for each need of a stage, with a file that shows that the package is installed. */
+/**
+ * Debian's packages for each need of a stage, with a file that shows that the package is installed.
+ */
 export const DEBIAN_PACKAGES = {
   chromium: { 'chromium-headless-shell': '/usr/bin/chromium-headless-shell' },
   firefox: { 'firefox-esr': '/usr/bin/firefox-esr' },
@@ -87,12 +91,14 @@ export async function planExtras(machine, needs) {
 }
 
 /**
- * Carries out a plan. After a failure it continues, and the tests that need the program report themselves as skipped.
+ * Carries out a plan. After a failure it continues, and the tests that need the program report
+ * themselves as skipped.
  * @param {Machine} machine
  * @param {Installation[]} plan
  */
 export async function installExtras(machine, plan) {
-  // One at a time: in container images, `apt-get update` deletes the packages that another apt has just downloaded.
+  // One at a time: in container images, `apt-get update` deletes the packages that another apt has
+  // just downloaded.
   for (const { description, install } of plan) {
     await install().catch((error) =>
       machine.log(`Could not install ${description}\n${describeFailure(error)}`),

@@ -1,4 +1,4 @@
-/** One Chinese word for one idea, in the catalogues, the lessons and the README. */
+/** Checks that the Chinese catalogs, lessons and README use consistent terminology. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 
@@ -21,10 +21,10 @@ const linesWith = (pattern: RegExp): readonly string[] =>
     ({ place, text }) => `${place}: ${text.trim()}`,
   );
 
-/** The word to avoid, and the word to use. */
+/** Pairs of a term to avoid and its replacement. */
 const GLOSSARY: readonly (readonly [avoided: RegExp, used: string])[] = [
   [/应答|答复|回复|回音/, '响应'],
-  // A learner does answer questions.
+  // This word is allowed when a learner answers a question.
   [/(?<!你就能|还没有)回答/, '响应'],
   [/多数(?!派)/, '多数派'],
   [/更[新旧]的?任期/, '更高的任期, 更低的任期'],
@@ -42,20 +42,20 @@ const GLOSSARY: readonly (readonly [avoided: RegExp, used: string])[] = [
   [/情景/, '场景, 预设故障'],
 ];
 
-it('reads the catalogues and the lessons', () => {
+it('finds the catalogs and lessons', () => {
   expect(CATALOGS.length).toBeGreaterThan(20);
   expect(LESSONS.length).toBeGreaterThan(40);
 });
 
-it.each(GLOSSARY)('no Chinese text has %s: it says %s', (avoided) => {
+it.each(GLOSSARY)('Chinese text avoids %s in favor of %s', (avoided) => {
   expect(linesWith(avoided)).toEqual([]);
 });
 
-it('no space stands between two Chinese characters', () => {
+it('has no space between two Chinese characters', () => {
   expect(linesWith(/\p{Script=Han} +\p{Script=Han}/u)).toEqual([]);
 });
 
-it('no space stands beside a Chinese word that takes the place of a missing name', () => {
+it('has no space next to a Chinese fallback for a missing name', () => {
   expect(
     linesWith(
       /\p{Script=Han} \$\{[^}]*\?\? '\p{Script=Han}|\?\? '\p{Script=Han}+'\} \p{Script=Han}/u,

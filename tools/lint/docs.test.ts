@@ -1,5 +1,6 @@
 /**
- * What the documents name must exist: paths, npm scripts, `play` commands; the two READMEs must show the same commands.
+ * Checks that the paths, npm scripts and `play` commands in the docs exist, and that both READMEs
+ * show the same commands.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
@@ -12,14 +13,14 @@ const read = (path: string): string => readFileSync(new URL(path, ROOT), 'utf8')
 const all = (text: string, pattern: RegExp): string[] =>
   [...text.matchAll(pattern)].map((match) => match[1] ?? '');
 
-/** The fenced blocks of a document, in order. `language` is what follows the fence. */
+/** Returns a document's fenced code blocks in the given language, in order. */
 const blocks = (text: string, language: string): string[] =>
   all(text, new RegExp(`^\`\`\`${language}\\n([\\s\\S]*?)^\`\`\`$`, 'gm'));
 
 describe.each(DOCUMENTS)('%s', (document) => {
   const text = read(document);
 
-  it('names only paths that exist', () => {
+  it('references only paths that exist', () => {
     const paths = all(text, /`((?:src|content|tools|e2e|docs|public|testdata)\/[^`\s]*?)\/?`/g).map(
       (path) => new URL(path, ROOT),
     );
@@ -29,7 +30,7 @@ describe.each(DOCUMENTS)('%s', (document) => {
     expect([...paths, ...links].filter((path) => !existsSync(path)).map(String)).toEqual([]);
   });
 
-  it('names only npm scripts that exist', () => {
+  it('references only npm scripts that exist', () => {
     const { scripts } = JSON.parse(read('package.json')) as {
       readonly scripts: Readonly<Record<string, string>>;
     };
@@ -39,7 +40,7 @@ describe.each(DOCUMENTS)('%s', (document) => {
   });
 });
 
-describe('the READMEs', () => {
+describe('READMEs', () => {
   it('show the same commands in both languages', () => {
     expect(blocks(read('docs/README.zh-CN.md'), 'text')).toEqual(blocks(read('README.md'), 'text'));
     const commands = (document: string): string[] =>
@@ -49,7 +50,7 @@ describe('the READMEs', () => {
     expect(commands('docs/README.zh-CN.md')).toEqual(commands('README.md'));
   });
 
-  it('show lines that the command language reads', () => {
+  it('show only scenario lines that parse', () => {
     const lines = blocks(read('README.md'), 'text').flatMap((block) => block.trim().split('\n'));
     expect(lines.length).toBeGreaterThan(0);
     expect(

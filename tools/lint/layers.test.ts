@@ -62,8 +62,8 @@ function findCycle(graph: ReadonlyMap<string, Iterable<string>>): readonly strin
 }
 
 /**
- * Returns the module's subfolder that contains a file. Files in the module's root and test helpers may import in either
- * direction. A feature's drawings count as a separate folder.
+ * Returns the module's subfolder that contains a file. Files in the module's root and test helpers
+ * may import in either direction. A feature's drawings count as a separate folder.
  */
 function subfolderOf(path: string): string | undefined {
   const name = moduleOf(path) ?? '';
@@ -92,7 +92,7 @@ describe('imports', () => {
   });
 });
 
-describe('the modules', () => {
+describe('modules', () => {
   it('follow the table of groups in the architecture guide', () => {
     const actual = new Map(MODULES.map((name) => [groupOf(name), new Set<string>()]));
     for (const name of MODULES) {
@@ -121,7 +121,7 @@ describe('the modules', () => {
       );
   });
 
-  it('of the engine compile without DOM or Node types', () => {
+  it('compile without DOM or Node types if they are part of the engine', () => {
     for (const name of nonEmpty(DETERMINISTIC_MODULES, 'engine modules')) {
       const options = tsconfig(`src/${name}/tsconfig.json`).compilerOptions;
       expect([options?.lib, options?.types], name).toEqual([undefined, undefined]);

@@ -1,4 +1,7 @@
-/** A lint rule that reports regular expressions whose matching time can grow faster than their input. */
+/**
+ * A lint rule that reports regular expressions whose matching time can grow faster than their
+ * input.
+ */
 import { analyse } from 'scslre';
 
 /** Stands in for a part of a pattern that is only known at run time. */
@@ -14,7 +17,10 @@ function initializerOf(node, sourceCode) {
   return undefined;
 }
 
-/** Evaluates an argument of `RegExp`: strings, templates, `+`, `.source` and constants of the same file. */
+/**
+ * Evaluates an argument of `RegExp`: strings, templates, `+`, `.source` and constants of the same
+ * file.
+ */
 function textOf(node, sourceCode) {
   const evaluate = (part) => textOf(part, sourceCode);
   const join = ({ expressions, quasis }, form) =>

@@ -1,6 +1,4 @@
-/**
- * The linter is shown code that the project forbids; what it does not report here, it would not report in the project.
- */
+/** Runs the linter on forbidden code to verify that each rule is enforced. */
 import { spawnSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -12,7 +10,7 @@ import { DETERMINISTIC_MODULES } from '../modules.mjs';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 
-/** A file, its contents, and the rule that must report it. */
+/** A file path, its contents and the rule that must report it. */
 type Violation = readonly [path: string, code: string, rule: string];
 
 const NONDETERMINISTIC: readonly Violation[] = [
@@ -181,7 +179,7 @@ beforeAll(() => {
 
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-describe('the linter', () => {
+describe('linter', () => {
   it.each(FORBIDDEN)('reports %s', (path, _code, rule) => {
     expect([...(reported.get(path) ?? [])]).toContain(rule);
   });

@@ -1,4 +1,4 @@
-/** Lint rules of our own: habits of the project that no published rule holds. */
+/** Custom lint rules for project conventions that no published rule covers. */
 
 import { linearRegex } from './linear-regex.mjs';
 
@@ -8,8 +8,8 @@ const isConstAssertion = (node) =>
   node.typeAnnotation.type === 'TSTypeReference' && node.typeAnnotation.typeName.name === 'const';
 
 /**
- * A type assertion says on its own line, or the one above, why the compiler must be told; `as const` tells it nothing
- * that it cannot check.
+ * Requires a comment justifying each type assertion, on the same line or the line above. `as const`
+ * is exempt because it is type-safe.
  */
 const reasonedAssertion = {
   meta: {
@@ -26,17 +26,25 @@ const reasonedAssertion = {
       if (isConstAssertion(node)) return;
       // The formatter may wrap the statement, which moves the assertion away from its comment.
       let statement = node;
-      while (!/(?:Statement|Declaration|Definition)$/.test(statement.type)) statement = statement.parent;
+      while (!/(?:Statement|Declaration|Definition)$/.test(statement.type))
+        statement = statement.parent;
       const { start, end } = statement.loc;
       const wrapped = end.line - start.line <= WRAPPED_LINES_MAX ? [start.line, end.line] : [];
-      if (![node.typeAnnotation.loc.start.line, node.loc.start.line, node.loc.end.line, ...wrapped].some(hasReason))
+      if (
+        ![
+          node.typeAnnotation.loc.start.line,
+          node.loc.start.line,
+          node.loc.end.line,
+          ...wrapped,
+        ].some(hasReason)
+      )
         context.report({ node, messageId: 'bare' });
     };
     return { TSAsExpression: check, TSTypeAssertion: check };
   },
 };
 
-/** A TODO names the place where it is planned. */
+/** Requires each TODO to reference an issue. */
 const plannedTodo = {
   meta: {
     type: 'problem',
@@ -56,7 +64,10 @@ const plannedTodo = {
 
 const COMMENT_WIDTH = 100;
 
-/** The formatter leaves comments as they are. Those behind code and orders to the linter cannot be broken. */
+/**
+ * Limits comment width, since the formatter does not wrap comments. Trailing comments and lint
+ * directives are exempt because they cannot be wrapped.
+ */
 const shortComment = {
   meta: {
     type: 'layout',

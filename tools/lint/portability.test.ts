@@ -1,4 +1,7 @@
-/** Catches code and file names that work on Linux but break on Windows, on macOS, or in a path with spaces. */
+/**
+ * Catches code and file names that work on Linux but break on Windows, on macOS, or in a path with
+ * spaces.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';

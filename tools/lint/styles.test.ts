@@ -1,6 +1,6 @@
 /**
- * What is loaded when somebody asks for it brings the style sheets of what it shows: another dialog may not have been
- * open before.
+ * Checks that each lazily loaded component imports the stylesheets it uses, instead of relying on
+ * another dialog having been opened first.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
@@ -15,7 +15,7 @@ const found = (path: string, what: RegExp): readonly string[] =>
 
 const importsOf = (path: string): readonly string[] =>
   found(path, /(?:from|import) '#([^']+)'/g).map((name) => `src/${name}`);
-/** What comes with a file, itself included. */
+/** Returns a file and its transitive static imports. */
 function withImports(path: string, reached = new Set<string>()): ReadonlySet<string> {
   if (reached.has(path)) return reached;
   reached.add(path);
@@ -35,8 +35,8 @@ const loadedLater = [
   ...new Set(files.flatMap((path) => found(path, /import\('#([^']+\.tsx)'\)/g))),
 ].map((name) => `src/${name}`);
 
-describe('what is loaded later', () => {
-  it.each(loadedLater)('%s has its style sheets', (path) => {
+describe('lazily loaded components', () => {
+  it.each(loadedLater)('%s imports its stylesheets', (path) => {
     const parts = withImports(path);
     const there = classesIn([...ofPage, ...parts]);
     const used = [...parts]

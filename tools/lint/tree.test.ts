@@ -1,4 +1,4 @@
-/** The files of the project: how many lie in a folder, and that those which documents and comments name exist. */
+/** Checks folder sizes, and that files mentioned in docs and comments exist. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { expect, it } from 'vitest';
@@ -24,7 +24,7 @@ it('a folder holds at most 20 code files', () => {
   expect([...counts].filter(([, count]) => count > 20)).toEqual([]);
 });
 
-it('documents and comments name only files of code that exist', () => {
+it('docs and comments mention only source files that exist', () => {
   const endings = new Set(
     FILES.flatMap((path) => path.split('/').map((_, at, parts) => parts.slice(at).join('/'))),
   );

@@ -1,7 +1,9 @@
 /**
- * Bundles commands of `src/node/cli` with all that they need: for the package, and for tests that start them often, since
- * a start from the sources takes two seconds. `node tools/package/bundle-commands.mjs FOLDER NAME…` writes
- * a script of each name into the folder. The path of another module may stand for a name.
+ * Bundles commands from `src/node/cli` with their dependencies. Used for the package and for tests
+ * that start commands often, since starting from source takes two seconds.
+ *
+ * `node tools/package/bundle-commands.mjs FOLDER NAME…` writes one script per name to the folder. A
+ * module path can be used in place of a name.
  */
 import { build } from 'vite';
 import { ROOT } from '../setup.mjs';

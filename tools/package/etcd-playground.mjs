@@ -1,5 +1,8 @@
 #!/usr/bin/env node
-/** The command of the package. What it runs is built from `src/node/cli/etcd-playground.ts` when the package is packed. */
+/**
+ * The package's executable. It runs the bundle built from `src/node/cli/etcd-playground.ts` at pack
+ * time.
+ */
 import { existsSync } from 'node:fs';
 
 const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);

@@ -1,10 +1,10 @@
 /**
- * Builds what the package holds: the site into `dist`, and the command for Node into `dist-node`, both with all that
- * they need.
+ * Builds the package contents with their dependencies: the site into `dist` and the Node command
+ * into `dist-node`.
  *
- * npm calls it when it packs, also for an installation from a git address, and after every installation in a checkout,
- * where nothing has to be built: only in the first two cases it says where the package comes from. `--now` builds in
- * any case.
+ * npm runs this when packing, when installing from a git URL, and after every install in a
+ * checkout. The last case needs no build and is the only one in which npm does not set
+ * `npm_package_resolved`. Pass `--now` to force a build.
  */
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
@@ -12,7 +12,8 @@ import { join } from 'node:path';
 import { ROOT } from '../setup.mjs';
 
 if (process.env['npm_package_resolved'] !== undefined || process.argv.includes('--now')) {
-  // `npm install --global git+…` hands `--global` on to the installation of the build tools, which are then missing.
+  // `npm install --global git+…` passes `--global` on when installing the build tools, so they end
+  // up missing here.
   if (!existsSync(join(ROOT, 'node_modules', 'vite'))) {
     console.error(
       'The build tools are not installed. In a checkout, run `npm ci` first. For a global command from a git address:',

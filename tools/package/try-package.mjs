@@ -1,7 +1,7 @@
 /**
- * Installs the package outside of the checkout, from its tarball and from a git address, and lets each do its main job:
- * serve the page, and run a cluster for a client of its own. What is installed from git is the last commit. It lies in
- * the system's folder for temporary files, and is removed.
+ * Installs the package into a temporary folder, once from its tarball and once from a git URL (the
+ * last commit). Checks that each installation serves the page and runs a cluster for a client, then
+ * removes it.
  */
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -41,7 +41,7 @@ function checkNotices(part, text) {
     throw new Error(`the notices of the ${part} do not list ${missing.join(', ')}`);
 }
 
-/** Puts a key with the cluster's JSON gateway and reads it back. */
+/** Puts a key through the cluster's JSON gateway and reads it back. */
 const CLIENT = `
 const [endpoint] = process.env.ETCDCTL_ENDPOINTS.split(',');
 const ask = async (method, body) => (await fetch(endpoint + '/v3/kv/' + method, { method: 'POST', body: JSON.stringify(body) })).json();
@@ -110,7 +110,7 @@ async function tryTarball() {
 }
 
 async function tryGit() {
-  // npm fetches the repository twice, with all the history that it has.
+  // Use a shallow clone, because npm fetches the repository twice with its full history.
   const repository = join(work, 'last-commit.git');
   await run('git', [
     'clone',
@@ -127,7 +127,8 @@ async function tryGit() {
 const work = mkdtempSync(join(tmpdir(), 'etcd playground-'));
 try {
   writeFileSync(join(work, 'client.mjs'), CLIENT);
-  // Side by side: one builds while the other installs. Both must have ended before the folder is removed.
+  // Run both in parallel, so one builds while the other installs. Both must finish before the
+  // folder is removed.
   const tries = [tryTarball(), tryGit()];
   await Promise.allSettled(tries);
   await Promise.all(tries);

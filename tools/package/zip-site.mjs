@@ -1,4 +1,6 @@
-/** `npm run zip`: packs dist into reports/etcd-playground.zip, for hosting the site oneself. Build first. */
+/**
+ * `npm run zip`: packs dist into reports/etcd-playground.zip for self-hosting. Run the build first.
+ */
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { zipSync } from 'fflate';
@@ -17,7 +19,7 @@ const files = readdirSync(DIST, { recursive: true, withFileTypes: true })
 
 const content = {};
 for (const path of files) {
-  // A fixed date: the same site gives the same archive.
+  // Use a fixed date so that the archive is reproducible.
   const name = `etcd-playground/${relative(DIST, path).split(sep).join('/')}`;
   content[name] = [
     readFileSync(path),

@@ -1,4 +1,4 @@
-/** The command line of `npm test`. */
+/** Parses the command line of `npm test`. */
 import { parseArgs } from 'node:util';
 import { STAGES } from './stages.mjs';
 
@@ -44,7 +44,8 @@ function stagesNamed(lists) {
 
 /**
  * @param {string[]} args
- * @returns {{ stages: import('./stages.mjs').Stage[], installsExtras: boolean, strict: boolean, help: boolean }}
+ * @returns {{ stages: import('./stages.mjs').Stage[], installsExtras: boolean, strict: boolean,
+ * help: boolean }}
  * @throws Error if the arguments are invalid
  */
 export function parseOptions(args) {

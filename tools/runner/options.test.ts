@@ -6,7 +6,7 @@ import { MAIN_BROWSER_TESTS, STAGES } from './stages.mjs';
 
 const names = (...args: string[]) => parseOptions(args).stages.map(({ name }) => name);
 
-describe('the tiers', () => {
+describe('test tiers', () => {
   it('--quick runs lint, types and the fast unit tests', () => {
     expect(names('--quick')).toEqual(['lint', 'types and layers', 'fast unit']);
   });
@@ -48,12 +48,12 @@ describe('the tiers', () => {
     ]);
   });
 
-  it('name only test files that exist', () => {
+  it('reference only test files that exist', () => {
     expect([...MAIN_BROWSER_TESTS, ...SLOW_TESTS].filter((path) => !existsSync(path))).toEqual([]);
   });
 });
 
-describe('the command line', () => {
+describe('command line', () => {
   it('--only selects stages of any tier, in their usual order', () => {
     expect(names('--only', 'browser,types and layers, lint')).toEqual([
       'lint',

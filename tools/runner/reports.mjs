@@ -1,4 +1,7 @@
-/** Reduces the reports of Vitest and Playwright to counts, failures and the reasons for skipped tests. */
+/**
+ * Reduces the reports of Vitest and Playwright to counts, failures and the reasons for skipped
+ * tests.
+ */
 
 /** @typedef {{ name: string, message: string }} Failure */
 /**
@@ -12,7 +15,10 @@
 const NO_REASON = 'no reason given';
 const EXTERNAL_TESTS = 'outside of any test';
 
-/** Reads the output of `vitest-reporter.mjs`. A file that does not load counts as a failure. @returns {Count} */
+/**
+ * Reads the output of `vitest-reporter.mjs`. A file that does not load counts as a failure.
+ * @returns {Count}
+ */
 export function vitestReport({ modules, errors }) {
   const tests = modules.flatMap((module) =>
     module.tests.map((test) => ({ ...test, name: `${module.file}: ${test.name}` })),
@@ -40,7 +46,10 @@ const specsOf = (suite) => [...(suite.specs ?? []), ...(suite.suites ?? []).flat
 const annotationsOf = ({ annotations = [] }, type) =>
   annotations.filter((each) => each.type === type).map((each) => each.description);
 
-/** Reads Playwright's JSON report. A test that passed only on a retry counts as a failure. @returns {Count} */
+/**
+ * Reads Playwright's JSON report. A test that passed only on a retry counts as a failure. @returns
+ * {Count}
+ */
 export function playwrightReport({ errors, suites }) {
   const tests = suites
     .flatMap(specsOf)
@@ -65,7 +74,8 @@ export function playwrightReport({ errors, suites }) {
 }
 
 /**
- * Counts a stage without tests as one. Its script prints `skipped: REASON` for each part that it leaves out.
+ * Counts a stage without tests as one. Its script prints `skipped: REASON` for each part that it
+ * leaves out.
  * @returns {Count}
  */
 export function scriptReport(log) {
@@ -78,8 +88,8 @@ export function scriptReport(log) {
 }
 
 /**
- * Turns skipped tests into failures for `--strict`. Tests of third-party data are exempt, because that data is not in
- * the repository and cannot be installed.
+ * Turns skipped tests into failures for `--strict`. Tests of third-party data are exempt, because
+ * that data is not in the repository and cannot be installed.
  * @param {Count} count
  * @returns {Count}
  */

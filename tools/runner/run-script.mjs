@@ -6,7 +6,10 @@ import spawn from 'cross-spawn';
 import { ROOT } from '../setup.mjs';
 
 const IS_WINDOWS = process.platform === 'win32';
-/** A script that is silent for this long has hung: every test has a shorter limit and prints a line when it ends. */
+/**
+ * A script that is silent for this long has hung: every test has a shorter limit and prints a line
+ * when it ends.
+ */
 const SILENT_MINUTES = 16;
 const GRACE_SECONDS = 10;
 
@@ -21,7 +24,10 @@ function signalGroup(child, signal) {
   }
 }
 
-/** Interrupts a script before killing it, because only Playwright itself can stop the servers that it started. */
+/**
+ * Interrupts a script before killing it, because only Playwright itself can stop the servers that
+ * it started.
+ */
 async function stop(child) {
   const closed = once(child, 'close');
   if (IS_WINDOWS) spawn('taskkill', ['/pid', String(child.pid), '/t', '/f']);
@@ -33,7 +39,10 @@ async function stop(child) {
   if (!IS_WINDOWS) signalGroup(child, 'SIGKILL');
 }
 
-/** Stops all scripts and starts no more. They have their own process groups, so Ctrl-C does not reach them. */
+/**
+ * Stops all scripts and starts no more. They have their own process groups, so Ctrl-C does not
+ * reach them.
+ */
 export async function stopAllScripts() {
   isStopping = true;
   await Promise.all([...running].map(stop));
@@ -52,7 +61,8 @@ function lowerPriority(pid, priority) {
 /**
  * @param {string[]} step an npm script and its arguments
  * @param {{ env: object, priority: number | undefined, onOutput: (text: string) => void }} options
- * @returns {Promise<string | undefined>} an error message if it failed; never settles after {@link stopAllScripts}
+ * @returns {Promise<string | undefined>} an error message if it failed; never settles after {@link
+ * stopAllScripts}
  */
 export function runScript([script, ...args], { env, priority, onOutput }) {
   return new Promise((resolve) => {

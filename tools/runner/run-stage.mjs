@@ -20,7 +20,8 @@ import { runScript } from './run-script.mjs';
 const NOTHING = { passed: 0, failures: [], skips: [], notices: [] };
 
 /**
- * Counts the results of a stage. It always has a failure if its script failed, left no report or ran no test.
+ * Counts the results of a stage. It always has a failure if its script failed, left no report or
+ * ran no test.
  * @param {Pick<import('./stages.mjs').Stage, 'name' | 'report'>} stage
  * @param {string | undefined} problem
  * @param {string} log
@@ -42,8 +43,8 @@ export function countResults({ name, report }, problem, log) {
 
 /**
  * @param {import('./stages.mjs').Stage} stage
- * @param {{ prepare: () => Promise<object>, onOutput: (text: string) => void }} options `prepare` waits for the
- *   programs that the stage needs, and resolves to additional environment variables
+ * @param {{ prepare: () => Promise<object>, onOutput: (text: string) => void }} options `prepare`
+ * waits for the programs that the stage needs, and resolves to additional environment variables
  * @returns {Promise<StageResult>}
  */
 export async function runStage(stage, { prepare, onOutput }) {

@@ -19,7 +19,8 @@ function stopOnSignals(progress) {
 
 /**
  * Starts the installations in the background, after any question to the user has been answered.
- * @returns a function that waits for a stage's programs, and resolves to the stage's additional environment
+ * @returns a function that waits for a stage's programs, and resolves to the stage's additional
+ * environment
  */
 async function startInstalling({ stages, installsExtras }, progress) {
   const machine = { ...thisMachine, log: (message) => progress.log(message) };

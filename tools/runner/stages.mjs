@@ -22,7 +22,10 @@ import { playwrightReport, vitestReport } from './reports.mjs';
 const EVERY_TIER = ['quick', 'default', 'all'];
 const DEFAULT_AND_ALL = ['default', 'all'];
 
-/** A priority for Node's `os.setPriority`, chosen so that the unit and browser tests end at about the same time. */
+/**
+ * A priority for Node's `os.setPriority`, chosen so that the unit and browser tests end at about
+ * the same time.
+ */
 const LOW = 2;
 /** Short checks fill the gaps in which a core would be idle. */
 const LOWEST = 10;
@@ -66,7 +69,8 @@ export const STAGES = [
   { name: 'build', tiers: DEFAULT_AND_ALL, steps: [['build'], ['size']] },
   { name: 'lint', tiers: EVERY_TIER, steps: [['lint']], priority: LOWEST },
   { name: 'format', tiers: DEFAULT_AND_ALL, steps: [['format:check']], priority: LOWEST },
-  // Each additional checker would recompute the shared types. tsc is a Go program, and collects garbage too eagerly.
+  // Each additional checker would recompute the shared types. tsc is a Go program, and collects
+  // garbage too eagerly.
   {
     name: 'types and layers',
     tiers: EVERY_TIER,
@@ -87,7 +91,8 @@ export const STAGES = [
     ...vitestStage('unit', 'unit'),
     tiers: DEFAULT_AND_ALL,
     priority: LOW,
-    // Each worker spends a minute loading and optimizing the engine, so more workers than free cores only add work.
+    // Each worker spends a minute loading and optimizing the engine, so more workers than free
+    // cores only add work.
     envBesideBrowser: { VITEST_MAX_WORKERS: String(Math.ceil(availableParallelism() / 2)) },
   },
   {

@@ -1,4 +1,7 @@
-/** Writes the results that `reports.mjs` reads. Vitest's own JSON reporter omits the reasons for skipped tests. */
+/**
+ * Writes the results that `reports.mjs` reads. Vitest's own JSON reporter omits the reasons for
+ * skipped tests.
+ */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 

@@ -1,4 +1,7 @@
-/** Fuzzes the file readers: any input must give a result or an error value, never an exception or a hang. */
+/**
+ * Fuzzes the file readers: any input must give a result or an error value, never an exception or a
+ * hang.
+ */
 import { runInNewContext } from 'node:vm';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -6,7 +9,10 @@ import { FILE_READERS } from './file-readers.ts';
 
 /** `npm run fuzz` sets a seed, and then more and longer inputs are tried. */
 const IS_LONG = process.env['PROPERTY_SEED'] !== undefined;
-/** Bytes of a repetitive insertion: enough to overflow the stack, or to turn quadratic time into a hang. */
+/**
+ * Bytes of a repetitive insertion: enough to overflow the stack, or to turn quadratic time into a
+ * hang.
+ */
 const FLOOD_BYTES = IS_LONG ? 1_000_000 : 40_000;
 /** Only detects hangs, even on a heavily loaded machine. */
 const WATCHDOG_MS = 120_000;
@@ -85,7 +91,10 @@ function mutate(file: Buffer, edit: Edit): Buffer {
   }
 }
 
-/** Runs `read` under Node's watchdog thread, which, unlike a test timeout, can interrupt a loop or a regex. */
+/**
+ * Runs `read` under Node's watchdog thread, which, unlike a test timeout, can interrupt a loop or a
+ * regex.
+ */
 const withWatchdog = (read: () => unknown, timeout = WATCHDOG_MS): unknown =>
   runInNewContext('read()', { read }, { timeout });
 

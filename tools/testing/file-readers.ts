@@ -21,7 +21,9 @@ import { readProgressFile } from '#web/store/saved/progress-file.ts';
 export interface FileReader {
   readonly name: string;
   readonly samples: readonly Buffer[];
-  /** Returns whether the file was accepted. A reader reports bad input as a value and never throws. */
+  /**
+   * Returns whether the file was accepted. A reader reports bad input as a value and never throws.
+   */
   readonly accepts: (file: Buffer) => boolean;
 }
 
@@ -78,7 +80,10 @@ function acceptsSketch(file: Buffer): boolean {
   return read.type === 'ok';
 }
 
-/** The bytes inside a link. Mutating these reaches the decoder, which compression would otherwise shield. */
+/**
+ * The bytes inside a link. Mutating these reaches the decoder, which compression would otherwise
+ * shield.
+ */
 function linkPayload(): Buffer {
   const read = readGivenRun(RUN.toString());
   if (read.type === 'error') throw new Error(read.message);

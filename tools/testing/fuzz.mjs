@@ -1,6 +1,7 @@
 /**
- * `npm run fuzz [-- ROUNDS [FIRST]]`: the property tests with seeds that no run has had, ROUNDS times (default 5), from
- * seed FIRST on (default: the clock). Ends at the first failure with the command that repeats it, exit code 1.
+ * `npm run fuzz [-- ROUNDS [FIRST]]`: runs the property tests ROUNDS times (default 5) with
+ * consecutive seeds starting at FIRST (default: the current time). On the first failure, prints the
+ * command to reproduce it and exits with 1.
  */
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';

@@ -1,9 +1,9 @@
 /**
- * `npm run mutation -- PATH…`: mutation testing (StrykerJS) of the given files or folders under src, each held to the
- * tests of its own layer.
+ * `npm run mutation -- PATH…`: runs mutation testing (StrykerJS) on files or folders under src,
+ * using the tests of each one's layer.
  *
- * Results of earlier runs are kept in reports/ per set of paths, and only what changed since is tried again. Without a
- * path there is nothing to do: a whole engine takes hours. Exit code 1 if the tests do not pass as they are.
+ * Results are cached in reports/ for each set of paths, so only changes are retested. A path is
+ * required because the whole engine takes hours. Exits with 1 if the tests fail without mutations.
  */
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -12,13 +12,13 @@ import { join, posix, sep } from 'node:path';
 import { moduleOf } from '../modules.mjs';
 import { ROOT } from '../setup.mjs';
 
-/** Characters of a report's name; file systems take 255 bytes with the ending. */
+/** Maximum report name length. File systems allow 255 bytes including the extension. */
 const NAME_MAX = 120;
 
 const USAGE =
   'usage: npm run mutation -- PATH…, such as src/etcd/raft/membership/quorum.ts or src/etcd/raft';
 
-/** The layer's folder of a path under src; undefined if there is no such path. */
+/** Returns the layer folder for a path under src, or undefined if the path does not exist. */
 function layerOf(path) {
   const layer =
     path.startsWith('src/') && existsSync(join(ROOT, path))
@@ -27,18 +27,18 @@ function layerOf(path) {
   return layer && `src/${layer}`;
 }
 
-/** Folders whose tests a layer is held to besides its own: the scripts of the Raft core are its tests too. */
+/** Additional test folders for each layer. The Raft conformance scripts also test the Raft core. */
 const MORE_TESTS = { 'src/etcd/raft': ['src/node/conformance/raft'] };
 
-/** What Stryker is to change: never tests, nor what only tests use. */
+/** Returns the patterns for Stryker to mutate, excluding tests and test helpers. */
 function patternsOf(path) {
   if (!statSync(join(ROOT, path)).isDirectory()) return [path];
   return [`${path}/**/*.ts`, `!${path}/**/*.test.ts`, `!${path}/**/testing/**`];
 }
 
 /**
- * The name of the set of paths, for its report: the paths themselves, or the first and a digest where that is too long
- * for a file system.
+ * Builds a report name from the paths. Names that are too long are truncated and suffixed with a
+ * hash.
  */
 function reportName(paths) {
   const name = paths.join('+').replaceAll(/[^A-Za-z0-9+]+/g, '-');

@@ -1,12 +1,13 @@
 /**
- * A hook of Node's loader that puts `src/runtime/testing/other-engine.ts` in place of two modules. `vi.mock` reaches only
- * what vitest loads, so a test with it has to load and optimize a second, slower engine.
+ * Node loader hook that substitutes `src/runtime/testing/other-engine.ts` for two modules.
+ * `vi.mock` only affects modules loaded by Vitest, so using it would require loading and optimizing
+ * a second, slower copy of the engine.
  */
 
 const REPLACED = ['#base/prng.ts', '#sim/run/engine-version.ts'];
 const STAND_IN = 'runtime/testing/other-engine.ts';
 
-/** What is imported instead; undefined for all other imports. */
+/** Returns the substitute specifier, or undefined if the import is not replaced. */
 export const standInFor = (specifier, importer = '') =>
   REPLACED.includes(specifier) && !importer.endsWith(STAND_IN) ? `#${STAND_IN}` : undefined;
 

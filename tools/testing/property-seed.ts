@@ -1,6 +1,6 @@
 /**
- * Before each test file: property tests draw from one fixed seed, so that `npm test` gives the same verdict twice.
- * `npm run fuzz` sets others (`PROPERTY_SEED`).
+ * Fixes the property test seed before each test file so that `npm test` is deterministic. `npm run
+ * fuzz` overrides it with `PROPERTY_SEED`.
  */
 import fc from 'fast-check';
 

@@ -1,6 +1,7 @@
 /**
- * Unit test files that take more than about two seconds, slowest first. `npm run test:quick` leaves them out, and the
- * other tiers start with them. `reports/unit.json` has the time of each file after `npm test`.
+ * Unit test files that take more than about two seconds, slowest first. `npm run test:quick` leaves
+ * them out, and the other tiers start with them. `reports/unit.json` has the time of each file
+ * after `npm test`.
  */
 export const SLOW_TESTS: readonly string[] = [
   'src/analysis/chaos/seeds/5-members.test.ts',

@@ -1,6 +1,6 @@
 /**
- * Mutation testing; run by tools/testing/mutation.mjs, which says in the environment whose tests are to be run and
- * where the report goes.
+ * Stryker configuration. tools/testing/mutation.mjs passes the tests to run and the report path
+ * through environment variables.
  */
 const report = process.env.MUTATION_REPORT ?? 'reports/mutation/all';
 
@@ -9,7 +9,7 @@ export default {
   plugins: ['@stryker-mutator/vitest-runner'],
   vitest: { configFile: 'tools/testing/vitest-mutation.config.ts', related: false },
   coverageAnalysis: 'perTest',
-  // Mutants of values that are made once, when a file is loaded, would each need all tests again.
+  // Skip mutants in values computed at load time, because each would require rerunning all tests.
   ignoreStatic: true,
   incremental: true,
   incrementalFile: `${report}.json`,
@@ -17,10 +17,10 @@ export default {
   clearTextReporter: { allowColor: false, reportTests: false, allowEmojis: false },
   htmlReporter: { fileName: `${report}.html` },
   concurrency: 2,
-  // Wall time: generous, or a busy machine takes slow mutants for endless ones. Endless loops are cut short by
-  // counting.
+  // Keep this generous so a busy machine does not mistake slow mutants for infinite loops. Those
+  // are caught by an iteration count.
   timeoutMS: 20_000,
-  // The copy needs the sources and the tests, not what they make.
+  // The sandbox copy needs only sources and tests.
   ignorePatterns: [
     'dist',
     'reports',
@@ -32,6 +32,6 @@ export default {
     '.cache',
   ],
   disableTypeChecks: false,
-  // The tests do not read it, and TypeScript 7 cannot rewrite it for the copy.
+  // The tests do not use the tsconfig, and TypeScript 7 cannot rewrite it for the sandbox.
   tsconfigFile: 'none',
 };

@@ -7,8 +7,9 @@ function rank({ moduleId }: TestSpecification): number {
 }
 
 /**
- * Starts the slowest test files first, so that none of them runs alone at the end. The files of a project stay
- * together, because switching projects restarts a worker and discards its optimized code.
+ * Starts the slowest test files first, so that none of them runs alone at the end. The files of a
+ * project stay together, because switching projects restarts a worker and discards its optimized
+ * code.
  */
 export class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {

@@ -1,4 +1,4 @@
-/** How Node loads the source in unit tests. The hook that is registered last is asked first. */
+/** Registers Node's loader hooks for unit tests. The last hook registered runs first. */
 import '@oxc-node/core/register';
 import { register } from 'node:module';
 

@@ -13,8 +13,8 @@ const SKIPPED_TESTS = process.env['SKIP_SLOW_TESTS'] === '1' ? SLOW_TESTS : [];
 const LOADER = new URL('unit-loader.mjs', import.meta.url).href;
 
 /**
- * Node loads the source and Vitest loads only the tests. Vitest turns every use of an import into a getter call, which
- * makes the engine 20% slower.
+ * Node loads the source and Vitest loads only the tests. Vitest turns every use of an import into a
+ * getter call, which makes the engine 20% slower.
  */
 const PROJECT_DEFAULTS = {
   // Compilation takes a sixth of the time, so inline less and never compile twice.

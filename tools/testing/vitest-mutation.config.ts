@@ -2,15 +2,16 @@ import { defineConfig } from 'vitest/config';
 import { standInFor } from './other-engine-hook.mjs';
 
 /**
- * Tests of the folders that `MUTATION_TESTS` names, comma between them (tools/testing/mutation.mjs); chaos runs are too
- * slow to be run for each mutant. One worker for all files and no isolation: a thread for each file and mutant costs
- * more than the tests. Property tests draw the same cases each time, so that a mutant's fate does not change from run
- * to run.
+ * Runs the tests in the comma-separated folders of `MUTATION_TESTS` (see
+ * tools/testing/mutation.mjs). Chaos tests are too slow to run for each mutant.
+ *
+ * All files share one worker without isolation, because a thread per file and mutant costs more
+ * than the tests. Property tests use a fixed seed so that results are reproducible.
  */
 const folders = (process.env['MUTATION_TESTS'] ?? 'src/etcd/raft').split(',');
 
 export default defineConfig({
-  // Here vitest loads all modules, and Node's hook sees none.
+  // Vitest loads all modules here, so the Node hook does not apply.
   plugins: [
     {
       name: 'playground:other-engine',

@@ -1,14 +1,14 @@
 import type { Plugin } from 'vite';
 
-/** One UTF-16 code unit as a string, a template or an expression between slashes may spell it. */
+/** Escapes a UTF-16 code unit for use in a string, template or regular expression literal. */
 const escaped = (unit: string): string => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
 
 /**
- * Spells a script's other characters as escapes, if there are few of them. A browser keeps a script of ASCII alone at a
- * byte a character, and reads it faster: one arrow in the engine makes each of its workers keep and parse twice as
- * much.
- * @returns the script, or undefined if it stays as it is
- * @throws Error if a character follows a backslash, where an escape would mean something else
+ * Escapes a script's non-ASCII characters if there are only a few. Browsers store pure ASCII
+ * scripts at one byte per character and parse them faster. A single arrow character in the engine
+ * doubles the bytes that each worker stores and parses.
+ * @returns the escaped script, or undefined if it is unchanged
+ * @throws Error if such a character follows a backslash, where escaping would change its meaning
  */
 export function toAscii(code: string): string | undefined {
   const others = code.match(/[^\0-\x7F]/g)?.length ?? 0;
@@ -19,7 +19,7 @@ export function toAscii(code: string): string | undefined {
   return code.replaceAll(/[^\0-\x7F]/g, escaped);
 }
 
-/** The built scripts as ASCII, but for catalogues of Chinese. */
+/** Converts built scripts to ASCII, except for the Chinese catalogs. */
 export function asciiScripts(): Plugin {
   return {
     name: 'playground:ascii-scripts',

@@ -1,6 +1,6 @@
 import type { Plugin } from 'vite';
 
-/** What the built page may load: its own files and nothing else; no inline scripts, no inline styles. */
+/** Production policy: same-origin resources only, with no inline scripts or styles. */
 const POLICY: Readonly<Record<string, string>> = {
   'default-src': "'none'",
   'script-src': "'self'",
@@ -14,13 +14,13 @@ const POLICY: Readonly<Record<string, string>> = {
   'form-action': "'none'",
 };
 
-/** The page that asks a real cluster by itself: wherever that is. */
+/** The page that connects directly to a remote cluster, which may be on any host. */
 const REAL_PAGE = '/real.html';
 const REAL_SOURCES = "'self' https: http:";
 
 /**
- * What the development server needs beyond that: the refresh preamble is an inline script, styles are, and updates come
- * by a socket.
+ * Development policy. The dev server needs an inline script for the refresh preamble, inline styles
+ * and a WebSocket for updates.
  */
 const DEVELOPMENT: Readonly<Record<string, string>> = {
   ...POLICY,
@@ -29,7 +29,10 @@ const DEVELOPMENT: Readonly<Record<string, string>> = {
   'connect-src': "'self' ws: wss:",
 };
 
-/** Puts the Content-Security-Policy into each page, in its first place, so that it holds for everything after it. */
+/**
+ * Injects the Content-Security-Policy at the top of each page's head, so it applies to everything
+ * after it.
+ */
 export function contentSecurityPolicy(): Plugin {
   return {
     name: 'playground:content-security-policy',

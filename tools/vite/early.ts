@@ -6,8 +6,8 @@ const ENGINE = normalizePath(
 );
 
 /**
- * Loads the engine's small entry by a tag of its own, before the page's code: the cluster starts while the page is
- * still read. The page imports the same file. The fonts are asked for as early.
+ * Loads the engine's small entry chunk from its own script tag, so the cluster starts while the
+ * page's code is still loading. The page imports the same chunk. Also preloads the fonts.
  */
 export function earlyEngine(): Plugin {
   return {
@@ -36,7 +36,7 @@ export function earlyEngine(): Plugin {
           crossorigin: true,
           src: `./${chunk.fileName}`,
         };
-        // Found only by the first layout, they would have it done twice.
+        // Without preloading, fonts are discovered during the first layout and force a second one.
         const fonts = Object.keys(bundle).filter((name) => name.endsWith('.woff2'));
         return [
           { tag: 'script', attrs, injectTo: 'head-prepend' },

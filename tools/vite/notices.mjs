@@ -1,8 +1,8 @@
 /**
  * Writes third-party license notices for the packages that end up in a build.
  *
- * Vite's `build.license` is not enough: it skips workers and assets such as fonts, and it accepts packages that have no
- * license text.
+ * Vite's `build.license` is not enough: it skips workers and assets such as fonts, and it accepts
+ * packages that have no license text.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -38,7 +38,8 @@ const readText = (path) => readFileSync(path, 'utf8').replaceAll('\r\n', '\n').t
 const section = (title, text) => `${RULE}\n${title}\n${RULE}\n\n${text}`;
 
 /**
- * Returns the folder of the installed package that contains a file, or undefined for the project's own files.
+ * Returns the folder of the installed package that contains a file, or undefined for the project's
+ * own files.
  * @param {string} file
  * @returns {string | undefined}
  */
@@ -103,8 +104,8 @@ function renderNotices(folders) {
 }
 
 /**
- * Creates the plugins for one build. Workers are bundled separately, so add `collect()` to `worker.plugins` and
- * `emit()` to `plugins`.
+ * Creates the plugins for one build. Workers are bundled separately, so add `collect()` to
+ * `worker.plugins` and `emit()` to `plugins`.
  * @returns {{ collect: () => import('vite').Plugin, emit: () => import('vite').Plugin }}
  */
 export function thirdPartyNotices() {

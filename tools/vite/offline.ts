@@ -4,22 +4,24 @@ import { join, relative, sep } from 'node:path';
 import type { Plugin, ResolvedConfig } from 'vite';
 
 /**
- * Makes the built site work without a network: a service worker keeps every built file, and a small script registers
- * it.
+ * Makes the built site work without a network: a service worker keeps every built file, and a small
+ * script registers it.
  *
- * The worker's text names all files and a hash over their content, so any change to the site is a new worker. A new
- * worker waits until the tabs of the old one are closed; until then a tab keeps the files that it began with, and pages
- * are asked from the network first, so an update is never held back by the cache.
+ * The worker's text names all files and a hash over their content, so any change to the site is a
+ * new worker. A new worker waits until the tabs of the old one are closed; until then a tab keeps
+ * the files that it began with, and pages are asked from the network first, so an update is never
+ * held back by the cache.
  *
- * The first worker claims the open page, so that lazily loaded parts work offline during the first visit. That is safe
- * even if the page is of another version: a file that is not in the cache is fetched as before.
+ * The first worker claims the open page, so that lazily loaded parts work offline during the first
+ * visit. That is safe even if the page is of another version: a file that is not in the cache is
+ * fetched as before.
  */
 export function offline(): Plugin {
   let config: ResolvedConfig | undefined;
   return {
     name: 'playground:offline',
     apply: 'build',
-    enforce: 'post', // after the HTML is written, so that it counts too
+    enforce: 'post', // run after the HTML is emitted, so that it is included
     configResolved(resolved) {
       config = resolved;
     },
@@ -55,7 +57,7 @@ function publicFiles(dir: string): string[] {
   if (dir === '') return [];
   return (
     readdirSync(dir, { recursive: true, withFileTypes: true })
-      // The picture for previews is for other sites alone.
+      // Only other sites use the link preview image.
       .filter((entry) => entry.isFile() && entry.name !== 'social.png')
       .map((entry) => join(entry.parentPath, entry.name))
       .sort()
@@ -63,8 +65,8 @@ function publicFiles(dir: string): string[] {
 }
 
 /**
- * An update that is found while the page loads made this very page, since pages come from the network first; one that
- * is found later is told.
+ * Registration script. Pages are fetched network-first, so an update found during load is already
+ * running. Only later updates notify the user.
  */
 const REGISTRATION = `// Keeps the site for use without a network; the page works without it.
 if ('serviceWorker' in navigator) {
@@ -107,7 +109,7 @@ if ('serviceWorker' in navigator) {
 }
 `;
 
-/** The service worker's text. `names` are relative to the worker's own address. */
+/** Returns the service worker's source. `names` are relative to the worker's URL. */
 function serviceWorker(names: readonly string[], version: string): string {
   return `const PREFIX = 'etcd-playground-';
 const CACHE = PREFIX + '${version}';

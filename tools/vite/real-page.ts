@@ -6,10 +6,13 @@ const SOURCE = 'src/web/app/real.html';
 const inProject = (path: string): string =>
   normalizePath(fileURLToPath(new URL(`../../${path}`, import.meta.url)));
 
-/** Vite writes a page where its input lies, so the input is named as if it lay beside index.html. */
+/** Vite emits a page at its input's path, so pretend that the input is next to index.html. */
 export const REAL_PAGE = inProject('real.html');
 
-/** Serves and builds the page of a real cluster as `real.html`, from its source beside its script. */
+/**
+ * Serves and builds the remote cluster page as `real.html`, from the source file next to its
+ * script.
+ */
 export function realPage(): Plugin {
   return {
     name: 'playground:real-page',

@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import { socialPicture } from './social.ts';
 
-/** The tags that a build for an address puts into the page. */
+/** Returns the tags that the plugin injects for a site URL. */
 function tagsFor(siteUrl: string | undefined): unknown {
   const { transformIndexHtml } = socialPicture(siteUrl);
-  // The plugin gives a function without the rest of Vite's hook.
+  // This plugin uses the plain function form of the hook.
   return typeof transformIndexHtml === 'function'
     ? Reflect.apply(transformIndexHtml, undefined, [])
     : undefined;
 }
 
-describe('the social picture', () => {
+describe('link preview image', () => {
   it.each(['https://example.org/etcd-playground', 'https://example.org/etcd-playground/'])(
-    'is linked by its whole address, built for %s',
+    'uses an absolute URL when built for %s',
     (site) => {
       expect(tagsFor(site)).toContainEqual({
         tag: 'meta',
@@ -27,7 +27,7 @@ describe('the social picture', () => {
     },
   );
 
-  it('is not linked by a build that does not know its address', () => {
+  it('is omitted when the site URL is unknown', () => {
     expect(tagsFor(undefined)).toEqual([]);
   });
 });

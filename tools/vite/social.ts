@@ -1,8 +1,8 @@
 import type { Plugin } from 'vite';
 
 /**
- * The picture that other sites show beside a link to this one. They want whole addresses, and a static build does not
- * know its own: `SITE_URL` (such as https://example.org/etcd-playground/) gives it; without it the tags are left out.
+ * Adds link preview tags. They require absolute URLs, which a static build does not know, so set
+ * `SITE_URL` (such as https://example.org/etcd-playground/). Without it, the tags are omitted.
  */
 export function socialPicture(siteUrl: string | undefined): Plugin {
   return {

@@ -1,12 +1,15 @@
 /**
- * The main journey, the same in every engine, on a page of the site's own origin: it has the site in a frame, does what
- * a visitor does in the first minutes, and posts how it went. Nothing of the browser is driven from outside, so any
- * browser can be held to it that opens an address.
+ * The main user journey, shared by all engines. This page loads the site in a same-origin iframe,
+ * performs a new user's first actions and posts the results. It needs no browser automation, so it
+ * runs in any browser that can open a URL.
  */
 import { User } from './visitor.ts';
 import type { Told } from '../journey-server.ts';
 
-/** What was on the first page when it was left; kept for when the browser builds it anew. */
+/**
+ * sessionStorage key set on leaving the first page, so that the state survives if the browser
+ * reloads it.
+ */
 const LEFT = 'left';
 
 const SIZES = [
@@ -26,7 +29,7 @@ async function tell(told: Told): Promise<void> {
 const step = (name: string, millis?: number): Promise<void> => tell({ type: 'step', name, millis });
 
 async function faults(): Promise<void> {
-  // The hints lead through this; they come after what is told, and after the invitation to the course.
+  // Follow the hints, which appear only after any notice and the course invitation are dismissed.
   if (visitor.notices !== '') await visitor.press('Dismiss');
   await visitor.press('Not now');
   await visitor.press('Put a key');
@@ -56,7 +59,10 @@ async function terminal(): Promise<void> {
   await step('terminal');
 }
 
-/** Engines lay the same rules out differently: the crowded windows, with log, request form and a notice. */
+/**
+ * Checks crowded layouts (log, request form and a notice), since engines render the same CSS
+ * differently.
+ */
 async function layouts(): Promise<void> {
   await visitor.press('Terminal');
   await visitor.reads('.notice', BACK);
@@ -76,8 +82,8 @@ async function link(run: string): Promise<void> {
 
 const BACK = /You are back where you were/;
 /**
- * On a busy machine a database may not answer in time, and the page says that it goes on without it; what is stored is
- * there with the next start.
+ * On a busy machine the database may time out, and the page reports that it is running without it.
+ * The stored data is available again on the next load.
  */
 const UNANSWERED = /cluster lives in memory/;
 
@@ -91,7 +97,7 @@ async function comesBack(): Promise<void> {
   if (!(await isBack())) throw new Error('the database stays locked');
 }
 
-/** A reload leads to the same run. */
+/** Checks that a reload restores the same run. */
 async function stored(run: string): Promise<void> {
   await visitor.open();
   await comesBack();
@@ -101,7 +107,10 @@ async function stored(run: string): Promise<void> {
   await step('reload');
 }
 
-/** The site lives: it has a leader, its time passes, and it takes no other tab for the owner of its cluster. */
+/**
+ * Checks that the site has a leader, time advances, and it does not mistake another tab for the
+ * cluster's owner.
+ */
 async function lives(): Promise<void> {
   await visitor.arrive();
   const { seconds } = visitor;
@@ -122,7 +131,7 @@ async function go(): Promise<void> {
   location.assign(`./${location.search}&elsewhere`);
 }
 
-/** The visitor opened the site again in the same tab, and then goes back. */
+/** Reopens the site in the same tab, then navigates back. */
 async function elsewhere(): Promise<void> {
   await visitor.open();
   await lives();

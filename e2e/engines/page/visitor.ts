@@ -1,12 +1,12 @@
 /**
- * A visitor of the site in a frame of this page: finds things by their names, presses them, and waits by what the site
- * shows.
+ * Drives the site in an iframe as a user would: finds elements by name, clicks them and waits for
+ * visible results.
  */
 
 import { faultsOf } from '../../support/page-faults.ts';
 
 const LOOK_MILLIS = 50;
-/** Against what hangs; a busy machine may take many times what a quiet one does. */
+/** Only catches hangs. A busy machine can be many times slower than an idle one. */
 const LIMIT_MILLIS = 60_000;
 
 const SITE = new URL('/etcd-playground/', location.href).href;
@@ -25,7 +25,7 @@ export class User {
     return contentDocument;
   }
 
-  /** Waits until a look at the site finds something. */
+  /** Polls `look` until it returns something other than undefined or false. */
   async until<T>(what: string, look: () => T | undefined | false): Promise<T> {
     const began = performance.now();
     for (;;) {
@@ -37,9 +37,12 @@ export class User {
     }
   }
 
-  /** Opens the site, or a link to a run of it. @returns wall ms from the start of the navigation to the first leader */
+  /**
+   * Opens the site or a shared link.
+   * @returns wall-clock milliseconds from the start of navigation to the first leader
+   */
   async open(address: string = SITE): Promise<number> {
-    // A frame of its own for each: where a frame has been is a part of the tab's history.
+    // Use a new iframe each time, because navigating an existing one adds to the tab's history.
     this.#frame.remove();
     this.#frame = document.createElement('iframe');
     this.#frame.src = address;
@@ -59,7 +62,7 @@ export class User {
     return Math.round(this.#frame.contentWindow?.performance.now() ?? 0);
   }
 
-  /** Waits for a leader of a later term than the given one. */
+  /** Waits for a leader whose term is greater than `after`. */
   leader(after = 0): Promise<Leader> {
     return this.until(`a leader after term ${after}`, () => {
       const headline =
@@ -69,7 +72,7 @@ export class User {
     });
   }
 
-  /** Waits until a member's name on the stage says what it is to say. */
+  /** Waits until the member's accessible name matches the pattern. */
   member(name: string, says: RegExp): Promise<Element> {
     return this.until(`${name} to be ${String(says)}`, () =>
       [...this.#document.querySelectorAll('[role="button"]')].find((each) => {
@@ -94,7 +97,7 @@ export class User {
     (await this.member(member, /./)).dispatchEvent(new MouseEvent('click', { bubbles: true }));
   }
 
-  /** Waits until nothing is cut off or covered in a window of that size, px. */
+  /** Resizes the window (in px) and waits until nothing is clipped or covered. */
   async fits(width: number, height: number): Promise<void> {
     Object.assign(this.#frame.style, { width: `${width}px`, height: `${height}px` });
     const view = this.#document.defaultView;
@@ -103,7 +106,7 @@ export class User {
       `a window of ${width} × ${height}`,
       () => view.innerWidth === width && view.innerHeight === height,
     );
-    // The drawings follow their new size.
+    // Let the drawings adapt to the new size.
     await new Promise((resolve) =>
       view.requestAnimationFrame(() => view.requestAnimationFrame(resolve)),
     );
@@ -116,11 +119,12 @@ export class User {
     });
   }
 
-  /** Types a line into the terminal. */
+  /** Runs a command in the terminal. */
   async type(line: string): Promise<void> {
     const input = await this.field('Command line');
-    // React hears only of what it did not write itself.
-    const prototype = Object.getPrototypeOf(input) as object; // as said above
+    // Use the native setter. React ignores input events for values set through its own.
+    // An element's prototype is an object.
+    const prototype = Object.getPrototypeOf(input) as object;
     Reflect.set(prototype, 'value', line, input);
     input.dispatchEvent(new InputEvent('input', { bubbles: true }));
     await this.until('the typed line', () => input.value === line);
@@ -136,7 +140,7 @@ export class User {
     );
   }
 
-  /** Waits for a text in a part of the page. */
+  /** Waits for matching text in the elements that match the selector. */
   async reads(selector: string, text: RegExp): Promise<string> {
     return this.until(`${selector} to say ${String(text)}`, () => {
       const all = [...this.#document.querySelectorAll<HTMLElement>(selector)]
@@ -150,7 +154,7 @@ export class User {
     return this.#document.querySelector<HTMLElement>('.notice')?.innerText ?? '';
   }
 
-  /** Virtual seconds that the page shows. */
+  /** The displayed virtual time, in seconds. */
   get seconds(): number {
     const tape = this.#document.querySelector('[role="slider"][aria-valuetext]');
     return Number.parseFloat(tape?.getAttribute('aria-valuetext') ?? '');

@@ -10,9 +10,9 @@ import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 const RECIPES = Object.entries(BREAK_RECIPES) as readonly (readonly [
   BrokenRule,
   (typeof BREAK_RECIPES)[BrokenRule] & object,
-])[]; // the record's own keys
+])[]; // The entries come from this record, so the keys are rules.
 
-/** Tried first, as `npm run breaks` found them. One that no longer shows its fault only makes the search longer. */
+/** Seeds to try first, as found by `npm run breaks`. A stale seed only makes the search longer. */
 const LIKELY_SEEDS: Partial<Record<BrokenRule, number>> = {
   'vote-twice': 3,
   'vote-for-outdated-log': 4,
@@ -27,7 +27,7 @@ const LIKELY_SEEDS: Partial<Record<BrokenRule, number>> = {
   'revision-regression': 3,
 };
 
-describe('a cluster that breaks one rule is found out, and a sound one under the same faults is not', () => {
+describe('each broken rule is detected, and a correct cluster passes under the same faults', () => {
   it.each(RECIPES)('%s', (rule, recipe) => {
     const found = findBreak(rule, recipe, createEtcdHost, LIKELY_SEEDS[rule]);
     expect(found, `nothing found in ${recipe.seedsMax} seeds`).toBeDefined();
@@ -39,7 +39,7 @@ describe('a cluster that breaks one rule is found out, and a sound one under the
 });
 
 describe('shrinking', () => {
-  it('leaves what the fault needs, as a scenario that shows it again', () => {
+  it('reduces a failing run to a shorter scenario that reproduces the violation', () => {
     const recipe = BREAK_RECIPES['no-check-quorum'];
     const found =
       recipe === undefined ? undefined : findBreak('no-check-quorum', recipe, createEtcdHost);

@@ -1,6 +1,6 @@
 /**
- * For each rule that can be broken on purpose: what it says, the faults that put it to the test, and within how many
- * seeds the checks find a run that goes wrong without it. The same seeds of a sound cluster are clean.
+ * Recipes for exposing each deliberately broken rule: the rule, the faults that exercise it, and
+ * how many seeds the checkers need to find a violation. A correct cluster passes the same seeds.
  */
 
 import type { BrokenRule } from '#base/broken-rule.ts';
@@ -13,24 +13,24 @@ import type { SyncNodeHost } from '#sim/state/member-host.ts';
 import type { RunOptions } from '#sim/run/options.ts';
 
 export interface BreakRecipe {
-  /** The rule, as it holds in a sound cluster, with its source. */
+  /** The rule as a correct cluster follows it, with its source. */
   readonly rule: string;
-  /** etcd's issue of the defect that this brings back; its shortened scenario is kept in `testdata/regressions`. */
+  /** The etcd issue that this reintroduces. Its minimized scenario is in `testdata/regressions`. */
   readonly issue: number | undefined;
-  /** A name of `FAULT_MIXES`. */
+  /** A key of `FAULT_MIXES`. */
   readonly mix: string;
   readonly nodes: number;
-  /** Over the options that the seed draws. */
+  /** Overrides for the options derived from the seed. */
   readonly options: Partial<RunOptions>;
-  /** Over the traffic that the seed draws. */
+  /** Overrides for the traffic derived from the seed. */
   readonly traffic: Partial<TrafficPlan>;
-  /** Clients that write keys of their own; undefined: as many as suit the mix. */
+  /** Number of clients that write their own keys. If undefined, it depends on the mix. */
   readonly writers: number | undefined;
-  /** Virtual seconds under faults. */
+  /** Duration of fault injection, in virtual seconds. */
   readonly seconds: number;
-  /** Seeds from 1 within which a violation is found. */
+  /** A violation occurs within seeds 1 to this value. */
   readonly seedsMax: number;
-  /** The properties that may be broken first. */
+  /** Properties that may be the first to be violated. */
   readonly seen: readonly Property[];
 }
 
@@ -40,7 +40,7 @@ const RAFT: readonly Property[] = [
   'leader-completeness',
   'state-machine-safety',
 ];
-/** What a lost or doubled entry may first be noticed by. */
+/** Properties that may be the first to reveal a lost or duplicated entry. */
 const LOST: readonly Property[] = [
   ...RAFT,
   'durable-before-sent',
@@ -66,7 +66,9 @@ const recipe = (rule: string, rest: Partial<BreakRecipe>): BreakRecipe => ({
 });
 const WITH_PRE_VOTE: Partial<RunOptions> = { profile: '3.5', preVote: true };
 const SMALL_SNAPSHOTS: Partial<RunOptions> = { snapshotCount: 30, snapshotCatchUpEntries: 5 };
-/** Few changes, half of them deletions, and compactions that often reach the newest one. */
+/**
+ * Infrequent writes, half of them deletes, with compactions that often reach the latest revision.
+ */
 const SLOW_DELETES: Partial<TrafficPlan> = {
   mix: 'delete',
   clients: 1,
@@ -176,7 +178,10 @@ export const BREAK_RECIPES: Readonly<Partial<Record<BrokenRule, BreakRecipe>>> =
   ),
 };
 
-/** The plan of one seed. @param isBroken false: the same with a sound cluster */
+/**
+ * Returns the chaos plan for one seed.
+ * @param isBroken pass false for the same plan with a correct cluster
+ */
 export function breakPlan(
   rule: BrokenRule,
   found: BreakRecipe,
@@ -202,8 +207,8 @@ export interface FoundBreak {
 }
 
 /**
- * The first seed that a check finds something in; undefined if there is none within the recipe's limit.
- * @param first where the search begins; the seeds before it are tried last
+ * Returns the first seed with a violation, or undefined if there is none within the recipe's limit.
+ * @param first the seed to start from; earlier seeds are tried last
  */
 export function findBreak(
   rule: BrokenRule,

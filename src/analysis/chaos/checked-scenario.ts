@@ -1,4 +1,4 @@
-/** Plays a scenario with all checks on, as chaos runs have them. */
+/** Runs a scenario with all the checks that chaos runs use. */
 
 import { checkStores, type Acknowledged } from '#analysis/chaos/durability.ts';
 import type { History } from '#analysis/checker/history/operations.ts';
@@ -15,7 +15,7 @@ import type { TraceSink } from '#sim/state/trace-log.ts';
 import type { ScenarioFailure } from '#sim/scenario/scenario.ts';
 import type { StepBatch, Simulator } from '#sim/simulator/simulator.ts';
 
-/** What is asked only of a cluster that was mended at the end. */
+/** Properties checked only at the end of a run, after all faults are healed. */
 export const FINAL_PROPERTIES: ReadonlySet<Property> = new Set([
   'durability',
   'equal-stores',
@@ -28,34 +28,37 @@ export interface CheckedScenario {
   readonly broken: readonly BrokenRule[];
   /** See {@link RunChecks}. */
   readonly disruption: boolean;
-  /** The fastest clock of a member; 1 if it is not said. */
+  /** The fastest clock rate of any member. Defaults to 1. */
   readonly clockRateMax?: number;
   /**
-   * Whether the members must hold all that was acknowledged at the end: `mended` says that the scenario mends
-   * everything, so that they must be level too; `if-level` asks only where they are.
+   * Whether to check at the end that members hold every acknowledged write. With `mended`, the
+   * scenario heals all faults, so the members must also have converged. With `if-level`, the check
+   * runs only if they have.
    */
   readonly atEnd: 'mended' | 'if-level' | 'nothing';
-  /** Shows what the terminal would. */
+  /** Receives terminal output. */
   readonly print?: (text: string) => void;
-  /** Shows what programs say. */
+  /** Receives program output. */
   readonly output?: OutputSink;
-  /** Gets the trace. */
+  /** Receives the trace. */
   readonly trace?: TraceSink;
-  /** Decides for members: called before each instant. */
+  /** Makes decisions for taken-over members. Called before each step. */
   readonly person?: (sim: Simulator, host: SyncNodeHost) => void;
 }
 
 export interface CheckedEnd {
   readonly violations: readonly Violation[];
-  /** A line that could not be done. */
+  /** The scenario line that failed, if any. */
   readonly failure: ScenarioFailure | undefined;
   readonly traceHash: string;
 }
 
-/** Plays it to its end. */
+/** Runs the scenario to completion. */
 export function playChecked(scenario: CheckedScenario, host: SyncNodeHost): CheckedEnd {
   let checks: RunChecks | undefined;
-  /** Played, and not looked at yet: its results are taken after the watcher was told. */
+  /**
+   * The last step, not yet checked. Its results are applied only after the observer is notified.
+   */
   let pending: { readonly instant: StepBatch; readonly sim: Simulator } | undefined;
   const look = (begun: readonly number[] = []): void => {
     if (pending !== undefined) checks?.look(pending.sim, pending.instant, begun);
@@ -105,7 +108,7 @@ export function playChecked(scenario: CheckedScenario, host: SyncNodeHost): Chec
   return { violations, failure: end.failure, traceHash: end.sim.traceHash().hash };
 }
 
-/** What is wrong with the members' stores at the end of a run. */
+/** Checks the members' stores at the end of a run. */
 export function finalViolations(
   sim: Simulator,
   host: SyncNodeHost,
@@ -127,7 +130,7 @@ export function finalViolations(
   ];
 }
 
-/** Puts that a client was told to be done, of keys that were put once in the whole run. */
+/** Returns the acknowledged puts of keys that were written only once in the run. */
 export function acknowledgedPuts({ operations }: History): readonly Acknowledged[] {
   const puts = new Map<string, Acknowledged | undefined>();
   const deleted: KeyRange[] = [];

@@ -1,4 +1,7 @@
-/** The clusters of chaos runs: each seed has one, so that a seed alone names its run. */
+/**
+ * Cluster options for chaos runs. They are derived from the seed, so the seed alone identifies a
+ * run.
+ */
 
 import type { BrokenRule } from '#base/broken-rule.ts';
 import { millis } from '#base/brand.ts';
@@ -7,8 +10,8 @@ import { V2_EVERY } from '#analysis/chaos/traffic-plan.ts';
 import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
 
 /**
- * Heartbeat and election timeout (ms) as etcd's robustness tests vary them, the timeouts whole numbers of heartbeats;
- * the defaults most often.
+ * Heartbeat interval and election timeout pairs (ms), varied as in etcd's robustness tests.
+ * Timeouts are whole multiples of the heartbeat, and the defaults are the most frequent.
  */
 const TIMINGS: readonly (readonly [number, number])[] = [
   [100, 1000],
@@ -18,7 +21,7 @@ const TIMINGS: readonly (readonly [number, number])[] = [
   [100, 1000],
   [100, 2000],
 ];
-/** Entries between two snapshots, and those kept behind one for laggards. */
+/** Pairs of entries between snapshots and entries retained after one for lagging followers. */
 const SNAPSHOTS: readonly (readonly [number, number])[] = [
   [50, 10],
   [100, 100],
@@ -26,8 +29,9 @@ const SNAPSHOTS: readonly (readonly [number, number])[] = [
 ];
 
 /**
- * Every third seed takes Raft snapshots after few entries, so that laggards need them; every fourth runs the core with
- * asynchronous storage writes; every sixth has the v2 API; the profiles alternate unless one is given.
+ * Returns the cluster options for a seed. Every third seed snapshots often, so that lagging
+ * followers need snapshots. Every fourth uses asynchronous storage writes, and every sixth enables
+ * the v2 API. Profiles alternate unless one is given.
  */
 export function chaosOptions(
   seed: number,
@@ -48,8 +52,8 @@ export function chaosOptions(
 }
 
 /**
- * The same with what etcd's robustness tests vary besides: heartbeats, election timeouts, snapshot counts. For the mix
- * of all faults.
+ * Extends `chaosOptions` with the settings that etcd's robustness tests vary: heartbeat interval,
+ * election timeout and snapshot count. Used by the all-faults mix.
  */
 export function variedOptions(
   seed: number,

@@ -1,7 +1,6 @@
 /**
- * What a run, or many, brought about: messages sent, roles taken, faults done, errors answered, counted from the trace.
- * What is listed here must not stay at zero over the runs that the checks are trusted for: a fault that never happens
- * proves nothing.
+ * Counts the messages, roles, faults and errors in the traces of one or more runs. Every listed
+ * item must occur in the runs we rely on, because a fault that never happens proves nothing.
  */
 
 import { CRASH_POINT_NAMES } from '#etcd/server/contract/crash-points.ts';
@@ -15,7 +14,7 @@ import { decodeTraceEvent, forEachRecord, TRACE_SCHEMA } from '#etcd/trace/event
 
 type Command = TimedCommand['command'];
 
-/** What must occur, by group. */
+/** Required coverage items, by group. */
 export const COVERAGE_LISTED: Readonly<Record<string, readonly string[]>> = {
   message: [
     'MsgProp',
@@ -104,7 +103,7 @@ const HAPPENINGS = new Map<number, string>(
   }),
 );
 
-/** Counts by group and name. Mutable; a sink for one run's trace or for those of many. */
+/** A trace sink that counts items by group and name, across one or more runs. */
 export class Coverage implements TraceSink {
   readonly #counts = new Map<string, number>();
 
@@ -121,17 +120,17 @@ export class Coverage implements TraceSink {
     return this.#counts.get(`${group}: ${name}`) ?? 0;
   }
 
-  /** All counts, to be handed to another process or thread. */
+  /** Returns all counts in a form that can be sent to another process or thread. */
   entries(): readonly (readonly [string, number])[] {
     return [...this.#counts];
   }
 
-  /** Takes over the counts of another. */
+  /** Adds the counts from another instance. */
   merge(entries: readonly (readonly [string, number])[]): void {
     for (const [key, times] of entries) this.#counts.set(key, (this.#counts.get(key) ?? 0) + times);
   }
 
-  /** Listed and never seen. */
+  /** Returns the required items that never occurred. */
   missing(): readonly string[] {
     return Object.entries(COVERAGE_LISTED).flatMap(([group, names]) =>
       names.filter((name) => this.count(group, name) === 0).map((name) => `${group}: ${name}`),
@@ -152,15 +151,15 @@ export class Coverage implements TraceSink {
         this.add('message', r.text());
         return;
       case TRACE_SCHEMA.raft.kind: {
-        r.varint(); // length of the event
+        r.varint(); // event length
         const type = RAFT_BY_ID.get(r.varint()) ?? '';
         if (type.startsWith('became-')) this.add('role', type);
         return;
       }
       case TRACE_SCHEMA.command.kind:
-        // The record is the world's own: its plain form is a world command.
+        // The simulator wrote this record from a command.
         for (const fault of faultsOf(decodePlain(r.bytes()) as unknown as Command))
-          this.add('fault', fault); // see above
+          this.add('fault', fault); // A command record holds an encoded command.
         return;
       case TRACE_SCHEMA['crash-point-reached'].kind:
         r.varint(); // member
@@ -222,7 +221,7 @@ function faultsOf(command: Command): readonly string[] {
   }
 }
 
-/** Members of chaos runs are `etcd-N`, or `default` alone. */
+/** In chaos runs, members are named `etcd-N`, or `default` in a single-member cluster. */
 const isClientName = (name: string): boolean =>
   !/^(?:etcd-\d+|\d+|default|all|leader|followers)$/.test(name);
 

@@ -1,6 +1,6 @@
 /**
- * After a run: what was acknowledged is there, on every member, and the members' stores are equal, key by key and by
- * etcd's own HashKV.
+ * End-of-run checks that every member has all acknowledged writes and that the stores are equal,
+ * both key by key and by etcd's HashKV.
  */
 
 import type { Violation } from '#analysis/checker/report/violation.ts';
@@ -11,7 +11,7 @@ import type { HashAnswer } from '#etcd/server/contract/inspection.ts';
 import type { SyncNodeHost } from '#sim/state/member-host.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
-/** A put that a client was told to be done. Keys are written once. */
+/** An acknowledged put. Each key is written once. */
 export interface Acknowledged {
   readonly key: string;
   readonly revision: number;
@@ -19,7 +19,10 @@ export interface Acknowledged {
 
 const KEYS_MAX = 1_000_000;
 
-/** Compares the stores of all members with each other and with what was acknowledged. The cluster must be level. */
+/**
+ * Compares all members' stores with each other and with the acknowledged writes. The cluster must
+ * have converged.
+ */
 export function checkStores(
   sim: Simulator,
   host: SyncNodeHost,
@@ -73,9 +76,10 @@ export function checkStores(
   return violations;
 }
 
-/** The member's HashAnswer, as text. */
+/** Formats a member's `HashAnswer`. */
 function hashOf(answer: Serializable): string {
-  const { hash, revision, compactRevision } = answer as unknown as HashAnswer; // as said above
+  // A `hash` inspection returns this type.
+  const { hash, revision, compactRevision } = answer as unknown as HashAnswer;
   return `${hash} at revision ${revision}, compacted at ${compactRevision}`;
 }
 
@@ -85,6 +89,7 @@ interface KeyAnswer {
 }
 
 function revisionsOf(store: Serializable): ReadonlyMap<string, number> {
-  const keys = (store as { readonly keys?: readonly KeyAnswer[] } | undefined)?.keys ?? []; // the member's KeysAnswer
+  // A `keys` inspection returns this shape.
+  const keys = (store as { readonly keys?: readonly KeyAnswer[] } | undefined)?.keys ?? [];
   return new Map(keys.map((k) => [fromUtf8(k.key), Number(k.modRevision)]));
 }

@@ -1,4 +1,4 @@
-/** The end of a run under faults: what mends everything, and whether the cluster has come back. */
+/** The end of a chaos run: healing all faults and checking that the cluster recovers. */
 
 import type { SimMember } from '#sim/state/sim-member.ts';
 import { leaderSimMember } from '#sim/state/names.ts';
@@ -6,13 +6,15 @@ import type { RunOptions } from '#sim/run/options.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
-/** A healed cluster must have a leader and equal stores within this virtual time, µs. */
+/** A healed cluster must have a leader and equal stores within this much virtual time, in µs. */
 export const RECOVERY_MICROS = 60_000_000;
 
-/** How long a level cluster is left alone before its stores are compared, µs. */
+/** How long a converged cluster settles before its stores are compared, in µs. */
 export const SETTLE_MICROS = 500_000;
 
-/** Mends the network and the disks, ends the clients and starts whoever does not run. */
+/**
+ * Returns commands that heal the network and disks, stop the clients and restart stopped members.
+ */
 export const mendingCommands = (
   sim: Simulator,
   walLatency: RunOptions['walLatency'],
@@ -28,8 +30,8 @@ export const mendingCommands = (
 ];
 
 /**
- * The members that belong to the cluster now, by the leader's word: who was removed does not count, nor who was added
- * and never started.
+ * Returns the current members according to the leader, excluding any that were removed or never
+ * started.
  */
 export function presentMembers({ core }: Simulator): readonly SimMember[] {
   const leader = leaderSimMember(core);
@@ -40,7 +42,10 @@ export function presentMembers({ core }: Simulator): readonly SimMember[] {
   );
 }
 
-/** Whether there is a leader and all members have applied the same, all that was ever committed included. */
+/**
+ * Returns whether there is a leader and all members have the same applied index, covering
+ * everything ever committed.
+ */
 export function isLevel(sim: Simulator, commitMax: number): boolean {
   if (leaderSimMember(sim.core) === undefined) return false;
   const slots = presentMembers(sim);

@@ -13,7 +13,7 @@ import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 
-/** The run written as a scenario, and played. */
+/** Converts the run to a scenario and runs it. */
 function asScenario({ spec, endedAt }: ChaosResult) {
   const lines = scenarioLines(spec);
   const text =
@@ -46,7 +46,7 @@ it('a chaos run replays from its recorded commands', () => {
   expect(sink.count('message', 'MsgApp')).toBeGreaterThan(100);
 });
 
-it('a chaos run in which single messages were faulted is written as a scenario with the same trace', () => {
+it('a chaos run with single-message faults converts to a scenario with the same trace', () => {
   const once = runChaos(seedPlan(311, 3, 10_000_000, mixOfSeed(311)), createEtcdHost());
   expect(once.spec.commands.some(({ command }) => command.type === 'message')).toBe(true);
   const { sim, failure } = asScenario(once);
@@ -54,8 +54,8 @@ it('a chaos run in which single messages were faulted is written as a scenario w
   expect(sim.traceHash().hash).toBe(once.hash);
 });
 
-it('a chaos run in which clients were killed and began anew is written as a scenario with the same trace', () => {
-  // Found with seed 671: the name of the client that began anew could not be read back.
+it('a chaos run with killed and restarted clients converts to a scenario with the same trace', () => {
+  // Regression from seed 671: the restarted client's name could not be parsed.
   const once = runChaos(seedPlan(671, 3, 33_000_000, mixOfSeed(671), []), createEtcdHost());
   expect(
     once.spec.commands.some(

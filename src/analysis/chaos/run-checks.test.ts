@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { playChecked } from '#analysis/chaos/checked-scenario.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 
-it('a member whose assertion was made to fail is no defect', () => {
+it('a forced assertion failure is not reported as a violation', () => {
   const lines = [
     'play new --nodes 3 --seed 8',
     'play until "leader"',

@@ -1,6 +1,7 @@
 /**
- * All checks over one run, whoever drives it: what members show after each step (Raft's safety, one history for all),
- * and at the end what clients were promised. Looks on only; a run with checks has the same trace as one without.
+ * Runs all checkers over one run, independent of its driver. Member state is checked after each
+ * step (Raft safety and a single shared history), and client guarantees are checked at the end. The
+ * checks are read-only and do not affect the trace.
  */
 
 import { FORCED_FAILURE } from '#etcd/server/member/halt.ts';
@@ -22,18 +23,18 @@ import type { SyncNodeHost } from '#sim/state/member-host.ts';
 import type { StepBatch, Simulator } from '#sim/simulator/simulator.ts';
 import type { SimListener } from '#sim/state/sim-state.ts';
 
-/** Entries whose digest is remembered; a later one takes the place of an earlier one. */
+/** Size of the entry digest cache. Later entries overwrite earlier ones. */
 const DIGESTS_MAX = 1024;
-/** A longer entry is decoded faster than it is compared. */
+/** Entries longer than this are faster to decode than to compare. */
 const COMPARED_BYTES_MAX = 1024;
 
-/** Mutable; one for each run. */
+/** The checkers for one run. */
 export class RunChecks {
   readonly #safety: SafetyChecker;
   readonly #replay: ReplayRecorder;
   readonly #liveness: LivenessMonitor;
   readonly #crashes: Violation[] = [];
-  /** Incarnation of each member whose end was looked at. */
+  /** The last incarnation of each member whose crash has been checked. */
   readonly #judged = new Map<number, number>();
   readonly #digests = new Map<number, { readonly entry: Entry; readonly digest: number }>();
   readonly #live: LiveChecks;
@@ -42,9 +43,9 @@ export class RunChecks {
   #sim: Simulator | undefined;
 
   /**
-   * @param names members in the order of their numbers
-   * @param profile the modelled release
-   * @param faults what the run's faults allow for
+   * @param names member names, in member number order
+   * @param profile the modeled etcd release
+   * @param faults allowances for the run's faults
    */
   constructor(
     names: readonly string[],
@@ -72,10 +73,10 @@ export class RunChecks {
     );
   }
 
-  /** What the world must tell. */
+  /** The listener to pass to the simulator. */
   readonly listener: Pick<Required<SimListener>, 'call' | 'member'>;
 
-  /** Tells of which world it is, before its first instant. */
+  /** Sets the simulator to check. Call before its first step. */
   attach(sim: Simulator): void {
     this.#sim = sim;
   }
@@ -92,7 +93,7 @@ export class RunChecks {
     return this.#live.history();
   }
 
-  /** Found so far, without what {@link checkClients} finds. */
+  /** Violations found so far, excluding those from {@link checkClients}. */
   get violations(): readonly Violation[] {
     return [
       ...this.#safety.violations,
@@ -114,8 +115,9 @@ export class RunChecks {
   }
 
   /**
-   * Looks at every member that took part in an instant that was just played.
-   * @param begun members that began anew since: what is known of them is of their life before, and what answers is not
+   * Checks every member that took part in the step that just ran.
+   * @param begun members that have restarted since. They are skipped because their recorded status
+   * is from the previous incarnation, while inspections would reach the new one.
    */
   look(sim: Simulator, instant: StepBatch, begun: readonly number[] = []): void {
     this.#liveness.look(sim);
@@ -140,7 +142,10 @@ export class RunChecks {
     }
   }
 
-  /** Each member shows an entry, and again after each start: the same bytes are decoded once. */
+  /**
+   * Returns an entry's digest cell. Every member reports each entry, and again after each restart,
+   * so decoding is cached.
+   */
   #cellOf(entry: Entry): LogCellProbe {
     const { index, term, type, data } = entry;
     let known = this.#digests.get(index % DIGESTS_MAX);
@@ -150,29 +155,31 @@ export class RunChecks {
       !equalBytes(known.entry.data, data)
     ) {
       const { kind, label } = describeEntry(entry, () => '');
-      known = { entry, digest: digestOf(kind === 'normal' ? label : kind) }; // other labels name members
+      // Other labels contain member names.
+      known = { entry, digest: digestOf(kind === 'normal' ? label : kind) };
       this.#digests.set(index % DIGESTS_MAX, known);
     }
     return { index, term, digest: known.digest };
   }
 
-  /** What clients were promised, over the whole run. */
+  /** Checks client-visible guarantees over the whole run. */
   checkClients(): readonly Violation[] {
     return checkHistory(this.history(), this.replay, this.#profile, this.#clockRateMax);
   }
 }
 
-/** What the faults of a run allow for. */
+/** Allowances for a run's faults. */
 export interface CheckedFaults {
   /** See {@link LivenessMonitor}. */
   readonly disruption: boolean;
-  /** The fastest clock: leases end by their leader's. */
+  /** The fastest clock rate. Leases expire by the leader's clock. */
   readonly clockRateMax: number;
 }
 
 /**
- * Whether a member must not have stopped: not for an assertion that was made to fail, not for a disk that fails or was
- * damaged on purpose, and not where it joins and is refused since the cluster changes meanwhile: it has no data yet.
+ * Returns whether a member's crash is unexpected. Expected causes are a forced assertion failure,
+ * an injected disk failure or corruption, and a join that is rejected because the cluster changed
+ * meanwhile (the member has no data yet).
  */
 function isDefect(slot: SimMember): boolean {
   const { disk, ended } = slot;
@@ -182,11 +189,13 @@ function isDefect(slot: SimMember): boolean {
   return isBegun(slot);
 }
 
+// An `entries` inspection returns this type.
 const entriesOf = (answer: Serializable): readonly Entry[] =>
-  (answer as unknown as readonly Entry[] | undefined) ?? []; // the member's answer
+  (answer as unknown as readonly Entry[] | undefined) ?? [];
 
+// A `changes` inspection returns this type.
 const changesOf = (answer: Serializable): ChangesAnswer =>
-  (answer as unknown as ChangesAnswer | undefined) ?? { changes: [] }; // the member's answer
+  (answer as unknown as ChangesAnswer | undefined) ?? { changes: [] };
 
 /** FNV-1a. */
 function digestOf(text: string): number {

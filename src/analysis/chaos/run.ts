@@ -1,7 +1,7 @@
 /**
- * One seeded whole-cluster run under random faults and writes, with all checkers on, and at the end the question
- * whether a healed cluster comes back with everything that it acknowledged. The faults are recorded as world commands,
- * so the run can be replayed like any other.
+ * Runs one seeded cluster under random faults and writes with all checkers enabled, then checks
+ * that the healed cluster recovers with every acknowledged write. Faults are recorded as simulator
+ * commands, so the run can be replayed like any other.
  */
 
 import { endpointOf } from '#base/text/member-urls.ts';
@@ -35,31 +35,31 @@ export interface ChaosPlan {
   readonly seed: number;
   readonly options: RunOptions;
   readonly mix: FaultMix;
-  /** Virtual time under faults. */
+  /** Duration of fault injection, in virtual time. */
   readonly micros: number;
-  /** Clients that write keys of their own. */
+  /** Number of clients that write their own keys. */
   readonly writers: number;
-  /** What the others do; undefined for none. */
+  /** Traffic from the other clients, if any. */
   readonly traffic: TrafficPlan | undefined;
-  /** Gets the trace. */
+  /** Receives the trace. */
   readonly sink?: TraceSink;
-  /** Decides for members: called before each instant. */
+  /** Makes decisions for taken-over members. Called before each step. */
   readonly person?: (sim: Simulator, host: SyncNodeHost) => void;
 }
 
-/** What came about in a run. */
+/** Counts of notable events in a run. */
 export interface ChaosCounts {
-  /** Writes that were acknowledged. */
+  /** Acknowledged writes. */
   readonly acknowledged: number;
-  /** Changes of the configuration that were made. */
+  /** Completed configuration changes. */
   readonly changes: number;
-  /** Leaderships that were handed over when that was asked for. */
+  /** Completed leadership transfers. */
   readonly transfers: number;
-  /** Members that were added and came to run. */
+  /** Members that were added and started successfully. */
   readonly joins: number;
-  /** Snapshots that followers took over from a leader instead of entries. */
+  /** Snapshots that followers installed from a leader. */
   readonly installs: number;
-  /** Requests of clients whose answers were checked. */
+  /** Client requests whose responses were checked. */
   readonly operations: number;
 }
 
@@ -67,22 +67,22 @@ export interface ChaosResult extends ChaosCounts {
   readonly violations: readonly Violation[];
   readonly spec: RunSpec;
   readonly hash: string;
-  /** Virtual time from which on everything was mended; Infinity if it did not come to that. */
+  /** Virtual time at which all faults were healed, or Infinity if the run ended earlier. */
   readonly mendedAt: number;
   /** Virtual time at the end. */
   readonly endedAt: SimTime;
 }
 
-/** Virtual time between two attempts to remove a member whose log is damaged, µs. */
+/** Virtual time between attempts to remove a member with a corrupted log, in µs. */
 const GIVE_UP_MICROS = 7_000_000;
 
-/** Where a member's log ended when it was last looked at. */
+/** The last observed end of a member's log. */
 interface LogEnd {
   readonly incarnation: number;
   readonly lastIndex: number;
 }
 
-/** Runs a plan to its end, or to the first violation. */
+/** Runs a plan to completion or until the first violation. */
 export function runChaos(plan: ChaosPlan, host: SyncNodeHost): ChaosResult {
   return new ChaosRun(plan, host).run();
 }
@@ -95,7 +95,7 @@ class ChaosRun {
   readonly #more: Violation[] = [];
   readonly #acknowledged: Acknowledged[] = [];
   readonly #logs = new Map<number, LogEnd>();
-  /** Ids of members that were not there at the start. */
+  /** IDs of members that joined after the start. */
   readonly #joined = new Set<NodeId>();
   #changes = 0;
   #transfers = 0;
@@ -131,7 +131,7 @@ class ChaosRun {
     else this.#follow(plan(this.#sim, this.#random), end);
     if (this.#isClean()) this.#recover();
     if (this.#isClean()) this.#more.push(...checkStores(this.#sim, this.#host, this.#acknowledged));
-    // After a fault of the members, what clients saw only follows from it.
+    // After a member-level violation, client-visible violations would only be consequences of it.
     if (this.#isClean()) this.#more.push(...this.#checks.checkClients());
     return {
       violations: this.#violations(),
@@ -235,7 +235,7 @@ class ChaosRun {
     if (this.#isClean()) this.#sim.advanceTo(simTime(at));
   }
 
-  /** Plays one instant and looks at every member that took part. */
+  /** Runs one step and checks every member that took part. */
   #instant(): void {
     this.#plan.person?.(this.#sim, this.#host);
     const instant = runNextStep(this.#sim, this.#host);
@@ -249,7 +249,7 @@ class ChaosRun {
     }
   }
 
-  /** A log that begins behind its own end came with a snapshot. */
+  /** Counts a snapshot install when the log starts past its previous end. */
   #countInstall(
     actor: number,
     incarnation: number,
@@ -261,7 +261,7 @@ class ChaosRun {
       this.#logs.set(actor, { incarnation, lastIndex });
   }
 
-  /** Mends everything, ends the writers, and waits until all members are level. */
+  /** Heals all faults, stops the writers, and waits for the members to converge. */
   #recover(): void {
     this.#mendedAt = this.#sim.now;
     for (const command of mendingCommands(this.#sim, this.#plan.options.walLatency))
@@ -270,14 +270,14 @@ class ChaosRun {
     let giveUpAt = this.#sim.now + GIVE_UP_MICROS;
     while (this.#isClean() && this.#sim.now < limit) {
       this.#playTo(this.#sim.now + 100_000);
-      // Who was added while all was well has to be started, or there may be no quorum.
+      // Start any members that were added earlier, or there may be no quorum.
       for (const command of startAdded(this.#sim)) this.#submit(command);
       if (this.#sim.now >= giveUpAt) {
         for (const command of giveUpDamaged(this.#sim)) this.#submit(command);
         giveUpAt = this.#sim.now + GIVE_UP_MICROS;
       }
       if (!isLevel(this.#sim, this.#checks.commitMax)) continue;
-      // HashKV may count what the physical pass of a compaction has yet to remove, as etcd's does.
+      // As in etcd, HashKV may include revisions that physical compaction has not yet removed.
       this.#playTo(this.#sim.now + SETTLE_MICROS);
       if (isLevel(this.#sim, this.#checks.commitMax)) return;
     }

@@ -1,5 +1,6 @@
 /**
- * A recorded run as the lines of a scenario file, which does the same and can be read, played, shortened and changed.
+ * Converts a recorded run to an equivalent scenario file, which can be read, run, shrunk and
+ * edited.
  */
 
 import { simCommandLine } from '#terminal/sim-command-line.ts';
@@ -8,11 +9,14 @@ import { newLine } from '#sim/run/new-line.ts';
 import type { RunOptions } from '#sim/run/options.ts';
 import type { RunSpec, TimedCommand } from '#sim/run/spec.ts';
 
-/** `play new` without the rules that were broken on purpose: they are not part of a scenario. */
+/**
+ * Returns the `play new` line, omitting deliberately broken rules, which are not part of a
+ * scenario.
+ */
 export const firstLine = (seed: number, options: RunOptions): string =>
   newLine(seed, { ...options, broken: [] });
 
-/** The line of a command; undefined for what no line of a chaos run stands for (files, input). */
+/** Returns a command's scenario line, or undefined if it has none (such as files and stdin). */
 function commandLine(command: TimedCommand['command']): string | undefined {
   switch (command.type) {
     case 'start':
@@ -30,13 +34,13 @@ function commandLine(command: TimedCommand['command']): string | undefined {
   }
 }
 
-/** A line of a scenario at its virtual time, µs. */
+/** A scenario line and its virtual time in µs. */
 export interface TimedLine {
   readonly at: number;
   readonly text: string;
 }
 
-/** The commands of a run as lines, in order; undefined if one of them has none. */
+/** Returns a run's commands as lines, in order, or undefined if any command has no line. */
 export function scenarioLines(spec: RunSpec): readonly TimedLine[] | undefined {
   const lines: TimedLine[] = [];
   for (const { at, command } of spec.commands) {
@@ -47,7 +51,7 @@ export function scenarioLines(spec: RunSpec): readonly TimedLine[] | undefined {
   return lines;
 }
 
-/** A whole scenario that ends at a virtual time, µs. */
+/** Formats a complete scenario that ends at `endAt` (virtual µs). */
 export function scenarioText(first: string, lines: readonly TimedLine[], endAt: number): string {
   const last = lines.at(-1)?.at ?? 0;
   const run = Math.max(1, endAt - last);

@@ -1,4 +1,4 @@
-/** The run that a seed names: everything about it is drawn from the seed and what is said here. */
+/** Derives a chaos plan from a seed and the constants in this file. */
 
 import { chaosOptions, variedOptions } from '#analysis/chaos/clusters.ts';
 import type { ChaosPlan } from '#analysis/chaos/run.ts';
@@ -12,20 +12,20 @@ import { trafficOf, variedTraffic } from '#analysis/chaos/traffic-plan.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
 import type { RunOptions } from '#sim/run/options.ts';
 
-/** Clients that write keys of their own. */
+/** Number of clients that write their own keys. */
 const WRITERS = 1;
 
-/** For the points of compactions, and so that the lack of a leader has an effect. */
+/** Traffic that reaches the compaction crash points and is affected by the loss of a leader. */
 const POINTS_TRAFFIC = { compactMs: 500, requireLeader: true } as const;
 
 /**
- * The faults of a seed if nothing else is asked for: all kinds at random; in every fourth seed what chance seldom
- * brings about, in one of eight every crash point.
+ * Returns a seed's default fault mix: rare faults for one seed in four, crash points for one in
+ * eight, and all faults at random otherwise.
  */
 export const mixOfSeed = (seed: number): FaultMix =>
   seed % 4 === 0 ? SELDOM_FAULTS : seed % 8 === 6 ? POINTS_MIX : EVERY_FAULT;
 
-/** @param micros virtual time under faults */
+/** @param micros duration of fault injection, in virtual time */
 export function seedPlan(
   seed: number,
   nodes: number,

@@ -1,7 +1,7 @@
 /**
- * Shortens a scenario while a check keeps finding the same fault in it (delta debugging, Zeller and Hildebrandt 2002):
- * commands are left out in ever smaller pieces until none can be spared, then the end is moved up to where it is found.
- * What comes out is checked by playing it.
+ * Minimizes a scenario while it still violates the same property (delta debugging, Zeller and
+ * Hildebrandt 2002). Removes commands in ever smaller chunks until none can be dropped, then moves
+ * the end up to the violation. The result is verified by running it.
  */
 
 import {
@@ -20,32 +20,39 @@ import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
 import type { RunSpec } from '#sim/run/spec.ts';
 import type { SyncNodeHost } from '#sim/state/member-host.ts';
 
-/** Times that a scenario is played at most. */
+/** Maximum number of runs spent removing commands. */
 const PLAYS_MAX = 250;
 
-/** A run in which a property was broken. */
+/** A run that violated a property. */
 export interface Finding {
   readonly spec: RunSpec;
   readonly property: Property;
-  /** Virtual time at the end of the run, µs. */
+  /** Virtual time at the end of the run, in µs. */
   readonly endedAt: number;
   readonly disruption: boolean;
-  /** The fastest clock of a member; 1 if it is not said. */
+  /** The fastest clock rate of any member. Defaults to 1. */
   readonly clockRateMax?: number;
-  /** Virtual time (µs) from which on everything was mended: what is asked of a mended cluster needs those commands. */
+  /**
+   * Virtual time (µs) at which all faults were healed. End-of-run properties need the commands from
+   * then on.
+   */
   readonly mendedAt: number;
 }
 
 export interface ShrunkScenario {
   readonly text: string;
-  /** Lines but the first and the last: what is done to the cluster. */
+  /** Number of commands, excluding the first and last lines. */
   readonly commands: number;
   readonly violation: Violation;
-  /** How often a scenario was played to find it. */
+  /** Number of runs that shrinking took. */
   readonly plays: number;
 }
 
-/** @returns undefined if the run cannot be written as a scenario, or if playing that does not break the property */
+/**
+ * Shrinks a failing run to a minimal scenario.
+ * @returns undefined if the run cannot be written as a scenario, or if that scenario does not
+ * violate the property
+ */
 export function shrink(finding: Finding, newHost: () => SyncNodeHost): ShrunkScenario | undefined {
   const lines = scenarioLines(finding.spec);
   return lines === undefined ? undefined : new Shrinking(finding, newHost).run(lines);
@@ -56,7 +63,7 @@ class Shrinking {
   readonly #newHost: () => SyncNodeHost;
   #options: RunOptions;
   #plays = 0;
-  /** Lines that stay. */
+  /** Lines that are never removed. */
   #tail: readonly TimedLine[] = [];
 
   constructor(finding: Finding, newHost: () => SyncNodeHost) {
@@ -78,7 +85,7 @@ class Shrinking {
     this.#simplify(lines, endAt);
     let violation = this.#play(lines, endAt) ?? first;
     if (!isFinal) {
-      // A promise to clients may need answers that come after the moment that it names.
+      // A client-visible violation may depend on responses that arrive after its reported time.
       for (const at of [violation.at, violation.at + 100_000, violation.at + 1_000_000]) {
         const kept = lines.filter((line) => line.at <= at);
         const found = at < endAt ? this.#play(kept, at) : undefined;
@@ -95,12 +102,12 @@ class Shrinking {
     };
   }
 
-  /** Leaves out pieces, from halves down to single lines, until nothing more can go. */
+  /** Removes chunks, from halves down to single lines, until no more can be removed. */
   #leaveOut(all: readonly TimedLine[], endAt: number): readonly TimedLine[] {
     let lines = all;
     for (let size = Math.max(1, Math.ceil(lines.length / 2)); ;) {
       let isShorter = false;
-      // From the end: later faults more often have nothing to do with it.
+      // Start from the end, since later faults are more often irrelevant.
       for (let end = lines.length; end > 0 && this.#plays < PLAYS_MAX; end -= size) {
         const candidate = [...lines.slice(0, Math.max(0, end - size)), ...lines.slice(end)];
         if (candidate.length === lines.length || this.#play(candidate, endAt) === undefined)
@@ -113,7 +120,7 @@ class Shrinking {
     }
   }
 
-  /** Takes the profile's defaults for what does not matter. */
+  /** Resets options that do not matter to the profile's defaults. */
   #simplify(lines: readonly TimedLine[], endAt: number): void {
     const base = defaultRunOptions(this.#options.profile);
     for (const name of [
@@ -138,7 +145,7 @@ class Shrinking {
     );
   }
 
-  /** The violation that playing these lines brings to light, if it is of the kind that is looked for. */
+  /** Runs the lines and returns the violation of the target property, if any. */
   #play(lines: readonly TimedLine[], endAt: number): Violation | undefined {
     this.#plays++;
     const { property, disruption, spec, clockRateMax = 1 } = this.#finding;

@@ -1,6 +1,6 @@
 /**
- * The clients of a chaos run besides its writers: how many, and what they do, drawn from the seed alone as etcd's
- * robustness tests vary it.
+ * The number and behavior of a chaos run's clients, other than its writers. Derived from the seed
+ * and varied as in etcd's robustness tests.
  */
 
 import { createPrng } from '#base/prng.ts';
@@ -9,36 +9,39 @@ import type { TimedCommand } from '#sim/run/spec.ts';
 type Command = TimedCommand['command'];
 
 export interface TrafficPlan {
-  /** A name of `TRAFFIC_MIXES`. */
+  /** A key of `TRAFFIC_MIXES`. */
   readonly mix: string;
-  /** Clients, each with one request at a time. */
+  /** Number of clients, each with one request in flight at a time. */
   readonly clients: number;
-  /** Clients that watch. */
+  /** Number of watch clients. */
   readonly watchers: number;
-  /** Pause before a watch that broke is opened again, ms. */
+  /** Delay before a broken watch is reopened, in ms. */
   readonly watchPauseMs: number;
-  /** Hot keys. */
+  /** Number of hot keys. */
   readonly keys: number;
-  /** Pause of a client between two requests, ms. */
+  /** A client's delay between requests, in ms. */
   readonly pauseMs: number;
-  /** Time after which a client gives a request up, ms. */
+  /** Request timeout, in ms. */
   readonly timeoutMs: number;
-  /** Pause between two compactions, ms; 0: none. */
+  /** Delay between compactions in ms, or 0 to disable them. */
   readonly compactMs: number;
-  /** Clients of the v2 API, where the members have it. */
+  /** Number of v2 API clients, if the API is enabled. */
   readonly v2: number;
-  /** Watches are to end where no leader is known (clientv3's WithRequireLeader). */
+  /** Whether watches are canceled when there is no leader (clientv3's WithRequireLeader). */
   readonly requireLeader: boolean;
-  /** Compactions reach the newest revision that is known, not only almost. */
+  /** Whether compactions go all the way to the latest known revision. */
   readonly compactsNewest: boolean;
 }
 
 const MIXES = ['put-delete-lease', 'put', 'kubernetes', 'put-delete-lease', 'delete'];
 
-/** One seed of so many has the v2 API and a client of it. */
+/** One seed in this many enables the v2 API and adds a v2 client. */
 export const V2_EVERY = 6;
 
-/** Most seeds compact, and give up early enough that some outcomes stay unknown. */
+/**
+ * Returns a seed's traffic. Most seeds compact, and time out early enough that some outcomes are
+ * unknown.
+ */
 export const trafficOf = (seed: number): TrafficPlan => ({
   mix: MIXES[seed % MIXES.length] ?? 'put',
   clients: 2,
@@ -54,8 +57,9 @@ export const trafficOf = (seed: number): TrafficPlan => ({
 });
 
 /**
- * For the mix of all faults: as etcd's robustness tests have it, few or many hot keys, compactions every 200 ms or
- * rarely, up to the newest revision too, one to three clients that watch. About 20 requests a second in all.
+ * Returns traffic for the all-faults mix, varied as in etcd's robustness tests: few or many hot
+ * keys, compactions every 200 ms or rarely (sometimes up to the latest revision), and one to three
+ * watchers. Totals about 20 requests per second.
  */
 export function variedTraffic(seed: number): TrafficPlan {
   const random = createPrng(seed, 'chaos/traffic');
@@ -73,7 +77,10 @@ export function variedTraffic(seed: number): TrafficPlan {
   };
 }
 
-/** What starts the clients. @param endpoints of all members */
+/**
+ * Returns the commands that start the clients.
+ * @param endpoints the endpoints of all members
+ */
 export function trafficCommands(
   plan: TrafficPlan,
   endpoints: readonly string[],

@@ -1,6 +1,6 @@
 /**
- * A violation that only the complete checks of chaos runs find, as an outcome. They need the whole history and a look
- * into the members, so each course of the run is played from its beginning and judged at its end.
+ * Supports outcomes that only the complete chaos checks can detect. Those checks need the whole
+ * history and member inspection, so each replay runs from the start and is judged at its end.
  */
 
 import { finalViolations } from '#analysis/chaos/checked-scenario.ts';
@@ -35,7 +35,10 @@ function createChecks(): CompleteChecks {
   };
 }
 
-/** The first violation that they find in a run without a base, or that of a certain property; undefined if none. */
+/**
+ * Returns the first violation that the complete checks find in a run without a base checkpoint,
+ * optionally limited to one property. Returns undefined if there is none.
+ */
 export function completelyChecked(run: PlayedRun, property?: string): TargetOutcome | undefined {
   const checks = createChecks();
   const { sim, host } = beginCourse(run, checks);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 
 import { evenly, sampleCurve, steepest, type CurvePlan } from '#analysis/decision-point/curve.ts';
 
-/** A curve over instants whose chance is known, and what it asked for. */
+/** Samples a curve with known probabilities, and returns it with the steps that were requested. */
 function sample(chance: (instant: number) => number, plan: Partial<CurvePlan> = {}) {
   const whole = { first: evenly(1000, 10), end: 1000, each: 10, most: 300, ...plan };
   const asked: number[] = [];
@@ -17,38 +17,38 @@ function sample(chance: (instant: number) => number, plan: Partial<CurvePlan> = 
   }
 }
 
-describe('a curve over the instants of a run', () => {
-  it.each([1, 2, 137, 500, 999, 1000])('finds a step at instant %i to the instant', (at) => {
+describe('sampleCurve', () => {
+  it.each([1, 2, 137, 500, 999, 1000])('locates a jump at step %i exactly', (at) => {
     const { step, asked } = sample((instant) => (instant < at ? 0 : 1));
     expect([step?.from.instant, step?.to.instant]).toEqual([at - 1, at]);
     expect(asked.length).toBeLessThan(25);
   });
 
-  it('finds the steeper of two steps', () => {
+  it('finds the steeper of two jumps', () => {
     const { step } = sample((instant) => (instant < 300 ? 0 : instant < 710 ? 0.3 : 1));
     expect(step?.to.instant).toBe(710);
   });
 
-  it('looks no further where nothing rises at once', () => {
+  it('does not refine a curve with no sharp rise', () => {
     const { asked, step } = sample((instant) => instant / 1000);
     expect(asked).toEqual(evenly(1000, 10));
     expect(step?.rise).toBeCloseTo(0.1);
     expect(sample(() => 1).step).toBeUndefined();
   });
 
-  it('asks for no more replays than it may', () => {
+  it('stays within the replay budget', () => {
     expect(sample((instant) => (instant < 137 ? 0 : 1), { most: 55 }).asked).toHaveLength(5);
     expect(sample(() => 0, { most: 5 }).points).toEqual([{ instant: 1000, yes: 10, of: 10 }]);
   });
 
-  it('knows the end, and asks for no instant twice', () => {
+  it('includes the end without sampling it, and samples no step twice', () => {
     const { points, asked } = sample(() => 0.5, { first: [1000, 3, 3, 0] });
     expect(asked.slice(0, 2)).toEqual([3, 0]);
     expect(new Set(asked).size).toBe(asked.length);
     expect(points.at(-1)).toEqual({ instant: 1000, yes: 10, of: 10 });
   });
 
-  it('spreads evenly, however few there are', () => {
+  it('spaces samples evenly, even with few steps', () => {
     expect(evenly(10, 5)).toEqual([0, 2, 4, 6, 8]);
     expect(evenly(2, 5)).toEqual([0, 1]);
     expect(evenly(0, 5)).toEqual([0]);

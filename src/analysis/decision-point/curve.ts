@@ -1,16 +1,17 @@
 /**
- * From which instants a run is played again, and where its outcome was decided. Nothing is played here: whoever asks
- * for a curve is asked how often the outcome came of replays from an instant, and says so.
+ * Chooses the steps from which to replay a run, and finds where its outcome was decided. This
+ * module runs nothing itself: it yields a step, and the caller responds with how many replays from
+ * there produced the outcome.
  */
 
-/** How often the outcome came of replays from an instant of the run, which is named by its number. */
+/** How many replays from a given step index produced the outcome. */
 export interface Point {
   readonly instant: number;
   readonly yes: number;
   readonly of: number;
 }
 
-/** Between two instants, one after the other, the outcome became so much likelier (0 to 1). */
+/** A rise in the outcome's probability (0 to 1) between two adjacent sampled points. */
 export interface Step {
   readonly from: Point;
   readonly to: Point;
@@ -18,24 +19,24 @@ export interface Step {
 }
 
 export interface CurvePlan {
-  /** Where to begin, in any order. */
+  /** Initial steps to sample, in any order. */
   readonly first: readonly number[];
-  /** The instant at which the outcome was there. */
+  /** The step at which the outcome occurred. */
   readonly end: number;
-  /** Replays from each instant. */
+  /** Replays per step. */
   readonly each: number;
-  /** Replays altogether. */
+  /** Total replay budget. */
   readonly most: number;
 }
 
-/** Less than this (0 to 1) between two instants decides nothing: so much may be chance among the replays. */
+/** Smaller rises (0 to 1) are not decisive, since they may be sampling noise. */
 export const RISE_MIN = 0.2;
 
 const share = ({ yes, of }: Point): number => yes / of;
 
 /**
- * The steepest rise between neighbours; the later of two that are equal, where less else lies between it and the
- * outcome.
+ * Returns the steepest rise between adjacent points. Ties go to the later one, which is closer to
+ * the outcome.
  */
 export function steepest(points: readonly Point[]): Step | undefined {
   let found: Step | undefined;
@@ -48,10 +49,7 @@ export function steepest(points: readonly Point[]): Step | undefined {
   return found;
 }
 
-/**
- * Asks for instants, and between the two where the outcome became likelier most for one in the middle, until nothing
- * lies between them.
- */
+/** Samples the initial steps, then bisects the steepest rise until its ends are adjacent. */
 export function* sampleCurve({
   first,
   end,
@@ -76,7 +74,7 @@ export function* sampleCurve({
   return sorted();
 }
 
-/** So many of the numbers from 0 up to `end`, evenly. */
+/** Returns up to `count` evenly spaced integers from 0 up to, but excluding, `end`. */
 export const evenly = (end: number, count: number): readonly number[] => [
   ...new Set(Array.from({ length: count }, (_, i) => Math.floor((i * end) / count))),
 ];

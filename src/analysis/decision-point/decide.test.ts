@@ -35,8 +35,8 @@ const ELECTION = played(
 );
 const FIRST: TargetOutcome = { type: 'leader', member: 'etcd-1', term: 3 };
 
-describe('when an outcome was decided', () => {
-  it('is found of a violation that only the complete checks see', () => {
+describe('decision point analysis', () => {
+  it('handles a violation that only the complete checks detect', () => {
     const lines = ['play until "leader"', 'play run 200ms', 'play isolate leader', 'play run 11s'];
     const run = played('play new --nodes 3 --seed 7 --break no-check-quorum', ...lines);
     expect(fallenIn(run)).toBeUndefined();
@@ -49,7 +49,7 @@ describe('when an outcome was decided', () => {
     expect(completelyChecked(played('play new --nodes 3 --seed 7', ...lines))).toBeUndefined();
   });
 
-  it('an election: by the death of the leader, and by the timeouts that its followers had drawn when they began to follow', () => {
+  it("attributes an election to the leader's death and to its followers' earlier randomized timeouts", () => {
     const { steps, curves } = decided(ELECTION, FIRST);
     const [death, luck] = steps;
     expect(death).toMatchObject({
@@ -63,20 +63,20 @@ describe('when an outcome was decided', () => {
     expect(curves.map(({ line }) => line)).toEqual(['recorded', 'untouched']);
   });
 
-  it('the same seed gives the same curves', () => {
+  it('gives the same curves for the same seed', () => {
     const [first, again, other] = [1, 1, 2].map((seed) => ask(ELECTION, FIRST, seed, 200));
     expect(again).toEqual(first);
     expect(other).not.toEqual(first);
   });
 
-  it('an outcome that the run does not have is none', () => {
+  it('reports an outcome that does not occur as absent', () => {
     expect(ask(ELECTION, { ...FIRST, member: 'etcd-2' })).toEqual({ type: 'absent' });
     expect(ask(ELECTION, { type: 'guarantee', property: 'log-matching' })).toEqual({
       type: 'absent',
     });
   });
 
-  it('a lost entry: by the cut behind which it was written', () => {
+  it('attributes a lost entry to the partition that isolated it', () => {
     const run = played(
       'play new --nodes 3 --seed 7',
       'play timeout etcd-1',
@@ -95,7 +95,7 @@ describe('when an outcome was decided', () => {
     expect(steps[0]).toMatchObject({ at: timeOf(run, 'isolate'), from: 0, to: 1 });
   });
 
-  it('a failed write: by the loss of the majority', () => {
+  it('attributes a failed write to the loss of quorum', () => {
     const run = played(
       'play new --nodes 3 --seed 7',
       'play until "leader" --within 10s',
@@ -109,7 +109,7 @@ describe('when an outcome was decided', () => {
     expect(steps[0]).toMatchObject({ at: timeOf(run, 'kill'), from: 0, to: 1 });
   });
 
-  it('faults on single messages stay out of courses in which these were never sent', () => {
+  it('skips single-message faults in replays that never send the message', () => {
     const lost = played(
       'play new --nodes 3 --seed 7',
       'play until "leader" --within 10s',

@@ -1,7 +1,9 @@
 /**
- * When was it decided? A run is played again from many of its instants with other luck, and the outcome is counted:
- * where it becomes likely, it was decided. That is done twice. With all that was done after the instant the curve shows
- * what chance decided; without the faults and the maintenance, what they did.
+ * Finds a run's decision points ("When was it decided?"). The run is replayed from many steps with
+ * different seeds, and the outcome was decided where its probability jumps.
+ *
+ * This is done twice. Replaying all later commands shows what randomness decided. Omitting later
+ * faults and maintenance shows what they decided.
  */
 
 import {
@@ -22,22 +24,25 @@ import {
 import { createPrng } from '#base/prng.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
 
-/** Replays of a run, if nothing else is said; and the most that can be asked for. */
+/** Default and maximum number of replays. */
 export const REPLAYS = 300;
 export const REPLAYS_MAX = 10_000;
 
 /**
- * How often the run is played again from one instant, at most: as often as all replays allow. What nobody does decides
- * little by chance, so fewer show it.
+ * Maximum replays per step, budget permitting. Without interventions randomness matters less, so
+ * fewer are enough.
  */
 const EACH: Readonly<Record<Line, number>> = { recorded: 24, untouched: 8 };
-/** Instants from which the recorded line begins, and interventions around which the untouched one does. */
+/**
+ * Number of initial steps sampled for the recorded curve, and of interventions sampled for the
+ * untouched one.
+ */
 const PLACES = 10;
 const INTERVENTIONS = 5;
-/** The part of the replays that the untouched line may have. */
+/** Fraction of the replay budget for the untouched curve. */
 const UNTOUCHED_SHARE = 0.35;
 
-/** How likely the outcome was from an instant (virtual µs). */
+/** The outcome's frequency in replays from a given time (virtual µs). */
 export interface CurvePoint {
   readonly at: number;
   readonly yes: number;
@@ -49,34 +54,34 @@ export interface Curve {
   readonly points: readonly CurvePoint[];
 }
 
-/** Where the outcome became likely at once. */
+/** A jump in the outcome's probability. */
 export interface DecisiveStep {
   readonly line: Line;
-  /** The last instant before it, and the one that did it, virtual µs. */
+  /** Times of the last step before the jump and of the step that caused it, in virtual µs. */
   readonly before: number;
   readonly at: number;
-  /** How likely it was before and after, 0 to 1. */
+  /** Probability before and after, from 0 to 1. */
   readonly from: number;
   readonly to: number;
-  /** What was done to the cluster between the two. */
+  /** Interventions between the two times. */
   readonly interventions: readonly TimedCommand[];
 }
 
 export interface DecisionPoint {
   readonly type: 'decided';
-  /** When the outcome was there, virtual µs. */
+  /** When the outcome occurred, in virtual µs. */
   readonly outcomeAt: number;
-  /** `recorded` first; `untouched` only where something was done. */
+  /** `recorded` comes first. `untouched` is present only if there were interventions. */
   readonly curves: readonly Curve[];
-  /** The steepest first, one of each line at most. */
+  /** Steepest first, with at most one per curve. */
   readonly steps: readonly DecisiveStep[];
   readonly replays: number;
 }
 
-/** `absent`: played again, the run does not come to that outcome. */
+/** The analysis result. `absent` means that replaying the run does not produce the outcome. */
 export type Answer = DecisionPoint | { readonly type: 'absent' };
 
-/** Replays done, and how many there will be at most. */
+/** Replays completed, out of the maximum. */
 export interface Progress {
   readonly done: number;
   readonly of: number;
@@ -85,15 +90,15 @@ export interface Progress {
 export interface Question {
   readonly run: PlayedRun;
   readonly outcome: TargetOutcome;
-  /** Of the luck that replays have; the same gives the same answer. */
+  /** Seeds the replays. The same seed gives the same result. */
   readonly seed: number;
-  /** Replays at most. */
+  /** Maximum number of replays. */
   readonly most: number;
 }
 
 type FoundLine = readonly [Line, readonly Point[]];
 
-/** Finds out; gives way after each replay. */
+/** Runs the analysis, yielding progress after each replay. */
 export function* decide({ run, outcome, seed, most }: Question): Generator<Progress, Answer, void> {
   const course = courseOf(run, outcome);
   if (course === undefined) return { type: 'absent' };
@@ -111,7 +116,7 @@ export function* decide({ run, outcome, seed, most }: Question): Generator<Progr
     first: readonly number[],
     share: number,
   ): Generator<Progress, readonly Point[], void> {
-    // Each step in the search for the steepest place halves a stretch between two of the first instants.
+    // Each bisection halves an interval between two of the initial steps.
     const places = first.length + Math.ceil(Math.log2((end + 1) / first.length + 1));
     const each = Math.max(1, Math.min(EACH[line], Math.floor(share / places)));
     const asked = sampleCurve({ first, end, each, most: share });
@@ -147,7 +152,10 @@ export function* decide({ run, outcome, seed, most }: Question): Generator<Progr
   };
 }
 
-/** Numbers of the instants just before interventions and with them; of many interventions only some. */
+/**
+ * Returns the indexes of the steps at and just before each intervention, sampling if there are
+ * many.
+ */
 function around(
   interventions: readonly TimedCommand[],
   instants: readonly number[],
@@ -163,7 +171,7 @@ function around(
   });
 }
 
-/** Where the lines rise at once. Where both do, the steeper one says it. */
+/** Returns the sharp rises of the curves. Where they overlap, only the steeper one is kept. */
 function stepsOf(
   found: readonly FoundLine[],
   instants: readonly number[],
@@ -187,7 +195,7 @@ function stepsOf(
       },
     ];
   });
-  // Of two that are as steep the one is first that is known more exactly.
+  // Break ties in favor of the narrower interval.
   const sorted = steps.toSorted(
     (a, b) => b.to - b.from - (a.to - a.from) || a.at - a.before - (b.at - b.before),
   );
@@ -196,7 +204,10 @@ function stepsOf(
   );
 }
 
-/** Finds out at one go. @param told after each replay */
+/**
+ * Runs the analysis to completion.
+ * @param told called after each replay
+ */
 export function decideAll(question: Question, told?: (progress: Progress) => void): Answer {
   const steps = decide(question);
   for (let next = steps.next(); ; next = steps.next()) {

@@ -39,7 +39,7 @@ it.each([
   'etcdctl --endpoints 127.0.0.1:2379 defrag',
   'etcdctl member remove 8211f1d0f64f3269',
   'etcdctl move-leader 8211f1d0f64f3269',
-])('%s breaks or maintains something', (line) => {
+])('%s is an intervention', (line) => {
   expect(isIntervention(commandOf(line), defaultRunOptions())).toBe(true);
 });
 
@@ -53,6 +53,6 @@ it.each([
   'etcdctl get a',
   'etcdctl member list',
   'curl http://127.0.0.1:2379/version',
-])('%s does not', (line) => {
+])('%s is not an intervention', (line) => {
   expect(isIntervention(commandOf(line), defaultRunOptions())).toBe(false);
 });

@@ -1,6 +1,7 @@
 /**
- * What somebody did to a cluster, apart from its clients' ordinary requests: faults, and maintenance, which etcd
- * carries out for whoever asks. What mends, starts or reads is none: without it a run would only stop sooner.
+ * Identifies interventions: faults and maintenance, as opposed to ordinary client requests.
+ * Commands that heal, start or read do not count, since omitting them would only stall the run
+ * sooner.
  */
 
 import type { RunOptions } from '#sim/run/options.ts';
@@ -9,7 +10,7 @@ import type { TimedCommand } from '#sim/run/spec.ts';
 type Command = TimedCommand['command'];
 type Range = RunOptions['walLatency'];
 
-/** Commands of etcdctl that change the cluster or its history, and no single key. */
+/** etcdctl commands that change the cluster or its history rather than individual keys. */
 const MAINTENANCE: ReadonlySet<string> = new Set([
   'compaction',
   'compact',
@@ -18,7 +19,7 @@ const MAINTENANCE: ReadonlySet<string> = new Set([
   'member',
   'downgrade',
 ]);
-/** Commands of etcdctl among whose words those above may stand for something else. */
+/** etcdctl commands whose arguments may contain the words above with a different meaning. */
 const ORDINARY: ReadonlySet<string> = new Set(
   'get put del txn watch lease lock elect endpoint alarm snapshot auth user role check make-mirror version help'.split(
     ' ',

@@ -1,6 +1,6 @@
 /**
- * What came of a run, as one can ask when it was decided; and who watches whether it comes of another course of the
- * same run too.
+ * An outcome whose decision point can be searched for. `OutcomeWatch` detects whether it recurs in
+ * a replay.
  */
 
 import type { LogAnswer } from '#etcd/server/contract/inspection.ts';
@@ -12,36 +12,36 @@ import { isRunning, type SimListener } from '#sim/state/sim-state.ts';
 import type { StepBatch, Simulator } from '#sim/simulator/simulator.ts';
 
 export type TargetOutcome =
-  /** A guarantee fell. */
+  /** A guarantee was violated. */
   | { readonly type: 'guarantee'; readonly property: Property }
-  /** The complete checks find a guarantee broken, as they did in the run at a virtual time (µs). */
+  /** The complete checks find a violation, as they did in the original run at `at` (virtual µs). */
   | {
       readonly type: 'checked';
       readonly property: Property;
       readonly at: number;
       readonly createChecks: () => CompleteChecks;
     }
-  /** Of all who led in this term or a later one, the member was the first. */
+  /** The member was the first leader in this or any later term. */
   | { readonly type: 'leader'; readonly member: string; readonly term: number }
-  /** What was committed at the index is this entry, or another one. */
+  /** The entry was committed at its index (`kept`), or a different one was (`lost`). */
   | {
       readonly type: 'entry';
       readonly index: number;
       readonly term: number;
       readonly fate: 'kept' | 'lost';
     }
-  /** A client's program ended with an error. */
+  /** A client program exited with an error. */
   | { readonly type: 'failed'; readonly process: string }
-  /** A call of a program that goes on ended with an error. */
+  /** One call of a long-running program failed. */
   | { readonly type: 'refused'; readonly client: string; readonly call: number }
-  /** Something holds at the end of the run. Moments are never the end. */
+  /** A condition holds at the end of the run. Momentary conditions never do. */
   | { readonly type: 'condition'; readonly condition: ConditionSetup['predicate'] };
 
 export type EtcdHost = ReturnType<typeof createEtcdHost>;
 
 /**
- * The complete checks over one course of a run (complete-checks.ts). They are handed in, since the page has no use for
- * their weight.
+ * The complete checks for one replay (complete-checks.ts). They are injected to keep them out of
+ * the page's bundle.
  */
 export interface CompleteChecks {
   readonly listener: Pick<SimListener, 'call' | 'member'>;
@@ -59,21 +59,22 @@ const isAboutChecks = (asked: Predicate): boolean =>
     (isAboutChecks(asked.left) || isAboutChecks(asked.right)));
 
 /**
- * Whether guarantees are watched for it: then what came before counts, and the run has to be heard from its beginning.
+ * Returns whether the outcome depends on the guarantee checkers, which must observe the run from
+ * its start.
  */
 export const hasChecks = (outcome: TargetOutcome): boolean =>
   outcome.type === 'guarantee' ||
   outcome.type === 'checked' ||
   (outcome.type === 'condition' && isAboutChecks(outcome.condition));
 
-/** Mutable; one for each course of a run. */
+/** Detects the outcome in one replay. */
 export class OutcomeWatch {
   readonly #outcome: TargetOutcome;
   readonly #checks: LiveChecks | undefined;
   readonly #complete: CompleteChecks | undefined;
   readonly #condition: Condition | undefined;
   #sim: Simulator | undefined;
-  /** How the call ended that is asked about. */
+  /** Whether the target call failed, once it has ended. */
   #refused: boolean | undefined;
 
   constructor(outcome: TargetOutcome, profile: string) {
@@ -92,7 +93,7 @@ export class OutcomeWatch {
       });
   }
 
-  /** What the world must tell. */
+  /** The listener to pass to the simulator. */
   get listener(): Pick<SimListener, 'call' | 'member'> {
     const outcome = this.#outcome;
     if (outcome.type !== 'refused') return (this.#complete ?? this.#checks)?.listener ?? {};
@@ -106,12 +107,12 @@ export class OutcomeWatch {
     };
   }
 
-  /** The course begins. */
+  /** Called when the replay starts. */
   attach(sim: Simulator, host: EtcdHost): void {
     this.#complete?.attach(sim, host);
   }
 
-  /** An instant of the recorded run was played, whose outcome is known. */
+  /** Observes a step of the recorded run, whose outcome is already known. */
   pass(sim: Simulator, instant: StepBatch): void {
     const { work } = instant;
     this.#complete?.look(sim, instant);
@@ -124,7 +125,10 @@ export class OutcomeWatch {
     }
   }
 
-  /** An instant was played. @returns whether it came out so; undefined while that is open */
+  /**
+   * Observes a step.
+   * @returns whether the outcome occurred, or undefined if it is still undetermined
+   */
   look(sim: Simulator, host: EtcdHost, instant: StepBatch): boolean | undefined {
     this.pass(sim, instant);
     const outcome = this.#outcome;
@@ -153,7 +157,9 @@ export class OutcomeWatch {
     }
   }
 
-  /** Whether it came out so, of a course that was played to its end while that was open. */
+  /**
+   * Returns whether the outcome occurred in a replay that ended while it was still undetermined.
+   */
   endsSo(sim: Simulator, host: EtcdHost): boolean {
     const outcome = this.#outcome;
     if (outcome.type !== 'checked') return this.holds(sim, host);
@@ -164,7 +170,7 @@ export class OutcomeWatch {
     );
   }
 
-  /** Whether a condition holds now; false for any other outcome. */
+  /** Returns whether a condition outcome holds now. Always false for other outcomes. */
   holds(sim: Simulator, host: EtcdHost): boolean {
     const condition = this.#condition;
     if (condition === undefined) return false;
@@ -195,7 +201,7 @@ function firstLeader(
   return first === undefined ? undefined : first.name === member;
 }
 
-/** Term of the entry that is committed at an index; undefined while there is none. */
+/** Returns the term of the entry committed at an index, or undefined if there is none yet. */
 function committedTerm(sim: Simulator, host: EtcdHost, index: number): number | undefined {
   for (const slot of sim.core.slots) {
     if (!isRunning(slot) || (slot.status?.commit ?? 0) < index) continue;
@@ -205,10 +211,10 @@ function committedTerm(sim: Simulator, host: EtcdHost, index: number): number | 
   return undefined;
 }
 
-/** Term of the entry that a running member has at an index; undefined if its log has none there. */
+/** Returns the term of a running member's entry at an index, or undefined if its log has none. */
 export function termAt(host: EtcdHost, actor: number, index: number): number | undefined {
   const log = host.inspect(actor, { type: 'log', from: index, to: index }) as unknown as
     | LogAnswer
-    | undefined; // what the question is answered with
+    | undefined; // A `log` inspection returns this type.
   return log?.cells[0]?.term;
 }

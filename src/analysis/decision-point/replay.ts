@@ -1,4 +1,4 @@
-/** Plays a run again: as it was recorded up to an instant, and from there on with other luck. */
+/** Replays a run as recorded up to a given step, then continues with a different seed. */
 
 import { LiveChecks } from '#analysis/checker/live/all.ts';
 import type { Property } from '#analysis/checker/report/violation.ts';
@@ -19,36 +19,38 @@ import { restoreCheckpoint, takeCheckpoint, type Checkpoint } from '#sim/simulat
 import { Simulator, type SimSetup } from '#sim/simulator/simulator.ts';
 import { forEachRecord } from '#etcd/trace/event.ts';
 
-/** A run that was played. */
+/** A recorded run. */
 export interface PlayedRun {
   readonly spec: RunSpec;
   readonly programs: SimSetup['programs'];
-  /** Where replays begin; undefined: at the beginning of the run. */
+  /** The checkpoint that replays start from, or undefined for the start of the run. */
   readonly base: Checkpoint | undefined;
-  /** Nothing later is looked at, virtual µs. */
+  /** End of the analyzed period, in virtual µs. */
   readonly until: number;
 }
 
 /** The run up to its outcome. */
 export interface BaselineRun {
   /**
-   * Times of its instants from the first that can be asked about, up to the last that the outcome may turn on. Virtual
-   * µs.
+   * Step times in virtual µs, from the first step worth analyzing to the last that can affect the
+   * outcome.
    */
   readonly instants: readonly number[];
-  /** When the outcome was there, virtual µs. */
+  /** When the outcome occurred, in virtual µs. */
   readonly outcomeAt: number;
-  /** What was done by then. */
+  /** The commands issued up to then. */
   readonly commands: readonly TimedCommand[];
 }
 
-/** `recorded`: all that was done after the instant is done again. `untouched`: without faults and maintenance. */
+/**
+ * Replay mode. `recorded` repeats all later commands, and `untouched` omits faults and maintenance.
+ */
 export type Line = 'recorded' | 'untouched';
 
-/** How much longer than the run itself another course may take, in election timeouts. */
+/** How much longer than the original run a replay may take, in election timeouts. */
 const LONGER = 3;
 
-/** A world where replays of the run begin, and its members. */
+/** Creates a simulator and member host at the starting point for replays. */
 export function beginCourse(
   { spec, programs, base }: PlayedRun,
   watch: Pick<OutcomeWatch, 'listener'> & Partial<Pick<OutcomeWatch, 'attach'>>,
@@ -60,7 +62,7 @@ export function beginCourse(
   return { host, sim };
 }
 
-/** Plays the run as it was, up to its outcome; undefined if that does not come. */
+/** Replays the run unchanged up to its outcome. Returns undefined if the outcome does not occur. */
 export function courseOf(run: PlayedRun, outcome: TargetOutcome): BaselineRun | undefined {
   const watch = new OutcomeWatch(outcome, run.spec.options.profile);
   const { sim, host } = beginCourse(run, watch);
@@ -68,7 +70,7 @@ export function courseOf(run: PlayedRun, outcome: TargetOutcome): BaselineRun | 
   const commandsTo = (at: number): readonly TimedCommand[] =>
     run.spec.commands.filter((command) => command.at <= at);
   let begun = outcome.type !== 'entry';
-  // A condition is there from when on it holds to the end.
+  // A condition counts from the step after which it holds until the end.
   let since: number | undefined;
   for (
     let next = sim.nextStepAt();
@@ -77,7 +79,7 @@ export function courseOf(run: PlayedRun, outcome: TargetOutcome): BaselineRun | 
   ) {
     const instant = runNextStep(sim, host);
     if (instant === undefined) break;
-    // Before an entry was written there is nothing that could be lost.
+    // An entry cannot be lost before it is written.
     begun ||=
       outcome.type === 'entry' &&
       sim.core.slots.some(({ actor }) => termAt(host, actor, outcome.index) === outcome.term);
@@ -92,7 +94,8 @@ export function courseOf(run: PlayedRun, outcome: TargetOutcome): BaselineRun | 
   if (outcome.type === 'checked') since = instants.filter((at) => at <= outcome.at).length;
   if (since === undefined) return undefined;
   const commands = commandsTo(run.until);
-  // A condition may go on holding only because of a later fault: a member stays dead since its disk was wiped.
+  // A condition may keep holding only because of a later fault, such as a dead member's disk being
+  // wiped.
   const last =
     outcome.type === 'condition'
       ? commands.findLast(({ command }) => isIntervention(command, run.spec.options))
@@ -101,7 +104,10 @@ export function courseOf(run: PlayedRun, outcome: TargetOutcome): BaselineRun | 
   return { instants: instants.slice(0, count), outcomeAt: instants[since - 1] ?? 0, commands };
 }
 
-/** The first guarantee that falls in a run, or a certain one if it does; undefined if none does. */
+/**
+ * Returns the first property violated in a run, optionally limited to one property, or undefined if
+ * there is none.
+ */
 export function fallenIn(run: PlayedRun, property?: string): Property | undefined {
   const seen: { sim?: Simulator } = {};
   const checks = new LiveChecks(() => seen.sim, run.spec.options.profile, {
@@ -133,8 +139,8 @@ export interface Replay {
 }
 
 /**
- * Plays the run on from an instant with the luck of one seed after another.
- * @returns whether the outcome came again with a seed
+ * Prepares replays from the given time.
+ * @returns a function that replays with a seed and reports whether the outcome recurred
  */
 export function replaysFrom(
   { run, course, outcome, line }: Replay,
@@ -160,7 +166,7 @@ interface PropertyStatus {
   readonly watch: OutcomeWatch;
 }
 
-/** Takes another course from where the run stands. */
+/** Continues the run from its current state with a different seed. */
 function playOn(
   { run, course, outcome, line }: Replay,
   { sim, host, watch }: PropertyStatus,
@@ -169,7 +175,7 @@ function playOn(
   const { spec } = run;
   const next = (): number => sim.nextStepAt() ?? Infinity;
   const { slots } = sim.core;
-  // A message that was sent later is another one in another course.
+  // Messages sent after this point have different identities in the replay.
   const isThere = ({ command }: TimedCommand): boolean =>
     command.type !== 'message' ||
     slots.some(({ actor, nextEvent }) => isEventBefore(command.event, actor, nextEvent));
@@ -198,7 +204,7 @@ function playOn(
 const isEventBefore = (event: number, actor: number, next: number): boolean =>
   event >= eventId(actor, 0) && event < eventId(actor, next);
 
-/** What the run itself wrote into its trace after one instant and up to another (virtual µs). */
+/** Returns the original run's trace records after one time and up to another (virtual µs). */
 export function recordsBetween(
   run: PlayedRun,
   after: number,

@@ -1,4 +1,4 @@
-/** What single lines of small logs, written here, come to. */
+/** Tests for incident analysis using small handwritten logs. */
 import { describe, expect, it } from 'vitest';
 
 import { LOG_BYTES_MAX } from '#base/files/problem.ts';
@@ -9,7 +9,7 @@ import { utf8 } from '#base/bytes.ts';
 
 const [A, B, C] = ['a1', 'b2', 'c3'];
 
-/** Lines of 3.6's console form: seconds of one minute, and what was said then. */
+/** Builds a log in 3.6's console format from pairs of seconds and messages. */
 const log = (name: string, ...lines: readonly (readonly [number, string])[]) => ({
   name: `${name}.log`,
   bytes: utf8(
@@ -31,8 +31,8 @@ const told = (...logs: readonly ReturnType<typeof log>[]): readonly string[] =>
 const lost = (id: string, error: string): string =>
   `peer became inactive (message send to peer failed)\t{"peer-id": "${id}", "error": "failed to read (${error})"}`;
 
-describe('logs of a cluster', () => {
-  it('tell no life before the first one, whose lines have whole seconds in a journal', () => {
+describe('analyzeIncident', () => {
+  it('reports no extra start when journal timestamps have only whole seconds', () => {
     const lines = [
       "[WARNING] Deprecated '--logger=capnslog' flag is set",
       '2024-05-06 07:08:01.726296 I | etcdmain: etcd Version: 3.4.23',
@@ -45,7 +45,7 @@ describe('logs of a cluster', () => {
     }
   });
 
-  it('written anew by jq lead to the lines with the messages', () => {
+  it('points to the message lines in logs reformatted by jq', () => {
     const entry = {
       level: 'info',
       ts: '2024-05-06T07:08:09.101Z',
@@ -59,7 +59,7 @@ describe('logs of a cluster', () => {
     ]);
   });
 
-  it('tell a kill where the others saw a connection break and the log ends without a word', () => {
+  it('reports a kill when peers see a connection break and the log ends abruptly', () => {
     const first = log(
       'first',
       [1, named('first', A)],
@@ -75,7 +75,7 @@ describe('logs of a cluster', () => {
     expect(told(first, second)).toEqual(['02.000Z leader first term 5', '20.000Z kill first']);
   });
 
-  it('only suggest it where there is no log of that member', () => {
+  it("only suggests a kill when that member's log is missing", () => {
     const second = log(
       'second',
       [1, named('second', B)],
@@ -85,7 +85,7 @@ describe('logs of a cluster', () => {
     expect(told(second)).toEqual([`02.000Z leader ${A} term 5`, `20.000Z ? kill ${A}`]);
   });
 
-  it('tell a crash from a stop in order, with the lines of both the cause and the election', () => {
+  it('distinguishes a crash from a clean stop, citing both the cause and the election', () => {
     const first = log(
       'first',
       [1, named('first', A)],
@@ -106,7 +106,7 @@ describe('logs of a cluster', () => {
     });
   });
 
-  it('keep lost elections apart that had a leader between them', () => {
+  it('keeps failed elections separate when there was a leader in between', () => {
     const [asks, follows] = [
       `${A} is starting a new election at term 5`,
       `raft.node: ${A} elected leader ${B} at term 5`,
@@ -118,7 +118,7 @@ describe('logs of a cluster', () => {
     ).toEqual([2, 1]);
   });
 
-  it('tell a frozen leader from one whose disk is slow', () => {
+  it('distinguishes a frozen leader from one with a slow disk', () => {
     const late = `leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk\t{"to": "${B}", "exceeded-duration": "4.8s"}`;
     const leader = [1, named('first', A)] as const;
     expect(told(log('first', leader, [9, late]))).toEqual([
@@ -130,7 +130,7 @@ describe('logs of a cluster', () => {
     ]);
   });
 
-  it('tell changes of the membership once, and not those that a member applies again as it starts', () => {
+  it('reports membership changes once and ignores those replayed on startup', () => {
     const configuration = (id: string, ids: readonly string[]): string =>
       `${id} switched to configuration voters=(${ids.map((one) => parseInt(one, 16)).join(' ')})`;
     const first = log(
@@ -160,7 +160,7 @@ describe('logs of a cluster', () => {
     expect(told(third)).toEqual(['09.000Z start third']);
   });
 
-  it('are refused where they are none, with what they are', () => {
+  it('rejects files that are not etcd logs and identifies their kind', () => {
     const problem = (text: string): unknown => {
       const steps = analyzeIncident([{ name: 'x', bytes: utf8(text) }], 2024);
       let step = steps.next();
@@ -183,7 +183,7 @@ describe('logs of a cluster', () => {
     expect(problem('<!DOCTYPE html><html></html>')).toEqual({ type: 'no-log', kind: 'page' });
   });
 
-  it('are read in steps, so that somebody can see how far it is and stop', () => {
+  it('reads incrementally so that the caller can show progress and cancel', () => {
     const line = `${JSON.stringify({ level: 'info', ts: '2024-05-06T07:08:09Z', caller: 'mvcc/index.go:1', msg: 'compact tree index' })}\n`;
     const bytes = utf8(line.repeat(Math.ceil(3_000_000 / line.length)));
     const steps = analyzeIncident([{ name: 'a.log', bytes }], 2024);
@@ -196,8 +196,8 @@ describe('logs of a cluster', () => {
   });
 });
 
-describe('the lane of a member', () => {
-  it('is what happened to it, whatever it takes itself for meanwhile', () => {
+describe("a member's lane", () => {
+  it('shows a fault in place of the roles that the member logs during it', () => {
     const asks = (term: number): string => `${B} is starting a new election at term ${term}`;
     const first = log(
       'first',

@@ -1,4 +1,4 @@
-/** Logs → what happened. Each step knows what the ones before it have found. */
+/** Reconstructs an incident from logs. Each analysis pass builds on the earlier ones. */
 
 import { findAlarms, findChanges, firstMembers } from '#analysis/incident/changes.ts';
 import { findSuccessions } from '#analysis/incident/causes.ts';
@@ -19,7 +19,7 @@ import { eventOf, LogRecord } from '#analysis/incident/record.ts';
 import { findStalls } from '#analysis/incident/stalls.ts';
 import { findVanished } from '#analysis/incident/unreachable.ts';
 
-/** Milliseconds: etcd's default. */
+/** etcd's default, in milliseconds. */
 const ELECTION_TIMEOUT = 1000;
 
 export type ToldIncident =
@@ -27,8 +27,8 @@ export type ToldIncident =
   | Extract<ReadLogs, { readonly type: 'error' }>;
 
 /**
- * Reads files of logs, of one member or all, and tells what happened. Each step says how far it is; whoever has enough
- * stops asking for the next one.
+ * Reads the logs of one or more members and reconstructs the incident. Yields progress; stop
+ * iterating to cancel.
  */
 export function* analyzeIncident(
   given: readonly GivenLog[],

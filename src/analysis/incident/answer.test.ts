@@ -1,4 +1,4 @@
-/** What the page gets of logs that are brought to it. */
+/** Tests for the result that the page receives for imported logs. */
 import { describe, expect, it } from 'vitest';
 
 import { answerLogs, type IncidentAnswer } from '#analysis/incident/answer.ts';
@@ -22,8 +22,8 @@ function answer(given: readonly GivenLog[]): IncidentAnswer {
   return step.value;
 }
 
-describe('logs that are brought', () => {
-  it('give each event with the lines that say so', () => {
+describe('imported logs', () => {
+  it('yield events with their supporting lines', () => {
     const told = answer([LOG]);
     const ref = told.type === 'told' ? told.incident.events[0]?.lines[0] : undefined;
     expect(ref).toEqual({ file: 0, line: 2 });
@@ -34,7 +34,7 @@ describe('logs that are brought', () => {
     });
   });
 
-  it('are read without the files beside them that are none', () => {
+  it('are analyzed while skipping files that are not logs', () => {
     expect(answer([NOTES, LOG])).toMatchObject({
       type: 'told',
       passedOver: ['notes.txt'],

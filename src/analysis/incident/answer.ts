@@ -1,4 +1,4 @@
-/** What comes of logs that somebody brings to the page. */
+/** The result of analyzing logs imported into the page. */
 
 import type { Incident } from '#analysis/incident/incident.ts';
 import { quoteLines, type Quotes } from '#analysis/incident/log/quote-lines.ts';
@@ -10,14 +10,15 @@ export type IncidentAnswer =
       readonly type: 'told';
       readonly incident: Incident;
       readonly quotes: Quotes;
-      /** Files that are no logs of etcd, beside those that are. */
+      /** Files that were skipped because they are not etcd logs. */
       readonly passedOver: readonly string[];
     }
   | { readonly type: 'error'; readonly file: string; readonly problem: LogProblem };
 
 /**
- * Tells what happened with the lines that say so. Among several files those that are no logs are passed over.
- * @param year of times that have none
+ * Analyzes logs and quotes the supporting lines. If there are several files, those that are not
+ * logs are skipped.
+ * @param year the year to assume for timestamps without one
  */
 export function* answerLogs(
   given: readonly GivenLog[],

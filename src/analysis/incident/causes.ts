@@ -1,4 +1,4 @@
-/** Why one leader was followed by another: the likely chain, from what happened to the first. */
+/** Infers the likely cause of each leader change from what happened to the previous leader. */
 
 import type { ElectionCause, IncidentEvent, Succession } from '#analysis/incident/incident.ts';
 import type { Leadership } from '#analysis/incident/leaders.ts';
@@ -38,7 +38,8 @@ function causeOf(
   const timeout = record.electionTimeout;
   const { leader } = before;
   const own = within(events, before.at, leadership.at).filter(({ member }) => member === leader);
-  // Raft's lines of 3.4 have whole seconds: a hand-over may seem to come before the signal that caused it.
+  // Raft's log lines in 3.4 have whole-second timestamps, so a transfer may appear to precede the
+  // signal that caused it.
   const latest = leadership.signs[0]?.to ?? leadership.at;
   const stop = within(events, before.at, latest).findLast(
     ({ what, member }) => what === 'stop' && member === leader,
@@ -52,7 +53,7 @@ function causeOf(
   const alone = within(record.all('no-quorum'), before.at, leadership.at).find(
     ({ member }) => member === leader,
   );
-  // How a process ended after it had stepped down is not why it did.
+  // An exit after the leader stepped down cannot be the cause.
   const isLeading = ({ at }: IncidentEvent): boolean => at <= (alone?.to ?? Infinity);
   if (stop !== undefined && isLeading(stop))
     return because(
@@ -87,7 +88,10 @@ function causeOf(
   return { cause: { type: 'silent', leader }, isSuggested: true, lines: [] };
 }
 
-/** Whether the logs have the election itself, and not only who led when a member came to the cluster. */
+/**
+ * Returns whether the logs contain the election itself, rather than only the leader that a joining
+ * member found.
+ */
 const isElection = (record: LogRecord, { leader, term, signs }: Leadership): boolean =>
   signs.some(({ told }) => told.type === 'role') ||
   record.all('vote-given').some(({ about, told }) => about === leader && told.term === term);

@@ -1,16 +1,18 @@
 /**
- * What the cluster agreed on: changes of the membership, and alarms. Every member logs it when it applies it, some of
- * them much later.
+ * Finds replicated events: membership changes and alarms. Each member logs them when it applies
+ * them, sometimes much later.
  */
 
 import type { IncidentEvent } from '#analysis/incident/incident.ts';
 import type { LogObservation } from '#analysis/incident/log/members.ts';
 import { eventOf, within, type LogRecord } from '#analysis/incident/record.ts';
 
-/** Members of a configuration → whether each is a learner. */
+/** Maps each member of a configuration to whether it is a learner. */
 type Configuration = ReadonlyMap<string, boolean>;
 
-/** What one log tells of a change, under a name that all logs share: ids are never used again. */
+/**
+ * A change as seen in one log. The key is the same across logs because member IDs are never reused.
+ */
 interface Change {
   readonly key: string;
   readonly what: 'member-add' | 'member-remove' | 'member-promote';
@@ -40,14 +42,17 @@ function* differences(
   for (const id of before.keys()) if (!after.has(id)) yield change('member-remove', id);
 }
 
-/** A process that starts applies its log again: what it tells before it has published itself is old. */
+/**
+ * Yields the changes in a member's log. A starting process reapplies its log, so changes logged
+ * before it publishes itself are old.
+ */
 function* changesOf(record: LogRecord, member: string): Generator<Change> {
   const { nameOf } = record.speakers;
   const own = record.own(member);
   const settled = own.find(
     ({ told }) => told.type === 'boot' || told.type === 'start' || told.type === 'ready',
   );
-  // A log that begins in the middle of a start has the end of it.
+  // A log that opens midway through startup contains only the `ready` line.
   let isNews = settled?.told.type !== 'ready';
   let last: Configuration | undefined;
   for (const sign of own) {
@@ -103,7 +108,7 @@ export function findChanges(record: LogRecord): readonly IncidentEvent[] {
   });
 }
 
-/** The first alarm of a kind in one log is the first one in every log. */
+/** Finds alarms, matching the nth alarm of a kind in one log with the nth in every other log. */
 export function findAlarms(record: LogRecord): readonly IncidentEvent[] {
   const byKey = new Map<string, LogObservation[]>();
   const counts = new Map<string, number>();
@@ -113,7 +118,8 @@ export function findAlarms(record: LogRecord): readonly IncidentEvent[] {
     const own = `${sign.member} ${sign.about} ${alarm} ${state}`;
     const count = (counts.get(own) ?? 0) + 1;
     counts.set(own, count);
-    // Where lines do not say whose they are, a new alarm is one that comes after the last was disarmed.
+    // When lines cannot be attributed to a member, an alarm is new only if the previous one was
+    // disarmed.
     const before = newest.get(`${sign.about} ${alarm}`);
     const key =
       sign.isGuess && before?.state === state
@@ -130,18 +136,18 @@ export function findAlarms(record: LogRecord): readonly IncidentEvent[] {
   });
 }
 
-/** Members of the cluster as the logs begin. */
+/** Returns the cluster's members at the start of the logs. */
 export function firstMembers(
   record: LogRecord,
   changes: readonly IncidentEvent[],
 ): readonly string[] {
-  // One that is replaced is removed first, and added under the same name.
+  // A replaced member is removed first, then added under the same name.
   const inOrder = changes.toSorted((a, b) => a.at - b.at);
   const forced = record.all('start').filter(({ told }) => told.isForced === true);
   return record.speakers.members.filter((member) => {
     const first = inOrder.find((change) => change.member === member);
     if (first?.what !== 'member-add') return true;
-    // Or it was dropped by `--force-new-cluster`.
+    // It may also have been dropped by `--force-new-cluster`.
     const known = record.signs.find((sign) => sign.member === member || sign.about === member);
     return within(forced, known?.at ?? Infinity, first.at).length > 0;
   });

@@ -1,5 +1,6 @@
 /**
- * An event as a line of text: `TIME leader etcd-1 term 3`. A question mark stands before what the logs only suggest.
+ * Formats an event as `TIME leader etcd-1 term 3`. A question mark marks events that the logs only
+ * suggest.
  */
 
 import type { IncidentEvent } from '#analysis/incident/incident.ts';

@@ -1,6 +1,6 @@
 /**
- * What is known of an incident, as plain data: a drawing has a lane for each member, spans of roles in it, events at
- * instants, and how sure each of them is.
+ * Plain data describing an incident: a lane of role spans for each member, timestamped events, and
+ * how certain each is.
  */
 
 import type { ClockShift } from '#analysis/incident/log/clocks.ts';
@@ -23,70 +23,73 @@ export type EventKind =
   | 'alarm'
   | 'disk-slow';
 
-/** Times are milliseconds after 1970 in UTC, all by one clock. */
+/** An incident event. Times are Unix milliseconds, aligned to one clock. */
 export interface IncidentEvent {
   readonly what: EventKind;
   readonly member: string;
   readonly at: number;
-  /** It happened between these two; infinite where the logs leave it open. */
+  /** Bounds on the event's time. Infinite where the logs give no bound. */
   readonly from: number;
   readonly to: number;
-  /** The logs suggest it, and something else could look the same. */
+  /** Whether the logs only suggest it and another explanation is possible. */
   readonly isSuggested: boolean;
-  /** Members whose logs tell it. */
+  /** Members whose logs report it. */
   readonly toldBy: readonly string[];
-  /** The lines that it rests on, the first of them. */
+  /** The first few supporting lines. */
   readonly lines: readonly LineRef[];
-  /** Of a leader. */
+  /** For `leader` events. */
   readonly term?: number;
   readonly alarm?: string;
   readonly state?: 'raised' | 'disarmed';
   readonly isLearner?: boolean;
-  /** Of a stop: the process ended with a panic or a fatal error. */
+  /** For `stop` events: whether the process exited with a panic or fatal error. */
   readonly isCrash?: boolean;
-  /** Of a start: with `--force-new-cluster`, which drops all other members. */
+  /** For `start` events: whether it used `--force-new-cluster`, which drops all other members. */
   readonly isForced?: boolean;
-  /** When it was over: of a slow disk. */
+  /** For `disk-slow` events: the end time. */
   readonly until?: number;
 }
 
-/** What a member did for some time. */
+/** A member's role or state over a period. */
 export interface RoleSpan {
   readonly role: Role | 'down' | 'cut' | 'frozen';
   readonly term: number;
   readonly from: number;
   readonly to: number;
-  /** The logs only suggest that it was down, cut off or frozen. */
+  /** Whether the logs only suggest that it was down, partitioned or frozen. */
   readonly isSuggested: boolean;
 }
 
 export interface Lane {
   readonly member: string;
-  /** Whether a log of its own was given. */
+  /** Whether this member's own log was provided. */
   readonly hasLog: boolean;
   readonly spans: readonly RoleSpan[];
 }
 
-/** An attempt to become leader, or several in a row that ended alike. */
+/** An election attempt, or several consecutive ones with the same outcome. */
 export interface Election {
   readonly member: string;
-  /** The term that it was for. */
+  /** The term that the member campaigned for. */
   readonly term: number;
   readonly from: number;
   readonly to: number;
   readonly tries: number;
   /**
-   * `behind`: its log lacks entries that others have; `leader`: others still heard a leader; `taken`: their votes were
-   * given to another; `alone`: nobody answered.
+   * Reasons for losing:
+   * - `behind`: its log lacks entries that others have.
+   * - `leader`: others were still in contact with a leader.
+   * - `taken`: others had already voted for a different candidate.
+   * - `alone`: no member responded.
    */
   readonly outcome: 'won' | 'behind' | 'leader' | 'taken' | 'alone' | 'unknown';
   readonly lines: readonly LineRef[];
 }
 
-/** Why a leader was followed by another: the likely chain. */
+/** The likely cause of a leader change. */
 export type ElectionCause =
   | { readonly type: 'first' }
-  /** Terms begin again: the data were restored from a snapshot, or lost. */
+  /** Terms restarted because the data was restored from a snapshot or lost. */
   | { readonly type: 'anew' }
   | { readonly type: 'forced'; readonly by: string }
   | { readonly type: 'killed'; readonly leader: string }
@@ -96,10 +99,10 @@ export type ElectionCause =
   | { readonly type: 'cut'; readonly leader: string }
   | { readonly type: 'frozen'; readonly leader: string }
   | { readonly type: 'slow-disk'; readonly leader: string }
-  /** Nothing troubled the leader: too many of the others were gone. */
+  /** The leader was healthy, but too many other members were down. */
   | { readonly type: 'no-majority'; readonly leader: string }
   | { readonly type: 'handed-over'; readonly leader: string }
-  /** A member that had been alone came back with a higher term. */
+  /** A previously isolated member returned with a higher term. */
   | { readonly type: 'disturbed'; readonly leader: string; readonly by: string }
   | { readonly type: 'silent'; readonly leader: string };
 
@@ -108,9 +111,9 @@ export interface Succession {
   readonly leader: string;
   readonly at: number;
   readonly cause: ElectionCause;
-  /** The lines that tell the cause and the election. */
+  /** The lines showing the cause and the election. */
   readonly lines: readonly LineRef[];
-  /** Without it the cause is proven. */
+  /** If false, the cause is proven. */
   readonly isSuggested: boolean;
 }
 
@@ -118,14 +121,14 @@ export interface Incident {
   readonly files: readonly FileCount[];
   readonly clocks: readonly ClockShift[];
   readonly lanes: readonly Lane[];
-  /** In order of time. */
+  /** In time order. */
   readonly events: readonly IncidentEvent[];
   readonly elections: readonly Election[];
   readonly successions: readonly Succession[];
-  /** What the members say of themselves; etcd's defaults where they do not. Milliseconds. */
+  /** In milliseconds, as logged by the members, or etcd's default. */
   readonly electionTimeout: number;
   readonly version: string | undefined;
-  /** Members of the cluster as the logs begin. */
+  /** The cluster's members at the start of the logs. */
   readonly initial: readonly string[];
   readonly from: number;
   readonly to: number;

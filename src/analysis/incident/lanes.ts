@@ -1,4 +1,4 @@
-/** What each member did all the time, for a drawing. */
+/** Computes each member's roles over time, for the incident chart. */
 
 import type { IncidentEvent, Lane, RoleSpan } from '#analysis/incident/incident.ts';
 import type { LogRecord } from '#analysis/incident/record.ts';
@@ -34,7 +34,7 @@ function laneOf(
       turns.push({ at: sign.at, role: 'follower', term: sign.told.term });
   }
   for (const event of events) {
-    // Without its log, others tell whom it follows.
+    // Without its own log, infer its role from the other members' logs.
     if (event.what === 'leader' && !record.hasLog(member))
       turns.push({
         at: event.at,
@@ -51,12 +51,12 @@ function laneOf(
   const spans: RoleSpan[] = [];
   let term = 0;
   let own: RoleSpan['role'] = 'follower';
-  // What happened to it hides what it takes itself for meanwhile.
+  // An active fault takes precedence over the role that the member logs.
   let trouble: Turn | undefined;
   for (const [index, turn] of turns.entries()) {
     term = turn.term ?? term;
     if (turn.role === 'back') {
-      // Whoever was down begins anew; whoever was cut off or frozen is what it was.
+      // A restarted member is a follower, while a partitioned or frozen one keeps its role.
       if (trouble?.role === 'down') own = 'follower';
       trouble = undefined;
     } else if (isState(turn.role)) trouble = turn;

@@ -1,20 +1,20 @@
-/** Who led when, and every attempt to. */
+/** Finds leaderships and election attempts. */
 
 import type { Election } from '#analysis/incident/incident.ts';
 import type { LogObservation } from '#analysis/incident/log/members.ts';
 import { firstFrom, LogRecord, within } from '#analysis/incident/record.ts';
 
-/** A leader and its term; Raft has one at most in each. */
+/** A leader and its term. Raft allows at most one per term. */
 export interface Leadership {
   readonly term: number;
   readonly leader: string;
   readonly at: number;
-  /** -Infinity: it led already when the logs begin. */
+  /** -Infinity if it was already leader when the logs start. */
   readonly from: number;
   readonly signs: readonly LogObservation[];
 }
 
-/** The term that a member was in, from whatever it said last. */
+/** Yields each observation with the member's last logged term. */
 function* termsOf(own: readonly LogObservation[]): Generator<readonly [LogObservation, number]> {
   let term = 0;
   for (const sign of own) {
@@ -27,8 +27,8 @@ function* termsOf(own: readonly LogObservation[]): Generator<readonly [LogObserv
 }
 
 /**
- * Starts after which terms are counted anew, as after a restore from a snapshot: a member names a leader that
- * contradicts the one it knew before.
+ * Returns the times of starts that reset the term, such as a restore from a snapshot. They show up
+ * as a member naming a leader that contradicts the one it knew before.
  */
 function startsAnew(record: LogRecord): readonly number[] {
   const starts: number[] = [];
@@ -41,7 +41,7 @@ function startsAnew(record: LogRecord): readonly number[] {
     if (told.type === 'start' && last !== undefined) last.restarted = at;
     if (told.type !== 'leader' && !(told.type === 'role' && told.role === 'leader')) continue;
     const leader = told.type === 'leader' ? about : member;
-    // Nobody who starts leads on in the term that it had.
+    // A restarted member cannot still be leader in its old term.
     const isKept = told.term === last?.term && leader === last.leader && leader !== member;
     if (last?.restarted !== undefined && told.term <= last.term && !isKept) {
       starts.push(last.restarted);
@@ -52,7 +52,7 @@ function startsAnew(record: LogRecord): readonly number[] {
   return starts;
 }
 
-/** One after another. */
+/** Returns all leaderships in chronological order. */
 export function findLeaderships(record: LogRecord): readonly Leadership[] {
   const begins = [-Infinity, ...startsAnew(record)];
   if (begins.length === 1) return byTerms(record);
@@ -66,7 +66,7 @@ export function findLeaderships(record: LogRecord): readonly Leadership[] {
   });
 }
 
-/** In order of their terms. */
+/** Returns leaderships in term order. */
 function byTerms(record: LogRecord): readonly Leadership[] {
   const byTerm = new Map<number, LogObservation[]>();
   const leaders = new Map<number, string>();
@@ -79,7 +79,7 @@ function byTerms(record: LogRecord): readonly Leadership[] {
   for (const sign of record.all('leader')) note(sign.told.term, sign.about, sign);
   const seen = new Set(byTerm.keys());
   const first = record.signs[0]?.at ?? 0;
-  // Whoever lost a leader that no line made one had it since before the logs begin.
+  // If a member lost a leader whose election is not logged, that leadership predates the logs.
   for (const member of record.speakers.members)
     for (const [sign, term] of termsOf(record.own(member)))
       if (sign.told.type === 'leader-lost' && term > 0 && !seen.has(term))
@@ -99,7 +99,7 @@ function byTerms(record: LogRecord): readonly Leadership[] {
     });
 }
 
-/** The leader of the newest term at an instant. */
+/** Returns the latest leadership at a given time. */
 export const leadershipAt = (
   leaderships: readonly Leadership[],
   at: number,
@@ -158,7 +158,10 @@ function* attemptsOf(record: LogRecord, member: string): Generator<Election> {
   yield* close(undefined);
 }
 
-/** All attempts in order of time; those of one member that ended alike, one after another, are one. */
+/**
+ * Returns all election attempts in time order, merging a member's consecutive attempts that ended
+ * the same way.
+ */
 export function findElections(record: LogRecord): readonly Election[] {
   const all: Election[] = [];
   for (const member of record.speakers.members) {

@@ -1,6 +1,7 @@
 /**
- * Members that run and do not reach the others. Who is cut off and who is frozen look alike to the others; a member's
- * own log tells the two apart, since only who runs goes on asking for votes. Without that log it is a guess.
+ * Finds running members that cannot reach the others. Partitioned and frozen members look the same
+ * to their peers. A member's own log distinguishes them, since only a running member keeps
+ * campaigning. Without that log, it is a guess.
  */
 
 import type { IncidentEvent } from '#analysis/incident/incident.ts';
@@ -9,13 +10,13 @@ import { isDown } from '#analysis/incident/process-events.ts';
 import type { LogObservation } from '#analysis/incident/log/members.ts';
 import { eventOf, findFrom, within, type LogRecord } from '#analysis/incident/record.ts';
 
-/** A time in which a member ran without a leader. */
+/** A period in which a member ran without a leader. */
 interface Alone {
   readonly member: string;
-  /** Each attempt to be elected, and the end of its own leadership for want of answers. */
+  /** Its election attempts, and any step-down for lack of a quorum. */
   readonly troubles: readonly LogObservation[];
   readonly from: number;
-  /** Infinity: the log ends before that is over. */
+  /** Infinity if the log ends first. */
   readonly to: number;
 }
 
@@ -44,7 +45,7 @@ function timesAlone(record: LogRecord, member: string): readonly Alone[] {
   return all;
 }
 
-/** Votes asked and given, answered and refused: who takes part in that reaches the other. */
+/** Event types that show a member can reach the peer involved. */
 const TALK: readonly LogObservation['told']['type'][] = [
   'vote-heard',
   'vote-given',
@@ -58,7 +59,8 @@ const talks = ({ told }: LogObservation): boolean =>
   TALK.includes(told.type) && !(told.type === 'leader' && told.peer === '');
 
 /**
- * Those who are alone together: they lost the leader at about one time, and answer each other while neither has one.
+ * Groups leaderless members into partition sides. Members on one side lost the leader at about the
+ * same time and respond to each other while leaderless.
  */
 function sidesOf(record: LogRecord, all: readonly Alone[]): readonly (readonly Alone[])[] {
   const sides: Alone[][] = [];
@@ -76,8 +78,8 @@ function sidesOf(record: LogRecord, all: readonly Alone[]): readonly (readonly A
 }
 
 /**
- * When the connection broke: a follower asks for votes one to two timeouts after the last heartbeat, a leader steps
- * down as long after the last answers.
+ * Estimates when the partition started. A follower campaigns one to two election timeouts after the
+ * last heartbeat, and a leader steps down equally long after the last responses.
  */
 function whenCut(
   record: LogRecord,
@@ -99,8 +101,8 @@ function whenCut(
 }
 
 /**
- * The first sign that a member reaches somebody of the other side again.
- * @param apart all who were cut off at some time
+ * Returns the first evidence that a member can reach the other side again.
+ * @param apart all periods in which members were partitioned
  */
 function contact(
   record: LogRecord,
@@ -119,11 +121,11 @@ function contact(
 
 interface Known {
   readonly leaderships: readonly Leadership[];
-  /** Starts and ends of processes, and when they stood still. */
+  /** Process starts, stops and stalls. */
   readonly events: readonly IncidentEvent[];
 }
 
-/** Whether a member's process is known to stand still at an instant. */
+/** Returns whether a member is known to be frozen at a given time. */
 const isFrozen = (events: readonly IncidentEvent[], member: string, at: number): boolean =>
   events.findLast(
     (event) =>
@@ -133,8 +135,8 @@ const isFrozen = (events: readonly IncidentEvent[], member: string, at: number):
   )?.what === 'freeze';
 
 /**
- * A leader that ran, got no answers, and did not hear of the election of another one: that shows a cut too short for it
- * to ask for votes.
+ * Returns whether a running leader lost its quorum and missed its successor's election. That
+ * indicates a partition too short for it to campaign.
  */
 function isReplacedUnheard(
   record: LogRecord,
@@ -153,7 +155,10 @@ function isReplacedUnheard(
   return !isHeldUp && next !== undefined && next.leader !== member && to - next.at > timeout / 2;
 }
 
-/** Whether the others were there, so that it is the network that was not; and how sure that is. */
+/**
+ * Decides whether the other members were up, which implies a network partition, and how certain
+ * that is.
+ */
 function judge(
   record: LogRecord,
   side: readonly Alone[],
@@ -165,7 +170,8 @@ function judge(
   const to = Math.min(Math.max(...side.map((one) => one.to)), last + timeout);
   const tries = side.flatMap(({ troubles }) => troubles).length;
   const members = new Set(side.map(({ member }) => member));
-  // A majority that needs several attempts has split its votes. Who wins at the second attempt had asked too early.
+  // A majority that needs several attempts had a split vote. A member that wins on its second
+  // attempt merely campaigned too early.
   const hasWon = side.some((one) =>
     leaderships.some(({ leader, at }) => at >= one.from && at <= one.to && leader === one.member),
   );
@@ -183,11 +189,11 @@ function judge(
   if (before === undefined && during === undefined) return 'no';
   if (during !== undefined && others.includes(during.leader) && record.hasLog(during.leader))
     return 'cut';
-  // Who is left of a majority that went has no other side to be cut off from.
+  // If the majority is down, the remaining members are not partitioned from anything.
   return others.length > members.size ? 'suggested' : 'no';
 }
 
-/** Cuts and heals that the logs of those who were cut off tell. */
+/** Finds partitions and heals from the partitioned members' own logs. */
 export function findCuts(record: LogRecord, known: Known): readonly IncidentEvent[] {
   const alone = record.speakers.members
     .flatMap((member) => timesAlone(record, member))
@@ -196,7 +202,7 @@ export function findCuts(record: LogRecord, known: Known): readonly IncidentEven
     .map((side) => ({ side, verdict: judge(record, side, known) }))
     .filter(({ verdict }) => verdict !== 'no');
   const apart = cuts.flatMap(({ side }) => side);
-  // A cut goes on through a restart, and through a leader that is cut off too.
+  // A partition persists across restarts and across a leader that is also partitioned.
   const healed = new Map<string, number>();
   return cuts.flatMap(({ side, verdict }) => {
     const isSuggested = verdict === 'suggested';

@@ -1,18 +1,21 @@
-/** A long incident in parts: a day of faults has more events than a page can draw or a person can read at once. */
+/**
+ * Splits a long incident into parts. A day of faults has more events than the page can draw or a
+ * user can read at once.
+ */
 
 import type { Incident, IncidentEvent } from '#analysis/incident/incident.ts';
 import { isDown } from '#analysis/incident/process-events.ts';
 
 const PART_EVENTS = 200;
 
-/** When each part begins. Within one, terms only rise. */
+/** Returns each part's start time. Terms never decrease within a part. */
 export function partBegins({ events, successions, from }: Incident): readonly number[] {
   const full = events.filter((_, index) => index > 0 && index % PART_EVENTS === 0);
   const anew = successions.filter(({ cause }) => cause.type === 'anew');
   return [...new Set([from, ...[...full, ...anew].map(({ at }) => at).toSorted((a, b) => a - b)])];
 }
 
-/** What happened in one part, by its place among {@link partBegins}. */
+/** Returns one part of an incident, by its index in {@link partBegins}. */
 export function partOf(incident: Incident, part: number): Incident {
   const begins = partBegins(incident);
   const [from, to] = [
@@ -34,14 +37,20 @@ export function partOf(incident: Incident, part: number): Incident {
   };
 }
 
-/** Kinds of events of which a member's last one holds, and those among them that end a fault. */
+/**
+ * Groups of event kinds in which a member's latest event determines its state. `OVER` lists the
+ * kinds that end a fault.
+ */
 const STATES: readonly (readonly IncidentEvent['what'][])[] = [
   ['cut', 'heal'],
   ['kill', 'stop', 'freeze', 'start', 'thaw'],
 ];
 const OVER: ReadonlySet<IncidentEvent['what']> = new Set(['heal', 'start', 'thaw']);
 
-/** Of a cluster that began anew: who ran then, or starts later without being added. */
+/**
+ * Returns the initial members of a recreated cluster: those running at that time, or starting later
+ * without being added.
+ */
 function founders({ lanes, events }: Incident, at: number): readonly string[] {
   return lanes.flatMap(({ member }) => {
     const next = events.find((event) => event.member === member && event.at >= at);
@@ -51,7 +60,7 @@ function founders({ lanes, events }: Incident, at: number): readonly string[] {
   });
 }
 
-/** Who belongs to the cluster at an instant → how it was added, where it does not vote yet. */
+/** Returns the members at a given time, each mapped to its add event if it does not vote yet. */
 function membersAt(
   incident: Incident,
   instant: number,
@@ -79,7 +88,10 @@ function membersAt(
   return members;
 }
 
-/** What happened from an instant on, for a new cluster to play: first its leader and the faults in force. */
+/**
+ * Returns the incident from a given time on, for reproduction in a new cluster. It starts with the
+ * leader and the faults active at that time.
+ */
 export function resumed(incident: Incident, from: number, to: number): Incident {
   const leader = incident.events.findLast(({ what, at }) => what === 'leader' && at <= from);
   const before = incident.events.filter(({ at }) => at < from);
@@ -111,7 +123,7 @@ export function resumed(incident: Incident, from: number, to: number): Incident 
   };
 }
 
-/** One part as it is played. */
+/** Returns one part, prepared for reproduction. */
 export function playedPart(incident: Incident, part: number): Incident {
   const begins = partBegins(incident);
   return resumed(

@@ -1,17 +1,21 @@
-/** Starts, stops and kills: from what a process says itself, and from what the others saw of its connections. */
+/**
+ * Finds starts, stops and kills from each process's own log and from its peers' connection events.
+ */
 
 import type { IncidentEvent } from '#analysis/incident/incident.ts';
 import type { LogObservation } from '#analysis/incident/log/members.ts';
 import { eventOf, findFrom, within, type LogRecord } from '#analysis/incident/record.ts';
 
-/** Milliseconds by which two machines may differ about one instant. */
+/** Allowed clock difference between two machines, in milliseconds. */
 const NEAR = 500;
-/** Who is back so soon did not start anew: a connection broke. */
+/**
+ * A member that reconnects within this many milliseconds did not restart; only a connection broke.
+ */
 const RECONNECT = 1000;
 
-/** A process as its own log has it. */
+/** One process lifetime in a member's own log. */
 interface Run {
-  /** Its first lines; undefined where the log begins later. */
+  /** Its startup lines. Empty if the log starts later. */
   readonly begin: readonly LogObservation[];
   readonly signs: readonly LogObservation[];
 }
@@ -19,7 +23,7 @@ interface Run {
 const isBegin = ({ told }: LogObservation): boolean =>
   told.type === 'boot' || told.type === 'start' || told.type === 'cluster';
 
-/** Cuts a member's own signs where a process begins. */
+/** Splits a member's observations at each process start. */
 function runsOf(own: readonly LogObservation[]): readonly Run[] {
   const runs: { begin: LogObservation[]; signs: LogObservation[] }[] = [];
   let last: { begin: LogObservation[]; signs: LogObservation[] } | undefined;
@@ -35,7 +39,8 @@ function runsOf(own: readonly LogObservation[]): readonly Run[] {
 }
 
 /**
- * What others saw when a process ended: each connection to it tells whether it said goodbye, and there is no other one.
+ * Returns the peers' evidence that a process ended: its connections closed, cleanly or not, and
+ * none remained.
  */
 function seenEnding(
   record: LogRecord,
@@ -48,7 +53,7 @@ function seenEnding(
   );
   const first = seen.find(({ told, at }) => {
     const isEnd = told.loss === 'broken' || told.loss === 'goodbye';
-    // A member that starts turns connections away until it knows its peers.
+    // A starting member rejects connections until it knows its peers.
     const isBack = within(record.all('stream-up'), at, Math.min(at + RECONNECT, to - NEAR)).some(
       (up) => up.about === member && up.at > at,
     );
@@ -66,7 +71,7 @@ function seenEnding(
 const isBroken = ({ told }: LogObservation): boolean =>
   told.type === 'stream-lost' && told.loss === 'broken';
 
-/** When somebody had a new connection to the member. */
+/** Returns the first new connection from a peer to the member after `from`. */
 const backAfter = (record: LogRecord, member: string, from: number): LogObservation | undefined =>
   findFrom(
     record.all('stream-up'),
@@ -74,16 +79,16 @@ const backAfter = (record: LogRecord, member: string, from: number): LogObservat
     ({ about, member: by, at }) => about === member && by !== member && at > from,
   );
 
-/** Who is removed closes its connections too. */
+/** Returns whether the member was removed at about that time, which also closes its connections. */
 const isRemoved = (record: LogRecord, member: string, at: number): boolean =>
   record
     .all('member-removed')
     .some((sign) => sign.about === member && Math.abs(sign.at - at) < RECONNECT);
 
 /**
- * The end of a process that did not tell it itself.
- * @param last of its own lines
- * @param next the first one of the process after it
+ * Infers the end of a process that did not log its own shutdown.
+ * @param last its last line
+ * @param next the first line of the following process
  */
 function unsaidEnd(
   record: LogRecord,
@@ -112,7 +117,10 @@ function unsaidEnd(
     : [eventOf('kill', member, [last, next], { at: (last.at + next.at) / 2, to: next.at })];
 }
 
-/** A member without a log: it went when its connections broke, and came back when there were new ones. */
+/**
+ * Infers the stops and starts of a member without a log from when its connections broke and came
+ * back.
+ */
 function seenByOthers(record: LogRecord, member: string): readonly IncidentEvent[] {
   const events: IncidentEvent[] = [];
   for (let from = -Infinity; ;) {
@@ -171,7 +179,10 @@ const LIFE: ReadonlySet<IncidentEvent['what']> = new Set([
   'member-remove',
 ]);
 
-/** Whether a member's process is known not to run at an instant: it ended, or its log says that it had yet to start. */
+/**
+ * Returns whether a member is known to be down at a given time, because it had stopped or not yet
+ * started.
+ */
 export function isDown(lives: readonly IncidentEvent[], member: string, at: number): boolean {
   const isOwn = (event: IncidentEvent): boolean => event.member === member && LIFE.has(event.what);
   const last = within(lives, -Infinity, at).findLast(isOwn);

@@ -1,4 +1,6 @@
-/** All signs of all members, looked up by what they tell; and how an event is made of them. */
+/**
+ * An index of all members' log observations, with helpers for searching them and building events.
+ */
 
 import type { EventKind, IncidentEvent } from '#analysis/incident/incident.ts';
 import type { LogObservation, Speakers } from '#analysis/incident/log/members.ts';
@@ -6,7 +8,7 @@ import type { LogEvent } from '#analysis/incident/log/sign.ts';
 
 type OfType<T extends LogEvent['type']> = LogObservation<Extract<LogEvent, { readonly type: T }>>;
 
-/** Lines that an event names. */
+/** Maximum number of lines that an event cites. */
 const LINES_MAX = 12;
 
 export class LogRecord {
@@ -14,10 +16,10 @@ export class LogRecord {
   private readonly byMember = new Map<string, LogObservation[]>();
 
   constructor(
-    /** In order of time. */
+    /** In time order. */
     readonly signs: readonly LogObservation[],
     readonly speakers: Speakers,
-    /** Milliseconds. */
+    /** In milliseconds. */
     readonly electionTimeout: number,
   ) {
     for (const sign of signs) {
@@ -27,11 +29,11 @@ export class LogRecord {
   }
 
   all<T extends LogEvent['type']>(type: T): readonly OfType<T>[] {
-    // The index is by the very type that is asked for.
+    // The index is keyed by this exact type.
     return (this.byType.get(type) ?? []) as unknown as readonly OfType<T>[];
   }
 
-  /** What a member's own log tells. */
+  /** Returns the observations from a member's own log. */
   own(member: string): readonly LogObservation[] {
     return this.byMember.get(member) ?? [];
   }
@@ -41,7 +43,7 @@ export class LogRecord {
   }
 }
 
-/** The signs from one instant to another, both included; they are in order of time. */
+/** Returns the items between two times, inclusive. The input must be in time order. */
 export function within<T extends { readonly at: number }>(
   signs: readonly T[],
   from: number,
@@ -50,7 +52,7 @@ export function within<T extends { readonly at: number }>(
   return signs.slice(firstFrom(signs, from), firstFrom(signs, to, true));
 }
 
-/** The first one from an instant on that fits. */
+/** Returns the first matching item at or after a time. */
 export function findFrom<T extends { readonly at: number }>(
   signs: readonly T[],
   from: number,
@@ -62,7 +64,7 @@ export function findFrom<T extends { readonly at: number }>(
   }
 }
 
-/** The place of the first one at or after an instant, or only after it. */
+/** Returns the index of the first item at or after a time, or strictly after it with `isAfter`. */
 export function firstFrom(
   signs: readonly { readonly at: number }[],
   instant: number,
@@ -86,7 +88,7 @@ function push<K>(map: Map<K, LogObservation[]>, key: K, sign: LogObservation): v
 
 type Extra = Partial<Omit<IncidentEvent, 'what' | 'member' | 'lines' | 'toldBy'>>;
 
-/** An event that rests on signs; without other times it happened when the first of them did. */
+/** Builds an event from observations. Its times default to those of the first one. */
 export function eventOf(
   what: EventKind,
   member: string,

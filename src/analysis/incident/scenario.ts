@@ -1,31 +1,34 @@
 /**
- * An incident as a scenario for the simulated cluster: the same faults in the same order, and the same leaders in the
- * same terms. Who wins an election is chance there too, so the one who won asks first; and each leader is held by an
- * expectation, so that a run that went another way says so.
+ * Converts an incident to a scenario with the same faults in the same order, and the same leaders
+ * in the same terms. Simulated elections are random too, so the real winner campaigns first. Each
+ * leader is asserted with an expectation, so a run that diverges fails.
  *
- * Timers seldom repeat split votes, or the terms that a member counted up alone. The last seeds are steered: no timer
- * runs out, and a line begins each term.
+ * Timers rarely reproduce split votes or the terms of an isolated member. The last seeds are
+ * therefore steered: no timer expires, and a command starts each term.
  */
 
 import type { Incident, IncidentEvent, Succession } from '#analysis/incident/incident.ts';
 
-/** Seconds that nothing happens in, at most: nobody watches an idle hour. */
+/** Idle periods are shortened to at most this many milliseconds. */
 const IDLE_MAX = 10_000;
-/** etcd refuses changes of the membership before its members have been connected for five seconds. */
+/** etcd rejects membership changes until its members have been connected for five seconds. */
 const SETTLED = 6000;
-/** A process reaches the others so soon. */
+/** Milliseconds that a new process needs to reach its peers. */
 const STARTING = 300;
 const MEMBERS_MAX = 9;
 
-/** Seeds of the simulation's chance that are tried: some let another member be faster. */
+/** Number of seeds to try with normal timers. With some seeds, a different member wins. */
 const TIMED_SEEDS = 12;
 export const SEEDS = TIMED_SEEDS + 8;
-/** The longest timeout that etcd allows; and every member gives its vote whenever it is asked. */
+/**
+ * The longest election timeout that etcd allows, with options that make every member grant vote
+ * requests.
+ */
 const STEERED = ['--election-timeout 50s', '--prevote=false', '--check-quorum=false'];
 
 /**
- * Why there is no scenario. `otherwise`: the simulated cluster came to other leaders; `failure` is what went wrong with
- * the last seed.
+ * Why no scenario could be written. `otherwise` means that the simulated cluster elected different
+ * leaders, and `failure` is the last seed's error.
  */
 export type NoScenario =
   | { readonly type: 'no-leader' }
@@ -36,7 +39,7 @@ export type WrittenScenario =
   | { readonly type: 'ok'; readonly text: string }
   | { readonly type: 'error'; readonly reason: NoScenario };
 
-/** What a scenario says of itself in comments. */
+/** Localized text for the scenario's comments. */
 export interface ScenarioNotes {
   readonly head: string;
   readonly steered: string;
@@ -47,7 +50,10 @@ export interface ScenarioNotes {
 
 const PEER_PORT = 2380;
 
-/** Members of the simulation are numbered; others' names are told in a comment. */
+/**
+ * Maps real member names to the simulator's numbered names. The scenario lists the mapping in
+ * comments.
+ */
 function numbered({ initial, events }: Incident): ReadonlyMap<string, string> {
   const added = events.filter(({ what }) => what === 'member-add').map(({ member }) => member);
   return new Map(
@@ -58,7 +64,10 @@ function numbered({ initial, events }: Incident): ReadonlyMap<string, string> {
   );
 }
 
-/** No fault that is played takes the leader away: it is told to hand over. */
+/**
+ * Returns whether no reproduced fault removes the leader, so leadership must be transferred
+ * explicitly.
+ */
 function isMoved(succession: Succession | undefined): boolean {
   const cause = succession?.cause;
   return (
@@ -75,16 +84,16 @@ class Writer {
   private readonly removed = new Set<string>();
   private readonly added = new Set<string>();
   private readonly present: Set<string>;
-  /** The sides that are cut off from the rest, and the disks that are slow until when. */
+  /** The partitioned sides, and the end time of each slow disk. */
   private sides: readonly (readonly string[])[] = [];
   private readonly slow = new Map<string, number>();
   private last: number;
   private passed = 0;
-  /** When a leader was last heard, and when a process last began. */
+  /** Scenario times of the last contact with a leader and of the last process start. */
   private heard = 0;
   private begun = -Infinity;
   private leader: string | undefined;
-  /** Of that leader, as the logs count. */
+  /** The current leader's term, as numbered in the logs. */
   private term: number;
 
   constructor(
@@ -109,7 +118,7 @@ class Writer {
     this.lines.push(`play run ${Math.round(millis)}ms`);
   }
 
-  /** Lets as much time pass as had in the cluster. */
+  /** Advances the scenario to the given incident time. */
   private until(at: number): void {
     for (const [member, over] of this.slow)
       if (over <= at) {
@@ -122,11 +131,11 @@ class Writer {
   }
 
   private idOf(member: string): string {
-    // One that never started has no name yet.
+    // Match by port, because a member that never started has no name.
     return `$(etcdctl --endpoints=127.0.0.1:${this.portOf(this.leader ?? member) - 1} member list | grep ':${this.portOf(member)},' | cut -d, -f1)`;
   }
 
-  /** For peers; that for clients is one less. */
+  /** Returns the peer port. The client port is one less. */
   private portOf(member: string): number {
     return PEER_PORT + 100 * [...this.names.keys()].indexOf(member);
   }
@@ -145,7 +154,7 @@ class Writer {
     this.term = term;
   }
 
-  /** The winner asks once for each term since the last leader's. */
+  /** Makes the winner campaign once for each term since the previous leader's. */
   private steer({ member, term = 0 }: IncidentEvent): void {
     const name = this.name(member);
     if (this.leader !== undefined) this.run(this.incident.electionTimeout);
@@ -157,7 +166,10 @@ class Writer {
     );
   }
 
-  /** Who leads at last. @param succession why; undefined for the first one */
+  /**
+   * Writes the commands that elect a leader.
+   * @param succession the cause, or undefined for the first leader
+   */
   private lead(event: IncidentEvent, succession: Succession | undefined): void {
     const name = this.name(event.member);
     const cause = succession?.cause;
@@ -165,7 +177,8 @@ class Writer {
     else if (isMoved(succession))
       this.lines.push(`at leader: etcdctl move-leader ${this.idOf(event.member)}`);
     else {
-      // Nobody votes while a leader was heard within an election timeout, nor before it runs.
+      // Members do not vote within an election timeout of contact with a leader, or before they are
+      // up.
       if (cause !== undefined && cause.type !== 'first')
         this.run(
           Math.max(this.heard + this.incident.electionTimeout, this.begun + STARTING) - this.passed,
@@ -175,7 +188,10 @@ class Writer {
     this.expectLeader(event);
   }
 
-  /** What takes the leader away is the last that the others hear of it. */
+  /**
+   * Updates the contact and start times. An event that removes the leader marks the others' last
+   * contact with it.
+   */
   private strike({ what, member }: IncidentEvent): void {
     if (member === this.leader || what === 'heal') this.heard = this.passed;
     if (what === 'start') this.begun = this.passed;
@@ -192,7 +208,7 @@ class Writer {
     const succession = this.incident.successions.find((one) => one.term === event.term);
     switch (what) {
       case 'leader':
-        // No fault has let the time pass.
+        // No preceding fault has advanced the time.
         if (isMoved(succession)) this.until(at);
         if ((event.term ?? 0) > this.term) this.lead(event, succession);
         this.last = Math.max(this.last, at);
@@ -249,7 +265,7 @@ class Writer {
     }
   }
 
-  /** A leader that is told to stop gives its place away first. */
+  /** Transfers leadership before a graceful stop, as etcd does. */
   private handOver({ member, at }: IncidentEvent): void {
     const next = this.incident.successions.find(
       ({ term, cause }) => term === this.term + 1 && cause.type === 'stopped' && cause.isHandedOver,
@@ -262,7 +278,10 @@ class Writer {
     this.expectLeader(event);
   }
 
-  /** Members that were cut off at one instant are a side, and come back together. */
+  /**
+   * Writes a partition or heal. Members partitioned at the same time form one side and heal
+   * together.
+   */
   private connect({ what, member, at }: IncidentEvent): void {
     const rest = this.sides.filter((side) => !side.includes(member));
     const isCut = rest.length < this.sides.length;
@@ -282,7 +301,10 @@ class Writer {
     this.lines.push(all.length < 2 ? 'play heal' : `play partition ${all.join(' / ')}`);
   }
 
-  /** Without pre-votes, who is alone comes to ever higher terms, and the next leader's is above them. */
+  /**
+   * Waits for an isolated member's term to rise. Without PreVote it keeps increasing, and the next
+   * leader's term is higher still.
+   */
   private reachTerm(at: number): void {
     const next = this.incident.events.find((event) => event.what === 'leader' && event.at >= at);
     const succession = this.incident.successions.find(({ term }) => term === next?.term);
@@ -298,7 +320,7 @@ class Writer {
       ({ cause, at }) => cause.type === 'slow-disk' && cause.leader === member && at <= until,
     );
     this.slow.set(member, until);
-    // Only who writes waits for a disk.
+    // A slow disk has an effect only if there are writes.
     this.lines.push(
       'play traffic start --clients 2 --rate 5',
       `play disk ${this.name(member)} --latency ${costsLead ? 2500 : 400}ms`,
@@ -308,14 +330,14 @@ class Writer {
   private change({ what, member, isLearner }: IncidentEvent): void {
     const name = this.name(member);
     if (what === 'member-add') {
-      // A member that began alone has etcd's default address.
+      // The member of a single-member cluster has etcd's default address.
       const url = `http://${name === 'default' ? 'localhost' : '127.0.0.1'}:${this.portOf(member)}`;
       this.lines.push(
         `at leader: etcdctl member add ${name} --peer-urls=${url}${isLearner === true ? ' --learner' : ''}`,
         'expect-exit 0',
       );
       this.added.add(member);
-      // It takes the place of one of the same name.
+      // It replaces a member with the same name.
       if (this.removed.delete(member))
         this.lines.push(
           ...(this.down.delete(member) ? [] : [`play kill ${name}`]),
@@ -336,7 +358,7 @@ class Writer {
   }
 }
 
-/** How often there were terms without a leader. */
+/** Counts the gaps of leaderless terms. */
 const gapsOf = ({ successions }: Incident): number =>
   successions.filter(({ term }, index) => term > (successions[index - 1]?.term ?? term) + 1).length;
 
@@ -354,9 +376,9 @@ function settingsOf({ version, electionTimeout }: Incident, isSteered: boolean):
 }
 
 /**
- * The lines of a scenario that comes to the same leaders.
- * @param incident one part at most: each seed plays all its events
- * @param seed one of {@link SEEDS}, from 1
+ * Writes a scenario that elects the same leaders.
+ * @param incident at most one part, since each seed runs all of its events
+ * @param seed from 1 to {@link SEEDS}
  */
 export function writeScenario(
   incident: Incident,

@@ -1,22 +1,25 @@
 /**
- * Disks that were slow, and processes that stood still: both hold up a leader's heartbeats, and the lines around them
- * tell which it was.
+ * Finds slow disks and stalled processes. Both delay a leader's heartbeats, and the surrounding
+ * lines distinguish them.
  */
 
 import type { IncidentEvent } from '#analysis/incident/incident.ts';
 import type { LogObservation } from '#analysis/incident/log/members.ts';
 import { eventOf, type LogRecord } from '#analysis/incident/record.ts';
 
-/** A time in which something was held up. */
+/** A period in which a heartbeat or fsync was delayed. */
 interface Delay {
   readonly from: number;
   readonly to: number;
   readonly sign: LogObservation;
 }
 
-/** Milliseconds. What is further apart is not of one cause, unless it had lasted long. */
+/**
+ * Delays more than this many milliseconds apart are separate episodes, unless the episode is
+ * already long.
+ */
 const APART = 2500;
-/** The lines of one late heartbeat, one for each follower, lie within this time. */
+/** The lines for one late heartbeat, one per follower, fall within this many milliseconds. */
 const BATCH = 300;
 
 function delaysOf(record: LogRecord, member: string): readonly Delay[] {
@@ -25,14 +28,15 @@ function delaysOf(record: LogRecord, member: string): readonly Delay[] {
   for (const sign of record.own(member)) {
     const { told, at } = sign;
     if (told.type === 'slow-sync') delays.push({ from: at - told.took, to: at, sign });
-    // etcd complains from two heartbeats on; a few milliseconds more are a busy machine.
+    // etcd warns after two heartbeat intervals. A few milliseconds beyond that only indicates a
+    // busy machine.
     if (told.type === 'heartbeat-late' && told.over >= heartbeat)
       delays.push({ from: at - told.over - 2 * heartbeat, to: at, sign });
   }
   return delays;
 }
 
-/** Delays that belong together: the longer it has lasted, the longer it may be quiet in between. */
+/** Groups related delays. Longer episodes tolerate longer gaps. */
 function episodes(delays: readonly Delay[]): readonly (readonly Delay[])[] {
   const all: Delay[][] = [];
   let [from, to] = [0, -Infinity];
@@ -62,7 +66,7 @@ function stallsOf(record: LogRecord, member: string): readonly IncidentEvent[] {
       eventOf('disk-slow', member, signs, { at, from: at, to: at, until, isSuggested });
     if (delays.some(isSync)) return [slow(false)];
     if (batches >= 3) return [slow(true)];
-    // A flush of the disk that takes so long is told by a line of its own: the whole process stood still.
+    // An fsync this slow would be logged separately, so the whole process must have stalled.
     if (batches > 1 || until - at < record.electionTimeout) return [];
     return [
       eventOf('freeze', member, signs, { at, from: at, to: at + record.electionTimeout / 10 }),

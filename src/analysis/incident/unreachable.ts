@@ -1,6 +1,6 @@
 /**
- * Members whom the others lost while nothing tells of a death: frozen or cut off. Suggested at best, since the two look
- * alike from outside.
+ * Finds members that their peers lost contact with, without evidence of an exit. These events are
+ * only suggested, since frozen and partitioned members look the same from outside.
  */
 
 import type { IncidentEvent } from '#analysis/incident/incident.ts';
@@ -10,13 +10,13 @@ import type { LogObservation } from '#analysis/incident/log/members.ts';
 import { eventOf, findFrom, within, type LogRecord } from '#analysis/incident/record.ts';
 
 /**
- * Milliseconds after which etcd gives up a connection on which nothing comes, and how often something does when all is
- * well.
+ * etcd's read timeout for an idle connection, and the interval between messages on a healthy one,
+ * in milliseconds.
  */
 const READ_TIMEOUT = 5000;
 const READ_PAUSE = READ_TIMEOUT / 3;
 
-/** Somebody was gone from `from` or `to` on. */
+/** A loss of contact with a member, starting between `from` and `to`. */
 interface Loss {
   readonly member: string;
   readonly from: number;
@@ -24,7 +24,10 @@ interface Loss {
   readonly signs: readonly LogObservation[];
 }
 
-/** The leader gave its place away, stepped down before anybody missed it, or its process ended. */
+/**
+ * Returns whether the leader instead transferred leadership, stepped down before it was missed, or
+ * exited.
+ */
 function isGoneOtherwise(
   record: LogRecord,
   before: Leadership,
@@ -46,7 +49,7 @@ function isGoneOtherwise(
   );
 }
 
-/** Leaders that were followed by another, and followers whose connections fell silent. */
+/** Finds leaders that were replaced and followers whose connections timed out. */
 function lossesOf(
   record: LogRecord,
   leaderships: readonly Leadership[],
@@ -74,7 +77,7 @@ function lossesOf(
         signs: [campaign, ...lost],
       });
   }
-  // Each connection complains again and again until it is there again.
+  // A lost connection is logged repeatedly until it is restored.
   const gone = new Set<string>();
   for (const sign of record.signs) {
     const pair = `${sign.member}\n${sign.about}`;
@@ -106,14 +109,14 @@ export function findVanished(
     const trouble = (one: string): readonly IncidentEvent[] =>
       [known, found].flatMap((events) => inForce(events, one, loss.from, loss.to + timeout));
     if (isDown(known, member, at) || trouble(member).length > 0) continue;
-    // It is the one who lost them all that is alone.
+    // The member reporting the loss is itself partitioned or frozen.
     if (
       signs.some((sign) =>
         trouble(sign.member).some(({ what }) => what === 'cut' || what === 'freeze'),
       )
     )
       continue;
-    // A leader that gave its place away, or heard of a newer term, had not vanished.
+    // A leader that transferred leadership or saw a newer term was still reachable.
     const spoke = findFrom(record.own(member), loss.to, ({ told }) => told.type !== 'line');
     const back =
       spoke ??
@@ -137,7 +140,7 @@ export function findVanished(
         isSuggested: true,
       }),
     );
-    // A process that was ended while it stood still never went on: who speaks is the next one.
+    // A process killed while frozen never resumed. Later lines are from its replacement.
     const isEnded =
       spoke !== undefined &&
       isDown(known, member, spoke.told.type === 'killed' ? spoke.at : spoke.at - 1);
@@ -150,7 +153,10 @@ export function findVanished(
   return found;
 }
 
-/** What had befallen a member by `to` and was not over before `from`. @param events in order of time */
+/**
+ * Returns a member's faults that started by `to` and had not ended before `from`.
+ * @param events in time order
+ */
 function inForce(
   events: readonly IncidentEvent[],
   member: string,

@@ -1,4 +1,4 @@
-/** Whether there is an order of a history's operations that explains all answers. */
+/** Checks whether some order of a history's operations explains all responses. */
 
 import { searchOrder, type Interval } from '#analysis/checker/guarantees/search.ts';
 import {
@@ -14,25 +14,26 @@ type History = Extract<HistoryResult, { readonly type: 'ok' }>;
 
 export interface HistoryRules {
   readonly model: ModelName;
-  /** Values that may be there at the beginning: one that fits is enough. */
+  /** Candidate initial values. The history is valid if any one works. */
   readonly initial: readonly Value[];
   /**
-   * How revisions have to fit: none may be missing (`whole`); they rise, as in a part of a history (`rising`); or
-   * nobody looks at them (`off`).
+   * How revisions are checked: without gaps (`whole`), increasing as in a partial history
+   * (`rising`), or not at all (`off`).
    */
   readonly revisions: 'whole' | 'rising' | 'off';
-  /** Each key counts its own writes, from 1. */
+  /** Whether each key counts its own writes, starting at 1. */
   readonly isVersioned: boolean;
-  /** Of each search. */
+  /** Step limit for each search. */
   readonly stepsMax: number;
 }
 
 export type HistoryVerdict =
-  /** `orders`: one of each group of operations that touch no key of another group. */
+  /** `orders` has one order for each group of operations on disjoint keys. */
   | { readonly type: 'linearizable'; readonly orders: readonly (readonly ClientOperation[])[] }
   /**
-   * `part`: operations that cannot be ordered, those that touch no key of them left out. `best`: the longest order of
-   * some of them; `stuck`: those that had begun then and that none can go on with.
+   * `part` holds the operations that cannot be ordered, excluding those on unrelated keys. `best`
+   * is the longest partial order. `stuck` lists the operations that had started by then, none of
+   * which can come next.
    */
   | {
       readonly type: 'not linearizable';
@@ -42,9 +43,12 @@ export type HistoryVerdict =
     }
   | { readonly type: 'undecided'; readonly steps: number };
 
-/** Steps of a search: ten seconds and more. */
+/** Step limit for a search, equivalent to ten seconds or more. */
 export const STEPS_MAX = 20_000_000;
-/** Once one was given up, the others get so much less: they may still find what is wrong, and nobody waits for each. */
+/**
+ * Fraction of the step limit that later searches get once one gives up. They may still find a
+ * violation, without a long wait for each.
+ */
 const AFTER_UNDECIDED = 1 / 20;
 
 export const rulesFor = (
@@ -59,7 +63,8 @@ export const rulesFor = (
 });
 
 /**
- * Operations in groups that touch no key of each other: they can be ordered apart (Herlihy and Wing 1990, theorem 1).
+ * Splits operations into groups on disjoint keys, which can be ordered independently (Herlihy and
+ * Wing 1990, theorem 1).
  */
 export function independentParts(
   operations: readonly ClientOperation[],
@@ -94,7 +99,10 @@ const intervalOf = (operation: ClientOperation): Interval<ClientOperation, true>
   likeness: operation.returnedAt === Infinity ? JSON.stringify(operation.steps) : undefined,
 });
 
-/** A store is at revision 1, or later if other keys were written before. A key that is not there has no version. */
+/**
+ * Returns the revision rules. A store starts at revision 1, or later if other keys were written
+ * before. A missing key has no version.
+ */
 const countingOf = ({ revisions, isVersioned }: HistoryRules, initial: Value): Counting => ({
   first: Number(!isVersioned),
   gaps:
@@ -105,7 +113,7 @@ const countingOf = ({ revisions, isVersioned }: HistoryRules, initial: Value): C
         : 'before',
 });
 
-/** Whether operations that belong together can be ordered, from one of the initial values. */
+/** Checks whether a group of operations can be ordered from any of the initial values. */
 export function checkPart(part: readonly ClientOperation[], rules: HistoryRules): HistoryVerdict {
   const { model, initial, revisions, isVersioned, stepsMax } = rules;
   const steps = part.flatMap((one) => one.steps);

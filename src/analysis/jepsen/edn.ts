@@ -1,7 +1,10 @@
-/** Histories in Clojure's notation: one vector or list of maps, or a map a line; and Jepsen's log lines. */
+/**
+ * Parses histories in EDN (a vector or list of maps, or one map per line) and in Jepsen's log
+ * format.
+ */
 
 import { isRecord } from '#base/serializable.ts';
-// Its index is CommonJS, and would bring the writer into the worker too.
+// The package's index is CommonJS and would pull the writer into the worker too.
 import { parseEDNString } from 'edn-data/dist/parse.js';
 
 import { eventOf, type HistoryEvent, type ReadEvents } from '#analysis/jepsen/event.ts';
@@ -16,7 +19,10 @@ const OPTIONS = {
   charAs: 'string',
 } as const;
 
-/** The result of parsing with these options. `#inst` gives a date, and other tags give `{ tag, val }`. */
+/**
+ * The result of parsing with these options. `#inst` gives a date, and other tags give `{ tag, val
+ * }`.
+ */
 type Edn =
   | Exclude<Plain, object>
   | { toJSON(): string }
@@ -28,7 +34,10 @@ type Edn =
 const WORD_MAX = 4096;
 const STRING_OR_WORD = /"[^"\\]*(?:\\.[^"\\]*)*"?|[^ \t\n,"[\]{}()]+/gs;
 
-/** Reads one value. @throws where the text is none */
+/**
+ * Parses one value.
+ * @throws if the text is not valid EDN
+ */
 function parse(text: string): Plain {
   if (
     text.length > WORD_MAX &&
@@ -50,19 +59,21 @@ function untagged(edn: Edn): Plain {
   return 'tag' in edn ? untagged(edn.val) : edn.map(untagged);
 }
 
-/** Braces, and what may hold one that is none: texts, characters and comments. */
+/** Matches braces, and the strings, characters and comments that may contain literal ones. */
 const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|\\.|;[^\n]*|[{}]/gs;
-/** Around the maps: comments, the tags of records, the brackets of a list. */
+/** Text allowed between maps: comments, record tags and list brackets. */
 const AROUND = /;.*|#[\w.$/-]+|[\s,[\]()]/g;
 const NO_HISTORY = 'neither a list of operations nor one a line';
 
 const lineEnds = (text: string): number => text.split('\n').length - 1;
 
-/** Map by map, however they are spread over lines: each event has the line on which it begins. */
+/**
+ * Parses one map at a time, regardless of line breaks. Each event records the line it starts on.
+ */
 export function readEdn(text: string): ReadEvents {
   const events: HistoryEvent[] = [];
   let [depth, line, begin, end] = [0, 1, 0, 0];
-  /** What stands between the last map and a place, where that is more than may. */
+  /** Returns an error if there is unexpected text between the last map and `to`. */
   const strange = (to: number): ReadEvents | undefined => {
     const at = text
       .slice(end, to)
@@ -100,20 +111,26 @@ function eventOfEdn(text: string, line: number): HistoryEvent | string {
   }
 }
 
-/** `… 3 :invoke :cas [1 2]`, whatever a logger writes before it. The maps of the analysis at a log's end are none. */
+/**
+ * Matches `… 3 :invoke :cas [1 2]` after any logger prefix, but not the analysis maps at the end of
+ * a log.
+ */
 const LOGGED = /(?:^|\s)(?!\S*:type\s)(\S+)\s+:(invoke|ok|fail|info)\s+:(\S+)(?:\s+(\S(?:.*\S)?))?/;
 
-/** Setting up the database may take thousands of lines before the first operation. */
+/**
+ * Checks the whole text, because database setup may log thousands of lines before the first
+ * operation.
+ */
 export const isJepsenLog = (text: string): boolean =>
   text.split('\n').some((line) => !line.trimStart().startsWith('{') && LOGGED.test(line));
 
-/** The last columns: a value, and behind it what went wrong, which need not be EDN. */
+/** Parses the last columns: a value, then an optional error that need not be EDN. */
 function valueAndError(text: string): { readonly value: Plain; readonly error: Plain } | undefined {
   try {
     const columns = parse(`[${text}]`);
     if (isList(columns)) return { value: columns[0], error: columns[1] };
   } catch {
-    // A sentence stands there, such as `Connection refused`.
+    // The error is plain text, such as `Connection refused`.
   }
   try {
     return { value: parse(text), error: text };
@@ -126,7 +143,7 @@ export function readJepsenLog(text: string): ReadEvents {
   const events: HistoryEvent[] = [];
   for (const [i, line] of text.split('\n').entries()) {
     const [, process = '', type = '', f = '', rest = 'nil'] = LOGGED.exec(line) ?? [];
-    if (process === '') continue; // other lines of the log
+    if (process === '') continue; // Skip other log lines.
     const read = valueAndError(rest);
     if (read === undefined)
       return { type: 'error', line: i + 1, message: `cannot read the value ${rest}` };

@@ -1,6 +1,6 @@
 /**
- * Events as Jepsen writes them: a process begins something (`invoke`), and it ends well (`ok`), without effect
- * (`fail`), or nobody knows how (`info`).
+ * A Jepsen event. A process starts an operation (`invoke`), which then succeeds (`ok`), fails with
+ * no effect (`fail`) or has an unknown outcome (`info`).
  */
 
 import { isDeeperThan, textOf, type Plain } from '#analysis/jepsen/value.ts';
@@ -9,14 +9,14 @@ export interface HistoryEvent {
   readonly line: number;
   readonly process: string;
   readonly type: 'invoke' | 'ok' | 'fail' | 'info';
-  /** Which operation: `read`, `write`, `cas`, `txn`, `acquire` and so on. */
+  /** The operation, such as `read`, `write`, `cas`, `txn` or `acquire`. */
   readonly f: string;
   readonly key: string | undefined;
   readonly value: Plain;
   readonly time: string | undefined;
-  /** Of the key, after the operation, if the answer says so. */
+  /** The key's version after the operation, if the response includes it. */
   readonly version: number | undefined;
-  /** It says why it failed, or why nobody knows. */
+  /** Whether the event gives a reason for the failure or unknown outcome. */
   readonly hasError: boolean;
 }
 
@@ -27,7 +27,7 @@ export type ReadEvents =
 const TYPES: ReadonlySet<string> = new Set(['invoke', 'ok', 'fail', 'info']);
 const DEPTH_MAX = 64;
 
-/** An event out of a map of EDN or JSON; a text says what is wrong with it. */
+/** Converts an EDN or JSON map to an event. Returns an error message if it is invalid. */
 export function eventOf(
   map: { readonly [name: string]: Plain },
   line: number,
@@ -49,5 +49,6 @@ export function eventOf(
     version: undefined,
     hasError,
   };
-  return { ...common, type: kind as HistoryEvent['type'], f: textOf(f)?.replace(/^:/, '') ?? '' }; // one of TYPES
+  // Checked against TYPES above.
+  return { ...common, type: kind as HistoryEvent['type'], f: textOf(f)?.replace(/^:/, '') ?? '' };
 }

@@ -1,13 +1,13 @@
 /**
- * The forms in which people have histories: what Jepsen's tests of several registers and of etcd write, its logs, JSON
- * of other tools.
+ * Tests for real-world history formats: Jepsen's multi-register and etcd tests, its logs, and JSON
+ * from other tools.
  */
 import { describe, expect, it } from 'vitest';
 
 import { checkHistoryFile, type Wanted } from '#analysis/jepsen/judge.ts';
 import { operationText } from '#analysis/jepsen/operation-text.ts';
 
-/** What is wrong with it, the smallest part that no order explains, or the verdict. */
+/** Returns the parse error, the minimal non-linearizable part, or the verdict. */
 function judge(text: string, wanted: Wanted = {}): string | readonly string[] {
   const judged = checkHistoryFile(text, wanted);
   if (judged.type === 'error') return `line ${judged.line}: ${judged.message}`;
@@ -16,7 +16,10 @@ function judge(text: string, wanted: Wanted = {}): string | readonly string[] {
     : judged.verdict.type;
 }
 
-/** An event a line, `TYPE PROCESS F VALUE`; a time, an index and so on stand in some files. */
+/**
+ * Builds EDN from events written as `TYPE PROCESS F VALUE`. `more` adds fields such as a time or
+ * index.
+ */
 const edn = (more: string, ...events: readonly string[]): string =>
   events
     .map((event) => {
@@ -38,8 +41,8 @@ const KEYED = [
   'invoke 7 read [1 nil]',
 ] as const;
 
-describe('keys inside the values', () => {
-  it('are registers of their own', () => {
+describe('keys embedded in values', () => {
+  it('are treated as separate registers', () => {
     expect(judge(edn(', :time 12, :error :timeout', ...KEYED, 'ok 7 read [1 4]'))).toBe(
       'linearizable',
     );
@@ -48,7 +51,7 @@ describe('keys inside the values', () => {
     ]);
   });
 
-  it('may have a tag, and a compare-and-set of three', () => {
+  it('support tags and a three-element compare-and-set', () => {
     const text = edn(
       '',
       'invoke 0 write ["a" 1]',
@@ -66,7 +69,7 @@ describe('keys inside the values', () => {
     ).toBe('linearizable');
   });
 
-  it('stand beside versions in the tests of etcd, which count the writes of a key', () => {
+  it("support the per-key versions used by Jepsen's etcd tests", () => {
     const events = [
       'invoke 0 read [0 [nil nil]]',
       'ok 0 read [0 [nil nil]]',
@@ -80,7 +83,7 @@ describe('keys inside the values', () => {
     ];
     expect(judge(edn('', ...events, 'ok 0 read [0 [2 4]]'))).toBe('linearizable');
     expect(judge(edn('', ...events, 'ok 0 read [0 [1 4]]'))).toHaveLength(3);
-    // The same of one key alone, as Jepsen keeps it beside the whole.
+    // The same history for a single key, as Jepsen stores it alongside the full one.
     const alone = [...events, 'ok 0 read [0 [2 4]]'].map((event) =>
       event.replace(/\[0 (.*)\]$/, '$1'),
     );
@@ -89,7 +92,7 @@ describe('keys inside the values', () => {
   });
 });
 
-describe('the smallest part', () => {
+describe('the minimal failing part', () => {
   const before = [
     'invoke 0 write 5',
     'ok 0 write 5',
@@ -100,7 +103,7 @@ describe('the smallest part', () => {
   ];
   const stale = ['invoke 1 read', 'ok 1 read 1', 'invoke 0 write 1', 'ok 0 write 1'];
 
-  it('has the write that an old value is from, not one that came later', () => {
+  it('includes the write that produced the stale value, not a later one', () => {
     expect(judge(edn('', ...before, ...stale))).toEqual([
       'process 0: write 1, line 3 to 4',
       'process 0: write 2, line 5 to 6',
@@ -108,7 +111,7 @@ describe('the smallest part', () => {
     ]);
   });
 
-  it('leaves out what was done before, where versions count that', () => {
+  it('omits earlier operations in a versioned history', () => {
     let version = 0;
     const versioned = [...before, ...stale].map((event) => {
       const [type = '', , f = '', value] = event.split(' ');
@@ -120,13 +123,13 @@ describe('the smallest part', () => {
   });
 });
 
-describe('transactions that are called by what they do', () => {
+describe('transactions labeled as reads or writes', () => {
   const events = [
     'invoke 2 write [[:w 9 2]]',
     'ok 2 write [[:w 9 2]]',
     'invoke 3 read [[:r 9 nil] [:r 8 nil]]',
   ];
-  it('are judged as such', () => {
+  it('are checked as transactions', () => {
     expect(judge(edn('', ...events, 'ok 3 read [[:r 9 2] [:r 8 nil]]'))).toBe('linearizable');
     expect(judge(edn('', ...events, 'ok 3 read [[:r 9 5] [:r 8 nil]]'))).toEqual([
       'process 3: read 9 → 5; read 8 → ?, line 3 to 4',
@@ -134,7 +137,7 @@ describe('transactions that are called by what they do', () => {
   });
 });
 
-describe('a log of Jepsen', () => {
+describe('a Jepsen log', () => {
   const log = (...lines: readonly string[]) =>
     lines
       .map((line) => `2023-04-11 10:21:17,635{GMT}\tINFO\t[jepsen worker 0] jepsen.util: ${line}`)
@@ -147,7 +150,7 @@ describe('a log of Jepsen', () => {
     '1\t:ok\t:read\t3',
   ];
 
-  it('says behind the value what went wrong: then a compare-and-set has seen nothing', () => {
+  it('treats a compare-and-set that failed with an error as observing nothing', () => {
     const refused = ['5\t:invoke\t:cas\t[3 4]', '5\t:fail\t:cas\t[3 4]'];
     expect(judge(log(...before, ...refused))).toHaveLength(3);
     expect(
@@ -164,8 +167,8 @@ describe('a log of Jepsen', () => {
   });
 });
 
-describe('operations without an answer', () => {
-  it('do not have to be told apart where they do the same, or nothing', () => {
+describe('operations without a response', () => {
+  it('do not slow the search when they are equivalent or have no effect', () => {
     const lost = Array.from({ length: 60 }, (_, process) => [
       `invoke ${process + 9} ${process % 2 === 0 ? 'write 3' : 'read'}`,
     ]).flat();
@@ -185,7 +188,7 @@ describe('operations without an answer', () => {
   });
 });
 
-describe('a value that nobody wrote', () => {
+describe('a value that was never written', () => {
   const events = [
     'invoke 0 write 3',
     'ok 0 write 3',
@@ -194,11 +197,11 @@ describe('a value that nobody wrote', () => {
     'invoke 1 read',
     'ok 1 read 7',
   ];
-  it('is wrong by itself, among however many operations', () => {
+  it('is reported alone, regardless of the other operations', () => {
     expect(judge(edn('', ...events))).toEqual(['process 1: read → 7, line 5 to 6']);
   });
 
-  it('is right where the beginning is not known, and nothing was written since', () => {
+  it('is accepted if the initial value is unknown and nothing was written since', () => {
     expect(judge(edn('', ...events.slice(4)), { initial: ['?'] })).toBe('linearizable');
     expect(
       judge(edn('', ...events.slice(4), 'invoke 1 read', 'ok 1 read 8'), { initial: ['?'] }),
@@ -206,7 +209,7 @@ describe('a value that nobody wrote', () => {
     expect(judge(edn('', ...events), { initial: ['?'] })).not.toBe('linearizable');
   });
 
-  it('is told from its neighbours by all of its digits', () => {
+  it('is distinguished from nearby large integers', () => {
     const [one, other] = ['1768913364476147350', '1768913364476147351'];
     expect(
       judge(
@@ -260,7 +263,7 @@ describe('JSON', () => {
     expect(judge(write(put, get(2)))).toHaveLength(1);
   });
 
-  it('has times of 19 digits', () => {
+  it('supports 19-digit timestamps', () => {
     const lines = [
       '"begin":1768913364454407050,"end":1768913364454407150,"op":"put"',
       '"begin":1768913364454417050,"end":1768913364454417150,"op":"get"',
@@ -273,7 +276,7 @@ describe('JSON', () => {
     ]);
   });
 
-  it('may have the events of Jepsen', () => {
+  it('supports Jepsen events', () => {
     const events = (value: number) =>
       [
         { index: 0, type: 'invoke', process: 0, f: 'write', value: 1 },
@@ -291,12 +294,12 @@ describe('JSON', () => {
     ['{"client":"c1","begin":"today","op":"put"}', 'line 1: begin: a number'],
     ['{"client":{},"begin":0,"op":"put"}', 'line 1: client: a text or a number'],
     ['{"client":"c1","op":"put"}', /^line 1: begin: /],
-  ])('%s is refused, with the field', (text, message) => {
+  ])('rejects %s and names the field', (text, message) => {
     expect(judge(text)).toMatch(message);
   });
 });
 
-describe('a stale read is found', () => {
+describe('detects a stale read', () => {
   const events = [
     'invoke 0 write 1',
     'ok 0 write 1',
@@ -307,17 +310,17 @@ describe('a stale read is found', () => {
   ];
   const maps = edn('', ...events);
 
-  it('in a vector on one line, as Clojure prints it', () => {
+  it('in a single-line vector, as Clojure prints it', () => {
     expect(judge(`[${maps.replaceAll('\n', ' ')}]`)).toContain('process 1: read → 1, line 1 to 1');
   });
 
-  it('at the lines of the file, among comments and maps over several lines', () => {
+  it('with correct line numbers among comments and multiline maps', () => {
     const spread = maps.replaceAll('}', '\n :node "{"} ; }');
     expect(judge(`[#_{:no 1}\n${spread}\n]`)).toContain('process 1: read → 1, line 10 to 12');
     expect(judge(`${maps}\n{:type :inv`)).toBe('line 7: the operation that begins here has no end');
   });
 
-  it('in a whole log, between the setup and the analysis', () => {
+  it('in a full log, between the setup and the analysis', () => {
     const lines = events
       .map((event) => event.replace(/^(\S+) (\S+) /, 'INFO jepsen.util $2\t:$1\t:'))
       .join('\n');

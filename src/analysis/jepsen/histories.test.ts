@@ -1,4 +1,4 @@
-/** Histories of clients: what each format means, and which verdict each history gets. */
+/** Tests for the meaning of each client history format and the resulting verdicts. */
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
@@ -10,7 +10,7 @@ import { typedValue } from '#analysis/jepsen/value.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
 import { skipIfMissing } from '#base/testing/skip.ts';
 
-/** What is wrong with it, the smallest part that no order explains, or the verdict. */
+/** Returns the parse error, the minimal non-linearizable part, or the verdict. */
 function judge(text: string): string | readonly string[] {
   const judged = checkHistoryFile(text);
   if (judged.type === 'error') return `line ${judged.line}: ${judged.message}`;
@@ -19,12 +19,12 @@ function judge(text: string): string | readonly string[] {
     : judged.verdict.type;
 }
 
-/** As the page gets it. */
+/** Returns the result as the page receives it. */
 const shown = (text: string) => shownHistory(checkHistoryFile(text));
 
 const json = (...lines: readonly unknown[]) => lines.map((line) => JSON.stringify(line)).join('\n');
 
-describe('a history of our own lines', () => {
+describe("a history in the playground's JSON Lines format", () => {
   const put = { client: 'a', begin: 0, end: 1, op: 'put', key: 'x', value: '1' };
   it.each([
     [
@@ -97,11 +97,11 @@ describe('a history of our own lines', () => {
         { client: 'b', begin: 2, end: 3, op: 'get', key: 'x', value: '1', revision: 2 },
       ],
     ],
-  ])('%s is right', (_, lines) => {
+  ])('accepts %s', (_, lines) => {
     expect(judge(json(...lines))).toBe('linearizable');
   });
 
-  it('an old value after a newer one is wrong, and the part that shows it is named', () => {
+  it('rejects a stale read and reports the minimal failing part', () => {
     const lines = [
       put,
       { client: 'a', begin: 2, end: 3, op: 'put', key: 'x', value: '2' },
@@ -122,7 +122,7 @@ describe('a history of our own lines', () => {
       'a comparison without an answer that cannot have held',
       [{ client: 'b', begin: 2, op: 'cas', key: 'x', expected: '7', value: '8' }],
     ],
-  ])('a revision that is left out is wrong, with %s in between', (_, between) => {
+  ])('rejects a skipped revision with %s in between', (_, between) => {
     const lines = [
       { ...put, revision: 1042 },
       ...between,
@@ -139,7 +139,7 @@ describe('a history of our own lines', () => {
       2,
     ],
     ['what was deleted', 'put 1, put 2, get 1, put 3, put 4, put 5, delete, get', 2],
-  ])('the read that is named is the wrong one, not one of %s', (_, script, wrong) => {
+  ])('blames the faulty read rather than a read of %s', (_, script, wrong) => {
     const lines = script.split(', ').map((one, at) => {
       const [op, value = null] = one.split(' ');
       return { client: at, begin: 2 * at, end: 2 * at + 1, op, key: 'x', value };
@@ -147,7 +147,7 @@ describe('a history of our own lines', () => {
     expect(judge(json(...lines)).at(-1)).toMatch(`process ${wrong}: read`);
   });
 
-  it('many appends at once are decided, whatever their order was', () => {
+  it('reaches a verdict on many concurrent appends in any order', () => {
     const appends = 'abcdefghijkl'
       .split('')
       .map((value) => ({ ...put, client: value, op: 'append', value }));
@@ -156,7 +156,7 @@ describe('a history of our own lines', () => {
     expect(judge(json(...appends, { ...read, value: 'lk' }))).toHaveLength(4);
   });
 
-  it('a revision that is given twice is wrong', () => {
+  it('rejects a duplicate revision', () => {
     expect(
       judge(json({ ...put, revision: 2 }, { ...put, begin: 2, end: 3, revision: 2 })),
     ).toHaveLength(2);
@@ -166,13 +166,13 @@ describe('a history of our own lines', () => {
     [json({ ...put, begin: 5, end: 3 }), 'line 1: it ends (3) before it begins (5)'],
     ['{"client":"a"', /^line 1: .*JSON/],
     [json(put, { ...put, op: 'jump' }), /^line 2: /],
-  ])('%s is refused with its line', (text, message) => {
+  ])('rejects %s with its line number', (text, message) => {
     expect(judge(text)).toMatch(message);
   });
 });
 
-describe('a history in the notation of Jepsen', () => {
-  it('may be a vector, a list, a map a line, records, or one line', () => {
+describe("a history in Jepsen's notation", () => {
+  it('accepts a vector, a list, one map per line, records or a single line', () => {
     const events = [
       '{:process 0, :type :invoke, :f :write, :value 3}',
       '{:process 0, :type :ok, :f :write, :value 3}',
@@ -191,7 +191,7 @@ describe('a history in the notation of Jepsen', () => {
       expect(judge(text), text).toBe('linearizable');
   });
 
-  it('may be the lines of its log, where nil is nothing', () => {
+  it('accepts log lines, where nil means no value', () => {
     const log = (...lines: readonly string[]) =>
       lines.map((line) => `INFO  jepsen.util - ${line.replaceAll(' ', '\t')}`).join('\n');
     expect(
@@ -218,7 +218,7 @@ describe('a history in the notation of Jepsen', () => {
     ['[{:process 0, :type :invoke, :f :txn, :value [[:inc 1 2]]}]', /^line 1: unknown transaction/],
     ['hello', 'line 1: neither a list of operations nor one a line'],
     ['[]', 'line 1: no operation of a client is in it'],
-  ])('%s is refused with its line', (text, message) => {
+  ])('rejects %s with its line number', (text, message) => {
     expect(judge(text)).toMatch(message);
   });
 });
@@ -228,7 +228,7 @@ describe('recorded histories', () => {
   const folder = new URL('../../../../shared/histories/', import.meta.url);
   const read = (file: string): string => readFileSync(new URL(file, folder), 'utf8');
 
-  it('get their known verdicts', (context) => {
+  it('match their known verdicts', (context) => {
     skipIfMissing(context, {
       isMissing: !existsSync(folder),
       skipReason: 'the third-party client histories are not in ../shared/histories',
@@ -267,7 +267,7 @@ describe('a history on the page', () => {
     value,
   });
 
-  it('has a place for each operation that an order explains', () => {
+  it('gives each operation of a linearizable history its position in the order', () => {
     const answer = shown(
       json(
         write('a', 0, 10, '1'),
@@ -289,7 +289,7 @@ describe('a history on the page', () => {
     ]);
   });
 
-  it('has the times of the file, and begins with the value that is typed', () => {
+  it("keeps the file's timestamps and uses the initial value that the user typed", () => {
     const from = (typed: string) =>
       shownHistory(
         checkHistoryFile(json(read('a', 17, 23, '1')), { initial: [typedValue(typed)] }),
@@ -303,7 +303,7 @@ describe('a history on the page', () => {
       });
   });
 
-  it('is cut down to what is wrong, with those that nothing can follow with', () => {
+  it('shows only the failing part and marks the stuck operations', () => {
     const answer = shown(
       json(
         write('a', 0, 1, '1'),

@@ -1,11 +1,15 @@
 /**
- * Histories as JSON: an object a line, or a list of them. They are Jepsen's events
- * (`{"type":"invoke","process":0,"f":"write","value":3}`), or operations, as in histories of our own:
- * `{"client":"c1","begin":0,"end":12,"op":"put","key":"x","value":"1"}`. `op` is `put`, `get` (`value`: what it showed,
- * null for nothing; without it that is not known), `delete`, `append` or `cas` (`expected`, `value`, and `ok`: whether
- * it was done). Values are texts, numbers or booleans. Without `end` the outcome is unknown. Several things done at
- * once stand in `ops`, a list. `revision` is etcd's, after the operation. Any other operation with `"ok":false` was
- * refused.
+ * Parses JSON histories, with one object per line or a list of objects. The objects are either
+ * Jepsen events (`{"type":"invoke","process":0,"f":"write","value":3}`) or operations in our own
+ * format: `{"client":"c1","begin":0,"end":12,"op":"put","key":"x","value":"1"}`.
+ * - `op` is `put`, `get`, `delete`, `append` or `cas`.
+ * - For `get`, `value` is the result: null if the key is missing, or omitted if unknown.
+ * - `cas` has `expected`, `value` and `ok` (whether it succeeded). Any other operation with
+ *   `"ok":false` was rejected.
+ * - Values are strings, numbers or booleans.
+ * - Without `end`, the outcome is unknown.
+ * - `ops` lists several actions performed atomically.
+ * - `revision` is etcd's revision after the operation.
  */
 
 import * as v from 'valibot';
@@ -16,7 +20,7 @@ import { operationsOf } from '#analysis/jepsen/pair-events.ts';
 import { valueOf, withLongNumbers, type Plain } from '#analysis/jepsen/value.ts';
 
 const text = v.pipe(v.string(), v.maxLength(1_000_000));
-/** Nanoseconds since 1970 have more digits than a number keeps: they come as texts. */
+/** Unix nanoseconds exceed a number's precision, so they arrive as strings. */
 const time = v.union(
   [
     v.pipe(v.number(), v.finite()),
@@ -52,7 +56,7 @@ function stepOf(
   { op, key, value, expected, ok }: v.InferOutput<typeof step>,
   isKnown: boolean,
 ): Step {
-  // What was refused changed nothing and saw nothing.
+  // A rejected operation changed and observed nothing.
   if (!ok && op !== 'cas' && isKnown)
     return { type: 'read', key, value: undefined, isKnown: false };
   switch (op) {
@@ -71,7 +75,7 @@ function stepOf(
 const isMap = (json: unknown): json is { readonly [name: string]: Plain } =>
   typeof json === 'object' && json !== null && !Array.isArray(json);
 
-/** @param since an instant near those of the file, from which long times are counted */
+/** @param since a base time near the file's timestamps, subtracted to keep long ones precise */
 function operationOf(json: unknown, at: number, since: bigint): ClientOperation | string {
   const parsed = v.safeParse(isMap(json) && 'ops' in json ? several : single, json);
   if (!parsed.success)
@@ -103,7 +107,10 @@ interface Item {
   readonly json: unknown;
 }
 
-/** The objects, with their lines; of a list that is not a line an object, with their places in it. */
+/**
+ * Returns the objects with their line numbers, or with their positions if the list is not one
+ * object per line.
+ */
 function itemsOf(
   content: string,
 ): readonly Item[] | Extract<HistoryResult, { readonly type: 'error' }> {
@@ -130,7 +137,8 @@ function itemsOf(
 function listOf(text: string): readonly unknown[] | undefined {
   try {
     const json: unknown = JSON.parse(text);
-    return Array.isArray(json) ? (json as readonly unknown[]) : undefined; // nothing is assumed of its elements
+    // The elements are validated later.
+    return Array.isArray(json) ? (json as readonly unknown[]) : undefined;
   } catch {
     return undefined;
   }

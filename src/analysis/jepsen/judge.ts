@@ -1,4 +1,4 @@
-/** A file's text → what is found of its history: for the command line and for the page. */
+/** Parses and checks a history file, for both the CLI and the page. */
 
 import {
   checkClientHistory,
@@ -14,9 +14,9 @@ import { smallestPart } from '#analysis/jepsen/smallest-part.ts';
 import type { Value } from '#analysis/jepsen/value.ts';
 
 export interface Wanted {
-  /** Undefined: guessed from the operations. */
+  /** If undefined, it is inferred from the operations. */
   readonly model?: ModelName | undefined;
-  /** Values that may be there at the beginning; undefined: those that the model is known for. */
+  /** Candidate initial values. If undefined, the model's defaults apply. */
   readonly initial?: readonly Value[] | undefined;
 }
 
@@ -25,9 +25,9 @@ export type Judged =
       readonly type: 'judged';
       readonly model: ModelName;
       readonly operations: readonly ClientOperation[];
-      /** Of a history that is wrong, those by which its smallest part is. */
+      /** For a failing history, the rules under which its minimal part fails. */
       readonly rules: HistoryRules;
-      /** Where it is wrong, `part` is the smallest one that still is. */
+      /** For a failing history, `part` is the minimal failing part. */
       readonly verdict: HistoryVerdict;
     }
   | { readonly type: 'error'; readonly line: number; readonly message: string };

@@ -1,4 +1,7 @@
-/** What a history is held against: what is there at the beginning, and what each operation may answer and change. */
+/**
+ * The models that histories are checked against: the initial state, and each operation's allowed
+ * responses and effects.
+ */
 
 import type { Model } from '#analysis/checker/guarantees/search.ts';
 import type { ClientOperation, Step } from '#analysis/jepsen/operation.ts';
@@ -8,7 +11,7 @@ import { ANYTHING, appended, type Value } from '#analysis/jepsen/value.ts';
 export const MODELS = HISTORY_MODELS;
 export type ModelName = HistoryModel;
 
-/** Which steps a model has. */
+/** The step types that each model supports. */
 const STEPS: Readonly<Record<ModelName, readonly Step['type'][]>> = {
   register: ['read', 'write', 'cas'],
   'cas-register': ['read', 'write', 'cas'],
@@ -20,7 +23,7 @@ const STEPS: Readonly<Record<ModelName, readonly Step['type'][]>> = {
 
 const LOCKED = 'locked';
 
-/** The model that the operations speak of. */
+/** Infers the model from the operations. */
 export function guessModel(
   operations: readonly ClientOperation[],
   isVersioned: boolean,
@@ -34,7 +37,7 @@ export function guessModel(
   return has('cas') ? 'cas-register' : 'register';
 }
 
-/** The first operation that a model does not know. */
+/** Returns the first operation that the model does not support. */
 export const unsuited = (
   model: ModelName,
   operations: readonly ClientOperation[],
@@ -42,8 +45,8 @@ export const unsuited = (
   operations.find(({ steps }) => steps.some(({ type }) => !STEPS[model].includes(type)));
 
 /**
- * What may be there at the beginning, where nobody says: Jepsen's registers often begin at 0, keys with texts at an
- * empty one.
+ * Returns the default initial values. Jepsen's registers often start at 0, and string-valued keys
+ * start empty.
  */
 export function initialValues(
   model: ModelName,
@@ -59,13 +62,13 @@ export function initialValues(
 
 interface State {
   readonly values: readonly Value[];
-  /** Writes so far, where answers carry revisions. */
+  /** Number of writes so far, if responses carry revisions. */
   readonly revision: number;
-  /** The revision is at least that: there may have been writes that the history does not have. */
+  /** Whether `revision` is only a lower bound, because the history may omit writes. */
   readonly isOpen: boolean;
 }
 
-/** The value after a step; `false`: it cannot have gone so. */
+/** Returns the value after a step, or `false` if the step is impossible. */
 function after(value: Value, step: Step, isAnswered: boolean): Value | false {
   const isFirstSeen = value === ANYTHING && isAnswered;
   switch (step.type) {
@@ -87,15 +90,15 @@ function after(value: Value, step: Step, isAnswered: boolean): Value | false {
   }
 }
 
-/** Revisions before the first write, and where there may be writes that are not known. */
+/** The revision before the first write, and where unrecorded writes may occur. */
 export interface Counting {
   readonly first: number;
   readonly gaps: 'nowhere' | 'before' | 'anywhere';
 }
 
 /**
- * Whether a step that found this value makes a revision. A delete that finds nothing makes none, nor does a comparison
- * that fails.
+ * Returns whether a step creates a revision, given the current value. Deleting a missing key and a
+ * failed comparison do not.
  */
 function isWrite(value: Value, step: Step, isAnswered: boolean): boolean {
   if (step.type === 'cas') return isAnswered ? step.done : value === step.expected;
@@ -104,11 +107,15 @@ function isWrite(value: Value, step: Step, isAnswered: boolean): boolean {
 
 const isDelete = (step: Step): boolean => step.type === 'write' && step.value === undefined;
 
-/** Stands for every value that nobody saw, not even with more appended to it. No other value is written so. */
+/**
+ * Placeholder for any value that was never observed, even as a prefix. It cannot collide with a
+ * real value.
+ */
 const UNSEEN = 'unseen';
 
 /**
- * Appends that overlap make another value in each of their orders. Those that nobody saw are one state of the search.
+ * Returns a function that maps unobserved values to `UNSEEN`. Each order of concurrent appends
+ * yields a different value, so this collapses them into one search state.
  */
 function orUnseen(steps: readonly Step[]): (value: string) => string {
   const seen = [
@@ -121,13 +128,16 @@ function orUnseen(steps: readonly Step[]): (value: string) => string {
     ),
   ];
   return (value) => {
-    // Without the quote that ends a text.
+    // Drop a string's closing quote.
     const begin = value.slice(0, -1);
     return seen.some((one) => one.startsWith(begin)) ? value : UNSEEN;
   };
 }
 
-/** @param steps of all operations @param revisions where the operations' revisions have to fit too */
+/**
+ * @param steps the steps of all operations
+ * @param revisions set if the operations' revisions must match too
+ */
 export function historyModel(
   steps: readonly Step[],
   initial: Value,
@@ -150,7 +160,7 @@ export function historyModel(
         const next = after(values[at], step, isAnswered === true);
         if (next === false) return undefined;
         if (isWrite(values[at], step, isAnswered === true)) least = state.revision + 1;
-        // Nobody knows whether it found something.
+        // It is unknown whether the delete found a key.
         isOpen ||= values[at] === ANYTHING && isDelete(step);
         if (next !== values[at])
           values = values.with(

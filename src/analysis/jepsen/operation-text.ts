@@ -1,4 +1,4 @@
-/** Operations of a history as lines, with the file's own names. */
+/** Formats history operations, using the file's own names. */
 
 import type { ClientOperation, Step } from '#analysis/jepsen/operation.ts';
 import { valueText } from '#analysis/jepsen/value.ts';
@@ -21,7 +21,7 @@ function stepText(step: Step): string {
   }
 }
 
-/** What it did, without who and when. */
+/** Formats an operation's steps, without its process or time. */
 export const stepsText = ({ steps }: Pick<ClientOperation, 'steps'>): string =>
   steps.map(stepText).join('; ');
 
@@ -34,7 +34,10 @@ export function placeOf({ times, lines, returnedAt }: ClientOperation): HistoryP
   };
 }
 
-/** `process 3: read → 4, 12 to 15`: by the file's times, or by its lines where it has none. */
+/**
+ * Formats an operation, such as `process 3: read → 4, 12 to 15`. Uses line numbers if the file has
+ * no timestamps.
+ */
 export function operationText(operation: ClientOperation): string {
   const { by, begin, end } = placeOf(operation);
   const until = end === undefined ? 'no answer' : `to ${end}`;

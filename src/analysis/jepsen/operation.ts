@@ -1,10 +1,10 @@
-/** What clients of a database asked and heard, whatever wrote it down. */
+/** Format-independent types for client requests and responses. */
 
 import type { Value } from '#analysis/jepsen/value.ts';
 
-/** One thing that an operation did to one key. Registers and locks are keys with the empty name. */
+/** One action on one key. Registers and locks use the empty key. */
 export type Step =
-  /** `value`: what was read; `isKnown` false: the answer does not say what. */
+  /** `value` is the result. `isKnown` is false if the response does not include it. */
   | {
       readonly type: 'read';
       readonly key: string;
@@ -12,7 +12,7 @@ export type Step =
       readonly isKnown: boolean;
     }
   | { readonly type: 'write' | 'append'; readonly key: string; readonly value: Value }
-  /** Compare and set. `done` false: the answer says that another value was there. */
+  /** Compare-and-set. `done` is false if the response reported a different value. */
   | {
       readonly type: 'cas';
       readonly key: string;
@@ -23,18 +23,18 @@ export type Step =
   | { readonly type: 'acquire' | 'release'; readonly key: string };
 
 export interface ClientOperation {
-  /** The lines on which it begins and ends. */
+  /** The lines on which it starts and ends. */
   readonly lines: readonly [begin: number, end: number | undefined];
   readonly process: string;
-  /** Done at once, in this order. */
+  /** Performed atomically, in this order. */
   readonly steps: readonly Step[];
-  /** Places in the order of the file's events, or the file's own times where every operation has them. */
+  /** Position among the file's events, or the file's own timestamp if every operation has one. */
   readonly invokedAt: number;
-  /** Infinity: nobody knows whether it was done. */
+  /** Infinity if the outcome is unknown. */
   readonly returnedAt: number;
-  /** The file's own times, as it writes them. */
+  /** The timestamps as written in the file. */
   readonly times: readonly [begin: string | undefined, end: string | undefined];
-  /** etcd's revision after it, or the version of its key, if the answer says so. */
+  /** etcd's revision or the key's version after the operation, if the response includes it. */
   readonly revision: number | undefined;
 }
 
@@ -43,7 +43,7 @@ export type HistoryResult =
       readonly type: 'ok';
       readonly operations: readonly ClientOperation[];
       readonly isLog: boolean;
-      /** Revisions are versions: each key counts its own writes. */
+      /** Whether revisions are per-key versions. */
       readonly isVersioned: boolean;
     }
   | { readonly type: 'error'; readonly line: number; readonly message: string };

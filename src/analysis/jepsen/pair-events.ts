@@ -1,4 +1,4 @@
-/** Events in pairs: what a process asked, and what it heard, is an operation. */
+/** Pairs each invocation with its completion to form an operation. */
 
 import type { HistoryEvent } from '#analysis/jepsen/event.ts';
 import type { ClientOperation, HistoryResult, Step } from '#analysis/jepsen/operation.ts';
@@ -7,7 +7,7 @@ import { isList, textOf, valueOf, type Plain } from '#analysis/jepsen/value.ts';
 
 const list = (plain: Plain): readonly Plain[] => (isList(plain) ? plain : []);
 
-/** `[:r 3 nil]`, `[:w 3 1]`, `[:append 3 1]`: a part of a transaction. */
+/** Matches a transaction step such as `[:r 3 nil]`, `[:w 3 1]` or `[:append 3 1]`. */
 const isPart = (plain: Plain): boolean =>
   isList(plain) &&
   plain.length === 3 &&
@@ -15,7 +15,10 @@ const isPart = (plain: Plain): boolean =>
 const isTransaction = (plain: Plain): boolean =>
   isList(plain) && plain.length > 0 && plain.every(isPart);
 
-/** What an operation did: from what was asked, and what was answered (undefined while nobody knows). */
+/**
+ * Returns an operation's steps from its invocation and its completion (undefined if the outcome is
+ * unknown).
+ */
 function stepsOf(
   asked: HistoryEvent,
   answered: HistoryEvent | undefined,
@@ -29,7 +32,7 @@ function stepsOf(
     value: valueOf(seen),
     isKnown,
   });
-  // Some call a transaction by what it does.
+  // Some tools label a transaction as a read or write.
   const f = isTransaction(asked.value) ? 'txn' : asked.f;
   switch (f) {
     case 'read':
@@ -71,7 +74,7 @@ function stepsOf(
         const [what, name, wanted] = list(one);
         const at = textOf(name) ?? '';
         const action = textOf(what)?.replace(/^:/, '') ?? '';
-        // A list that nothing was appended to is read as an empty one.
+        // A list that was never appended to reads as empty.
         if (action === 'r' || action === 'read')
           return read(
             at,
@@ -86,15 +89,16 @@ function stepsOf(
 }
 
 /**
- * Events in pairs. What a process never ended may have happened at any time, or not at all.
- * @param isAnswerCertain whether a read that answers nil has seen that nothing is there; elsewhere it does not say what
- * it saw
+ * Pairs events into operations. One that never completed may have taken effect at any time, or not
+ * at all.
+ * @param isAnswerCertain whether a nil read result means that there was no value, rather than an
+ * unreported one
  */
 export function operationsOf(
   given: readonly HistoryEvent[],
   isAnswerCertain: boolean,
 ): HistoryResult {
-  // What disturbs the database is written down beside its clients.
+  // The nemesis's faults are logged alongside client events.
   const { events, isVersioned } = withoutTuples(
     given.filter(({ process }) => !/^:?nemesis/.test(process)),
   );
@@ -132,10 +136,11 @@ export function operationsOf(
       open.set(event.process, [event, at]);
       continue;
     }
-    // A log that is cut off at its beginning has ends without a begin: those began before everything else.
+    // A log truncated at the start has completions without invocations. Treat those as starting
+    // first.
     const [asked, from] = open.get(event.process) ?? [event, -1];
     open.delete(event.process);
-    // Another value was there; unless something else is said to have gone wrong.
+    // A failed compare-and-set saw a different value, unless it reports some other error.
     const isObserved =
       event.type === 'fail' && asked.f === 'cas' && isAnswerCertain && !event.hasError;
     if (event.type === 'fail' && !isObserved) continue;

@@ -1,4 +1,4 @@
-/** A history of clients out of a file, whichever tool wrote it. */
+/** Parses a client history in any supported format. */
 
 import { isJepsenLog, readEdn, readJepsenLog } from '#analysis/jepsen/edn.ts';
 import { operationsOf } from '#analysis/jepsen/pair-events.ts';
@@ -15,7 +15,7 @@ export function readHistory(text: string): HistoryResult {
 function read(text: string): HistoryResult {
   const start = text.trimStart();
   if (isJson(start)) return readJsonLines(text);
-  // A line of a log may begin with a bracket too: `[2024-05-06 07:08:09]`.
+  // A log line may also start with a bracket: `[2024-05-06 07:08:09]`.
   const isLog = !/^(?:[{;#]|[[(]\s*[{;#])/.test(start) && isJepsenLog(text);
   const found = isLog ? readJepsenLog(text) : readEdn(text);
   return found.type === 'error' ? found : operationsOf(found.events, isLog);

@@ -1,4 +1,4 @@
-/** A judged history as the page draws it. */
+/** Converts a checked history to the form that the page renders. */
 
 import { checkPart } from '#analysis/jepsen/check.ts';
 import type { Judged } from '#analysis/jepsen/judge.ts';
@@ -7,13 +7,13 @@ import { placeOf, stepsText } from '#analysis/jepsen/operation-text.ts';
 import { valueText } from '#analysis/jepsen/value.ts';
 import type { HistoryAnswer } from '#protocol/explain/client-history.ts';
 
-/** Operations that are drawn of a history that is in order. */
+/** Maximum number of operations to display. */
 const SHOWN_MAX = 200;
 
 /**
- * One order of all operations from the orders of groups that do not touch each other: each at the earliest instant that
- * its own group leaves it.
- * @returns places by operation, from 1
+ * Merges the orders of independent groups, placing each operation at the earliest time that its
+ * group allows.
+ * @returns each operation's 1-based position
  */
 function placesOf(
   orders: readonly (readonly ClientOperation[])[],
@@ -31,7 +31,7 @@ const isRead = ({ steps }: ClientOperation): boolean => steps.every(({ type }) =
 export function shownHistory(judged: Judged): HistoryAnswer {
   if (judged.type === 'error') return judged;
   const { model, operations, rules, verdict } = judged;
-  // Of the smallest part once more: how far an order comes.
+  // Recheck the minimal part to find its longest valid order.
   const wrong = verdict.type === 'not linearizable' ? checkPart(verdict.part, rules) : undefined;
   const [best, stuck] =
     wrong?.type === 'not linearizable'

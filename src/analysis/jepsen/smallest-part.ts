@@ -1,15 +1,15 @@
-/** The smallest part of a history that is still wrong: what a person has to look at. */
+/** Minimizes a non-linearizable history to the part that the user needs to see. */
 
 import { checkPart, type HistoryRules } from '#analysis/jepsen/check.ts';
 import type { ClientOperation, Step } from '#analysis/jepsen/operation.ts';
 import { ANYTHING, type Value } from '#analysis/jepsen/value.ts';
 
-/** Steps of one search while a history is made smaller: what takes longer is left as it is. */
+/** Step limit for each search while minimizing. Removals that need more are skipped. */
 const STEPS_MAX = 200_000;
 
 /**
- * Of a part the revisions rise, but some are missing: who has only to count to see what is wrong gets all that was done
- * before.
+ * Yields relaxed rules for partial histories, whose revisions increase but have gaps. If the
+ * violation is only a miscount, neither applies and the whole prefix is kept.
  */
 function* looserRules(rules: HistoryRules): Generator<HistoryRules> {
   yield { ...rules, revisions: 'off' };
@@ -17,10 +17,11 @@ function* looserRules(rules: HistoryRules): Generator<HistoryRules> {
 }
 
 /**
- * Takes out operations as long as the rest cannot be ordered. A read goes with a write that it can have seen: without
- * that, every read would be wrong by itself. One that saw what nobody ever wrote is.
- * @returns a part that is right as soon as any one of its operations is taken out, with those that rest on it; and the
- * rules by which it is wrong
+ * Removes operations while the rest still cannot be ordered. A read is removed along with the write
+ * it depends on, since it would otherwise be invalid on its own. A read of a value that was never
+ * written is reported alone.
+ * @returns a part that becomes valid if any operation and its dependents are removed, and the rules
+ * under which it fails
  */
 export function smallestPart(
   part: readonly ClientOperation[],
@@ -44,7 +45,7 @@ const isWrong = (part: readonly ClientOperation[], rules: HistoryRules): boolean
 
 const byAnswer = (a: ClientOperation, b: ClientOperation): number => a.returnedAt - b.returnedAt;
 
-/** How many answers it takes until no order explains them. */
+/** Returns the smallest number of responses that no order explains. */
 function countToFault(sorted: readonly ClientOperation[], rules: HistoryRules): number {
   let [right, wrong] = [0, sorted.length];
   while (wrong - right > 1) {
@@ -55,14 +56,14 @@ function countToFault(sorted: readonly ClientOperation[], rules: HistoryRules): 
   return wrong;
 }
 
-/** Takes away what came last, as long as the rest cannot be ordered. */
+/** Returns the shortest prefix that cannot be ordered. */
 function shortestBeginning(
   part: readonly ClientOperation[],
   rules: HistoryRules,
 ): readonly ClientOperation[] {
   const sorted = part.toSorted(byAnswer);
   let left = beginningOf(sorted, countToFault(sorted, rules));
-  // Reads count nothing.
+  // Reads do not affect revision counts.
   for (const read of left.filter(({ steps }) => steps.every(({ type }) => type === 'read'))) {
     const rest = left.filter((one) => one !== read);
     if (isWrong(rest, rules)) left = rest;
@@ -70,7 +71,10 @@ function shortestBeginning(
   return left;
 }
 
-/** The first operations that were answered; those that had begun by then may have been done. */
+/**
+ * Returns the first `count` completed operations, plus those that had started by then with an
+ * unknown outcome.
+ */
 function beginningOf(
   sorted: readonly ClientOperation[],
   count: number,
@@ -86,8 +90,8 @@ function beginningOf(
 }
 
 /**
- * To take out a write can make an answer wrong that was right. So the first answer that no order explains is kept, and
- * all before it stay in order, as long as anything can go that way.
+ * Shrinks while keeping the first unexplained response and keeping all earlier ones valid, for as
+ * long as possible. Otherwise, removing a write could invalidate a correct response.
  */
 function shrinkToFirstFault(
   part: readonly ClientOperation[],
@@ -129,8 +133,8 @@ function shrink(
 }
 
 /**
- * The operations without those that saw what none of them wrote.
- * @param inTime those that saw what was written by then
+ * Removes operations that observed a value that none of the others wrote.
+ * @param inTime operations whose observed value was written before they completed
  */
 function explainable(
   operations: readonly ClientOperation[],
@@ -141,7 +145,10 @@ function explainable(
   return rest.length === operations.length ? rest : explainable(rest, initial, inTime);
 }
 
-/** Whether others wrote what an operation saw. @param isInTime before it was answered */
+/**
+ * Returns whether other operations wrote the values that this one observed.
+ * @param isInTime whether to consider only writes that started before it completed
+ */
 function isExplained(
   one: ClientOperation,
   operations: readonly ClientOperation[],
@@ -181,7 +188,7 @@ function isStepExplained(
     )
   )
     return true;
-  // What was appended may follow what was written or was there.
+  // Appends may extend a written or initial value.
   const bases = [
     ...initial,
     ...others.flatMap((one) => (one.type === 'write' || one.type === 'cas' ? [one.value] : [])),
@@ -192,13 +199,13 @@ function isStepExplained(
 const contentOf = (value: string): string =>
   value.startsWith('"') ? value.slice(1, -1) : value.replace(/^list/, '');
 
-/** Whether a longer value consists of `base` and what was appended. */
+/** Returns whether a value consists of `base` followed by appended values. */
 function isMadeOf(seen: string, base: Value, steps: readonly Step[]): boolean {
   const begin = contentOf(base ?? '');
   if (!contentOf(seen).startsWith(begin) || !steps.some(({ type }) => type === 'append'))
     return contentOf(seen) === '';
   let rest = contentOf(seen).slice(begin.length);
-  // The longest first: 1 is the beginning of 12.
+  // Match the longest first, since 1 is a prefix of 12.
   const appends = steps
     .flatMap((step) => (step.type === 'append' ? (step.value ?? []) : []))
     .toSorted((a, b) => b.length - a.length);

@@ -1,7 +1,7 @@
 /**
- * Jepsen's tests of several registers at once write the key into the value: `[k v]`, asked as `[k nil]`. Those of etcd
- * write the version beside the value too, `[k [version v]]`, which each write of a key raises by one. What was asked by
- * a read tells which it is: a read of a plain register asks for nothing.
+ * Unpacks tuple values. Jepsen's multi-register tests embed the key in the value as `[k v]`, and
+ * invoke reads with `[k nil]`. Its etcd tests add a version that each write increments: `[k
+ * [version v]]`. A read's invocation reveals the shape, since a plain register is read with nil.
  */
 
 import type { HistoryEvent } from '#analysis/jepsen/event.ts';
@@ -22,7 +22,7 @@ const isPair = (plain: Plain): plain is readonly [Plain, Plain] =>
 const isNothing = (plain: Plain): boolean => plain === null || plain === undefined;
 const isNothingTwice = (plain: Plain): boolean => isPair(plain) && plain.every(isNothing);
 
-/** What the values of a history are made of. */
+/** The structure of a history's values. */
 interface Shape {
   readonly isKeyed: boolean;
   readonly isVersioned: boolean;
@@ -36,7 +36,8 @@ function shapeOf(events: readonly HistoryEvent[]): Shape {
     if (isNothing(value[1]) || isNothingTwice(value[1]))
       return { isKeyed: true, isVersioned: !isNothing(value[1]) };
   }
-  // Nobody read. Of a plain register the second is a new value, not two.
+  // There are no reads. In a plain register's compare-and-set, the second element is a single value
+  // rather than a pair.
   const isKeyed = events.some(
     ({ type, f, key, value }) =>
       type === 'invoke' && f === 'cas' && key === undefined && isPair(value) && isPair(value[1]),
@@ -44,7 +45,7 @@ function shapeOf(events: readonly HistoryEvent[]): Shape {
   return { isKeyed, isVersioned: false };
 }
 
-/** Takes keys and versions out of the values. */
+/** Extracts keys and versions from the values. */
 export function withoutTuples(events: readonly HistoryEvent[]): {
   readonly events: readonly HistoryEvent[];
   readonly isVersioned: boolean;
@@ -57,7 +58,7 @@ export function withoutTuples(events: readonly HistoryEvent[]): {
     if (isKeyed) {
       const [name, ...rest] = value;
       key = textOf(name);
-      // Compare and set is `[k [old new]]`, or `[k old new]`.
+      // Compare-and-set is `[k [old new]]` or `[k old new]`.
       value = rest.length > 1 ? rest : rest[0];
     }
     if (isVersioned && isPair(value)) {

@@ -1,6 +1,9 @@
-/** Values of registers and keys, in one text form: equal values have equal texts, and a number is no string. */
+/**
+ * Canonical text form of register and key values. Equal values have equal text, and numbers are
+ * distinct from strings.
+ */
 
-/** What a file may hold as a value, from EDN or JSON. */
+/** A value parsed from EDN or JSON. */
 export type Plain =
   | null
   | undefined
@@ -11,12 +14,15 @@ export type Plain =
   | readonly Plain[]
   | { readonly [name: string]: Plain };
 
-/** A value as text; undefined: there is none. */
+/** A value in canonical form, or undefined if there is none. */
 export type Value = string | undefined;
 
 const LIST = 'list';
 
-/** Writes JSON with every digit of large integers, and with sorted keys, so that equal maps have equal texts. */
+/**
+ * Writes JSON with every digit of large integers, and with sorted keys, so that equal maps have
+ * equal texts.
+ */
 function canonicalJson(plain: Plain): string {
   if (typeof plain === 'bigint') return String(plain);
   if (typeof plain !== 'object' || plain === null) return JSON.stringify(plain ?? null);
@@ -38,12 +44,12 @@ export function valueOf(plain: Plain): Value {
     : canonicalJson(plain);
 }
 
-/** A value that nobody knows, until it is seen. No other value is written so. */
+/** A value that is unknown until observed. It cannot collide with a real value. */
 export const ANYTHING = '?';
 
 export const isList = (plain: Plain): plain is readonly Plain[] => Array.isArray(plain);
 
-/** A name, a number or a time as it is written; undefined: there is none. */
+/** Returns a name, number or time as written, or undefined if it is missing. */
 export const textOf = (plain: Plain): string | undefined =>
   plain === null || plain === undefined
     ? undefined
@@ -51,19 +57,19 @@ export const textOf = (plain: Plain): string | undefined =>
       ? canonicalJson(plain)
       : String(plain);
 
-/** A number with so many digits may be rounded to another one when it is read. */
+/** Numbers with this many digits may lose precision when parsed. */
 const LONG_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"?|(?<![\w.+-])-?\d{16,}(?![\w.])/g;
 
-/** Writes long numbers so that they are read digit by digit. */
+/** Rewrites long numbers so that they parse exactly. */
 export const withLongNumbers = (text: string, write: (digits: string) => string): string =>
   /\d{16}/.test(text)
     ? text.replace(LONG_NUMBER, (found) => (found.startsWith('"') ? found : write(found)))
     : text;
 
-/** As a person reads it. */
+/** Formats a value for display. */
 export const valueText = (value: Value): string => value ?? 'nothing';
 
-/** The value with another one behind it: texts become longer, lists get one more element. */
+/** Appends to a value, concatenating strings or adding a list element. */
 export function appended(value: Value, more: Value): Value {
   const isText = more?.startsWith('"') === true && (value === undefined || value.startsWith('"'));
   if (!isText) return `${value ?? LIST} ${more ?? 'nil'}`;
@@ -71,8 +77,8 @@ export function appended(value: Value, more: Value): Value {
 }
 
 /**
- * A value as it is typed: a number, a text (in quotes if it looks like something else), `nil` for nothing, `?` for what
- * nobody knows.
+ * Parses a typed value: a number, a string (quoted if ambiguous), `nil` for no value, or `?` for
+ * unknown.
  */
 export function typedValue(text: string): Value {
   if (text === ANYTHING || /^(?:-?\d+(?:\.\d+)?|true|false)$/.test(text)) return text;

@@ -1,4 +1,4 @@
-/** Answers as text, for terminals and commands. */
+/** Formats reachability results for the terminal and CLI. */
 
 import {
   lastTermOf,
@@ -7,7 +7,7 @@ import {
 } from '#analysis/reachability/state-sketch.ts';
 import type { Breach, Place } from '#analysis/reachability/rules.ts';
 
-/** A member's line, as it is read. */
+/** Formats a member in sketch syntax. */
 export function memberLine({
   name,
   leads,
@@ -23,7 +23,7 @@ export function memberLine({
   return `${name}${said}:${entries.map((entry) => ` ${entry}`).join('')}`;
 }
 
-/** Members whose own term is lower: they had no vote in this one. */
+/** Returns the members whose own term is lower, so they cannot have voted in this one. */
 export const withoutVote = (drawing: StateSketch, term: number): readonly string[] =>
   drawing.filter((member) => lastTermOf(member) < term).map(({ name }) => name);
 
@@ -32,7 +32,7 @@ function neverThere(drawing: StateSketch, term: number): string {
   return names.length === 0 ? '' : ` ${names.join(', ')} never reached that term.`;
 }
 
-/** Which entry or vote breaks the rule, in a sentence. */
+/** Describes which entry or vote violates the rule. */
 export function breachText(drawing: StateSketch, breach: Breach): string {
   const { rule, entry, term, other } = breach;
   const nameOf = (place: Place | undefined): string => drawing[place?.member ?? 0]?.name ?? '';

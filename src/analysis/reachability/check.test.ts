@@ -1,4 +1,4 @@
-/** Figures and questions with known answers. */
+/** Tests using figures and exam questions with known answers. */
 import { describe, expect, it } from 'vitest';
 
 import { memberLine } from '#analysis/reachability/answer-text.ts';
@@ -18,19 +18,19 @@ const verdictOf = (text: string): string => {
   return answer.type === 'impossible' ? answer.breach.rule : answer.type;
 };
 
-describe('a drawing', () => {
+describe('checkReachability', () => {
   it.each(FIGURES)('$name: $verdict', ({ text, verdict }) => {
     expect(verdictOf(text)).toBe(verdict);
   });
 });
 
-describe('the smallest part', () => {
+describe('the minimal impossible part', () => {
   const partOf = (text: string): readonly string[] => {
     const answer = answerTo(text);
     return answer.type === 'impossible' ? answer.part.map(memberLine) : [];
   };
 
-  it('leaves out what does not matter', () => {
+  it('omits irrelevant members and entries', () => {
     expect(partOf('a: 1 1 3 2 2\nb: 1 1\nc leader 4: 1 1')).toEqual(['a: 1 1 3 2']);
     expect(partOf('a leader 7: 1 1 3 3 3 5\nb: 1 1 2 2 3\nc: 1')).toEqual([
       'a: 1 1 3',
@@ -38,7 +38,7 @@ describe('the smallest part', () => {
     ]);
   });
 
-  it('is possible without any member or last entry', () => {
+  it('is no longer impossible once any member or last entry is removed', () => {
     expect.hasAssertions();
     for (const { text, verdict } of FIGURES) {
       if (verdict === 'possible') continue;
@@ -62,8 +62,8 @@ describe('the smallest part', () => {
   });
 });
 
-describe('reading a drawing', () => {
-  it('takes comments, blank lines, holes and marks', () => {
+describe('parsing a sketch', () => {
+  it('accepts comments, blank lines, holes and commit marks', () => {
     expect(
       readDrawing('# a cluster\n\na leader 3: 1 1* 3 # leads\nb: 1 _ 3 *\nc:\nd: ?\n'),
     ).toEqual({
@@ -88,7 +88,7 @@ describe('reading a drawing', () => {
     ['a dead term 5 leader 4: 1', 'a leader 4 term 5 dead: 1'],
     ['term: 1', 'term: 1'],
     ['dead dead: 1', 'dead dead: 1'],
-  ])('takes what is said of a member in any order: %j', (text, line) => {
+  ])('accepts member attributes in any order: %j', (text, line) => {
     const read = readDrawing(text);
     expect(read.type === 'ok' && read.drawing.map(memberLine)).toEqual([line]);
   });
@@ -117,7 +117,7 @@ describe('reading a drawing', () => {
     [`a: ${'1 '.repeat(21)}`, 1, 'at most 20 entries'],
     [Array.from({ length: 10 }, (_, i) => `m${i}: 1`).join('\n'), 10, 'at most 9 members'],
     ['# nothing', 1, 'no member is described'],
-  ])('refuses %j with the number of the line', (text, line, message) => {
+  ])('rejects %j with its line number', (text, line, message) => {
     const read = readDrawing(text);
     expect(read).toMatchObject({ type: 'error', line });
     expect(read.type === 'error' && read.message).toContain(message);

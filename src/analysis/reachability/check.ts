@@ -1,4 +1,6 @@
-/** Whether a state of a cluster can happen: a run that leads there, or the rule that forbids it. */
+/**
+ * The result of a reachability check: a run that reaches the state, or the rule that forbids it.
+ */
 
 import { assertDefined } from '#base/assert.ts';
 import { wholeCluster, type StateSketch } from '#analysis/reachability/state-sketch.ts';
@@ -11,8 +13,8 @@ import { smallestPart } from '#analysis/reachability/smallest-part.ts';
 
 export type Answer =
   /**
-   * `drawing`: with the members that were not drawn. The lines are a scenario that ends in it; who wants to be sure
-   * plays them.
+   * `drawing` includes the members that the sketch omitted. `lines` is a scenario that ends in the
+   * state and can be run to verify it.
    */
   | {
       readonly type: 'possible';
@@ -20,22 +22,22 @@ export type Answer =
       readonly run: readonly LedRun[];
       readonly lines: readonly string[];
     }
-  /** `part`: a smallest part that is impossible by itself; the breach is one of it. */
+  /** `part` is a minimal part that is impossible on its own, and `breach` refers to it. */
   | { readonly type: 'impossible'; readonly part: StateSketch; readonly breach: Breach }
   | { readonly type: 'not-found'; readonly steps: number };
 
-/** Steps of a search: what people draw takes some hundreds. */
+/** Step limit for a search. Typical sketches take a few hundred. */
 export const STEPS_MAX = 100_000;
-/** The same for each part that is tried as a smaller one. */
+/** Step limit for each candidate part during minimization. */
 const PART_STEPS_MAX = 5000;
 
-/** Judges a drawing. */
+/** Checks whether a sketched state is reachable. */
 export function checkReachability(drawn: StateSketch, stepsMax = STEPS_MAX): Answer {
   const drawing = wholeCluster(drawn);
   if (breachOfRules(drawing) === undefined) {
     const prefixes = prefixesOf(drawing);
-    // As etcd does it, if that leads there; else as the figures of the paper have it, where a leader may have written
-    // nothing.
+    // First try etcd's behavior, where a leader appends an empty entry. Then try the paper's
+    // figures, where a leader may write nothing.
     for (const emptyEntry of [true, false]) {
       const way = findWay(drawing, prefixes, { emptyEntry, stepsMax });
       if (way.type === 'undecided') return { type: 'not-found', steps: way.steps };
@@ -52,7 +54,7 @@ export function checkReachability(drawn: StateSketch, stepsMax = STEPS_MAX): Ans
   };
 }
 
-/** What forbids a state; undefined if it can happen, or if nobody knows. */
+/** Returns why a state is impossible, or undefined if it is reachable or the search gave up. */
 function breachOf(drawn: StateSketch, stepsMax: number): Breach | undefined {
   const drawing = wholeCluster(drawn);
   const broken = breachOfRules(drawing);
@@ -87,7 +89,10 @@ function breachOf(drawn: StateSketch, stepsMax: number): Breach | undefined {
   };
 }
 
-/** The first entry of a term, where most of them are; or who leads in it. */
+/**
+ * Returns the first entry of a term in the log with the most such entries, or else the term's
+ * leader.
+ */
 function placeOfTerm(
   drawing: StateSketch,
   prefixes: Prefixes,

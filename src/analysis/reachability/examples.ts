@@ -1,9 +1,9 @@
-/** States that people ask about, to begin with. */
+/** Example sketches for users to start from. */
 
 import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
 import { readDrawing } from '#analysis/reachability/read-sketch.ts';
 
-/** The figures are those of the Raft paper. */
+/** The figures are from the Raft paper. */
 export const EXAMPLES = {
   'figure-7': `S1 leader 8: 1 1 1 4 4 5 5 6 6 6
 S2: 1 1 1 4 4 5 5 6 6
@@ -26,10 +26,10 @@ S2 leader 2: 1 2
 S3: 1 2`,
 } as const;
 export type ExampleName = keyof typeof EXAMPLES;
-// The keys of an object literal are its keys.
+// An object literal has no extra keys.
 export const EXAMPLE_NAMES = Object.keys(EXAMPLES) as readonly ExampleName[];
 
-/** A drawing from text that is known to be one. */
+/** Parses a sketch that is known to be valid. */
 export function drawn(text: string): StateSketch {
   const read = readDrawing(text);
   if (read.type === 'error') throw new TypeError(`line ${read.line}: ${read.message}`);

@@ -1,6 +1,7 @@
 /**
- * The logs that matter for a drawing: where a drawn log ends, where a term begins and ends in it. Each has a number, a
- * set of them is a bit mask, and what Raft asks about two logs is answered in advance.
+ * The log prefixes that matter for a sketch: where a sketched log ends, and where each term starts
+ * and ends in it. Each prefix has a number, sets of them are bitmasks, and Raft's pairwise log
+ * comparisons are precomputed.
  */
 
 import { assertDefined } from '#base/assert.ts';
@@ -8,30 +9,30 @@ import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
 
 type Log = readonly number[];
 
-/** What the leader of a term had when it was elected, and in the end. */
+/** The log of a term's leader at its election (`base`) and at the end (`log`). */
 export interface LedTerm {
   readonly base: number;
   readonly log: number;
-  /** Who leads in it now, if that is drawn. */
+  /** The term's current leader, if sketched. */
   readonly leader: number | undefined;
 }
 
 export interface Prefixes {
   readonly logs: readonly Log[];
-  /** Terms that had a leader, by what is drawn. */
+  /** Terms that must have had a leader, according to the sketch. */
   readonly led: ReadonlyMap<number, LedTerm>;
-  /** The highest term that is drawn. */
+  /** The highest term in the sketch. */
   readonly top: number;
   /**
-   * By log: those that are not more up to date (§5.4.1); those that it begins with, itself too; those that begin with
-   * it.
+   * For each log, the sets of logs that are no more up to date (§5.4.1), that are its prefixes
+   * (including itself), and that extend it.
    */
   readonly behind: readonly bigint[];
   readonly within: readonly bigint[];
   readonly beyond: readonly bigint[];
-  /** `shared[a][b]`: with how many entries both begin. */
+  /** `shared[a][b]` is the length of the common prefix. */
   readonly shared: readonly (readonly number[])[];
-  /** Logs without entries of a term or a later one. */
+  /** Returns the logs with no entries from the given term or later. */
   before(term: number): bigint;
   indexOf(log: Log): number;
 }
@@ -45,7 +46,10 @@ function sharedBy(a: Log, b: Log): number {
   return length;
 }
 
-/** The longest log of a term: its entries have one past, so all others of that term begin it. */
+/**
+ * Returns the longest prefix ending in a term. That term's entries share one history, so all other
+ * such prefixes are prefixes of it.
+ */
 function longestOf(logs: readonly Log[], term: number): Log {
   let longest: Log = [];
   for (const log of logs) {
@@ -55,7 +59,7 @@ function longestOf(logs: readonly Log[], term: number): Log {
   return longest;
 }
 
-/** @param drawing one that keeps the rules that hold for any state */
+/** @param drawing a sketch that already satisfies the static rules */
 export function prefixesOf(drawing: StateSketch): Prefixes {
   const drawn = drawing.flatMap(({ log }) => (log === undefined ? [] : [log]));
   const terms = new Set(drawn.flat());
@@ -69,7 +73,7 @@ export function prefixesOf(drawing: StateSketch): Prefixes {
   for (const { term, log } of ends) {
     add(log);
     add(log.slice(0, log.indexOf(term)));
-    // Entries are committed with one of the leader's own term.
+    // Entries are committed only together with one from the leader's own term.
     if (committed > 0) add(log.slice(0, Math.max(committed, log.indexOf(term) + 1)));
   }
   const top = Math.max(
@@ -78,7 +82,8 @@ export function prefixesOf(drawing: StateSketch): Prefixes {
     ...drawing.map(({ leads = 0, term = 0 }) => Math.max(leads, term)),
   );
   if (committed > 0 && drawing.some(({ log }) => log === undefined)) {
-    // Members of which nothing is known may have committed it with an entry of a term that is not drawn.
+    // Members with unknown logs may have committed it with an entry from a term that is not in the
+    // sketch.
     const longer = [...logs.values()].filter(({ length }) => length >= committed);
     for (const log of longer)
       for (let term = lastTerm(log) + 1; term <= top + 1; term++)

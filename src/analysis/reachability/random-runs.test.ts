@@ -1,6 +1,6 @@
 /**
- * Whatever random runs of the engine's core come to, faults included, is possible; and what breaks a rule is refused
- * for that rule.
+ * Every state that random Raft runs with faults reach must be reachable, and a state that breaks a
+ * rule must be rejected for that rule.
  */
 import { describe, expect, it } from 'vitest';
 
@@ -20,7 +20,7 @@ const SEEDS = 40;
 const STEPS = 700;
 const [TERMS, ENTRIES] = [10, 12];
 
-/** One thing that happens. */
+/** Performs one random action. */
 function act(network: Network, members: number, prng: Prng): void {
   const number = 1 + prng.nextBelow(members);
   const peer = network.peer(number);
@@ -38,13 +38,13 @@ function act(network: Network, members: number, prng: Prng): void {
   else if (dice < 93) network.isolate(number);
   else if (dice < 97) network.heal();
   else if (dice < 98) {
-    // What is left of it is what its disk has; now and then it comes back at once.
+    // Only its disk survives. Sometimes it restarts immediately.
     network.restart(number);
     peer.isDown = prng.nextBelow(4) > 0;
   } else network.queue.splice(prng.nextBelow(network.queue.length + 1), 1);
 }
 
-/** What there is behind the first entry, which all have from the beginning. */
+/** Sketches the cluster, omitting the first entry, which all members start with. */
 function drawingOf(network: Network): StateSketch {
   return [...network.peers.values()].map(({ id: name, node, isDown }): DrawnMember => {
     const { core } = node.state();
@@ -69,7 +69,7 @@ const isDrawable = (drawing: StateSketch): boolean =>
       log.length <= ENTRIES && leads <= TERMS && (log.at(-1) ?? 0) <= TERMS,
   );
 
-/** States that random runs come to, each once. */
+/** Returns the distinct states that random runs reach. */
 function statesOfRuns(members: number): readonly StateSketch[] {
   const seen = new Map<string, StateSketch>();
   for (let seed = 1; seed <= SEEDS; seed++) {
@@ -77,7 +77,7 @@ function statesOfRuns(members: number): readonly StateSketch[] {
       Array.from({ length: members }, (_, i) => i + 1),
       { seed },
     );
-    network.afterStep = () => {}; // its own checks have tests of their own
+    network.afterStep = () => {}; // The network's own checks are tested separately.
     const prng = createPrng(seed, 'possible');
     for (let step = 0; step < STEPS; step++) {
       act(network, members, prng);
@@ -92,9 +92,9 @@ function statesOfRuns(members: number): readonly StateSketch[] {
 
 const RUNS = new Map([3, 5, 7].map((members) => [members, statesOfRuns(members)]));
 
-describe('states of random runs', () => {
+describe('states from random runs', () => {
   it.each([3, 5, 7])(
-    'of %i members are possible, with the terms of all and who is dead',
+    'are reachable with %i members, including terms and dead members',
     (members) => {
       const drawings = RUNS.get(members) ?? [];
       expect(
@@ -114,7 +114,8 @@ describe('states of random runs', () => {
 });
 
 /**
- * Breaks a rule in one place; undefined where there is none for it. What stands behind a comma tells two ways apart.
+ * Mutations that each break one rule, or return undefined if they do not apply. Text after a comma
+ * distinguishes variants of a rule.
  */
 const BREAKS: Readonly<Record<string, (drawing: StateSketch) => StateSketch | undefined>> = {
   'no-holes': (drawing) =>
@@ -186,7 +187,7 @@ const BREAKS: Readonly<Record<string, (drawing: StateSketch) => StateSketch | un
     const member = drawing[place];
     return member === undefined ? undefined : drawing.with(place, { ...member, isDead: true });
   },
-  // Its leader had the votes of a majority, whose own terms are that one at least.
+  // The term's leader needed votes from a majority, whose own terms must be at least as high.
   'majority-elects': (drawing) => {
     const last = Math.max(...drawing.map(({ log }) => log?.at(-1) ?? 0));
     const place = drawing.findIndex(({ log }) => log?.at(-1) === last);
@@ -200,7 +201,7 @@ const BREAKS: Readonly<Record<string, (drawing: StateSketch) => StateSketch | un
   },
 };
 
-/** The first member for which it holds, with another log. */
+/** Changes the log of the first matching member. */
 function changed(
   drawing: StateSketch,
   holds: (member: DrawnMember) => boolean,
@@ -213,7 +214,7 @@ function changed(
     : drawing.with(place, { ...member, log: change(member.log) });
 }
 
-describe('a state with one rule broken is refused for that rule', () => {
+describe('a state that breaks one rule is rejected for that rule', () => {
   it.each(Object.entries(BREAKS))('%s', (name, breakIt) => {
     const [rule] = name.split(',');
     let broken = 0;

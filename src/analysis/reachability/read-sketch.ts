@@ -1,6 +1,6 @@
 /**
- * A drawing as text, a member a line: `NAME [leader TERM] [term TERM] [dead]: 1 1 3* 3 5`. `_` is a hole, `*` stands
- * after an entry that is committed, `?` for a log that may be any.
+ * Parses a sketch with one member per line: `NAME [leader TERM] [term TERM] [dead]: 1 1 3* 3 5`.
+ * `_` is a hole, `*` follows a committed entry, and `?` is an unknown log.
  */
 
 import {
@@ -14,13 +14,13 @@ import {
 
 export type ReadDrawing =
   | { readonly type: 'ok'; readonly drawing: StateSketch }
-  /** `line` counts from 1. */
+  /** `line` is 1-based. */
   | { readonly type: 'error'; readonly line: number; readonly message: string };
 
 const LINE = /^([^\s:]+)((?:\s[^:]*)?):(.*)$/;
 const NAME_MAX = 40;
 
-/** Reads a file, whose lines end with `\n`. */
+/** Parses a sketch file with LF line endings. */
 export function readDrawing(text: string): ReadDrawing {
   const drawing: DrawnMember[] = [];
   const lines = text.split('\n');
@@ -44,7 +44,7 @@ export function readDrawing(text: string): ReadDrawing {
     : { type: 'ok', drawing };
 }
 
-/** What stands after a name. */
+/** The attributes that follow a member's name. */
 type Said = Pick<DrawnMember, 'leads' | 'term' | 'isDead'>;
 
 const WORDS: Readonly<Record<string, 'leader' | 'term' | 'dead' | 'alive'>> = {
@@ -58,7 +58,10 @@ const WORDS: Readonly<Record<string, 'leader' | 'term' | 'dead' | 'alive'>> = {
 const wordOf = (text: string | undefined): 'leader' | 'term' | 'dead' | 'alive' | undefined =>
   text !== undefined && Object.hasOwn(WORDS, text) ? WORDS[text] : undefined;
 
-/** Reads `leader 4`, `term 5`, `dead`, in any order; or says what is wrong. */
+/**
+ * Parses `leader 4`, `term 5` and `dead` in any order. Returns an error message if they are
+ * invalid.
+ */
 function readSaid(text: string): Said | string {
   const words = text.split(/[\s,]+/).filter(Boolean);
   const said = new Map<string, number | undefined>();
@@ -77,7 +80,7 @@ function readSaid(text: string): Said | string {
   }
   if (said.has('dead') && said.has('alive')) return 'a member is dead or alive, not both';
   const term = said.get('term');
-  // Who leads and is in term 4, leads term 4.
+  // `leader term 4` means leader of term 4.
   const leads = said.has('leader') ? (said.get('leader') ?? term) : undefined;
   if (said.has('leader') && (leads ?? 0) < 1) return needsTerm('leader');
   return { leads, term: term === leads ? undefined : term, isDead: said.has('dead') };
@@ -86,7 +89,7 @@ function readSaid(text: string): Said | string {
 const needsTerm = (word: string): string =>
   `${word} needs its term, a number from ${word === 'term' ? 0 : 1} to ${TERM_MAX}`;
 
-/** A member, or what is wrong with its line. */
+/** Parses a member's line. Returns an error message if it is invalid. */
 function readMember(line: string): DrawnMember | string {
   const [, name = '', words = '', entries = ''] = LINE.exec(line) ?? [];
   if (name === '')
@@ -119,7 +122,7 @@ function readLog(entries: string): Pick<DrawnMember, 'log' | 'committed'> | stri
     log.push(entry);
     if (isCommitted) committed = log.length;
   }
-  // Nothing stands after it: the log ends before.
+  // Trailing holes only mean that the log ends earlier.
   while (log.at(-1) === HOLE) log.pop();
   return log.length > ENTRIES_MAX ? `at most ${ENTRIES_MAX} entries` : { log, committed };
 }

@@ -1,8 +1,8 @@
-/** The rules of Raft that a state can break by itself, without a look at how it came about (paper §5, figure 3). */
+/** Static Raft rules that a state can violate regardless of how it arose (paper §5, figure 3). */
 
 import { HOLE, type StateSketch } from '#analysis/reachability/state-sketch.ts';
 
-/** Names of rules, as they are printed. The last two are found by the search. */
+/** Rule names as printed. The last two require the search. */
 export const RULES = [
   'no-holes',
   'terms-never-fall',
@@ -16,25 +16,25 @@ export const RULES = [
 ] as const;
 export type Rule = (typeof RULES)[number];
 
-/** An entry of a member, counted from 1; 0 is what is said of the member itself: that it leads. */
+/** A member's entry, 1-based. Entry 0 refers to the member itself, such as its leadership. */
 export interface Place {
   readonly member: number;
   readonly entry: number;
 }
 
-/** What breaks a rule. Members are places in the drawing. */
+/** A rule violation. Members are indexes into the sketch. */
 export interface Breach extends Place {
   readonly rule: Rule;
-  /** What it contradicts, if that stands elsewhere. */
+  /** The location that it contradicts, if any. */
   readonly other: Place | undefined;
-  /** The term that it is about. */
+  /** The term involved. */
   readonly term: number;
 }
 
 type Found = Breach | undefined;
 const NO_ENTRY = -1;
 
-/** The first rule that is broken, in the order of {@link RULES}. */
+/** Returns the first violated rule, in the order of {@link RULES}. */
 export function breachOfRules(drawing: StateSketch): Found {
   return (
     withinLogs(drawing) ??
@@ -66,7 +66,7 @@ function withinLogs(drawing: StateSketch): Found {
   return undefined;
 }
 
-/** Asks about each two members. */
+/** Checks each pair of members. */
 function betweenMembers(
   drawing: StateSketch,
   ask: (drawing: StateSketch, a: number, b: number) => Found,
@@ -80,7 +80,8 @@ function betweenMembers(
 }
 
 /**
- * Entries of a term were written by one leader, whose log only grew: all logs that have some have the same before them.
+ * Checks that logs with entries from the same term agree before them. One leader wrote those
+ * entries, and its log only grew.
  */
 function onePast(drawing: StateSketch, a: number, b: number): Found {
   const [one = [], two = []] = [drawing[a]?.log, drawing[b]?.log];
@@ -108,7 +109,10 @@ function oneLeader(drawing: StateSketch, a: number, b: number): Found {
   return { rule: 'one-leader', member: b, entry: 0, other: { member: a, entry: 0 }, term };
 }
 
-/** A member's own term is that which it leads, and none of its entries is of a later one. */
+/**
+ * Checks that a leader's term is the one it leads, and that no member has entries from a term later
+ * than its own.
+ */
 function ofMembers(drawing: StateSketch): Found {
   for (const [member, { leads, term: own, isDead, log = [] }] of drawing.entries()) {
     const last = leads ?? own;
@@ -148,7 +152,7 @@ function ofLeaders(drawing: StateSketch): Found {
   return undefined;
 }
 
-/** What is committed is the beginning of one log. */
+/** Checks that all committed entries are prefixes of one log. */
 function oneCommitted(drawing: StateSketch, a: number, b: number): Found {
   const [one, two] = [drawing[a], drawing[b]];
   const both = Math.min(one?.committed ?? 0, two?.committed ?? 0);

@@ -1,6 +1,6 @@
 /**
- * A way of the search as a run, from its beginning: who leads each term, who votes, what the leader writes and whom it
- * reaches. Members are places in the drawing.
+ * Converts a search result to a chronological run: each term's leader, its voters, what it writes
+ * and whom it replicates to. Members are indexes into the sketch.
  */
 
 import { assertDefined } from '#base/assert.ts';
@@ -8,11 +8,14 @@ import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
 import { bit, type Prefixes } from '#analysis/reachability/prefixes.ts';
 import type { Election } from '#analysis/reachability/search.ts';
 
-/** A leader reaches members while its log has this length, or gives them this much of it. */
+/** Replication of the first `length` entries of the leader's log to some members. */
 export interface Reach {
   readonly length: number;
   readonly members: readonly number[];
-  /** They are a majority, and the last of these entries is the leader's own: all are committed. */
+  /**
+   * Whether this commits them: the members form a majority, and the last entry is from the leader's
+   * own term.
+   */
   readonly commits: boolean;
 }
 
@@ -20,15 +23,15 @@ export interface LedRun {
   readonly term: number;
   readonly leader: number;
   readonly voters: readonly number[];
-  /** Entries that the leader has when it is elected. */
+  /** Length of the leader's log at its election. */
   readonly before: number;
-  /** Terms of its log in the end. */
+  /** The entry terms of its final log. */
   readonly log: readonly number[];
-  /** The shortest first. */
+  /** Shortest first. */
   readonly reaches: readonly Reach[];
 }
 
-/** The terms that were led, from the first to the last. */
+/** Returns the terms that had a leader, in order. */
 export function runOf(
   elections: readonly Election[],
   prefixes: Prefixes,
@@ -73,8 +76,8 @@ export function runOf(
 }
 
 /**
- * Members whose own terms are above those that they had a part in: they come there by asking for votes that nobody
- * gives.
+ * Returns members whose own term is above any they took part in. They reach it by campaigning
+ * without getting votes.
  */
 export function comeAlone(
   drawing: StateSketch,

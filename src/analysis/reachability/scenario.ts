@@ -1,17 +1,17 @@
 /**
- * A run as the lines of a scenario file, which a cluster of etcd plays. Its last lines hold that it has come to what
- * was drawn.
+ * Writes a run as a scenario for an etcd cluster. Its last lines assert that the sketched state was
+ * reached.
  */
 
 import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
 import { comeAlone, type LedRun, type Reach } from '#analysis/reachability/run.ts';
 
-/** A fresh cluster has written entries of its own, up to its term 2, when the drawn ones begin. */
+/** A new cluster writes its own entries, up to term 2, before the sketched ones. */
 const TERMS_BEFORE = 2;
 
 /**
- * A value with which an entry fills a message alone (etcd sends 1 MiB at most), so that a member can have what stands
- * before it and nothing more.
+ * A value large enough to fill a message (etcd sends at most 1 MiB), so that a member can receive
+ * the preceding entries without this one.
  */
 const FILLING = "filling=$(head -c 1048576 /dev/zero | tr '\\0' x)";
 
@@ -22,10 +22,10 @@ class Writer {
   readonly lines: string[] = [];
   readonly #drawing: StateSketch;
   readonly #run: readonly LedRun[];
-  /** Leaders begin with an empty entry, as etcd's do. */
+  /** Whether leaders start with an empty entry, as in etcd. */
   readonly #emptyEntry: boolean;
   readonly #offset: number;
-  /** Entries, as `TERM INDEX`, that must not travel with the one before them. */
+  /** Entries, as `TERM INDEX`, that must not be sent together with their predecessor. */
   readonly #alone: ReadonlySet<string>;
   readonly #terms: number[];
   readonly #leading = new Set<number>();
@@ -34,8 +34,8 @@ class Writer {
     this.#drawing = drawing;
     this.#run = run;
     this.#emptyEntry = emptyEntry;
-    // A change of the membership and the name for each member; the first leader's empty entry and the version that
-    // follows it.
+    // Each member adds a membership change and a publish entry. The first leader adds its empty
+    // entry and the cluster version.
     this.#offset = 2 * drawing.length + (emptyEntry ? 2 : 0);
     this.#alone = new Set(
       run.flatMap(({ log, before, reaches }) =>
@@ -88,8 +88,8 @@ class Writer {
   }
 
   /**
-   * Lets these reach each other, and nobody else. Former leaders among them step down first: they would go on until
-   * they heard of the new one.
+   * Connects only these members. Former leaders among them step down first, since they would
+   * otherwise keep leading until they saw the new term.
    */
   #connect(leader: number, others: readonly number[]): void {
     const former = others.filter((member) => this.#leading.delete(member));
@@ -137,15 +137,15 @@ class Writer {
   }
 
   /**
-   * Gives a member a part of the log: it is cut off before the next message, which must not come together with the last
-   * one.
+   * Replicates only part of the log to a member. Limiting bandwidth separates the messages, so that
+   * the link can be cut before the next one.
    */
   #reachSlowly(leader: number, member: number, log: readonly number[]): void {
     this.lines.push(`play link ${nameOf(leader)} > ${nameOf(member)} --bandwidth 100MB`);
     this.#reach(leader, { length: log.length, members: [member], commits: false }, log);
   }
 
-  /** The log ends so. */
+  /** Returns a condition on how a member's log ends. */
   #ends(member: number, log: readonly number[]): string {
     const last = `last = ${log.length + this.#offset} on ${nameOf(member)}`;
     return log.length === 0 ? last : `${last} and ${this.#entry(member, log, log.length)}`;
@@ -155,7 +155,7 @@ class Writer {
     return `entry ${entry + this.#offset} = ${(log[entry - 1] ?? 0) + TERMS_BEFORE} on ${nameOf(member)}`;
   }
 
-  /** Members ask for votes, in vain, until they have come to their own terms. */
+  /** Makes members campaign unsuccessfully until they reach their sketched terms. */
   #raiseTerms(): void {
     for (const { member, term } of comeAlone(this.#drawing, this.#run)) {
       this.lines.push(
@@ -169,7 +169,10 @@ class Writer {
     }
   }
 
-  /** What was drawn is there. The dead are looked at before they die, when their disks have all. */
+  /**
+   * Asserts the sketched state. Dead members are checked before they are killed, once everything is
+   * on disk.
+   */
   end(): void {
     this.#raiseTerms();
     const dead = this.#drawing.flatMap(({ isDead }, member) => (isDead ? [member] : []));
@@ -196,7 +199,7 @@ class Writer {
   }
 }
 
-/** The lines of a scenario that ends in what was drawn. */
+/** Returns the lines of a scenario that ends in the sketched state. */
 export function scenarioOf(
   drawing: StateSketch,
   run: readonly LedRun[],

@@ -1,4 +1,4 @@
-/** The search says what brute force says, for every small drawing. */
+/** Compares the search with brute force on every small sketch. */
 import { describe, expect, it } from 'vitest';
 
 import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
@@ -8,7 +8,7 @@ import { findWay } from '#analysis/reachability/search.ts';
 import { allStates } from '#analysis/reachability/testing/all-states.ts';
 
 const MEMBERS = 3;
-/** Of drawings. Runs may take more terms to come there. */
+/** Limits for sketches. Runs may need more terms to reach them. */
 const [TERMS, ENTRIES] = [3, 2];
 const logs: string[] = [''];
 for (const log of logs)
@@ -16,13 +16,16 @@ for (const log of logs)
     for (let term = Math.max(1, Number(log.at(-1) ?? 0)); term <= TERMS; term++)
       logs.push(`${log}${term}`);
 
-/** `log`, `log/term` for a leader, `log,term` for one in that term, `?`; what is committed after a bar. */
+/**
+ * Returns a state's key. Members are written as `log`, `log/term` for a leader, `log,term` for a
+ * member in that term, or `?`. The committed prefix follows a bar.
+ */
 const nameOf = (members: readonly string[], committed = ''): string =>
   `${members.toSorted().join(' ')}|${committed}`;
 
 /**
- * All that can truly be said of a state: of one member nothing, of one that it leads, of one or two their terms, and
- * what is committed.
+ * Returns all true sketches of reachable states, with at most one unknown member, one leader, or
+ * two explicit terms, plus the committed prefix.
  */
 function claims(): ReadonlySet<string> {
   const said = new Set<string>();
@@ -66,8 +69,8 @@ function drawingOf(members: readonly string[], committed: string): StateSketch {
   });
 }
 
-describe('every drawing of three members with short logs', () => {
-  it('is possible exactly if brute force comes to it', () => {
+describe('every sketch of three members with short logs', () => {
+  it('is reachable exactly when brute force reaches it', () => {
     const reached = claims();
     const wrong: string[] = [];
     let [possible, impossible] = [0, 0];

@@ -1,32 +1,36 @@
 /**
- * The search for a way that leads to a drawing, backwards from its last term to the beginning.
+ * Searches for a run that reaches a sketch, working backward from its last term.
  *
- * A run of Raft can be told term by term: a member's term never falls, and it ignores messages of older ones, so
- * whatever happens in a term can be put before all that happens in later ones. What is left of a term is who led it,
- * who voted, and whose log is how much of the leader's afterwards. Going back, each member has a set of logs that it
- * may have had; one that took the leader's entries may have had almost any before (§5.3: what contradicts them goes,
- * the rest stays). Sets of a way are independent of each other, so the search is exact: where it ends without a way,
- * there is none. Leaders without entries of their own, in terms that are not drawn, may have led between and after the
- * others.
+ * A Raft run can be reordered term by term. A member's term never decreases and it ignores messages
+ * from older terms, so everything in one term can be placed before all later ones. A term then
+ * reduces to its leader, its voters, and how much of the leader's log each member has afterward.
+ *
+ * Going backward, each member has a set of logs that it may have had. One that accepted the
+ * leader's entries may have had almost any log before (§5.3: conflicting entries are truncated, and
+ * the rest stay). These sets are independent, so the search is exact: if it finds no run, none
+ * exists. Leaders that left no entries may have led unsketched terms between and after the others.
  */
 
 import { assertDefined } from '#base/assert.ts';
 import { lastTermOf, type StateSketch } from '#analysis/reachability/state-sketch.ts';
 import { bit, type Prefixes } from '#analysis/reachability/prefixes.ts';
 
-/** A term that somebody led. Logs are numbers of {@link Prefixes}, members are places in the drawing. */
+/**
+ * A term that had a leader. Logs are indexes into {@link Prefixes}, and members are indexes into
+ * the sketch.
+ */
 export interface Election {
-  /** Above the highest that is drawn, in order, for terms that follow it. */
+  /** Terms after the highest sketched one are numbered consecutively. */
   readonly term: number;
   readonly leader: number;
   readonly voters: readonly number[];
   readonly base: number;
   readonly log: number;
-  /** The log that a majority had in this term, with the last entry that is said to be committed. */
+  /** The prefix that a majority had in this term, containing the last entry marked as committed. */
   readonly committed: number | undefined;
-  /** Who had it. */
+  /** The members that had it. */
   readonly holders: readonly number[];
-  /** By member: logs of which it has one at the end of the term. */
+  /** For each member, the set of logs that it may have at the end of the term. */
   readonly after: readonly bigint[];
 }
 
@@ -36,9 +40,11 @@ export type Way =
   | { readonly type: 'undecided'; readonly steps: number };
 
 export interface SearchRules {
-  /** Leaders begin with an entry of their own, as etcd's do, and followers that hear of one take it. */
+  /**
+   * Whether leaders start with their own entry, as in etcd, which any follower they reach accepts.
+   */
   readonly emptyEntry: boolean;
-  /** This term's leader needs no votes: to find out whether it is they that are missing. */
+  /** A term whose leader needs no votes. Used to test whether missing votes are the obstacle. */
   readonly unasked?: number;
   readonly stepsMax: number;
 }
@@ -48,11 +54,11 @@ type Next = (sets: Sets, chosen: readonly number[]) => boolean;
 
 class OutOfSteps extends Error {}
 
-/** Looks for a way to a drawing that keeps the rules that hold for any state. */
+/** Searches for a run that reaches a sketch that already satisfies the static rules. */
 export function findWay(drawing: StateSketch, prefixes: Prefixes, rules: SearchRules): Way {
   const search = new Search(drawing, prefixes, rules);
   try {
-    // Ways without leaders that left nothing are the plainest, and found soonest.
+    // Runs with fewer leaders that left no entries are simpler and faster to find.
     for (const spare of rules.emptyEntry ? [0] : [0, 1, 2, Infinity]) {
       const elections = search.run(spare);
       if (elections !== undefined) return { type: 'found', elections };
@@ -68,13 +74,13 @@ class Search {
   readonly #drawing: StateSketch;
   readonly #prefixes: Prefixes;
   readonly #rules: SearchRules;
-  /** Votes of others that a leader needs. */
+  /** Number of votes that a leader needs besides its own. */
   readonly #others: number;
   readonly #committed: number | undefined;
-  /** By member: the last term that it can have had a part in. */
+  /** The last term that each member can have taken part in. */
   readonly #lastTerms: readonly number[];
   readonly #tried = new Set<string>();
-  /** From the last to the first. */
+  /** Latest first. */
   readonly #elections: Election[] = [];
   #steps = 0;
 
@@ -103,7 +109,7 @@ class Search {
       : undefined;
   }
 
-  /** From the first to the last, with numbers for those after the drawn ones. */
+  /** Returns the elections in order, numbering the terms after the sketched ones. */
   #numbered(): readonly Election[] {
     const { top } = this.#prefixes;
     let next = top + 1;
@@ -113,9 +119,9 @@ class Search {
   }
 
   /**
-   * Whether a way leads to these sets at the end of a term.
-   * @param owed an entry is still to be committed.
-   * @param spare leaders that may leave nothing
+   * Returns whether a run reaches these sets at the end of a term.
+   * @param owed whether an entry still has to be committed
+   * @param spare how many leaders may leave no entries
    */
   #back(term: number, sets: Sets, owed: boolean, spare: number): boolean {
     const { led, top } = this.#prefixes;
@@ -130,7 +136,7 @@ class Search {
     const unled = sets.map((set) => set & this.#prefixes.before(term));
     if (!unled.includes(0n) && this.#back(term - 1, unled, owed, spare)) return true;
     if (spare === 0) return false;
-    // Any number of terms may follow those that are drawn.
+    // Any number of terms may follow the sketched ones.
     const earlier = term > top ? term : term - 1;
     const next = (before: Sets, stillOwed: boolean): boolean =>
       this.#back(earlier, before, stillOwed, spare - 1);
@@ -147,8 +153,8 @@ class Search {
   }
 
   /**
-   * Logs that there may be before a term. The one after all others stands for many: while an entry is owed, it may have
-   * been committed in an earlier one.
+   * Returns the logs possible before a term. The term after the sketched ones represents many, so a
+   * pending commit may have happened in an earlier one of them.
    */
   #before(term: number, owed: boolean): bigint {
     return this.#prefixes.before(owed && term > this.#prefixes.top ? term + 1 : term);
@@ -165,18 +171,18 @@ class Search {
     return true;
   }
 
-  /** The same for members that are interchangeable. */
+  /** Returns a key that is equal for interchangeable members. */
   #nameOf(set: bigint, member: number): string {
     const { leads, term } = assertDefined(this.#drawing[member], 'member');
     return `${set.toString(36)}${leads === undefined ? '' : `/${leads}`}${term === undefined ? '' : `,${term}`}`;
   }
 
-  /** Whoever leads in a term that is drawn, or is in it, has heard of no later one. */
+  /** Returns whether a member's sketched term is too low for it to have taken part in this one. */
   #isGone(member: number, term: number): boolean {
     return (this.#lastTerms[member] ?? Infinity) < term;
   }
 
-  /** Tries each leader of a term, and whether the owed entry was committed in it. */
+  /** Tries each leader for a term, with and without committing the pending entry in it. */
   #lead(
     term: number,
     {
@@ -212,7 +218,10 @@ class Search {
     return false;
   }
 
-  /** A majority had the owed entry in this term, and one of the term itself (§5.4.2). */
+  /**
+   * Tries committing the pending entry in this term. A majority must have it and an entry from the
+   * term itself (§5.4.2).
+   */
   #commit(
     term: number,
     leader: number,
@@ -238,7 +247,9 @@ class Search {
     );
   }
 
-  /** Whether a majority could elect the leader, given what their logs may have been before the term. */
+  /**
+   * Returns whether a majority could elect the leader, given their possible logs before the term.
+   */
   #elect(
     election: Omit<Election, 'voters'>,
     owed: boolean,
@@ -253,7 +264,7 @@ class Search {
           ? set
           : this.#beforeTaking(this.#before(term, owed), base, log, set),
     );
-    // A leader that leaves nothing must at least have brought somebody up to date.
+    // A leader that leaves no entries is only useful if it updated a follower.
     const isIdle =
       base === log &&
       !this.#prefixes.led.has(term) &&
@@ -269,7 +280,10 @@ class Search {
     return this.#choose(before, leader, term, this.#prefixes.behind[base] ?? 0n, end);
   }
 
-  /** What a member may have had before a term at whose end it has one of a set. @param earlier logs that there were */
+  /**
+   * Returns the logs that a member may have had before a term, given its possible logs at the end.
+   * @param earlier the logs that could exist before the term
+   */
   #beforeTaking(earlier: bigint, base: number, log: number, set: bigint): bigint {
     const { logs, within, shared } = this.#prefixes;
     const known = this.#rules.emptyEntry ? (within[base] ?? 0n) : 0n;
@@ -278,13 +292,16 @@ class Search {
     for (const [number, { length: one }] of logs.entries())
       if ((taken & bit(number)) !== 0n && one > length) length = one;
     let before = set & earlier;
-    // It took entries up to this length, of which it had not all.
+    // It accepted entries up to this length, so it previously lacked some of them.
     for (const [number, common] of (shared[log] ?? []).entries())
       if (common < length) before |= bit(number) & earlier;
     return before;
   }
 
-  /** Narrows the sets of as many others as a majority needs; those that fit anyway come first. */
+  /**
+   * Chooses enough other members for a majority and narrows their sets. Members that already fit
+   * come first.
+   */
   #choose(sets: Sets, leader: number, term: number, mask: bigint, next: Next): boolean {
     const fitting: number[] = [];
     const narrowed: number[] = [];

@@ -1,4 +1,4 @@
-/** What can be left out of an impossible state so that it stays impossible. */
+/** Minimizes an impossible state while keeping it impossible. */
 
 import {
   isDescribed,
@@ -9,22 +9,22 @@ import {
 import type { Rule } from '#analysis/reachability/rules.ts';
 
 /**
- * A part that is impossible by itself: without any member, mark or last entry of it the rest could be, or nobody knows.
- * It breaks the rule of the whole if there is such a one.
- * @param ruleOf which rule forbids a state, if any does
+ * Returns a part that is impossible on its own. Removing any member, mark or last entry makes it
+ * reachable or undecided. If possible, it violates the same rule as the whole.
+ * @param ruleOf returns the rule that forbids a state, if any
  */
 export function smallestPart(
   drawing: StateSketch,
   ruleOf: (part: StateSketch) => Rule | undefined,
 ): StateSketch {
   const rule = ruleOf(drawing);
-  // Found by a longer search than parts get.
+  // The violation needs a longer search than parts are allowed.
   if (rule === undefined) return drawing;
   const part = shrink(
     shrink(drawing, (smaller) => ruleOf(smaller) === rule),
     (smaller) => ruleOf(smaller) !== undefined,
   );
-  // One log or two say enough by themselves: the others need not be named.
+  // If one or two logs suffice, omit the other members.
   const known = part.filter(isDescribed);
   return known.length <= 2 && ruleOf(known) === ruleOf(part) ? known : part;
 }
@@ -39,7 +39,7 @@ function shrink(drawing: StateSketch, isWrong: (part: StateSketch) => boolean): 
   return drawing;
 }
 
-/** A member with less said of it, the least first. */
+/** Returns less specific versions of a member, the least specific first. */
 function lessOf(member: DrawnMember): readonly DrawnMember[] {
   const { name, log, leads, term, isDead, committed } = member;
   if (!isDescribed(member)) return [];
@@ -48,7 +48,7 @@ function lessOf(member: DrawnMember): readonly DrawnMember[] {
     ...(leads === undefined ? [] : [{ ...member, leads: undefined }]),
     ...(term === undefined ? [] : [{ ...member, term: undefined }]),
     ...(isDead ? [{ ...member, isDead: false }] : []),
-    // Its own term may say enough, whatever its log is.
+    // Its term alone may be enough, regardless of its log.
     ...(log === undefined || leads !== undefined
       ? []
       : [{ ...member, log: undefined, committed: 0 }]),

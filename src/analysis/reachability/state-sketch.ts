@@ -1,34 +1,34 @@
 /**
- * A state of a Raft cluster as somebody draws it: members, the terms of their entries, who leads, who is dead, what is
- * committed. What is not drawn is not asked: an entry without a mark may be committed or not, and a member that is not
- * said to lead may do so.
+ * A member in a user's sketch of a Raft cluster: its entries' terms, leadership, liveness and
+ * committed prefix. Anything not sketched is unconstrained: an unmarked entry may be committed, and
+ * a member not marked as leader may be one.
  */
 
 export interface DrawnMember {
   readonly name: string;
-  /** It leads in this term, now. */
+  /** The term in which it is currently leader. */
   readonly leads: number | undefined;
-  /** It has come to this term and to no later one; undefined: to any, or to the one that it leads. */
+  /** Its current term. Undefined means any term, or the one it leads. */
   readonly term: number | undefined;
-  /** It does not run. Its log and its term are those on its disk. */
+  /** Whether it is down. Its log and term are then those on disk. */
   readonly isDead: boolean;
-  /** Terms of its entries, {@link HOLE} where one is missing; undefined: its log may be any. */
+  /** Its entries' terms, with {@link HOLE} for a missing entry. Undefined means any log. */
   readonly log: readonly number[] | undefined;
-  /** So many of its entries, from the first on, are said to be committed. */
+  /** Number of leading entries marked as committed. */
   readonly committed: number;
 }
 
-/** A whole cluster. */
+/** A sketch of a whole cluster. */
 export type StateSketch = readonly DrawnMember[];
 
 export const HOLE = 0;
 
-/** What a drawing may hold; people draw less. */
+/** Size limits for a sketch, well above what users typically draw. */
 export const MEMBERS_MAX = 9;
 export const ENTRIES_MAX = 20;
 export const TERM_MAX = 20;
 
-/** A member of which nothing is known. */
+/** Returns a member with no constraints. */
 export const unknownMember = (name: string): DrawnMember => ({
   name,
   leads: undefined,
@@ -38,18 +38,18 @@ export const unknownMember = (name: string): DrawnMember => ({
   committed: 0,
 });
 
-/** Something is said of it. */
+/** Returns whether the member has any constraints. */
 export const isDescribed = ({ leads, term, isDead, log }: DrawnMember): boolean =>
   log !== undefined || leads !== undefined || term !== undefined || isDead;
 
-/** The last term that a member can have had a part in. */
+/** Returns the last term that a member can have taken part in. */
 export const lastTermOf = ({ leads = Infinity, term = Infinity }: DrawnMember): number =>
   Math.min(leads, term);
 
-/** Members of the cluster that one or two drawn logs are taken from. */
+/** Assumed cluster size, indexed by the number of sketched members. */
 const WHOLE = [0, 3, 5];
 
-/** One log or two are part of a cluster: the others may have any. */
+/** Pads a sketch of one or two members with unconstrained ones to form a cluster. */
 export function wholeCluster(drawn: StateSketch): StateSketch {
   const size = WHOLE[drawn.length] ?? drawn.length;
   const names = new Set(drawn.map(({ name }) => name));

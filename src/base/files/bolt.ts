@@ -1,7 +1,7 @@
 /**
- * Reads a database of bbolt, the file in which etcd keeps its data. It is cut into pages: two of them say where the
- * tree begins (the newer one that is whole counts), the others are branches and leaves of trees, one for each bucket.
- * Numbers are little endian.
+ * Reader for bbolt databases, etcd's backend file format. Two meta pages point to the root, and the
+ * newest valid one wins. The other pages are branches and leaves, with one tree per bucket.
+ * Integers are little-endian.
  */
 
 import type { Bytes } from '#base/bytes.ts';
@@ -9,18 +9,18 @@ import type { Bytes } from '#base/bytes.ts';
 const MAGIC = 0xed0cdaed;
 const VERSION = 2;
 const PAGE_HEAD = 16;
-/** Of a meta page, behind its head; the checksum follows. */
+/** Size of the meta fields between the page header and the checksum. */
 const META_BYTES = 56;
 const ELEMENT_BYTES = 16;
 const BUCKET_HEAD = 16;
 const BRANCH = 1;
 const LEAF = 2;
 const IS_BUCKET = 1;
-/** No tree of a file that fits in memory is deeper. */
+/** Upper bound on the tree depth of any file that fits in memory. */
 const DEPTH_MAX = 32;
 const PAGE_SIZES = [1024, 2048, 4096, 8192, 16_384, 32_768, 65_536];
 
-/** The file is none, or is not whole. */
+/** Thrown when the file is not a bbolt database, or is truncated or corrupt. */
 export class BoltError extends Error {
   override readonly name = 'BoltError';
   readonly kind: 'no-database' | 'cut-off' | 'damaged';
@@ -39,12 +39,12 @@ export interface Pair {
 interface Meta {
   readonly pageSize: number;
   readonly root: number;
-  /** Pages that were ever used; those behind are free. */
+  /** High-water mark: all pages from here on are free. */
   readonly pages: number;
   readonly transaction: bigint;
 }
 
-/** FNV-1a of 64 bits. */
+/** Computes the 64-bit FNV-1a hash. */
 function checksum(bytes: Bytes): bigint {
   let hash = 0xcbf29ce484222325n;
   for (const byte of bytes) hash = BigInt.asUintN(64, (hash ^ BigInt(byte)) * 0x100000001b3n);
@@ -66,7 +66,7 @@ function readMeta(view: DataView, at: number): Meta | undefined {
   };
 }
 
-/** Whether a file begins as a database does. */
+/** Returns whether the file has bbolt's magic number. */
 export const looksLikeBolt = (head: Bytes): boolean =>
   head.length >= PAGE_HEAD + 4 &&
   new DataView(head.buffer, head.byteOffset).getUint32(PAGE_HEAD, true) === MAGIC;
@@ -78,7 +78,8 @@ export class BoltFile {
   /** @throws BoltError */
   constructor(file: Bytes) {
     this.#view = new DataView(file.buffer, file.byteOffset, file.byteLength);
-    // The second meta page lies behind the first, whose size only a whole one tells.
+    // The second meta page's offset depends on the page size, which only a valid meta page records,
+    // so try every size.
     const found = [0, ...PAGE_SIZES].flatMap((at) => {
       const meta = readMeta(this.#view, at);
       return meta !== undefined && PAGE_SIZES.includes(meta.pageSize) ? [meta] : [];
@@ -101,8 +102,8 @@ export class BoltFile {
   }
 
   /**
-   * What lies in a bucket, in the order of the keys; nothing if there is none of this name. The bytes are those of the
-   * file.
+   * Yields a bucket's pairs in key order, or nothing if the bucket does not exist. Keys and values
+   * are views into the file.
    * @throws BoltError
    */
   *bucket(name: Bytes): Generator<Pair> {
@@ -111,7 +112,7 @@ export class BoltFile {
         continue;
       if (value.length < BUCKET_HEAD) throw new BoltError('damaged', 'a bucket without a head');
       const root = Number(new DataView(value.buffer, value.byteOffset).getBigUint64(0, true));
-      // A small bucket has its only page with it.
+      // A small bucket stores its only page inline.
       const at = root === 0 ? value.byteOffset - this.#view.byteOffset + BUCKET_HEAD : undefined;
       for (const pair of this.#walk(root, 0, new Set(), at)) if (!pair.isBucket) yield pair;
       return;
@@ -127,7 +128,8 @@ export class BoltFile {
     const { pageSize, pages } = this.#meta;
     if (depth > DEPTH_MAX || page >= pages)
       throw new BoltError('damaged', `page ${page} at depth ${depth}`);
-    // Only meta pages have checksums. Damaged branches that share a page would make this walk exponential.
+    // Only meta pages have checksums. Damaged branches that share a page would make this walk
+    // exponential.
     if (seen.has(page)) throw new BoltError('damaged', `page ${page} is referenced twice`);
     seen.add(page);
     const at = within ?? page * pageSize;

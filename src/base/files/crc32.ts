@@ -1,4 +1,7 @@
-/** CRC-32 as gzip uses it (RFC 1952, section 8). etcd's own checksums use a different polynomial: see `crc32c`. */
+/**
+ * CRC-32 as gzip uses it (RFC 1952, section 8). etcd's own checksums use a different polynomial:
+ * see `crc32c`.
+ */
 
 import type { Bytes } from '#base/bytes.ts';
 
@@ -10,7 +13,9 @@ const TABLE = /* @__PURE__ */ Int32Array.from({ length: 256 }, (_, byte) => {
   return crc;
 });
 
-/** Returns the unsigned checksum of `bytes`, continuing from the checksum of the preceding bytes. */
+/**
+ * Returns the unsigned checksum of `bytes`, continuing from the checksum of the preceding bytes.
+ */
 export function crc32(bytes: Bytes, previous: number): number {
   let crc = ~previous;
   for (let i = 0; i < bytes.length; i++)

@@ -1,2 +1,2 @@
-/** Whether bytes begin as gzip's do. */
+/** Returns whether the bytes start with the gzip magic number. */
 export const isGzip = (bytes: Uint8Array): boolean => bytes[0] === 0x1f && bytes[1] === 0x8b;

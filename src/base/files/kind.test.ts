@@ -8,7 +8,7 @@ const kindOf = (text: string): string => {
   return given.type === 'other' ? given.kind : given.type;
 };
 
-describe('what a file is', () => {
+describe('detectFileType', () => {
   it.each([
     ['run', '{\n "etcd-playground run": 1,\n "engine": "1"'],
     ['run', '{"at":1,"etcd-playground trace":1}'],
@@ -16,7 +16,7 @@ describe('what a file is', () => {
     ['run', 'run=abc'],
     ['script', 'play new\n'],
     ['script', '# a comment\n\n@3s play kill 1\n'],
-    // What a script writes into files does not tell what it is.
+    // File contents written by a script must not affect its detected type.
     ['script', 'cat > etcd.yml <<EOF\nname: a\ndata-dir: b\nEOF\netcd --config-file etcd.yml\n'],
     ['script', 'echo "{:type :invoke}"\n'],
     ['script', 'Dear reader,\n'],
@@ -66,11 +66,11 @@ describe('what a file is', () => {
     ['document', '%PDF-1.7\n'],
     ['data', '{"a": [1, 2]}'],
     ['binary', 'a\u0000b'],
-  ])('is %s: %j', (kind, text) => {
+  ])('detects %s: %j', (kind, text) => {
     expect(kindOf(text)).toBe(kind);
   });
 
-  it('is seen through gzip, and of bytes that are no text', () => {
+  it('handles gzipped, binary and empty files', () => {
     expect(detectFileType(gzipSync(utf8('play new\n')))).toEqual({
       type: 'script',
       text: 'play new\n',
@@ -86,7 +86,7 @@ describe('what a file is', () => {
   });
 });
 
-// With a pattern that backtracks, these never finish.
+// These cases never finish if a pattern backtracks.
 it.each(['\n', ' \t\n', '\r\n', '\n\n# note\n'])(
   'detects the type after a thousand lines of %j',
   (line) => {

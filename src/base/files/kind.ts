@@ -1,6 +1,6 @@
 /**
- * What a file is, seen from how it begins and from lines that only one kind has. Nothing is opened, and nothing
- * changed, before this is known.
+ * Detects a file's type from its leading bytes and characteristic lines. Runs before the file is
+ * opened or any state changes.
  */
 
 import { decodeText } from '#base/files/text.ts';
@@ -8,7 +8,7 @@ import type { FileProblem } from '#base/files/problem.ts';
 import { unpack } from '#base/files/unpack.ts';
 import { utf8, type Bytes } from '#base/bytes.ts';
 
-/** Kinds that are known and that the page does not open. */
+/** File types that the page recognizes but does not open. */
 export type OtherKind =
   | 'snapshot'
   | 'simulated-snapshot'
@@ -36,10 +36,13 @@ const NAMES: Readonly<Record<OtherKind, string>> = {
   binary: 'binary data',
 };
 
-/** In English: for terminals and commands. */
+/** Describes a file type in English, for terminal and CLI output. */
 export const kindText = (kind: OtherKind): string => NAMES[kind];
 
-/** `run`: a saved run, a trace with its run, or a link to one. `script`: lines, which are tried as commands. */
+/**
+ * The result of file type detection. `run` is a saved run, a trace that includes its run, or a run
+ * link. `script` is text whose lines are tried as commands.
+ */
 export type GivenFile =
   | { readonly type: 'run'; readonly text: string }
   | { readonly type: 'script'; readonly text: string }
@@ -47,11 +50,11 @@ export type GivenFile =
   | { readonly type: 'other'; readonly kind: OtherKind }
   | { readonly type: 'problem'; readonly problem: FileProblem };
 
-/** How files begin that are no text; the bytes stand at `at`. */
+/** Magic numbers of binary formats. `at` is the byte offset. */
 const MARKS: readonly { readonly kind: OtherKind; readonly at?: number; readonly bytes: Bytes }[] =
   [
     { kind: 'simulated-snapshot', bytes: utf8('etcd playground db\n') },
-    // The first page of a bolt database: its meta page has this magic number behind the page's head.
+    // A bbolt database starts with a meta page, whose magic number follows the page header.
     { kind: 'snapshot', at: 16, bytes: Uint8Array.of(0xed, 0xda, 0x0c, 0xed) },
     { kind: 'image', bytes: Uint8Array.of(0x89, 0x50, 0x4e, 0x47) },
     { kind: 'image', bytes: Uint8Array.of(0xff, 0xd8, 0xff) },
@@ -66,18 +69,21 @@ const MARKS: readonly { readonly kind: OtherKind; readonly at?: number; readonly
     { kind: 'archive', at: 257, bytes: utf8('ustar') },
   ];
 
-/** How a script begins: what its further lines write into files says nothing about it. */
+/**
+ * Matches only the first command of a script, because later lines may contain other file types in
+ * here-documents.
+ */
 const SCRIPT =
   /^(?:\s|#.*\n)*(?:[@&]\S+ +|at \S+ *: *){0,3}(?:play|etcdctl|etcdutl|etcd|curl|export|cat|echo|printf|for|while|if|sleep|mkdir|cd)\s/;
 
-/** A lesson is a scenario whose first word says so. */
+/** A lesson is a scenario that starts with `lesson:`. */
 const LESSON = /^(?:\s|#.*\n)*lesson:/;
 
-/** What tells the kind of a text, in its first lines. The first that fits decides. */
+/** Patterns that identify a text format from its first lines. The first match wins. */
 const TEXTS: readonly { readonly kind: OtherKind; readonly looks: RegExp }[] = [
   { kind: 'image', looks: /^\s*(?:<\?xml[^>]*>\s*)?(?:<!--[^>]*>\s*)*<svg\b/ },
   { kind: 'page', looks: /^\s*<(?:!doctype|html|\?xml)\b/i },
-  // Operations as Jepsen writes them, EDN maps or the columns of its log, and as JSON.
+  // Jepsen histories as EDN maps, log columns or JSON.
   { kind: 'history', looks: /:type +[:"](?:invoke|ok|fail|info)\b/ },
   { kind: 'history', looks: /(?:^|\s)(?:\d+|:nemesis)\s+:(?:invoke|ok|fail|info)\s+:[\w-]+/m },
   { kind: 'history', looks: /^(?:INFO|WARN|ERROR|DEBUG) .*\bjepsen\b/m },
@@ -85,8 +91,8 @@ const TEXTS: readonly { readonly kind: OtherKind; readonly looks: RegExp }[] = [
     kind: 'history',
     looks: /^[\t ]*(?:\[\s*)?\{(?=[^}]*"(?:type|op|f)" *: *")(?=[^}]*"(?:process|client)" *:)/m,
   },
-  // zap of etcd 3.5, and the older capnslog; in front of either there may be what a journal adds.
-  // The beginning of each line may be cut off; the last is 3.6's console form.
+  // etcd 3.5's zap format and the older capnslog format, either with an optional journal prefix.
+  // The start of each line may be truncated. 3.6's console format is also matched.
   { kind: 'member-log', looks: /caller\\?"{1,2} ?: ?\\?"{1,2}[\w-]+\/[\w.-]+\.go:\d+\\?"{1,2},/ },
   { kind: 'member-log', looks: /\betcd\[\d+\]: |"SYSLOG_IDENTIFIER" ?: ?"etcd"/ },
   {
@@ -102,20 +108,22 @@ const TEXTS: readonly { readonly kind: OtherKind; readonly looks: RegExp }[] = [
   },
 ];
 
-/** Characters at the beginning that tell what a text is. */
+/** Number of leading characters examined to detect a text format. */
 const HEAD = 16 * 1024;
 
 const isMarked = (bytes: Bytes, { at = 0, bytes: mark }: (typeof MARKS)[number]): boolean =>
   mark.every((byte, i) => bytes[at + i] === byte);
 
-/** Detects a saved run or trace (JSON with its marker) or a link (one word with a `run` parameter). */
+/**
+ * Detects a saved run or trace (JSON with its marker) or a link (one word with a `run` parameter).
+ */
 function isRun(text: string): boolean {
   const trimmed = text.trim();
   if (trimmed.startsWith('{') && /"etcd-playground (?:run|trace)"/.test(trimmed)) return true;
   return !/\s/.test(trimmed) && /(?:^|[#&])run=./.test(trimmed);
 }
 
-/** Says what a file is, with its text where it is one that the page opens. */
+/** Detects a file's type. The result includes the text if the page can open the file. */
 export function detectFileType(file: Bytes): GivenFile {
   const unpacked = unpack(file);
   if (unpacked.type === 'error') return { type: 'problem', problem: unpacked.problem };

@@ -1,7 +1,7 @@
 /**
- * The text of a large file in pieces of whole lines, so that somebody can see how far it is and stop. As `readText`
- * reads it, but for single bytes that are no UTF-8: in a log they are part of what was logged, and no reason to refuse
- * the rest.
+ * Reads a large text file in chunks of whole lines, so that the caller can show progress and
+ * cancel. Unlike `readText`, it tolerates invalid UTF-8 bytes, which can be legitimate content in a
+ * log.
  */
 
 import { isGzip } from '#base/files/is-gzip.ts';
@@ -10,7 +10,7 @@ import { decodeText, isWideText, plainText } from '#base/files/text.ts';
 import { unpackPieces } from '#base/files/unpack.ts';
 import { concatBytes, EMPTY_BYTES, fromUtf8, type Bytes } from '#base/bytes.ts';
 
-/** Bytes that are read at a time. */
+/** Chunk size in bytes. */
 const PIECE = 1024 * 1024;
 
 const LINE_END = 0x0a;
@@ -22,8 +22,8 @@ function* bytesOf(file: Bytes, max: number): Generator<Bytes, FileProblem | unde
 }
 
 /**
- * The text, piece by piece; at the end, what was wrong with the file.
- * @param max bytes of the file, and of what a compressed one holds
+ * Yields the text in chunks, then returns the error, if any.
+ * @param max size limit in bytes, both before and after decompression
  */
 export function* readPieces(file: Bytes, max: number): Generator<string, FileProblem | undefined> {
   if (file.length === 0) return { type: 'empty' };

@@ -1,29 +1,32 @@
-/** What can be wrong with a file that somebody brings, before anybody looks at what it says. */
+/** Errors in reading a user-supplied file, before its content is parsed. */
 
-/** Bytes of a file, and of what a compressed one holds. */
+/** File size limit, both before and after decompression. */
 export const FILE_BYTES_MAX = 64 * 1024 * 1024;
-/** The same of logs. */
+/** Size limit for log files. */
 export const LOG_BYTES_MAX = 512 * 1024 * 1024;
 
 export type FileProblem =
   | { readonly type: 'empty' }
-  /** `max`: bytes; `unpacked`: it is the content of a compressed file that is too large. */
+  /** `max` is in bytes. `unpacked` is true if the decompressed content exceeds the limit. */
   | { readonly type: 'too-large'; readonly max: number; readonly unpacked: boolean }
-  /** Compressed by gzip, and cut off or damaged. */
+  /** A truncated or corrupt gzip file. */
   | { readonly type: 'damaged-gzip' }
-  /** Compressed, where it must not be. */
+  /** The file is compressed, but must not be. */
   | { readonly type: 'compressed' }
-  /** Text that is not in Unicode: the first byte that says so (`line` from 1), and what it probably is. */
+  /**
+   * The text is not valid Unicode. Holds the first invalid byte, its 1-based line and the likely
+   * encoding.
+   */
   | {
       readonly type: 'code-page';
       readonly line: number;
       readonly byte: number;
       readonly codePage: CodePage;
     }
-  /** No text at all: a character that no text holds. */
+  /** The file contains a control character that does not occur in text. */
   | { readonly type: 'not-text'; readonly line: number };
 
-/** `western`: Windows-1252 and its like. */
+/** `western` covers Windows-1252 and similar code pages. */
 export type CodePage = 'western' | 'gb18030' | 'utf-8' | 'utf-16' | 'utf-32';
 
 const CODE_PAGES: Readonly<Record<CodePage, string>> = {
@@ -36,7 +39,7 @@ const CODE_PAGES: Readonly<Record<CodePage, string>> = {
 
 const MIB = 1024 * 1024;
 
-/** In English: for terminals and commands. */
+/** Formats a file error in English, for terminal and CLI output. */
 export function problemText(problem: FileProblem): string {
   switch (problem.type) {
     case 'empty':

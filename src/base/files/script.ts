@@ -1,4 +1,4 @@
-/** A file whose lines are to be run. */
+/** The result of reading a script file. */
 
 import { kindText, detectFileType } from '#base/files/kind.ts';
 import { problemText } from '#base/files/problem.ts';
@@ -9,8 +9,9 @@ export type GivenScript =
   | { readonly type: 'error'; readonly message: string };
 
 /**
- * The text of a scenario file; what is none is refused with what it was taken for, in English.
- * @param lessons whether one may be a lesson
+ * Reads a scenario file. Any other file is rejected with an English message that names the detected
+ * type.
+ * @param lessons whether to accept lessons too
  */
 export function readScript(file: Bytes, { lessons }: { readonly lessons: boolean }): GivenScript {
   const given = detectFileType(file);

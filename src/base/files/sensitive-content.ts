@@ -1,4 +1,7 @@
-/** Finds out whether a run holds something that its owner may not want to share. Every export contains all commands. */
+/**
+ * Finds out whether a run holds something that its owner may not want to share. Every export
+ * contains all commands.
+ */
 
 /** `real-data`: the run began as a copy or snapshot of a real cluster. */
 export type SensitiveKind = 'credentials' | 'real-data';
@@ -21,10 +24,16 @@ const FLAG =
   /^--(?:new-user-|dest-|discovery-|proxy-)?(?:password|user|username|oauth2-bearer)(?:=|$)/;
 const VARIABLE = /^(?:\w{0,40}(?:passw|secret)\w{0,40}|ETCDCTL_USER(?:NAME)?)=[^=]/i;
 const USER_AT_HOST = /^[^/:@]+:[^/@]*@/;
-/** In the JSON lines that record an external client. Request bodies are base64 there, so the method has to tell. */
+/**
+ * In the JSON lines that record an external client. Request bodies are base64 there, so the method
+ * has to tell.
+ */
 const IN_EXTERNAL_CALL =
   /Auth\/(?:Authenticate|UserAdd|UserChangePassword)"|\/auth\/(?:authenticate|user\/add|user\/changepw)|"PUT","target":"\/v2\/auth\/users\/|"token":"[^"]|\["authorization",/i;
-/** Input arrives in pieces, and a match may span two of them. Longer than any match of the fixed texts above. */
+/**
+ * Input arrives in pieces, and a match may span two of them. Longer than any match of the fixed
+ * texts above.
+ */
 const OVERLAP = 64;
 /** The first command of a copy (see `copiedKeys`). A run has no other record of its origin. */
 const COPY = 'curl -s http://127.0.0.1:2379/v3/kv/txn -d {"success":[{"request_put":{"key":"';

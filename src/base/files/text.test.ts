@@ -20,7 +20,7 @@ const message = (file: Bytes): string => {
   return read.type === 'error' ? problemText(read.problem) : `text: ${read.text}`;
 };
 
-describe('a file of text', () => {
+describe('reading a text file', () => {
   it.each([
     ['UTF-8', utf8(LINES)],
     ['UTF-8 with a mark', utf8(`\ufeff${LINES}`)],
@@ -35,7 +35,7 @@ describe('a file of text', () => {
       'gzip in two parts',
       concatBytes([gzipSync(utf8(LINES.slice(0, 9))), gzipSync(utf8(LINES.slice(9)))]),
     ],
-  ])('reads the same as %s', (_name, file) => {
+  ])('decodes %s to the same text', (_name, file) => {
     expect(readText(file)).toEqual({ type: 'ok', text: LINES });
   });
 
@@ -59,15 +59,15 @@ describe('a file of text', () => {
       'line 1: byte 0xeb is not valid UTF-8. The text is probably in UTF-8, but damaged there: save it as UTF-8',
     ],
     [utf8('play new\n\u0001'), 'line 2: not a text file'],
-  ])('that cannot be read says why: %#', (file, said) => {
+  ])('explains why a file is unreadable: %#', (file, said) => {
     expect(message(file)).toBe(said);
   });
 
-  it('may hold the replacement character itself', () => {
+  it('accepts a literal replacement character', () => {
     expect(message(utf8('a \ufffd b'))).toBe('text: a \ufffd b');
   });
 
-  it('comes back whatever stands in it', () => {
+  it('round-trips arbitrary text', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'grapheme' }), fc.boolean(), (part, isLittle) => {
         const text = `# ${part.replace(/\p{Cc}/gu, '')}.\n`;
@@ -77,7 +77,7 @@ describe('a file of text', () => {
     );
   });
 
-  it('that is small and unpacks to more than the limit is not unpacked', () => {
+  it('rejects a file whose size or decompressed size exceeds the limit', () => {
     const bomb = gzipSync(new Uint8Array(4_000_000));
     expect(unpack(bomb, 1_000_000)).toEqual({
       type: 'error',
@@ -88,7 +88,7 @@ describe('a file of text', () => {
     });
   });
 
-  it('that etcd itself would read must not be compressed', () => {
+  it('rejects gzip in a file that etcd itself would read', () => {
     expect(decodeText(gzipSync(utf8(LINES)))).toEqual({
       type: 'error',
       problem: { type: 'compressed' },

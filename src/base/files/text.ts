@@ -1,6 +1,7 @@
 /**
- * Bytes → text, for every file that people bring: UTF-8 and UTF-16 with their marks, and the line ends of all systems.
- * Another code page is told, never guessed: its letters would change without a word.
+ * Decodes user-supplied files: UTF-8 and UTF-16 with byte order marks, and any line ending. Other
+ * encodings are reported rather than guessed, because a wrong guess would silently change
+ * characters.
  */
 
 import { isGzip } from '#base/files/is-gzip.ts';
@@ -14,13 +15,13 @@ export type GivenText =
 
 const failed = (problem: FileProblem): GivenText => ({ type: 'error', problem });
 
-/** The text of a file, compressed or not, its lines ended by `\n` and without the colours of a terminal. */
+/** Decodes a possibly compressed file, normalizing line endings to LF and stripping ANSI colors. */
 export function readText(file: Bytes): GivenText {
   const unpacked = unpack(file);
   return unpacked.type === 'error' ? unpacked : decodeText(unpacked.bytes);
 }
 
-/** The text of a file that must not be compressed. */
+/** Decodes a file that must not be compressed. */
 export function decodeText(bytes: Bytes): GivenText {
   if (isGzip(bytes)) return failed({ type: 'compressed' });
   const decoded = decode(bytes);
@@ -34,7 +35,7 @@ export function decodeText(bytes: Bytes): GivenText {
     : failed({ type: 'not-text', line: lineOf(text, odd.index) });
 }
 
-/** Text with its lines ended by `\n` and without the colours of a terminal. */
+/** Normalizes line endings to LF and strips ANSI colors. */
 // eslint-disable-next-line no-control-regex
 export const plainText = (text: string): string =>
   text.replace(/\r\n?/g, '\n').replace(/\u001b\[[\d;]*m/g, '');
@@ -44,7 +45,7 @@ const lineOf = (text: string, at: number): number => text.slice(0, at).split(/\r
 const starts = (bytes: Bytes, ...mark: readonly number[]): boolean =>
   mark.every((byte, i) => bytes[i] === byte);
 
-/** Whether the text is in UTF-16 or UTF-32, seen from how it begins. */
+/** Returns whether the leading bytes look like UTF-16 or UTF-32. */
 export const isWideText = (head: Bytes): boolean =>
   starts(head, 0xff, 0xfe) ||
   starts(head, 0xfe, 0xff) ||
@@ -61,7 +62,10 @@ function decode(bytes: Bytes): GivenText {
   return unmarked === undefined ? fromStrictUtf8(bytes) : fromUtf16(bytes, unmarked);
 }
 
-/** UTF-16 without a mark: of western text every other byte is zero. Gives whether the low byte comes first. */
+/**
+ * Detects UTF-16 without a BOM, where every other byte of Western text is zero. Returns true for
+ * little-endian, false for big-endian, and undefined if it is not UTF-16.
+ */
 function unmarkedUtf16(bytes: Bytes): boolean | undefined {
   const head = bytes.subarray(0, 2 * Math.min(512, Math.floor(bytes.length / 2)));
   let [even, odd] = [0, 0];
@@ -82,7 +86,7 @@ function unmarkedUtf16(bytes: Bytes): boolean | undefined {
 function fromStrictUtf8(bytes: Bytes): GivenText {
   const text = fromUtf8(bytes);
   let [byte, character] = [0, 0];
-  // A file may hold the replacement character itself: that is no sign of another code page.
+  // A literal U+FFFD in the file does not indicate a different encoding.
   if (text.includes('\ufffd'))
     for (const char of text) {
       if (char === '\ufffd' && !starts(bytes.subarray(byte), 0xef, 0xbf, 0xbd)) {
@@ -102,8 +106,9 @@ function fromStrictUtf8(bytes: Bytes): GivenText {
 }
 
 /**
- * Chinese text in GB18030 is pairs of bytes of which both are high; western text has single ones.
- * @param text as it is read by UTF-8
+ * Guesses the encoding. Chinese text in GB18030 has pairs of high bytes, while Western text has
+ * isolated ones.
+ * @param text the bytes decoded as UTF-8
  */
 function probablePage(bytes: Bytes, text: string): CodePage {
   const count = (what: RegExp): number => text.match(what)?.length ?? 0;
@@ -129,7 +134,7 @@ function fromUtf16(bytes: Bytes, isLittle: boolean): GivenText {
     });
     text += String.fromCharCode(...codes);
   }
-  // Half a character at the end, or half a pair anywhere: cut off, or no UTF-16.
+  // An odd length or a lone surrogate means that the file is truncated or not UTF-16.
   const isWhole = bytes.length % 2 === 0 && !/\p{Surrogate}/u.test(text);
   return isWhole
     ? { type: 'ok', text }

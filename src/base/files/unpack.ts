@@ -1,4 +1,4 @@
-/** Files that are compressed by gzip, unpacked as far as a limit allows. */
+/** Gzip decompression with a size limit. */
 
 import { crc32 } from '#base/files/crc32.ts';
 import { isGzip } from '#base/files/is-gzip.ts';
@@ -7,8 +7,8 @@ import { FILE_BYTES_MAX, type FileProblem } from '#base/files/problem.ts';
 import { concatBytes, type Bytes } from '#base/bytes.ts';
 
 /**
- * Bytes that are unpacked at a time: what they may become (a thousand times as much) is held before the limit is looked
- * at.
+ * Compressed bytes processed at a time. A chunk can expand about 1,000 times in memory before the
+ * limit is checked.
  */
 const CHUNK = 16 * 1024;
 /** A gzip member ends with the CRC-32 and the length of its content. */
@@ -20,7 +20,7 @@ export type Unpacked =
 
 const failed = (problem: FileProblem): Unpacked => ({ type: 'error', problem });
 
-/** The bytes that a file is about: itself, or what it holds compressed. */
+/** Returns the file's content, decompressing it if necessary. */
 export function unpack(file: Bytes, max = FILE_BYTES_MAX): Unpacked {
   if (file.length === 0) return failed({ type: 'empty' });
   if (file.length > max) return failed({ type: 'too-large', max, unpacked: false });
@@ -53,14 +53,15 @@ function lengthWithoutLineEnd(file: Bytes): number {
 }
 
 /**
- * Decompresses a gzip file piece by piece and returns the problem with it, if any. Checksums follow the data, so
- * callers must read to the end before they trust any piece.
+ * Decompresses a gzip file piece by piece and returns the problem with it, if any. Checksums follow
+ * the data, so callers must read to the end before they trust any piece.
  */
 export function* unpackPieces(file: Bytes, max: number): Generator<Bytes, FileProblem | undefined> {
   let parts: Bytes[] = [];
   let size = 0;
   let isWhole = false;
-  // fflate skips the trailers. A file may consist of several members (`cat a.gz b.gz`), each with its own trailer.
+  // fflate skips the trailers. A file may consist of several members (`cat a.gz b.gz`), each with
+  // its own trailer.
   let member = { crc: 0, length: 0 };
   let isIntact = true;
   const endsAt = (end: number): boolean => matchesTrailer(file, end, member.crc, member.length);

@@ -1,4 +1,7 @@
-/** Byte strings for property tests, weighted toward the sequences that quoting and decoding get wrong. */
+/**
+ * Byte strings for property tests, weighted toward the sequences that quoting and decoding get
+ * wrong.
+ */
 
 import fc from 'fast-check';
 import { bytesOfText, concatBytes, type Bytes } from '#base/bytes.ts';

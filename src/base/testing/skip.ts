@@ -6,8 +6,8 @@ export interface Prerequisite {
 }
 
 /**
- * Skips the current test if a prerequisite is missing, with the reason as the skip note. To skip a whole suite, call it
- * from `beforeEach`.
+ * Skips the current test if a prerequisite is missing, with the reason as the skip note. To skip a
+ * whole suite, call it from `beforeEach`.
  * @param context vitest's test context
  */
 export function skipIfMissing(

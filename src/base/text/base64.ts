@@ -1,15 +1,15 @@
-/** Standard base64 with padding, as Go's encoding/base64 writes and refuses it. */
+/** Standard padded base64, matching the output and errors of Go's encoding/base64. */
 
 import type { Bytes } from '#base/bytes.ts';
 
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 const DIGITS: ReadonlyMap<string, number> = new Map(Array.from(ALPHABET, (c, i) => [c, i]));
-/** The same by character codes, for what is long. */
+/** Lookup tables by character code, for long inputs. */
 const CODES = Uint8Array.from(ALPHABET, (c) => c.charCodeAt(0));
 const VALUES = new Int8Array(128).fill(-1);
 for (const [value, code] of CODES.entries()) VALUES[code] = value;
 const PAD = 61;
-/** Codes that become text at once: as many as a call takes arguments for sure. */
+/** Character codes converted per call, safely below the argument limit. */
 const PIECE = 8192;
 
 export function base64(bytes: Bytes): string {
@@ -23,7 +23,7 @@ export function base64(bytes: Bytes): string {
     codes[at++] = left > 2 ? (CODES[n & 63] ?? PAD) : PAD;
   }
   let out = '';
-  // Spreading them would be slower by far.
+  // Much faster than spreading the array.
   for (let at = 0; at < codes.length; at += PIECE)
     out += String(Reflect.apply(String.fromCharCode, undefined, codes.subarray(at, at + PIECE)));
   return out;
@@ -33,14 +33,17 @@ export type Base64Result =
   | { readonly type: 'ok'; readonly bytes: Bytes }
   | { readonly type: 'error'; readonly message: string };
 
-/** Line breaks are passed over; the offset in an error is Go's. */
+/** Decodes base64, skipping line breaks. Error offsets match Go's. */
 export function fromBase64(text: string): Base64Result {
   return plain(text) ?? strict(text);
 }
 
 const valueAt = (text: string, at: number): number => VALUES[text.charCodeAt(at)] ?? -1;
 
-/** Without breaks and faults, as nearly all is: many times as fast. Undefined for the rest. */
+/**
+ * Decodes valid input without line breaks, the common case, many times faster. Returns undefined
+ * for any other input.
+ */
 function plain(text: string): Base64Result | undefined {
   const { length } = text;
   if (length % 4 !== 0) return undefined;
@@ -52,7 +55,7 @@ function plain(text: string): Base64Result | undefined {
     const d = i + 3 < end ? valueAt(text, i + 3) : 0;
     const n = (valueAt(text, i) << 18) | (valueAt(text, i + 1) << 12) | (c << 6) | d;
     if (n < 0) return undefined;
-    // What lies past the end is padding, and writing there does nothing.
+    // Padding bytes fall past the end of the array, where writes are ignored.
     bytes[at++] = n >> 16;
     bytes[at++] = n >> 8;
     bytes[at++] = n;

@@ -12,6 +12,9 @@ export const encodeUriBytes = (text: string): string =>
     toHex(bytesOfText(run)).toUpperCase().replace(/../g, '%$&'),
   );
 
-/** Merges adjacent raw bytes into the characters they encode, so that equal bytes give equal strings. */
+/**
+ * Merges adjacent raw bytes into the characters they encode, so that equal bytes give equal
+ * strings.
+ */
 export const mergeRawBytes = (text: string): string =>
   text.replace(/[\udc80-\udcff]{2,}/gu, (run) => textOfBytes(bytesOfText(run)));

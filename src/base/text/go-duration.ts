@@ -1,6 +1,6 @@
-/** Spans of time in Go's words, as etcd prints them everywhere. */
+/** Go-style duration formatting, as used throughout etcd's output. */
 
-/** Digits of `value / 10^digits` without trailing zeros. */
+/** Formats `value / 10^digits` without trailing zeros. */
 function decimal(value: number, digits: number): string {
   const scale = 10 ** digits;
   const whole = Math.floor(value / scale);
@@ -10,7 +10,10 @@ function decimal(value: number, digits: number): string {
   return fraction === '' ? String(whole) : `${whole}.${fraction}`;
 }
 
-/** A duration as Go prints it: `1.5s`, `2m0s`, `12.3µs`. @param nanos whole nanoseconds */
+/**
+ * Formats a duration like Go: `1.5s`, `2m0s`, `12.3µs`.
+ * @param nanos integer nanoseconds
+ */
 export function formatDuration(nanos: number): string {
   if (nanos === 0) return '0s';
   if (nanos < 0) return `-${formatDuration(-nanos)}`;
@@ -25,5 +28,8 @@ export function formatDuration(nanos: number): string {
     : `${Math.floor(minutes / 60)}h${minutes % 60}m${seconds}`;
 }
 
-/** The same for virtual time. @param micros whole microseconds */
+/**
+ * Formats a virtual-time duration like Go.
+ * @param micros integer microseconds
+ */
 export const goDuration = (micros: number): string => formatDuration(micros * 1000);

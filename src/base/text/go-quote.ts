@@ -1,4 +1,4 @@
-/** Go's `%q`, with which etcd and its tools print what was given to them. */
+/** Go's `%q` verb, which etcd and its tools use to print their input. */
 
 import type { Bytes } from '#base/bytes.ts';
 import { fromUtf8 } from '#base/bytes.ts';
@@ -17,7 +17,7 @@ const ESCAPES: Readonly<Record<string, string>> = {
 
 const hex = (value: number, digits: number): string => value.toString(16).padStart(digits, '0');
 
-/** Length in bytes of the well-formed UTF-8 character at `at`; 0 if there is none. */
+/** Returns the byte length of the UTF-8 character at `at`, or 0 if it is malformed. */
 function characterLength(bytes: Bytes, at: number): number {
   const b = bytes[at] ?? 0;
   const n = b < 0x80 ? 1 : b < 0xe0 ? 2 : b < 0xf0 ? 3 : 4;
@@ -26,7 +26,7 @@ function characterLength(bytes: Bytes, at: number): number {
     : n;
 }
 
-/** U+FFFD itself is a character like any other. */
+/** A literal U+FFFD is a valid character. */
 const isReplacement = (bytes: Bytes, at: number): boolean =>
   bytes[at] === 0xef && bytes[at + 1] === 0xbf && bytes[at + 2] === 0xbd;
 
@@ -41,7 +41,7 @@ function quoteCharacter(character: string): string {
   return code < 0x10000 ? `\\u${hex(code, 4)}` : `\\U${hex(code, 8)}`;
 }
 
-/** Bytes as a Go string literal; bytes that are no UTF-8 become `\xNN`. */
+/** Formats bytes as a Go string literal. Invalid UTF-8 bytes become `\xNN`. */
 export function goQuoteBytes(bytes: Bytes): string {
   let text = '"';
   for (let at = 0; at < bytes.length;) {
@@ -57,7 +57,7 @@ export function goQuoteBytes(bytes: Bytes): string {
   return `${text}"`;
 }
 
-/** A text as a Go string literal. */
+/** Formats a string as a Go string literal. */
 export function goQuote(text: string): string {
   let quoted = '"';
   for (const character of text) quoted += quoteCharacter(character);

@@ -1,6 +1,6 @@
 /**
- * URLs of members as etcd takes them (client/pkg/types, NewURLs): Go's url.Parse, then etcd's own rules, each with its
- * text.
+ * Member URL validation (client/pkg/types, NewURLs): Go's url.Parse followed by etcd's own rules,
+ * with the same error messages.
  */
 
 import { goQuote } from '#base/text/go-quote.ts';
@@ -9,7 +9,10 @@ export type UrlsResult =
   | { readonly ok: true; readonly urls: readonly string[] }
   | { readonly ok: false; readonly message: string };
 
-/** Why Go cannot parse a URL; '' if it can. Covers what a URL of a member may look like, not all of RFC 3986. */
+/**
+ * Returns Go's parse error for a URL, or '' if there is none. Covers plausible member URLs, not all
+ * of RFC 3986.
+ */
 function parseProblem(text: string): string {
   if (/[\u0000-\u001f\u007f]/.test(text)) return 'net/url: invalid control character in URL';
   if (text.startsWith(':')) return 'missing protocol scheme';
@@ -40,13 +43,13 @@ function problemOf(text: string): string {
   return path === '' ? '' : `URL must not contain a path: ${text}`;
 }
 
-/** What is wrong with one of the URLs, in etcd's words; undefined if they are all right. */
+/** Returns etcd's error for the first invalid URL, or undefined if all are valid. */
 export function urlProblem(texts: readonly string[]): string | undefined {
   const result = parseUrls(texts);
   return result.ok ? undefined : result.message;
 }
 
-/** Checks URLs and sorts them. */
+/** Validates and sorts URLs. */
 export function parseUrls(texts: readonly string[]): UrlsResult {
   if (texts.length === 0) return { ok: false, message: 'no valid URLs given' };
   const urls: string[] = [];
@@ -54,12 +57,12 @@ export function parseUrls(texts: readonly string[]): UrlsResult {
     const url = text.trim();
     const message = problemOf(url);
     if (message !== '') return { ok: false, message };
-    // Go's URLs have their scheme in small letters.
+    // Go lowercases the scheme.
     urls.push(url.replace(/^[^:]*/, (scheme) => scheme.toLowerCase()));
   }
   return { ok: true, urls: urls.sort() };
 }
 
-/** Host and port of a client URL, as `--endpoints` takes them. */
+/** Returns a client URL's host and port, in the form that `--endpoints` accepts. */
 export const endpointOf = (url: string): string =>
   url.replace(/^https?:\/\//, '').replace(/\/$/, '');

@@ -1,3 +1,3 @@
-/** A text as part of a regular expression that finds just that text. */
+/** Escapes a string for literal use in a regular expression. */
 export const patternText = (text: string): string =>
   text.replace(/[\\^$.*+?()[\]{}|/-]/g, String.raw`\$&`);

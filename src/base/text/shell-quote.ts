@@ -1,4 +1,4 @@
-/** Words as a shell reads them back. */
+/** Shell quoting. */
 
 import { hexEscapes, mergeRawBytes } from '#base/text/byte-escapes.ts';
 
@@ -10,9 +10,10 @@ const WRITTEN: Readonly<Record<string, string>> = {
   "'": "\\'",
 };
 
-/** Writes a word in bash's `$'…'`. */
+/** Quotes a word with bash's `$'…'` syntax. */
 function quoteAnsi(text: string): string {
-  // Raw bytes that together form a character would be read back as that character, which changes a recorded command.
+  // Raw bytes that together form a character would be read back as that character, which changes a
+  // recorded command.
   const bytesAsHex = mergeRawBytes(text) === text;
   const escape = (ch: string): string =>
     WRITTEN[ch] ??
@@ -22,21 +23,21 @@ function quoteAnsi(text: string): string {
   return `$'${text.replace(/[\p{Cc}\p{Cs}\u2028\u2029\\']/gu, escape)}'`;
 }
 
-/** A word that stands for itself, whatever it holds. */
+/** Wraps a word in single quotes so that the shell reads it literally. */
 export const inSingleQuotes = (word: string): string =>
   `'${word.replaceAll("'", String.raw`'\''`)}'`;
 
-/** Words that need no quotes. `#` and `&` are safe inside a word only, so they are left out. */
+/** Words that need no quotes. `#` and `&` are excluded because they are safe only inside a word. */
 const PLAIN_WORD = /^[A-Za-z0-9_@%+=:,./^~\u0080-\uffff-]+$/;
 
-/** What a line of a text file cannot hold as it is. */
+/** Characters that cannot appear unescaped in a line of a text file. */
 const UNPRINTABLE = /[\p{Cc}\p{Cs}\u2028\u2029]/u;
 
-/** Writes a word so that a shell reads it back; it stays on one line. */
+/** Quotes a word for the shell, keeping it on one line. */
 export function quoteWord(text: string): string {
   if (UNPRINTABLE.test(text)) return quoteAnsi(text);
   return PLAIN_WORD.test(text) && !/\s|^(?:\w+=)?~/.test(text) ? text : inSingleQuotes(text);
 }
 
-/** Writes a command's words as one line. */
+/** Quotes and joins words into a command line. */
 export const quoteWords = (words: readonly string[]): string => words.map(quoteWord).join(' ');

@@ -1,7 +1,7 @@
 /**
- * Certificates and keys of the simulated world: what X.509 says about who somebody is, without the mathematics. A key
- * is a secret text, its public half the hash of it, and a certificate names the public key that signed it. In a file
- * they look like PEM and hold our own form instead of DER.
+ * Simulated certificates and keys: X.509 identities without the cryptography. A private key is a
+ * string, the public key is its hash, and a certificate names the public key that signed it. Files
+ * use PEM framing around our own encoding instead of DER.
  */
 
 import { sha256 } from '@noble/hashes/sha2.js';
@@ -10,7 +10,7 @@ import { base64, fromBase64 } from '#base/text/base64.ts';
 import { toHex, utf8, type Bytes } from '#base/bytes.ts';
 import { decodePlain, encodePlain, isPlainRecord, type Serializable } from '#base/serializable.ts';
 
-/** Who a certificate is about, or who signed it. */
+/** A certificate's subject or issuer. */
 export type Name = {
   /** CN, or ''. */
   readonly common: string;
@@ -23,21 +23,21 @@ export type Certificate = {
   readonly issuer: Name;
   /** Hex. */
   readonly serial: string;
-  /** Unix seconds, both included. */
+  /** Validity period in Unix seconds, inclusive. */
   readonly notBefore: number;
   readonly notAfter: number;
   readonly dnsNames: readonly string[];
   readonly addresses: readonly string[];
   readonly isAuthority: boolean;
-  /** Whom it may stand for; an authority for nobody. */
+  /** Extended key usage. Both are false for a CA. */
   readonly forServers: boolean;
   readonly forClients: boolean;
-  /** Hex: whose it is, and who signed it. */
+  /** Hex public keys of the subject and the signer. */
   readonly publicKey: string;
   readonly signedBy: string;
 };
 
-/** One `-----BEGIN …-----` of a file. */
+/** One `-----BEGIN …-----` block of a file. */
 export interface PemBlock {
   readonly type: string;
   readonly data: Bytes;
@@ -49,12 +49,12 @@ const LINE = 64;
 
 const hashText = (data: Bytes): string => toHex(sha256(data));
 
-/** The public half of a key. */
+/** Derives the public key from a private key. */
 export const publicKeyOf = (key: string): string => hashText(utf8(key));
 
 function pem(type: string, value: Serializable): string {
   const content = encodePlain(value);
-  // What was changed by hand is no certificate any more.
+  // The hash invalidates a block that was edited by hand.
   const data = base64(encodePlain([hashText(content), content]));
   const lines = data.match(new RegExp(`.{1,${LINE}}`, 'g')) ?? [];
   return `-----BEGIN ${type}-----\n${lines.join('\n')}\n-----END ${type}-----\n`;
@@ -63,7 +63,7 @@ function pem(type: string, value: Serializable): string {
 export const certificateText = (certificate: Certificate): string => pem(CERTIFICATE, certificate);
 export const keyText = (key: string): string => pem(KEY, key);
 
-/** All blocks of a file, in order; what stands between them means nothing. */
+/** Returns a file's PEM blocks in order, ignoring any text between them. */
 export function pemBlocks(text: string): readonly PemBlock[] {
   return [
     ...text.matchAll(/-----BEGIN ([A-Z0-9 ]+)-----\s([A-Za-z0-9+/=\s]*)-----END \1-----/g),
@@ -76,16 +76,17 @@ export function pemBlocks(text: string): readonly PemBlock[] {
 export const isCertificateBlock = ({ type }: PemBlock): boolean => type === CERTIFICATE;
 export const isKeyBlock = ({ type }: PemBlock): boolean => type.endsWith(KEY);
 
-/** What a block holds; undefined if it was not made here, or changed. */
+/** Decodes a block. Returns undefined if it was modified or not created by the simulator. */
 function contentOf({ data }: PemBlock): Serializable {
   try {
     const outer = decodePlain(data);
-    const [hash, content] = Array.isArray(outer) ? (outer as readonly Serializable[]) : []; // Array.isArray loses what it holds
+    // Array.isArray loses the element type.
+    const [hash, content] = Array.isArray(outer) ? (outer as readonly Serializable[]) : [];
     return content instanceof Uint8Array && hashText(content) === hash
       ? decodePlain(content)
       : undefined;
   } catch {
-    return undefined; // bytes of something else
+    return undefined; // not our encoding
   }
 }
 
@@ -93,7 +94,7 @@ export function certificateIn(block: PemBlock): Certificate | undefined {
   const value = contentOf(block);
   return isPlainRecord(value) && typeof value['signedBy'] === 'string'
     ? (value as unknown as Certificate)
-    : undefined; // its hash says that it is one
+    : undefined; // the hash shows that we encoded it
 }
 
 export function keyIn(block: PemBlock): string | undefined {

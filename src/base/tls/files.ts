@@ -1,4 +1,4 @@
-/** Certificates and keys out of the files that a flag names, and what Go says of files that do not fit. */
+/** Loads certificates and keys from the files named by flags, with Go's error messages. */
 
 import {
   certificateIn,
@@ -19,7 +19,7 @@ const problem = (message: string): { readonly type: 'error'; readonly message: s
   message,
 });
 
-/** What `--cacert` and `--trusted-ca-file` name. A text without any certificate is nobody that could be trusted. */
+/** Parses a `--cacert` or `--trusted-ca-file` bundle. A file without certificates trusts no CA. */
 export function readAuthorities(text: string): Loaded<readonly Certificate[]> {
   const found: Certificate[] = [];
   for (const block of pemBlocks(text)) {
@@ -33,7 +33,7 @@ export function readAuthorities(text: string): Loaded<readonly Certificate[]> {
   return { type: 'ok', value: found };
 }
 
-/** A certificate and its key (Go's X509KeyPair). */
+/** Loads a certificate and checks it against its key (Go's X509KeyPair). */
 export function readPair(certificateFile: string, keyFile: string): Loaded<Certificate> {
   const blocks = pemBlocks(certificateFile);
   const first = blocks.find(isCertificateBlock);

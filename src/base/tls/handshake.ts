@@ -1,4 +1,4 @@
-/** How a connection with TLS begins, or does not: what either side finds of the other, and what each says of it. */
+/** Simulated TLS handshake: how each side verifies its peer, and the errors it reports. */
 
 import type { Certificate } from '#base/tls/certificate.ts';
 import {
@@ -9,48 +9,46 @@ import {
   type CertificateProblem,
 } from '#base/tls/verify.ts';
 
-/** Which library speaks, for its words: that of etcd 3.4, that of later ones, curl's. */
+/** The TLS library whose messages are reproduced: etcd 3.4's, that of later releases, or curl's. */
 export type TlsLibrary = 'go-1.19' | 'go' | 'openssl';
 
-/** Who connects. */
 export interface TlsClient {
   readonly library: TlsLibrary;
   readonly authorities: readonly Certificate[];
   readonly certificate: Certificate | undefined;
-  /** It believes everybody. */
+  /** Whether to skip server certificate verification. */
   readonly isTrusting: boolean;
-  /** Whom it wants to reach. */
+  /** The host that the client is connecting to. */
   readonly host: string;
-  /** Unix seconds, by its own clock. */
+  /** Unix seconds on the client's clock. */
   readonly now: number;
 }
 
-/** Who is connected to. */
 export interface TlsServer {
   readonly library: Exclude<TlsLibrary, 'openssl'>;
-  /** A text says why it has none. */
+  /** The server's certificate, or an error message if it has none. */
   readonly certificate: Certificate | string;
-  /** Clients must show a certificate of one of these; undefined: they need none. */
+  /** CAs accepted for client certificates. Undefined if no client certificate is required. */
   readonly authorities: readonly Certificate[] | undefined;
   readonly now: number;
 }
 
-/** What a client says of a connection that did not come about. */
+/** The error that a client reports for a failed connection. */
 export type ConnectionFailure = {
   readonly message: string;
-  /** curl's exit code; 0 for others. */
+  /** curl's exit code, or 0 for other clients. */
   readonly code: number;
 };
 
 export type Handshake =
   | { readonly type: 'ok'; readonly client: Certificate | undefined }
-  /** `server` is what it logs, '' if nothing. */
+  /** `server` is the server's log message, or '' if it logs nothing. */
   | { readonly type: 'failed'; readonly client: ConnectionFailure; readonly server: string };
 
-/** A fatal alert, as each side names it. */
+/** A fatal TLS alert, as named by each library. */
 interface Alert {
   readonly go: string;
-  /** Code and name of OpenSSL's error. */
+  /** OpenSSL's error code and name. */
   readonly openssl: string;
 }
 
@@ -86,13 +84,16 @@ const ALERTS: Readonly<Record<CertificateProblem['type'], Alert>> = {
 
 const goFailure = (message: string): ConnectionFailure => ({ message, code: 0 });
 
-/** The server's alert, which a client of TLS 1.3 reads where it awaits the first answer. */
+/**
+ * Returns the client's error for a server alert. In TLS 1.3, the alert arrives in place of the
+ * first response.
+ */
 const alerted = (client: TlsClient, { go, openssl }: Alert): ConnectionFailure =>
   client.library === 'openssl'
     ? { message: `OpenSSL SSL_read: ${OPENSSL}: error:${openssl}, errno 0`, code: 56 }
     : goFailure(`error reading server preface: remote error: tls: ${go}`);
 
-/** The client does not believe the server. */
+/** Returns the result when the client rejects the server's certificate. */
 function clientRefuses(client: TlsClient, problem: CertificateProblem): Handshake {
   if (client.library === 'openssl') {
     const server = problem.type === 'name' ? '' : 'local error: tls: bad record MAC';
@@ -120,7 +121,7 @@ function serverRefuses(
   };
 }
 
-/** Both sides speak TLS. */
+/** Simulates a handshake between a TLS client and a TLS server. */
 export function shakeHands(client: TlsClient, server: TlsServer): Handshake {
   if (typeof server.certificate === 'string') {
     const failure =
@@ -148,16 +149,22 @@ export function shakeHands(client: TlsClient, server: TlsServer): Handshake {
     : serverRefuses(client, server, problem);
 }
 
-/** TLS to a port that speaks plain HTTP: it closes the connection. @param address `host:port` */
+/**
+ * Returns the error for connecting with TLS to a plain HTTP port, which closes the connection.
+ * @param address `host:port`
+ */
 export const atPlainPort = (library: TlsLibrary, address: string): ConnectionFailure =>
   library === 'openssl'
     ? { message: `OpenSSL SSL_connect: SSL_ERROR_SYSCALL in connection to ${address} `, code: 35 }
     : goFailure('transport: authentication handshake failed: EOF');
 
-/** Plain HTTP to a port that speaks TLS: it closes the connection, which curl has words of its own for. */
+/**
+ * The error for sending plain HTTP to a TLS port, which closes the connection. curl prints its own
+ * message.
+ */
 export const AT_TLS_PORT: ConnectionFailure = {
   message: 'error reading server preface: EOF',
   code: 52,
 };
-/** What the port says of it. */
+/** The server's error for plain HTTP on a TLS port. */
 export const NO_HANDSHAKE = 'tls: first record does not look like a TLS handshake';

@@ -1,35 +1,34 @@
-/** Making keys and certificates. The same request gives the same ones, so that a run can be played again. */
+/** Issues keys and certificates. The output is deterministic so that runs can be replayed. */
 
 import { sha256 } from '@noble/hashes/sha2.js';
 
 import { toHex, utf8 } from '#base/bytes.ts';
 import { publicKeyOf, type Certificate, type Name } from '#base/tls/certificate.ts';
 
-/** A certificate and the key that belongs to it. */
+/** A certificate and its private key. */
 export interface Identity {
   readonly certificate: Certificate;
   readonly key: string;
 }
 
-/** What a certificate is to say. */
 export interface CertificateRequest {
   readonly subject: Name;
-  /** Names and addresses under which a server is reached. */
+  /** The server's DNS names and IP addresses. */
   readonly hosts: readonly string[];
   /** Unix seconds. */
   readonly notBefore: number;
   readonly notAfter: number;
-  /** What tells it from others with the same words: where and when it is made. */
+  /** Distinguishes otherwise identical requests. Encodes where and when the request is made. */
   readonly seed: string;
 }
 
 const SERIAL_DIGITS = 40;
 
-/** An IPv4 or IPv6 address, and no name. */
+/** Returns whether the host is an IPv4 or IPv6 address rather than a name. */
 export const isAddress = (host: string): boolean =>
   /^\d{1,3}(?:\.\d{1,3}){3}$/.test(host) || host.includes(':');
 
-/** @param signer undefined: it signs itself */
+/** @param signer undefined for a self-signed certificate */
 function issue(
   request: CertificateRequest,
   signer: Identity | undefined,
@@ -55,12 +54,12 @@ function issue(
   return { certificate, key };
 }
 
-/** A certificate authority. */
+/** Creates a certificate authority. */
 export const makeAuthority = (request: Omit<CertificateRequest, 'hosts'>): Identity =>
   issue({ ...request, hosts: [] }, undefined, true);
-/** A certificate for a server or a client. */
+/** Issues a server or client certificate. */
 export const issueBy = (authority: Identity, request: CertificateRequest): Identity =>
   issue(request, authority, false);
-/** One that nobody vouches for, as `--auto-tls` makes. */
+/** Creates a self-signed certificate, like `--auto-tls`. */
 export const selfSigned = (request: CertificateRequest): Identity =>
   issue(request, undefined, false);

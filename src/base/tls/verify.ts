@@ -1,6 +1,6 @@
 /**
- * Whether a certificate is to be believed, and what Go and OpenSSL say if it is not. They look at the same things in
- * another order.
+ * Certificate verification with the errors of Go and OpenSSL, which run the same checks in a
+ * different order.
  */
 
 import { civilDate } from '#base/calendar.ts';
@@ -8,19 +8,19 @@ import { goQuote } from '#base/text/go-quote.ts';
 import type { Certificate, Name } from '#base/tls/certificate.ts';
 import { isAddress } from '#base/tls/issue.ts';
 
-/** What is asked of a certificate. */
+/** The criteria that a certificate is verified against. */
 export interface Demand {
   readonly authorities: readonly Certificate[];
   /** Unix seconds. */
   readonly now: number;
-  /** Whom a server claims to be; undefined of a client. */
+  /** The expected server name. Undefined when verifying a client. */
   readonly host: string | undefined;
 }
 
 export type CertificateProblem =
   | { readonly type: 'expired' | 'early'; readonly certificate: Certificate; readonly now: number }
   | { readonly type: 'name'; readonly certificate: Certificate; readonly host: string }
-  /** `namesake`: an authority with the right name and another key. */
+  /** `namesake` is a CA with the issuer's name but a different key. */
   | {
       readonly type: 'unknown-authority';
       readonly isSelfSigned: boolean;
@@ -38,7 +38,10 @@ function timeProblem(certificate: Certificate, now: number): CertificateProblem 
 const sameName = (a: Name, b: Name): boolean =>
   a.common === b.common && a.organization === b.organization;
 
-/** Its authority must be known and valid itself. Chains have no links between here. */
+/**
+ * Checks that the signing CA is trusted and currently valid. Intermediate certificates are not
+ * modeled.
+ */
 function trustProblem(
   certificate: Certificate,
   { authorities, now }: Demand,
@@ -52,7 +55,7 @@ function trustProblem(
   return { type: 'unknown-authority', isSelfSigned, namesake: namesake?.subject.common };
 }
 
-/** `*.example.com` is one more word before the rest. */
+/** Matches a host name. The wildcard in `*.example.com` matches exactly one label. */
 const matches = (pattern: string, host: string): boolean =>
   pattern.startsWith('*.')
     ? host.replace(/^[^.]+/, '*') === pattern
@@ -75,7 +78,7 @@ const usageProblem = (
 ): CertificateProblem | undefined =>
   (host === undefined ? forClients : forServers) ? undefined : { type: 'usage' };
 
-/** The first thing that Go finds wrong. */
+/** Returns the first error that Go would report. */
 export const goProblem = (
   certificate: Certificate,
   demand: Demand,
@@ -85,7 +88,10 @@ export const goProblem = (
   trustProblem(certificate, demand) ??
   usageProblem(certificate, demand);
 
-/** The first thing that OpenSSL finds wrong, and curl after it, who takes the common name where there are no others. */
+/**
+ * Returns the first error that OpenSSL or curl would report. curl falls back to the common name if
+ * there are no SANs.
+ */
 export function openSslProblem(
   certificate: Certificate,
   demand: Demand,
@@ -120,7 +126,7 @@ function nameText({ dnsNames, addresses, subject }: Certificate, host: string): 
     : `certificate is valid for ${valid}, not ${host}`;
 }
 
-/** In the words of Go's crypto/x509. */
+/** Formats the error like Go's crypto/x509. */
 export function goText(problem: CertificateProblem): string {
   switch (problem.type) {
     case 'expired':
@@ -144,7 +150,7 @@ export function goText(problem: CertificateProblem): string {
   }
 }
 
-/** In curl's words. */
+/** Formats the error like curl. */
 export function curlText(problem: CertificateProblem): string {
   switch (problem.type) {
     case 'expired':

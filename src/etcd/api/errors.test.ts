@@ -8,7 +8,7 @@ import {
   unimplemented,
 } from '#etcd/api/errors.ts';
 
-test('errors are recognised by their text and code', () => {
+test('recognizes errors by message and code', () => {
   for (const e of Object.values(ERRORS)) expect(errorFromStatus(e.code, e.message)).toEqual(e);
   expect(errorFromStatus(0, '')).toBeUndefined();
   expect(errorFromStatus(Code.Unavailable, 'transport is closing')).toMatchObject({
@@ -23,7 +23,7 @@ test('errors are recognised by their text and code', () => {
   });
 });
 
-test('a timed-out proposal may still commit, a refused one never does', () => {
+test('a timed-out proposal may still commit, but a rejected one never does', () => {
   expect(
     [
       ERRORS.Timeout,
@@ -39,7 +39,7 @@ test('a timed-out proposal may still commit, a refused one never does', () => {
   ]);
 });
 
-test('texts as a Go client prints them', () => {
+test('formats errors like a Go client', () => {
   expect(statusText(ERRORS.LeaseNotFound)).toBe(
     'rpc error: code = NotFound desc = etcdserver: requested lease not found',
   );
@@ -50,7 +50,7 @@ test('texts as a Go client prints them', () => {
   expect(unimplemented('/a.B/C').message).toBe('unknown service a.B');
 });
 
-test('gateway statuses as recorded from 3.4.23', () => {
+test('maps codes to the gateway HTTP statuses recorded from 3.4.23', () => {
   expect([3, 5, 7, 8, 9, 11, 14, 16, 2, 4].map(httpStatus)).toEqual([
     400, 404, 403, 429, 412, 400, 503, 401, 500, 504,
   ]);

@@ -1,9 +1,10 @@
 /**
- * etcd's errors as plain values. A member answers a call with one, a client reads code and message; nothing is thrown.
- * Texts and codes are those of etcd 3.4/3.5 as a client receives them.
+ * etcd's errors as plain values, which are returned rather than thrown. Messages and codes match
+ * those that a client receives from etcd 3.4/3.5.
  *
- * `effect` says what a client may conclude about a write: `definite` is "it did not and will not happen", `unknown` is
- * "it may have happened, or may still happen" (a proposal that timed out can commit later).
+ * `effect` describes the outcome of a write. `definite` means that it did not and will not happen.
+ * `unknown` means that it may have happened or may still happen, because a timed-out proposal can
+ * commit later.
  */
 
 /** gRPC status codes. */
@@ -29,7 +30,7 @@ export const Code = {
 export type Code = (typeof Code)[keyof typeof Code];
 
 const CODE_NAMES: readonly string[] = Object.keys(Code);
-/** The name that Go prints for a code: `NotFound`; `Code(99)` for one that gRPC does not know. */
+/** Returns Go's name for a code, such as `NotFound`, or `Code(99)` for an unknown one. */
 export const codeName = (code: number): string => CODE_NAMES[code] ?? `Code(${code})`;
 
 export interface ApiError {
@@ -42,7 +43,7 @@ const definite = (code: Code, message: string): ApiError => ({ code, message, ef
 const unknown = (code: Code, message: string): ApiError => ({ code, message, effect: 'unknown' });
 const etcd = (code: Code, text: string): ApiError => definite(code, `etcdserver: ${text}`);
 
-/** By the names of etcd's own constants (`ErrGRPCEmptyKey` is `EmptyKey`). */
+/** Named after etcd's constants: `ErrGRPCEmptyKey` is `EmptyKey`. */
 export const ERRORS = {
   EmptyKey: etcd(Code.InvalidArgument, 'key is not provided'),
   KeyNotFound: etcd(Code.InvalidArgument, 'key not found'),
@@ -63,8 +64,8 @@ export const ERRORS = {
   MemberExist: etcd(Code.FailedPrecondition, 'member ID already exist'),
   PeerURLExist: etcd(Code.FailedPrecondition, 'Peer URLs already exists'),
   /**
-   * FailedPrecondition in the server's own table, yet Unknown is what reaches a client: the table's key is the client's
-   * error.
+   * The server's table lists FailedPrecondition, but clients receive Unknown because the table is
+   * keyed by the client-side error.
    */
   MemberNotEnoughStarted: etcd(
     Code.Unknown,
@@ -106,7 +107,7 @@ export const ERRORS = {
   NotLeader: etcd(Code.FailedPrecondition, 'not leader'),
   LeaderChanged: unknown(Code.Unavailable, 'etcdserver: leader changed'),
   NotCapable: etcd(Code.Unavailable, 'not capable'),
-  /** The member stops while the proposal waits. */
+  /** The member stopped while the proposal was pending. */
   Stopped: unknown(Code.Unavailable, 'etcdserver: server stopped'),
   Timeout: unknown(Code.Unavailable, 'etcdserver: request timed out'),
   TimeoutDueToLeaderFail: unknown(
@@ -132,16 +133,19 @@ export const ERRORS = {
   DowngradeInProcess: etcd(Code.FailedPrecondition, 'cluster has a downgrade job in progress'),
   NoInflightDowngrade: etcd(Code.FailedPrecondition, 'no inflight downgrade job'),
 
-  /** A client's own deadline passed. */
+  /** The client's deadline expired. */
   DeadlineExceeded: unknown(Code.DeadlineExceeded, 'context deadline exceeded'),
-  /** A client's own context was cancelled. */
+  /** The client's context was canceled. */
   ContextCanceled: unknown(Code.Canceled, 'context canceled'),
   ElectionNoLeader: definite(Code.Unknown, 'election: no leader'),
 } as const satisfies Readonly<Record<string, ApiError>>;
 
 export type ErrorName = keyof typeof ERRORS;
 
-/** gRPC's answer to a path that the server does not have. @param path `/package.Service/Method` */
+/**
+ * Returns gRPC's error for an unknown path.
+ * @param path `/package.Service/Method`
+ */
 export function unimplemented(path: string): ApiError {
   const cut = path.lastIndexOf('/');
   const service = path.slice(path.startsWith('/') ? 1 : 0, Math.max(cut, 0));
@@ -167,7 +171,7 @@ const SERVICE_NAMES: ReadonlySet<string> = new Set([
   'v3electionpb.Election',
 ]);
 
-/** An error without a code of its own: it reaches clients as Unknown with its raw text. */
+/** Creates an error without a specific code. Clients receive it as Unknown with the raw message. */
 export const unknownError = (message: string): ApiError => unknown(Code.Unknown, message);
 
 const BY_MESSAGE: ReadonlyMap<string, ApiError> = new Map(
@@ -175,8 +179,8 @@ const BY_MESSAGE: ReadonlyMap<string, ApiError> = new Map(
 );
 
 /**
- * What a client makes of the status that ended a call. An unlisted text keeps its code; its effect is then unknown,
- * except for codes by which a server refuses before it acts.
+ * Converts a call's final status to an error. An unlisted message keeps its code and has an unknown
+ * effect, unless the code means that the server rejected the request before acting on it.
  * @returns undefined for OK
  */
 export function errorFromStatus(code: number, message: string): ApiError | undefined {
@@ -194,12 +198,13 @@ export function errorFromStatus(code: number, message: string): ApiError | undef
   return refused.includes(known) ? definite(known, message) : unknown(known, message);
 }
 
-/** A status as Go's gRPC prints it: `rpc error: code = NotFound desc = …`. */
+/** Formats a status like grpc-go: `rpc error: code = NotFound desc = …`. */
 export const statusText = (error: { readonly code: number; readonly message: string }): string =>
   `rpc error: code = ${codeName(error.code)} desc = ${error.message}`;
 
 /**
- * HTTP status of the JSON gateway for a gRPC code, as recorded from 3.4.23 (FailedPrecondition is 412 there, not 400).
+ * Maps a gRPC code to the JSON gateway's HTTP status, as recorded from 3.4.23 (where
+ * FailedPrecondition is 412, not 400).
  */
 export function httpStatus(code: number): number {
   return HTTP_STATUS[code] ?? 500;

@@ -1,6 +1,6 @@
 /**
- * The methods of etcd's services by their gRPC path (`/etcdserverpb.KV/Put`): how clients address a call and members
- * find its handler. The typed tables per service are generated; this file looks them up by path.
+ * Looks up etcd's RPC methods by gRPC path (`/etcdserverpb.KV/Put`). Clients use the path to
+ * address a call, and members to find its handler. The typed per-service tables are generated.
  */
 
 import {
@@ -26,16 +26,15 @@ export {
   WatchService,
 };
 
-/** One message each way; one request and a stream of responses; streams both ways. */
 export type MethodKind = 'unary' | 'server-stream' | 'bidi';
 
-/** A method. The typed entries (`KVService.Put`) fit this with their own message types. */
+/** An RPC method. Generated entries such as `KVService.Put` supply the message types. */
 export interface Method<Request = unknown, Response = unknown> {
   readonly path: string;
   readonly kind: MethodKind;
   readonly request: MessageCodec<Request>;
   readonly response: MessageCodec<Response>;
-  /** Full message names, keys of the schema tables. */
+  /** Full message names, used as keys in the schema tables. */
   readonly requestType: string;
   readonly responseType: string;
 }
@@ -51,12 +50,15 @@ const SERVICES: readonly Readonly<Record<string, Method>>[] = [
   ElectionService,
 ];
 
-/** Every method by its path, in the order of the services. */
+/** All methods by path, in service order. */
 export const METHODS: ReadonlyMap<string, Method> = new Map(
   SERVICES.flatMap((service) =>
     Object.values(service).map((method) => [method.path, method] as const),
   ),
 );
 
-/** The method of a path; undefined for a path that no etcd server knows (gRPC answers Unimplemented, code 12). */
+/**
+ * Returns the method for a path, or undefined if etcd has none (gRPC then responds with
+ * Unimplemented, code 12).
+ */
 export const methodByPath = (path: string): Method | undefined => METHODS.get(path);

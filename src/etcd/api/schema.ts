@@ -1,4 +1,4 @@
-/** What the JSON form of a message needs to know of it; the tables themselves are generated (`gen/schema.ts`). */
+/** Schema types for the JSON codecs. The tables are generated in `gen/schema.ts`. */
 
 export type FieldKind =
   | 'bytes'
@@ -10,9 +10,8 @@ export type FieldKind =
   | 'enum'
   | 'message';
 
-/** One field of a message. */
 export interface FieldSchema {
-  /** Name in the .proto file: the name in JSON output. */
+  /** Name in the .proto file, used in JSON output. */
   readonly name: string;
   /** Name in TypeScript, also accepted in JSON input. */
   readonly prop: string;
@@ -20,11 +19,11 @@ export interface FieldSchema {
   /** Full name of the enum or message. */
   readonly type?: string;
   readonly repeated?: boolean;
-  /** The union that the field is a case of: `{type: prop, value}` there. */
+  /** The oneof that contains this field, where it is stored as `{type: prop, value}`. */
   readonly oneof?: string;
 }
 
-/** Fields in the order of declaration, by full message name. */
+/** Maps full message names to their fields, in declaration order. */
 export type MessageSchemas = Readonly<Record<string, readonly FieldSchema[]>>;
-/** Numbers by value name, by full enum name. */
+/** Maps full enum names to their value names and numbers. */
 export type EnumSchemas = Readonly<Record<string, Readonly<Record<string, number>>>>;

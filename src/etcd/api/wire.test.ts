@@ -17,7 +17,7 @@ import { BinaryReader, BinaryWriter, WireError } from '#etcd/api/wire.ts';
 import { toHex, utf8 } from '#base/bytes.ts';
 
 describe('wire format', () => {
-  test('writes what the protobuf library writes and reads it back', () => {
+  test("matches the protobuf library's output and round-trips it", () => {
     fc.assert(
       fc.property(
         fc.nat({ max: 2 ** 31 - 1 }),
@@ -80,13 +80,13 @@ describe('wire format', () => {
       .finish();
     expect(KeyValue.decode(bytes)).toEqual(KeyValue.create({ key: utf8('k') }));
   });
-  test('refuses truncated input', () => {
+  test('rejects truncated input', () => {
     const bytes = KeyValue.encode(
       KeyValue.create({ key: utf8('k'), value: utf8('some value') }),
     ).finish();
     expect(() => KeyValue.decode(bytes.subarray(0, bytes.length - 1))).toThrow(WireError);
   });
-  test('nested messages and unions come back', () => {
+  test('round-trips nested messages and oneofs', () => {
     const put = PutRequest.create({ key: utf8('a'), value: new Uint8Array(500), lease: -1n });
     const txn = TxnRequest.create({
       compare: [Compare.create({ key: utf8('a'), targetUnion: { type: 'version', value: 0n } })],
@@ -102,14 +102,14 @@ describe('wire format', () => {
     const watch = WatchCreateRequest.create({ filters: [1, 0], startRevision: 5n });
     expect(WatchCreateRequest.decode(WatchCreateRequest.encode(watch).finish())).toEqual(watch);
   });
-  test('a union case that holds a zero is kept: version = 0 is a comparison', () => {
+  test('encodes a zero-valued oneof field, such as the comparison version = 0', () => {
     expect(
       toHex(
         Compare.encode(Compare.create({ targetUnion: { type: 'version', value: 0n } })).finish(),
       ),
     ).toBe('2000');
   });
-  test('bytes as etcd stores a key', () => {
+  test('encodes a KeyValue exactly as etcd stores it', () => {
     const kv = KeyValue.create({
       key: utf8('foo'),
       createRevision: 2n,
@@ -122,7 +122,7 @@ describe('wire format', () => {
   });
 });
 
-test('every method of etcd is there with its kind', () => {
+test('lists every etcd method with its streaming kind', () => {
   expect(METHODS.size).toBe(5 + 1 + 5 + 5 + 8 + 17 + 2 + 5);
   expect(
     [...METHODS.values()].filter((m) => m.kind !== 'unary').map((m) => `${m.path} ${m.kind}`),

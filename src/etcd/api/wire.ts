@@ -1,18 +1,21 @@
 /**
- * The protobuf wire format: what the generated codecs in `gen/` write to and read from. Our own instead of a library's
- * because an engine layer has no TextEncoder, because 64-bit fields are bigint throughout, and because this is the
- * hottest code of a member (measured: see wire.test.ts). Format: varints, 64-bit fields as varints, length-delimited
- * bytes; groups and fixed fields are only skipped.
+ * Protobuf wire format for the generated codecs in `gen/`. We do not use a library because engine
+ * layers have no TextEncoder, 64-bit fields are always bigints, and this is a member's hottest code
+ * (measured: see wire.test.ts). Supports varints, including 64-bit ones, and length-delimited
+ * fields. Fixed-width fields are only skipped.
  */
 
 import { fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
 
-/** Bytes that are not the expected message. */
+/** Thrown when bytes do not decode as the expected message. */
 export class WireError extends Error {
   override readonly name = 'WireError';
 }
 
-/** Fields of `T` that may be left out take their zero value: 0n, '', false, no bytes, no items, undefined. */
+/**
+ * Codec for one message type. Omitted fields take their zero value: 0n, '', false, empty bytes, an
+ * empty array or undefined.
+ */
 export interface MessageCodec<T> {
   create(fields?: Partial<T>): T;
   encode(message: T, writer?: BinaryWriter): BinaryWriter;
@@ -23,24 +26,30 @@ export interface MessageCodec<T> {
 /** A message under construction. */
 export type Draft<T> = { -readonly [K in keyof T]: T[K] extends readonly (infer U)[] ? U[] : T[K] };
 
-/** 64-bit numbers pass through here as two halves: each operation on a bigint makes a new one. */
+/**
+ * Scratch space for splitting 64-bit integers into halves, because every bigint operation
+ * allocates.
+ */
 const WIDE = new DataView(new ArrayBuffer(8));
-/** Bytes of a length prefix that a nested message reserves; moved up when its body is longer. */
+/** Bytes reserved for a nested message's length prefix. The body is shifted if more are needed. */
 const FORK_PREFIX = 1;
 const EMPTY = new Uint8Array(0);
 /**
- * Nested messages deeper than this are refused, as etcd's Go decoder does not, but a hostile input must not exhaust the
+ * Maximum nesting depth. etcd's Go decoder has no limit, but malicious input must not overflow the
  * stack.
  */
 export const DEPTH_MAX = 100;
 
-/** Buffers between two encodings: a fresh one per message costs more than the encoding. */
+/** Reusable buffers. Allocating one per message costs more than the encoding itself. */
 const POOL: Uint8Array<ArrayBuffer>[] = [];
 const POOL_MAX = 4;
 const BUFFER_BYTES = 1024;
 const KEPT_BYTES_MAX = 64 * 1024;
 
-/** Growing buffer of one encoding. Methods chain; `finish` copies out and leaves the writer empty for the next. */
+/**
+ * Growable output buffer with chainable methods. `finish` copies the bytes out and resets the
+ * writer.
+ */
 export class BinaryWriter {
   #buffer = POOL.pop() ?? new Uint8Array(BUFFER_BYTES);
   #length = 0;
@@ -54,7 +63,7 @@ export class BinaryWriter {
     this.#buffer = bigger;
   }
 
-  /** A number of 64 bits by its halves, signed or not. */
+  /** Writes a signed or unsigned 64-bit varint from its two halves. */
   #varint(lower: number, upper = 0): void {
     const buffer = this.#buffer;
     let at = this.#length;
@@ -104,7 +113,7 @@ export class BinaryWriter {
     return this.bytes(utf8(value));
   }
 
-  /** Begins a nested message; {@link join} ends it and puts its length before it. */
+  /** Starts a nested message. {@link join} ends it and writes its length prefix. */
   fork(): this {
     this.#reserve(FORK_PREFIX);
     this.#length += FORK_PREFIX;
@@ -128,7 +137,7 @@ export class BinaryWriter {
     return this;
   }
 
-  /** The encoding, as bytes of its own. */
+  /** Returns a copy of the encoded bytes. */
   finish(): Uint8Array<ArrayBuffer> {
     const out = this.#buffer.slice(0, this.#length);
     this.#length = 0;
@@ -139,16 +148,16 @@ export class BinaryWriter {
 }
 
 /**
- * Reads one encoding. Every read checks its bounds. Byte fields are copies, so that a kept field never keeps its whole
+ * Bounds-checked reader. Byte fields are copied, so that holding one does not retain the whole
  * message.
  */
 export class BinaryReader {
   readonly #bytes: Bytes;
   /** Length of the input in bytes. */
   readonly len: number;
-  /** Next byte to read. */
+  /** Offset of the next byte. */
   pos = 0;
-  /** Nesting of the message being read. */
+  /** Current message nesting depth. */
   depth = 0;
 
   constructor(bytes: Bytes) {
@@ -163,7 +172,7 @@ export class BinaryReader {
     return b;
   }
 
-  /** The lower 32 bits of a varint, unsigned. */
+  /** Reads the low 32 bits of a varint as unsigned. */
   uint32(): number {
     let b = this.#byte();
     if (b < 128) return b;
@@ -184,7 +193,7 @@ export class BinaryReader {
     return this.uint64() !== 0n;
   }
 
-  /** Takes the lower 64 bits of a varint into {@link WIDE}. */
+  /** Reads the low 64 bits of a varint into {@link WIDE}. */
   #wide(): DataView {
     let low = 0;
     let high = 0;
@@ -228,7 +237,7 @@ export class BinaryReader {
     return fromUtf8(this.#bytes.subarray(at, at + size));
   }
 
-  /** Passes over a field of an unknown number. */
+  /** Skips an unknown field. */
   skip(wireType: number): void {
     if (wireType === 0) this.uint64();
     else if (wireType === 1) this.#take(8);

@@ -33,7 +33,7 @@ describe('permissions', () => {
     expect(isCovered(granted, 'read', utf8(key), utf8(end))).toBe(expected);
   });
 
-  it('from the empty key on give nothing: in etcd an empty end lies behind all keys, a beginning too', () => {
+  it('grant nothing from the empty key, because etcd sorts an empty bound after all keys', () => {
     const granted = [permission('', '\0')];
     expect(isCovered(granted, 'read', utf8('ab'), EMPTY_BYTES)).toBe(false);
     expect(isCovered(granted, 'read', utf8('a'), utf8('b'))).toBe(false);
@@ -47,7 +47,7 @@ describe('permissions', () => {
     ['fop', 'foo', false],
     ['zoo', 'zoo', false],
   ])(
-    'reversed or empty, %j to %j, is compared by its ends (as 3.4.23 answers)',
+    'compare the reversed or empty range %j to %j by its bounds, like 3.4.23',
     (key, end, expected) => {
       expect(isCovered([permission('foo', 'fop')], 'read', utf8(key), utf8(end))).toBe(expected);
     },
@@ -66,8 +66,8 @@ function enabled(): AuthStore {
   return store;
 }
 
-describe('the auth store', () => {
-  it('is enabled only with a root user that has the root role', () => {
+describe('AuthStore', () => {
+  it('can be enabled only when the root user has the root role', () => {
     const store = new AuthStore();
     expect(store.enable()).toBe(ERRORS.RootUserNotExist);
     store.addUser(ROOT, '', false);
@@ -78,7 +78,7 @@ describe('the auth store', () => {
     expect(store.revokeRole(ROOT, ROOT)).toBe(ERRORS.InvalidAuthMgmt);
   });
 
-  it('lets users do what their roles allow, at the present revision', () => {
+  it('authorizes users by role and rejects an old auth revision', () => {
     const store = enabled();
     const alice = { username: 'alice', revision: store.revision };
     expect(store.refuse(alice, 'read', utf8('foo'), EMPTY_BYTES)).toBeUndefined();
@@ -89,7 +89,7 @@ describe('the auth store', () => {
     expect(store.refuse(alice, 'read', utf8('foo'), EMPTY_BYTES)).toBe(ERRORS.AuthOldRevision);
   });
 
-  it('forgets a deleted role everywhere, and refuses wrong passwords', () => {
+  it('removes a deleted role from its users and rejects wrong passwords', () => {
     const store = enabled();
     store.deleteRole('reader');
     expect(store.rolesOf('alice')).toEqual([]);
@@ -97,7 +97,7 @@ describe('the auth store', () => {
     expect(store.checkPassword('alice', 'b')).toBe(ERRORS.AuthFailed);
   });
 
-  it('is the same after encoding and decoding', () => {
+  it('round-trips through save and restore', () => {
     const bytes = (store: AuthStore): Uint8Array => {
       const w = new Writer(256);
       store.save(w);
@@ -109,7 +109,7 @@ describe('the auth store', () => {
 });
 
 describe('tokens', () => {
-  it('live as long as they are used', () => {
+  it('expire only after going unused for the TTL', () => {
     const tokens = new Tokens();
     tokens.issue('t.1', 'alice', simTime(0));
     expect(tokens.use('t.1', simTime(TOKEN_TTL_MICROS - 1))).toBe('alice');
@@ -120,7 +120,7 @@ describe('tokens', () => {
 });
 
 describe('a user without a password', () => {
-  it('stays one when a password is given (3.4.23; differential seed 90478)', () => {
+  it('stays passwordless after a password change (3.4.23; differential seed 90478)', () => {
     const store = new AuthStore();
     store.addUser('bob', '', true);
     expect(store.changePassword('bob', passwordHash('bob', 'x'))).toBeUndefined();

@@ -1,6 +1,6 @@
 /**
- * Users, roles and permissions as the log says (server/auth/store.go), equal on all members. Every change but enabling
- * adds one to the auth revision; a request that was checked against an older one is refused.
+ * Replicated users, roles and permissions (server/auth/store.go). Every change except enabling auth
+ * increments the auth revision. A request authenticated at an older revision is rejected.
  */
 
 import { sha256 } from '@noble/hashes/sha2.js';
@@ -10,13 +10,16 @@ import { isCovered } from '#etcd/auth/permission.ts';
 import { compareBytes, equalBytes, toHex, utf8, type Bytes } from '#base/bytes.ts';
 import type { Reader, Writer } from '#base/codec.ts';
 
-/** The user and the role that may do everything. */
+/** Name of the superuser and of its role. */
 export const ROOT = 'root';
 
-/** Why a change is refused; undefined if it was made, or changes nothing. */
+/** The error for a rejected change, or undefined if it succeeded or was a no-op. */
 export type AuthOutcome = ApiError | undefined;
 
-/** Who asks, and what the auth revision was when the member found out; revision 0: nobody said. */
+/**
+ * The requesting user and the auth revision at authentication. Revision 0 means that no credentials
+ * were provided.
+ */
 export interface AuthInfo {
   readonly username: string;
   readonly revision: number;
@@ -31,7 +34,6 @@ interface User {
   readonly roles: readonly string[];
 }
 
-/** What is stored instead of a password. */
 export const passwordHash = (user: string, password: string): string =>
   toHex(sha256(utf8(`${user}\n${password}`)));
 
@@ -46,7 +48,7 @@ export class AuthStore {
   #isEnabled = false;
   #revision = 1;
   readonly #users = new Map<string, User>();
-  /** Permissions by role, sorted by key. */
+  /** Each role's permissions, sorted by key. */
   readonly #roles = new Map<string, readonly PermissionMessage[]>();
 
   get isEnabled(): boolean {
@@ -113,7 +115,7 @@ export class AuthStore {
   changePassword(name: string, hash: string): AuthOutcome {
     const user = this.#users.get(name);
     if (user === undefined) return ERRORS.UserNotFound;
-    // A user without a password stays one, whatever is given (3.4.23, differential seed 90478).
+    // A passwordless user stays passwordless (3.4.23, differential seed 90478).
     if (!user.noPassword) this.#users.set(name, { ...user, hash });
     return this.#changed();
   }
@@ -174,7 +176,7 @@ export class AuthStore {
     return this.#changed();
   }
 
-  /** Why a name and a password do not let in. */
+  /** Returns an error unless the credentials are valid. */
   checkPassword(name: string, password: string): AuthOutcome {
     if (!this.#isEnabled) return ERRORS.AuthNotEnabled;
     const user = this.#users.get(name);
@@ -183,7 +185,7 @@ export class AuthStore {
     return user.hash === passwordHash(name, password) ? undefined : ERRORS.AuthFailed;
   }
 
-  /** Why someone may not manage; undefined if they may. */
+  /** Returns an error unless the user has admin rights. */
   refuseAdmin({ username, revision }: AuthInfo): AuthOutcome {
     if (!this.#isEnabled) return undefined;
     if (username === '' && revision === 0) return ERRORS.UserEmpty;
@@ -194,7 +196,10 @@ export class AuthStore {
     return this.#users.get(name)?.roles.includes(ROOT) ?? false;
   }
 
-  /** Why someone may not read or write an interval of keys. @param rangeEnd empty: one key */
+  /**
+   * Returns an error unless the user may read or write the key range.
+   * @param rangeEnd empty for a single key
+   */
   refuse(
     { username, revision }: AuthInfo,
     wanted: 'read' | 'write',

@@ -1,14 +1,15 @@
 /**
- * Whether permissions cover an interval of keys (server/auth/range_perm_cache.go, over the interval tree of pkg/adt):
- * several may cover it together. Reversed and empty intervals are compared as etcd does, by their ends alone.
+ * Checks whether permissions jointly cover a key range (server/auth/range_perm_cache.go and the
+ * interval tree in pkg/adt). As in etcd, reversed and empty ranges are compared only by their
+ * bounds.
  */
 
 import { Permission_Type, type Permission } from '#etcd/api/gen/auth.ts';
 import { compareBytes, type Bytes } from '#base/bytes.ts';
 
 /**
- * Keys from `start` up to but not `end`. An empty end of either kind lies behind all keys: a permission from the empty
- * key on gives nothing.
+ * The key range [start, end). An empty bound sorts after all keys, so a permission that starts at
+ * the empty key grants nothing.
  */
 interface Interval {
   readonly start: Bytes;
@@ -27,19 +28,21 @@ function intervalOf(key: Bytes, rangeEnd: Bytes): Interval {
   return { start: key, end: next };
 }
 
-/** Order of two ends of intervals. */
+/** Compares two interval bounds. */
 function compareEnds(a: Bytes, b: Bytes): number {
   if (a.length === 0 || b.length === 0) return (a.length === 0 ? 1 : 0) - (b.length === 0 ? 1 : 0);
   return compareBytes(a, b);
 }
 
-/** Whether etcd takes two intervals for overlapping: `a` is neither left nor right of `b`. */
+/**
+ * Returns whether two intervals overlap by etcd's definition: `a` is neither left nor right of `b`.
+ */
 function isOverlapping(a: Interval, b: Interval): boolean {
   const isLeft = compareEnds(a.start, b.start) < 0 && compareEnds(a.end, b.start) <= 0;
   return !isLeft && compareEnds(a.start, b.end) < 0;
 }
 
-/** Whether a permission is for any keys at all; 3.5 refuses others. */
+/** Returns whether a permission's range contains any keys. 3.5 rejects those that do not. */
 export const isPermissionRange = (key: Bytes, rangeEnd: Bytes): boolean =>
   key.length > 0 &&
   (rangeEnd.length === 0 || isFromKey(rangeEnd) || compareBytes(key, rangeEnd) < 0);
@@ -48,7 +51,7 @@ const allows = (granted: Permission_Type, wanted: 'read' | 'write'): boolean =>
   granted === Permission_Type.READWRITE ||
   granted === (wanted === 'read' ? Permission_Type.READ : Permission_Type.WRITE);
 
-/** @param rangeEnd empty: the key alone; one zero byte: all keys from it on */
+/** @param rangeEnd empty for a single key, or one zero byte for all keys from `key` onward */
 export function isCovered(
   permissions: readonly Permission[],
   wanted: 'read' | 'write',
@@ -63,7 +66,7 @@ export function isCovered(
     .sort((a, b) => compareEnds(a.start, b.start));
   const [first, ...others] = touching;
   if (first === undefined || compareEnds(first.start, asked.start) > 0) return false;
-  // A key alone is covered by whatever it touches.
+  // Any overlapping permission covers a single key.
   if (rangeEnd.length === 0) return true;
   let covered = first.end;
   for (const { start, end } of others) {

@@ -1,14 +1,14 @@
 /**
- * Simple tokens (server/auth/simple_token.go): each member keeps its own list, with its own clock; a restart forgets
- * them all.
+ * Simple tokens (server/auth/simple_token.go). Each member tracks its tokens by its own clock and
+ * loses them on restart.
  */
 
 import { simTime, type SimTime } from '#base/brand.ts';
 import type { Reader, Writer } from '#base/codec.ts';
 
-/** A token lives this long after its last use by default, µs (`--auth-token-ttl`, 300 s). */
+/** Default token lifetime after its last use (`--auth-token-ttl`, 300 s). */
 export const TOKEN_TTL_MICROS = 300_000_000;
-/** Tokens that are kept; the one that was issued first is forgotten first. */
+/** Maximum number of tokens. The oldest is evicted first. */
 const TOKENS_MAX = 10_000;
 
 interface Token {
@@ -31,7 +31,7 @@ export class Tokens {
     this.#tokens.set(token, { user, expiresAt: simTime(now + this.#ttlMicros) });
   }
 
-  /** Whose token it is, renewed by this use; undefined if it is none or too old. */
+  /** Renews a token and returns its user, or undefined if it is unknown or expired. */
   use(token: string, now: SimTime): string | undefined {
     const known = this.#tokens.get(token);
     if (known === undefined || known.expiresAt <= now) return undefined;
@@ -39,7 +39,7 @@ export class Tokens {
     return known.user;
   }
 
-  /** Forgets a user's tokens; all of them without a name. */
+  /** Revokes a user's tokens, or all tokens if no user is given. */
   forget(user?: string): void {
     for (const [token, known] of this.#tokens)
       if (user === undefined || known.user === user) this.#tokens.delete(token);

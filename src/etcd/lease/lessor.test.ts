@@ -9,8 +9,8 @@ const at = (seconds: number) => simTime(seconds * SECOND);
 const A = leaseId(10n);
 const B = leaseId(20n);
 
-describe('a lessor', () => {
-  it('raises a TTL to one and a half elections, and refuses what etcd refuses', () => {
+describe('Lessor', () => {
+  it('raises a TTL to 1.5 election timeouts and rejects invalid grants', () => {
     const lessor = new Lessor(SECOND);
     for (const [i, ttl] of [-1n, 0n, 1n].entries())
       expect(lessor.grant(leaseId(BigInt(i + 1)), ttl, at(0))).toEqual({ ok: true, ttl: 2n });
@@ -34,7 +34,7 @@ describe('a lessor', () => {
     expect(lessor.takeExpired(at(200))).toEqual([]);
   });
 
-  it('asks for a revocation once, and again after the retry time', () => {
+  it('reports an expired lease once, and again after the retry interval', () => {
     const lessor = new Lessor(SECOND);
     lessor.promote(at(0), 0);
     lessor.grant(A, 2n, at(0));
@@ -43,7 +43,7 @@ describe('a lessor', () => {
     expect(lessor.takeExpired(simTime(2 * SECOND + REVOKE_RETRY_MICROS))).toEqual([A]);
   });
 
-  it('renews a lease to its whole time, and never one whose time is over', () => {
+  it('renews a lease to its full TTL unless it has expired', () => {
     const lessor = new Lessor(SECOND);
     lessor.promote(at(0), 0);
     lessor.grant(A, 4n, at(0));
@@ -53,7 +53,7 @@ describe('a lessor', () => {
     expect(lessor.renew(B, at(7))).toBeUndefined();
   });
 
-  it('gives the keys of a revoked lease in byte order, each once', () => {
+  it("returns a revoked lease's keys sorted and deduplicated", () => {
     const lessor = new Lessor(SECOND);
     lessor.grant(A, 4n, at(0));
     for (const key of ['b', 'a', 'c', 'a']) lessor.attach(A, utf8(key));
@@ -62,7 +62,7 @@ describe('a lessor', () => {
     expect(lessor.revoke(A)).toBeUndefined();
   });
 
-  it('lists the lease that expires first before the others', () => {
+  it('lists leases in expiration order', () => {
     const lessor = new Lessor(SECOND);
     lessor.promote(at(0), 0);
     lessor.grant(A, 9n, at(0));
@@ -70,7 +70,7 @@ describe('a lessor', () => {
     expect(lessor.list().map(({ id }) => id)).toEqual([B, A]);
   });
 
-  it('is encoded with its clock for a checkpoint and without for other members', () => {
+  it('saves expiration times in checkpoints but not in replicated state', () => {
     const lessor = new Lessor(SECOND);
     lessor.promote(at(0), 0);
     lessor.grant(B, 3n, at(0));

@@ -1,35 +1,38 @@
 /**
- * Leases: which exist and which keys hang on each (replicated, changed only by applied entries), and on the leader when
- * each expires (not replicated: a new leader gives every lease its full time again, plus an election, so a lease may
- * live longer and never shorter). With checkpoints the leader tells the others through the log how much of a long lease
- * is left, and a new leader begins with that. Source: etcd's server/lease/lessor.go.
+ * Lease management (server/lease/lessor.go). Leases and their attached keys are replicated and
+ * change only through applied entries. Expiration times exist only on the leader. A new leader
+ * restarts every lease with its full TTL plus an election timeout, so a lease may outlive its TTL
+ * but never expires early.
+ *
+ * With checkpoints, the leader replicates the remaining TTL of long leases, and a new leader
+ * resumes from that.
  */
 
 import { leaseId, simTime, type LeaseId, type SimTime } from '#base/brand.ts';
 import { compareBytes, toHex, type Bytes } from '#base/bytes.ts';
 import type { Reader, Writer } from '#base/codec.ts';
 
-/** Largest TTL that a grant may ask for, in seconds. */
 export const LEASE_TTL_MAX_SECONDS = 9_000_000_000n;
-/** Time between two looks for expired leases, µs. */
+/** Interval between scans for expired leases. */
 export const LEASE_CHECK_MICROS = 500_000;
-/** Leases revoked in one look at most: a thousand a second. */
+/** Maximum revocations per scan, which makes 1,000 per second. */
 export const REVOKES_MAX = 500;
-/** Time between two checkpoints of a lease, µs: one with less left has none. */
+/** Interval between a lease's checkpoints. A lease with less time remaining is not checkpointed. */
 export const LEASE_CHECKPOINT_MICROS = 300_000_000;
-/** Leases in one entry of checkpoints at most. */
+/** Maximum leases per checkpoint entry. */
 export const CHECKPOINT_BATCH = 1000;
-/** An expired lease that is still there after this long is revoked again, µs. */
+/** Delay before retrying the revocation of an expired lease. */
 export const REVOKE_RETRY_MICROS = 3_000_000;
 
 const MICROS_PER_SECOND = 1_000_000;
 
 /**
- * Whether checkpoints are made, and whether they are stored with the lease (else a restart and a snapshot forget them).
+ * Lease checkpoint mode. Unless `persisted`, checkpoints are lost on restart and omitted from
+ * snapshots.
  */
 export type Checkpointing = 'off' | 'on' | 'persisted';
 
-/** What is left of a lease, s; 0: all of it again. */
+/** A lease's remaining TTL in seconds. 0 resets it to the full TTL. */
 export interface LeaseCheckpointView {
   readonly id: LeaseId;
   readonly remaining: bigint;
@@ -39,14 +42,14 @@ export type GrantOutcome =
   | { readonly ok: true; readonly ttl: bigint }
   | { readonly ok: false; readonly error: 'exists' | 'ttl-too-large' | 'not-found' };
 
-/** A lease as others may see it. */
+/** A read-only view of a lease. */
 export interface LeaseView {
   readonly id: LeaseId;
-  /** Granted time, s. */
+  /** Granted TTL in seconds. */
   readonly ttl: bigint;
-  /** What is stored as left, s; 0 if nothing is. */
+  /** Persisted remaining TTL in seconds, or 0 if there is none. */
   readonly storedRemaining: bigint;
-  /** When it expires by this member's clock, µs; undefined on a member that does not lead. */
+  /** Expiration time on this member's clock, in µs. Undefined unless the member is the leader. */
   readonly expiresAt: SimTime | undefined;
   /** Attached keys in byte order. */
   readonly keys: readonly Bytes[];
@@ -55,14 +58,16 @@ export interface LeaseView {
 interface Lease {
   readonly id: LeaseId;
   readonly ttl: bigint;
-  /** Seconds left at the last checkpoint; 0 if there was none since it was renewed. */
+  /**
+   * Remaining seconds at the last checkpoint, or 0 if there has been none since the last renewal.
+   */
   remaining: bigint;
-  /** When the next checkpoint is due; undefined: none is. */
+  /** Time of the next checkpoint, if one is scheduled. */
   checkpointAt: SimTime | undefined;
   expiresAt: SimTime | undefined;
-  /** When its revocation was asked for; undefined before that. */
+  /** When revocation was requested, if it has been. */
   revokedAt: SimTime | undefined;
-  /** By their hex form. */
+  /** Indexed by the hex-encoded key. */
   readonly keys: Map<string, Bytes>;
 }
 
@@ -82,13 +87,13 @@ export class Lessor {
   #checkpoints: Checkpointing;
   #isPrimary = false;
 
-  /** @param electionMicros the election timeout: no lease may be shorter than one and a half of it */
+  /** @param electionMicros the election timeout; the minimum TTL is 1.5 times this */
   constructor(electionMicros: number, checkpoints: Checkpointing = 'off') {
     this.#checkpoints = checkpoints;
     this.#ttlMin = BigInt(Math.ceil((1.5 * electionMicros) / MICROS_PER_SECOND));
   }
 
-  /** Whether this member's word on expiry counts. */
+  /** Whether this member decides when leases expire. */
   get isPrimary(): boolean {
     return this.#isPrimary;
   }
@@ -106,7 +111,7 @@ export class Lessor {
     return this.#leases.size;
   }
 
-  /** All leases; those that expire first come first, then by id. */
+  /** Returns all leases, sorted by expiration time and then by ID. */
   list(): readonly LeaseView[] {
     const sorted = [...this.#leases.values()].sort(
       (a, b) => (a.expiresAt ?? 0) - (b.expiresAt ?? 0) || byId(a, b),
@@ -114,7 +119,10 @@ export class Lessor {
     return sorted.map((lease) => viewOf(lease, this.#checkpoints === 'persisted'));
   }
 
-  /** Grants a lease. @param ttl seconds; raised to the minimum */
+  /**
+   * Grants a lease.
+   * @param ttl in seconds; raised to the minimum TTL if necessary
+   */
   grant(id: LeaseId, ttl: bigint, now: SimTime): GrantOutcome {
     if (id === 0n) return { ok: false, error: 'not-found' };
     if (ttl > LEASE_TTL_MAX_SECONDS) return { ok: false, error: 'ttl-too-large' };
@@ -137,7 +145,11 @@ export class Lessor {
     return { ok: true, ttl: granted };
   }
 
-  /** Removes a lease; its keys are the caller's to delete, in this order. @returns undefined if there is none */
+  /**
+   * Removes a lease.
+   * @returns its keys, which the caller must delete in order, or undefined if the lease does not
+   * exist
+   */
   revoke(id: LeaseId): readonly Bytes[] | undefined {
     const lease = this.#leases.get(id);
     if (lease === undefined) return undefined;
@@ -153,7 +165,10 @@ export class Lessor {
     this.#leases.get(id)?.keys.delete(toHex(key));
   }
 
-  /** This member leads: every lease gets its full time, or what was left at its checkpoint, and `extendMicros` more. */
+  /**
+   * Makes this lessor primary. Every lease restarts with its full or checkpointed TTL, plus
+   * `extendMicros`.
+   */
   promote(now: SimTime, extendMicros: number): void {
     this.#isPrimary = true;
     for (const lease of this.#leases.values()) {
@@ -167,7 +182,7 @@ export class Lessor {
     }
   }
 
-  /** This member does not lead any more: nothing expires here. */
+  /** Stops expiring leases after this member loses leadership. */
   demote(): void {
     this.#isPrimary = false;
     for (const lease of this.#leases.values()) {
@@ -177,8 +192,9 @@ export class Lessor {
   }
 
   /**
-   * A sign of life.
-   * @returns the granted TTL, s; undefined if the lease is unknown, has expired, or expiry is not decided here
+   * Renews a lease.
+   * @returns the TTL in seconds, or undefined if the lease is unknown or expired, or this lessor is
+   * not primary
    */
   renew(id: LeaseId, now: SimTime): bigint | undefined {
     const lease = this.#leases.get(id);
@@ -188,7 +204,10 @@ export class Lessor {
     return lease.ttl;
   }
 
-  /** Whether a renewal of a lease has to go through the log first: a checkpoint would take back what it gains. */
+  /**
+   * Returns whether a renewal must first clear the lease's checkpoint through Raft. Otherwise, the
+   * checkpoint could undo the renewal.
+   */
   mustClearCheckpoint(id: LeaseId, now: SimTime): boolean {
     const lease = this.#leases.get(id);
     if (this.#checkpoints === 'off' || lease?.expiresAt === undefined || lease.expiresAt <= now)
@@ -196,7 +215,7 @@ export class Lessor {
     return lease.remaining > 0n;
   }
 
-  /** A checkpoint is applied. */
+  /** Applies a checkpoint. */
   checkpoint({ id, remaining }: LeaseCheckpointView, now: SimTime): void {
     const lease = this.#leases.get(id);
     if (lease === undefined) return;
@@ -204,7 +223,9 @@ export class Lessor {
     if (this.#isPrimary) this.#scheduleCheckpoint(lease, now);
   }
 
-  /** Checkpoints that are due, each once. One that is expired or has its whole time left gets none. */
+  /**
+   * Returns each due checkpoint once. Skips leases that have expired or still have their full TTL.
+   */
   takeCheckpoints(now: SimTime): readonly LeaseCheckpointView[] {
     const due: LeaseCheckpointView[] = [];
     for (const lease of this.#leases.values()) {
@@ -217,18 +238,21 @@ export class Lessor {
     return due;
   }
 
-  /** Whether checkpoints are stored may change with the cluster's version. */
+  /** Changes the checkpoint mode, which can depend on the cluster version. */
   setCheckpointing(checkpoints: Checkpointing): void {
     this.#checkpoints = checkpoints;
   }
 
-  /** What was not stored with the leases is gone: this member has been restarted. */
+  /** Drops unpersisted checkpoints after a restart. */
   forgetUnstored(): void {
     if (this.#checkpoints !== 'persisted')
       for (const lease of this.#leases.values()) lease.remaining = 0n;
   }
 
-  /** Leases to revoke now, each once until {@link REVOKE_RETRY_MICROS} have passed. */
+  /**
+   * Returns the leases to revoke now. A lease is not returned again for {@link
+   * REVOKE_RETRY_MICROS}.
+   */
   takeExpired(now: SimTime): readonly LeaseId[] {
     if (!this.#isPrimary) return [];
     const expired: LeaseId[] = [];
@@ -253,7 +277,10 @@ export class Lessor {
     return simTime(now + Number(seconds) * MICROS_PER_SECOND + extendMicros);
   }
 
-  /** @param what `replicated`: what all members share; `all`: the clock's part too, for checkpoints */
+  /**
+   * @param what `replicated` for the state that all members share, or `all` to include timers, for
+   * simulator checkpoints
+   */
   save(w: Writer, what: 'replicated' | 'all'): void {
     const leases =
       what === 'all' ? [...this.#leases.values()] : [...this.#leases.values()].sort(byId);

@@ -1,7 +1,7 @@
 /**
- * Compaction in etcd's two halves: scheduling moves the compact revision, below which nobody reads any more; the
- * physical pass then takes old versions out of the index and of storage in batches, so that a large compaction does not
- * stop the member (kvstore.go, kvstore_compaction.go).
+ * Two-phase compaction, as in etcd (kvstore.go, kvstore_compaction.go). Scheduling advances the
+ * compact revision, below which reads fail. The physical pass then removes old versions from the
+ * index and storage in batches, so that a large compaction does not block the member.
  */
 
 import { compactedError, futureRevisionError, type MvccError } from '#etcd/mvcc/errors.ts';
@@ -15,16 +15,16 @@ import {
   type StoreState,
 } from '#etcd/mvcc/store-state.ts';
 
-/** Stored changes looked at in one step of the physical pass (etcd's CompactionBatchLimit). */
+/** Revisions examined per step of the physical pass (etcd's CompactionBatchLimit). */
 export const COMPACTION_BATCH = 1000;
 
-/** A compaction accepted; the physical pass is still to come. */
+/** A scheduled compaction whose physical pass has not run yet. */
 export interface Compacted {
   readonly type: 'scheduled';
   readonly compactRevision: number;
 }
 
-/** Schedules a compaction. Refuses a revision at or below the last one and one that does not exist yet. */
+/** Schedules a compaction. Rejects a future revision, or one at or below the compact revision. */
 export function compact(state: StoreState, at: number): Compacted | MvccError {
   if (at <= state.compactRevision) return compactedError(state.compactRevision);
   if (at > state.currentRevision) return futureRevisionError(state.currentRevision);
@@ -34,21 +34,24 @@ export function compact(state: StoreState, at: number): Compacted | MvccError {
   return { type: 'scheduled', compactRevision: at };
 }
 
-/** A physical pass that has come to its end. */
+/** A compaction whose physical pass has finished. */
 export interface FinishedCompaction {
   readonly revision: number;
-  /** The compaction before it; -1 for none. */
+  /** Revision of the previous compaction, or -1. */
   readonly since: number;
-  /** CRC-32C of what was there up to `revision`, as HashKV counts it; undefined for 3.4.23, which makes none. */
+  /** The HashKV CRC-32C up to `revision`. Undefined for 3.4.23, which does not compute it. */
   readonly hash: number | undefined;
-  /** The one before had ended when this was scheduled, so that the hash stands for everything since then. */
+  /**
+   * Whether the previous compaction had finished when this one was scheduled, so that the hash
+   * covers everything since.
+   */
   readonly follows: boolean;
 }
 
 /**
- * Does one batch of the physical pass.
- * @returns whether more is to do: the caller comes back after a pause (etcd: 10 ms); and the compaction that has ended
- * with it, if one has
+ * Runs one batch of the physical pass.
+ * @returns whether to call again after a pause (10 ms in etcd), and the compaction that this batch
+ * finished, if any
  */
 export function compactStep(
   state: StoreState,
@@ -88,8 +91,8 @@ function endPass(state: StoreState, { revision, follows }: PendingCompaction): F
 }
 
 /**
- * Goes on with a pass's hash: what the compaction before it has left counts only where this one keeps it, unless this
- * one keeps nothing (hash.go).
+ * Extends the compaction hash (hash.go). Revisions left by the previous compaction count only if
+ * this one keeps them, unless it keeps nothing.
  */
 function hashBatch(
   state: StoreState,

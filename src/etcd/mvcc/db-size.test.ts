@@ -3,7 +3,7 @@ import { utf8 } from '#base/bytes.ts';
 import { PAGE_BYTES } from '#etcd/mvcc/db-size.ts';
 import { MvccStore } from '#etcd/mvcc/store.ts';
 
-/** A store and its pages in all and in use after each commit. */
+/** A store that records its total and in-use page counts after each commit. */
 class Bench {
   readonly store = new MvccStore({ profile: '3.4.23' });
   readonly pages: (readonly [number, number])[] = [];
@@ -23,7 +23,7 @@ class Bench {
   }
 }
 
-test('two puts of 700,000 bytes take the file from 20480 to 720896 to 2121728 bytes, as on 3.4.23', () => {
+test('two 700,000-byte puts grow the file from 20480 to 720896 to 2121728 bytes, as on 3.4.23', () => {
   const bench = new Bench();
   bench.note();
   bench.put('big1', 700_000);
@@ -31,7 +31,7 @@ test('two puts of 700,000 bytes take the file from 20480 to 720896 to 2121728 by
   expect(bench.pages.map(([all]) => all * PAGE_BYTES)).toEqual([20480, 720896, 2121728]);
 });
 
-test('small values live inside the root page; a split leaf and its freed pages are counted as 3.4.23 does', () => {
+test('inlines small values in the root page, and counts split and freed pages like 3.4.23', () => {
   const bench = new Bench();
   for (let i = 0; i < 7; i++) bench.put('k', 1);
   expect(bench.pages).toEqual(Array.from({ length: 7 }, () => [5, 4]));
@@ -47,7 +47,7 @@ test('small values live inside the root page; a split leaf and its freed pages a
   ]);
 });
 
-test('compaction frees pages and does not shrink the file; defragmentation does', () => {
+test('compaction frees pages, but only defragmentation shrinks the file', () => {
   const bench = new Bench();
   const { store } = bench;
   for (let i = 0; i < 500; i++)
@@ -66,7 +66,7 @@ test('compaction frees pages and does not shrink the file; defragmentation does'
   expect(store.size.bytes / PAGE_BYTES).toBe(5);
 });
 
-test('a change that was altered in place counts with its new size', () => {
+test('uses the new size of a revision that was modified in place', () => {
   const bench = new Bench();
   bench.put('a', 10 * PAGE_BYTES);
   for (const change of bench.store.changesBetween(2, 2))

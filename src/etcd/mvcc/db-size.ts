@@ -1,9 +1,11 @@
 /**
- * A model of the size of etcd's backend file. bolt writes whole pages of 4096 bytes and never in place: a commit writes
- * every node that changed to fresh pages and frees the old ones for later commits, so the file grows in steps and
- * shrinks only by defragmentation. Modelled are the leaves of the `key` bucket with bolt's rules for splitting, one
- * level of branch pages above them and the root leaf that holds the other, small buckets. Held against 3.4.23 page by
- * page: see db-size.test.ts.
+ * Models the size of etcd's backend file. bbolt is copy-on-write with 4096-byte pages: a commit
+ * writes each changed node to new pages and frees the old ones for later commits. The file
+ * therefore grows in steps and shrinks only on defragmentation.
+ *
+ * The model covers the leaves of the `key` bucket with bbolt's split rules, one level of branch
+ * pages, and the root leaf that holds the other, small buckets. db-size.test.ts compares page
+ * counts with 3.4.23.
  */
 
 import { assertDefined } from '#base/assert.ts';
@@ -15,18 +17,21 @@ import { isEarlier, type StoredRevision } from '#etcd/mvcc/keys/record.ts';
 export const PAGE_BYTES = 4096;
 const PAGE_HEADER_BYTES = 16;
 const ELEMENT_BYTES = 16;
-/** A node splits when it has more elements than this and does not fit a page. */
+/** A node splits if it has more elements than this and exceeds one page. */
 const UNSPLIT_ELEMENTS_MAX = 4;
 const ELEMENTS_MIN = 2;
-/** etcd appends to its buckets in order and so fills pages to 90 %. */
+/** etcd appends in key order, so it fills pages to 90%. */
 const FILL_BYTES = PAGE_BYTES * 0.9;
 const MERGE_BELOW_BYTES = PAGE_BYTES / 4;
-/** A bucket of one leaf up to this size lies inside its parent's page. */
+/** A single-leaf bucket up to this size is stored inline in its parent's page. */
 const INLINE_BYTES_MAX = PAGE_BYTES / 4;
 const LEAVES_PER_BRANCH = Math.floor(
   (FILL_BYTES - PAGE_HEADER_BYTES) / (ELEMENT_BYTES + REVISION_BYTES),
 );
-/** A fresh member's file: two meta pages, the root leaf, a free page and one that the last commit freed. */
+/**
+ * Pages in a new member's file: two meta pages, the root leaf, a free page and one freed by the
+ * last commit.
+ */
 const FRESH_PAGES = 5;
 const NO_PAGES: PageRun = { start: 0, count: 0 };
 
@@ -34,7 +39,10 @@ interface Leaf {
   changes: StoredRevision[];
   pages: PageRun;
   dirty: boolean;
-  /** The size of the leaf with its first `counted` changes: most commits only add a few to the last leaf. */
+  /**
+   * Cached size of the leaf with its first `counted` changes. Most commits only append a few to the
+   * last leaf.
+   */
   bytes: number;
   counted: number;
 }
@@ -63,31 +71,31 @@ function leafBytes(leaf: Leaf): number {
 }
 
 /**
- * The file's pages. `added` and `removed` say what changed, `commit` makes it so; sizes are those of the last commit,
- * as etcd reports them.
+ * Tracks the file's pages. `added` and `removed` record changes, and `commit` applies them. As in
+ * etcd, reported sizes reflect the last commit.
  */
 export class DbSize {
   #space = new PageSpace(FRESH_PAGES, [{ start: 3, count: 1 }], [{ start: 4, count: 1 }]);
   #root: PageRun = { start: 2, count: 1 };
   #branches: PageRun[] = [];
-  /** In order of revision, none empty; together they hold exactly the stored changes. */
+  /** Nonempty leaves in revision order. Together they hold exactly the stored changes. */
   #leaves: Leaf[] = [];
   /** Pages of leaves that were emptied since the last commit. */
   #emptiedPages: PageRun[] = [];
   #changed = false;
   #uncommitted = 0;
 
-  /** dbSize: bytes of the file. */
+  /** File size (dbSize). */
   get bytes(): number {
     return this.#space.highWater * PAGE_BYTES;
   }
 
-  /** dbSizeInUse: the file without its free pages. */
+  /** File size excluding free pages (dbSizeInUse). */
   get bytesInUse(): number {
     return (this.#space.highWater - this.#space.freePages) * PAGE_BYTES;
   }
 
-  /** Changes since the last commit; etcd commits at 10,000 of them or after 100 ms. */
+  /** Changes since the last commit. etcd commits after 10,000 changes or 100 ms. */
   get uncommitted(): number {
     return this.#uncommitted;
   }
@@ -100,12 +108,12 @@ export class DbSize {
     this.#touch(1);
   }
 
-  /** Something in another bucket changed (lease, member, alarm, auth, the consistent index). */
+  /** Records a change in another bucket (lease, member, alarm, auth or the consistent index). */
   otherChanged(): void {
     this.#touch(1);
   }
 
-  /** A stored change was altered in place, as only a planted fault does. */
+  /** Records an in-place modification, which only an injected fault makes. */
   altered(change: StoredRevision): void {
     forgetSize(this.#leafOf(change));
   }
@@ -124,7 +132,10 @@ export class DbSize {
     this.#touch(gone.size);
   }
 
-  /** Writes what changed to fresh pages. @returns the bytes written */
+  /**
+   * Writes the changes to new pages.
+   * @returns the number of bytes written
+   */
   commit(): number {
     if (!this.#changed) return 0;
     this.#changed = false;
@@ -153,7 +164,7 @@ export class DbSize {
     return this.#space.takenPages * PAGE_BYTES;
   }
 
-  /** Rewrites the file with nothing free. */
+  /** Rewrites the file without free space. */
   defragment(): void {
     this.commit();
     this.#space = new PageSpace(FRESH_PAGES, [{ start: 3, count: 2 }]);
@@ -182,7 +193,7 @@ export class DbSize {
     return assertDefined(this.#leaves[low], 'leaf');
   }
 
-  /** Leaves that removals left small join their left neighbour. */
+  /** Merges leaves that became too small into their left neighbors. */
   #mergeSmall(): void {
     const kept: Leaf[] = [];
     for (const leaf of this.#leaves) {
@@ -196,7 +207,7 @@ export class DbSize {
     this.#leaves = kept;
   }
 
-  /** Gives pages to the leaves that have none. */
+  /** Allocates pages for dirty leaves. */
   #writeLeaves(): void {
     const isAlone = this.#leaves.length === 1;
     for (const leaf of this.#leaves) {
@@ -219,7 +230,7 @@ export class DbSize {
     this.#branches.length = wanted;
   }
 
-  /** Everything but the changes, which the store holds: leaves are stored as their lengths. */
+  /** Encodes the layout. The store holds the changes, so each leaf records only its length. */
   encode(w: Writer): void {
     this.#space.encode(w);
     w.varint(this.#root.start).bool(this.#changed).varint(this.#uncommitted);
@@ -234,7 +245,7 @@ export class DbSize {
         .bool(leaf.dirty);
   }
 
-  /** @param changes the stored changes in order, which the leaves divide among themselves */
+  /** @param changes all stored changes in order, to distribute among the leaves */
   static decode(r: Reader, changes: readonly StoredRevision[]): DbSize {
     const size = new DbSize();
     size.#space = PageSpace.decode(r);
@@ -258,8 +269,8 @@ export class DbSize {
 }
 
 /**
- * bolt's node.split: pieces of about the fill level with at least two elements each; four elements or fewer stay
- * together however large.
+ * Splits a leaf like bbolt's node.split, into parts near the fill level with at least two elements
+ * each. Four or fewer elements are never split, regardless of size.
  */
 function splitLeaf(changes: readonly StoredRevision[]): StoredRevision[][] {
   const pieces: StoredRevision[][] = [];
@@ -267,7 +278,7 @@ function splitLeaf(changes: readonly StoredRevision[]): StoredRevision[][] {
   while (changes.length - at > UNSPLIT_ELEMENTS_MAX && !fitsPage(changes, at)) {
     let bytes = PAGE_HEADER_BYTES;
     let end = at;
-    // bolt's splitIndex: it stops one short of the last place that it looks at.
+    // Like bbolt's splitIndex, stop just before the last position examined.
     for (let i = at; i < changes.length - ELEMENTS_MIN; i++) {
       end = i;
       const size = elementSize(assertDefined(changes[i], 'change'));

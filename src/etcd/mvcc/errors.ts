@@ -1,18 +1,21 @@
 /**
- * Expected failures of the key-value engine, as values, with etcd's texts (server/storage/mvcc). None of them has any
- * effect.
+ * Errors of the key-value store, as values with etcd's messages (server/storage/mvcc). A failed
+ * operation has no effect.
  */
 
 export type MvccError =
-  /** The wanted revision is older than what compaction kept (or, for a compaction, not newer than the last one). */
+  /**
+   * The requested revision has been compacted. For a compaction, it is not newer than the previous
+   * one.
+   */
   | { readonly type: 'compacted'; readonly message: string; readonly compactRevision: number }
-  /** The wanted revision does not exist yet. */
+  /** The requested revision does not exist yet. */
   | { readonly type: 'future-revision'; readonly message: string; readonly currentRevision: number }
-  /** `rangeEnd` is not behind `key`. */
+  /** `rangeEnd` is not greater than `key`. */
   | { readonly type: 'empty-watcher-range'; readonly message: string }
-  /** The watch id given by the client is in use on its stream. */
+  /** The client's watch ID is already in use on its stream. */
   | { readonly type: 'duplicate-watch-id'; readonly message: string }
-  /** No watcher has the id. */
+  /** No watcher has this ID. */
   | { readonly type: 'watcher-not-exist'; readonly message: string };
 
 export const compactedError = (compactRevision: number): MvccError => ({

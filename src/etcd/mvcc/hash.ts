@@ -1,6 +1,6 @@
 /**
- * etcd's two hashes, both CRC-32C: HashKV over the stored changes up to a revision, which healthy members share, and
- * Hash over the whole backend, bucket by bucket (hash.go, kvstore.go, backend.go).
+ * etcd's two CRC-32C hashes (hash.go, kvstore.go, backend.go). HashKV covers the stored changes up
+ * to a revision and is equal on healthy members. Hash covers every bucket of the backend.
  */
 
 import { compareBytes, utf8, type Bytes } from '#base/bytes.ts';
@@ -24,13 +24,12 @@ export interface HashKvResult {
   readonly hash: number;
   /** -1 before the first compaction. */
   readonly compactRevision: number;
-  /** The store's revision. */
   readonly currentRevision: Revision;
   /** The revision that was hashed. */
   readonly hashRevision: Revision;
 }
 
-/** A bucket of the backend: its name and its pairs in byte order of their keys. */
+/** A backend bucket, with its pairs sorted by key. */
 export interface BackendBucket {
   readonly name: string;
   readonly pairs: readonly { readonly key: Bytes; readonly value: Bytes }[];
@@ -40,17 +39,18 @@ const KEY_BUCKET = 'key';
 const META_BUCKET = 'meta';
 
 /**
- * Hashes every change up to `at`, leaving out those at or below the compacted revision that a compaction at `at` would
- * not keep; if that would keep nothing, nothing is left out. (So seen on 3.4.23: after compaction an older version of a
- * key does not count, whatever is stored.)
- * @param at 0: the newest revision. 3.4.23 refuses the compacted revision itself, 3.5 only those below it.
+ * Hashes all changes up to `at`. Changes at or below the compact revision count only if a
+ * compaction at `at` would keep them, unless it would keep nothing. Observed on 3.4.23: after
+ * compaction, older versions of a key are excluded even if they are still stored.
+ * @param at 0 for the latest revision. 3.4.23 rejects the compact revision itself, while 3.5
+ * rejects only lower ones.
  */
 export function hashKv(state: StoreState, at: number): HashKvResult | MvccError {
   const { compactRevision, currentRevision } = state;
   const refused = state.profile === '3.4.23' ? at <= compactRevision : at < compactRevision;
   if (at > 0 && refused) return compactedError(compactRevision);
   if (at > currentRevision) return futureRevisionError(currentRevision);
-  const upTo = at === 0 ? currentRevision : Math.max(at, 0); // nothing lies before a negative one
+  const upTo = at === 0 ? currentRevision : Math.max(at, 0); // a negative revision covers nothing
   const changes = state.log.between(0, upTo);
   const kept = new Set<StoredRevision>();
   state.index.visit({ start: '', end: '' }, (history) => {
@@ -74,9 +74,9 @@ export function hashKv(state: StoreState, at: number): HashKvResult | MvccError 
 }
 
 /**
- * Hashes all buckets in byte order of their names.
- * @param others the buckets that the store does not hold, in any order, empty ones included
- * @param meta more pairs of the `meta` bucket
+ * Hashes all buckets, sorted by name.
+ * @param others buckets outside the store, in any order, including empty ones
+ * @param meta additional pairs for the `meta` bucket
  */
 export function hashBackend(
   state: StoreState,
@@ -102,7 +102,7 @@ export function hashBackend(
   return hash;
 }
 
-/** The compaction marks; etcd leaves the consistent index out of the hash. */
+/** Returns the compaction markers. etcd excludes the consistent index from the hash. */
 function metaPairs(state: StoreState): { readonly key: Bytes; readonly value: Bytes }[] {
   const pairs: { readonly key: Bytes; readonly value: Bytes }[] = [];
   if (state.finishedCompactRevision >= 0)

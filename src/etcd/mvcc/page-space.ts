@@ -1,7 +1,7 @@
 /**
- * Page numbers of bolt's file: a high-water mark, runs of free pages, and pages freed by the commit under way, which
- * only a later commit may use. Allocation takes a run of exactly the wanted length if there is one, else the first
- * longer one, else grows the file.
+ * Page allocator for the bbolt model. Tracks a high-water mark, free runs, and pages freed by the
+ * current commit, which only later commits may reuse. Allocation prefers an exact fit, then the
+ * first larger run, and otherwise grows the file.
  */
 
 import type { Reader, Writer } from '#base/codec.ts';
@@ -14,20 +14,20 @@ export interface PageRun {
 
 export class PageSpace {
   #highWater: number;
-  /** Ordered by start, never adjacent to each other. */
+  /** Sorted by start, with adjacent runs merged. */
   #free: PageRun[];
   #pending: PageRun[];
-  /** Pages taken since the start of this commit. */
+  /** Pages allocated during the current commit. */
   #taken = 0;
 
-  /** @param highWater pages of the file; `free` and `pending` are among them */
+  /** @param highWater total pages in the file, including `free` and `pending` */
   constructor(highWater: number, free: readonly PageRun[], pending: readonly PageRun[] = []) {
     this.#highWater = highWater;
     this.#free = [...free];
     this.#pending = [...pending];
   }
 
-  /** Pages of the file. */
+  /** Total pages in the file. */
   get highWater(): number {
     return this.#highWater;
   }
@@ -37,7 +37,7 @@ export class PageSpace {
     return this.#free.reduce((sum, run) => sum + run.count, 0);
   }
 
-  /** What earlier commits freed becomes usable: at the start of a commit. */
+  /** Makes pages freed by earlier commits available. Call at the start of a commit. */
   releasePending(): void {
     this.#taken = 0;
     if (this.#pending.length === 0) return;
@@ -52,7 +52,7 @@ export class PageSpace {
     this.#pending = [];
   }
 
-  /** Pages that the commit under way has written. */
+  /** Pages written by the current commit. */
   get takenPages(): number {
     return this.#taken;
   }

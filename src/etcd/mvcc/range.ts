@@ -1,6 +1,6 @@
 /**
- * Range requests over the index, with etcd's rules for revision, count, filters, order, limit and `more` (apply.go,
- * kvstore_txn.go).
+ * Evaluates range requests with etcd's rules for revision, count, filters, sorting, limit and
+ * `more` (apply.go, kvstore_txn.go).
  */
 
 import { compareBytes, EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
@@ -12,18 +12,18 @@ import type { KeyValue } from '#etcd/mvcc/keys/record.ts';
 
 export interface RangeRequest {
   readonly key: Bytes;
-  /** Absent or empty: the single key; one zero byte: all keys from `key` on. */
+  /** Absent or empty for a single key, or one zero byte for all keys from `key` onward. */
   readonly rangeEnd?: Bytes;
-  /** At most 0: the newest. */
+  /** Zero or less means the latest revision. */
   readonly revision?: number;
-  /** At most 0: no limit. */
+  /** Zero or less means no limit. */
   readonly limit?: number;
   readonly countOnly?: boolean;
   readonly keysOnly?: boolean;
-  /** `unknown`: one that etcd does not know; it fetches everything, as for an order, and sorts nothing. */
+  /** For an `unknown` order, etcd fetches every key as if to sort, but does not sort. */
   readonly sortOrder?: 'none' | 'ascend' | 'descend' | 'unknown';
   readonly sortTarget?: 'key' | 'version' | 'create' | 'mod' | 'value';
-  /** 0: no bound, for each of the four. */
+  /** For these four filters, 0 means no bound. */
   readonly minModRevision?: number;
   readonly maxModRevision?: number;
   readonly minCreateRevision?: number;
@@ -33,21 +33,21 @@ export interface RangeRequest {
 export interface RangeResult {
   readonly type: 'range';
   readonly kvs: readonly KeyValue[];
-  /** Keys in the range at that revision, whatever limit and filters say. */
+  /** Number of keys in the range at that revision, ignoring the limit and filters. */
   readonly count: number;
   readonly more: boolean;
-  /** The store's revision when read, not the requested one. */
+  /** The store's current revision, not the requested one. */
   readonly revision: Revision;
 }
 
-/** What a range reads from: the index between two revisions. */
+/** The index and its readable revision range. */
 export interface RangeSource {
   readonly index: KeyIndex;
   readonly currentRevision: number;
   readonly compactRevision: number;
 }
 
-/** Answers a range request, or says why its revision cannot be read. */
+/** Evaluates a range request, or returns an error if its revision cannot be read. */
 export function rangeOf(source: RangeSource, request: RangeRequest): RangeResult | MvccError {
   const current = source.currentRevision;
   const asked = request.revision ?? 0;
@@ -56,8 +56,8 @@ export function rangeOf(source: RangeSource, request: RangeRequest): RangeResult
   if (at < source.compactRevision) return compactedError(source.compactRevision);
 
   const limit = Math.max(request.limit ?? 0, 0);
-  // One more than the limit tells whether there are more. Filters and an order need everything first; a sort target
-  // without an order does not get it: etcd then sorts only what the limit let through.
+  // Fetch one extra key to compute `more`. Filters and sort orders need every key. With a sort
+  // target but no order, etcd applies the limit before sorting.
   const fetchMax = needsAll(request) || limit === 0 ? Infinity : limit + 1;
   let count = 0;
   let kvs: KeyValue[] = [];
@@ -95,7 +95,7 @@ function shape(all: readonly KeyValue[], r: RangeRequest): KeyValue[] {
       (minCreate === 0 || kv.createRevision >= minCreate),
   );
   const target = r.sortTarget ?? 'key';
-  // A target without an order means ascending; by key ascending is how they come.
+  // A target without an order sorts ascending. The keys are already in ascending key order.
   const order = r.sortOrder === 'descend' ? -1 : 1;
   if ((target === 'key' && order === 1) || r.sortOrder === 'unknown') return kvs;
   const compare = COMPARE[target];

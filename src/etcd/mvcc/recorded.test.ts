@@ -1,7 +1,7 @@
 /**
- * Random requests answered by etcd 3.4.23 (`testdata/etcd/random`), played against the engine alone:
- * successful ones only, the branch of a transaction taken from its recorded answer. Every key, count and revision must
- * be the recorded one, and at the end the hash of the whole backend.
+ * Replays random requests recorded from etcd 3.4.23 (`testdata/etcd/random`) directly against the
+ * store. Only successful requests are replayed, and transactions take the recorded branch. Every
+ * key, count and revision must match, as must the final backend hash.
  */
 
 import { readdirSync, readFileSync } from 'node:fs';
@@ -21,7 +21,7 @@ const FOLDER = new URL('../../../testdata/etcd/random/', import.meta.url);
 
 type Int = number | string;
 
-/** The fields that recorded requests have, all messages together. */
+/** The fields of all recorded request types combined. */
 interface Req {
   readonly key?: string;
   readonly range_end?: string;
@@ -237,7 +237,7 @@ const files = nonEmpty(
   'recorded requests',
 );
 for (const file of files) {
-  test(`recorded requests ${file}`, () => {
+  test(`matches the responses recorded in ${file}`, () => {
     expect.hasAssertions();
     const replay = new Replay();
     for (const line of readFileSync(new URL(file, FOLDER), 'utf8').split('\n')) {
@@ -253,7 +253,7 @@ for (const file of files) {
   });
 }
 
-test('a range inside a transaction sees the puts before it', () => {
+test('a range in a transaction sees earlier puts in the same transaction', () => {
   const replay = new Replay();
   const put = { request_put: { key: 'YQ==', value: 'MQ==' } };
   const range = { request_range: { key: 'YQ==' } };

@@ -1,6 +1,6 @@
 /**
- * The whole store as bytes, for Raft snapshots and checkpoints: a decoded store behaves as the encoded one did, pending
- * physical compactions and the file's pages included. Lease links are not part of it.
+ * Serializes the store for Raft snapshots and checkpoints, including pending compactions and the
+ * page layout, so that a decoded store behaves identically. Lease links are not included.
  */
 
 import { leaseId, revision } from '#base/brand.ts';
@@ -22,13 +22,15 @@ import {
 } from '#etcd/mvcc/store-state.ts';
 
 const FORMAT = 1;
-/** With most changes in blocks beside it: only in checkpoints. */
+/** Checkpoint-only format that stores most changes in separate blocks. */
 const FORMAT_BLOCKS = 2;
 const PROFILES: readonly MvccProfile[] = ['3.4.23', '3.5'];
-/** 2 once marked what a compaction had given up; the physical pass finds that out by itself. */
+/**
+ * Flag 2 is retired. It marked compacted changes, which the physical pass now determines itself.
+ */
 const FLAG = { tombstone: 1, lease: 4 } as const;
 
-/** A value changes hands as it is: it shares memory with the block that it came in. */
+/** Values are not copied: they share memory with the block that they were decoded from. */
 const CHANGES = new BlockCodec<StoredRevision>(
   32,
   (change) => change.modRevision,
@@ -37,9 +39,9 @@ const CHANGES = new BlockCodec<StoredRevision>(
 );
 
 /**
- * Everything of the store but its watchers and lease links. No write transaction may be open.
- * @param blocks gets most of the changes, in blocks that are the same objects each time; undefined: all is in the
- * result
+ * Encodes the store without its watchers and lease links. No write transaction may be open.
+ * @param blocks receives most of the changes, as block objects that are reused across calls; if
+ * undefined, the result holds everything
  */
 export function encodeStore(store: MvccStore, blocks?: Bytes[]): Bytes {
   const s = store.state();
@@ -66,10 +68,10 @@ export function encodeStore(store: MvccStore, blocks?: Bytes[]): Bytes {
 }
 
 /**
- * The state of an encoded store: for `new MvccStore(options, state)`, `new WatchableStore(options, state)` or
- * `replaceState`.
- * @param blocks those that {@link encodeStore} put beside the bytes
- * @param leases who is told about keys and leases from now on; the keys that hang on leases now are `leasedKeys()`
+ * Decodes a store's state for `new MvccStore(options, state)`, `new WatchableStore(options, state)`
+ * or `replaceState`.
+ * @param blocks the blocks produced by {@link encodeStore}
+ * @param leases notified of future attachments; use `leasedKeys()` for existing ones
  * @throws DecodeError
  */
 export function decodeStore(
@@ -121,7 +123,7 @@ export function decodeStore(
 
 const KEYS = new WeakMap<StoredRevision, string>();
 
-/** Members that share a block share the keys of its changes. */
+/** Returns a change's cached index key, so that members sharing a block also share its keys. */
 function keyOf(change: StoredRevision): string {
   const known = KEYS.get(change);
   if (known !== undefined) return known;
@@ -130,7 +132,7 @@ function keyOf(change: StoredRevision): string {
   return key;
 }
 
-/** One change with its revision. */
+/** Writes one change, including its revision. */
 export function writeChange(w: Writer, c: StoredRevision): void {
   w.u8((c.tombstone ? FLAG.tombstone : 0) | (c.lease === 0n ? 0 : FLAG.lease));
   w.varint(c.modRevision).varint(c.sub).bytes(c.key);
@@ -138,7 +140,10 @@ export function writeChange(w: Writer, c: StoredRevision): void {
   if (c.lease !== 0n) w.u64(c.lease);
 }
 
-/** The bytes are views into the source. @throws DecodeError */
+/**
+ * Reads one change. Its byte arrays are views into the source.
+ * @throws DecodeError
+ */
 export function readChange(r: Reader): StoredRevision {
   const flags = r.u8();
   const tombstone = (flags & FLAG.tombstone) !== 0;
@@ -149,6 +154,6 @@ export function readChange(r: Reader): StoredRevision {
   const version = tombstone ? 0 : r.varint();
   const value = tombstone ? r.raw(0) : r.bytes();
   const lease = leaseId((flags & FLAG.lease) === 0 ? 0n : r.u64());
-  // In the order in which a put makes one: compiled code knows both by the same shape.
+  // Use the same property order as a put, so that both objects share a hidden class.
   return { key, value, createRevision, modRevision, version, lease, sub, tombstone };
 }

@@ -1,4 +1,4 @@
-/** The engine against the naive model under random transactions, compactions and restores. */
+/** Compares the store with a naive model under random transactions, compactions and restores. */
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -66,7 +66,7 @@ class Links implements LeaseLinks {
   }
 }
 
-/** Everything that can be asked of a store, as comparable data. */
+/** Captures a store's observable state for comparison. */
 function portrait(store: MvccStore): unknown {
   const current = store.currentRevision;
   return [
@@ -109,7 +109,7 @@ function checkRanges(store: MvccStore, model: Model): void {
   }
 }
 
-test('every readable revision is as the model has it, through compactions and restores', () => {
+test('every readable revision matches the model across compactions and restores', () => {
   fc.assert(
     fc.property(
       profile,
@@ -147,7 +147,7 @@ test('every readable revision is as the model has it, through compactions and re
   );
 });
 
-test('a store compacted twice keeps exactly what can still be read', () => {
+test('a store compacted twice retains only readable revisions', () => {
   const txns = fc.array(fc.array(op, { minLength: 1, maxLength: 3 }), {
     minLength: 1,
     maxLength: 30,
@@ -168,7 +168,7 @@ test('a store compacted twice keeps exactly what can still be read', () => {
       store.finishCompaction();
       const live = model.at(at, Uint8Array.of(0), Uint8Array.of(0)).length;
       const later = model.changes.filter((c) => c.revision > at).length;
-      // 3.5 also keeps a tombstone of exactly the compacted revision.
+      // 3.5 also keeps a tombstone at exactly the compact revision.
       const lastAt = new Map(
         model.changes.filter((c) => c.revision <= at).map((c) => [bytesToKey(c.key), c]),
       );
@@ -186,7 +186,7 @@ test('a store compacted twice keeps exactly what can still be read', () => {
   );
 });
 
-test('the hash that a compaction of 3.5 makes in batches is HashKV of its revision before it, whatever was compacted earlier', () => {
+test('the batched 3.5 compaction hash equals the prior HashKV at that revision, regardless of earlier compactions', () => {
   expect.hasAssertions();
   fc.assert(
     fc.property(
@@ -214,7 +214,8 @@ test('the hash that a compaction of 3.5 makes in batches is HashKV of its revisi
             finished = store.compactStep(batch).finished;
           }
           expect(finished).toMatchObject({ revision: at, since, follows: true });
-          // What counts where nothing is left differs in etcd too, by the tombstones that a compaction keeps.
+          // When no keys remain, the two hashes also differ in etcd, by the tombstones that a
+          // compaction keeps.
           if (isEmpty.type === 'range' && isEmpty.count > 0)
             expect(finished.hash).toBe(whole.type === 'hash' ? whole.hash : whole);
         }
@@ -224,7 +225,7 @@ test('the hash that a compaction of 3.5 makes in batches is HashKV of its revisi
   );
 });
 
-test('a compaction that another one overtakes, or that a restart interrupts, gives a hash that stands for nothing', () => {
+test('marks the hash as unusable when a compaction overlaps another or is interrupted by a restart', () => {
   const store = new MvccStore({ profile: '3.5' });
   for (let i = 0; i < 20; i++) store.put(utf8(`key-${i % 3}`), EMPTY_BYTES);
   const finish = (): boolean | undefined => {
@@ -244,7 +245,7 @@ test('a compaction that another one overtakes, or that a restart interrupts, giv
   expect(finish()).toBe(true);
 });
 
-test('the physical pass goes through a long log batch by batch and leaves out nothing', () => {
+test('the physical pass compacts a long log completely, in batches', () => {
   const store = new MvccStore({ profile: '3.5' });
   const keys = 700;
   const puts = 5 * COMPACTION_BATCH;
@@ -277,7 +278,7 @@ describe('range requests', () => {
     maxCreateRevision: fc.nat(8),
   });
 
-  test('limit, filters and order are those of a filtered, sorted, cut list; count is not', () => {
+  test('apply the limit, filters and sort order to the keys but not to the count', () => {
     fc.assert(
       fc.property(
         fc.array(fc.array(op, { minLength: 1, maxLength: 3 }), { maxLength: 12 }),
@@ -328,7 +329,7 @@ describe('range requests', () => {
     );
   });
 
-  test('a transaction reads its own changes at its new revision', () => {
+  test("see a transaction's own writes at its new revision", () => {
     const store = new MvccStore({ profile: '3.5' });
     store.put(utf8('a'), utf8('1'));
     const txn = store.writeTxn();

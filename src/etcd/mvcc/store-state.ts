@@ -1,5 +1,6 @@
 /**
- * The mutable state behind a store, shared by the files that implement it. One owner: {@link MvccStore} in store.ts.
+ * The store's mutable state, shared by its implementation files and owned by {@link MvccStore} in
+ * store.ts.
  */
 
 import { utf8 } from '#base/bytes.ts';
@@ -9,7 +10,7 @@ import { KeyIndex } from '#etcd/mvcc/keys/key-index.ts';
 import type { LeaseLinks } from '#etcd/mvcc/keys/record.ts';
 import { RevisionLog } from '#etcd/mvcc/keys/revision-log.ts';
 
-/** The etcd release whose compaction and hash rules hold. */
+/** The etcd release whose compaction and hash rules apply. */
 export type MvccProfile = '3.4.23' | '3.5';
 
 export interface StoreState {
@@ -18,42 +19,45 @@ export interface StoreState {
   readonly index: KeyIndex;
   readonly log: RevisionLog;
   readonly size: DbSize;
-  /** Main revision of the last change; 1 in a fresh store, so the first put gives 2. */
+  /** Main revision of the last change. Starts at 1, so the first put has revision 2. */
   currentRevision: number;
-  /** Reads below it are refused; -1 before the first compaction. */
+  /** Reads below this revision fail. -1 before the first compaction. */
   compactRevision: number;
-  /** Compactions whose physical pass has not ended, oldest first. */
+  /** Compactions whose physical pass has not finished, oldest first. */
   pendingCompactions: PendingCompaction[];
-  /** How far into the log the physical pass of the first of them has come. */
+  /** Log position reached by the current physical pass. */
   compactionCursor: number;
-  /** Of the pass that is under way. */
+  /** Running hash of the current physical pass. */
   compactionHash: CompactionHash;
-  /** The last compaction whose physical pass has ended, -1 for none. */
+  /** Revision of the last finished compaction, or -1. */
   finishedCompactRevision: number;
-  /** A write transaction is open. */
+  /** Whether a write transaction is open. */
   writing: boolean;
 }
 
-/** A compaction whose physical pass is still to come or under way. */
+/** A compaction whose physical pass is queued or running. */
 export interface PendingCompaction {
   readonly revision: number;
-  /** The one before had ended when it was scheduled, and nothing has interrupted it since. */
+  /**
+   * Whether the previous compaction had finished when this one was scheduled, and it has not been
+   * interrupted since.
+   */
   readonly follows: boolean;
 }
 
-/** The hash that a compaction of 3.5 makes on its way, unsigned 32-bit each. */
+/** The unsigned 32-bit hashes that 3.5 computes during compaction. */
 export interface CompactionHash {
-  /** Without what the compaction before left and this one removes. */
+  /** Excludes changes that the previous compaction left and this one removes. */
   readonly kept: number;
   readonly all: number;
-  /** Whether anything is kept: if not, `all` counts. */
+  /** Whether any change is kept. If not, `all` is the result. */
   readonly keeps: boolean;
 }
 
 const HASH_SEED = crc32c(utf8('key'));
 export const FRESH_HASH: CompactionHash = { kept: HASH_SEED, all: HASH_SEED, keeps: false };
 
-/** Links of a store whose leases nobody keeps. */
+/** No-op links for a store without a lessor. */
 export const NO_LEASES: LeaseLinks = { attach: () => undefined, detach: () => undefined };
 
 export const freshState = (profile: MvccProfile, leases: LeaseLinks): StoreState => ({

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { utf8 } from '#base/bytes.ts';
 import { MvccStore } from '#etcd/mvcc/store.ts';
 
-test('the first put of a fresh store gives revision 2', () => {
+test('the first put in a new store has revision 2', () => {
   const store = new MvccStore({ profile: '3.4.23' });
   expect(store.currentRevision).toBe(1);
   expect(store.put(utf8('k'), utf8('v')).revision).toBe(2);
@@ -10,7 +10,7 @@ test('the first put of a fresh store gives revision 2', () => {
   expect(store.get(utf8('k'))).toMatchObject({ createRevision: 2, modRevision: 2, version: 1 });
 });
 
-test('hashKv gives what 3.4.23 gave for the recorded compaction session', () => {
+test('hashKv matches 3.4.23 for the recorded compaction session', () => {
   const store = new MvccStore({ profile: '3.4.23' });
   const put = (k: string, v: string) => store.put(utf8(k), utf8(v));
   put('k', '1');

@@ -1,7 +1,7 @@
 /**
- * etcd's key-value engine: every change is kept under its revision until compaction, an ordered index leads from keys
- * to their changes, and any revision from the compacted one on can be read. Without watchers; those are in
- * watchable-store.ts.
+ * etcd's multiversion key-value store. Each change is kept under its revision until compaction, and
+ * an ordered index maps keys to their changes. Any revision from the compact revision onward can be
+ * read. Watchers are in watchable-store.ts.
  */
 
 import { revision, type LeaseId, type Revision } from '#base/brand.ts';
@@ -25,7 +25,7 @@ import { WriteTxn, type Committed } from '#etcd/mvcc/write-txn.ts';
 
 export interface MvccOptions {
   readonly profile: MvccProfile;
-  /** Told about keys that come to or leave a lease. Default: nobody. */
+  /** Notified when keys are attached to or detached from leases. */
   readonly leases?: LeaseLinks;
 }
 
@@ -33,8 +33,8 @@ export class MvccStore {
   #state: StoreState;
 
   /**
-   * A fresh store at revision 1.
-   * @param state decoded state instead of a fresh one; then it holds its own profile and links
+   * Creates an empty store at revision 1.
+   * @param state decoded state to use instead, with its own profile and lease links
    */
   constructor(options: MvccOptions, state?: StoreState) {
     this.#state = state ?? freshState(options.profile, options.leases ?? NO_LEASES);
@@ -48,32 +48,32 @@ export class MvccStore {
     return revision(this.#state.currentRevision);
   }
 
-  /** The last scheduled compaction; -1 before the first. */
+  /** Revision of the last scheduled compaction, or -1. */
   get compactRevision(): number {
     return this.#state.compactRevision;
   }
 
-  /** Whether the physical pass of a compaction is still under way: call {@link compactStep}. */
+  /** Whether a physical pass is pending. If so, call {@link compactStep}. */
   get isCompacting(): boolean {
     return this.#state.pendingCompactions.length > 0;
   }
 
-  /** The last compaction whose physical pass has ended; -1 for none. */
+  /** Revision of the last finished compaction, or -1. */
   get finishedCompactRevision(): number {
     return this.#state.finishedCompactRevision;
   }
 
-  /** Stored changes, those that a compaction has yet to remove included. */
+  /** Number of stored changes, including those awaiting compaction. */
   get storedRevisions(): number {
     return this.#state.log.length;
   }
 
-  /** Keys that exist or have a history left. */
+  /** Number of keys that exist or still have a history. */
   get indexedKeys(): number {
     return this.#state.index.size;
   }
 
-  /** Modelled size of the database file. */
+  /** Modeled size of the database file. */
   get size(): DbSize {
     return this.#state.size;
   }
@@ -82,45 +82,52 @@ export class MvccStore {
     return rangeOf(this.#state, request);
   }
 
-  /** A key at a revision (default: the newest); undefined where it does not exist or the revision cannot be read. */
+  /**
+   * Returns a key at a revision (the latest by default), or undefined if it does not exist or the
+   * revision cannot be read.
+   */
   get(key: Bytes, at = 0): KeyValue | undefined {
     const result = rangeOf(this.#state, { key, revision: at });
     return result.type === 'range' ? result.kvs[0] : undefined;
   }
 
-  /** Opens the one write transaction. @param onEnd called when it ends, after the revision moved */
+  /**
+   * Opens a write transaction. Only one may be open at a time.
+   * @param onEnd called when it ends, after the revision has advanced
+   */
   writeTxn(onEnd?: (committed: Committed) => void): WriteTxn {
     return new WriteTxn(this.#state, onEnd);
   }
 
-  /** A put as a transaction of its own. */
+  /** Runs a put in its own transaction. */
   put(key: Bytes, value: Bytes, lease?: LeaseId): Committed {
     const txn = this.writeTxn();
     txn.put(key, value, lease);
     return txn.end();
   }
 
-  /** A delete as a transaction of its own. */
+  /** Runs a delete in its own transaction. */
   deleteRange(key: Bytes, rangeEnd?: Bytes): Committed {
     const txn = this.writeTxn();
     txn.deleteRange(key, rangeEnd);
     return txn.end();
   }
 
-  /** Schedules a compaction; reads below `at` are refused from now on. */
+  /** Schedules a compaction. Reads below `at` fail from now on. */
   compact(at: number): Compacted | MvccError {
     return compact(this.#state, at);
   }
 
   /**
-   * One batch of the physical pass; returns whether more is to do, after a pause, and what has ended.
-   * @param batch stored changes to look at
+   * Runs one batch of the physical pass. Returns whether to call again after a pause, and any
+   * compaction that finished.
+   * @param batch number of stored changes to examine
    */
   compactStep(batch?: number): ReturnType<typeof compactStep> {
     return compactStep(this.#state, batch);
   }
 
-  /** The process that was at a compaction has ended: what is left of it is done anew, and no hash stands for it. */
+  /** Restarts pending compactions after the process exits, and marks their hashes as unusable. */
   interruptCompactions(): void {
     const state = this.#state;
     state.pendingCompactions = state.pendingCompactions.map(({ revision: at }) => ({
@@ -131,27 +138,33 @@ export class MvccStore {
     state.compactionHash = FRESH_HASH;
   }
 
-  /** Runs the physical pass to its end at once. */
+  /** Runs the physical pass to completion. */
   finishCompaction(): void {
     while (compactStep(this.#state).hasMore);
   }
 
-  /** etcd's HashKV. @param at 0: the newest revision */
+  /**
+   * Computes etcd's HashKV.
+   * @param at 0 for the latest revision
+   */
   hashKv(at: number): HashKvResult | MvccError {
     return hashKv(this.#state, at);
   }
 
-  /** etcd's Hash of the whole backend. @param others every bucket but `key` and `meta` */
+  /**
+   * Computes etcd's Hash of the whole backend.
+   * @param others all buckets except `key` and `meta`
+   */
   hashBackend(others: readonly BackendBucket[], meta?: BackendBucket['pairs']): number {
     return hashBackend(this.#state, others, meta);
   }
 
-  /** Changes of main revisions in [from, to] that are still stored, in order. */
+  /** Returns the stored changes with main revisions in [from, to], in order. */
   changesBetween(from: number, to: number): readonly StoredRevision[] {
     return this.#state.log.between(from, to);
   }
 
-  /** The kept history of each key of a range, for drawings. */
+  /** Returns the retained history of each key in a range, for visualization. */
   histories(key: Bytes, rangeEnd: Bytes | undefined, limit: number): readonly KeyHistory[] {
     const found: KeyHistory[] = [];
     this.#state.index.visit(keyRange(key, rangeEnd), (history) => {
@@ -161,7 +174,10 @@ export class MvccStore {
     return found;
   }
 
-  /** Keys that hang on a lease now, in key order: what a lessor attaches after a restart. */
+  /**
+   * Returns the keys attached to leases, in key order, so that the lessor can reattach them after a
+   * restart.
+   */
   leasedKeys(): readonly { readonly key: Bytes; readonly lease: LeaseId }[] {
     const found: { readonly key: Bytes; readonly lease: LeaseId }[] = [];
     this.#state.index.visit({ start: '', end: '' }, (history) => {
@@ -171,12 +187,11 @@ export class MvccStore {
     return found;
   }
 
-  /** Puts other state in place of this store's. */
   protected adoptState(state: StoreState): void {
     this.#state = state;
   }
 
-  /** The state itself, for the encoding in store-codec.ts. */
+  /** Exposes the internal state to store-codec.ts. */
   state(): StoreState {
     return this.#state;
   }

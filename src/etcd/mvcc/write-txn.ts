@@ -1,7 +1,7 @@
 /**
- * One atomic change of the store: every put and delete in it has the same main revision and its own sub revision,
- * counted from 0 (kvstore_txn.go). A transaction that changes nothing takes no revision. Reads inside it see its own
- * changes.
+ * An atomic write to the store (kvstore_txn.go). All its puts and deletes share one main revision
+ * and have sub revisions starting at 0. A transaction without changes does not consume a revision.
+ * Reads see the transaction's own writes.
  */
 
 import { assert } from '#base/assert.ts';
@@ -14,18 +14,17 @@ import { rangeOf, type RangeRequest, type RangeResult } from '#etcd/mvcc/range.t
 import type { KeyValue, StoredRevision } from '#etcd/mvcc/keys/record.ts';
 import type { StoreState } from '#etcd/mvcc/store-state.ts';
 
-/** What a finished transaction did. */
+/** The result of a write transaction. */
 export interface Committed {
-  /** The store's revision after it. */
+  /** The store's revision after the transaction. */
   readonly revision: Revision;
-  /** Its changes in order; empty if it changed nothing. */
   readonly changes: readonly StoredRevision[];
 }
 
 const NO_LEASE = leaseId(0n);
 const ZERO_REVISION = revision(0);
 
-/** An open write transaction; `end` it before the next may begin. */
+/** An open write transaction. Call `end` before starting another. */
 export class WriteTxn {
   readonly #state: StoreState;
   readonly #main: Revision;
@@ -33,7 +32,10 @@ export class WriteTxn {
   readonly #changes: StoredRevision[] = [];
   #ended = false;
 
-  /** Use `MvccStore.writeTxn`. @param onEnd called once when it ends, after the store's revision moved */
+  /**
+   * Use `MvccStore.writeTxn`.
+   * @param onEnd called once at the end, after the store's revision has advanced
+   */
   constructor(state: StoreState, onEnd?: (committed: Committed) => void) {
     assert(!state.writing, 'write transaction: one is already open');
     state.writing = true;
@@ -42,7 +44,7 @@ export class WriteTxn {
     this.#onEnd = onEnd;
   }
 
-  /** The revision that reads see: the new one as soon as something has changed. */
+  /** The revision that reads see. Advances with the first change. */
   get revision(): Revision {
     return this.#changes.length > 0 ? this.#main : revision(this.#state.currentRevision);
   }
@@ -51,16 +53,16 @@ export class WriteTxn {
     return this.#changes;
   }
 
-  /** A range that sees this transaction's changes. */
+  /** Reads a range, including this transaction's changes. */
   range(request: RangeRequest): RangeResult | MvccError {
     const { index, compactRevision } = this.#state;
     return rangeOf({ index, currentRevision: this.revision, compactRevision }, request);
   }
 
   /**
-   * Puts a key. The byte arrays are kept, not copied: the caller gives them away.
-   * @param lease 0n: none; otherwise one that the lessor knows. An attachment to another lease ends.
-   * @returns the key as it was, undefined if this put creates it
+   * Puts a key. Takes ownership of the byte arrays without copying them.
+   * @param lease an existing lease, or 0n for none; the key is detached from its previous lease
+   * @returns the previous value, or undefined if the key is new
    */
   put(key: Bytes, value: Bytes, lease: LeaseId = NO_LEASE): KeyValue | undefined {
     assert(!this.#ended, 'write transaction: put after its end');
@@ -85,9 +87,10 @@ export class WriteTxn {
   }
 
   /**
-   * Deletes the keys of an interval, in key order.
-   * @param rangeEnd absent or empty: the single key; one zero byte: all keys from `key` on
-   * @returns the deleted keys as they were
+   * Deletes the keys in a range, in key order.
+   * @param rangeEnd absent or empty for a single key, or one zero byte for all keys from `key`
+   * onward
+   * @returns the deleted key-value pairs
    */
   deleteRange(key: Bytes, rangeEnd?: Bytes): readonly KeyValue[] {
     assert(!this.#ended, 'write transaction: delete after its end');
@@ -103,7 +106,7 @@ export class WriteTxn {
     return found.map((f) => f.old);
   }
 
-  /** Closes the transaction: its changes become the store's newest revision. */
+  /** Commits the changes as the store's latest revision. */
   end(): Committed {
     assert(!this.#ended, 'write transaction: ended twice');
     this.#ended = true;

@@ -1,6 +1,6 @@
 /**
- * The state of one Raft node and its settings. The rules are functions over this state in the files beside it, one per
- * role and message; raw-node.ts owns it. What belongs to a role exists only in that role.
+ * A Raft node's state and settings. The protocol is implemented as functions over this state, with
+ * one file per role and message, and raw-node.ts owns it. Role-specific state lives in the role.
  */
 
 import type { LogIndex, NodeId, Term } from '#base/brand.ts';
@@ -16,82 +16,88 @@ import type { ReadState } from '#etcd/raft/state.ts';
 import type { Storage } from '#etcd/raft/log/storage.ts';
 
 /**
- * Rules that a test may break on purpose, to prove that its checker would notice (never in a real run).
+ * Rules that a test can deliberately break to verify that a checker catches it. Never set in a real
+ * run.
  */
 export interface BrokenRules {
-  /** Commit entries of earlier terms by counting replicas (against paper §5.4.2). */
+  /** Commit entries from earlier terms by counting replicas (violates paper §5.4.2). */
   readonly commitOlderTermByCounting?: boolean;
-  /** Start without the vote that was saved (against paper §5.2, "at most one vote per term"). */
+  /** Discard the saved vote on restart (violates paper §5.2, "at most one vote per term"). */
   readonly forgetVoteOnRestart?: boolean;
-  /** Grant a second vote in a term (against paper §5.2). */
+  /** Grant a second vote in a term (violates paper §5.2). */
   readonly voteTwice?: boolean;
-  /** Grant votes whatever the candidate's log (against paper §5.4.1). */
+  /** Grant votes regardless of the candidate's log (violates paper §5.4.1). */
   readonly voteForOutdatedLog?: boolean;
-  /** Count one acknowledgement less than a majority as a quorum for commits (against paper §5.3). */
+  /** Commit with one acknowledgment fewer than a majority (violates paper §5.3). */
   readonly commitWithoutMajority?: boolean;
-  /** Append without comparing the previous entry's term (against paper §5.3, Log Matching). */
+  /** Append without checking the previous entry's term (violates paper §5.3, Log Matching). */
   readonly skipLogMatching?: boolean;
-  /** Answer reads from the leader's own word, without a quorum (against dissertation §6.4). */
+  /** Serve reads without confirming leadership with a quorum (violates dissertation §6.4). */
   readonly readWithoutQuorum?: boolean;
-  /** Keep own entries where a leader's conflict with them, and acknowledge all the same (against paper §5.3). */
+  /** Keep entries that conflict with the leader's, but still acknowledge (violates paper §5.3). */
   readonly keepConflicting?: boolean;
-  /** Go on leading in the higher term that a message carries (against paper §5.1). */
+  /** Remain leader after adopting a message's higher term (violates paper §5.1). */
   readonly leadIntoHigherTerm?: boolean;
-  /** Count the acknowledgements of learners towards the voters' majority (against dissertation §4.2.1). */
+  /** Count learners' acknowledgments toward the quorum (violates dissertation §4.2.1). */
   readonly countLearners?: boolean;
-  /** In a joint configuration, ask the incoming half alone (against paper §6). */
+  /** In a joint configuration, require only the incoming majority (violates paper §6). */
   readonly ignoreOutgoing?: boolean;
-  /** Begin to lead without an entry of the own term, as in the figures of the paper (against its §8). */
+  /** Skip a new leader's empty entry, as the paper's figures do (violates paper §8). */
   readonly noEmptyEntry?: boolean;
 }
 
 /**
- * How a leader makes sure that a read is linearizable: by a quorum's word, or by trusting its lease (and the clocks).
+ * How a leader makes reads linearizable: by confirming with a quorum, or by trusting its lease and
+ * therefore the clocks.
  */
 export type ReadOnlyOption = 'safe' | 'lease-based';
 
-/** What a node is started with. Sizes are bytes; NO_LIMIT means none. */
+/** A node's settings. Sizes are in bytes, and NO_LIMIT disables a limit. */
 export interface RaftSettings {
-  /** Not 0. */
+  /** Must not be 0. */
   readonly id: NodeId;
   /**
-   * Ticks without a leader before an election, more than heartbeatTicks. The timeout drawn is in [electionTicks,
-   * 2*electionTicks-1].
+   * Ticks without a leader before an election. Must exceed heartbeatTicks. The randomized timeout
+   * is in [electionTicks, 2*electionTicks-1].
    */
   readonly electionTicks: number;
   /** Ticks between a leader's heartbeats, at least 1. */
   readonly heartbeatTicks: number;
   readonly storage: Storage;
-  /** Where the state machine is already, after a restart; 0 if not known. */
+  /** The last applied index on restart, or 0 if unknown. */
   readonly applied: LogIndex;
-  /** Storage is written by threads that get messages (MsgStorageAppend, MsgStorageApply), and Advance is not used. */
+  /**
+   * Whether storage is written asynchronously through MsgStorageAppend and MsgStorageApply instead
+   * of Advance.
+   */
   readonly asyncStorageWrites: boolean;
   readonly maxSizePerMessage: number;
-  /** Limit of committed entries that are handed out and not applied. */
+  /** Maximum size of committed entries that have been handed out but not applied. */
   readonly maxCommittedSizePerReady: number;
-  /** Limit of payload that a leader has proposed and not committed. */
+  /** Maximum size of a leader's uncommitted proposals. */
   readonly maxUncommittedSize: number;
-  /** Window of each peer. */
+  /** Per-peer limits on in-flight appends. */
   readonly maxInflightMessages: number;
   readonly maxInflightBytes: number;
   /**
-   * A leader that hears from no quorum steps down, and nobody votes while it hears from a leader (dissertation §6.2).
+   * A leader steps down if it loses contact with a quorum, and nodes do not vote while they have an
+   * active leader (dissertation §6.2).
    */
   readonly checkQuorum: boolean;
-  /** Ask whether an election could be won before disturbing anyone (dissertation §9.6). */
+  /** Check that an election can be won before disrupting the cluster (dissertation §9.6). */
   readonly preVote: boolean;
   readonly readOnly: ReadOnlyOption;
   readonly disableProposalForwarding: boolean;
   readonly disableConfChangeValidation: boolean;
-  /** A leader that is removed or demoted steps down when it applies that. */
+  /** Whether a leader steps down when it applies its own removal or demotion. */
   readonly stepDownOnRemoval: boolean;
-  /** Draws the election timeouts: the stream `election/<name>`. */
+  /** The `election/<name>` stream, used to randomize election timeouts. */
   readonly prng: Prng;
   readonly onEvent: EventSink;
   readonly broken: BrokenRules;
 }
 
-/** Votes by voter: true for granted. */
+/** Votes by voter ID; true means granted. */
 export type Votes = Map<NodeId, boolean>;
 
 export interface FollowerRole {
@@ -103,52 +109,62 @@ export interface CandidateRole {
 }
 export interface LeaderRole {
   readonly type: 'leader';
-  /** Of exactly the nodes of the configuration, this one included. */
+  /** One entry per node in the configuration, including this one. */
   readonly progress: Map<NodeId, Progress>;
   readonly reads: ReadQueue;
-  /** Requests that came before this leader committed an entry of its term (paper §8). */
+  /** Reads received before this leader committed an entry in its term (paper §8). */
   postponedReads: ReadRequest[];
-  /** Whom the leadership is being handed to; NO_NODE if nobody. */
+  /** Target of the current leadership transfer, or NO_NODE. */
   transferee: NodeId;
-  /** No configuration change may be proposed before this index is applied. Only goes up. */
+  /** No configuration change may be proposed until this index is applied. Never decreases. */
   pendingConfIndex: LogIndex;
-  /** Payload that was proposed and is not applied. */
+  /** Payload size of proposals that have not been applied yet. */
   uncommittedSize: number;
   heartbeatElapsed: number;
 }
 export type Role = FollowerRole | CandidateRole | LeaderRole;
 
-/** One node. Mutable; owned by its RawNode. */
+/** A node's mutable state, owned by its RawNode. */
 export interface RaftState {
   readonly settings: RaftSettings;
   readonly id: NodeId;
   readonly emit: EventSink;
   readonly inflightLimits: InflightLimits;
-  /** Never goes down (paper, figure 2). */
+  /** Never decreases (paper, figure 2). */
   term: Term;
-  /** Whom this node voted for in `term`: nobody, then one candidate until the term ends (paper §5.2). */
+  /**
+   * The candidate that this node voted for in `term`. Once set, it is fixed for the term (paper
+   * §5.2).
+   */
   vote: NodeId;
-  /** Whom this node takes for the leader of `term`: itself if and only if it leads; nobody while it campaigns. */
+  /**
+   * The known leader of `term`. Equals `id` exactly when this node is the leader, and is NO_NODE
+   * during a campaign.
+   */
   lead: NodeId;
   role: Role;
   config: Configuration;
   readonly log: RaftLog;
-  /** Ticks since a leader was heard of or a vote was granted; of a leader, since the last check of its quorum. */
+  /**
+   * Ticks since the last message from a leader or the last granted vote. On a leader, ticks since
+   * the last quorum check.
+   */
   electionElapsed: number;
-  /** The timeout drawn at the last reset. */
+  /** The election timeout chosen at the last reset. */
   randomizedElectionTimeout: number;
   readStates: ReadState[];
-  /** Messages that may leave at once. */
+  /** Messages that can be sent immediately. */
   messages: Message[];
   /**
-   * Messages that promise something: they leave when what came before is durable. Includes those to this node itself.
+   * Messages that may be sent only after earlier writes are durable, including those addressed to
+   * this node.
    */
   messagesAfterAppend: Message[];
 }
 
 /**
- * A core whose fields lie in one order in memory, started or restored: compiled code that meets another order is thrown
- * away.
+ * Copies the state with a fixed property order. New and restored nodes must share a hidden class,
+ * or V8 deoptimizes the code.
  */
 export const coreFrom = (from: RaftState): RaftState => ({
   settings: from.settings,

@@ -1,9 +1,9 @@
-/** Expected failures of the core, as values. */
+/** Expected errors of the Raft core, returned as values. */
 
 import type { MessageType } from '#etcd/raft/message.ts';
 import type { NodeId } from '#base/brand.ts';
 
-/** Why a proposal was not taken. None of it was appended anywhere: it may be proposed again. */
+/** Why a proposal was dropped. Nothing was appended, so it is safe to retry. */
 export type ProposalDropReason =
   | 'no-leader'
   | 'forwarding-disabled'
@@ -13,14 +13,14 @@ export type ProposalDropReason =
 
 export type RaftError =
   | { readonly type: 'proposal-dropped'; readonly reason: ProposalDropReason }
-  /** A message that only this node may send to itself came from elsewhere. */
+  /** A local message was received from another node. */
   | { readonly type: 'step-local-message'; readonly message: MessageType }
-  /** An answer from a node that is not in the configuration. */
+  /** A response came from a node outside the configuration. */
   | { readonly type: 'peer-not-found'; readonly peer: NodeId }
   | { readonly type: 'unknown-message'; readonly message: string }
   /**
-   * A message that contradicts itself or what is certain. `what` is `actual`, and the limit or only right value is
-   * `expected`.
+   * An inconsistent or impossible message. `what` names the quantity, `actual` is its value, and
+   * `expected` is the limit or required value.
    */
   | {
       readonly type: 'malformed-message';
@@ -29,10 +29,13 @@ export type RaftError =
       readonly expected: number;
       readonly actual: number;
     }
-  /** A proposed configuration change whose data cannot be read. */
+  /** A proposed configuration change that cannot be decoded. */
   | { readonly type: 'malformed-conf-change'; readonly detail: string };
 
-/** etcd's words for the error (the last three are ours: etcd stops, or goes on in a wrong state). */
+/**
+ * Returns etcd's message for an error. The last three are our own, for cases where etcd would stop
+ * or continue in an invalid state.
+ */
 export function raftErrorText(error: RaftError): string {
   switch (error.type) {
     case 'proposal-dropped':
@@ -50,7 +53,7 @@ export function raftErrorText(error: RaftError): string {
   }
 }
 
-/** What a step gives back: nothing, or why it was refused. */
+/** An error, or undefined on success. */
 export type StepResult = RaftError | undefined;
 
 export const dropped = (reason: ProposalDropReason): RaftError => ({

@@ -1,11 +1,16 @@
 /**
- * What the core says of itself: every decision as a typed event with its reasons. etcd's log lines are rendered from
- * these (log-text.ts), and the page's "why" is read from them. Ids and fields are stable: append, never renumber or
- * reorder.
+ * Typed events for every decision of the Raft core, with their reasons. They are rendered as etcd's
+ * log lines (log-text.ts) and feed the Why panel. IDs and fields are stable: append only, and never
+ * renumber or reorder.
  *
- * A field is written as: `id` a node id, `n` a whole number, `f` a flag, `ids` node ids, `config` a configuration,
- * `progress` a peer's progress at that moment, `change` a configuration change in its second form, or one of a list of
- * words.
+ * Field types:
+ * - `id`, `ids`: a node ID, or a list of them
+ * - `n`: an integer
+ * - `f`: a boolean
+ * - `config`: a configuration
+ * - `progress`: a peer's progress at the time of the event
+ * - `change`: a configuration change in V2 form
+ * - an array: one of the listed strings
  */
 
 import type { NodeId } from '#base/brand.ts';
@@ -14,7 +19,7 @@ import type { ConfChange } from '#etcd/raft/membership/conf-change-entry.ts';
 import { MESSAGE_TYPES } from '#etcd/raft/message.ts';
 import type { ProgressView } from '#etcd/raft/replication/progress.ts';
 
-/** Level of a log line; `none` for an event that etcd does not log. */
+/** `none` marks events that etcd does not log. */
 export type LogLevel = 'DEBUG' | 'INFO' | 'WARN' | 'ERROR' | 'none';
 
 const VOTE = ['MsgVote', 'MsgPreVote'] as const;
@@ -30,7 +35,7 @@ const BALLOT = {
   term: 'n',
 } as const;
 
-/** How a field is written. */
+/** A field's encoding. */
 export type FieldSpec =
   | 'id'
   | 'n'
@@ -46,7 +51,6 @@ interface EventSpec {
   readonly fields: Readonly<Record<string, FieldSpec>>;
 }
 
-/** All events by type. */
 export const RAFT_EVENTS = {
   'switched-to-configuration': { id: 1, level: 'INFO', fields: { config: 'config' } },
   'became-follower': {
@@ -74,7 +78,7 @@ export const RAFT_EVENTS = {
     level: 'INFO',
     fields: { peers: 'ids', term: 'n', commit: 'n', applied: 'n', lastIndex: 'n', lastTerm: 'n' },
   },
-  /** `ticks`: how long nothing was heard, for the reason `timeout`. */
+  /** For the reason `timeout`, `ticks` is the time since the last contact with a leader. */
   'election-started': {
     id: 7,
     level: 'INFO',
@@ -256,9 +260,9 @@ export const RAFT_EVENTS = {
   'snapshot-without-self': { id: 63, level: 'WARN', fields: { index: 'n' } },
   'snapshot-unavailable': { id: 64, level: 'DEBUG', fields: { peer: 'id' } },
 
-  // What etcd does not log, but a reader wants to know.
+  // Events that etcd does not log but that help explain a run.
   'election-timeout-drawn': { id: 100, level: 'none', fields: { ticks: 'n' } },
-  /** `acks`: who has the log up to `index`, when a quorum committed it. */
+  /** For a quorum commit, `acks` lists the nodes that have the log up to `index`. */
   'commit-advanced': {
     id: 101,
     level: 'none',
@@ -270,7 +274,7 @@ export const RAFT_EVENTS = {
     },
   },
   'leader-found': { id: 102, level: 'none', fields: { leader: 'id', term: 'n' } },
-  /** `term` is the last entry's; `proposed` on the leader that took them, false on a follower that received them. */
+  /** `term` is the last entry's term. `proposed` is true on the leader and false on followers. */
   'entries-appended': {
     id: 103,
     level: 'none',
@@ -327,12 +331,11 @@ type ValueOf<F> = F extends 'id'
                 ? W
                 : never;
 
-/** The fields of one type of event. */
 export type RaftEventFields<K extends RaftEventType> = {
   readonly [F in keyof Events[K]['fields']]: ValueOf<Events[K]['fields'][F]>;
 };
 
-/** One event, discriminated by `type`. */
+/** A Raft event, discriminated by `type`. */
 export type RaftEvent = {
   [K in RaftEventType]: { readonly type: K } & RaftEventFields<K>;
 }[RaftEventType];

@@ -1,8 +1,9 @@
 /**
- * The messages of the protocol, with etcd's names, as a union on `type`. Each carries only the fields that it uses.
+ * Raft messages, named as in etcd, as a union discriminated by `type`. Each has only the fields
+ * that it uses.
  *
- * Messages with term 0 are local or not bound to a term (MsgProp, MsgReadIndex); all others carry the sender's term,
- * pre-votes the term that they would campaign in.
+ * Term 0 marks messages that are local or independent of the term (MsgProp, MsgReadIndex).
+ * Pre-votes carry the prospective term, and all others carry the sender's term.
  */
 
 import { nodeId, type LogIndex, type NodeId, type Term } from '#base/brand.ts';
@@ -20,16 +21,16 @@ interface Envelope {
 export interface MsgHup extends Envelope {
   readonly type: 'MsgHup';
 }
-/** Local: a leader's heartbeat is due. */
+/** Local: the leader should send heartbeats. */
 export interface MsgBeat extends Envelope {
   readonly type: 'MsgBeat';
 }
-/** Entries to append, given by the application or forwarded by a follower. */
+/** Entries to append, proposed by the application or forwarded by a follower. */
 export interface MsgProp extends Envelope {
   readonly type: 'MsgProp';
   readonly entries: readonly Proposal[];
 }
-/** AppendEntries (paper §5.3): `logTerm` and `index` name the entry before `entries`. */
+/** AppendEntries (paper §5.3). `logTerm` and `index` identify the entry preceding `entries`. */
 export interface MsgApp extends Envelope {
   readonly type: 'MsgApp';
   readonly logTerm: Term;
@@ -38,25 +39,26 @@ export interface MsgApp extends Envelope {
   readonly commit: LogIndex;
 }
 /**
- * Answer to MsgApp and MsgSnap: everything up to `index` is durable; or, on `reject`, the entry at `index` did not
- * match.
+ * Response to MsgApp and MsgSnap. The log is durable up to `index`, or, if `reject` is set, the
+ * entry at `index` did not match.
  */
 export interface MsgAppResp extends Envelope {
   readonly type: 'MsgAppResp';
   readonly index: LogIndex;
   readonly reject: boolean;
-  /** On `reject`: a guess at the last index where the logs agree, and its term in `logTerm`. */
+  /** On rejection, an estimate of the last matching index. Its term is in `logTerm`. */
   readonly rejectHint: LogIndex;
   readonly logTerm: Term;
 }
 /**
- * RequestVote (paper §5.2) or its rehearsal (dissertation §9.6): `logTerm` and `index` name the candidate's last entry.
+ * RequestVote (paper §5.2) or a pre-vote (dissertation §9.6). `logTerm` and `index` identify the
+ * candidate's last entry.
  */
 export interface MsgVote extends Envelope {
   readonly type: 'MsgVote' | 'MsgPreVote';
   readonly logTerm: Term;
   readonly index: LogIndex;
-  /** The leader asked for this election, so leases do not hold it back. */
+  /** Whether the election is part of a leadership transfer, which bypasses leader leases. */
   readonly transfer: boolean;
 }
 export interface MsgVoteResp extends Envelope {
@@ -68,7 +70,7 @@ export interface MsgSnap extends Envelope {
   readonly type: 'MsgSnap';
   readonly snapshot: Snapshot;
 }
-/** A leader's sign of life. `context` names the newest read request that waits for a confirmation. */
+/** A leader's heartbeat. `context` identifies the latest read request awaiting confirmation. */
 export interface MsgHeartbeat extends Envelope {
   readonly type: 'MsgHeartbeat';
   readonly commit: LogIndex;
@@ -82,24 +84,24 @@ export interface MsgHeartbeatResp extends Envelope {
 export interface MsgUnreachable extends Envelope {
   readonly type: 'MsgUnreachable';
 }
-/** Local: the snapshot to `from` arrived, or on `reject` it did not. */
+/** Local: the snapshot sent to `from` was delivered, or failed if `reject` is set. */
 export interface MsgSnapStatus extends Envelope {
   readonly type: 'MsgSnapStatus';
   readonly reject: boolean;
 }
-/** Local: look whether a quorum was heard from in the last election timeout. */
+/** Local: check that a quorum was active during the last election timeout. */
 export interface MsgCheckQuorum extends Envelope {
   readonly type: 'MsgCheckQuorum';
 }
-/** Hand the leadership to `from`. */
+/** Requests a leadership transfer to `from`. */
 export interface MsgTransferLeader extends Envelope {
   readonly type: 'MsgTransferLeader';
 }
-/** The leader asks a follower to campaign at once (dissertation §3.10). */
+/** Instructs a follower to campaign immediately (dissertation §3.10). */
 export interface MsgTimeoutNow extends Envelope {
   readonly type: 'MsgTimeoutNow';
 }
-/** Asks for an index that is safe to read at. */
+/** Requests a read index for a linearizable read. */
 export interface MsgReadIndex extends Envelope {
   readonly type: 'MsgReadIndex';
   readonly context: Bytes;
@@ -109,7 +111,7 @@ export interface MsgReadIndexResp extends Envelope {
   readonly index: LogIndex;
   readonly context: Bytes;
 }
-/** To the append thread: write these, in this order, then hand out `responses`. */
+/** To the append thread: write this data in order, then deliver `responses`. */
 export interface MsgStorageAppend extends Envelope {
   readonly type: 'MsgStorageAppend';
   readonly entries: readonly Entry[];
@@ -117,25 +119,28 @@ export interface MsgStorageAppend extends Envelope {
   readonly snapshot: Snapshot | undefined;
   readonly responses: readonly Message[];
 }
-/** From the append thread: the log is durable up to (`logTerm`, `index`), unless index is 0, and so is the snapshot. */
+/**
+ * From the append thread: the snapshot is durable, and so is the log up to (`logTerm`, `index`)
+ * unless `index` is 0.
+ */
 export interface MsgStorageAppendResp extends Envelope {
   readonly type: 'MsgStorageAppendResp';
   readonly logTerm: Term;
   readonly index: LogIndex;
   readonly snapshot: Snapshot | undefined;
 }
-/** To the apply thread: apply these, then hand out `responses`. */
+/** To the apply thread: apply these entries, then deliver `responses`. */
 export interface MsgStorageApply extends Envelope {
   readonly type: 'MsgStorageApply';
   readonly entries: readonly Entry[];
   readonly responses: readonly Message[];
 }
-/** From the apply thread: these entries are applied. */
+/** From the apply thread: these entries have been applied. */
 export interface MsgStorageApplyResp extends Envelope {
   readonly type: 'MsgStorageApplyResp';
   readonly entries: readonly Entry[];
 }
-/** Local: a follower is to forget whom it follows, so that it may vote before its election timeout. */
+/** Local: makes a follower forget its leader, so that it can vote before its election timeout. */
 export interface MsgForgetLeader extends Envelope {
   readonly type: 'MsgForgetLeader';
 }
@@ -166,7 +171,7 @@ export type Message =
 
 export type MessageType = Message['type'];
 
-/** All types, in the order of their stable numbers (etcd's own). */
+/** All message types, ordered by etcd's stable type numbers. */
 export const MESSAGE_TYPES = [
   'MsgHup',
   'MsgBeat',
@@ -194,12 +199,11 @@ export const MESSAGE_TYPES = [
   'MsgForgetLeader',
 ] as const satisfies readonly MessageType[];
 
-/** The address of the thread that writes the log, with asynchronous storage writes. */
+/** Address of the log-writing thread when storage writes are asynchronous. */
 export const APPEND_THREAD = nodeId(2n ** 64n - 1n);
-/** The address of the thread that applies committed entries, with asynchronous storage writes. */
+/** Address of the apply thread when storage writes are asynchronous. */
 export const APPLY_THREAD = nodeId(2n ** 64n - 2n);
 
-/** True for the two storage threads. */
 export const isStorageThread = (id: NodeId): boolean => id === APPEND_THREAD || id === APPLY_THREAD;
 
 const LOCAL: ReadonlySet<MessageType> = new Set([
@@ -225,7 +229,7 @@ const RESPONSES: ReadonlySet<MessageType> = new Set([
   'MsgStorageApplyResp',
 ]);
 
-/** Messages that never come from another node. */
+/** Returns whether the message type never comes from another node. */
 export const isLocalMessage = (type: MessageType): boolean => LOCAL.has(type);
-/** Messages that only a tracked peer, or a storage thread, can have a reason to send. */
+/** Returns whether only a tracked peer or a storage thread should send this message type. */
 export const isResponseMessage = (type: MessageType): boolean => RESPONSES.has(type);

@@ -1,4 +1,4 @@
-/** Proposals on the leader: which are taken, and how they get their place in the log. */
+/** Validates proposals on the leader and appends them to the log. */
 
 import { assert } from '#base/assert.ts';
 import { logIndex, NO_NODE, term as termOf, type LogIndex } from '#base/brand.ts';
@@ -16,8 +16,8 @@ import type { RaftEventFields } from '#etcd/raft/event.ts';
 import { sendAfterAppend } from '#etcd/raft/send.ts';
 
 /**
- * Appends proposals to the leader's log. They are not sent: the caller does that.
- * @returns an error if there is too much uncommitted payload; then nothing was appended
+ * Appends proposals to the leader's log. The caller is responsible for sending them.
+ * @returns an error, without appending anything, if the uncommitted size limit would be exceeded
  */
 export function appendProposals(
   core: RaftState,
@@ -25,7 +25,8 @@ export function appendProposals(
   proposals: readonly Proposal[],
 ): StepResult {
   const size = payloadsSize(proposals);
-  // One proposal is always allowed when nothing is uncommitted, and an empty one always: it is the leader's own.
+  // A proposal of any size is allowed when nothing is uncommitted. Empty ones are always allowed,
+  // because the leader itself appends them.
   if (
     role.uncommittedSize > 0 &&
     size > 0 &&
@@ -48,7 +49,8 @@ export function appendProposals(
   }));
   const last = core.log.append(entries);
   core.emit({ type: 'entries-appended', first, last, term: core.term, proposed: true });
-  // The leader's own acknowledgement, which counts when the entries are durable here (dissertation §10.2.1).
+  // The leader's own acknowledgment counts only once the entries are durable locally (dissertation
+  // §10.2.1).
   acknowledgeOwn(core, last);
   return undefined;
 }
@@ -67,8 +69,8 @@ function acknowledgeOwn(core: RaftState, index: LogIndex): void {
 }
 
 /**
- * Takes proposals from the application or a follower. A configuration change that may not be made now becomes an empty
- * entry, which is still appended: the proposer sees it applied as nothing.
+ * Handles proposals from the application or a follower. A configuration change that is not allowed
+ * now is appended as an empty entry, so it applies as a no-op.
  */
 export function propose(
   core: RaftState,
@@ -76,7 +78,7 @@ export function propose(
   proposals: readonly Proposal[],
 ): StepResult {
   assert(proposals.length > 0, 'MsgProp without entries');
-  // A leader that was removed from the configuration takes no more proposals.
+  // A leader that was removed from the configuration drops proposals.
   if (!role.progress.has(core.id)) return dropped('not-in-configuration');
   if (role.transferee !== NO_NODE) {
     core.emit({ type: 'proposal-dropped-by-transfer', term: core.term, peer: role.transferee });
@@ -89,7 +91,7 @@ export function propose(
   return appendProposals(core, role, checked);
 }
 
-/** Lets a configuration change through, or replaces it by an empty entry. */
+/** Accepts a configuration change or replaces it with an empty entry. */
 function checkConfChange(
   core: RaftState,
   role: LeaderRole,
@@ -120,8 +122,8 @@ function checkConfChange(
 }
 
 /**
- * Why a configuration change may not be made now: at most one is under way (dissertation §4.1), and joint ones are left
- * first.
+ * Returns why a configuration change is not allowed now. Only one may be pending (dissertation
+ * §4.1), and a joint configuration must be left first.
  */
 function refusalOf(
   core: RaftState,

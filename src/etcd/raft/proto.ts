@@ -1,11 +1,14 @@
-/** The part of protobuf's wire form that stored configuration changes need: varints and length-delimited fields. */
+/**
+ * The subset of the protobuf wire format needed for configuration changes: varints and
+ * length-delimited fields.
+ */
 
 import type { Bytes } from '#base/bytes.ts';
 import { DecodeError, Reader, Writer } from '#base/codec.ts';
 
 const U64_MAX = 2n ** 64n - 1n;
 
-/** Writes fields in the order of the calls, zero values included. */
+/** Writes fields in call order, including zero values. */
 export class ProtoWriter {
   readonly #out = new Writer(32);
 
@@ -27,7 +30,10 @@ export class ProtoWriter {
   }
 }
 
-/** Walks the fields of a message: `next`, then one of the readers. All throw DecodeError on malformed input. */
+/**
+ * Iterates over a message's fields: call `next`, then one of the read methods. All throw
+ * DecodeError on malformed input.
+ */
 export class ProtoReader {
   readonly #in: Reader;
   #field = 0;
@@ -37,12 +43,12 @@ export class ProtoReader {
     this.#in = new Reader(bytes);
   }
 
-  /** The number of the field at hand. */
+  /** The current field number. */
   get field(): number {
     return this.#field;
   }
 
-  /** Goes to the next field; false at the end. */
+  /** Advances to the next field. Returns false at the end. */
   next(): boolean {
     if (this.#in.done) return false;
     const tag = this.#in.varint();
@@ -76,7 +82,7 @@ export class ProtoReader {
     return this.#in.bytes();
   }
 
-  /** An enumeration whose values are the positions in `names`. */
+  /** Reads an enum whose values are indexes into `names`. */
   oneOf<T>(names: readonly T[]): T {
     const value = this.uint64();
     const name = value < BigInt(names.length) ? names[Number(value)] : undefined;
@@ -85,7 +91,7 @@ export class ProtoReader {
     return name;
   }
 
-  /** Passes over a field that this version does not know. */
+  /** Skips an unknown field. */
   skip(): void {
     if (this.#wire === 0) this.uint64();
     else if (this.#wire === 1) this.#in.raw(8);

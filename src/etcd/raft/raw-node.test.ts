@@ -1,4 +1,7 @@
-/** The contract with the application: Readys, advance, asynchronous storage, and what is refused. */
+/**
+ * Tests RawNode's contract with the application: Ready, advance, asynchronous storage and input
+ * validation.
+ */
 
 import { describe, expect, it } from 'vitest';
 import { logIndex, NO_NODE, term } from '#base/brand.ts';
@@ -30,7 +33,7 @@ import { id } from '#etcd/raft/testing/network.ts';
 const TO_1 = { from: id(2), to: id(1), term: term(0) };
 
 describe('a single voter', () => {
-  it('commits its own proposals, three Readys after its campaign', () => {
+  it('commits its own entries within three Readys of campaigning', () => {
     const lone = new TestNode({ voters: [1] });
     lone.node.campaign();
     const types: string[] = [];
@@ -51,7 +54,7 @@ describe('a single voter', () => {
 });
 
 describe('a Ready', () => {
-  it('shows what changed, once', () => {
+  it('reports each change once', () => {
     const lone = new TestNode({ log: [1] });
     expect(lone.node.hasReady()).toBe(false);
     lone.node.step(msgApp({ from: 2, term: 1 }, 1, 1, entriesOf(2, [1, 1]), 2));
@@ -69,21 +72,21 @@ describe('a Ready', () => {
     expect(describeReady(lone.node.ready())).toBe('<empty Ready>');
   });
 
-  it('is one at a time', () => {
+  it('cannot be taken again before advance', () => {
     const lone = new TestNode({ log: [1] });
     lone.node.step(msgApp({ from: 2, term: 1 }, 1, 1, entriesOf(2, [1])));
     lone.node.ready();
     expect(() => lone.node.ready()).toThrow('a second Ready was taken without advance');
   });
 
-  it('of a commit alone needs no flush', () => {
+  it('does not require a sync for a commit index change alone', () => {
     const lone = new TestNode({ log: [1, 1] });
     lone.step(msgApp({ from: 2, term: 1 }, 1, 2));
     lone.node.step(msgApp({ from: 2, term: 1 }, 1, 2, [], 2));
     expect(lone.node.ready()).toMatchObject({ mustSync: false, hardState: { commit: 2 } });
   });
 
-  it('of a vote in the term at hand must be flushed: it may not be forgotten', () => {
+  it('requires a sync for a vote in the current term', () => {
     const lone = new TestNode({ log: [1], term: 2 });
     lone.node.step(msgVote('MsgVote', { from: 3, term: 2 }, 1, 1));
     expect(lone.node.ready()).toMatchObject({
@@ -93,7 +96,7 @@ describe('a Ready', () => {
     });
   });
 
-  it('of a term without a vote must be flushed, too', () => {
+  it('requires a sync for a new term without a vote', () => {
     const lone = new TestNode({ log: [1], term: 2 });
     lone.node.step(msgHeartbeat({ from: 3, term: 3 }));
     expect(lone.node.ready()).toMatchObject({
@@ -103,7 +106,7 @@ describe('a Ready', () => {
     });
   });
 
-  it('of entries from an earlier term is told as done with their term', () => {
+  it('reports entries from an earlier term as durable with their own term', () => {
     const lone = new TestNode({ log: [1], term: 5 });
     lone.step(msgApp({ from: 2, term: 5 }, 1, 1, entriesOf(2, [3, 4])));
     expect(lone.node.state().core.log.unstable.entries).toEqual([]);
@@ -112,7 +115,7 @@ describe('a Ready', () => {
     ]);
   });
 
-  it('can be looked at without being taken', () => {
+  it('can be peeked without being consumed', () => {
     const lone = new TestNode({ log: [1] });
     lone.node.step(msgApp({ from: 2, term: 1 }, 1, 1, entriesOf(2, [1])));
     const peeked = lone.node.peekReady();
@@ -124,7 +127,7 @@ describe('asynchronous storage', () => {
   const start = (): TestNode =>
     new TestNode({ log: [1], commit: 1, applied: 1, config: { asyncStorageWrites: true } });
 
-  it('gives the work to threads, with what to answer when it is done', () => {
+  it('sends work to the storage threads with the responses attached', () => {
     const lone = start();
     lone.node.step(msgApp({ from: 2, term: 1 }, 1, 1, entriesOf(2, [1]), 2));
     const first = lone.node.ready();
@@ -141,7 +144,7 @@ describe('asynchronous storage', () => {
       ['MsgAppResp', id(2)],
       ['MsgStorageAppendResp', id(1)],
     ]);
-    expect(first.committedEntries).toEqual([]); // committed, not durable here
+    expect(first.committedEntries).toEqual([]); // committed, but not yet durable locally
     lone.storage.append(work.entries);
     for (const response of work.responses) if (response.to === id(1)) lone.node.step(response);
     const [apply] = lone.node.ready().messages;
@@ -157,7 +160,7 @@ describe('asynchronous storage', () => {
     expect(() => lone.node.advance()).toThrow('not used with asynchronous storage writes');
   });
 
-  it('lets an answer that promises something go through the thread, even with nothing to write', () => {
+  it('routes responses through the append thread even when there is nothing to write', () => {
     const lone = start();
     lone.node.step(msgVote('MsgPreVote', { from: 2, term: 2 }, 1, 1));
     const { messages } = lone.node.ready();
@@ -171,7 +174,7 @@ describe('asynchronous storage', () => {
     ]);
   });
 
-  it('hands a snapshot to be written once', () => {
+  it('hands out a snapshot for writing only once', () => {
     const lone = start();
     lone.node.step({
       type: 'MsgSnap',
@@ -186,7 +189,7 @@ describe('asynchronous storage', () => {
     expect([next.snapshot, next.entries.length]).toEqual([undefined, 1]);
   });
 
-  it('believes no report of an older term: the entry may be under way again', () => {
+  it('ignores an append response from an older term, because the entry may have been rewritten', () => {
     const lone = start();
     lone.node.step(msgApp({ from: 2, term: 1 }, 1, 1, entriesOf(2, [1])));
     lone.node.ready();
@@ -204,7 +207,7 @@ describe('asynchronous storage', () => {
     expect(lone.node.state().core.log.unstable.entries).toHaveLength(1);
   });
 
-  it('but a snapshot of an older term is durable all the same', () => {
+  it('accepts a durable snapshot reported in an older term', () => {
     const lone = start();
     lone.node.step({
       type: 'MsgSnap',
@@ -219,12 +222,13 @@ describe('asynchronous storage', () => {
     lone.node.step(msgVote('MsgVote', { from: 3, term: 5 }, 9, 9));
     for (const response of work.responses) if (response.to === id(1)) lone.node.step(response);
     expect(lone.status).toMatchObject({ applied: 7, term: 5 });
-    expect(lone.eventsOf('lower-term-append-ignored')).toEqual([]); // it names no entry
+    // The response refers to no entry.
+    expect(lone.eventsOf('lower-term-append-ignored')).toEqual([]);
     expect(lone.node.state().core.log.hasPendingSnapshot()).toBe(false);
   });
 });
 
-describe('what is refused', () => {
+describe('input validation', () => {
   const LOCAL: readonly MessageType[] = [
     'MsgHup',
     'MsgBeat',
@@ -232,7 +236,7 @@ describe('what is refused', () => {
     'MsgSnapStatus',
     'MsgCheckQuorum',
   ];
-  it.each(LOCAL)('%s from another node', (type) => {
+  it.each(LOCAL)('rejects %s from another node', (type) => {
     const error = new TestNode().node.step({
       type,
       from: id(2),
@@ -244,13 +248,13 @@ describe('what is refused', () => {
     expect(error && raftErrorText(error)).toBe('raft: cannot step raft local message');
   });
 
-  it('answers from a node that is not tracked', () => {
+  it('rejects responses from an untracked node', () => {
     const error = new TestNode().node.step(msgAppResp({ from: 9, term: 1 }, 1));
     expect(error).toEqual({ type: 'peer-not-found', peer: id(9) });
     expect(error && raftErrorText(error)).toBe('raft: cannot step as peer not found');
   });
 
-  it('a message of an unknown type', () => {
+  it('rejects an unknown message type', () => {
     const error = new TestNode().node.step({
       type: 'MsgWhat',
       from: id(2),
@@ -312,7 +316,7 @@ describe('what is refused', () => {
     msgSnap({ from: 2, term: 0 }, snapshotAt(9, 0, [1, 2, 3])),
   ];
   it.each(TERMLESS)(
-    '$type without a term, which would pass as one of the present term',
+    'rejects $type without a term, which would pass as the current term',
     (message) => {
       const lone = new TestNode({ log: [1] });
       const before = lone.status;
@@ -327,7 +331,7 @@ describe('what is refused', () => {
     },
   );
 
-  it('but not what nodes say that never saw an election', () => {
+  it('accepts term 0 from nodes that have never seen an election', () => {
     const lone = new TestNode();
     lone.node.step(msgSnap({ from: 2, term: 0 }, snapshotAt(9, 0, [1, 2, 3])));
     expect(lone.status.commit).toBe(9);
@@ -364,7 +368,7 @@ describe('what is refused', () => {
       { votersOutgoing: [id(4)], learnersNext: [id(4), id(4)] },
       'number of different ids in a list is 1, expected 2',
     ],
-  ])('a snapshot with %s, before any of it is taken over', (_name, changed, text) => {
+  ])('rejects a snapshot with %s without changing state', (_name, changed, text) => {
     const lone = new TestNode({ log: [1] });
     const before = lone.status;
     const snapshot = snapshotAt(9, 1, [1, 2, 3]);
@@ -378,7 +382,7 @@ describe('what is refused', () => {
     expect([lone.status, lone.node.hasReady()]).toEqual([before, false]);
   });
 
-  it('a snapshot from the future', () => {
+  it("rejects a snapshot whose term exceeds the message's", () => {
     const error = new TestNode().node.step(
       msgSnap({ from: 2, term: 2 }, snapshotAt(9, 3, [1, 2, 3])),
     );
@@ -390,7 +394,7 @@ describe('what is refused', () => {
     ).toBeUndefined();
   });
 
-  it('an acknowledgement of more than the leader has', () => {
+  it("rejects an acknowledgment beyond the leader's last index", () => {
     const lone = new TestNode({ log: [1] }).lead();
     const error = lone.node.step(msgAppResp({ from: 2, term: 2 }, 9));
     expect(error).toEqual({
@@ -404,17 +408,17 @@ describe('what is refused', () => {
     expect(lone.node.step(msgAppResp({ from: 2, term: 2 }, 2))).toBeUndefined();
     expect(
       new TestNode({ log: [1] }).node.step(msgAppResp({ from: 2, term: 1 }, 9)),
-    ).toBeUndefined(); // not to a leader: of no interest
+    ).toBeUndefined(); // non-leaders ignore it
   });
 
-  it('but not an old acknowledgement of entries that the leader lost since', () => {
+  it('ignores a stale acknowledgment of entries that the leader no longer has', () => {
     const lone = new TestNode({ log: [1], term: 4 }).lead();
     const before = lone.status.progressById.get(id(2));
     expect(lone.node.step(msgAppResp({ from: 2, term: 3 }, 9))).toBeUndefined();
     expect(lone.status.progressById.get(id(2))).toEqual(before);
   });
 
-  it('a rejection of more than the leader sent', () => {
+  it('rejects a rejection of an index that the leader never sent', () => {
     const lone = new TestNode({ log: [1] }).lead();
     const before = lone.status;
     const error = lone.node.step(msgReject({ from: 2, term: 2 }, 3, 1, 1));
@@ -428,7 +432,7 @@ describe('what is refused', () => {
     expect(lone.status).toEqual(before);
   });
 
-  it('a configuration change that cannot be read', () => {
+  it('rejects an undecodable configuration change', () => {
     const lone = new TestNode().lead();
     const error = lone.node.proposeBatch([{ type: 'EntryConfChange', data: Uint8Array.of(7) }]);
     expect(error?.type).toBe('malformed-conf-change');
@@ -441,7 +445,7 @@ describe('what is refused', () => {
     expect(lone.status.role).toBe('leader');
   });
 
-  it('proposals without a leader, and where forwarding is off', () => {
+  it('drops proposals without a leader or when forwarding is disabled', () => {
     const lone = new TestNode();
     expect(lone.node.propose(utf8('x'))).toEqual({ type: 'proposal-dropped', reason: 'no-leader' });
     const off = new TestNode({ config: { disableProposalForwarding: true } });
@@ -475,7 +479,7 @@ describe('what is refused', () => {
     [{ readOnly: 'lease-based' as const }, 'lease-based reads need CheckQuorum'],
     [{ id: id(0) }, "0 cannot be a node's id"],
     [{ id: APPEND_THREAD }, `${APPEND_THREAD} cannot be a node's id`],
-  ])('settings that contradict themselves: %o', (config, text) => {
+  ])('throws on inconsistent settings: %o', (config, text) => {
     const base = {
       id: id(1),
       electionTicks: 10,
@@ -488,7 +492,7 @@ describe('what is refused', () => {
 });
 
 describe('status', () => {
-  it('is plain data: votes of a candidate, progress of a leader', () => {
+  it("includes a candidate's votes and a leader's progress", () => {
     const lone = new TestNode();
     lone.node.campaign();
     lone.flush();
@@ -502,7 +506,7 @@ describe('status', () => {
     expect(lone.status.votesById.size).toBe(0);
   });
 
-  it('of a pre-candidate has its votes, of a follower nothing of other roles', () => {
+  it("includes a pre-candidate's votes, and no votes or progress for a follower", () => {
     const lone = new TestNode({ log: [1], config: { preVote: true } });
     expect(lone.status).toMatchObject({
       role: 'follower',
@@ -521,13 +525,13 @@ describe('status', () => {
     const { votesById } = lone.status;
     lone.step(msgVoteResp('MsgPreVoteResp', { from: 3, term: 1 }, true));
     expect([...lone.status.votesById.values()]).toEqual([true, false]);
-    expect(votesById.size).toBe(1); // a picture: it does not change
+    expect(votesById.size).toBe(1); // an earlier status does not change
     expect(progressOf(lone.node.state().core)).toEqual(new Map());
   });
 });
 
-describe('what the application must not ask for', () => {
-  it('is a read without a name, or a timeout of no ticks', () => {
+describe('API preconditions', () => {
+  it('throw on an empty read context or a zero election timeout', () => {
     const lone = new TestNode({ log: [1] });
     expect(() => lone.node.readIndex(EMPTY_BYTES)).toThrow('a read needs a context to be told by');
     expect(() => lone.node.setRandomizedElectionTimeout(0)).toThrow(
@@ -539,7 +543,7 @@ describe('what the application must not ask for', () => {
 });
 
 describe('with asynchronous storage', () => {
-  it('entries that are committed and not durable here are no work yet', () => {
+  it('committed entries are not ready until they are durable locally', () => {
     const lone = new TestNode({
       log: [1],
       commit: 1,
@@ -552,8 +556,8 @@ describe('with asynchronous storage', () => {
   });
 });
 
-describe('a start', () => {
-  it('says that it is one, and what was found', () => {
+describe('startup', () => {
+  it('emits events that describe the loaded state', () => {
     const lone = new TestNode({ log: [1, 2], term: 3, commit: 1, applied: 1 });
     expect(lone.eventsOf('became-follower')).toEqual([
       { type: 'became-follower', term: 3, lead: NO_NODE, reason: 'started' },
@@ -571,7 +575,7 @@ describe('a start', () => {
     ]);
   });
 
-  it('is refused where the commit index lies before the snapshot', () => {
+  it('throws if the commit index precedes the snapshot', () => {
     const storage = new MemoryStorage();
     storage.applySnapshot(snapshotAt(5, 1, [1, 2, 3]));
     storage.setHardState({ term: term(1), vote: NO_NODE, commit: logIndex(4) });
@@ -585,7 +589,7 @@ describe('a start', () => {
     expect(() => RawNode.start(settings)).toThrow('a state.commit 4 is out of range [5, 5]');
   });
 
-  it('takes etcd-io/raft’s defaults for what is left out', () => {
+  it('uses etcd-io/raft’s defaults for omitted settings', () => {
     const given = {
       id: id(1),
       electionTicks: 10,

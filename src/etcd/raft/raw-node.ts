@@ -1,7 +1,7 @@
 /**
- * One Raft node with etcd-io/raft's contract: no I/O, no clock, no threads. The application calls {@link RawNode.tick}
- * and {@link RawNode.step}, takes what is to be done from {@link RawNode.ready}, does it, and says so with
- * {@link RawNode.advance}.
+ * A Raft node with etcd-io/raft's contract: no I/O, clock or threads. The application calls {@link
+ * RawNode.tick} and {@link RawNode.step}, takes pending work from {@link RawNode.ready}, performs
+ * it, and then calls {@link RawNode.advance}.
  */
 
 import { assert } from '#base/assert.ts';
@@ -43,7 +43,7 @@ import { checkMessage, checkProposal } from '#etcd/raft/step/validate.ts';
 
 const NO_TERM = termOf(0);
 
-/** Everything that a checkpoint of a node holds besides its storage; see checkpoint.ts. */
+/** A node's checkpointed state, excluding its storage. See checkpoint.ts. */
 export interface RawNodeState {
   readonly core: RaftState;
   readonly marks: ReadyMarks;
@@ -53,7 +53,7 @@ export interface RawNodeState {
 export class RawNode {
   readonly #core: RaftState;
   readonly #marks: ReadyMarks;
-  /** What {@link RawNode.advance} steps, while a Ready is out. */
+  /** Messages that {@link RawNode.advance} will step for the outstanding Ready. */
   #stepsOnAdvance: readonly Message[];
   #isReadyOut: boolean;
 
@@ -65,20 +65,20 @@ export class RawNode {
   }
 
   /**
-   * Starts a node from what its storage holds.
-   * @throws AssertionError if the settings or the storage contradict themselves
+   * Starts a node from its storage.
+   * @throws AssertionError if the settings or the storage are inconsistent
    */
   static start(config: RaftConfig): RawNode {
     const core = startCore(settingsOf(config));
     return new RawNode({ core, marks: initialMarks(core), stepsOnAdvance: [] });
   }
 
-  /** Continues a node from a checkpoint (checkpoint.ts). */
+  /** Resumes a node from a checkpoint (checkpoint.ts). */
   static resume(state: RawNodeState): RawNode {
     return new RawNode(state);
   }
 
-  /** The node's own state, for checkpoints. Not to be changed. */
+  /** Returns the internal state for checkpoints. The caller must not modify it. */
   state(): RawNodeState {
     return { core: this.#core, marks: this.#marks, stepsOnAdvance: this.#stepsOnAdvance };
   }
@@ -95,24 +95,24 @@ export class RawNode {
     return this.#core.settings;
   }
 
-  /** The configuration that is active here. */
+  /** This node's active configuration. */
   get configuration(): Configuration {
     return this.#core.config;
   }
 
-  /** Lets one tick of the logical clock pass. */
+  /** Advances the logical clock by one tick. */
   tick(): void {
     tick(this.#core);
   }
 
-  /** Starts an election (or a pre-election) now. */
+  /** Starts an election, or a pre-vote if enabled. */
   campaign(): void {
     this.#local({ type: 'MsgHup', from: NO_NODE, to: NO_NODE, term: NO_TERM });
   }
 
   /**
-   * An election timeout without a word from anybody, now: a leader that is no majority by itself steps down
-   * (dissertation §6.2).
+   * Simulates an election timeout with no contact from any peer. A leader steps down unless it is a
+   * quorum on its own (dissertation §6.2).
    */
   loseQuorum(): void {
     const { id, role } = this.#core;
@@ -121,12 +121,15 @@ export class RawNode {
     this.#local({ type: 'MsgCheckQuorum', from: NO_NODE, to: NO_NODE, term: NO_TERM });
   }
 
-  /** Proposes one entry. An error says that it was appended nowhere; without one it may still be lost. */
+  /**
+   * Proposes one entry. An error means that it was not appended. Even without an error, it may be
+   * lost.
+   */
   propose(data: Bytes): StepResult {
     return this.proposeBatch([{ type: 'EntryNormal', data }]);
   }
 
-  /** Proposes entries together: all or none are appended, in this order. */
+  /** Proposes entries atomically: either all are appended in order, or none. */
   proposeBatch(entries: readonly Proposal[]): StepResult {
     const message: MsgProp = {
       type: 'MsgProp',
@@ -138,25 +141,28 @@ export class RawNode {
     return checkProposal(message) ?? this.#local(message);
   }
 
-  /** Proposes a configuration change. One that may not be made now is appended as an empty entry. */
+  /**
+   * Proposes a configuration change. If it is not allowed now, an empty entry is appended instead.
+   */
   proposeConfChange(change: ConfChange): StepResult {
     const entries = [{ type: confChangeEntryType(change), data: encodeConfChange(change) }];
     return this.#local({ type: 'MsgProp', from: NO_NODE, to: NO_NODE, term: NO_TERM, entries });
   }
 
   /**
-   * Applies a committed configuration change; to be called for each, in the order of the log. A change that the
-   * application refuses is applied as one of node 0, which does nothing.
-   * @returns the configuration to keep with snapshots
+   * Applies a committed configuration change. Call this for every change, in log order. To reject
+   * one, the application applies it with node ID 0, which is a no-op.
+   * @returns the configuration to store in snapshots
    */
   applyConfChange(change: ConfChange): ConfState {
     return applyConfChange(this.#core, change);
   }
 
   /**
-   * Takes in a message from another node or from a storage thread. One that no correct node sends is refused with an
-   * error.
-   * @param decision what a person has it do with the message; undefined: its own step
+   * Processes a message from another node or a storage thread. Returns an error for messages that
+   * no correct node would send.
+   * @param decision the user's manual choice of how to handle the message, or undefined for normal
+   * processing
    */
   step(message: Message, decision?: ManualAction): StepResult {
     if (!isStorageThread(message.from)) {
@@ -176,17 +182,20 @@ export class RawNode {
     return step(this.#core, message);
   }
 
-  /** Steps a message as the node itself would, without the checks of {@link RawNode.step}. */
+  /** Steps a local message, skipping the checks in {@link RawNode.step}. */
   stepLocal(message: Message): StepResult {
     return this.#local(message);
   }
 
-  /** True if {@link RawNode.ready} has something to do. */
+  /** Returns whether {@link RawNode.ready} has pending work. */
   hasReady(): boolean {
     return hasReady(this.#core, this.#marks);
   }
 
-  /** Takes everything there is to do. Without asynchronous storage, one Ready at a time: advance before the next. */
+  /**
+   * Takes all pending work. Without asynchronous storage, call `advance` before taking the next
+   * Ready.
+   */
   ready(): Ready {
     assert(!this.#isReadyOut, 'a second Ready was taken without advance');
     const ready = collectReady(this.#core, this.#marks);
@@ -195,12 +204,12 @@ export class RawNode {
     return ready;
   }
 
-  /** Looks at what there is to do without taking it. */
+  /** Returns the pending work without consuming it. */
   peekReady(): Ready {
     return collectReady(this.#core, this.#marks);
   }
 
-  /** The last Ready is durable, sent and applied. */
+  /** Reports that the last Ready has been persisted, sent and applied. */
   advance(): void {
     assert(
       !this.#core.settings.asyncStorageWrites,
@@ -218,29 +227,32 @@ export class RawNode {
     }
   }
 
-  /** Asks for an index that is safe to read at; the answer comes as a ReadState with this context, or never. */
+  /**
+   * Requests a read index. It arrives as a ReadState with this context, unless the request is lost.
+   */
   readIndex(context: Bytes): void {
     assert(context.length > 0, 'a read needs a context to be told by');
     this.#local({ type: 'MsgReadIndex', from: NO_NODE, to: NO_NODE, term: NO_TERM, context });
   }
 
-  /** Hands the leadership to `transferee`; a follower asks its leader to do so. */
+  /** Transfers leadership to `transferee`. A follower forwards the request to its leader. */
   transferLeader(transferee: NodeId): void {
     this.#local({ type: 'MsgTransferLeader', from: transferee, to: NO_NODE, term: NO_TERM });
   }
 
-  /** Forgets whom this node follows, so that it may vote at once. */
+  /** Forgets the current leader, so that this node can vote immediately. */
   forgetLeader(): void {
     this.#local({ type: 'MsgForgetLeader', from: NO_NODE, to: NO_NODE, term: NO_TERM });
   }
 
-  /** The last message to `id` was not delivered. */
+  /** Reports that the last message to `id` was not delivered. */
   reportUnreachable(id: NodeId): void {
     this.#local({ type: 'MsgUnreachable', from: id, to: NO_NODE, term: NO_TERM });
   }
 
   /**
-   * How sending a snapshot to `id` ended. Must be reported, or the peer gets nothing until it says something itself.
+   * Reports the outcome of sending a snapshot to `id`. Without this, the peer stays paused until it
+   * responds.
    */
   reportSnapshot(id: NodeId, outcome: 'finish' | 'failure'): void {
     this.#local({
@@ -252,7 +264,10 @@ export class RawNode {
     });
   }
 
-  /** Replaces the election timeout that was drawn, until the next draw. @param ticks at least 1 */
+  /**
+   * Overrides the randomized election timeout until the next reset.
+   * @param ticks at least 1
+   */
   setRandomizedElectionTimeout(ticks: number): void {
     assert(ticks >= 1, () => `an election timeout of ${ticks} ticks`);
     this.#core.randomizedElectionTimeout = ticks;

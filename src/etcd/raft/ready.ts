@@ -1,11 +1,15 @@
 /**
- * What the core wants done: the contract of etcd-io/raft.
+ * Pending work for the application, following etcd-io/raft's contract.
  *
- * Without asynchronous storage the application, for each Ready and in this order: makes `hardState`, `snapshot` and
- * `entries` durable (flushed if `mustSync`), sends `messages`, applies `snapshot` and then `committedEntries`, and
- * calls advance. (A leader may send before its own write is done; a follower may not: dissertation §10.2.1.) With it,
- * `messages` says everything: those to APPEND_THREAD and APPLY_THREAD carry the work, and their responses are stepped
- * when it is done.
+ * Without asynchronous storage, the application handles each Ready in this order:
+ * 1. Persist `hardState`, `snapshot` and `entries`, with fsync if `mustSync` is set.
+ * 2. Send `messages`. A leader may do this before its write finishes, but a follower may not
+ *    (dissertation §10.2.1).
+ * 3. Apply `snapshot`, then `committedEntries`.
+ * 4. Call `advance`.
+ *
+ * With asynchronous storage, all work is in `messages`. Those addressed to APPEND_THREAD and
+ * APPLY_THREAD carry responses to step when the work is done.
  */
 
 import { logIndex, term as termOf } from '#base/brand.ts';
@@ -31,17 +35,17 @@ export interface Ready {
   /** Present if it changed. */
   readonly hardState: HardState | undefined;
   readonly readStates: readonly ReadState[];
-  /** To be appended to the durable log, replacing what is there from the first one's index on. */
+  /** Entries to persist, replacing existing ones from the first index onward. */
   readonly entries: readonly Entry[];
-  /** To be installed before `entries`. */
+  /** Must be installed before `entries`. */
   readonly snapshot: Snapshot | undefined;
   readonly committedEntries: readonly Entry[];
   readonly messages: readonly Message[];
-  /** The write must be flushed before anything that depends on it leaves. */
+  /** Whether the write must be synced before dependent messages are sent. */
   readonly mustSync: boolean;
 }
 
-/** What was handed out last, to tell what changed. */
+/** The states in the last Ready, used to detect changes. */
 export interface ReadyMarks {
   softState: SoftState;
   hardState: HardState;
@@ -68,7 +72,7 @@ function changedHardState(core: RaftState, marks: ReadyMarks): HardState | undef
   return isEmptyHardState(now) ? undefined : now;
 }
 
-/** True if {@link collectReady} has something to show. */
+/** Returns whether {@link collectReady} would return any work. */
 export function hasReady(core: RaftState, marks: ReadyMarks): boolean {
   const { log } = core;
   return (
@@ -83,7 +87,7 @@ export function hasReady(core: RaftState, marks: ReadyMarks): boolean {
   );
 }
 
-/** Looks at everything there is to do, without marking it as taken. */
+/** Builds a Ready without marking its work as taken. */
 export function collectReady(core: RaftState, marks: ReadyMarks): Ready {
   const { log, settings } = core;
   const entries = log.unstable.nextEntries();
@@ -96,8 +100,8 @@ export function collectReady(core: RaftState, marks: ReadyMarks): Ready {
     snapshot: log.unstable.nextSnapshot(),
     committedEntries: log.nextCommitted(!settings.asyncStorageWrites),
     messages: core.messages,
-    // Term and vote must not be forgotten, and an acknowledged entry must not be lost; a commit index can be learned
-    // again.
+    // The term, vote and acknowledged entries must survive a crash. The commit index can be
+    // relearned.
     mustSync:
       entries.length > 0 ||
       core.term !== marks.hardState.term ||
@@ -136,9 +140,10 @@ function storageAppend(core: RaftState, ready: Ready): Message | undefined {
 }
 
 /**
- * The message that reports a write as done. It names the last unstable entry, whatever is in this write: writes are
- * done in order, so when this one is, all before it are. It carries the term, because a log that was replaced and
- * replaced back in between looks the same (A-B-A): an answer of an older term is not believed.
+ * Builds the response for a completed write. It refers to the last unstable entry even if that is
+ * not part of this write, because writes complete in order. It also carries the current term, and
+ * responses from older terms are ignored, because a log that was replaced and then replaced back
+ * looks unchanged (the ABA problem).
  */
 export function storageAppendResponse(
   core: RaftState,
@@ -171,7 +176,7 @@ function storageApply(core: RaftState, ready: Ready): Message | undefined {
   };
 }
 
-/** The message that reports entries as applied. */
+/** Builds the response that reports entries as applied. */
 export const storageApplyResponse = (core: RaftState, entries: readonly Entry[]): Message => ({
   type: 'MsgStorageApplyResp',
   from: APPLY_THREAD,
@@ -182,8 +187,8 @@ export const storageApplyResponse = (core: RaftState, entries: readonly Entry[])
 
 /**
  * Marks a Ready as taken.
- * @returns without asynchronous storage, what {@link RawNode.advance} will step: what this node promised itself, in
- * order
+ * @returns the self-addressed messages that {@link RawNode.advance} will step, in order; none with
+ * asynchronous storage
  */
 export function acceptReady(core: RaftState, marks: ReadyMarks, ready: Ready): readonly Message[] {
   if (ready.softState !== undefined) marks.softState = ready.softState;
@@ -207,13 +212,11 @@ export function acceptReady(core: RaftState, marks: ReadyMarks, ready: Ready): r
   return steps;
 }
 
-/** The marks of a node that just started. */
 export const initialMarks = (core: RaftState): ReadyMarks => ({
   softState: softStateOf(core),
   hardState: hardStateOf(core),
 });
 
-/** True if nothing is in it. */
 export const isEmptyReady = (ready: Ready): boolean =>
   ready.softState === undefined &&
   ready.hardState === undefined &&

@@ -1,4 +1,4 @@
-/** Switching to another configuration, and what a leader does about it (paper §6, dissertation §4). */
+/** Switches to a new configuration and updates the leader's state (paper §6, dissertation §4). */
 
 import { assert } from '#base/assert.ts';
 import { logIndex, NO_NODE, type NodeId } from '#base/brand.ts';
@@ -21,8 +21,8 @@ import type { ConfState } from '#etcd/raft/state.ts';
 
 /**
  * Applies a committed configuration change.
- * @returns the configuration that is now active, to be kept with snapshots
- * @throws AssertionError if the change is impossible now: validation at proposal should have refused it
+ * @returns the new configuration, to store in snapshots
+ * @throws AssertionError if the change is invalid and should have been rejected when proposed
  */
 export function applyConfChange(core: RaftState, change: ConfChange): ConfState {
   const outcome = changeConfiguration(core.config, toV2(change));
@@ -34,13 +34,13 @@ export function applyConfChange(core: RaftState, change: ConfChange): ConfState 
   return switchConfiguration(core, outcome.config, outcome.fresh);
 }
 
-/** Keeps the progress of those who stay, begins that of new ones, and drops the others'. */
+/** Adds progress for new peers and removes it for departed ones. */
 function trackPeers(core: RaftState, role: LeaderRole, fresh: ReadonlySet<NodeId>): void {
   for (const id of role.progress.keys()) if (!isTracked(core.config, id)) role.progress.delete(id);
   const next = logIndex(Math.max(core.log.lastIndex(), 1));
   for (const id of trackedIds(core.config)) {
-    // A new peer counts as active: otherwise the next check of the quorum could depose the leader before the peer was
-    // ever asked.
+    // A new peer counts as active. Otherwise, the next quorum check could depose the leader before
+    // the peer has been contacted.
     if (fresh.has(id) || !role.progress.has(id)) role.progress.set(id, newProgress(next, true));
   }
   const tracked = trackedIds(core.config).length;
@@ -50,7 +50,7 @@ function trackPeers(core: RaftState, role: LeaderRole, fresh: ReadonlySet<NodeId
   );
 }
 
-/** Makes a configuration the active one. */
+/** Activates a configuration. */
 export function switchConfiguration(
   core: RaftState,
   config: Configuration,
@@ -63,12 +63,13 @@ export function switchConfiguration(
   if (role.type !== 'leader') return state;
   trackPeers(core, role, fresh);
   if (!isVoter(config, core.id) || isLearner(config, core.id)) {
-    // A leader outside of the voters may go on until it has replicated its removal (dissertation §4.2.2).
+    // A leader that is no longer a voter may continue until it has replicated its removal
+    // (dissertation §4.2.2).
     if (core.settings.stepDownOnRemoval) becomeFollower(core, core.term, NO_NODE, 'left-voters');
     return state;
   }
   if (config.voters.length === 0) return state;
-  // With fewer voters, more may be committed now.
+  // A smaller quorum may commit more entries.
   if (maybeCommit(core, role)) broadcastAppend(core, role);
   else for (const id of peersOf(core, role)) maybeSendAppend(core, role, id, 'skip');
   if (role.transferee !== NO_NODE && !isVoter(config, role.transferee)) {

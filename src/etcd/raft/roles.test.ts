@@ -1,4 +1,4 @@
-/** Changes of role that cannot be: assertions, which stop a node before it does harm. */
+/** Tests the assertions that stop a node before an invalid role transition. */
 
 import { describe, expect, it } from 'vitest';
 import { NO_NODE, term } from '#base/brand.ts';
@@ -14,25 +14,25 @@ import { TestNode, msgHeartbeat } from '#etcd/raft/testing/build.ts';
 import { id } from '#etcd/raft/testing/network.ts';
 
 describe('a node cannot', () => {
-  it('go back to an earlier term', () => {
+  it('return to an earlier term', () => {
     const lone = new TestNode({ log: [1], term: 4 });
     expect(() => becomeFollower(lone.node.state().core, term(3), NO_NODE, 'higher-term')).toThrow(
       'term goes down from 4 to 3',
     );
   });
 
-  it('campaign while it leads', () => {
+  it('campaign while it is the leader', () => {
     const { core } = new TestNode({ log: [1] }).lead().node.state();
     expect(() => becomeCandidate(core)).toThrow('leader of term 2 cannot become candidate');
     expect(() => becomePreCandidate(core)).toThrow('leader of term 2 cannot become pre-candidate');
   });
 
-  it('lead without being candidate', () => {
+  it('become leader without being a candidate', () => {
     const { core } = new TestNode({ log: [1], term: 2 }).node.state();
     expect(() => becomeLeader(core)).toThrow('follower of term 2 cannot become leader');
   });
 
-  it('lead a configuration without itself', () => {
+  it('lead a configuration that excludes it', () => {
     const lone = new TestNode({ log: [1] });
     lone.node.campaign();
     const change = {
@@ -47,7 +47,7 @@ describe('a node cannot', () => {
     );
   });
 
-  it('send itself what promises nothing', () => {
+  it('send itself a message that does not wait for durability', () => {
     const { core } = new TestNode().node.state();
     expect(() => send(core, msgHeartbeat({ from: 1, to: 1, term: 1 }))).toThrow(
       'MsgHeartbeat from node 1 to itself',

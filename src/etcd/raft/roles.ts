@@ -1,4 +1,4 @@
-/** Changes of role (paper §5.1, figure 4) and what each forgets. */
+/** Role transitions (paper §5.1, figure 4) and the state that each one resets. */
 
 import { assert } from '#base/assert.ts';
 import { logIndex, NO_NODE, term as termOf, type NodeId, type Term } from '#base/brand.ts';
@@ -11,7 +11,8 @@ import { appendProposals } from '#etcd/raft/proposal.ts';
 import { ReadQueue } from '#etcd/raft/reads/read-only.ts';
 
 /**
- * What every change of term or role begins with: a new term has no vote yet, and the election timeout is drawn anew.
+ * Resets state for a term or role change. Clears the vote if the term is new, and picks a new
+ * election timeout.
  */
 function reset(core: RaftState, term: Term): void {
   if (core.term !== term) {
@@ -21,14 +22,15 @@ function reset(core: RaftState, term: Term): void {
   }
   core.lead = NO_NODE;
   core.electionElapsed = 0;
-  // Uniform in [electionTicks, 2 * electionTicks - 1], so that split votes are rare and quickly resolved (paper §5.2).
+  // Uniform in [electionTicks, 2 * electionTicks - 1], so that split votes are rare and quickly
+  // resolved (paper §5.2).
   const ticks =
     core.settings.electionTicks + core.settings.prng.nextBelow(core.settings.electionTicks);
   core.randomizedElectionTimeout = ticks;
   core.emit({ type: 'election-timeout-drawn', ticks });
 }
 
-/** Follows `lead` (NO_NODE if nobody is known to lead) in `term`. */
+/** Becomes a follower of `lead` in `term`. `lead` is NO_NODE if the leader is unknown. */
 export function becomeFollower(
   core: RaftState,
   term: Term,
@@ -41,7 +43,7 @@ export function becomeFollower(
   core.emit({ type: 'became-follower', term, lead, reason });
 }
 
-/** Begins a new term and votes for itself. */
+/** Starts a new term and votes for itself. */
 export function becomeCandidate(core: RaftState): void {
   assert(core.role.type !== 'leader', () => `leader of term ${core.term} cannot become candidate`);
   reset(core, termOf(core.term + 1));
@@ -50,7 +52,7 @@ export function becomeCandidate(core: RaftState): void {
   core.emit({ type: 'became-candidate', term: core.term });
 }
 
-/** Asks whether an election could be won: changes neither term nor vote (dissertation §9.6). */
+/** Becomes a pre-candidate without changing the term or vote (dissertation §9.6). */
 export function becomePreCandidate(core: RaftState): void {
   assert(
     core.role.type !== 'leader',
@@ -62,7 +64,8 @@ export function becomePreCandidate(core: RaftState): void {
 }
 
 /**
- * Wins the election: every peer is probed, and the term begins with an empty entry (paper §8), which can be committed.
+ * Becomes the leader. All peers start in probe state, and the term starts with an empty entry that
+ * can be committed (paper §8).
  */
 export function becomeLeader(core: RaftState): LeaderRole {
   assert(
@@ -86,7 +89,7 @@ export function becomeLeader(core: RaftState): LeaderRole {
     reads: new ReadQueue(),
     postponedReads: [],
     transferee: NO_NODE,
-    // Any entry that is not applied yet may be a configuration change: none may be proposed until all are.
+    // Any unapplied entry could be a configuration change, so block new ones until all are applied.
     pendingConfIndex: last,
     uncommittedSize: 0,
     heartbeatElapsed: 0,

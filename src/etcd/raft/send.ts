@@ -1,11 +1,12 @@
-/** Puts messages where they may leave from. */
+/** Queues outgoing messages. */
 
 import { assert } from '#base/assert.ts';
 import type { RaftState } from '#etcd/raft/core.ts';
 import type { Message, MsgAppResp, MsgVoteResp } from '#etcd/raft/message.ts';
 
 /**
- * Sends a message that promises nothing: it may leave before what came before it is durable. Never to this node itself.
+ * Queues a message that does not depend on durable state, so it can be sent before pending writes
+ * finish. Must not be addressed to this node.
  */
 export function send(core: RaftState, message: Exclude<Message, MsgAppResp | MsgVoteResp>): void {
   assert(message.to !== core.id, () => `${message.type} from node ${core.id} to itself`);
@@ -13,9 +14,9 @@ export function send(core: RaftState, message: Exclude<Message, MsgAppResp | Msg
 }
 
 /**
- * Sends a message that promises what was appended or voted: it leaves when that is durable (paper figure 2, "before
- * responding to RPCs"). To itself, it is how a node counts its own vote and acknowledgement, which are worth as much as
- * anyone's only when durable.
+ * Queues an acknowledgment or vote, to be sent once pending writes are durable (paper figure 2,
+ * "before responding to RPCs"). A node also sends these to itself, so that its own vote and
+ * acknowledgment count only when durable.
  */
 export function sendAfterAppend(core: RaftState, message: MsgAppResp | MsgVoteResp): void {
   core.messagesAfterAppend.push(message);

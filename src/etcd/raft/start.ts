@@ -1,4 +1,4 @@
-/** Starting a node from what its storage holds. */
+/** Starts a node from its storage. */
 
 import { assert } from '#base/assert.ts';
 import { logIndex, NO_NODE } from '#base/brand.ts';
@@ -18,14 +18,14 @@ import { becomeFollower } from '#etcd/raft/roles.ts';
 import { isEmptyHardState } from '#etcd/raft/state.ts';
 import type { Storage } from '#etcd/raft/log/storage.ts';
 
-/** Settings as the application gives them: what is left out takes the value of {@link settingsOf}. */
+/** Settings supplied by the application. {@link settingsOf} fills in the defaults. */
 export type RaftConfig = Pick<RaftSettings, 'id' | 'electionTicks' | 'heartbeatTicks'> &
   Partial<RaftSettings> & { readonly storage: Storage; readonly prng: Prng };
 
 /**
- * Completes and checks settings. By default: no limits but 2^31-1 inflight messages, no CheckQuorum, no PreVote, safe
- * reads.
- * @throws AssertionError if they contradict themselves
+ * Applies defaults and validates the settings. The defaults are safe reads, no CheckQuorum, no
+ * PreVote, and no limits except 2^31-1 in-flight messages.
+ * @throws AssertionError if the settings are inconsistent
  */
 export function settingsOf(config: RaftConfig): RaftSettings {
   const settings: RaftSettings = {
@@ -77,7 +77,7 @@ export function settingsOf(config: RaftConfig): RaftSettings {
   return settings;
 }
 
-/** A node as it is after its process started: a follower of nobody. */
+/** Creates a node's startup state: a follower with no known leader. */
 export function startCore(settings: RaftSettings): RaftState {
   const { storage, onEvent: emit, id } = settings;
   const { hardState, confState } = storage.initialState();

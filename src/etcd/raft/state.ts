@@ -1,33 +1,31 @@
-/**
- * What a node must keep on disk, what a snapshot says of itself, and what others may ask: the small records of the
- * protocol.
- */
+/** Small state types shared across the protocol. */
 
 import { NO_NODE, logIndex, term, type LogIndex, type NodeId, type Term } from '#base/brand.ts';
 import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 
 /**
- * The durable state besides the log (paper, figure 2): it must be on disk before the messages that depend on it leave.
+ * Durable state other than the log (paper, figure 2). Must be persisted before dependent messages
+ * are sent.
  */
 export interface HardState {
   readonly term: Term;
-  /** Whom this node voted for in `term`; NO_NODE if nobody. */
+  /** The candidate that this node voted for in `term`, or NO_NODE. */
   readonly vote: NodeId;
   readonly commit: LogIndex;
 }
 
-/** A cluster's configuration as snapshots carry it: ids ascending. */
+/** A configuration as stored in snapshots, with sorted IDs. */
 export interface ConfState {
   readonly voters: readonly NodeId[];
-  /** The outgoing half of a joint configuration; empty outside of one. */
+  /** The outgoing half of a joint configuration; otherwise empty. */
   readonly votersOutgoing: readonly NodeId[];
   readonly learners: readonly NodeId[];
-  /** Voters of the outgoing half that become learners when the joint configuration is left. */
+  /** Outgoing voters that become learners on leaving the joint configuration. */
   readonly learnersNext: readonly NodeId[];
   readonly autoLeave: boolean;
 }
 
-/** The state machine up to and including `index`, in place of the log until there. */
+/** The state machine's state at `index`, which replaces the log up to that point. */
 export interface Snapshot {
   readonly index: LogIndex;
   readonly term: Term;
@@ -38,15 +36,14 @@ export interface Snapshot {
 /** The four roles (paper §5.1, dissertation §9.6 for the pre-candidate). */
 export type RoleType = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
-/** State that need not be durable but that an application likes to see. */
+/** Volatile state that is useful to the application. */
 export interface SoftState {
   readonly lead: NodeId;
   readonly role: RoleType;
 }
 
 /**
- * A linearizable read became possible: everything up to `index` must be applied before it is served (dissertation
- * §6.4).
+ * A confirmed linearizable read, which can be served once `index` is applied (dissertation §6.4).
  */
 export interface ReadState {
   readonly index: LogIndex;
@@ -61,7 +58,7 @@ export const EMPTY_CONF_STATE: ConfState = {
   learnersNext: [],
   autoLeave: false,
 };
-/** The snapshot of a log that begins at its beginning. */
+/** The snapshot of a log that has never been compacted. */
 export const EMPTY_SNAPSHOT: Snapshot = {
   index: logIndex(0),
   term: term(0),
@@ -71,6 +68,6 @@ export const EMPTY_SNAPSHOT: Snapshot = {
 
 export const isSameHardState = (a: HardState, b: HardState): boolean =>
   a.term === b.term && a.vote === b.vote && a.commit === b.commit;
-/** The state of a node that never took part in anything. */
+/** Returns whether this is the initial state of a new node. */
 export const isEmptyHardState = (state: HardState): boolean =>
   isSameHardState(state, EMPTY_HARD_STATE);

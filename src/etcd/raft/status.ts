@@ -1,4 +1,4 @@
-/** What a node says of itself: for drawings, for `status`, and for members that decide how much of the log to keep. */
+/** Node status, used for visualization, the `status` command and log retention decisions. */
 
 import { NO_NODE, type LogIndex, type NodeId, type Term } from '#base/brand.ts';
 import { compareIds, type Configuration } from '#etcd/raft/membership/configuration.ts';
@@ -7,7 +7,7 @@ import type { ProgressView } from '#etcd/raft/replication/progress.ts';
 import { viewOf } from '#etcd/raft/replication/replicate.ts';
 import type { RoleType } from '#etcd/raft/state.ts';
 
-/** A node at one moment; plain data. */
+/** A plain-data copy of a node's current state. */
 export interface BasicStatus {
   readonly id: NodeId;
   readonly role: RoleType;
@@ -18,19 +18,18 @@ export interface BasicStatus {
   readonly applied: LogIndex;
   readonly lastIndex: LogIndex;
   readonly firstIndex: LogIndex;
-  /** Ticks since the last sign of a leader; of a leader, since it last checked its quorum. */
+  /** Ticks since the last contact with a leader. On a leader, ticks since the last quorum check. */
   readonly electionElapsed: number;
   /** Ticks after which this node campaigns. */
   readonly randomizedElectionTimeout: number;
-  /** Whom a leader is handing over to; 0n if nobody. */
+  /** Target of the current leadership transfer, or 0n. */
   readonly transferee: NodeId;
-  /** Of a leader only; ids ascending. */
+  /** Leader only. Sorted by ID. */
   readonly progressById: ReadonlyMap<NodeId, ProgressView>;
-  /** Of a candidate and pre-candidate only: true for granted; in the order of arrival. */
+  /** Candidates and pre-candidates only, in arrival order. True means granted. */
   readonly votesById: ReadonlyMap<NodeId, boolean>;
 }
 
-/** A node at one moment, with its configuration. */
 export interface Status extends BasicStatus {
   readonly config: Configuration;
 }
@@ -38,7 +37,6 @@ export interface Status extends BasicStatus {
 const NO_PROGRESS: ReadonlyMap<NodeId, ProgressView> = new Map();
 const NO_VOTES: ReadonlyMap<NodeId, boolean> = new Map();
 
-/** Takes a picture of a node. */
 export function basicStatusOf(core: RaftState): BasicStatus {
   const { role, log } = core;
   return {
@@ -60,7 +58,10 @@ export function basicStatusOf(core: RaftState): BasicStatus {
   };
 }
 
-/** A leader's view of all peers and itself, ids ascending; empty on other roles. */
+/**
+ * Returns the leader's progress for every node, including itself, sorted by ID. Empty in other
+ * roles.
+ */
 export function progressOf(core: RaftState): ReadonlyMap<NodeId, ProgressView> {
   const { role } = core;
   if (role.type !== 'leader') return NO_PROGRESS;

@@ -1,6 +1,6 @@
 /**
- * What sequences against real etcd 3.4.23 and 3.5.16 found (`npm run differential`), each as the few requests that it
- * shrank to.
+ * Regression tests from differential testing against real etcd 3.4.23 and 3.5.16 (`npm run
+ * differential`), each shrunk to a minimal request sequence.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -41,7 +41,7 @@ const errorOf = (message: string, code: number): string => {
 };
 
 describe('transactions', () => {
-  it('go through the log as soon as one is nested, even if it only reads', () => {
+  it('go through the log when nested, even if read-only', () => {
     const c = alone();
     const before = c.status(0).applied;
     post(c, '/v3/kv/txn', '{"failure":[{"request_txn":{}}]}');
@@ -49,7 +49,7 @@ describe('transactions', () => {
   });
 
   it.each(['{"key":"YQ==","result":9}', '{"key":"YQ==","target":9}'])(
-    'hold where etcd does not know the comparison: %s',
+    'succeed when the comparison is unknown to etcd: %s',
     (compare) => {
       expect(post(alone(), '/v3/kv/txn', `{"compare":[${compare}]}`).body).toBe(
         '{"succeeded":true}',
@@ -59,7 +59,7 @@ describe('transactions', () => {
 });
 
 describe('watches from a negative revision', () => {
-  it('hear nothing of the past in 3.4, and neither do those that catch up in the same pass', () => {
+  it('receive no past events in 3.4, nor do watchers that sync in the same pass', () => {
     const c = alone();
     post(c, '/v3/kv/put', '{"key":"YQ=="}');
     const create = (start: number): string =>
@@ -71,7 +71,7 @@ describe('watches from a negative revision', () => {
     expect(both.messages.map(fromUtf8).filter((line) => line.includes('"events"'))).toHaveLength(2);
   });
 
-  it('are taken in 3.5 as well', () => {
+  it('are also accepted in 3.5', () => {
     const { body } = post(
       alone('3.5'),
       '/v3/watch',
@@ -82,10 +82,10 @@ describe('watches from a negative revision', () => {
   });
 });
 
-describe('a token while users are off', () => {
+describe('a token while auth is disabled', () => {
   const token: Headers = [['Authorization', 'x']];
 
-  it('is refused by 3.4', () => {
+  it('is rejected by 3.4', () => {
     const c = alone();
     expect(post(c, '/v3/kv/range', '{"key":"YQ=="}', token).body).toBe(
       errorOf('etcdserver: invalid auth token', 16),
@@ -101,12 +101,12 @@ describe('a token while users are off', () => {
     );
   });
 
-  it('is not looked at by 3.5', () => {
+  it('is ignored by 3.5', () => {
     expect(post(alone('3.5'), '/v3/kv/range', '{"key":"YQ=="}', token).status).toBe(200);
   });
 });
 
-it('a permission that is missing is told after the role in 3.4, before it in 3.5', () => {
+it('a grant reports a missing role first in 3.4 and a missing permission first in 3.5', () => {
   expect(post(alone(), '/v3/auth/role/grant', '{"name":"r"}').body).toContain(
     'role name not found',
   );
@@ -115,7 +115,7 @@ it('a permission that is missing is told after the role in 3.4, before it in 3.5
   );
 });
 
-describe('an alarm that is raised while auth is on', () => {
+describe('an alarm raised while auth is enabled', () => {
   const withAlarm = (
     profile: '3.4.23' | '3.5',
   ): { readonly c: TestCluster; readonly asRoot: Headers } => {
@@ -130,7 +130,7 @@ describe('an alarm that is raised while auth is on', () => {
   };
 
   it.each(['3.4.23', '3.5'] as const)(
-    'takes the place of the checks of permissions until it is gone (%s)',
+    'bypasses permission checks until it is disarmed (%s)',
     (profile) => {
       const { c, asRoot } = withAlarm(profile);
       expect(post(c, '/v3/kv/put', '{"key":"YWI="}').body).toContain(
@@ -139,7 +139,7 @@ describe('an alarm that is raised while auth is on', () => {
       expect(post(c, '/v3/kv/deleterange', '{"key":"YWI="}').status).toBe(200);
       expect(post(c, '/v3/auth/user/get', '{"name":"root"}').body).toContain('"roles":["root"]');
       expect(post(c, '/v3/auth/role/add', '{"name":"z"}').status).toBe(200);
-      // What is served without the log is checked as ever.
+      // Requests that do not go through the log are still checked.
       expect(post(c, '/v3/kv/range', '{"key":"YWI="}').body).toContain(
         '"etcdserver: user name is empty"',
       );
@@ -151,7 +151,7 @@ describe('an alarm that is raised while auth is on', () => {
   );
 });
 
-it('what a nested transaction does is not held against permissions', () => {
+it('operations in a nested transaction skip permission checks', () => {
   const c = alone();
   for (const [path, body] of [
     ['user/add', '{"name":"root","password":"pw"}'],
@@ -208,7 +208,7 @@ describe('the gateway', () => {
     expect([answer.status, answer.body]).toEqual([status, text]);
   });
 
-  it('reads a form for itself when the method is overridden', () => {
+  it('consumes a form body when the method is overridden', () => {
     const as = (method: string): Headers => [
       ['Content-Type', 'application/x-www-form-urlencoded'],
       ['X-HTTP-Method-Override', method],
@@ -219,14 +219,14 @@ describe('the gateway', () => {
     );
   });
 
-  it('refuses a timeout that is none', () => {
+  it('rejects an invalid timeout', () => {
     expect(post(c, '/v3/kv/range', '{}', [['Grpc-Timeout', 'x']]).body).toBe(
       errorOf('invalid grpc-timeout: x', 3),
     );
     expect(post(c, '/v3/kv/range', '{"key":"YQ=="}', [['Grpc-Timeout', '10S']]).status).toBe(200);
   });
 
-  it('says nothing of gRPC on a stream that ends without a message', () => {
+  it('omits gRPC metadata from a stream that ends without a message', () => {
     expect(post(c, '/v3/lease/keepalive', '').headers).not.toContain('Grpc-Metadata-Content-Type');
     expect(post(c, '/v3/lease/keepalive', '{}').headers).toContain('Grpc-Metadata-Content-Type');
   });
@@ -237,14 +237,14 @@ describe('the gateway', () => {
     ['{"level":5}', 400, '{"message":"Invalid json body"}'],
     ['[]', 400, '{"message":"Invalid json body"}'],
     ['{"LEVEL":"debug"}', 204, ''],
-  ])('3.4 takes a log level: %s', (body, status, text) => {
+  ])('validates the log level in 3.4: %s', (body, status, text) => {
     const answer = ask(c, 'PUT', '/config/local/log', body);
     expect([answer.status, answer.body]).toEqual([status, text]);
   });
 });
 
-describe('users and roles of the v2 API', () => {
-  it('get their directories before something is deleted, too', () => {
+describe('v2 users and roles', () => {
+  it('have their directories created even by a delete', () => {
     const c = new TestCluster({
       nodes: 1,
       config: { profile: '3.4.23', settings: { enableV2: true } },
@@ -253,14 +253,14 @@ describe('users and roles of the v2 API', () => {
     expect(ask(c, 'DELETE', '/v2/auth/roles/r', '').body).toBe(
       `{"message":"auth: Role r doesn't exist."}`,
     );
-    expect(c.status(0).applied).toBe(before + 5); // three directories, "enabled", the deletion
+    expect(c.status(0).applied).toBe(before + 5); // Three directories, "enabled", and the delete.
     expect(ask(c, 'DELETE', '/v2/auth/users/u', '').status).toBe(404);
     expect(c.status(0).applied).toBe(before + 6);
   });
 });
 
 describe('numbers in JSON', () => {
-  it('that stand in quotes are read as they were written, escapes and all', () => {
+  it('are parsed without unescaping when quoted', () => {
     const refused = post(alone(), '/v3/lease/timetolive', String.raw`{"ID":"\u0059Q=="}`);
     expect(refused).toMatchObject({
       status: 400,
@@ -269,7 +269,7 @@ describe('numbers in JSON', () => {
     expect(post(alone(), '/v3/kv/range', '{"key":"YQ==","limit":" 5 "}').status).toBe(200);
   });
 
-  it.each(['-0', '"-0"'])('an unsigned field takes no sign, not even of a zero: %s', (zero) => {
+  it.each(['-0', '"-0"'])('cannot be signed in an unsigned field, even if zero: %s', (zero) => {
     const message = 'json: cannot unmarshal number -0 into Go value of type uint64';
     const c = alone();
     expect(post(c, '/v3/cluster/member/promote', `{"ID":${zero}}`)).toMatchObject({
@@ -282,7 +282,7 @@ describe('numbers in JSON', () => {
   });
 });
 
-it('a follower tells at once that the leader knows no member that is to be promoted', () => {
+it('a follower immediately reports that the member to promote was not found', () => {
   const c = new TestCluster({ nodes: 3, config: { profile: '3.4.23' } }).boot();
   const call = c.http((c.leader + 1) % 3, 'POST', '/v3/cluster/member/promote', '{"ID":99}');
   c.run(500 * MS);
@@ -308,7 +308,7 @@ describe('3.5.16', () => {
     return c;
   };
 
-  it('lets somebody log in whose token is of no use any more', () => {
+  it('allows authenticating with an invalid token attached', () => {
     const login = '{"name":"root","password":"pw"}';
     expect(
       post(withAuth(), '/v3/auth/authenticate', login, [['Authorization', 'no-such-token.5']])
@@ -316,7 +316,7 @@ describe('3.5.16', () => {
     ).toBe(200);
   });
 
-  it('tells the keys of a lease to those who may read them', () => {
+  it("lists a lease's keys only to users who can read them", () => {
     const c = withAuth();
     const token =
       /"token":"([^"]+)"/.exec(
@@ -330,14 +330,14 @@ describe('3.5.16', () => {
     expect(remaining(7, true, [['Authorization', 'bad.1']])).toBe(401);
   });
 
-  it('proposes no promotion of a member that is not there', () => {
+  it('does not propose promoting an unknown member', () => {
     const c = newer();
     const before = c.status(0).applied;
     expect(post(c, '/v3/cluster/member/promote', '{}')).toMatchObject({ status: 404 });
     expect(c.status(0).applied).toBe(before);
   });
 
-  it('has no type for a stream without a message', () => {
+  it('omits Content-Type from a stream with no messages', () => {
     expect(post(newer(), '/v3/lease/keepalive', '{"ID":"x"}').headers).not.toContain(
       'Content-Type',
     );
@@ -356,7 +356,7 @@ describe('3.5.16', () => {
       'syntax error (line 1:8): invalid escape code "\\\\ud800" in string',
     ],
     ['{"foo":"\\ud83d\\ude00"}', 'etcdserver: key is not provided'],
-  ])('refuses half a character: %s', (body, message) => {
+  ])('rejects unpaired surrogates: %s', (body, message) => {
     const answer = post(newer(), '/v3/kv/range', body);
     expect(answer.status).toBe(400);
     expect(JSON.parse(answer.body)).toMatchObject({
@@ -369,20 +369,20 @@ describe('3.5.16', () => {
     ['YQ==', 200],
     ['YQ', 200],
     ['YWJj\\n', 200],
-    // A line break counts in the length that says whether there is padding.
+    // Line breaks count toward the length used to detect padding.
     ['YQ\\n\\n', 400],
     ['YQ\\n==', 400],
     ['YQ==\\n', 400],
-  ])('reads %s as bytes: %i', (key, status) => {
+  ])('decodes base64 %s with status %i', (key, status) => {
     expect(post(newer(), '/v3/kv/range', `{"key":"${key}"}`).status).toBe(status);
   });
 });
 
-describe('a watch that begins in the future', () => {
+describe('a watch with a future start revision', () => {
   it.each([
     ['3.5', true],
     ['3.6', false],
-  ] as const)('has caught up in %s: %s', (profile, hasProgress) => {
+  ] as const)('counts as synced in %s: %s', (profile, hasProgress) => {
     const c = new TestCluster({ nodes: 1, config: { profile } }).boot();
     const { body } = post(
       c,

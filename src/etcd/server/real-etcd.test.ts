@@ -1,4 +1,7 @@
-/** Random requests as real etcd 3.4.23 answered them (`testdata/etcd/random`). */
+/**
+ * Compares responses with those recorded from real etcd 3.4.23 for random requests
+ * (`testdata/etcd/random`).
+ */
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
@@ -39,7 +42,7 @@ const OWN: readonly Recorded[] = [
   { path: '/v3/kv/range', req: { key: 'YQ==' }, status: 200, resp: { header: { revision: '3' } } },
 ];
 
-/** Strips what recordings leave out, and the seconds that have passed of a lease. */
+/** Strips the fields that recordings omit and masks a lease's remaining TTL. */
 function comparable(value: unknown, path: string): unknown {
   if (typeof value !== 'object' || value === null) return value;
   const copy: Record<string, unknown> = { ...value };
@@ -57,13 +60,13 @@ const responseOf = (response: unknown): object =>
   typeof response === 'object' && response !== null ? response : {};
 
 function replay(lines: readonly Recorded[]): void {
-  // The recorder asked `/health` once, which is an entry of the log there and no matter here.
+  // The recorder requested `/health` once. That added a log entry, which does not matter here.
   const c = new TestCluster({
     nodes: 1,
     config: { profile: '3.4.23', preVote: false, clientUrls: ['http://localhost:2379'] },
   }).boot();
   for (const [i, { path, req, status, resp }] of lines.entries()) {
-    if (path === '/v3/maintenance/hash') c.run(500 * MS); // a compaction must have ended
+    if (path === '/v3/maintenance/hash') c.run(500 * MS); // Let any compaction finish.
     const method = gatewayMethod(path);
     if (method === undefined) throw new Error(`no method for ${path}`);
     const request = messageFromJson(method.requestType, JSON.stringify(req));
@@ -86,11 +89,11 @@ function replay(lines: readonly Recorded[]): void {
   }
 }
 
-describe('answers of real etcd', () => {
-  it('to a few requests of our own', () => replay(OWN));
+describe('responses match real etcd', () => {
+  it('for a few sample requests', () => replay(OWN));
 
-  it.each(FILES)('to the random requests of %s', (name) => {
+  it.each(FILES)('for the random requests in %s', (name) => {
     const lines = readFileSync(resolve(FOLDER, name), 'utf8').trim().split('\n');
-    replay(lines.map((line) => JSON.parse(line) as Recorded)); // the recorder's own format
+    replay(lines.map((line) => JSON.parse(line) as Recorded)); // The recorder writes this format.
   });
 });

@@ -6,12 +6,12 @@ import { MS, TestCluster } from '#etcd/server/testing/cluster.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
 
 const FOLDER = new URL('../../../testdata/responses/', import.meta.url);
-/** Methods other than the gateway's POST are written out, with the whole path. */
+/** Recordings spell out the method and full path of anything but a gateway POST. */
 const METHODS: ReadonlySet<string> = new Set(['GET', 'HEAD', 'POST', 'PUT', 'DELETE']);
-/** The recorder waited so long for an answer, then took what had come. */
+/** How long the recorder waited before keeping a partial response. */
 const PATIENCE_MICROS = 1500 * MS;
 
-/** Plays one recorded request. `=name` keeps the token of the answer, `@name` sends it. */
+/** Replays one recorded request. `=name` saves the response's token and `@name` sends it. */
 function play(c: TestCluster, request: string, tokens: Map<string, string>): string {
   const [first = '', ...rest] = request.split(' ');
   const isPlain = METHODS.has(first);
@@ -33,7 +33,7 @@ function play(c: TestCluster, request: string, tokens: Map<string, string>): str
   return `${record.head?.status} ${shown.replace(/\n+$/, '')}`;
 }
 
-describe('one member alone answers as 3.4.23 was recorded', () => {
+describe('a single member matches responses recorded from 3.4.23', () => {
   it.each(nonEmpty(readdirSync(FOLDER), 'recordings'))('%s', (file) => {
     const c = new TestCluster({ nodes: 1, config: { profile: '3.4.23' } }).boot();
     const tokens = new Map<string, string>();

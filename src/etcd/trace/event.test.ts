@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { NO_EVENT, simTime } from '#base/brand.ts';
 import { decodeTrace, TraceWriter } from '#etcd/trace/event.ts';
 
-test('blocks that were taken stay as they are, whatever is written after them', () => {
+test('blocks returned by take() are unaffected by later writes', () => {
   const writer = new TraceWriter(1, 1);
   const reasons = Array.from({ length: 200 }, (_, i) =>
     `${i}`.padEnd(i % 50 === 7 ? 20_000 : i, 'x'),

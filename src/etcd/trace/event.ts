@@ -1,12 +1,14 @@
 /**
- * The trace: everything that happens in a run, in order, each event with the id of its cause.
+ * The trace: every event in a run, in order, each with the ID of its cause.
  *
- * An event has a fixed binary form: `varint length`, then `varint id`, `varint cause`, `varint at` (µs), `varint kind`,
- * then the fields of its kind in the order of {@link TRACE_SCHEMA}. The trace hash is SHA-256 over these bytes. Kinds
- * and fields are only ever appended, so that an old trace can be read by a newer page.
+ * An event is encoded as `varint length`, `varint id`, `varint cause`, `varint at` (µs) and `varint
+ * kind`, followed by that kind's fields in {@link TRACE_SCHEMA} order. The trace hash is the
+ * SHA-256 of these bytes. Kinds and fields are append-only so that newer versions can read old
+ * traces.
  *
- * Members write their events into a {@link TraceWriter} during a step and hand the bytes over; the world adds its own.
- * Nobody decodes on the hot path: the page decodes the part that it shows.
+ * Members write events to a {@link TraceWriter} during a step and return the bytes, and the
+ * simulator adds its own. Nothing is decoded on the hot path. The UI decodes only the part that it
+ * displays.
  */
 
 import { assertDefined } from '#base/assert.ts';
@@ -14,16 +16,17 @@ import { DecodeError, Reader, Writer } from '#base/codec.ts';
 import { eventIdFromNumber, eventId, simTime, type EventId, type SimTime } from '#base/brand.ts';
 import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 
-/** How a field is written: u = varint, id = 64-bit unsigned, t = text, b = bytes, f = flag. */
+/** Field encoding: u = varint, id = unsigned 64-bit, t = text, b = bytes, f = flag. */
 type FieldType = 'u' | 'id' | 't' | 'b' | 'f';
 
 /**
- * Kinds of events: stable number and fields. Numbers below 100 are the world's, from 100 a member's, from 200 a
- * client's. Add at the end of a group; never renumber, never reorder fields.
+ * Event kinds, with their stable numbers and fields. Numbers below 100 belong to the simulator,
+ * from 100 to members, and from 200 to clients. Append new kinds to a group. Never renumber kinds
+ * or reorder fields.
  */
 export const TRACE_SCHEMA = {
   'run-started': { kind: 1, fields: { engine: 't', seed: 'u', options: 'b' } },
-  /** A recorded world command was applied; `command` is its plain encoding. */
+  /** A recorded simulator command was applied. `command` is its plain encoding. */
   command: { kind: 2, fields: { command: 'b' } },
   'member-started': { kind: 10, fields: { member: 'u', incarnation: 'u' } },
   'member-killed': { kind: 11, fields: { member: 'u', powerLoss: 'f' } },
@@ -33,9 +36,9 @@ export const TRACE_SCHEMA = {
   /** A failed assertion or an unrecoverable disk stopped the member. */
   'member-crashed': { kind: 15, fields: { member: 'u', reason: 't' } },
   'member-woken': { kind: 16, fields: { member: 'u' } },
-  /** A member ended by itself, as it should: it was removed from the cluster. */
+  /** A member stopped normally because it was removed from the cluster. */
   'member-stopped': { kind: 17, fields: { member: 'u', reason: 't' } },
-  /** Its process will die when it next comes to a crash point; `''` takes that back. */
+  /** The process will crash when it next reaches the crash point. `''` disarms it. */
   'crash-point-armed': { kind: 18, fields: { member: 'u', point: 't', powerLoss: 'f' } },
   'crash-point-reached': { kind: 19, fields: { member: 'u', point: 't', powerLoss: 'f' } },
   'network-partitioned': { kind: 20, fields: { sides: 't' } },
@@ -48,21 +51,21 @@ export const TRACE_SCHEMA = {
   'disk-changed': { kind: 34, fields: { member: 'u', setting: 't' } },
   'clock-changed': { kind: 35, fields: { member: 'u', setting: 't' } },
   'timeout-forced': { kind: 36, fields: { member: 'u' } },
-  /** An election timer began anew, to fire after so many ticks. */
+  /** An election timer was reset to fire after `ticks`. */
   'timer-set': { kind: 37, fields: { member: 'u', ticks: 'u' } },
   'client-changed': { kind: 38, fields: { client: 'u', setting: 't' } },
-  /** A client that retries blindly sent a request again whose outcome it did not know. */
+  /** A client that retries blindly resent a request with an unknown outcome. */
   'call-retried': { kind: 42, fields: { client: 'u', call: 'u', endpoint: 't' } },
   /**
-   * A client's call, message, cancel or a member's answer crossed the network. `what`: open, message, window,
-   * half-close, cancel, reply, end.
+   * Part of a call crossed the network in either direction. `what` is open, message, window,
+   * half-close, cancel, reply or end.
    */
   'call-delivered': { kind: 40, fields: { client: 'u', member: 'u', call: 'u', what: 't' } },
   'call-failed': { kind: 41, fields: { client: 'u', endpoint: 't', call: 'u', reason: 't' } },
 
   /** One structured event of the Raft core, in the core's own encoding. */
   raft: { kind: 100, fields: { event: 'b' } },
-  /** A Raft message left the member; the message's id in all later events is this event's id. */
+  /** A member sent a Raft message. Later events refer to the message by this event's ID. */
   'message-sent': {
     kind: 101,
     fields: {
@@ -101,8 +104,8 @@ export const TRACE_SCHEMA = {
     fields: { snapshotIndex: 'u', entries: 'u', lastIndex: 'u', term: 'u', commit: 'u' },
   },
   /**
-   * A committed entry changed the state machine. `what` is a short word (put, delete, txn, conf-change, …), `key` its
-   * first key.
+   * A committed entry was applied. `what` is a short label (put, delete, txn, conf-change, etc.)
+   * and `key` is its first key.
    */
   applied: {
     kind: 120,
@@ -131,9 +134,15 @@ export const TRACE_SCHEMA = {
     fields: { client: 'u', call: 'u', watch: 'u', events: 'u', revision: 'u' },
   },
   'watch-cancelled': { kind: 142, fields: { client: 'u', call: 'u', watch: 'u', reason: 't' } },
-  /** One line of etcd's log: level 0 debug … 4 fatal; `line` is the stable id of the message, `fields` plain data. */
+  /**
+   * An etcd log line. `level` ranges from 0 (debug) to 4 (fatal), `line` is the message's stable
+   * ID, and `fields` is plain data.
+   */
   log: { kind: 150, fields: { level: 'u', logger: 't', line: 'u', message: 't', fields: 'b' } },
-  /** Anything a later layer of the member wants to say; `topic` names the schema of `data` (plain encoding). */
+  /**
+   * A generic event for the member's higher layers. `topic` names the schema of `data` (plain
+   * encoding).
+   */
   note: { kind: 160, fields: { topic: 't', data: 'b' } },
 
   'process-started': { kind: 200, fields: { process: 't', argv: 'b' } },
@@ -181,7 +190,7 @@ export type TraceEvent = {
   } & TraceFields<K>;
 }[TraceKind];
 
-/** A row of the schema. All are of one shape, which the rows as they are written are not. */
+/** A schema row normalized to a uniform object shape. */
 interface Layout {
   readonly type: string;
   readonly kind: number;
@@ -196,28 +205,32 @@ const LAYOUTS = Object.entries(TRACE_SCHEMA).map(([type, { kind, fields }]): Lay
 const LAYOUT_BY_KIND = new Map(LAYOUTS.map((layout) => [layout.kind, layout]));
 const LAYOUT_BY_TYPE = new Map(LAYOUTS.map((layout) => [layout.type, layout]));
 
-/** Blocks are parts of a buffer of about this size: most have under a hundred bytes, and a buffer for each is dear. */
+/**
+ * Blocks are slices of a shared buffer of about this size. Most are under 100 bytes, and allocating
+ * a buffer for each is expensive.
+ */
 const BUFFER_BYTES = 4096;
 const ROOM_BYTES_MIN = 512;
 
-/** Writes one actor's events and numbers them. Mutable; owned by the actor. */
+/** Writes and numbers one actor's events. Mutable and owned by the actor. */
 export class TraceWriter {
   #out = new Writer(BUFFER_BYTES);
-  /** Where in it the events begin that are not taken. */
+  /** Offset of the first event not yet taken. */
   #from = 0;
   readonly #actor: number;
   #next: number;
 
   /**
-   * @param actor the actor's number: 0 the world, 1.. members, 1000.. client processes
-   * @param next the number of its next event, from 1; continues where the actor's last incarnation stopped
+   * @param actor 0 for the simulator, from 1 for members, and from 1000 for client processes
+   * @param next the 1-based number of the next event, continuing from the actor's previous
+   * incarnation
    */
   constructor(actor: number, next: number) {
     this.#actor = actor;
     this.#next = next;
   }
 
-  /** The number that the next event will get. */
+  /** Number of the next event. */
   get next(): number {
     return this.#next;
   }
@@ -229,25 +242,26 @@ export class TraceWriter {
     const w = this.#out;
     const start = w.beginBytes();
     w.varint(id).varint(cause).varint(at).varint(layout.kind);
-    const values = fields as Readonly<Record<string, FieldValue<FieldType>>>; // the schema's own keys, read one by one
+    // Only keys from the schema are read.
+    const values = fields as Readonly<Record<string, FieldValue<FieldType>>>;
     for (const { name, fieldType } of layout.fields) {
       const value = values[name];
-      if (fieldType === 'u') w.varint(value as number); // the types of `fields` follow the schema
-      else if (fieldType === 'id') w.u64(value as bigint); // as above
-      else if (fieldType === 't') w.text(value as string); // as above
-      else if (fieldType === 'b') w.bytes(value as Bytes); // as above
-      else w.bool(value as boolean); // as above
+      if (fieldType === 'u') w.varint(value as number); // The schema determines each value's type.
+      else if (fieldType === 'id') w.u64(value as bigint); // The schema declares a string.
+      else if (fieldType === 't') w.text(value as string); // The schema declares bytes.
+      else if (fieldType === 'b') w.bytes(value as Bytes); // The schema determines the type.
+      else w.bool(value as boolean); // The schema declares a flag.
     }
     w.endBytes(start);
     return id;
   }
 
-  /** Whether there is anything to take. */
+  /** Whether any events have not been taken yet. */
   get hasEvents(): boolean {
     return this.#out.length > this.#from;
   }
 
-  /** Takes the events written since the last call. The bytes are not written again. */
+  /** Returns the events written since the last call. The returned bytes are never overwritten. */
   take(): Bytes {
     if (!this.hasEvents) return EMPTY_BYTES;
     const bytes = this.#out.view(this.#from);
@@ -257,7 +271,10 @@ export class TraceWriter {
   }
 }
 
-/** Decodes one record's payload (without its length). @throws DecodeError */
+/**
+ * Decodes one record's payload, excluding its length prefix.
+ * @throws DecodeError
+ */
 export function decodeTraceEvent(record: Bytes): TraceEvent {
   const r = new Reader(record);
   const id = eventIdFromNumber(r.varint());
@@ -279,10 +296,13 @@ export function decodeTraceEvent(record: Bytes): TraceEvent {
               ? r.bytes()
               : r.bool();
   }
-  return event as TraceEvent; // built from the schema just above
+  return event as TraceEvent; // The object was built from the schema.
 }
 
-/** Walks the records in a block of trace bytes: calls `visit` with each payload. @throws DecodeError */
+/**
+ * Calls `visit` with the payload of each record in a trace block.
+ * @throws DecodeError
+ */
 export function forEachRecord(block: Bytes, visit: (record: Bytes) => void): void {
   const r = new Reader(block);
   while (!r.done) visit(r.bytes());

@@ -1,8 +1,8 @@
-/** Errors of the v2 API (etcdserver/api/v2error): codes, texts, HTTP statuses and the JSON body. */
+/** v2 API errors (etcdserver/api/v2error): codes, messages, HTTP statuses and the JSON body. */
 
 import { goTextJson } from '#etcd/v2store/go-text.ts';
 
-/** By the names of etcd's constants (`EcodeKeyNotFound` is `KeyNotFound`). */
+/** Error codes, named after etcd's constants (`EcodeKeyNotFound` is `KeyNotFound`). */
 export const V2Code = {
   KeyNotFound: 100,
   TestFailed: 101,
@@ -54,12 +54,12 @@ const STATUSES: Readonly<Partial<Record<V2Code, number>>> = {
   300: 500,
 };
 
-/** What a request failed with; plain data. */
+/** A v2 API error, as plain data. */
 export interface V2Error {
   readonly code: V2Code;
-  /** A path with its store prefix, a comparison, a field … */
+  /** Detail such as a path with its store prefix, a comparison or a field. */
   readonly cause: string;
-  /** The store's index; 0 where the request did not reach it. */
+  /** The store's index, or 0 if the request did not reach the store. */
   readonly index: number;
 }
 
@@ -69,10 +69,10 @@ export const v2Error = (code: V2Code, cause: string, index = 0): V2Error => ({
   index,
 });
 
-/** HTTP status. */
+/** Returns the HTTP status for an error. */
 export const v2Status = (error: V2Error): number => STATUSES[error.code] ?? 400;
 
-/** The body of an error's answer, without the newline at its end. */
+/** Formats an error's JSON body, without the trailing newline. */
 export function v2ErrorJson({ code, cause, index }: V2Error): string {
   const reason = cause === '' ? '' : `,"cause":${goTextJson(cause)}`;
   return `{"errorCode":${code},"message":${goTextJson(TEXTS[code])}${reason},"index":${index}}`;

@@ -1,6 +1,6 @@
 /**
- * What a request on the v2 store did, and a node as others see it (v2store.Event, v2store.NodeExtern); plain data, and
- * its JSON.
+ * v2 store events and external node views (v2store.Event, v2store.NodeExtern), as plain data and
+ * JSON.
  */
 
 import { civilDate } from '#base/calendar.ts';
@@ -20,14 +20,14 @@ export type Action = (typeof ACTIONS)[number];
 
 /** A node at the time of an event. */
 export interface NodeView {
-  /** With the store's prefix. */
+  /** Includes the store prefix. */
   readonly key: string;
-  /** Absent for a directory and for what was removed. */
+  /** Absent for directories and deleted nodes. */
   readonly value?: string;
   readonly dir: boolean;
   /** Unix nanoseconds, 0n for none. */
   readonly expiration: bigint;
-  /** Seconds left, rounded up; 0 is not shown. */
+  /** Seconds left, rounded up. Omitted from JSON if 0. */
   readonly ttl: number;
   readonly nodes?: readonly NodeView[];
   readonly modifiedIndex: number;
@@ -38,13 +38,13 @@ export interface V2Event {
   readonly action: Action;
   readonly node: NodeView;
   readonly prevNode?: NodeView;
-  /** The store's index after it. */
+  /** The store's index after the event. */
   readonly etcdIndex: number;
-  /** A refresh is kept in the history and told to nobody. */
+  /** A refresh is recorded in the history but does not notify watchers. */
   readonly isRefresh: boolean;
 }
 
-/** A new node came to be: HTTP answers 201. */
+/** Reports whether the event created a node, which results in HTTP 201. */
 export const isCreated = ({ action, prevNode }: V2Event): boolean =>
   action === 'create' || (action === 'set' && prevNode === undefined);
 
@@ -52,8 +52,8 @@ const NANOS = 1_000_000_000n;
 const DAY_SECONDS = 86_400n;
 
 /**
- * Unix nanoseconds as RFC 3339 in UTC, with the digits of the fraction that are not zero.
- * @param nanos from 1677 to 2262, as int64 can hold
+ * Formats Unix nanoseconds as RFC 3339 in UTC, without trailing zeros in the fraction.
+ * @param nanos a time in the int64 range (years 1677 to 2262)
  */
 export function rfc3339(nanos: bigint): string {
   const fraction = ((nanos % NANOS) + NANOS) % NANOS;
@@ -82,9 +82,9 @@ function nodeJson(node: NodeView, prefix: string): string {
 }
 
 /**
- * An event as the API prints it, without the newline at its end.
- * @param prefix left out of keys, such as `/1`
- * @param isBare only the action: `noValueOnSuccess`
+ * Formats an event as API JSON, without the trailing newline.
+ * @param prefix stripped from keys, such as `/1`
+ * @param isBare output only the action (`noValueOnSuccess`)
  */
 export function eventJson(
   { action, node, prevNode }: V2Event,

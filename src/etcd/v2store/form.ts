@@ -1,15 +1,15 @@
 /**
- * Addresses and forms as Go's net/url and net/http read them, with their error texts. Text is taken byte by byte, since
- * both may hold any.
+ * Parses URLs and forms as Go's net/url and net/http do, with the same error messages. Input is
+ * processed as bytes, since it need not be valid text.
  */
 
 import { goQuoteBytes } from '#base/text/go-quote.ts';
 import { bytesOfText, textOfBytes, utf8, type Bytes } from '#base/bytes.ts';
 
-/** Go reads no longer form (maxFormSize). */
+/** Go's form size limit (maxFormSize). */
 const FORM_BYTES_MAX = 10 * 1024 * 1024;
 
-/** Values by name, in their order; those of the body come before those of the query. */
+/** Form values by name, in order. Body values precede query values. */
 export type Form = ReadonlyMap<string, readonly string[]>;
 
 export type FormResult =
@@ -28,7 +28,10 @@ function hexDigit(byte: number | undefined): number {
   return Number.isNaN(digit) ? -1 : digit;
 }
 
-/** Undoes percent-encoding. @param plusIsSpace in a query, not in a path */
+/**
+ * Decodes percent-encoding.
+ * @param plusIsSpace true for a query, false for a path
+ */
 function unescape(bytes: Bytes, plusIsSpace: boolean): Unescaped {
   const out: number[] = [];
   for (let i = 0; i < bytes.length; i++) {
@@ -48,8 +51,8 @@ function unescape(bytes: Bytes, plusIsSpace: boolean): Unescaped {
 }
 
 /**
- * The path of a request's target, without its escapes; undefined where Go answers 400.
- * @param path as it was sent, without the query
+ * Percent-decodes a request path. Returns undefined where Go would respond with 400.
+ * @param path the raw path, without the query
  */
 export function decodePath(path: string): string | undefined {
   if (!path.includes('%')) return path;
@@ -57,7 +60,7 @@ export function decodePath(path: string): string | undefined {
   return unescaped.ok ? unescaped.text : undefined;
 }
 
-/** A path as Go writes it into a Location header. */
+/** Encodes a path as Go does for a Location header. */
 export function encodePath(path: string): string {
   let out = '';
   for (const byte of bytesOfText(path)) {
@@ -83,7 +86,10 @@ const AMPERSAND = 0x26;
 const SEMICOLON = 0x3b;
 const EQUALS = 0x3d;
 
-/** Reads `a=1&b=2` into a form. @returns the error that Go reports, '' if there is none */
+/**
+ * Parses `a=1&b=2` into `form`.
+ * @returns Go's error message, or '' on success
+ */
 function readQuery(bytes: Bytes, form: Map<string, string[]>): string {
   let message = '';
   for (const part of splitAt(bytes, AMPERSAND)) {
@@ -103,13 +109,13 @@ function readQuery(bytes: Bytes, form: Map<string, string[]>): string {
 
 interface FormRequest {
   readonly method: string;
-  /** Without its `?`. */
+  /** Query string without the leading `?`. */
   readonly query: string;
   readonly contentType: string;
   readonly body: Bytes;
 }
 
-/** Reads the form of a request: the body's of POST, PUT and PATCH, then the query's. */
+/** Parses a request's form: the body for POST, PUT and PATCH, then the query. */
 export function parseForm({ method, query, contentType, body }: FormRequest): FormResult {
   const form = new Map<string, string[]>();
   let message = '';

@@ -1,18 +1,18 @@
 /**
- * Go's strings as ours: Go's hold any bytes, and keys and values of the v2 API may be no UTF-8 (`textOfBytes` in the
- * kernel).
+ * Helpers for Go strings, which can hold arbitrary bytes. v2 keys and values need not be valid
+ * UTF-8 (see `textOfBytes`).
  */
 
 import { goJsonString } from '#etcd/api/json/encode.ts';
 import { bytesOfText, compareBytes } from '#base/bytes.ts';
 
-/** A text as Go's encoding/json writes it: what is no UTF-8 as `\ufffd`. */
+/** Encodes a string as Go's encoding/json does, replacing invalid UTF-8 with `\ufffd`. */
 export const goTextJson = (text: string): string =>
   goJsonString(text).replace(
     /(?<!\\)((?:\\\\)*)\\udc[89a-f][0-9a-f]/g,
     (_, slashes: string) => `${slashes}\\ufffd`,
   );
 
-/** Order of Go's strings: by bytes. */
+/** Compares strings bytewise, as Go does. */
 export const compareText = (a: string, b: string): number =>
   compareBytes(bytesOfText(a), bytesOfText(b));

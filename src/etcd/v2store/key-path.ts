@@ -1,6 +1,8 @@
-/** Paths of the v2 store, as Go's package path treats them: rooted, without empty, `.` and `..` segments. */
+/**
+ * v2 store paths, normalized as by Go's path package: rooted, with no empty, `.` or `..` segments.
+ */
 
-/** path.Clean of a rooted path. */
+/** Cleans a rooted path like Go's path.Clean. */
 export function cleanKey(path: string): string {
   const out: string[] = [];
   for (const segment of path.split('/')) {
@@ -10,10 +12,10 @@ export function cleanKey(path: string): string {
   return `/${out.join('/')}`;
 }
 
-/** The segments of a clean path; none for `/`. */
+/** Splits a clean path into segments. `/` has none. */
 export const segmentsOf = (path: string): readonly string[] =>
   path === '/' ? [] : path.slice(1).split('/');
 
-/** A name below a path. */
+/** Appends a name to a path. */
 export const joinKey = (path: string, name: string): string =>
   path === '/' ? `/${name}` : `${path}/${name}`;

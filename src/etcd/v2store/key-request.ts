@@ -1,6 +1,6 @@
 /**
- * What a request to /v2/keys asks for (etcdserver/api/v2http/client.go, parseKeyRequest): its form checked in etcd's
- * order.
+ * Parses `/v2/keys` requests (parseKeyRequest in etcdserver/api/v2http/client.go), validating
+ * fields in the same order as etcd.
  */
 
 import { v2Error, V2Code, type V2Error } from '#etcd/v2store/error.ts';
@@ -8,19 +8,19 @@ import type { Form } from '#etcd/v2store/form.ts';
 import { cleanKey, segmentsOf } from '#etcd/v2store/key-path.ts';
 import { parseBool } from '#base/text/go-bool.ts';
 
-/** Deeper paths are refused, unlike in etcd: a listing's size grows with the square of the depth. */
+/** Unlike etcd, deeper paths are rejected, because a listing's size is quadratic in the depth. */
 const DEPTH_MAX = 1000;
 
 export interface KeyRequest {
   readonly method: string;
-  /** Clean, without a store's prefix. */
+  /** Clean path, without the store prefix. */
   readonly key: string;
   readonly value: string;
   readonly dir: boolean;
   readonly prevValue: string;
   readonly prevIndex: bigint;
   readonly prevExist: boolean | undefined;
-  /** Seconds; undefined for none. */
+  /** TTL in seconds, if any. */
   readonly ttl: bigint | undefined;
   readonly wait: boolean;
   readonly waitIndex: bigint;
@@ -38,7 +38,7 @@ export type KeyRequestResult =
 
 const UINT64_MAX = 2n ** 64n - 1n;
 
-/** As strconv.ParseUint of 64 bits; undefined for what it refuses. */
+/** Parses like Go's 64-bit strconv.ParseUint. Returns undefined for invalid input. */
 function parseUint(text: string): bigint | undefined {
   if (!/^\d+$/.test(text)) return undefined;
   const digits = text.replace(/^0+(?=\d)/, '');
@@ -49,7 +49,7 @@ function parseUint(text: string): bigint | undefined {
 
 class Fields {
   readonly #form: Form;
-  /** The first thing that is wrong. */
+  /** The first validation error. */
   error: V2Error | undefined;
 
   constructor(form: Form) {
@@ -78,7 +78,7 @@ class Fields {
     return this.optionalFlag(name, `"${name}"`) ?? false;
   }
 
-  /** @param shown the name as the error says it */
+  /** @param shown the field name as it appears in the error */
   optionalFlag(name: string, shown: string): boolean | undefined {
     if (!this.has(name)) return undefined;
     const value = parseBool(this.text(name));
@@ -87,7 +87,10 @@ class Fields {
   }
 }
 
-/** Checks a form. @param path of the request, without escapes, from after `/v2/keys` on */
+/**
+ * Validates a form and builds the request.
+ * @param path the decoded path after `/v2/keys`
+ */
 export function parseKeyRequest(method: string, path: string, form: Form): KeyRequestResult {
   const fields = new Fields(form);
   const key = cleanKey(path);

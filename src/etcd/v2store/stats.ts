@@ -1,4 +1,4 @@
-/** Counters of the v2 store (etcdserver/api/v2store/stats.go), in the order in which `/v2/stats/store` prints them. */
+/** v2 store counters (etcdserver/api/v2store/stats.go), in `/v2/stats/store` output order. */
 
 import type { Reader, Writer } from '#base/codec.ts';
 
@@ -20,14 +20,14 @@ const NAMES = [
   'expireCount',
 ] as const;
 type StatName = (typeof NAMES)[number];
-/** What is counted as success and failure. */
+/** An operation with both a success and a failure counter. */
 export type StatFamily = StatName extends infer N
   ? N extends `${infer F}Success`
     ? F
     : never
   : never;
 
-/** Mutable; owned by the store. */
+/** Mutable and owned by the store. */
 export class StoreStats {
   readonly #counts = new Map<StatName, number>();
 
@@ -39,12 +39,15 @@ export class StoreStats {
     this.#counts.set(name, this.get(name) + 1);
   }
 
-  /** As `/v2/stats/store` shows them. @param watchers that wait now */
+  /**
+   * Formats the counters for `/v2/stats/store`.
+   * @param watchers the number of active watchers
+   */
   json(watchers: number): string {
     return `{${NAMES.map((name) => `"${name}":${this.get(name)}`).join(',')},"watchers":${watchers}}`;
   }
 
-  /** @param what `replicated`: without the reads, which each member counts for itself */
+  /** @param what `replicated` omits reads, which each member counts locally */
   save(w: Writer, what: 'replicated' | 'all'): void {
     for (const name of NAMES)
       w.varint(what === 'replicated' && name.startsWith('gets') ? 0 : this.get(name));

@@ -1,6 +1,6 @@
 /**
- * The v2 store as bytes: for Raft snapshots (what all members share) and for checkpoints (the watchers and this
- * member's reads too).
+ * Serializes the v2 store. Raft snapshots contain the replicated state. Checkpoints also contain
+ * watchers and local read counters.
  */
 
 import { bytesOfText, textOfBytes } from '#base/bytes.ts';
@@ -123,7 +123,10 @@ const readWatcher = (r: Reader): Watcher => ({
   queue: Array.from({ length: r.varint() }, () => readEvent(r)),
 });
 
-/** @param what `replicated`: what all members share; `all`: watchers and counted reads too */
+/**
+ * @param what `replicated` writes the state shared by all members; `all` adds watchers and read
+ * counters
+ */
 export function writeV2Store(w: Writer, store: V2Store, what: 'replicated' | 'all'): void {
   w.varint(store.index);
   store.stats.save(w, what);
@@ -136,7 +139,10 @@ export function writeV2Store(w: Writer, store: V2Store, what: 'replicated' | 'al
   for (const watcher of watchers) writeWatcher(w, watcher);
 }
 
-/** @param namespaces as the store was made with. @throws DecodeError */
+/**
+ * @param namespaces the namespaces that the store was created with
+ * @throws DecodeError
+ */
 export function readV2Store(r: Reader, namespaces: readonly string[]): V2Store {
   const store = new V2Store(namespaces);
   store.index = r.varint();

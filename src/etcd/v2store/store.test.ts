@@ -17,7 +17,7 @@ const until = (seconds: bigint): Lifetime => ({
 });
 const all = { recursive: true, sorted: true };
 
-/** The simplest store that could be: full paths of files and directories with what each says. */
+/** Reference model that maps full paths to values. Directories map to undefined. */
 class Model {
   readonly values = new Map<string, string | undefined>([['/1', undefined]]);
 
@@ -25,7 +25,7 @@ class Model {
     return this.values.has(path) && this.values.get(path) === undefined;
   }
 
-  /** Why a path cannot be made; '' if it can. */
+  /** Returns the error for a path that cannot be created, or ''. */
   #blocked(path: string): string {
     const names = path.split('/').slice(1);
     for (let i = 1; i < names.length; i++) {
@@ -105,8 +105,8 @@ const action = fc.oneof(
   }),
 );
 
-describe('the tree', () => {
-  it('does what the simplest model does, raises its index once for each change, and is the same after an encoding', () => {
+describe('V2Store', () => {
+  it('matches the reference model, increments its index once per change and survives encoding', () => {
     fc.assert(
       fc.property(fc.array(action, { maxLength: 60 }), (actions) => {
         let real = store();
@@ -148,14 +148,14 @@ describe('the tree', () => {
     );
   });
 
-  it('cannot be changed at its roots', () => {
+  it('rejects changes to root directories', () => {
     const s = store();
     expect(text(s.set('/1', file('x'), NOW))).toBe('107 /');
     expect(text(s.delete('/1', { dir: true, recursive: true }, NOW))).toBe('107 /');
     expect(text(s.update('/', 'x', FOREVER, NOW))).toBe('107 /');
   });
 
-  it('hides names with an underscore from listings, not from who asks for them', () => {
+  it('hides underscore names from listings but not from direct reads', () => {
     const s = store();
     s.set('/1/_h/x', file('1'), NOW);
     s.set('/1/d/_h', file('2'), NOW);
@@ -165,7 +165,7 @@ describe('the tree', () => {
     expect(text(s.get('/1/_h', all, NOW))).toContain('"/_h/x"');
   });
 
-  it('names in-order keys by the index that they get', () => {
+  it('names in-order keys after their index', () => {
     const s = store();
     s.set('/1/a', file('x'), NOW);
     expect(text(s.create('/1/q', true, file('job'), NOW))).toContain(
@@ -185,8 +185,8 @@ function copyOf(s: V2Store, what: 'replicated' | 'all'): V2Store {
   return copy;
 }
 
-describe('what expires', () => {
-  it('goes at the first look after its time, earliest first, a directory with all in it', () => {
+describe('expiration', () => {
+  it("removes expired nodes earliest first, including a directory's contents", () => {
     const s = store();
     s.set('/1/late', file('x', until(9n)), NOW);
     s.set('/1/d', { dir: true, value: '', lifetime: until(2n) }, NOW);
@@ -203,7 +203,7 @@ describe('what expires', () => {
     expect(s.stats.get('expireCount')).toBe(2);
   });
 
-  it('stays with a time before 2000, and for good after an update without one', () => {
+  it('ignores times before 2000 and is cleared by an update without a TTL', () => {
     const s = store();
     s.set('/1/a', file('x', { expiration: 5n, refresh: false }), NOW);
     s.set('/1/b', file('x', until(5n)), NOW);
@@ -211,7 +211,7 @@ describe('what expires', () => {
     expect(s.expiring.size).toBe(0);
   });
 
-  it('shows seconds rounded up, and a refresh tells nobody', () => {
+  it('rounds the TTL up and does not notify watchers of a refresh', () => {
     const s = store();
     s.set('/1/a', file('x', until(5n)), NOW);
     expect(text(s.get('/1/a', all, NOW + 1n))).toContain('"ttl":5');
@@ -238,7 +238,7 @@ describe('watchers', () => {
   };
   const one = { recursive: false, stream: false };
 
-  it('hear the first event of the past that concerns them, and with a stream nothing more', () => {
+  it('receive only the first matching past event, even when streaming', () => {
     const s = store();
     for (const v of ['1', '2']) s.set('/1/a', file(v), NOW);
     const w = watcher(s, '/1/a', { recursive: false, stream: true }, 1n);
@@ -247,7 +247,7 @@ describe('watchers', () => {
     expect(s.hub.count).toBe(0);
   });
 
-  it('are refused what is older than the last thousand events', () => {
+  it('reject an index older than the last 1000 events', () => {
     const s = store();
     for (let i = 1; i <= 1100; i++) s.set('/1/x', file(`${i}`), NOW);
     const refused = s.watch('/1/a', one, 100n);
@@ -259,7 +259,7 @@ describe('watchers', () => {
     expect(watcher(s, '/1/x', one, 101n).queue[0]?.node.value).toBe('101');
   });
 
-  it('of a child hear that its directory went; hidden names are not told above', () => {
+  it('are notified when a parent is deleted, but not of hidden children', () => {
     const s = store();
     s.set('/1/d/x/y', file('1'), NOW);
     const child = watcher(s, '/1/d/x/y', one);
@@ -268,18 +268,18 @@ describe('watchers', () => {
     expect(above.queue).toEqual([]);
     s.delete('/1/d', { dir: true, recursive: true }, NOW);
     expect(child.queue.map((e) => e.node.key)).toEqual(['/1/d']);
-    // Once as the removed path, once as the changed one: so does etcd.
+    // As in etcd, it is notified once for the removed path and once for the changed path.
     expect(above.queue.map((e) => e.action)).toEqual(['delete', 'delete']);
   });
 
-  it('that fall a hundred events behind are closed', () => {
+  it('are closed when they fall 100 events behind', () => {
     const s = store();
     const w = watcher(s, '/1', { recursive: true, stream: true });
     for (let i = 0; i < 101; i++) s.set('/1/x', file(`${i}`), NOW);
     expect([w.queue.length, w.isClosed, w.isWaiting]).toEqual([100, true, false]);
   });
 
-  it('go on after an encoding, and only a checkpoint has them', () => {
+  it('survive a checkpoint but are omitted from snapshots', () => {
     const s = store();
     const { id } = watcher(s, '/1/a', one);
     const copy = copyOf(s, 'all');
@@ -289,7 +289,7 @@ describe('watchers', () => {
   });
 });
 
-it('writes times as Go does: digits of the fraction only where there are some', () => {
+it('rfc3339 omits trailing fractional zeros, as Go does', () => {
   expect([0n, -1n, 1_704_067_200_120_000_000n, -6_641_290_148_000_000_000n].map(rfc3339)).toEqual([
     '1970-01-01T00:00:00Z',
     '1969-12-31T23:59:59.999999999Z',

@@ -1,7 +1,7 @@
 /**
- * The store of the v2 API (etcdserver/api/v2store/store.go): a tree of keys with one index that each change raises by
- * one. Members keep the cluster's membership in it too, under `/0`; users' keys are under `/1`. Changed only by applied
- * entries; times come from the caller, as Unix nanoseconds.
+ * The v2 store (etcdserver/api/v2store/store.go): a key tree with a single index that increments on
+ * every change. Cluster membership is stored under `/0` and user keys under `/1`. Only applied
+ * entries change it. Callers pass times as Unix nanoseconds.
  */
 
 import { v2Error, V2Code, type V2Error } from '#etcd/v2store/error.ts';
@@ -28,46 +28,46 @@ type Found =
   | { readonly ok: true; readonly node: TreeNode }
   | { readonly ok: false; readonly code: V2Code; readonly cause: string };
 
-/** When a key goes, and whether that is all that changes. */
+/** A key's expiration, and whether the request only refreshes it. */
 export interface Lifetime {
   /** Unix nanoseconds, 0n for never. */
   readonly expiration: bigint;
-  /** The value stays and nobody is told. */
+  /** Keeps the value and does not notify watchers. */
   readonly refresh: boolean;
 }
 export const FOREVER: Lifetime = { expiration: 0n, refresh: false };
 
-/** What a compare-and-something asks for; '' and 0n ask for nothing. */
+/** Conditions of a compare-and-swap or compare-and-delete. '' and 0n match anything. */
 export interface Comparison {
   readonly prevValue: string;
   readonly prevIndex: bigint;
 }
 
-/** A key that is made. */
+/** Parameters for creating a node. */
 export interface Creation {
   readonly dir: boolean;
   readonly value: string;
   readonly lifetime: Lifetime;
 }
 
-/** 2000-01-01T00:00:00Z: a key made to expire before that stays (etcd takes such a time for none). */
+/** 2000-01-01T00:00:00Z. etcd treats an earlier expiration on a new key as no expiration. */
 const EXPIRATION_MIN = 946_684_800_000_000_000n;
 const UNIQUE_DIGITS = 20;
 
 const found = (node: TreeNode): Found => ({ ok: true, node });
 const missed = (code: V2Code, cause: string): Found => ({ ok: false, code, cause });
 
-/** Mutable; owned by the state machine. */
+/** Mutable and owned by the state machine. */
 export class V2Store {
   root: TreeNode = newDirectory({ name: '', parent: undefined, index: 0, expiration: 0n });
   index = 0;
   stats = new StoreStats();
   hub = new WatcherHub();
-  /** Nodes that expire. */
+  /** Nodes that have a TTL. */
   readonly expiring = new Set<TreeNode>();
   readonly #readOnly: ReadonlySet<string>;
 
-  /** @param namespaces directories that are always there and cannot be changed themselves, such as `/0` */
+  /** @param namespaces permanent read-only directories, such as `/0` */
   constructor(namespaces: readonly string[]) {
     this.#readOnly = new Set(['/', ...namespaces]);
     for (const path of namespaces) {
@@ -92,14 +92,14 @@ export class V2Store {
     });
   }
 
-  /** A node and all below it, for a drawing: no counter of reads moves. */
+  /** Reads a subtree for display without incrementing the read counters. */
   peek(key: string, now: bigint): NodeView | undefined {
     const path = cleanKey(key);
     const at = this.#find(path);
     return at.ok ? listingOf(at.node, path, { recursive: true, sorted: true }, now) : undefined;
   }
 
-  /** Makes a key, or a file in the place of another. */
+  /** Creates a key or replaces an existing file. */
   set(key: string, creation: Creation, now: bigint): V2Result {
     const { lifetime } = creation;
     const path = cleanKey(key);
@@ -110,18 +110,21 @@ export class V2Store {
     if (refusal !== undefined) return this.#refuse('sets', refusal.code, refusal.cause);
     const value = lifetime.refresh && before.ok ? before.node.value : creation.value;
     const prevNode = before.ok ? viewOf(before.node, path, now) : undefined;
-    if (before.ok) this.expiring.delete(before.node); // its place is taken
+    if (before.ok) this.expiring.delete(before.node); // The old node is being replaced.
     const event = this.#make('set', path, { ...creation, value }, now);
     return this.#tell('sets', prevNode === undefined ? event : { ...event, prevNode }, lifetime);
   }
 
-  /** Makes a key that must not be there. @param unique below `key`, by a name that follows all those before */
+  /**
+   * Creates a key that must not already exist.
+   * @param unique create an in-order key under `key`
+   */
   create(key: string, unique: boolean, creation: Creation, now: bigint): V2Result {
     const path = cleanKey(
       unique ? `${key}/${`${this.index + 1}`.padStart(UNIQUE_DIGITS, '0')}` : key,
     );
     const before = this.#find(path);
-    // A file on the way counts twice, as in etcd.
+    // As in etcd, a file in the parent path counts as two failures.
     if (!before.ok && before.code === V2Code.NotDir) this.stats.inc('setsFail');
     const refusal = this.#refuseToMake(path, before, false);
     if (refusal !== undefined) return this.#refuse('create', refusal.code, refusal.cause);
@@ -129,9 +132,9 @@ export class V2Store {
   }
 
   /**
-   * Changes value and lifetime of a key that is there. A directory's own index stays where it was, though the answer
-   * tells the new one.
-   * @param takesDirectories false: it fails with them, as 3.5 does
+   * Updates an existing key's value and expiration. A directory keeps its modified index, although
+   * the response reports the new one.
+   * @param takesDirectories false to fail on directories, as 3.5 does
    */
   update(
     key: string,
@@ -165,7 +168,7 @@ export class V2Store {
     );
   }
 
-  /** Changes a file if it is as expected. */
+  /** Updates a file if it matches the comparison. */
   compareAndSwap(
     key: string,
     expected: Comparison,
@@ -194,7 +197,7 @@ export class V2Store {
     return this.#tell('compareAndSwap', event, lifetime);
   }
 
-  /** Removes a file, an empty directory (`dir`), or a directory with all that is in it (`recursive`). */
+  /** Deletes a file, an empty directory (`dir`) or a whole subtree (`recursive`). */
   delete(
     key: string,
     { dir, recursive }: { readonly dir: boolean; readonly recursive: boolean },
@@ -212,7 +215,7 @@ export class V2Store {
     return this.#done('delete', this.#remove('delete', at.node, path, now));
   }
 
-  /** Removes a file if it is as expected. */
+  /** Deletes a file if it matches the comparison. */
   compareAndDelete(key: string, expected: Comparison, now: bigint): V2Result {
     const path = cleanKey(key);
     const at = this.#find(path);
@@ -225,7 +228,7 @@ export class V2Store {
     return this.#done('compareAndDelete', this.#remove('compareAndDelete', at.node, path, now));
   }
 
-  /** Removes what expires until `cutoff`, earliest first. */
+  /** Deletes the nodes that expire by `cutoff`, earliest first. */
   deleteExpired(cutoff: bigint, now: bigint): void {
     const due = [...this.expiring]
       .filter(({ expiration }) => expiration <= cutoff)
@@ -236,13 +239,16 @@ export class V2Store {
           Number(a.node.expiration < b.node.expiration) || compareText(a.path, b.path),
     );
     for (const { node, path } of due) {
-      if (!this.expiring.has(node)) continue; // it went with its directory
+      if (!this.expiring.has(node)) continue; // Already removed with its parent directory.
       this.#remove('expire', node, path, now);
       this.stats.inc('expireCount');
     }
   }
 
-  /** A watcher comes. @param since first index that is wanted, 0n for the next one */
+  /**
+   * Adds a watcher.
+   * @param since the first index to deliver, or 0n for the next one
+   */
   watch(key: string, options: WatchOptions, since: bigint): WatchResult {
     return this.hub.watch(
       cleanKey(key),
@@ -252,7 +258,7 @@ export class V2Store {
     );
   }
 
-  /** As `/v2/stats/store` shows them. */
+  /** Formats the counters for `/v2/stats/store`. */
   statsJson(): string {
     return this.stats.json(this.hub.count);
   }
@@ -262,7 +268,7 @@ export class V2Store {
     return { ok: true, event };
   }
 
-  /** Ends a change: the watchers hear of it, but for a refresh, which is only remembered. */
+  /** Completes a change by notifying watchers. A refresh is only added to the history. */
   #tell(family: StatFamily, event: V2Event, { refresh }: Lifetime): V2Result {
     if (refresh) this.hub.remember({ ...event, isRefresh: true });
     else this.hub.notify(event);
@@ -274,7 +280,10 @@ export class V2Store {
     return { ok: false, error: v2Error(code, cause, this.index) };
   }
 
-  /** A refusal that etcd counts as a success: its counter looks at a variable that these do not set. */
+  /**
+   * Returns an error that etcd counts as a success, because these paths do not set the variable
+   * that its counter checks.
+   */
   #refuseUncounted(family: StatFamily, code: V2Code, cause: string): V2Result {
     this.stats.inc(`${family}Success`);
     return { ok: false, error: v2Error(code, cause, this.index) };
@@ -297,7 +306,7 @@ export class V2Store {
     return found(node);
   }
 
-  /** Why a key cannot be made. */
+  /** Returns the error that prevents creating a key, if any. */
   #refuseToMake(
     path: string,
     before: Found,
@@ -309,7 +318,7 @@ export class V2Store {
     return isDirectory(before.node) ? { code: V2Code.NotFile, cause: path } : undefined;
   }
 
-  /** Makes a node where there is none, and the directories above it. */
+  /** Creates a node and any missing parent directories. */
   #make(action: Action, path: string, { dir, value, lifetime }: Creation, now: bigint): V2Event {
     const index = ++this.index;
     const names = segmentsOf(path);
@@ -340,12 +349,12 @@ export class V2Store {
     else this.expiring.add(node);
   }
 
-  /** What an event says of a node that it has changed. */
+  /** Returns the event view of a modified node. */
   #changed(node: TreeNode, path: string, now: bigint): NodeView {
     return { ...viewOf(node, path, now), modifiedIndex: this.index };
   }
 
-  /** Removes a node with all below it; everybody who watches one of them hears of it. */
+  /** Removes a subtree and notifies the watchers of every node in it. */
   #remove(action: Action, node: TreeNode, path: string, now: bigint): V2Event {
     this.index++;
     const { key, dir, createdIndex } = viewOf(node, path, now);
@@ -375,7 +384,7 @@ export class V2Store {
   }
 }
 
-/** Why a file is not as expected, in etcd's form; '' if it is. */
+/** Describes a failed comparison in etcd's format, or returns '' if it matches. */
 function differenceOf(node: TreeNode, { prevValue, prevIndex }: Comparison): string {
   const value =
     prevValue === '' || prevValue === node.value ? '' : `[${prevValue} != ${node.value}]`;

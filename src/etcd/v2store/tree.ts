@@ -1,20 +1,19 @@
 /**
- * The tree of the v2 store (v2store/node.go): directories with named children and files with a value, each with the
- * index that made it, the one that changed it last, and perhaps a time at which it goes. Children keep the order in
- * which they came.
+ * The v2 store's tree of directories and files (v2store/node.go). Each node has created and
+ * modified indexes and an optional expiration. Children keep their insertion order.
  */
 
 import type { NodeView } from '#etcd/v2store/event.ts';
 import { compareText } from '#etcd/v2store/go-text.ts';
 import { joinKey } from '#etcd/v2store/key-path.ts';
 
-/** Mutable; owned by the store. */
+/** Mutable and owned by the store. */
 export interface TreeNode {
   readonly name: string;
   readonly parent: TreeNode | undefined;
   readonly createdIndex: number;
   modifiedIndex: number;
-  /** Unix nanoseconds, 0n for one that stays. */
+  /** Unix nanoseconds, or 0n if it never expires. */
   expiration: bigint;
   /** Empty for a directory. */
   value: string;
@@ -47,7 +46,7 @@ export const newFile = (fields: NewNode, value: string): TreeNode => ({
 
 export const isDirectory = (node: TreeNode): boolean => node.children !== undefined;
 
-/** Its full path. */
+/** Returns a node's full path. */
 export function pathOf(node: TreeNode): string {
   const names: string[] = [];
   for (let at: TreeNode | undefined = node; at?.parent !== undefined; at = at.parent)
@@ -55,19 +54,22 @@ export function pathOf(node: TreeNode): string {
   return `/${names.reverse().join('/')}`;
 }
 
-/** Names with an underscore do not appear in listings. */
+/** Names that start with an underscore are hidden from listings. */
 const isHidden = ({ name }: TreeNode): boolean => name.startsWith('_');
 
 const NANOS = 1_000_000_000n;
 
-/** Seconds until a time, rounded up, as etcd shows them: less than a second ago is 0. */
+/**
+ * Returns the seconds until expiration, rounded up as in etcd. A time less than a second ago gives
+ * 0.
+ */
 export function secondsLeft(expiration: bigint, now: bigint): number {
   if (expiration === 0n) return 0;
   const left = expiration - now;
   return Number(left / NANOS + (left % NANOS > 0n ? 1n : 0n));
 }
 
-/** What a node shows of itself in an event: without its children. */
+/** Returns a node's view without its children. */
 export const viewOf = (node: TreeNode, path: string, now: bigint): NodeView => ({
   key: path,
   ...(node.children === undefined ? { value: node.value } : {}),
@@ -83,7 +85,10 @@ export interface Listing {
   readonly sorted: boolean;
 }
 
-/** A node with its children, and with `recursive` theirs. Depth is bounded by the paths that requests may name. */
+/**
+ * Returns a node with its children, or its whole subtree with `recursive`. The request path limit
+ * bounds the depth.
+ */
 export function listingOf(node: TreeNode, path: string, listing: Listing, now: bigint): NodeView {
   const view = viewOf(node, path, now);
   if (node.children === undefined) return view;

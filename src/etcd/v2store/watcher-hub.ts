@@ -1,33 +1,33 @@
 /**
- * Who waits for changes of the v2 store, and the last thousand of them (v2store/watcher_hub.go, event_history.go). A
- * watcher that asks for an index of the past gets the first event from there on that concerns it, at once; with
- * `stream` nothing follows then, as in etcd.
+ * v2 watchers and the last 1000 events (v2store/watcher_hub.go, event_history.go). A watcher with a
+ * past index immediately gets the first matching event since that index. As in etcd, no further
+ * events follow, even with `stream`.
  */
 
 import type { V2Event } from '#etcd/v2store/event.ts';
 import { v2Error, V2Code, type V2Error } from '#etcd/v2store/error.ts';
 import { cleanKey, joinKey, segmentsOf } from '#etcd/v2store/key-path.ts';
 
-/** Events kept for watchers that come late. */
+/** Number of events retained for watchers that start in the past. */
 export const HISTORY_MAX = 1000;
-/** Events that a watcher may be behind; then it is closed (etcd's channel of that size). */
+/** Number of undelivered events after which a watcher is closed (the size of etcd's channel). */
 export const QUEUE_MAX = 100;
 
 export interface Watcher {
   readonly id: number;
-  /** Clean, with the store's prefix. */
+  /** Clean path, including the store prefix. */
   readonly path: string;
   readonly recursive: boolean;
   readonly stream: boolean;
-  /** Earlier events are not told. */
+  /** Events before this index are not delivered. */
   readonly sinceIndex: bigint;
-  /** The store's index when it came. */
+  /** The store's index when the watcher was created. */
   readonly startIndex: number;
-  /** Told and not yet taken. */
+  /** Events not yet delivered. */
   queue: V2Event[];
-  /** It hears of new events. */
+  /** Whether it still receives new events. */
   isWaiting: boolean;
-  /** It fell behind: what is in the queue is the last. */
+  /** Whether it fell behind. No events follow those in the queue. */
   isClosed: boolean;
 }
 
@@ -40,35 +40,35 @@ export type WatchResult =
   | { readonly ok: true; readonly watcher: Watcher }
   | { readonly ok: false; readonly error: V2Error };
 
-/** Whether a path below a watched one passes a hidden name. */
+/** Reports whether a key has a hidden segment below the watched path. */
 function isHiddenBelow(watchPath: string, keyPath: string): boolean {
-  // When a directory goes, the watched path may be deeper than the event's.
+  // When a directory is deleted, the watched path can be deeper than the event's.
   return (
     watchPath.length <= keyPath.length &&
     cleanKey(`/${keyPath.slice(watchPath.length)}`).includes('/_')
   );
 }
 
-/** Mutable; owned by the store. Watchers are bounded by the clients' open calls. */
+/** Mutable and owned by the store. The number of watchers is bounded by the open client calls. */
 export class WatcherHub {
-  /** By id, in the order of their coming. */
+  /** Keyed by ID, in creation order. */
   readonly watchers = new Map<number, Watcher>();
   readonly #byPath = new Map<string, Set<Watcher>>();
-  /** The event of index i at i modulo the size: events follow each other without a gap. */
+  /** Ring buffer indexed by event index modulo its size. Event indexes are contiguous. */
   readonly #history: V2Event[] = [];
-  /** Indexes of the oldest and the newest event; 0 before the first. */
+  /** Indexes of the oldest and newest event, or 0 if there are none. */
   #firstIndex = 0;
   #lastIndex = 0;
   nextId = 1;
 
-  /** How many wait for an event. */
+  /** Number of watchers waiting for events. */
   get count(): number {
     let count = 0;
     for (const { isWaiting } of this.watchers.values()) if (isWaiting) count++;
     return count;
   }
 
-  /** The history, oldest first. */
+  /** Returns the history, oldest first. */
   history(): readonly V2Event[] {
     const events: V2Event[] = [];
     for (let index = this.#firstIndex; index > 0 && index <= this.#lastIndex; index++) {
@@ -78,14 +78,17 @@ export class WatcherHub {
     return events;
   }
 
-  /** Replaces the history. @param events oldest first, of indexes without a gap */
+  /**
+   * Replaces the history.
+   * @param events contiguous events, oldest first
+   */
   replaceHistory(events: readonly V2Event[]): void {
     this.#history.length = 0;
     this.#lastIndex = 0;
     for (const event of events) this.remember(event);
   }
 
-  /** Keeps an event without telling anybody. */
+  /** Adds an event to the history without notifying watchers. */
   remember(event: V2Event): void {
     const index = event.node.modifiedIndex;
     this.#history[index % HISTORY_MAX] = event;
@@ -94,7 +97,7 @@ export class WatcherHub {
     this.#lastIndex = index;
   }
 
-  /** Keeps an event and tells the watchers of its path and of the paths above it. */
+  /** Records an event and notifies the watchers of its path and all parent paths. */
   notify(event: V2Event): void {
     this.remember(event);
     let path = '/';
@@ -106,8 +109,9 @@ export class WatcherHub {
   }
 
   /**
-   * Tells the watchers of one path.
-   * @param isRemoved the path went with its directory: they hear of it, recursive or not
+   * Notifies the watchers of one path.
+   * @param isRemoved whether the path was deleted with a parent directory, which also notifies
+   * non-recursive watchers
    */
   notifyAt(event: V2Event, path: string, isRemoved: boolean): void {
     const isOwn = event.node.key === path;
@@ -125,9 +129,9 @@ export class WatcherHub {
   }
 
   /**
-   * A watcher comes.
-   * @param since first index that it wants; a future one is waited for
-   * @param index the store's present one
+   * Creates a watcher.
+   * @param since the first index to deliver, which may be in the future
+   * @param index the store's current index
    */
   watch(
     path: string,
@@ -155,7 +159,7 @@ export class WatcherHub {
     return { ok: true, watcher };
   }
 
-  /** Takes up a watcher as it is. */
+  /** Registers an existing watcher. */
   add(watcher: Watcher): void {
     this.watchers.set(watcher.id, watcher);
     if (!watcher.isWaiting) return;
@@ -164,13 +168,12 @@ export class WatcherHub {
     else there.add(watcher);
   }
 
-  /** Takes up the watchers of a store that this one replaces. */
+  /** Adopts the watchers of the store being replaced. */
   takeWatchers(from: WatcherHub): void {
     this.nextId = from.nextId;
     for (const watcher of from.watchers.values()) this.add(watcher);
   }
 
-  /** A watcher goes. */
   remove(id: number): void {
     const watcher = this.watchers.get(id);
     if (watcher === undefined) return;
@@ -184,7 +187,7 @@ export class WatcherHub {
     if (there?.delete(watcher) === true && there.size === 0) this.#byPath.delete(watcher.path);
   }
 
-  /** The first event from an index on that concerns a path. */
+  /** Returns the first event at or after `since` that matches a path. */
   #scan(path: string, recursive: boolean, since: bigint): V2Event | undefined {
     const below = path === '/' ? '/' : `${path}/`;
     if (since > this.#lastIndex) return undefined;
@@ -193,8 +196,8 @@ export class WatcherHub {
       if (event === undefined || event.isRefresh) continue;
       const { action, node, prevNode } = event;
       if (node.key === path || (recursive && node.key.startsWith(below))) return event;
-      // A directory that went took what was below it along. etcd compares the names' beginnings, so /foobar went with
-      // /foo too.
+      // Deleting a directory also deletes its children. etcd compares string prefixes, so deleting
+      // /foo also matches /foobar.
       if (
         (action === 'delete' || action === 'expire') &&
         prevNode?.dir === true &&

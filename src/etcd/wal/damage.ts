@@ -1,4 +1,4 @@
-/** Doing {@link DiskDamage} to a disk. */
+/** Applies {@link DiskDamage} to a disk. */
 
 import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import type { Disk } from '#etcd/wal/disk.ts';
@@ -8,7 +8,6 @@ import { forEachPayload } from '#etcd/wal/open-wal.ts';
 import { parseSnapshotName } from '#etcd/wal/segment-name.ts';
 import { listSegments } from '#etcd/wal/wal.ts';
 
-/** A disk that can be damaged. */
 export interface DamageableDisk extends Disk {
   faults: DiskFaults;
   corrupt(name: string, offset: number, bit: number): boolean;
@@ -29,7 +28,7 @@ function flipBit(disk: DamageableDisk, folder: string, file: string, place: Flip
   else disk.corrupt(name, Math.floor(place.draw / 8) % size, place.draw % 8);
 }
 
-/** Undefined for a file's own name. */
+/** Resolves `wal` or `snap` to the newest such file. Returns undefined for any other name. */
 function newestOf(disk: Disk, file: string): string | undefined {
   if (file === 'wal') return listSegments(disk).at(-1)?.name;
   return file === 'snap'
@@ -38,8 +37,8 @@ function newestOf(disk: Disk, file: string): string | undefined {
 }
 
 /**
- * A byte of the content of some record that is not the last: there the checksum tells, while a broken length could pass
- * for a torn end.
+ * Picks a payload byte in any record but the last. The checksum detects corruption there, whereas a
+ * corrupted length could be mistaken for a torn write.
  */
 function drawnOffset(segment: Bytes, draw: number): number {
   const ranges: { readonly from: number; readonly length: number }[] = [];

@@ -1,24 +1,26 @@
-/** What can be wrong with a disk until it is mended, and what can be done to what lies on it. Plain data. */
+/** Persistent disk faults and one-time corruption of disk contents, as plain data. */
 
 export interface DiskFaults {
-  /** No write finds space (ENOSPC). Deleting and cutting files still works. */
+  /** Writes fail with ENOSPC. Deleting and truncating files still works. */
   readonly full: boolean;
-  /** A flush fails when there is something to flush (EIO). */
+  /** Flushing pending data fails with EIO. */
   readonly failFsync: boolean;
 }
 
 export const NO_DISK_FAULTS: DiskFaults = { full: false, failFsync: false };
 
 /**
- * Where a bit of a file is flipped: at a byte of the file (its last one, if it is shorter), or in what a number draws.
+ * Where to flip a bit: at a byte offset (clamped to the last byte), or at a position derived from a
+ * random number.
  */
 export type FlipPlace =
   | { readonly type: 'offset'; readonly offset: number }
   | { readonly type: 'drawn'; readonly draw: number };
 
 /**
- * Something done to a disk. `folder`: of the data directory, as in a member's configuration. `file`: one in it, or
- * `wal` or `snap` for the newest segment or snapshot; where there is none of that name, nothing happens.
+ * A fault to apply to a disk. `folder` is the data directory, as in the member's configuration.
+ * `file` is a file in it, or `wal` or `snap` for the newest segment or snapshot. A missing file is
+ * ignored.
  */
 export type DiskDamage =
   | { readonly type: 'faults'; readonly faults: DiskFaults }

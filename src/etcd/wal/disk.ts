@@ -1,24 +1,24 @@
 /**
- * The disk as a member sees it: flat named files, synchronous. A write is in the operating system's hands when the call
- * returns (the process may die, the bytes stay); it survives a loss of power only after `flush`. The memory disk holds
- * it.
+ * A member's synchronous disk interface, with a flat file namespace. A write reaches the operating
+ * system when the call returns, so it survives a process crash. It survives power loss only after
+ * `flush`. Implemented by `MemoryDisk`.
  */
 
 import type { Bytes } from '#base/bytes.ts';
 
 /**
- * What a disk refuses. `full`: ENOSPC; `fsync`: a flush failed, after which nothing may be trusted to be durable; `io`:
- * anything else.
+ * Kind of disk failure. `full` is ENOSPC. `fsync` is a failed flush, after which nothing can be
+ * assumed durable. `io` is anything else.
  */
 export type DiskFault = 'full' | 'fsync' | 'io';
 
-/** A disk operation failed. A member that meets one stops, as etcd does. */
+/** A failed disk operation. Like etcd, a member halts when it encounters one. */
 export class DiskError extends Error {
   override readonly name = 'DiskError';
   readonly fault: DiskFault;
   /**
-   * The file that could not be written, `''` if it is none of the disk's (the backend's, which is modelled in time
-   * only).
+   * The file that could not be written, or `''` for the backend file, of which only the timing is
+   * modeled.
    */
   readonly file: string;
 
@@ -30,29 +30,32 @@ export class DiskError extends Error {
 }
 
 /**
- * Names are relative paths such as `wal/0000000000000000-0000000000000000.wal`. All methods throw {@link DiskError} on
- * failure.
+ * Names are relative paths such as `wal/0000000000000000-0000000000000000.wal`. All methods throw
+ * {@link DiskError} on failure.
  */
 export interface Disk {
-  /** Names of all files, in byte order. */
+  /** Returns all file names in byte order. */
   list(): readonly string[];
-  /** Bytes of a file, undefined if there is none. */
+  /** Returns a file's size, or undefined if it does not exist. */
   size(name: string): number | undefined;
   /**
-   * `length` bytes from offset `from` (fewer at the end of the file); by default the whole file. Undefined if there is
-   * none.
+   * Reads up to `length` bytes at offset `from`, or the whole file by default. Returns undefined if
+   * the file does not exist.
    */
   read(name: string, from?: number, length?: number): Bytes | undefined;
-  /** Adds to the end of a file, making it if needed. */
+  /** Appends to a file, creating it if needed. */
   append(name: string, bytes: Bytes): void;
-  /** Writes a whole file so that after a crash either the old or the new content is there, never a mixture. */
+  /** Replaces a file atomically. After a crash it has either the old or the new content. */
   replace(name: string, bytes: Bytes): void;
-  /** Cuts a file to `size` bytes. Nothing happens to a shorter or missing one. */
+  /** Truncates a file to `size` bytes. Does nothing if it is shorter or missing. */
   truncate(name: string, size: number): void;
-  /** Deletes a file; nothing happens if there is none. */
+  /** Deletes a file if it exists. */
   remove(name: string): void;
   /** Makes everything written so far durable. */
   flush(): void;
-  /** Fails as a write would, and writes nothing: for the backend, whose file is modelled in time only. */
+  /**
+   * Fails as a write would, without writing anything. Used for the backend file, of which only the
+   * timing is modeled.
+   */
   reserve(): void;
 }

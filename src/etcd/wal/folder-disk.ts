@@ -1,5 +1,6 @@
 /**
- * A folder of a disk as a disk of its own: a machine may hold several data directories, and a member sees only its own.
+ * Exposes a folder as a separate disk. A machine can have several data directories, and a member
+ * sees only its own.
  */
 
 import type { Bytes } from '#base/bytes.ts';
@@ -7,8 +8,8 @@ import type { Disk } from '#etcd/wal/disk.ts';
 import { NO_DISK_FAULTS, type DiskFaults } from '#etcd/wal/disk-faults.ts';
 
 /**
- * @param folder stands in front of the names of all files in it, such as `dir-2/`; '' is the disk itself (whose other
- * folders hold no file that a member takes for its own)
+ * @param folder the file name prefix, such as `dir-2/`; '' is the disk itself, where a member
+ * ignores the files of other folders
  */
 export function folderDisk(disk: Disk, folder: string): Disk {
   if (folder === '') return disk;
@@ -27,16 +28,16 @@ export function folderDisk(disk: Disk, folder: string): Disk {
   };
 }
 
-/** Makes a folder of a disk hold just these files, durably. */
+/** Durably replaces a folder's contents with the given files. */
 export function replaceFolder(
   disk: Disk & { faults: DiskFaults },
   folder: string,
   files: readonly { readonly name: string; readonly bytes: Bytes }[],
 ): void {
   const { faults } = disk;
-  disk.faults = NO_DISK_FAULTS; // who puts files there sees to it that they come there
+  disk.faults = NO_DISK_FAULTS; // Suspend faults so that the files are always written.
   const target = folderDisk(disk, folder);
-  // The first folder's files have no common beginning: what lies in the others stays.
+  // The first folder has no prefix, so filter by name to leave the other folders intact.
   const own = target.list().filter((name) => /^(?:wal|snap)\//.test(name));
   for (const name of own) target.remove(name);
   for (const { name, bytes } of files) target.append(name, bytes);

@@ -1,7 +1,7 @@
 /**
- * A disk in memory that knows what is flushed and what is not, so that a loss of power can be played: `losePower` takes
- * back every change since the last flush, except the first `keepBytes` of what was appended (a torn write) and whole
- * files that were replaced before those. It also fails on demand.
+ * An in-memory disk that tracks unflushed writes to simulate power loss. `losePower` reverts every
+ * change since the last flush, except the first `keepBytes` appended (a torn write) and files
+ * replaced before them. It also supports injected faults.
  */
 
 import { concatBytes, EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
@@ -14,14 +14,14 @@ import { NO_DISK_FAULTS, type DiskFaults } from '#etcd/wal/disk-faults.ts';
 interface File {
   buffer: Uint8Array;
   length: number;
-  /** Copies of its first full blocks, as checkpoints have them. */
+  /** Cached copies of the leading full blocks, shared with checkpoints. */
   blocks: Bytes[];
 }
 
-/** Bytes of a block of a file in a checkpoint. */
+/** Size of a file block in a checkpoint, in bytes. */
 const BLOCK = 16 * 1024;
 
-/** A write that is not flushed yet: an append of so many bytes, or a file replaced as a whole. */
+/** An unflushed write: an append of `bytes` bytes or a whole-file replacement. */
 interface PendingWrite {
   readonly type: 'append' | 'replace';
   readonly name: string;
@@ -32,19 +32,19 @@ const textLess = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
 export class MemoryDisk implements Disk {
   readonly #files = new Map<string, File>();
-  /** What each file changed since the last flush was at that flush; undefined: it was not there. */
+  /** Last flushed state of each file changed since then, or undefined if it did not exist. */
   readonly #flushed = new Map<
     string,
     { readonly length: number; readonly content: Bytes | undefined } | undefined
   >();
   #pending: PendingWrite[] = [];
   #rewrites = 0;
-  /** What fails from now on: every write (`full`), every flush (`failFsync`). Part of the image. */
+  /** Active faults: `full` fails writes and `failFsync` fails flushes. Saved in the image. */
   faults: DiskFaults = NO_DISK_FAULTS;
 
   /**
-   * How often something that was written became something else. While it stays the same, files have only grown. Not
-   * part of the image.
+   * Number of times existing content has changed. While it stays constant, files have only grown.
+   * Not saved in the image.
    */
   get rewrites(): number {
     return this.#rewrites;
@@ -120,21 +120,24 @@ export class MemoryDisk implements Disk {
     this.#pending = [];
   }
 
-  /** A process ended and the operating system lives: it writes down what it was given, unless it cannot. */
+  /**
+   * Simulates a process exit without power loss: the OS writes back pending data unless fsync is
+   * failing.
+   */
   settle(): void {
     if (this.faults.failFsync) return;
     this.#flushed.clear();
     this.#pending = [];
   }
 
-  /** Bytes appended and not flushed: what a torn write can leave a part of. */
+  /** Number of appended but unflushed bytes, part of which a torn write can keep. */
   get unflushedBytes(): number {
     return this.#pending.reduce((sum, a) => sum + a.bytes, 0);
   }
 
   /**
-   * The power goes: every change since the last flush is gone, but for the first `keepBytes` bytes of what was
-   * appended, in the order of the appends, and the files that were replaced before the last kept byte.
+   * Simulates power loss by reverting every change since the last flush. Keeps the first
+   * `keepBytes` appended bytes, in write order, and any files replaced before the last kept byte.
    */
   losePower(keepBytes = 0): void {
     this.#rewrites++;
@@ -149,7 +152,7 @@ export class MemoryDisk implements Disk {
         replaced.add(name);
         continue;
       }
-      // A file that was replaced and then added to goes back to what was flushed: neither change is kept.
+      // A file that was replaced and then appended to loses both changes.
       if (replaced.delete(name)) mixed.add(name);
       if (mixed.has(name)) continue;
       const from = at.get(name) ?? this.#flushed.get(name)?.length ?? 0;
@@ -182,7 +185,11 @@ export class MemoryDisk implements Disk {
     }
   }
 
-  /** Flips one bit of a stored byte, as a failing medium does. @param bit 0 to 7 @returns whether that byte exists */
+  /**
+   * Flips one bit of a stored byte to simulate media failure.
+   * @param bit 0 to 7
+   * @returns whether that byte exists
+   */
   corrupt(name: string, offset: number, bit = 0): boolean {
     const file = this.#files.get(name);
     if (file === undefined || offset < 0 || offset >= file.length) return false;
@@ -192,7 +199,7 @@ export class MemoryDisk implements Disk {
     return true;
   }
 
-  /** Names, sizes and checksums of all files: equal digests mean equal disks. */
+  /** Returns the name, size and checksum of every file, for comparing disks. */
   digest(): readonly { readonly name: string; readonly size: number; readonly crc: number }[] {
     return this.list().map((name) => {
       const content = this.read(name) ?? EMPTY_BYTES;
@@ -201,9 +208,9 @@ export class MemoryDisk implements Disk {
   }
 
   /**
-   * The disk as bytes, with what is flushed and what is not.
-   * @param blocks gets most of the files' content, in blocks that are the same objects each time; undefined: all is in
-   * the result
+   * Serializes the disk, including unflushed state.
+   * @param blocks receives most file content as blocks whose identity is stable across saves; if
+   * omitted, everything is in the result
    */
   save(blocks?: Bytes[]): Bytes {
     const w = new Writer(1024);
@@ -243,7 +250,10 @@ export class MemoryDisk implements Disk {
     return file.blocks;
   }
 
-  /** @param blocks those that {@link save} put beside the image. @throws DecodeError */
+  /**
+   * @param blocks the blocks produced by {@link save}
+   * @throws DecodeError
+   */
   static restore(image: Bytes, blocks?: readonly Bytes[]): MemoryDisk {
     const disk = new MemoryDisk();
     const r = new Reader(image);
@@ -289,8 +299,8 @@ export class MemoryDisk implements Disk {
   }
 
   /**
-   * Notes what a file was at the last flush, before its first change (or before the first that rewrites content) since
-   * then.
+   * Records a file's flushed state before its first change, and its content before the first
+   * rewrite.
    */
   #remember(name: string, rewrites: boolean): void {
     const file = this.#files.get(name);
@@ -308,7 +318,7 @@ export class MemoryDisk implements Disk {
     }
     const before = this.#flushed.get(name);
     if (rewrites) {
-      // What was written to a file that is rewritten cannot be kept any more.
+      // Pending writes to a rewritten file can no longer survive power loss.
       this.#pending = this.#pending.filter((p) => p.name !== name);
       if (before !== undefined && before.content === undefined && file !== undefined) {
         this.#flushed.set(name, {

@@ -1,9 +1,9 @@
 /**
- * Reading a write-ahead log back after a restart: the metadata, the last hard state, and the entries after a snapshot.
+ * Reads a WAL after a restart: the metadata, the last hard state and the entries after a snapshot.
  *
- * A file that ends inside a record was being written when the process or the power went: the torn record was never
- * acknowledged, so it is cut off. A checksum that does not hold anywhere else means that stored data changed: that is
- * reported, never repaired.
+ * A file that ends inside a record was being written during a crash or power loss. That record was
+ * never acknowledged, so it is truncated. A checksum mismatch anywhere else means that stored data
+ * changed, which is reported and never repaired.
  */
 
 import { EMPTY_BYTES } from '#base/bytes.ts';
@@ -21,8 +21,8 @@ import {
 import { EMPTY_HARD_STATE, listSegments, Wal } from '#etcd/wal/wal.ts';
 
 /**
- * What is wrong with a log: a checksum that does not hold, a record cut off before the end, or content that contradicts
- * itself.
+ * Reason a WAL is unreadable: a checksum mismatch, a truncated record before the end, or
+ * inconsistent content.
  */
 export type WalFailureReason =
   | 'crc-mismatch'
@@ -35,14 +35,14 @@ export type WalFailureReason =
   | 'snapshot-not-found'
   | 'file-not-found';
 
-/** Why a log cannot be used. `message` begins with etcd's words and names the place. */
+/** An error opening the WAL. `message` starts with etcd's error text and includes the location. */
 export interface WalFailure {
   readonly type: 'wal-failure';
   readonly reason: WalFailureReason;
   readonly message: string;
-  /** Segment and byte offset of the record, where one is to blame. */
+  /** Segment and byte offset of the bad record, if there is one. */
   readonly place: WalPlace | undefined;
-  /** Of a checksum that does not hold. */
+  /** Set for a checksum mismatch. */
   readonly crc: { readonly stored: number; readonly computed: number } | undefined;
 }
 
@@ -51,7 +51,7 @@ export interface WalPlace {
   readonly offset: number;
 }
 
-/** What a log held. */
+/** An opened WAL and its recovered contents. */
 export interface OpenedWal {
   readonly type: 'opened';
   readonly wal: Wal;
@@ -59,12 +59,12 @@ export interface OpenedWal {
   readonly state: WalHardState;
   /** Entries after the snapshot, without gaps. */
   readonly entries: readonly WalEntry[];
-  /** Bytes of a torn last record that were cut off, and the segment that ended in it. */
+  /** Size of the torn last record that was truncated, and the segment that contained it. */
   readonly tornBytes: number;
   readonly tornFile: string | undefined;
 }
 
-/** What has been read so far. */
+/** State accumulated while reading. */
 interface Progress {
   metadata: WalMetadata | undefined;
   state: WalHardState;
@@ -106,7 +106,7 @@ function take(seen: Progress, record: WalRecord, from: SnapshotMark): WalFailure
           'slice-out-of-range',
           `wal: slice bounds out of range: entry ${entry.index} follows ${from.index + seen.entries.length}`,
         );
-      // An entry that was written again replaces the old one and everything behind it.
+      // A rewritten entry replaces the old one and all entries after it.
       seen.entries.length = at;
       seen.entries.push(entry);
       return undefined;
@@ -138,9 +138,9 @@ function take(seen: Progress, record: WalRecord, from: SnapshotMark): WalFailure
 }
 
 /**
- * Snapshot marks in the log, oldest first: only a snapshot file that the log names is used (etcd:
- * ValidSnapshotEntries). Deviation: etcd passes over a mark beyond the last saved commit index; here a mark is written
- * only of what is committed, whatever the hard state on the disk says yet.
+ * Returns the WAL's snapshot marks, oldest first. Only snapshot files with a mark are used (etcd's
+ * ValidSnapshotEntries). Deviation: etcd skips marks beyond the last saved commit index. Here marks
+ * are only written for committed entries, even if the hard state on disk lags behind.
  */
 export function snapshotMarks(disk: Disk): readonly SnapshotMark[] {
   const marks: SnapshotMark[] = [];
@@ -158,7 +158,10 @@ export function snapshotMarks(disk: Disk): readonly SnapshotMark[] {
   return marks;
 }
 
-/** Visits where the contents of a segment's records lie, up to the first that cannot be read. */
+/**
+ * Calls `visit` with the offset and length of each record's payload, stopping at the first
+ * unreadable record.
+ */
 export function forEachPayload(
   segment: Uint8Array,
   visit: (from: number, length: number) => void,
@@ -173,7 +176,10 @@ export function forEachPayload(
   }
 }
 
-/** Reads a record; the first of a segment is a crc record, which carries the chain's value itself. */
+/**
+ * Reads a record, returning decode errors as failures. A segment starts with a CRC record, which
+ * supplies the initial checksum.
+ */
 function readSafely(
   bytes: Uint8Array,
   offset: number,
@@ -194,12 +200,15 @@ function readSafely(
   }
 }
 
-/** Records that begin every segment: crc, metadata, and a hard state (in the first one a snapshot mark). */
+/**
+ * Number of header records in a segment: CRC, metadata, and a hard state (a snapshot mark in the
+ * first segment).
+ */
 const HEADER_RECORDS = 3;
 
 /**
- * Whether a segment holds its whole beginning. One that does not was being made when the power went: it never held
- * anything.
+ * Reports whether a segment has a complete header. One that does not was being created during a
+ * power loss and never held data.
  */
 function isBegun(bytes: Uint8Array): boolean {
   let crc: number | undefined;
@@ -213,7 +222,10 @@ function isBegun(bytes: Uint8Array): boolean {
   return true;
 }
 
-/** Deletes a last segment that was never finished. @returns the bytes that it held */
+/**
+ * Deletes the last segment if its header is incomplete.
+ * @returns the number of bytes deleted
+ */
 function dropUnbegun(disk: Disk): number {
   const last = listSegments(disk).at(-1);
   const bytes = last === undefined ? undefined : disk.read(last.name);
@@ -224,8 +236,8 @@ function dropUnbegun(disk: Disk): number {
 }
 
 /**
- * Opens a log for reading and then for appending.
- * @param from the snapshot that the state was restored from; index 0 for none
+ * Reads a WAL and opens it for appending.
+ * @param from the snapshot that the state was restored from, or index 0 if none
  */
 export function openWal(
   disk: Disk,

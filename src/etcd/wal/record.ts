@@ -1,7 +1,7 @@
 /**
- * Records of the write-ahead log: `u32 length, u32 crc, u8 type, payload`. The checksum is CRC-32C over the payload,
- * continued from the record before it, as etcd's is, so that a record that was moved or left out breaks the chain. Type
- * numbers are etcd's.
+ * WAL records, encoded as `u32 length, u32 crc, u8 type, payload`. As in etcd, the checksum is a
+ * CRC-32C of the payload chained from the previous record, so a moved or missing record breaks the
+ * chain. Type numbers match etcd's.
  */
 
 import { logIndex, nodeId, term, type LogIndex, type NodeId, type Term } from '#base/brand.ts';
@@ -9,7 +9,7 @@ import type { Bytes } from '#base/bytes.ts';
 import { DecodeError, Reader, Writer } from '#base/codec.ts';
 import { crc32c } from '#base/crc32c.ts';
 
-/** An entry as the log keeps it; the Raft core's entries fit. */
+/** A WAL entry. Compatible with the Raft core's entry type. */
 export interface WalEntry {
   readonly type: 'EntryNormal' | 'EntryConfChange' | 'EntryConfChangeV2';
   readonly term: Term;
@@ -23,13 +23,13 @@ export interface WalHardState {
   readonly commit: LogIndex;
 }
 
-/** Whose log it is. */
+/** The member and cluster that own the WAL. */
 export interface WalMetadata {
   readonly nodeId: NodeId;
   readonly clusterId: bigint;
 }
 
-/** Says that a snapshot file with this index and term was saved before. */
+/** Records that a snapshot file with this index and term has been saved. */
 export interface SnapshotMark {
   readonly index: LogIndex;
   readonly term: Term;
@@ -39,13 +39,13 @@ export type WalRecord =
   | { readonly type: 'metadata'; readonly metadata: WalMetadata }
   | { readonly type: 'entry'; readonly entry: WalEntry }
   | { readonly type: 'state'; readonly state: WalHardState }
-  /** First in every segment: the checksum where the segment before ended. */
+  /** The first record of every segment, holding the previous segment's final checksum. */
   | { readonly type: 'crc'; readonly crc: number }
   | { readonly type: 'snapshot'; readonly mark: SnapshotMark };
 
 const TYPE_NUMBER = { metadata: 1, entry: 2, state: 3, crc: 4, snapshot: 5 } as const;
 const ENTRY_TYPES = ['EntryNormal', 'EntryConfChange', 'EntryConfChangeV2'] as const;
-/** Bytes before the payload. */
+/** Size of the header before each payload. */
 export const FRAME_BYTES = 9;
 
 function writePayload(w: Writer, record: WalRecord): void {
@@ -70,7 +70,7 @@ function writePayload(w: Writer, record: WalRecord): void {
   }
 }
 
-/** Writes records one behind the other and carries the checksum on. Mutable; owned by the log. */
+/** Encodes consecutive records and maintains the running checksum. Mutable and owned by the WAL. */
 export class RecordWriter {
   readonly #frame = new Writer(4096);
   readonly #payload = new Writer(1024);
@@ -94,12 +94,12 @@ export class RecordWriter {
     this.#frame.u32(bytes.length).u32(this.#crc).u8(TYPE_NUMBER[record.type]).raw(bytes);
   }
 
-  /** Bytes of the records that were not taken yet. */
+  /** Number of bytes not yet taken. */
   get pending(): number {
     return this.#frame.length;
   }
 
-  /** Takes what was written; valid until the next record is added. */
+  /** Returns and clears the written bytes. They are valid until the next record is added. */
   take(): Bytes {
     const bytes = this.#frame.view();
     this.#frame.reset();
@@ -137,7 +137,10 @@ function readPayload(type: number, payload: Bytes): WalRecord {
   }
 }
 
-/** One step of reading a segment. `torn`: the file ends inside a record, which therefore was never complete. */
+/**
+ * Result of reading one record. `torn` means that the file ends inside a record that was never
+ * completely written.
+ */
 export type RecordResult =
   | {
       readonly type: 'record';
@@ -151,8 +154,8 @@ export type RecordResult =
 
 /**
  * Reads the record at `offset` of a segment.
- * @param crc the checksum up to here
- * @throws DecodeError if a record with a good checksum has a payload that its type does not allow
+ * @param crc the running checksum before this record
+ * @throws DecodeError if the checksum is valid but the payload is invalid for its type
  */
 export function readRecord(segment: Bytes, offset: number, crc: number): RecordResult {
   if (offset === segment.length) return { type: 'end' };
@@ -165,8 +168,8 @@ export function readRecord(segment: Bytes, offset: number, crc: number): RecordR
   const next = offset + FRAME_BYTES + length;
   if (next > segment.length) return { type: 'torn' };
   const payload = segment.subarray(offset + FRAME_BYTES, next);
-  // A crc record says where the chain stands, so it is checked against itself and against the chain by the reader of
-  // the log.
+  // A CRC record holds the running checksum, so the WAL reader checks it against both itself and
+  // the chain.
   const computed = crc32c(payload, crc);
   if (computed !== stored) return { type: 'bad-crc', stored, computed };
   return { type: 'record', record: readPayload(type, payload), next, crc: computed };

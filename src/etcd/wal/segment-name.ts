@@ -1,8 +1,8 @@
-/** Names of log segments and snapshot files, as etcd names them. */
+/** File names of WAL segments and snapshots, matching etcd's. */
 
 const hex16 = (value: number): string => value.toString(16).padStart(16, '0');
 
-/** A segment: its place in the sequence, and the index of the first entry that it may hold. */
+/** A parsed segment name: its sequence number and the first entry index it can hold. */
 export interface SegmentName {
   readonly name: string;
   readonly sequence: number;
@@ -12,7 +12,7 @@ export interface SegmentName {
 export const segmentName = (sequence: number, index: number): string =>
   `wal/${hex16(sequence)}-${hex16(index)}.wal`;
 
-/** Undefined for a name that is no segment's. */
+/** Returns undefined if `name` is not a segment name. */
 export function parseSegmentName(name: string): SegmentName | undefined {
   const match = /^wal\/([0-9a-f]{16})-([0-9a-f]{16})\.wal$/.exec(name);
   if (match === null) return undefined;
@@ -26,7 +26,7 @@ export function parseSegmentName(name: string): SegmentName | undefined {
 export const snapshotName = (term: number, index: number): string =>
   `snap/${hex16(term)}-${hex16(index)}.snap`;
 
-/** Undefined for a name that is no snapshot's. */
+/** Returns undefined if `name` is not a snapshot name. */
 export function parseSnapshotName(
   name: string,
 ): { readonly term: number; readonly index: number } | undefined {

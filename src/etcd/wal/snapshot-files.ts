@@ -1,7 +1,7 @@
 /**
- * Snapshot files: one whole file per snapshot with a checksum in front, named by term and index as etcd names them. The
- * newest that the log knows of and that is sound is loaded; an unsound one is set aside as `.broken`, as etcd does, and
- * an older one is tried.
+ * Snapshot files, one per snapshot, each prefixed with a checksum and named by term and index as in
+ * etcd. The newest valid file recorded in the WAL is loaded. As in etcd, a corrupted file is
+ * renamed to `.broken` and an older one is tried.
  */
 
 import { logIndex, term } from '#base/brand.ts';
@@ -12,16 +12,19 @@ import type { Disk } from '#etcd/wal/disk.ts';
 import type { SnapshotMark } from '#etcd/wal/record.ts';
 import { parseSnapshotName, snapshotName } from '#etcd/wal/segment-name.ts';
 
-/** Snapshots that are kept (`--max-snapshots`). */
+/** Number of snapshots retained (`--max-snapshots`). */
 export const SNAPSHOTS_KEPT = 5;
 
-/** A snapshot as it lies on the disk; `data` is the member's own encoding. */
+/** A stored snapshot. `data` uses the member's own encoding. */
 export interface SnapshotFile {
   readonly mark: SnapshotMark;
   readonly data: Bytes;
 }
 
-/** Writes a snapshot file; durable only after a flush of the disk. @returns bytes written */
+/**
+ * Writes a snapshot file. It is durable only after the disk is flushed.
+ * @returns the number of bytes written
+ */
 export function saveSnapshotFile(disk: Disk, file: SnapshotFile): number {
   const bytes = new Writer(file.data.length + 16).u32(crc32c(file.data)).raw(file.data).finish();
   disk.replace(snapshotName(file.mark.term, file.mark.index), bytes);
@@ -42,15 +45,15 @@ function readSound(disk: Disk, name: string): Bytes | undefined {
   }
 }
 
-/** What loading found; `broken` are the names of files that were set aside. */
+/** Result of loading a snapshot. `broken` lists the corrupted files that were renamed. */
 export interface LoadedSnapshot {
   readonly file: SnapshotFile | undefined;
   readonly broken: readonly string[];
 }
 
 /**
- * Loads the newest sound snapshot among those that the log names.
- * @param known marks of the log; a file without a mark was not finished and is ignored
+ * Loads the newest valid snapshot recorded in the WAL.
+ * @param known the WAL's snapshot marks; a file without a mark is incomplete and is ignored
  */
 export function loadNewestSnapshot(disk: Disk, known: readonly SnapshotMark[]): LoadedSnapshot {
   const broken: string[] = [];

@@ -31,7 +31,7 @@ function opened(disk: MemoryDisk, from = ZERO): OpenedWal {
 const ids = (o: OpenedWal): string[] => o.entries.map((e) => `${e.term}/${e.index}`);
 
 describe('the write-ahead log', () => {
-  test('gives back what was saved, entries written again replacing what was behind them', () => {
+  test('reads back saved entries, with a rewritten entry replacing its successors', () => {
     const disk = new MemoryDisk();
     const wal = Wal.create(disk, META, 1 << 20);
     wal.save(state(1, 0), [entry(1, 1), entry(2, 1), entry(3, 1)]);
@@ -42,7 +42,7 @@ describe('the write-ahead log', () => {
     expect([o.state, o.metadata]).toEqual([state(2, 1), META]);
   });
 
-  test('spreads over segments, reads from a snapshot, releases what is behind it', () => {
+  test('spans segments, reads from a snapshot and releases older segments', () => {
     const disk = new MemoryDisk();
     const wal = Wal.create(disk, META, 200);
     for (let i = 1; i <= 30; i++) wal.save(state(1, i), [entry(i, 1, 20)]);
@@ -64,7 +64,7 @@ describe('the write-ahead log', () => {
     expect(ids(opened(disk, file?.mark ?? ZERO)).at(-1)).toBe('1/31');
   });
 
-  test('a loss of power keeps what was flushed and any torn tail is cut off', () => {
+  test('keeps flushed records and truncates a torn tail after power loss', () => {
     fc.assert(
       fc.property(fc.nat(400), fc.integer({ min: 120, max: 2000 }), (keep, segment) => {
         const disk = new MemoryDisk();
@@ -76,14 +76,14 @@ describe('the write-ahead log', () => {
         const o = opened(disk);
         expect(o.entries.length).toBeGreaterThanOrEqual(5);
         expect(ids(o)).toEqual(Array.from({ length: o.entries.length }, (_, i) => `1/${i + 1}`));
-        // Written on, it reads back whole.
+        // Appending after recovery leaves a valid log.
         o.wal.save(undefined, [entry(o.entries.length + 1, 2)]);
         expect(opened(disk).entries.length).toBe(o.entries.length + 1);
       }),
     );
   });
 
-  test('a flipped bit anywhere is found: the log refuses, or the length field makes the tail torn, but no record changes unseen', () => {
+  test('reports any flipped bit as an error or a torn tail, never as a changed record', () => {
     const disk = new MemoryDisk();
     const wal = Wal.create(disk, META, 1 << 20);
     for (let i = 1; i <= 4; i++) wal.save(state(1, i), [entry(i, 1)]);
@@ -108,7 +108,7 @@ describe('the write-ahead log', () => {
     });
   });
 
-  test('a position survives its encoding and the log goes on from it', () => {
+  test('resumes from an encoded position', () => {
     const disk = new MemoryDisk();
     const wal = Wal.create(disk, META, 300);
     for (let i = 1; i <= 9; i++) wal.save(state(1, i), [entry(i, 1, 30)]);
@@ -121,7 +121,7 @@ describe('the write-ahead log', () => {
 });
 
 describe('snapshot files', () => {
-  test('a broken one is set aside and the one before it is used; one that the log does not name is ignored', () => {
+  test('fall back to the previous one if corrupted, ignoring files not recorded in the WAL', () => {
     const disk = new MemoryDisk();
     const marks = [5, 8].map((i) => ({ index: logIndex(i), term: term(1) }));
     for (const mark of marks) saveSnapshotFile(disk, { mark, data: Uint8Array.of(mark.index) });
@@ -133,7 +133,7 @@ describe('snapshot files', () => {
     expect(disk.list()).toContain('snap/0000000000000001-0000000000000008.snap.broken');
   });
 
-  test('the segments behind an older snapshot are still there when the newest is broken', () => {
+  test('keep the segments after an older snapshot in case the newest is corrupted', () => {
     const disk = new MemoryDisk();
     const wal = Wal.create(disk, META, 400);
     for (let i = 1; i <= 30; i++) {
@@ -154,8 +154,8 @@ describe('snapshot files', () => {
   });
 });
 
-describe('the memory disk', () => {
-  test('a torn write keeps a prefix of what was appended, and a file that was replaced before it', () => {
+describe('MemoryDisk', () => {
+  test('keeps a prefix of the appends and earlier file replacements in a torn write', () => {
     const disk = new MemoryDisk();
     disk.append('log', Uint8Array.of(1, 2));
     disk.replace('old', Uint8Array.of(1));
@@ -184,7 +184,7 @@ describe('the memory disk', () => {
     ]);
   });
 
-  test('undoes replaced, removed and truncated files when the power goes, and its image behaves as itself', () => {
+  test('reverts unflushed replaces, removals and truncations on power loss, even after a restore', () => {
     const name = fc.constantFrom('a', 'b');
     const op = fc.oneof(
       fc.record({

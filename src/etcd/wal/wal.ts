@@ -1,9 +1,11 @@
 /**
- * The write-ahead log: what a member must not forget, in segments of chained records on a {@link Disk}.
+ * The write-ahead log: a member's durable state, stored as segments of chained records on a {@link
+ * Disk}.
  *
- * A save is one append of one buffer (two when a segment is full: the next one then begins). It is durable only after
- * `sync`; the member submits the save in one step and syncs in the step that completes it. Opening reads everything
- * back, drops a torn last record, and refuses a log whose checksums do not hold anywhere else, in etcd's words.
+ * A save is a single append, or two if it fills the segment and starts the next. It is durable only
+ * after `sync`. The member submits a save in one step and syncs in the step that completes it.
+ * Opening the log reads it back, drops a torn last record, and fails with etcd's error on any other
+ * checksum mismatch.
  */
 
 import { assert } from '#base/assert.ts';
@@ -20,14 +22,14 @@ import {
 import { parseSegmentName, segmentName, type SegmentName } from '#etcd/wal/segment-name.ts';
 
 /**
- * Segments that are left on the disk though a snapshot has made them needless (`--max-wals`): an older snapshot may
- * have to serve.
+ * Number of segments retained even when a snapshot covers them (`--max-wals`), in case an older
+ * snapshot is needed.
  */
 export const SEGMENTS_KEPT = 5;
 
 export const EMPTY_HARD_STATE: WalHardState = { term: term(0), vote: NO_NODE, commit: logIndex(0) };
 
-/** Where the log stands: everything that a running log keeps besides the disk. */
+/** The in-memory state of an open WAL. */
 export interface WalPosition {
   readonly segment: SegmentName;
   /** Bytes in the current segment. */
@@ -37,14 +39,14 @@ export interface WalPosition {
   readonly state: WalHardState;
 }
 
-/** Segments in order. */
+/** Returns the segments in sequence order. */
 export const listSegments = (disk: Disk): readonly SegmentName[] =>
   disk
     .list()
     .flatMap((name) => parseSegmentName(name) ?? [])
     .toSorted((a, b) => a.sequence - b.sequence);
 
-/** Whether a log has been begun on this disk. */
+/** Reports whether the disk contains a WAL. */
 export const hasWal = (disk: Disk): boolean => listSegments(disk).length > 0;
 
 export class Wal {
@@ -69,8 +71,8 @@ export class Wal {
   }
 
   /**
-   * Begins a log on a disk that has none, durably.
-   * @param segmentBytesMax a segment that has grown to this is closed (`64 MiB` in etcd)
+   * Durably creates a WAL on a disk that has none.
+   * @param segmentBytesMax the size at which a segment is closed (`64 MiB` in etcd)
    */
   static create(disk: Disk, metadata: WalMetadata, segmentBytesMax: number): Wal {
     assert(!hasWal(disk), () => `a log exists already: ${listSegments(disk)[0]?.name}`);
@@ -90,7 +92,7 @@ export class Wal {
     return wal;
   }
 
-  /** Goes on where a log stands: after `openWal`, or from a checkpoint. */
+  /** Resumes a WAL at a position from `openWal` or a checkpoint. */
   static resume(disk: Disk, metadata: WalMetadata, segmentBytesMax: number, at: WalPosition): Wal {
     return new Wal(disk, metadata, segmentBytesMax, at);
   }
@@ -109,16 +111,16 @@ export class Wal {
     return this.#metadata;
   }
 
-  /** The last entry that was written, 0 before the first. */
+  /** Index of the last entry written, or 0 if none. */
   get lastIndex(): number {
     return this.#lastIndex;
   }
 
   /**
-   * Writes entries and a hard state, one append. Not durable before {@link Wal.sync}.
-   * An entry at or below the last index replaces what was written from there on: the reader keeps the newest (etcd's
-   * rule).
-   * @returns bytes written, 0 if there was nothing to write
+   * Writes entries and a hard state in a single append. Not durable until {@link Wal.sync}. As in
+   * etcd, an entry at or below the last index replaces the log from that index on, because the
+   * reader keeps the newest.
+   * @returns the number of bytes written
    */
   save(state: WalHardState | undefined, entries: readonly WalEntry[]): number {
     for (const entry of entries) {
@@ -132,7 +134,10 @@ export class Wal {
     return this.#append();
   }
 
-  /** Notes that a snapshot file was saved, so that reading may start there. Not durable before {@link Wal.sync}. */
+  /**
+   * Records that a snapshot file was saved, so that recovery can start from it. Not durable until
+   * {@link Wal.sync}.
+   */
   saveSnapshotMark(mark: SnapshotMark): number {
     this.#records.add({ type: 'snapshot', mark });
     if (mark.index > this.#lastIndex) this.#lastIndex = mark.index;
@@ -145,9 +150,9 @@ export class Wal {
   }
 
   /**
-   * Deletes the oldest segments that hold nothing after `index`, all being before the one in which the entry after
-   * `index` is, as long as more than `keep` segments are there.
-   * @returns names of the deleted segments
+   * Deletes the oldest segments that hold no entries after `index`, as long as more than `keep`
+   * segments remain.
+   * @returns the names of the deleted segments
    */
   release(index: LogIndex, keep = SEGMENTS_KEPT): readonly string[] {
     const segments = listSegments(this.#disk);
@@ -170,7 +175,10 @@ export class Wal {
     return bytes.length;
   }
 
-  /** Begins the next segment: checksum so far, metadata, hard state. The old one is flushed first, as etcd does. */
+  /**
+   * Starts the next segment with the running checksum, metadata and hard state. As in etcd, the old
+   * segment is flushed first.
+   */
   cut(): void {
     this.#disk.flush();
     const sequence = this.#segment.sequence + 1;
@@ -185,7 +193,7 @@ export class Wal {
   }
 }
 
-/** A position as bytes, for checkpoints. */
+/** Encodes a WAL position for checkpoints. */
 export function encodeWalPosition(w: Writer, at: WalPosition): void {
   w.varint(at.segment.sequence)
     .varint(at.segment.index)
@@ -195,7 +203,10 @@ export function encodeWalPosition(w: Writer, at: WalPosition): void {
   w.varint(at.state.term).u64(at.state.vote).varint(at.state.commit);
 }
 
-/** Reads what {@link encodeWalPosition} wrote. @throws DecodeError */
+/**
+ * Decodes the output of {@link encodeWalPosition}.
+ * @throws DecodeError
+ */
 export function decodeWalPosition(r: Reader): WalPosition {
   const sequence = r.varint();
   const index = r.varint();

@@ -1,6 +1,7 @@
 /**
- * What a visitor feels, in Chromium: members in workers writing as fast as they can, the time until three members live,
- * and the page's work for a frame. Serves the built site (dist, built if missing) and the harness of the browser tests.
+ * Measures user-visible performance in Chromium: write throughput with members in workers, the time
+ * until three members are up, and main-thread work per frame. Serves the built site (dist, built if
+ * missing) and the browser test harness.
  */
 import { chromium, type Browser, type Page } from '@playwright/test';
 import { CHROMIUM, addressOf, openHarness, serve } from '#node/bench/measure/bench-harness.ts';
@@ -14,7 +15,7 @@ const PUTS_MILLIS = 2000;
 const WINDOWS = 5;
 const WINDOW_MILLIS = 3000;
 
-/** Puts a second with each member in a worker. */
+/** Measures puts per second with each member in its own worker. */
 async function puts(): Promise<Row> {
   const harness = await openHarness();
   const options = { clients: LANES, valueBytes: VALUE_BYTES, wallMillis: PUTS_MILLIS };
@@ -31,17 +32,17 @@ async function puts(): Promise<Row> {
 
 const THREE_LIVE = `document.querySelectorAll('[role="button"][aria-label$=", up"]').length >= 3 && performance.now()`;
 
-/** From navigation to three live members, in a fresh context each time. */
+/** Measures the time from navigation until three members are up, in a new context each time. */
 async function untilLive(browser: Browser, address: string): Promise<Row> {
   const samples: number[] = [];
   for (let i = 0; i < REPETITIONS; i++) {
-    // The page's policy would refuse the condition, which Playwright evaluates as text.
+    // The page's CSP would block the condition, which Playwright evaluates from a string.
     const context = await browser.newContext({
       viewport: { width: 1440, height: 900 },
       bypassCSP: true,
     });
     const page = await context.newPage();
-    // Whoever opens the page has a window already; a new one keeps the browser busy.
+    // Let the browser settle after opening a window, since a real user already has one open.
     await page.waitForTimeout(1000);
     await page.goto(address, { waitUntil: 'commit' });
     const handle = await page.waitForFunction(THREE_LIVE, undefined, { polling: 'raf' });
@@ -56,7 +57,7 @@ async function untilLive(browser: Browser, address: string): Promise<Row> {
   );
 }
 
-/** One window of tracing; see {@link frameTimes}. */
+/** Traces one measurement window. See {@link frameTimes}. */
 async function traceFrames(
   browser: Browser,
   page: Page,
@@ -67,7 +68,8 @@ async function traceFrames(
 }
 
 /**
- * The page's work for a frame and the gaps between frames, five members at real time under a watching, writing visitor.
+ * Measures work per frame and gaps between frames, with five members at 1× speed while a user
+ * writes keys.
  */
 async function frames(browser: Browser, address: string): Promise<readonly Row[]> {
   const context = await browser.newContext({

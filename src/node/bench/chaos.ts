@@ -1,6 +1,6 @@
 /**
- * How much virtual time passes in a second of wall time in a chaos run with all checkers on: all faults, about 20
- * requests a second.
+ * Measures virtual seconds per wall-clock second in a chaos run with all faults and checkers
+ * enabled, at about 20 requests per second.
  */
 
 import { EVERY_FAULT } from '#analysis/chaos/fault-plans/mix.ts';
@@ -14,7 +14,10 @@ const SECONDS = 60;
 
 const wall = (): number => Number(process.hrtime.bigint()) / 1e9;
 
-/** Rows for `npm run bench`. @throws Error if a check finds something */
+/**
+ * Returns the rows for `npm run bench`.
+ * @throws Error if a checker reports a violation
+ */
 export function rows(): readonly Row[] {
   return [3, 5].map((nodes) => {
     const rates = Array.from({ length: SEEDS }, (_, i) => {

@@ -1,6 +1,6 @@
 /**
- * "When was it decided?": how long the replays of a ten-second run take, from instants all over it, up to half a minute
- * more where its outcome does not come.
+ * Measures decision point replays of a ten-second run, starting from points throughout it. A replay
+ * runs for up to 30 more seconds if the outcome does not occur.
  */
 
 import { rowOf, type Row } from '#node/bench/measure/bench-row.ts';
@@ -10,10 +10,10 @@ import { loadScenario } from '#sim/scenario/load.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 
 const REPETITIONS = 5;
-/** Instants from which it is played, as many as a search has. */
+/** Number of starting points, the same as in a real search. */
 const PLACES = 20;
 
-/** Three members, a write each half second, and the death of the leader after eight seconds. */
+/** Three members, two writes per second, and the leader killed after eight seconds. */
 const RUN = `play new --nodes 3 --seed 7
 play until "leader" --within 2s
 for i in $(seq 14); do etcdctl put k $i; sleep 0.5; done
@@ -21,7 +21,10 @@ play kill leader
 @10s play status
 `;
 
-/** Of this process, all its threads: what a busy machine changes less than wall time. */
+/**
+ * Returns the CPU time of all threads in this process, which is less sensitive to machine load than
+ * wall time.
+ */
 const cpuSeconds = (): number => {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1e6;

@@ -1,7 +1,8 @@
 /**
- * The same load on a real etcd and on ours in Chromium, in turn: three members; 1, 100 and 1,000 clients that ask the
- * leader, each for its next request once it has the answer; puts of 256 bytes and linearizable gets. Needs an etcd: an
- * installed one, the one that `npm test -- --all` unpacked, or what `ETCD` names.
+ * Runs the same load alternately against real etcd and the simulator in Chromium. Uses three
+ * members and 1, 100 or 1,000 clients, each sending one request at a time to the leader (256-byte
+ * puts or linearizable gets). Requires an etcd binary: an installed one, the one unpacked by `npm
+ * test -- --all`, or the one named by `ETCD`.
  */
 
 import { PutRequest, RangeRequest, StatusRequest } from '#etcd/api/gen/rpc.ts';
@@ -16,11 +17,11 @@ const REPETITIONS = 5;
 const MILLIS = 2000;
 const CLIENTS = [1, 100, 1000];
 const VALUE_BYTES = 256;
-/** More clients share them. */
+/** Clients beyond this number share connections. */
 const CONNECTIONS_MAX = 100;
 const BOOT_MILLIS_MAX = 30_000;
 
-/** The endpoint of the leader, once there is one. */
+/** Waits for a leader and returns its endpoint. */
 async function leaderOf(endpoints: readonly string[]): Promise<string> {
   const end = performance.now() + BOOT_MILLIS_MAX;
   while (performance.now() < end) {
@@ -37,7 +38,7 @@ async function leaderOf(endpoints: readonly string[]): Promise<string> {
   throw new Error('the real etcd has no leader after half a minute');
 }
 
-/** Requests a second that a real member answers. */
+/** Measures the requests per second served by a real etcd member. */
 async function loadReal(endpoint: string, clients: number, gets: boolean): Promise<number> {
   const connections = Array.from(
     { length: Math.min(clients, CONNECTIONS_MAX) },

@@ -1,6 +1,6 @@
 /**
- * Memory of a headless cluster whose data stays constant, under several workloads. `WORKLOAD=NAME` runs one of them,
- * and `REQUESTS=N` changes its length.
+ * Memory of a headless cluster whose data stays constant, under several workloads. `WORKLOAD=NAME`
+ * runs one of them, and `REQUESTS=N` changes its length.
  */
 
 import { fork } from 'node:child_process';

@@ -1,8 +1,12 @@
 /**
- * What the playground holds in memory over a virtual hour of five members at full speed, in Chromium: the page and all
- * of its workers, after a collection of garbage: idle, under a light load, and under the same load while somebody
- * compacts and members make snapshots, so that what the cluster itself holds stays the same and whatever else grew
- * would be seen. `MEMORY_MINUTES` makes the hour shorter.
+ * Measures post-GC memory of the page and its workers in Chromium, over one virtual hour with five
+ * members at full speed. Runs three scenarios:
+ * - Idle.
+ * - Light load.
+ * - Light load with compaction and snapshots, which keeps the cluster's own data constant so that
+ *   any other growth is visible.
+ *
+ * Set `MEMORY_MINUTES` for a shorter run.
  */
 import { loadavg } from 'node:os';
 import { chromium, type Browser, type Page } from '@playwright/test';
@@ -17,7 +21,7 @@ const READINGS = 3;
 const MEBIBYTE = 1024 * 1024;
 
 interface Sample {
-  /** Virtual ms. */
+  /** Virtual time in ms. */
   readonly at: number;
   readonly parts: readonly HeapPart[];
 }
@@ -27,7 +31,7 @@ async function type(page: Page, line: string): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
-/** The tape's slider stands at the present, in virtual ms. */
+/** Reads the current virtual time in ms from the timeline slider. */
 const NOW = `Number(document.querySelector('[role="slider"][aria-valuetext]')?.getAttribute('aria-valuenow') ?? 0)`;
 
 function describe({ at, parts }: Sample): string {
@@ -40,9 +44,9 @@ function describe({ at, parts }: Sample): string {
 
 interface Situation {
   readonly what: string;
-  /** Flags of `play new`. */
+  /** Flags for `play new`. */
   readonly flags: string;
-  /** Typed one after the other; the last may go on. */
+  /** Commands to enter in order. The last one may keep running. */
   readonly lines: readonly string[];
 }
 
@@ -60,7 +64,10 @@ const SITUATIONS: readonly Situation[] = [
   },
 ];
 
-/** Time goes on meanwhile, so a reading has in it what is under way just then: the least of three is what is held. */
+/**
+ * Returns the smallest of several readings. The simulation keeps running, so each one includes
+ * transient allocations.
+ */
 async function leastOf(heap: HeapUsage): Promise<readonly HeapPart[]> {
   const readings: (readonly HeapPart[])[] = [];
   for (let i = 0; i < READINGS; i++) readings.push(await heap.read());
@@ -74,7 +81,7 @@ async function hour(
   address: string,
   { what, flags, lines }: Situation,
 ): Promise<readonly Row[]> {
-  // The page's policy would refuse what Playwright evaluates as text.
+  // The page's CSP would block strings evaluated by Playwright.
   const context = await browser.newContext({
     viewport: { width: 1440, height: 900 },
     locale: 'en-US',

@@ -1,5 +1,5 @@
 /**
- * Benchmarks of the key-value engine at its limits: one million keys, ten thousand watchers, a compaction of one
+ * Stress benchmarks of the MVCC store: one million keys, 10,000 watchers, and compacting one
  * million revisions.
  */
 
@@ -17,7 +17,7 @@ const RANGE_KEYS = 100;
 const WATCHERS = 10_000;
 const WATCHED_PUTS = 100_000;
 const REPETITIONS = 5;
-/** etcd commits its backend at so many changes. */
+/** etcd commits its backend after this many changes. */
 const COMMIT_EVERY = 10_000;
 const MICROS = 1000;
 const MEGABYTE = 1024 * 1024;
@@ -25,7 +25,7 @@ const MEGABYTE = 1024 * 1024;
 const keyOf = (i: number): Bytes => utf8(`/bench/key-${String(i).padStart(8, '0')}`);
 const valueOf = (): Bytes => new Uint8Array(VALUE_BYTES).fill(7);
 
-/** How long each call takes, µs, in order of length. */
+/** Returns the sorted durations of `n` calls, in µs. */
 function times(n: number, run: (i: number) => void): readonly number[] {
   const all = new Float64Array(n);
   for (let i = 0; i < n; i++) {
@@ -39,7 +39,7 @@ function times(n: number, run: (i: number) => void): readonly number[] {
 const at = (sorted: readonly number[], part: number): number =>
   sorted[Math.floor((sorted.length - 1) * part)] ?? NaN;
 
-/** Median, and the 1st and 99th of a hundred instead of the extremes. */
+/** Builds a row from the median, using the 1st and 99th percentiles instead of the extremes. */
 function rowOfTimes(name: string, sorted: readonly number[], note?: string): Row {
   return {
     name,
@@ -96,7 +96,7 @@ function read(store: MvccStore): Row[] {
   ];
 }
 
-/** One revision of each key becomes old; then all old ones go. */
+/** Overwrites every key, then compacts the superseded revisions. */
 function compaction(store: MvccStore): Row[] {
   for (let i = 0; i < KEYS; i++) {
     store.put(keyOf((i * 7919) % KEYS), valueOf());
@@ -114,7 +114,7 @@ function compaction(store: MvccStore): Row[] {
   const scheduling = steps[0] ?? NaN;
   let commits = 0;
   while (timed(() => store.compactStep().hasMore)) {
-    // The member commits its backend every 100 ms, ten steps.
+    // A member commits its backend every 100 ms, which is ten steps.
     if (steps.length % 10 === 0) {
       timed(() => store.size.commit());
       commits++;
@@ -145,16 +145,15 @@ function watchedPuts(watchers: number): number {
   const from = performance.now();
   for (let i = 0; i < WATCHED_PUTS; i++) {
     store.put(keys[i % WATCHERS] ?? keyOf(i), valueOf());
-    // The member drains at the end of each step.
+    // A member drains the stream at the end of each step.
     if (i % 64 === 63) stream.drain();
     if (i % COMMIT_EVERY === 0) store.size.commit();
   }
   return ((performance.now() - from) * MICROS) / WATCHED_PUTS;
 }
 
-/** All rows of this file. */
 export function rows(): readonly Row[] {
-  watchedPuts(0); // lets the compiler warm up
+  watchedPuts(0); // Warm up the JIT.
   watchedPuts(WATCHERS);
   const watched = [
     rowOf(

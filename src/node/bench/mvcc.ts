@@ -1,6 +1,6 @@
 /**
- * Benchmarks of the key-value engine and of the write-ahead log: one member's share of a put, without Raft and
- * messages.
+ * Benchmarks of the MVCC store and the WAL: one member's cost per put, excluding Raft and
+ * messaging.
  */
 
 import { utf8, type Bytes } from '#base/bytes.ts';
@@ -16,12 +16,12 @@ import { rowOf, type Row } from '#node/bench/measure/bench-row.ts';
 const REPETITIONS = 5;
 const VALUE_BYTES = 256;
 const PUTS = 100_000;
-/** etcd commits its backend at so many changes. */
+/** etcd commits its backend after this many changes. */
 const COMMIT_EVERY = 10_000;
 
 const keyOf = (i: number): Bytes => utf8(`/bench/key-${String(i).padStart(8, '0')}`);
 
-/** Calls a second of a function that does `n` of something. */
+/** Returns operations per second for a function that performs `n` operations. */
 function rate(n: number, run: () => void): number {
   const from = performance.now();
   run();
@@ -118,9 +118,8 @@ function walRate(batch: number): number {
   });
 }
 
-/** All rows of this file. */
 export function rows(): readonly Row[] {
-  putRate(50_000, 0); // lets the compiler warm up
+  putRate(50_000, 0); // Warm up the JIT.
   const note = `${VALUE_BYTES}-byte values`;
   return [
     rowOf(

@@ -1,7 +1,8 @@
 /**
- * What the page costs in Chromium: the first visit (first and largest paint, as browsers measure them; how long a click
- * takes to be seen), seven members at real time with every panel open, the same under a load of a thousand puts a
- * second, and how long the page takes to show another instant. Serves the built site (dist, built if missing).
+ * Measures UI performance in Chromium, using the built site (dist, built if missing):
+ * - First visit: first and largest contentful paint, and click latency.
+ * - Seven members at 1× speed with every panel open, both idle and at 1,000 puts per second.
+ * - The latency of seeking on the timeline.
  */
 import { existsSync } from 'node:fs';
 import { chromium, type Browser, type Page } from '@playwright/test';
@@ -21,9 +22,9 @@ async function type(page: Page, line: string): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
-/** A cluster of seven that has elected, at real time, with everything open. */
+/** Opens a seven-member cluster at 1× speed with all panels visible, and waits for a leader. */
 async function open(browser: Browser, address: string): Promise<Page> {
-  // The page's policy would refuse what is evaluated as text.
+  // The page's CSP would block evaluated strings.
   const context = await browser.newContext({
     viewport: { width: 1440, height: 900 },
     locale: 'en-US',
@@ -78,7 +79,7 @@ function frameRows(what: string, found: readonly FrameTimes[]): readonly Row[] {
   ];
 }
 
-/** Notes when a key goes down on the tape and when the tape shows another instant. */
+/** Records the delay from a keydown on the timeline until it shows the new time. */
 const WATCH = `(() => {
   const slider = document.querySelector('.timeline-slider');
   window.scrubs = [];
@@ -111,7 +112,7 @@ async function scrubs(page: Page): Promise<Row> {
   );
 }
 
-/** Collects what the browser itself measures of a page: paints, and events until the frame that shows them. */
+/** Collects the browser's own paint timings and input-to-frame latencies. */
 const OBSERVE = `(() => {
   window.measured = { first: 0, largest: 0, events: [] };
   new PerformanceObserver((list) => { for (const e of list.getEntries()) if (e.name === 'first-contentful-paint') window.measured.first = e.startTime; })
@@ -124,7 +125,7 @@ const OBSERVE = `(() => {
 const MEASURED = v.object({ first: v.number(), largest: v.number(), events: v.array(v.number()) });
 const VISITS = 7;
 
-/** Visits with an empty cache: what is seen when, and how soon a click on something new is. */
+/** Measures paint times and first-click latency on visits with an empty cache. */
 async function visits(browser: Browser, address: string): Promise<readonly Row[]> {
   const found: v.InferOutput<typeof MEASURED>[] = [];
   for (let i = 0; i < VISITS; i++) {

@@ -1,7 +1,7 @@
 /**
- * How fast a headless cluster and that of the built page answer real clients: puts of 256 bytes over gRPC, each client
- * with a connection of its own and one request at a time. `ENDPOINTS=http://127.0.0.1:2379,…` measures another cluster
- * instead, such as a real etcd.
+ * Measures how fast a headless cluster and one in the built page serve real clients. Each client
+ * has its own gRPC connection and sends one 256-byte put at a time. Set
+ * `ENDPOINTS=http://127.0.0.1:2379,…` to measure a different cluster, such as real etcd.
  */
 
 import { spawn } from 'node:child_process';
@@ -30,7 +30,7 @@ interface Cluster {
   end(): Promise<unknown>;
 }
 
-/** A cluster in a process of its own, as users have it. */
+/** Starts a headless cluster in a separate process, as a user would. */
 async function beginHeadless(): Promise<Cluster> {
   const beside = ['--', process.execPath, '-e', TELL_AND_WAIT];
   const child = spawn(
@@ -40,7 +40,7 @@ async function beginHeadless(): Promise<Cluster> {
       stdio: ['ignore', 'pipe', 'ignore'],
     },
   );
-  const [said] = (await once(child.stdout, 'data')) as [Buffer]; // what the event gives
+  const [said] = (await once(child.stdout, 'data')) as [Buffer]; // The `data` event emits a Buffer.
   const exited = once(child, 'exit');
   return {
     endpoints: said.toString().trim().split(','),
@@ -51,7 +51,7 @@ async function beginHeadless(): Promise<Cluster> {
   };
 }
 
-/** The cluster of a page in Chromium, which draws it meanwhile. */
+/** Starts a cluster in a Chromium page, which renders it during the benchmark. */
 async function beginInPage(): Promise<Cluster> {
   const browser = await chromium.launch(CHROMIUM);
   const child = spawn(
@@ -76,7 +76,10 @@ async function beginInPage(): Promise<Cluster> {
   throw new Error('the page opened no client ports');
 }
 
-/** Puts until the time is over. @returns how long each took, ms */
+/**
+ * Sends puts for `MILLIS`.
+ * @returns the sorted latencies in ms
+ */
 async function load(endpoints: readonly string[], clients: number): Promise<readonly number[]> {
   const took: number[] = [];
   const end = performance.now() + MILLIS;
@@ -102,7 +105,7 @@ async function load(endpoints: readonly string[], clients: number): Promise<read
 async function measure(name: string, endpoints: readonly string[]): Promise<readonly Row[]> {
   const all: Row[] = [];
   for (const clients of CLIENTS) {
-    await load(endpoints, clients); // the first one is compiled meanwhile
+    await load(endpoints, clients); // Warm up the JIT.
     const runs: (readonly number[])[] = [];
     for (let i = 0; i < REPETITIONS; i++) runs.push(await load(endpoints, clients));
     const who = clients === 1 ? `${name}: one client` : `${name}: ${clients} clients`;

@@ -1,6 +1,6 @@
 /**
- * Benchmarks of the Raft core: proposals committed a second, the commit index, the status; and what each of them
- * allocates.
+ * Benchmarks the speed and allocations of the Raft core: committing proposals, computing the commit
+ * index and reading the status.
  */
 
 import { logIndex, nodeId, term, type NodeId } from '#base/brand.ts';
@@ -16,7 +16,7 @@ import { rowOf, type Row } from '#node/bench/measure/bench-row.ts';
 
 const REPETITIONS = 7;
 const PAYLOAD_BYTES = 16;
-/** Entries kept before the log is compacted, as a member would. */
+/** Number of entries retained when compacting the log, as a member does. */
 const KEEP = 5000;
 
 interface Member {
@@ -54,7 +54,7 @@ function startMembers(count: number): Member[] {
   });
 }
 
-/** Lets all members work until nothing is left to do. */
+/** Processes Readys and messages until all members are idle. */
 function settle(members: readonly Member[]): void {
   const queue: Message[] = [];
   for (let isBusy = true; isBusy;) {
@@ -81,7 +81,7 @@ interface Cluster {
   readonly leader: Member;
 }
 
-/** Members of which the first leads. */
+/** Starts a cluster and elects its first member. */
 function startCluster(count: number): Cluster {
   const members = startMembers(count);
   const [leader] = members;
@@ -96,7 +96,9 @@ const proposalsOf = (batch: number): Proposal[] => {
   return Array.from({ length: batch }, () => ({ type: 'EntryNormal', data }));
 };
 
-/** Commits `total` proposals in batches; returns proposals committed on every member a second. */
+/**
+ * Commits `total` proposals in batches and returns the number applied on all members per second.
+ */
 function commitRate(count: number, batch: number, total: number): number {
   const { members, leader } = startCluster(count);
   const before = leader.applied;
@@ -112,10 +114,13 @@ function commitRate(count: number, batch: number, total: number): number {
   return committed / seconds;
 }
 
-/** Proposals committed in one sample of {@link allocatedBytes}: some hundred bytes each on every member. */
+/**
+ * Number of proposals per {@link allocatedBytes} sample. Each allocates a few hundred bytes on
+ * every member.
+ */
 const COMMITS_PER_SAMPLE = 64;
 
-/** Bytes allocated for one proposal, from proposing it until it is applied on every member. */
+/** Measures the bytes allocated per proposal, until it is applied on every member. */
 function commitBytes(count: number, batch: number): number[] {
   const { members, leader } = startCluster(count);
   const entries = proposalsOf(batch);
@@ -123,20 +128,20 @@ function commitBytes(count: number, batch: number): number[] {
     leader.node.proposeBatch(entries);
     settle(members);
   };
-  for (let i = 0; i < 2000; i++) commit(); // compiled code allocates less
+  for (let i = 0; i < 2000; i++) commit(); // Warm up, since optimized code allocates less.
   return allocatedBytes(COMMITS_PER_SAMPLE / batch, commit).map((bytes) => bytes / batch);
 }
 
 const repeat = (run: () => number): number[] => Array.from({ length: REPETITIONS }, run);
 
-/** Nanoseconds of one call, over `calls` of them. */
+/** Returns the mean duration of `calls` calls, in nanoseconds. */
 function nanosOf(calls: number, run: () => void): number {
   const began = performance.now();
   for (let i = 0; i < calls; i++) run();
   return ((performance.now() - began) * 1e6) / calls;
 }
 
-/** The time of one call and what it allocates. */
+/** Returns rows for the duration and allocations of one call. */
 function timeAndBytes(name: string, unit: 'ns' | 'µs', calls: number, run: () => void): Row[] {
   const times = repeat(() => nanosOf(calls, run) / (unit === 'ns' ? 1 : 1000));
   return [rowOf(name, unit, times), rowOf(`${name}, allocated`, 'bytes', allocatedBytes(8, run))];
@@ -164,7 +169,7 @@ function statusRows(count: number): Row[] {
   );
 }
 
-/** Commits a second, and what one allocates. */
+/** Returns rows for commit throughput and allocations per commit. */
 function commitRows(count: number, batch: number, total: number): Row[] {
   const name = `raft: ${count} ${count === 1 ? 'voter' : 'voters'}, batches of ${batch}`;
   const note = `${PAYLOAD_BYTES} bytes each, committed and applied on every member`;
@@ -184,9 +189,8 @@ function commitRows(count: number, batch: number, total: number): Row[] {
   ];
 }
 
-/** All rows of this file. */
 export function rows(): readonly Row[] {
-  commitRate(3, 64, 64_000); // lets the compiler warm up
+  commitRate(3, 64, 64_000); // Warm up the JIT.
   return [
     ...commitRows(1, 1, 30_000),
     ...commitRows(2, 1, 20_000),

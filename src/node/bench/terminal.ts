@@ -1,6 +1,6 @@
 /**
- * The terminal of the built site in Chromium: the time from a key to the frame that shows it, with an empty and with a
- * full scrollback, and a loop of a thousand puts at full speed.
+ * Benchmarks the built site's terminal in Chromium: key-to-frame latency with an empty and a full
+ * scrollback, and a loop of 1,000 puts at full speed.
  */
 import { existsSync } from 'node:fs';
 import { chromium, type Browser, type Page } from '@playwright/test';
@@ -12,7 +12,7 @@ const KEYS = 60;
 const KEY_MILLIS = 40;
 const LOOPS = 3;
 
-/** From the key's own time stamp to the end of the frame that it is drawn in. */
+/** Records the time from each key event's timestamp to the end of the frame that renders it. */
 const WATCH_KEYS = `
   window.keyTimes = [];
   document.addEventListener('keydown', (event) => {

@@ -1,4 +1,4 @@
-/** How fast events are written in their binary form: the floor under every traced run. */
+/** Measures binary trace encoding speed, which limits every traced run. */
 import { NO_EVENT, simTime } from '#base/brand.ts';
 import { rowOf, type Row } from '#node/bench/measure/bench-row.ts';
 import { TraceWriter } from '#etcd/trace/event.ts';
@@ -6,7 +6,7 @@ import { TraceWriter } from '#etcd/trace/event.ts';
 const EVENTS = 200_000;
 const REPETITIONS = 7;
 
-/** Events a second through one writer. */
+/** Measures events per second through one writer. */
 export function rows(): readonly Row[] {
   const samples: number[] = [];
   for (let repetition = 0; repetition < REPETITIONS; repetition++) {

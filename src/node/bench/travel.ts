@@ -1,6 +1,6 @@
 /**
- * Going back in time: how long it takes to show an instant of a ten-minute run of five members at 20 requests a second,
- * and what it keeps in memory.
+ * Measures seek latency and checkpoint memory for a ten-minute run with five members at 20 requests
+ * per second.
  */
 
 import { rowOf, type Row } from '#node/bench/measure/bench-row.ts';
@@ -20,18 +20,20 @@ const MINUTES = 10;
 const SEEKS = 30;
 const NODES = 5;
 const RUN_MICROS = MINUTES * 60_000_000;
-/** Of virtual time, after which a tab looks whether there is something to replay ahead, as at the fastest pace. */
+/** Virtual time between a tab's checks for warm-up replays at the fastest speed. */
 const PIECE_MICROS = 4_000_000;
 const MEBIBYTE = 1024 * 1024;
 
-/** Of this process, all its threads: what a busy machine does not change much. */
+/**
+ * Returns the CPU time of all threads in this process, which is not very sensitive to machine load.
+ */
 const cpuMillis = (): number => {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1000;
 };
 const wallMicros = (): number => Number(process.hrtime.bigint()) / 1000;
 
-/** Twenty clients that write once a second each. */
+/** Starts 20 clients that each write once per second. */
 function writers(endpoints: string): TimedCommand {
   const argv = ['writer', '--endpoints', endpoints, '--lanes', '20', '--pause-ms', '1000'];
   return {
@@ -74,7 +76,7 @@ export async function rows(): Promise<readonly Row[]> {
     known: undefined,
     isStale: () => false,
   };
-  // As a tab does: some of what was played is replayed before anybody looks back.
+  // Like a browser tab, replay parts of the run before the user first seeks.
   const warmUp = new WarmUp();
   const warmedUp: number[] = [];
   const began = wallMicros();
@@ -85,7 +87,7 @@ export async function rows(): Promise<readonly Row[]> {
     if (from !== undefined) warmedUp.push(from);
   }
   const whole = (wallMicros() - began) / 1e6;
-  known = undefined; // in a tab the members are in other threads
+  known = undefined; // In a browser tab, these members run in other threads.
   for (const from of warmedUp) {
     const gap = past.takeUnproved(from);
     if (gap !== undefined) await proveGap(gap, replay);

@@ -1,4 +1,7 @@
-/** How much virtual time passes in a second of wall time with members in this thread: idle, and under load. */
+/**
+ * Measures virtual seconds per wall-clock second with members in this thread, both idle and under
+ * load.
+ */
 
 import { rowOf, type Row } from '#node/bench/measure/bench-row.ts';
 import { simTime } from '#base/brand.ts';
@@ -17,7 +20,7 @@ const LANES = 100;
 
 const wall = (): number => Number(process.hrtime.bigint()) / 1e9;
 
-/** A cluster with a leader, and its host. */
+/** Starts a cluster and waits for a leader. */
 function cluster(
   nodes: number,
   seed: number,

@@ -1,7 +1,7 @@
 /**
- * `npm run bench [-- NAME…] [--json]`: runs the benchmarks of src/node/bench whose name contains one of the NAMEs (all
- * without one) and prints a table, or JSON with `--json`. A benchmark is a file of that folder that exports `rows`; a
- * further one needs no registration.
+ * `npm run bench [-- NAME…] [--json]`: runs the benchmarks in src/node/bench whose names contain a
+ * NAME (all by default) and prints a table, or JSON with `--json`. Any file in that folder that
+ * exports `rows` is a benchmark and needs no registration.
  */
 import { readdirSync } from 'node:fs';
 import { cpus, platform, release } from 'node:os';
@@ -9,7 +9,7 @@ import type { BenchModule, Row } from '#node/bench/measure/bench-row.ts';
 
 const FOLDER = new URL('../bench/', import.meta.url);
 
-/** The benchmarks that exist, by name, sorted. */
+/** Returns the sorted names of all benchmarks. */
 function benchNames(): string[] {
   return readdirSync(FOLDER)
     .filter((file) => file.endsWith('.ts') && !file.endsWith('.test.ts'))
@@ -26,7 +26,10 @@ function isBenchModule(module: unknown): module is BenchModule {
   );
 }
 
-/** Loads and runs one benchmark. @throws Error if the file exports no `rows`, and whatever the benchmark throws */
+/**
+ * Loads and runs one benchmark.
+ * @throws Error if the file does not export `rows` or the benchmark fails
+ */
 async function runBench(name: string): Promise<readonly Row[]> {
   const module: unknown = await import(new URL(`${name}.ts`, FOLDER).href);
   if (!isBenchModule(module)) throw new Error(`src/node/bench/${name}.ts exports no rows()`);
@@ -38,7 +41,7 @@ function figure(value: number): string {
   return value >= 100 ? value.toFixed(0) : value >= 1 ? value.toFixed(1) : value.toPrecision(2);
 }
 
-/** The rows as a text table with aligned columns. */
+/** Formats rows as a text table with aligned columns. */
 function table(rows: readonly Row[]): string {
   const cells = [
     ['benchmark', 'median', 'low', 'high', 'unit', 'note'],
@@ -61,8 +64,8 @@ function table(rows: readonly Row[]): string {
 }
 
 /**
- * Runs what the arguments choose; returns the exit code: 1 if nothing matches or a benchmark fails, 2 for an unknown
- * option.
+ * Runs the selected benchmarks. Returns exit code 1 if none match or one fails, and 2 for an
+ * unknown option.
  */
 async function main(args: readonly string[]): Promise<number> {
   const json = args.includes('--json');

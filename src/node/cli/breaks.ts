@@ -1,7 +1,8 @@
 /**
- * `npm run breaks [-- RULE…]`: breaks each rule that has a recipe, or those named, shortens the first violation to a
- * scenario, prints it, and writes the rule's row in the table of docs/checkers.md anew, and the scenario of a defect
- * that etcd once had into `defects`. The last line is `N rules, M not found`, exit code 1 if M > 0.
+ * `npm run breaks [-- RULE…]`: breaks each named rule, or every rule that has a recipe. It shrinks
+ * the first violation to a scenario, prints it and updates the rule's row in docs/checkers.md.
+ * Scenarios for known etcd issues are saved to `testdata/regressions`. The last line is `N rules, M
+ * not found`, and the exit code is 1 if M > 0.
  */
 
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -19,7 +20,7 @@ const END = '<!-- end of the table -->';
 const HEAD =
   '| rule | what holds without the break | faults | seeds needed | found by | commands of the run | of the scenario |\n|---|---|---|---|---|---|---|\n';
 
-/** Keeps the scenario of a defect that etcd once had; what it says is checked by defects.test.ts. */
+/** Saves the scenario for a known etcd issue. known-issues.test.ts checks its result. */
 function keepDefect(rule: BrokenRule, issue: number, said: string, text: string): void {
   const head = `# etcd's issue ${issue}, brought back by --break ${rule}. What holds without it: ${said}.\n`;
   const play = `# npm run scenario -- testdata/regressions/${rule}.play --check --break ${rule}\n`;
@@ -29,7 +30,7 @@ function keepDefect(rule: BrokenRule, issue: number, said: string, text: string)
   );
 }
 
-/** The rule's row; undefined if nothing was found. */
+/** Returns the rule's table row, or undefined if no violation was found. */
 function rowOf(rule: BrokenRule): string | undefined {
   const recipe = BREAK_RECIPES[rule];
   const found = recipe === undefined ? undefined : findBreak(rule, recipe, createEtcdHost);
@@ -57,7 +58,7 @@ function rowOf(rule: BrokenRule): string | undefined {
   return `| ${cells.join(' | ')} |\n`;
 }
 
-/** Puts a row into the table, in the order of the rules. */
+/** Inserts or replaces a row, keeping the table in rule order. */
 function writeRow(rule: BrokenRule, row: string): void {
   const [before = '', rest = ''] = readFileSync(DOCUMENT, 'utf8').split(BEGIN);
   const [table = '', after = ''] = rest.split(END);

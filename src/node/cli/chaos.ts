@@ -1,9 +1,11 @@
 /**
- * `npm run chaos -- --seeds A..B --nodes N --for 60s [--break RULE] [--mix NAME] [--profile 3.4.23|3.5|3.6] [--jobs N]
- * [--shrink off] [--write FOLDER]`: seeded whole-cluster runs under
- * faults with all checkers on, over all cores. Prints each violation with the command that replays it and a short
- * scenario that shows it, and what the runs brought about; the last line is `N seeds, M violations`, exit code 1 if M >
- * 0. With a broken rule it ends at the first seed that shows it.
+ * `npm run chaos -- --seeds A..B --nodes N --for 60s [--break RULE] [--mix NAME] [--profile
+ * 3.4.23|3.5|3.6] [--jobs N] [--shrink off] [--write FOLDER]`
+ *
+ * Runs seeded clusters with faults and all checkers enabled, on all cores. Prints each violation
+ * with a replay command and a short scenario, followed by coverage. The last line is `N seeds, M
+ * violations`, and the exit code is 1 if there are any. With a broken rule, it stops at the first
+ * seed that has a violation.
  */
 
 import { mkdirSync, writeFileSync } from 'node:fs';

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 
 import { readArguments } from '#node/cli/chaos/arguments.ts';
 
-/** Milliseconds; each test starts processes of its own, and a busy machine takes its time over them. */
+/** Timeout in ms. Each test spawns processes, which is slow on a busy machine. */
 const PATIENCE = 300_000;
 vi.setConfig({ testTimeout: PATIENCE });
 
@@ -51,7 +51,7 @@ describe('npm run conformance', () => {
 });
 
 describe('npm run scenario', () => {
-  it('prints what the terminal would, the hash last, and writes the trace that the hash is of', () => {
+  it('prints the terminal output followed by the hash of the written trace', () => {
     const trace = join(folder, 'trace');
     const { status, stdout, last } = run(
       'scenario',
@@ -72,7 +72,7 @@ describe('npm run scenario', () => {
     expect([status, stderr]).toEqual([1, expect.stringContaining('the scenario has no commands')]);
   });
 
-  it('ends at the first failed expectation with its line and exit code 1', () => {
+  it('stops at the first failed expectation, reports its line and exits with 1', () => {
     const { status, stdout, stderr } = run(
       'scenario',
       file('play until "leader"\netcdctl get a\nexpect nonsense\nplay status\n'),
@@ -89,7 +89,7 @@ describe('npm run scenario', () => {
     [['a', 'b'], 'one file at a time'],
     [['--fast'], 'unknown flag --fast'],
     [['/nowhere/x.play'], 'cannot read /nowhere/x.play'],
-  ])('refuses %j', (args, message) => {
+  ])('rejects %j', (args, message) => {
     const { status, stderr } = run('scenario', ...args);
     expect(status).toBeGreaterThan(0);
     expect(stderr).toContain(message);
@@ -100,7 +100,7 @@ describe('npm run decided', () => {
   const LINES =
     'play new --nodes 1 --seed 1\nplay until "leader"\netcdctl put a 1\nplay kill default\nplay run 10ms\n';
 
-  it('says what the outcome turned on, and when', () => {
+  it('reports when the outcome was decided and by which command', () => {
     const { status, stdout, last } = run(
       'decided',
       file(LINES),
@@ -114,7 +114,7 @@ describe('npm run decided', () => {
     expect(stdout).toContain('  play kill default\n');
   });
 
-  it('says so where the run does not end like that', () => {
+  it('prints "absent" if the run does not have that outcome', () => {
     const { status, stdout } = run('decided', file(LINES));
     expect([status, stdout]).toEqual([1, 'absent\n']);
   });
@@ -125,7 +125,7 @@ describe('npm run decided', () => {
     [['x', '--replays', 'many'], '--replays: a whole number'],
     [['x', '--fast'], "Unknown option '--fast'"],
     [['x', '--break', 'nothing'], '--break: one of'],
-  ])('refuses %j', (args, message) => {
+  ])('rejects %j', (args, message) => {
     const { status, stderr } = run('decided', ...args);
     expect(status).toBe(2);
     expect(stderr).toContain(message);
@@ -138,7 +138,7 @@ describe('npm run chaos', () => {
     expect([status, last]).toEqual([0, '2 seeds, 0 violations']);
   });
 
-  it('prints the command that replays a violation, which does', () => {
+  it('prints a command that reproduces the violation', () => {
     const first = run(
       'chaos',
       '--seeds',
@@ -157,11 +157,12 @@ describe('npm run chaos', () => {
     expect(run('chaos', ...replay, '--shrink', 'off').stdout).toBe(first.stdout);
   });
 
-  it('shortens a violation to a scenario that shows it', () => {
+  it('shrinks a violation to a scenario that reproduces it', () => {
     const found = run('chaos', '--seeds', '1..10', '--break', 'vote-twice', '--for', '5s');
     const text = /^play new [^]*?play run \w+$/m.exec(found.stdout)?.[0] ?? '';
     const path = file(`${text}\n`);
-    // The second vote is the fault, and is told before a second leader that may come of it.
+    // The second vote is the violation, and is reported before any second leader that results from
+    // it.
     expect(found.stdout).toMatch(/^seed \d+: monotone-vote at /m);
     expect(run('scenario', path, '--check', '--break', 'vote-twice').stdout).toMatch(
       /^monotone-vote at /m,
@@ -176,11 +177,11 @@ describe('npm run chaos', () => {
     [['--for', '60'], 'a time needs a unit'],
     [['--mix', 'wild'], '--mix: one of default'],
     [['--break', 'nothing'], '--break: one of'],
-  ])('refuses %j', (args, message) => {
+  ])('rejects %j', (args, message) => {
     expect(readArguments(args)).toContain(message);
   });
 
-  it('prints a refusal with its usage, and exits with 2', () => {
+  it('prints the error and usage and exits with 2 on invalid arguments', () => {
     const { status, stderr } = run('chaos', '--seeds', 'x');
     expect(status).toBe(2);
     expect(stderr).toMatch(/^--seeds: A\.\.B.*\nusage: /);

@@ -1,7 +1,7 @@
 /**
- * `npm run conformance -- [KIND] PATH…`: holds the engine against recorded data. Prints `FAIL PATH` and a difference
- * for each case that fails, and last `N passed, M failed`; exits 1 if any failed. Without a kind each file says by
- * itself what it is, and of which etcd.
+ * `npm run conformance -- [KIND] PATH…`: checks the engine against recorded data. Prints `FAIL
+ * PATH` and a diff for each failing case, then `N passed, M failed`, and exits with 1 if any
+ * failed. Without KIND, the kind and etcd version are detected from each file.
  */
 
 import { existsSync, readFileSync } from 'node:fs';
@@ -15,7 +15,7 @@ type Runner = (
   out: (line: string) => void,
 ) => ConformanceCount | Promise<ConformanceCount>;
 
-/** The kinds of data. */
+/** Runners by kind of recording. */
 const RUNNERS: Readonly<Record<string, Runner>> = {
   raft: runRaftConformance,
   etcd: runEtcdConformance,
@@ -23,13 +23,16 @@ const RUNNERS: Readonly<Record<string, Runner>> = {
   ports: runPorts,
 };
 
-/** What a file is: random requests by its ending, a session by its first lines, else a script of the Raft core. */
+/**
+ * Detects a file's kind: gateway requests by extension, an etcd session by its header lines, or
+ * otherwise a Raft script.
+ */
 function kindOf(path: string): string {
   if (path.endsWith('.jsonl')) return 'gateway';
   return /^@(?:etcd|cluster) /m.test(readFileSync(path, 'utf8')) ? 'etcd' : 'raft';
 }
 
-/** Plays each file as what it is. */
+/** Runs each file with the runner for its detected kind. */
 const runAny: Runner = async (paths, out) => {
   const files = paths.flatMap((path) => [
     ...filesUnder(path, '.jsonl'),

@@ -1,8 +1,9 @@
 /**
- * `npm run decided -- FILE [CONDITION]`: when it was decided that a run ends so. Plays a scenario again from many of
- * its instants with other luck, and prints how often the condition held at the end. The last line is `decided TIME`
- * (exit code 0), `not at once` (0), or `absent` where the run itself does not end so (1). A file or a condition that
- * cannot be read gives an error and no answer (2).
+ * `npm run decided -- FILE [CONDITION]`: finds when a run's outcome was decided. Replays a scenario
+ * from many points in time with different seeds and prints how often the condition held at the end.
+ *
+ * The last line is `decided TIME` (exit code 0), `not at once` (0), or `absent` if the original run
+ * does not have that outcome (1). An unreadable file or condition prints an error instead (2).
  */
 
 import { readFileSync } from 'node:fs';
@@ -60,12 +61,15 @@ The last line is the answer:
 const EXITS = { answered: 0, absent: 1, unread: 2 } as const;
 const BAR = 24;
 
-/** Something cannot be read. */
+/** An unreadable file or condition. */
 class Refusal extends Error {}
-/** The command was called wrongly. */
+/** Invalid command-line arguments. */
 class Misuse extends Refusal {}
 
-/** Plays a file to its end. Of a lesson the last cluster counts. @throws Refusal */
+/**
+ * Runs a file to its end. For a lesson, uses its last cluster.
+ * @throws Refusal
+ */
 function readRun(file: string, broken: readonly BrokenRule[]): PlayedRun {
   let bytes: Uint8Array;
   try {
@@ -91,7 +95,10 @@ function readRun(file: string, broken: readonly BrokenRule[]): PlayedRun {
   return { spec: last.spec, programs: LOAD_PROGRAMS, base: undefined, until: last.to };
 }
 
-/** What is asked about; undefined if no such guarantee fell. @throws Refusal */
+/**
+ * Parses the outcome to investigate. Returns undefined if it is a violation that did not occur.
+ * @throws Refusal
+ */
 function readOutcome(text: string, run: PlayedRun): TargetOutcome | undefined {
   const parsed = parsePredicate(text);
   if (parsed.type === 'error')
@@ -120,7 +127,7 @@ function curveLines({ curves }: DecisionPoint): readonly string[] {
   ]);
 }
 
-/** What was done there; where nothing was, what the members did. */
+/** Describes a decisive step by its commands or, if there were none, by the members' events. */
 function stepLines(
   run: PlayedRun,
   { at, before, from, to, interventions }: DecisiveStep,
@@ -144,10 +151,13 @@ function stepLines(
   ];
 }
 
-/** Kinds of events that decide something by chance. */
+/** Event kinds whose outcome depends on chance. */
 const TOLD = /^(became-|timeout|voted|vote-|message-lost|call-failed)/;
 
-/** One line that is written over, where somebody looks: a long run under load takes minutes. Undefined clears it. */
+/**
+ * Updates a progress line on a TTY, since a long run under load takes minutes. Passing undefined
+ * clears it.
+ */
 function showProgress(progress: Progress | undefined): void {
   if (process.stderr.isTTY)
     process.stderr.write(

@@ -6,7 +6,7 @@ import { playChecked } from '#analysis/chaos/checked-scenario.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 
-/** What the checks find in the scenario that is kept for a rule. */
+/** Returns the properties violated in a rule's regression scenario. */
 function found(rule: BrokenRule, broken: readonly BrokenRule[]) {
   const text = readFileSync(
     new URL(`../../../testdata/regressions/${rule}.play`, import.meta.url),
@@ -20,7 +20,7 @@ function found(rule: BrokenRule, broken: readonly BrokenRule[]) {
   return violations.map(({ property }) => property);
 }
 
-describe('a defect that etcd once had is found in the scenario that is kept for it, and nothing is found there without it', () => {
+describe('known etcd issues are detected in their regression scenarios only when reintroduced', () => {
   it.each<readonly [BrokenRule, string]>([
     ['watch-back-in-time', 'a watch goes back in time after a partition and a snapshot'],
     ['watch-skip-slow', 'a slow watcher loses events'],

@@ -1,8 +1,10 @@
 /**
- * `npm run differential -- [--seeds A..B] [--ops N] [--profile NAME] [--etcd PROGRAM] [--port P] [--shrink yes|no]`:
- * random sequences from a seed against a real etcd of this machine, 3.4.23 or a 3.5, and the simulated one of that
- * version. Prints the first difference of each sequence, shrunk to a few curl commands; the last line is
- * `N passed, M failed`, exit code 1 if M > 0 or no etcd is installed.
+ * `npm run differential -- [--seeds A..B] [--ops N] [--profile NAME] [--etcd PROGRAM] [--port P]
+ * [--shrink yes|no]`
+ *
+ * Runs seeded random request sequences against a local etcd (3.4.23 or 3.5) and the same simulated
+ * version. Prints the first difference in each sequence, shrunk to a few curl commands. The last
+ * line is `N passed, M failed`. The exit code is 1 if any failed or etcd is not installed.
  */
 
 import { exitOnSignals } from '#node/cli/exit-on-signals.ts';
@@ -26,16 +28,16 @@ interface Arguments {
   readonly first: number;
   readonly last: number;
   readonly operations: number;
-  /** Undefined: they take turns. */
+  /** Undefined cycles through all profiles. */
   readonly profile: SequenceProfile | undefined;
-  /** The real etcd: a path, or a name in PATH. */
+  /** The etcd binary: a path, or a name in PATH. */
   readonly program: string;
-  /** Client port of the real server, 0 for a free one. */
+  /** Client port of the real server, or 0 to pick a free one. */
   readonly port: number;
   readonly shrinks: boolean;
 }
 
-/** The arguments, or what is wrong with them. */
+/** Parses the arguments, or returns an error message. */
 function readArguments(args: readonly string[]): Arguments | string {
   const flags = new Map<string, string>();
   for (let i = 0; i < args.length; i += 2) {

@@ -1,4 +1,4 @@
-/** The command `etcd-playground`, which the package brings: `--help` says what it does. */
+/** Entry point of the package's `etcd-playground` command. See `--help` for usage. */
 
 import { main } from '#node/cli/playground/main.ts';
 

@@ -1,7 +1,8 @@
 /**
- * `npm run incident -- [--json | --explain [--lang zh] | --scenario] FILE…`: what happened to a real cluster, told from
- * the logs of one or all of its members, a line for each thing known. Folders are taken as their log files. The exit
- * code is 2 if a file cannot be read or is no log of etcd, 1 if no scenario comes out.
+ * `npm run incident -- [--json | --explain [--lang zh] | --scenario] FILE…`: reconstructs what
+ * happened to a real cluster from the logs of one or more members, printing one line per event. A
+ * folder is expanded to its log files. The exit code is 2 if a file is unreadable or not an etcd
+ * log, and 1 if no scenario can be generated.
  */
 
 import { readdirSync, readFileSync, statSync } from 'node:fs';
@@ -37,10 +38,10 @@ docker compose logs, compressed by gzip, with several members in one; a folder i
   --json       all that is known, with the lines that it rests on
   --help       this text`;
 
-/** Files of a folder that are logs by their names. */
+/** File names that count as logs when scanning a folder. */
 const LOG_NAME = /\.(?:(?:log|txt)(?:[.-][\w.-]{0,254}[\w-])?|gz)$/i;
 
-/** What cannot be read; its message is for the person who asked. */
+/** An unreadable input. The message is shown to the user. */
 class Refused extends Error {}
 
 const told = (problem: LogProblem): string => {
@@ -50,7 +51,10 @@ const told = (problem: LogProblem): string => {
 
 interface Named {
   readonly file: string;
-  /** Found in a folder, not named: another program's log is passed over there. */
+  /**
+   * Whether the file was found by scanning a folder. Such files are skipped if they are not etcd
+   * logs.
+   */
   readonly isFound: boolean;
 }
 
@@ -66,7 +70,7 @@ function filesOf(path: string): readonly Named[] {
 }
 
 function read(file: string): GivenLog {
-  // Said before anything is read: the size alone rules it out.
+  // Reject an oversized file before reading it.
   if (statSync(file).size > LOG_BYTES_MAX)
     throw new Refused(
       `${file}: ${problemText({ type: 'too-large', max: LOG_BYTES_MAX, unpacked: false })}`,
@@ -102,7 +106,7 @@ function tell(paths: readonly string[]): Incident {
 
 const TIMES: readonly string[] = ['at', 'from', 'to', 'until'];
 
-/** Times as text; where the logs leave one open, nothing. */
+/** Serializes an incident with times as strings, or null where the logs do not determine them. */
 const asJson = (incident: Incident): string =>
   JSON.stringify(
     incident,

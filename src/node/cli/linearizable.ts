@@ -1,9 +1,10 @@
 /**
- * `npm run linearizable -- [--model NAME] [--initial VALUE] FILE…`: whether what clients of a database asked and heard
- * is linearizable, by complete search. Files are Jepsen's (EDN, or the lines of its log), porcupine's, or ours
- * (src/analysis/jepsen/json-lines.ts). A line a file: `FILE: linearizable`, `FILE: not linearizable` with the smallest part
- * that is still wrong, or `FILE: undecided`. The exit code is 1 if any history is not linearizable, 2 if a file could
- * not be read or is undecided.
+ * `npm run linearizable -- [--model NAME] [--initial VALUE] FILE…`: whether what clients of a
+ * database asked and heard is linearizable, by complete search. Files are Jepsen's (EDN, or the
+ * lines of its log), porcupine's, or ours (src/analysis/jepsen/json-lines.ts). A line a file:
+ * `FILE: linearizable`, `FILE: not linearizable` with the smallest part that is still wrong, or
+ * `FILE: undecided`. The exit code is 1 if any history is not linearizable, 2 if a file could not
+ * be read or is undecided.
  */
 
 import { readFileSync, statSync } from 'node:fs';
@@ -29,7 +30,7 @@ function judge(
   file: string,
   { model, initial }: Wanted,
 ): { readonly lines: readonly string[]; readonly verdict: string } {
-  // Said before anything is read: the size alone rules it out.
+  // Reject an oversized file before reading it.
   if (statSync(file).size > FILE_BYTES_MAX)
     throw new Error(problemText({ type: 'too-large', max: FILE_BYTES_MAX, unpacked: false }));
   const bytes = new Uint8Array(readFileSync(file));

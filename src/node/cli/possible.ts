@@ -1,8 +1,13 @@
 /**
- * `npm run possible -- FILE`: whether a drawn state of a Raft cluster can happen. Prints a scenario that leads there,
- * played before on the engine, and last `possible` (exit code 0); or what breaks which rule, the smallest part that is
- * already impossible, and last `impossible: RULE` (1); or last `not found` (2). A file that cannot be read gives an
- * error and no verdict (2).
+ * `npm run possible -- FILE`: checks whether a sketched Raft cluster state is reachable. The last
+ * line of output is the verdict:
+ * - `possible` (exit code 0), after a scenario that reaches the state and has been verified on the
+ *   engine
+ * - `impossible: RULE` (1), after the violation and the smallest part of the state that is
+ *   impossible
+ * - `not found` (2)
+ *
+ * An unreadable file produces an error and no verdict (2).
  */
 
 import { readFileSync } from 'node:fs';

@@ -1,6 +1,6 @@
 /**
- * A lesson on the command line: played by its own way, with every answer and goal held against what came out, and each
- * question that names a rule played with it broken.
+ * Runs a lesson from the command line. Follows the lesson's own solution and checks every answer
+ * and goal against the outcome. Questions that name a rule are rerun with that rule broken.
  */
 
 import type { BrokenRule } from '#base/broken-rule.ts';
@@ -9,7 +9,7 @@ import { checkRules, playLessonSync, rightOf } from '#runtime/lessons/check-less
 import type { LessonProblem } from '#runtime/lessons/lesson.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
 
-/** Plays a file, prints what came out, and gives the exit code. */
+/** Runs a lesson file, prints the results and returns the exit code. */
 export function reportLesson(file: string, text: string, broken: readonly BrokenRule[]): number {
   const read = readLesson(text);
   if (read.type === 'error') return refuse(file, [read]);

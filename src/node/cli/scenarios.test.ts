@@ -35,7 +35,7 @@ function play(text: string) {
   };
 }
 
-describe('the scenarios of this project', () => {
+describe('scenarios in testdata', () => {
   it.each(FILES)('%s', (file) => {
     const text = readFileSync(new URL(file, FOLDER), 'utf8');
     const once = play(text);

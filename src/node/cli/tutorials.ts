@@ -1,6 +1,6 @@
 /**
- * `npm run tutorials`: writes docs/tutorials.md from the examples. A test holds that it was, and that every example
- * comes out as it says.
+ * `npm run tutorials`: generates docs/tutorials.md from the examples. A test checks that the file
+ * is up to date and that every example has its documented outcome.
  */
 
 import { writeFileSync } from 'node:fs';

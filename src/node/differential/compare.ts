@@ -1,14 +1,18 @@
 /**
- * Holds two answers against each other. What rightly differs between two runs of one etcd is made equal first: the
- * date, ids that a server chose (by the names under which the sequence captured them), a remaining time to live, the
- * order of a lease's keys and of alarms (Go's maps have none), file sizes.
+ * Compares two responses. First normalizes values that legitimately differ between two runs of the
+ * same etcd:
+ * - the date
+ * - server-assigned IDs, which are replaced by their capture names
+ * - remaining TTLs
+ * - the order of lease keys and alarms (Go maps are unordered)
+ * - file sizes
  */
 
 import type { Answer } from '#node/differential/operation.ts';
 
 /**
- * What a server chose itself, by the sequence's name for it: the newest of a name for later steps, all of them for
- * comparing.
+ * Server-assigned values by capture name. Later steps use the newest value for a name, and
+ * comparisons use all of them.
  */
 export class Captures {
   readonly #newest = new Map<string, string>();
@@ -29,20 +33,20 @@ export class Captures {
 }
 
 /**
- * A remaining time to live may differ by this much, in seconds: on a busy machine a sequence takes a while. Short
- * leases are waited for.
+ * Allowed difference in remaining TTL, in seconds. Sequences can be slow on a busy machine. Short
+ * leases are tested by waiting for them to expire.
  */
 const TTL_SLACK = 60n;
 const SHOWN_MAX = 1200;
 
-/** Names that a capture has not filled are replaced by this: an id that nobody has. */
+/** Nonexistent ID to substitute for names that have not been captured. */
 const UNKNOWN = '1';
 
-/** Puts what this server chose in the place of names. */
+/** Replaces `{{name}}` placeholders with the values captured from this server. */
 export const substituted = (text: string, captures: Captures): string =>
   text.replace(/\{\{(\w+)\}\}/g, (_, name: string) => captures.get(name) ?? UNKNOWN);
 
-/** Ids as errors write them, in hex. */
+/** Converts an ID to hex, as it appears in error messages. */
 const hexOf = (value: string): string | undefined =>
   /^\d{6,20}$/.test(value) ? BigInt(value).toString(16) : undefined;
 
@@ -50,7 +54,7 @@ function canonicalBody(body: string, captures: Captures): string {
   let text = body;
   for (const [name, value] of captures.all()) {
     text = text.replaceAll(value, `{{${name}}}`);
-    // A lease's key in lock and election names it in hex, and comes in base64.
+    // Lock and election keys contain the lease ID in hex and are base64-encoded.
     const hex = hexOf(value);
     if (hex !== undefined) text = text.replaceAll(hex, `{{hex ${name}}}`);
   }
@@ -61,7 +65,7 @@ function canonicalBody(body: string, captures: Captures): string {
       (_, name: string, items: string) =>
         `"${name}":[${items
           .split(/(?<=\}),/)
-          .map((item) => item.trim()) // the newer gateway puts blanks as it likes
+          .map((item) => item.trim()) // The newer gateway inserts spaces unpredictably.
           .sort()
           .join(',')}]`,
     )
@@ -76,7 +80,10 @@ function canonicalBody(body: string, captures: Captures): string {
     );
 }
 
-/** Watchers of one stream hear of a change in any order: each one's answers are put together. */
+/**
+ * Groups watch responses by watcher, because watchers on one stream are notified in arbitrary
+ * order.
+ */
 function streamsApart(body: string): string {
   if (!body.startsWith('{"result":')) return body;
   const watcher = (line: string): number => Number(/"watch_id":"(-?\d+)"/.exec(line)?.[1] ?? 0);
@@ -88,7 +95,9 @@ function streamsApart(body: string): string {
 
 const TTL = /"TTL":"(-?\d+)"/g;
 
-/** The second text with the first one's remaining times where they are close enough. */
+/**
+ * Replaces the remaining TTLs in `actual` with those in `expected` where they are within tolerance.
+ */
 function withTimesOf(expected: string, actual: string): string {
   const times = [...expected.matchAll(TTL)].map((match) => BigInt(match[1] ?? '0'));
   let at = 0;
@@ -102,7 +111,8 @@ function withTimesOf(expected: string, actual: string): string {
 }
 
 /**
- * A member answers before it notes the entry as applied: its status may say one less for a moment.
+ * Tolerates an applied index that lags by one, because a member responds before it records the
+ * entry as applied.
  */
 function withAppliedOf(expected: string, actual: string): string {
   const wanted = /"raftIndex":"(\d+)".*"raftAppliedIndex":"(\d+)"/.exec(expected);
@@ -115,15 +125,16 @@ function withAppliedOf(expected: string, actual: string): string {
 }
 
 /**
- * An answer without what Go's maps and the leader's own proposals decide: the order of a listing of v2 keys, Raft's
- * index, times.
+ * Normalizes values that depend on Go map order or on the leader's own proposals: the order of v2
+ * key listings, the Raft index and timestamps.
  */
 export function loosened(answer: Answer): Answer {
   const body = answer.body
     .split(/(?<=\n)/)
     .map(loosenedLine)
     .join('');
-  // How long a time is depends on its nanoseconds; what HEAD does not show may have one.
+  // A timestamp's length depends on its nanoseconds, and the omitted body of a HEAD response may
+  // contain one.
   const hasTimes = body === '' || body.includes('"expiration":"…"');
   const headers = answer.headers
     .filter((line) => !hasTimes || !LENGTH.test(line))
@@ -151,7 +162,7 @@ const sortedNodes = (item: Listing): Listing => ({
   nodes: [...item.nodes].sort((a, b) => ((a.key ?? '') < (b.key ?? '') ? -1 : 1)),
 });
 
-/** Headers that say nothing about etcd: the date, and how the connection is kept. */
+/** Date and connection headers, which are unrelated to etcd's behavior. */
 const LEFT_OUT = /^(?:date|connection|keep-alive):/i;
 const LENGTH = /^(?:content-length|transfer-encoding):/i;
 
@@ -162,8 +173,8 @@ function headersOf({ headers }: Answer, withLength: boolean): string {
 }
 
 /**
- * What differs, as text to print; undefined if the answers are equal.
- * @param headOnly the bodies say what depends on the machine
+ * Describes the differences between two responses, or returns undefined if they match.
+ * @param headOnly skips the bodies, which are machine-dependent
  */
 export function answersDiffer(
   expected: { readonly answer: Answer; readonly captures: Captures },
@@ -171,7 +182,7 @@ export function answersDiffer(
   headOnly = false,
 ): string | undefined {
   const [a, b] = [expected.answer, actual.answer];
-  // A panic in a handler closes the connection of real etcd; there is nothing to compare with.
+  // Real etcd closes the connection when a handler panics, so there is nothing to compare.
   if (a.outcome === 'broken') return undefined;
   const lines: string[] = [];
   const add = (what: string, wanted: string, got: string): void => {
@@ -187,7 +198,7 @@ export function answersDiffer(
     : withAppliedOf(wanted, withTimesOf(wanted, canonicalBody(b.body, actual.captures)));
   add('outcome', a.outcome, b.outcome);
   add('status', `${a.status}`, `${b.status}`);
-  // The length of a body with ids or times in it is no fact of its own.
+  // Ignore the length of a body that contains IDs or times.
   const isExact = !headOnly && a.body === wanted && b.body === got;
   add('headers', headersOf(a, isExact), headersOf(b, isExact));
   add('body', wanted, got);

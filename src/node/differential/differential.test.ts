@@ -1,6 +1,6 @@
 /**
- * The differential test itself, held against servers that answer one thing wrong. They speak HTTP and are simulated
- * ones underneath.
+ * Tests the differential tester against fake HTTP servers, backed by the simulator, that return one
+ * wrong response.
  */
 
 import { createServer, type Server } from 'node:http';
@@ -20,7 +20,7 @@ const simulated = (): Promise<Target> =>
 
 type Spoil = (path: string, body: string, answer: string) => string;
 
-/** A server whose answers pass through `spoil`. */
+/** A server whose responses are transformed by `spoil`. */
 class FakeEtcd extends HttpTarget {
   readonly #server: Server;
   readonly #inner: Target;
@@ -70,7 +70,8 @@ async function fakeEtcd(spoil: Spoil): Promise<Target> {
     });
   });
   await new Promise<void>((done) => server.listen(0, '127.0.0.1', done));
-  return new FakeEtcd((server.address() as AddressInfo).port, server, inner); // it listens on TCP
+  // The server listens on TCP.
+  return new FakeEtcd((server.address() as AddressInfo).port, server, inner);
 }
 
 const playAgainst =
@@ -88,14 +89,14 @@ const SEQUENCE: readonly Operation[] = [
   post('/v3/kv/put', { key: '' }),
 ];
 
-describe('a sequence against a server over HTTP', () => {
-  it('passes where both answer the same', async () => {
+describe('running a sequence against an HTTP server', () => {
+  it('passes when both targets respond identically', async () => {
     const played = await playAgainst(honest)(SEQUENCE);
     expect(played).toEqual({ difference: undefined, steps: SEQUENCE.length, stopped: false });
   });
 
-  it('stops at the one answer that is wrong, and shrinks to what it needs', async () => {
-    // A limit of 2 loses the second key.
+  it('stops at the wrong response and shrinks the sequence to a minimal case', async () => {
+    // Drop the second key when the limit is 2.
     const play = playAgainst((_path, body, answer) =>
       body.includes('"limit":2') ? answer.replace(/,\{"key":"Yg==".*?\}/, '') : answer,
     );
@@ -111,7 +112,7 @@ describe('a sequence against a server over HTTP', () => {
   });
 });
 
-describe('what rightly differs', () => {
+describe('response comparison', () => {
   const answer = (body: string, more: Partial<Answer> = {}): Answer => ({
     outcome: 'ended',
     status: 200,
@@ -128,7 +129,7 @@ describe('what rightly differs', () => {
     return { answer: one, captures };
   };
 
-  it('is made equal: captured ids in decimal and hex, remaining times, the order of keys of a lease and of members, sizes', () => {
+  it('normalizes captured IDs, remaining TTLs, sizes, and the order of lease keys and members', () => {
     const real = of(
       { lease: '7587899058773236486' },
       answer('{"ID":"7587899058773236486","TTL":"99998","keys":["YQ==","Yg=="],"dbSize":"4096"}'),
@@ -161,19 +162,19 @@ describe('what rightly differs', () => {
       answer('{}', { headers: ['Content-Length: 2'] }),
       answer('{}', { headers: ['Content-Length: 3'] }),
     ],
-  ])('nothing else: %s', (_, real, here) => {
+  ])('detects a difference: %s', (_, real, here) => {
     expect(answersDiffer(of({}, real), of({}, here))).toBeDefined();
   });
 });
 
-describe('sequences', () => {
-  it.each(SEQUENCE_PROFILES)('%s: the same seed gives the same', (profile) => {
+describe('sequence generation', () => {
+  it.each(SEQUENCE_PROFILES)('is deterministic for a given seed with profile %s', (profile) => {
     expect(generate(3, profile, 40)).toEqual(generate(3, profile, 40));
     expect(generate(3, profile, 40)).not.toEqual(generate(4, profile, 40));
   });
 });
 
-it('an alarm in /health passes only if real etcd names it too, when it is asked again', async () => {
+it('accepts an alarm in /health only if real etcd also reports it on a retry', async () => {
   const alarm = (name: string): Answer => ({
     outcome: 'ended',
     status: 503,

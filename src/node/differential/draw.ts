@@ -1,14 +1,14 @@
-/** Draws for generated sequences: weights, picks, and values that etcd's gateway reads. */
+/** Random helpers for generating sequences: weighted choices, lists and gateway field values. */
 
 import { createPrng, type Prng } from '#base/prng.ts';
 
-/** A weighted choice: how often, and what. */
+/** A weight and a function that generates the value. */
 export type Choice<T> = readonly [weight: number, make: () => T];
 
-/** A field of a JSON body, present or not. */
+/** Fields of a JSON body. */
 export type Fields = Record<string, unknown>;
 
-/** Mutable; one for each sequence. */
+/** Seeded random source for one sequence. Mutable. */
 export class Draw {
   readonly #prng: Prng;
 
@@ -16,7 +16,7 @@ export class Draw {
     this.#prng = createPrng(seed, `differential/${profile}`);
   }
 
-  /** A whole number in [0, bound). */
+  /** Returns an integer in [0, bound). */
   below(bound: number): number {
     return this.#prng.nextBelow(bound);
   }
@@ -25,12 +25,12 @@ export class Draw {
     return this.#prng.nextFloat() < probability;
   }
 
-  /** One of some. */
+  /** Picks one item uniformly. */
   of<T>(...items: readonly [T, ...T[]]): T {
     return items[this.below(items.length)] ?? items[0];
   }
 
-  /** One of the makers, by weight. */
+  /** Picks a generator by weight and calls it. */
   weighted<T>(choices: readonly Choice<T>[]): T {
     let at = this.#prng.nextFloat() * choices.reduce((sum, [weight]) => sum + weight, 0);
     for (const [weight, make] of choices) {
@@ -42,12 +42,12 @@ export class Draw {
     return last[1]();
   }
 
-  /** Up to `max` of something, at least `min`. */
+  /** Generates between `min` and `max` items, inclusive. */
   list<T>(min: number, max: number, make: () => T): T[] {
     return Array.from({ length: min + this.below(max - min + 1) }, make);
   }
 
-  /** Some of these fields, each with its own probability. */
+  /** Generates an object that includes each field with its own probability. */
   fields(
     ...some: readonly (readonly [probability: number, name: string, make: () => unknown])[]
   ): Fields {

@@ -1,4 +1,4 @@
-/** Requests about users and roles, and what they may do elsewhere. */
+/** Generates user and role requests, and other requests that exercise permissions. */
 
 import { b64, type Draw, type Fields } from '#node/differential/draw.ts';
 import { maintenanceOperation } from '#node/differential/generate-cluster.ts';
@@ -44,7 +44,7 @@ const permission = (d: Draw): Fields => ({
   ]),
 });
 
-/** With the token of somebody, of nobody, or a bad one. */
+/** Adds a user's token, an invalid token or no token. */
 function withToken(d: Draw, op: RequestOperation): RequestOperation {
   const token = d.weighted<string | undefined>([
     [4, () => '{{root}}'],
@@ -63,7 +63,7 @@ const authenticate = (name: string, word: string): RequestOperation =>
     { capture: { name: name === '' ? 'nobody' : name, pattern: '"token":"([^"]+)"' } },
   );
 
-/** What most sequences about users begin with; checking a password costs a real etcd 0.1 s. */
+/** Returns the setup for most auth sequences. Each password check takes real etcd 0.1 s. */
 export function authBeginning(d: Draw): readonly Operation[] {
   const all: readonly Operation[] = [
     post('/v3/auth/user/add', { name: 'root', password: 'pw' }),

@@ -1,11 +1,14 @@
-/** Requests about members and to the maintenance service. */
+/** Generates requests for the cluster and maintenance services. */
 
 import type { Draw } from '#node/differential/draw.ts';
 import { gateway, putRequest } from '#node/differential/generate-kv.ts';
 import { ownLease } from '#node/differential/generate-services.ts';
 import { post, type Operation, type RequestOperation } from '#node/differential/operation.ts';
 
-/** What kills real 3.4.23 is left out: raising an alarm without its kind, an unknown action. */
+/**
+ * Generates a maintenance request. Omits those that crash real etcd 3.4.23: activating an alarm
+ * without a type, and unknown actions.
+ */
 export function maintenanceOperation(d: Draw): RequestOperation {
   const self = '10276657743932975437';
   return d.weighted<RequestOperation>([
@@ -67,14 +70,14 @@ export function maintenanceOperation(d: Draw): RequestOperation {
 }
 
 /**
- * Nobody listens from here on: give `--port` none of these. Each member added gets one of its own: ids hash the URLs
- * and the second.
+ * First port of a range that nothing listens on, so do not pass these to `--port`. Each added
+ * member gets its own port, because member IDs are a hash of the URLs and the current second.
  */
 const UNUSED_PORTS = 25_500;
 
 /**
- * Members: learners only, since a second voter that nobody starts would cost the quorum. Updates have good URLs only:
- * others kill real 3.4.23.
+ * Generates a membership request. Only adds learners, since a second voter that never starts would
+ * break quorum. Updates only use valid URLs, because invalid ones crash real etcd 3.4.23.
  */
 export function clusterOperation(d: Draw, serial: number): Operation {
   const url = (): string =>

@@ -1,7 +1,7 @@
 /**
- * Sequences like the recorded ones in `conformance/etcd/random`: puts, ranges, transactions, deletions, leases with ids
- * of the client, compactions. Few keys, some of them no UTF-8 or prefixes of others; revisions about those that there
- * are.
+ * Generates sequences like those recorded in `conformance/etcd/random`: puts, ranges, transactions,
+ * deletes, leases with client-chosen IDs, and compactions. Uses a few keys, some of which are
+ * invalid UTF-8 or prefixes of others, and revisions close to those that exist.
  */
 
 import { b64, type Draw, type Fields } from '#node/differential/draw.ts';
@@ -30,7 +30,7 @@ const KEYS: readonly Buffer[] = [
 const NOBODY = 4040;
 const FROM_ALL = 'AA==';
 
-/** The end of the keys that begin as this one does. */
+/** Returns the range end for all keys with this prefix. */
 function prefixEnd(key: Buffer): string {
   const end = Buffer.from(key);
   end[end.length - 1] = (end.at(-1) ?? 0) + 1;
@@ -39,7 +39,7 @@ function prefixEnd(key: Buffer): string {
 
 const key = (d: Draw): Buffer => KEYS[d.below(KEYS.length)] ?? Buffer.from('a');
 const name = (d: Draw): string => key(d).toString('base64');
-/** About the revisions of a sequence at this step. */
+/** Picks a revision that is likely to exist at this step. */
 const revision = (d: Draw, step: number): number => d.below(Math.max(2, Math.ceil(step * 0.6))) + 1;
 const lease = (d: Draw): number =>
   d.chance(0.25) ? NOBODY : d.chance(0.3) ? 0 : 100 + d.below(11);
@@ -131,7 +131,10 @@ const txn = (d: Draw, at: number, depth = 0): Fields =>
     [0.75, 'failure', () => d.list(1, 3, () => step(d, at, depth))],
   );
 
-/** @param at how many steps there were before */
+/**
+ * Generates one gateway request.
+ * @param at number of preceding steps
+ */
 export function gatewayOperation(d: Draw, at: number): Operation {
   return d.weighted<Operation>([
     [35, () => post('/v3/kv/put', put(d))],

@@ -1,4 +1,7 @@
-/** What no client should send: malformed bodies, unknown paths and methods, odd headers. */
+/**
+ * Generates invalid HTTP requests: malformed bodies, unknown paths and methods, and unusual
+ * headers.
+ */
 
 import type { Draw } from '#node/differential/draw.ts';
 import {
@@ -161,7 +164,7 @@ const ODD_TEXTS = [
   `{"x":${'['.repeat(150)}${']'.repeat(150)}}`,
 ] as const;
 
-/** Without grants: a lease of the least time would run out while the sequence is played. */
+/** Excludes lease grants, because a lease with the minimum TTL would expire during the sequence. */
 const REQUEST_PATHS = [
   '/v3/kv/range',
   '/v3/kv/put',
@@ -233,7 +236,7 @@ const FIELD_NAMES = [
   'watch_id',
 ] as const;
 
-/** A sensible body with one place spoilt. */
+/** Corrupts a valid body in one place. */
 function spoilt(d: Draw, body: string): string {
   const at = d.below(body.length + 1);
   return d.weighted<string>([
@@ -276,8 +279,8 @@ function oddBody(d: Draw): string {
 }
 
 /**
- * An object that has one part of a union at most: which of several Go reads first is in no order, and so is what it
- * complains of.
+ * Builds an object with at most one field of the watch request union. Go reads such fields in
+ * arbitrary order, so the error would be nondeterministic.
  */
 function oneOfUnion(fields: readonly (readonly [name: string, value: string])[]): string {
   const first = fields.find(([name]) => WATCH_UNION.has(name));
@@ -290,7 +293,10 @@ const WATCH_UNION: ReadonlySet<string> = new Set([
   'progress_request',
 ]);
 
-/** The order of bodies and paths is drawn apart, so that most bodies meet a message that they do not fit. */
+/**
+ * Generates an HTTP request. Bodies and paths are chosen independently, so most bodies do not match
+ * the endpoint's message type.
+ */
 export function httpOperation(d: Draw): RequestOperation {
   return d.weighted<RequestOperation>([
     [6, () => post(d.of(...REQUEST_PATHS), oddBody(d))],

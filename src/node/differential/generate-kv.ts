@@ -1,6 +1,6 @@
 /**
- * Requests to KV: ranges with every option, puts, deletes, nested transactions, compactions; mostly sensible, at times
- * at the edge.
+ * Generates KV requests: ranges with every option, puts, deletes, nested transactions and
+ * compactions. Most are ordinary, and some are edge cases.
  */
 
 import { b64, type Draw, type Fields } from '#node/differential/draw.ts';
@@ -17,7 +17,10 @@ export const key = (d: Draw): string =>
     [0.5, () => ''],
   ]);
 
-/** Absent, an end, a prefix's end, from-key, everything, reversed. */
+/**
+ * Generates a key range: single key, explicit end (possibly reversed), prefix, from-key or all
+ * keys.
+ */
 function rangeFields(d: Draw): Fields {
   const start = key(d);
   return d.weighted<Fields>([
@@ -41,7 +44,7 @@ const revision = (d: Draw): unknown =>
     [0.2, () => '-9223372036854775808'],
   ]);
 
-/** A sort target that does not exist is left out: it kills real 3.4.23. */
+/** Generates a range request. Omits invalid sort targets, which crash real etcd 3.4.23. */
 export function rangeRequest(d: Draw): Fields {
   return {
     ...rangeFields(d),
@@ -109,8 +112,8 @@ function compare(d: Draw): Fields {
       [0.95, 'target', () => target],
       [0.9, 'result', () => d.of<unknown>('EQUAL', 'GREATER', 'LESS', 'NOT_EQUAL', 3, 9)],
     ),
-    // Without its value a comparison is with zero; real etcd compares a value that belongs to another target as zero
-    // too.
+    // A missing value compares as zero. Real etcd also treats a value for a different target as
+    // zero.
     ...(d.chance(0.95) ? union[target] : {}),
   };
 }
@@ -140,10 +143,9 @@ export function txnRequest(d: Draw, depth = 0): Fields {
 
 const PREFIXES = ['/v3', '/v3', '/v3', '/v3beta'] as const;
 
-/** A path of the gateway under one of its prefixes. */
+/** Prepends a random gateway prefix to a path. */
 export const gateway = (d: Draw, path: string): string => `${d.of(...PREFIXES)}${path}`;
 
-/** One request to KV. */
 export function kvOperation(d: Draw): Operation {
   return d.weighted<Operation>([
     [10, () => post(gateway(d, '/kv/range'), rangeRequest(d))],

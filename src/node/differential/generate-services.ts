@@ -1,4 +1,4 @@
-/** Requests to the services for leases, watches, locks and elections. */
+/** Generates requests for the lease, watch, lock and election services. */
 
 import { b64, type Draw, type Fields } from '#node/differential/draw.ts';
 import {
@@ -71,7 +71,7 @@ export function leaseOperation(d: Draw): Operation {
   ]);
 }
 
-/** A lease with the least time to live runs out: the sequence waits for it. */
+/** Grants a lease with the minimum TTL and waits for it to expire. */
 export function expiry(d: Draw): readonly Operation[] {
   return [
     post('/v3/lease/grant', { ID: '4242', TTL: d.of(-1, 0, 1, 2) }),
@@ -101,7 +101,7 @@ const createRequest = (d: Draw): Fields => ({
   ),
 });
 
-/** What a client says on a watch stream: one request or several after each other. */
+/** Generates the body of a watch stream: one or more concatenated requests. */
 export function watchBody(d: Draw): string {
   const one = (): string =>
     JSON.stringify(
@@ -118,7 +118,7 @@ export function watchBody(d: Draw): string {
   ].join('');
 }
 
-/** A look at a watch, or a watch that stays open while other things happen. */
+/** Generates either a brief watch or one that stays open during other requests. */
 export function watchOperations(d: Draw, serial: number): readonly Operation[] {
   const path = gateway(d, '/watch');
   if (d.chance(0.3)) return [post(path, watchBody(d), { lookMillis: LOOK_MILLIS })];
@@ -134,7 +134,7 @@ export function watchOperations(d: Draw, serial: number): readonly Operation[] {
   return [{ type: 'open', name, path, body: watchBody(d) }, ...during, { type: 'close', name }];
 }
 
-/** Locks and elections of the server's own services. */
+/** Generates a request for the server-side lock and election services. */
 export function lockOperation(d: Draw): Operation {
   const name = (): string => b64(d.of('l', 'm'));
   const lease = (): unknown =>

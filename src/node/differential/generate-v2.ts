@@ -1,6 +1,6 @@
 /**
- * Random requests to the v2 API: its keys in every way that a form can say, its other pages, and what no client should
- * send.
+ * Generates v2 API requests: key operations with every form parameter, the other endpoints, and
+ * invalid input.
  */
 
 import type { Draw } from '#node/differential/draw.ts';
@@ -36,12 +36,12 @@ const ODD_NUMBERS = [
   '+3',
   ' 3',
 ] as const;
-/** How long a request that waits is looked at. */
+/** How long to observe a long-polling request. */
 const LOOK_MILLIS = 250;
 
 /**
- * What a sequence may do: keys with a time to live make the leader propose by itself, so that Raft's index is no fact
- * of theirs.
+ * Options for a v2 sequence. Keys with a TTL make the leader submit its own proposals, so the Raft
+ * index is then not comparable.
  */
 export interface V2Style {
   readonly hasTtl: boolean;
@@ -57,7 +57,7 @@ function params(pairs: readonly (readonly [string, unknown])[]): string {
   return pairs.map(([name, text]) => `${name}=${encodeURIComponent(String(text))}`).join('&');
 }
 
-/** A request with its parameters in the query or in a form. */
+/** Builds a key request with its parameters in the query string or a form body. */
 function keyed(
   d: Draw,
   method: string,
@@ -79,7 +79,7 @@ function keyed(
   };
 }
 
-/** Some of these parameters. */
+/** Includes each parameter with its own probability. */
 function some(
   d: Draw,
   ...choices: readonly (readonly [chance: number, name: string, make: () => unknown])[]
@@ -195,7 +195,10 @@ const BODIES = [
   '{"user":"u"}',
 ] as const;
 
-/** A page beside the keys. Nothing that would add a member: a cluster of one does not survive it. */
+/**
+ * Generates a request for a non-key endpoint. Never adds a member, which would break a
+ * single-member cluster.
+ */
 function page(d: Draw): RequestOperation {
   const method = d.weighted<string>([
     [6, () => 'GET'],
@@ -229,7 +232,7 @@ const inOrder = (d: Draw, style: V2Style): RequestOperation =>
     style,
   );
 
-/** A key that runs out while the sequence is played. */
+/** Writes a key that expires during the sequence. */
 const expiry = (d: Draw, style: V2Style): readonly Operation[] => {
   const op = keyed(d, 'PUT', [['value', '1'], ['ttl', 1]], style); // prettier-ignore
   const where = op.path.replace(/\?.*/, '');
@@ -244,7 +247,7 @@ const expiry = (d: Draw, style: V2Style): readonly Operation[] => {
   return [op, { type: 'pass', millis: 2600 }, look];
 };
 
-/** One step, rarely three. */
+/** Generates the next operation, or occasionally three. */
 export function v2Operations(d: Draw, style: V2Style): readonly Operation[] {
   return d.weighted<readonly Operation[]>([
     [10, () => [write(d, style)]],

@@ -1,6 +1,6 @@
 /**
- * Random sequences from a seed. The same seed, profile and length give the same sequence for ever: changing a draw here
- * loses old seeds.
+ * Generates random sequences from a seed. The same seed, profile and length always produce the same
+ * sequence, so changing any random draw invalidates old seeds.
  */
 
 import { Draw } from '#node/differential/draw.ts';
@@ -18,7 +18,10 @@ import { gatewayOperation } from '#node/differential/generate-gateway.ts';
 import { v2Operations } from '#node/differential/generate-v2.ts';
 import { post, type Operation } from '#node/differential/operation.ts';
 
-/** The core ignores a change of the membership while the last one is not applied, and real etcd then never answers. */
+/**
+ * Raft ignores a membership change while the previous one is unapplied, and real etcd then never
+ * responds.
+ */
 const CHANGE_PAUSE_MILLIS = 60;
 const afterPause = (op: Operation): readonly Operation[] =>
   op.type === 'request' && /member\/(add|remove|update|promote)$/.test(op.path)
@@ -51,7 +54,6 @@ const PARTS = {
 
 export type SequenceProfile = keyof typeof PARTS;
 
-/** Kinds of sequences by name. */
 export const SEQUENCE_PROFILES: readonly SequenceProfile[] = [
   'kv',
   'lease',
@@ -77,11 +79,11 @@ const V2_ENDING: readonly Operation[] = [
   },
 ];
 
-/** Flags of the servers that a sequence needs. */
+/** Returns the server flags that a profile needs. */
 export const flagsOf = (profile: SequenceProfile): readonly string[] =>
   profile.startsWith('v2') ? ['--enable-v2'] : [];
 
-/** What every sequence ends with: everything that is left. */
+/** Requests that end a sequence by reading all remaining state. */
 const ENDING: readonly Operation[] = [
   post('/v3/kv/range', { key: 'AA==', range_end: 'AA==' }),
   post('/v3/lease/leases', {}),
@@ -90,7 +92,10 @@ const ENDING: readonly Operation[] = [
   post('/v3/maintenance/status', {}),
 ];
 
-/** @param length steps at least, without the ending */
+/**
+ * Generates a sequence.
+ * @param length minimum number of steps, excluding the final reads
+ */
 export function generate(
   seed: number,
   profile: SequenceProfile,
@@ -107,7 +112,7 @@ export function generate(
   );
 }
 
-/** Where a server may choose an id that the step does not name, it is captured. */
+/** Adds a capture to requests for which the server may assign an ID. */
 function withCapture(op: Operation): Operation {
   if (op.type !== 'request' || op.capture !== undefined) return op;
   if (op.path.endsWith('/lease/grant'))
@@ -118,8 +123,8 @@ function withCapture(op: Operation): Operation {
 }
 
 /**
- * The hash of the whole backend says nothing once it holds what a server chose by itself: an id, the hash of a
- * password.
+ * Drops backend hash requests once the backend may contain server-chosen data, such as an ID or a
+ * password hash, because the hashes cannot match.
  */
 function withoutUselessHashes(
   operations: readonly Operation[],

@@ -1,15 +1,14 @@
 /**
- * Asks an HTTP server of this machine, and keeps what it says as it came: order and spelling of headers, text of
- * bodies.
+ * Target for a local HTTP server. Preserves the order and case of headers and the exact body text.
  */
 
 import { Agent, request as httpRequest, type ClientRequest, type IncomingMessage } from 'node:http';
 import { TargetGone, type Target } from '#node/differential/target.ts';
 import type { Answer, RequestOperation } from '#node/differential/operation.ts';
 
-/** A request that should end is given up after so long: etcd itself gives up after 7 s. */
+/** Timeout for requests that should complete. etcd's own timeout is 7 s. */
 const ANSWER_MILLIS = 12_000;
-/** A stream settles this long before the next step, and before it is looked at. */
+/** Time for a stream to settle before the next step and before it is read. */
 const SETTLE_MILLIS = 300;
 
 const sleep = (millis: number): Promise<void> => new Promise((done) => setTimeout(done, millis));
@@ -19,7 +18,7 @@ interface Transfer {
   readonly chunks: Buffer[];
   response: IncomingMessage | undefined;
   outcome: Answer['outcome'];
-  /** Resolves when it has ended, one way or the other. */
+  /** Resolves when the transfer completes or fails. */
   readonly ended: Promise<void>;
 }
 
@@ -30,7 +29,8 @@ function answerOf(transfer: Transfer): Answer {
   const { response, chunks, outcome } = transfer;
   if (response === undefined)
     return { outcome: outcome === 'ended' ? 'broken' : outcome, status: 0, headers: [], body: '' };
-  // Node asks to keep the connection and Go says so to nobody; a close is told.
+  // Node requests keep-alive, which Go does not echo. Go only sends the header when it closes the
+  // connection.
   const headers = [...pairs(response.rawHeaders), ...pairs(response.rawTrailers)];
   return {
     outcome,
@@ -40,7 +40,7 @@ function answerOf(transfer: Transfer): Answer {
   };
 }
 
-/** Mutable; owns its connections. */
+/** HTTP client for one server. Mutable; owns its connections. */
 export class HttpTarget implements Target {
   readonly #host: string;
   readonly #port: number;
@@ -60,7 +60,7 @@ export class HttpTarget implements Target {
   }: Pick<RequestOperation, 'method' | 'path' | 'headers' | 'body'>): Transfer {
     const own = new Set(headers.map(([name]) => name.toLowerCase()));
     const defaults: readonly (readonly [string, string])[] = [
-      // The simulated member knows itself under etcd's default port.
+      // The simulated member uses etcd's default port.
       ['Host', '127.0.0.1:2379'],
       ['User-Agent', 'curl/7.88.1'],
       ['Accept', '*/*'],
@@ -106,7 +106,7 @@ export class HttpTarget implements Target {
     return answer;
   }
 
-  /** Asks without caring why nothing comes back. */
+  /** Sends a request without checking whether the server is still alive if it fails. */
   protected async attempt(request: RequestOperation): Promise<Answer> {
     const transfer = this.#begin(request);
     const look = request.lookMillis ?? ANSWER_MILLIS;
@@ -115,7 +115,7 @@ export class HttpTarget implements Target {
     clearTimeout(timer);
     const answer = answerOf(transfer);
     if (answer.outcome === 'open') {
-      // The server hears of it after a while, and takes back what the call had begun.
+      // Give the server time to notice the disconnect and undo the call's effects.
       transfer.client.destroy();
       await sleep(SETTLE_MILLIS);
     }

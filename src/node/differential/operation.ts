@@ -1,6 +1,6 @@
 /**
- * One step of a differential sequence: what is asked of both servers, as plain data, and how it reads as a curl
- * command.
+ * Steps of a differential sequence, which are sent to both servers, and their formatting as curl
+ * commands.
  */
 
 import { inSingleQuotes } from '#base/text/shell-quote.ts';
@@ -8,42 +8,48 @@ import { inSingleQuotes } from '#base/text/shell-quote.ts';
 export interface RequestOperation {
   readonly type: 'request';
   readonly method: string;
-  /** With its query. May hold `{{NAME}}` of an earlier capture, as headers and body may. */
+  /**
+   * Path and query string. Like the headers and body, it may refer to an earlier capture as
+   * `{{NAME}}`.
+   */
   readonly path: string;
   readonly headers: readonly (readonly [name: string, value: string])[];
-  /** Undefined: none is sent. */
+  /** Undefined to send no body. */
   readonly body: string | undefined;
-  /** What of the answer later steps may name: the first group of the pattern in its body. */
+  /** Captures the pattern's first group from the response body for use in later steps. */
   readonly capture?: { readonly name: string; readonly pattern: string };
-  /** Only status and headers are compared: the body says what depends on the machine. */
+  /** Compares only the status and headers, because the body is machine-dependent. */
   readonly headOnly?: boolean;
-  /** The order of a listing and Raft's index are no facts of the answer. */
+  /** Ignores listing order and the Raft index when comparing. */
   readonly isLoose?: boolean;
-  /** An answer may never end (a stream, a lock that another holds): it is looked at for so long, milliseconds. */
+  /**
+   * How long to observe a response that may never end, such as a stream or a contended lock, in
+   * milliseconds.
+   */
   readonly lookMillis?: number;
 }
 
 export type Operation =
   | RequestOperation
-  /** A stream that stays open while further steps are taken. */
+  /** Opens a stream that stays open during later steps. */
   | { readonly type: 'open'; readonly name: string; readonly path: string; readonly body: string }
-  /** Its answer so far is compared and the client goes away. */
+  /** Compares the stream's output so far, then disconnects. */
   | { readonly type: 'close'; readonly name: string }
   | { readonly type: 'pass'; readonly millis: number };
 
 /**
- * What came back. `open`: the answer had not ended when it was looked at. `broken`: the connection ended without a
- * whole answer.
+ * A target's response. The outcome is `open` if it was still in progress when read, and `broken` if
+ * the connection closed before it was complete.
  */
 export interface Answer {
   readonly outcome: 'ended' | 'open' | 'broken';
   readonly status: number;
-  /** `Name: value` in the order in which they came. */
+  /** `Name: value` lines in the order received. */
   readonly headers: readonly string[];
   readonly body: string;
 }
 
-/** A request as most clients of the gateway send it. */
+/** Creates a typical gateway POST request. */
 export const post = (
   path: string,
   body: unknown,
@@ -57,7 +63,7 @@ export const post = (
   ...more,
 });
 
-/** The words of curl that do this, without the output of `-i`. */
+/** Returns the curl arguments for a request, excluding `-i`. */
 export function curlWords(
   op: Pick<RequestOperation, 'method' | 'headers' | 'body'>,
   url: string,
@@ -71,7 +77,10 @@ export function curlWords(
   ];
 }
 
-/** The step as a person would type it. @param base `http://127.0.0.1:2379` */
+/**
+ * Formats a step as a shell command.
+ * @param base base URL, such as `http://127.0.0.1:2379`
+ */
 export function operationText(op: Operation, base: string): string {
   const line = (words: readonly string[]): string =>
     ['curl', ...words]

@@ -1,6 +1,6 @@
 /**
- * Plays a sequence on two fresh targets and stops at the first answer that differs; makes a sequence that differs
- * short.
+ * Runs a sequence against two fresh targets until their responses differ, and shrinks failing
+ * sequences.
  */
 
 import { answersDiffer, Captures, loosened, substituted } from '#node/differential/compare.ts';
@@ -8,18 +8,23 @@ import { TargetGone, type MakeTarget, type Target } from '#node/differential/tar
 import type { Answer, Operation, RequestOperation } from '#node/differential/operation.ts';
 
 export interface Difference {
-  /** Position of the step in the sequence. */
+  /** Index of the step in the sequence. */
   readonly at: number;
-  /** What was asked and in which parts the answers differ: a shrunk sequence must show the same. */
+  /**
+   * Identifies the request and the response parts that differ. A shrunk sequence must fail with the
+   * same kind.
+   */
   readonly kind: string;
   readonly text: string;
 }
 
 export interface Played {
   readonly difference: Difference | undefined;
-  /** Steps that were compared. */
+  /** Number of steps compared. */
   readonly steps: number;
-  /** The real server died of a step, or never answered it; what follows was not played. */
+  /**
+   * Whether the real server crashed or never responded, so that the remaining steps were skipped.
+   */
   readonly stopped: boolean;
 }
 
@@ -38,7 +43,7 @@ function filledIn(op: RequestOperation, captures: Captures): RequestOperation {
   };
 }
 
-/** @returns undefined where a step has no answer to compare */
+/** Performs a step and returns its response, or undefined if there is nothing to compare. */
 async function perform(op: Operation, { target, captures }: Side): Promise<Answer | undefined> {
   switch (op.type) {
     case 'request': {
@@ -62,12 +67,12 @@ async function perform(op: Operation, { target, captures }: Side): Promise<Answe
 }
 
 const ALARMED = /^\{"health":"false","reason":"ALARM /;
-/** Of two alarms real etcd names the second about one time in eight. */
+/** With two alarms active, real etcd reports the second about one time in eight. */
 const HEALTH_ASKS_MAX = 200;
 
 /**
- * With several alarms `/health` names the first of a Go map, so real etcd is asked until it gives ours. Such a probe
- * changes nothing.
+ * Retries `/health` on real etcd until it reports the same alarm as the simulator. With several
+ * alarms, it reports whichever comes first in a Go map. The probe has no side effects.
  */
 export async function withAlarmOf(
   actual: Answer,
@@ -100,7 +105,8 @@ async function playOn(
       if (error instanceof TargetGone) return { difference: undefined, steps: at, stopped: true };
       throw error;
     }
-    // Real etcd never answers a change of the membership that its core ignored; nothing can be said of what follows.
+    // Real etcd never responds to a membership change that Raft ignored, so the remaining steps
+    // cannot be compared.
     if (
       expected?.outcome === 'open' &&
       expected.status === 0 &&
@@ -133,7 +139,7 @@ const kindOf = (op: Operation, text: string): string =>
     .map((part) => (typeof part === 'string' ? part : part[1]))
     .join(' ');
 
-/** Plays a sequence from fresh on both. */
+/** Runs a sequence against fresh instances of both targets. */
 export async function playSequence(
   operations: readonly Operation[],
   real: MakeTarget,
@@ -156,7 +162,7 @@ export async function playSequence(
   }
 }
 
-/** Plays of a shrinking sequence; each costs the start of a server. */
+/** Limit on shrink attempts, since each one starts a server. */
 const SHRINK_PLAYS_MAX = 120;
 
 export interface Shrunk {
@@ -165,9 +171,9 @@ export interface Shrunk {
 }
 
 /**
- * Takes steps out as long as something still differs (the halves, the quarters, … of what came before the difference),
- * then fields out of the bodies that are left.
- * @param play how a candidate is tried
+ * Shrinks a failing sequence while it still fails. First removes preceding steps (halves, then
+ * quarters, and so on), then fields from the remaining bodies.
+ * @param play runs a candidate sequence
  */
 export async function shrink(
   whole: readonly Operation[],
@@ -211,7 +217,7 @@ export async function shrink(
   return best;
 }
 
-/** Streams are opened before they are closed. */
+/** Returns whether every closed stream was opened first. */
 function isWhole(operations: readonly Operation[]): boolean {
   const open = new Set<string>();
   for (const op of operations) {
@@ -222,7 +228,8 @@ function isWhole(operations: readonly Operation[]): boolean {
 }
 
 /**
- * The body without one of its fields or items, at any depth, larger pieces first. Nothing for a body that is no JSON.
+ * Returns variants of a JSON body with one field or item removed at any depth, outer ones first.
+ * Returns none for invalid JSON.
  */
 function smallerBodies(body: string): readonly string[] {
   let value: unknown;
@@ -231,7 +238,7 @@ function smallerBodies(body: string): readonly string[] {
   } catch {
     return [];
   }
-  // Numbers beyond a double would change their value on the way.
+  // Integers beyond double precision would not survive the round trip.
   if (JSON.stringify(value) !== body) return [];
   return without(value).map((smaller) => JSON.stringify(smaller));
 }

@@ -6,7 +6,7 @@ import { skipIfMissing } from '#base/testing/skip.ts';
 
 const program = ETCD_RELEASES.find((release) => isAbsolute(release.program))?.program ?? '';
 
-it('starts an etcd that is named by a relative path', async (context) => {
+it('starts an etcd binary given by a relative path', async (context) => {
   skipIfMissing(context, {
     isMissing: program === '',
     skipReason: 'no etcd at an absolute path (set ETCD to one)',

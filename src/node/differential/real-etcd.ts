@@ -1,6 +1,6 @@
 /**
- * A real etcd of one member with the identity of the recorded ones, on ports of its own. Started fresh for each
- * sequence: ready in 0.2 s.
+ * Runs a real single-member etcd with the same identity as in the recordings, but on different
+ * ports. Each sequence gets a fresh server, which is ready in 0.2 s.
  */
 
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
@@ -14,10 +14,13 @@ import type { Target } from '#node/differential/target.ts';
 
 const READY_MILLIS = 20_000;
 const POLL_MILLIS = 15;
-/** Recordings begin so long after the cluster is ready. */
+/** Delay between the cluster becoming ready and the start of a recording. */
 const BEGIN_MILLIS = 20;
 
-/** The version of an etcd, such as `3.4.23`; undefined where there is none. @param program a path, or a name in PATH */
+/**
+ * Returns the version of an etcd binary, such as `3.4.23`, or undefined if it is unavailable.
+ * @param program a path, or a name in PATH
+ */
 export function versionOfEtcd(program: string): string | undefined {
   const { stdout, error } = spawnSync(program, ['--version'], {
     encoding: 'utf8',
@@ -27,7 +30,7 @@ export function versionOfEtcd(program: string): string | undefined {
   return /^etcd Version: (\S+)$/m.exec(stdout)?.[1];
 }
 
-/** A port that nobody listens on now. */
+/** Finds a currently unused port. */
 function freePort(): Promise<number> {
   return new Promise((resolve, reject) => {
     const server = createServer();
@@ -40,13 +43,13 @@ function freePort(): Promise<number> {
   });
 }
 
-/** How the real servers are started. */
+/** Options for starting a real server. */
 export interface RealEtcdOptions {
   /** A path, or a name in PATH. */
   readonly program: string;
-  /** Further flags, such as `--enable-v2`. */
+  /** Additional flags, such as `--enable-v2`. */
   readonly args: readonly string[];
-  /** Client port; the peer port is the next one. 0: free ones. */
+  /** Client port, with the peer port one higher. Use 0 for free ports. */
   readonly port: number;
 }
 
@@ -58,7 +61,7 @@ const get = (path: string): RequestOperation => ({
   body: undefined,
 });
 
-/** A server process and its directory. */
+/** An etcd process and its data directory. */
 class RealEtcd extends HttpTarget {
   readonly #child: ChildProcess;
   readonly #ended: Promise<void>;
@@ -78,7 +81,10 @@ class RealEtcd extends HttpTarget {
     process.once('exit', this.#cleanUp);
   }
 
-  /** Waits until it serves and probes its health once, as the recordings do: in 3.4 that takes a Raft entry. */
+  /**
+   * Waits until the server is up, then probes its health once, as the recordings do. In 3.4, the
+   * probe adds a Raft entry.
+   */
   async ready(): Promise<void> {
     const end = performance.now() + READY_MILLIS;
     while (performance.now() < end && this.#child.exitCode === null) {
@@ -96,13 +102,16 @@ class RealEtcd extends HttpTarget {
     );
   }
 
-  /** The version of its JSON gateway: only 1 says `error` beside the message. Builds of one release differ in it. */
+  /**
+   * Detects the JSON gateway version, which varies between builds of a release. Only version 1
+   * includes an `error` field next to the message.
+   */
   async gateway(): Promise<string> {
     const { body } = await this.attempt({ ...get('/v3/kv/range'), method: 'POST', body: '{}' });
     return body.includes('"error"') ? '1' : '2';
   }
 
-  /** Whether nobody stood for election but once. Asking takes no entry of the log. */
+  /** Returns whether only one election has taken place. The check does not add a log entry. */
   async isInFirstTerm(): Promise<boolean> {
     const { body } = await this.attempt({
       ...get('/v3/maintenance/status'),
@@ -122,12 +131,12 @@ class RealEtcd extends HttpTarget {
 }
 
 /**
- * Servers tried for one that is elected at once: on a busy machine one may miss its own timeout, and its term is
- * another then.
+ * Attempts to start a server that wins its first election. On a busy machine, it can time out and
+ * end up in a later term.
  */
 const STARTS_MAX = 5;
 
-/** Starts a server to find out which JSON gateway it has. */
+/** Starts a temporary server to detect its JSON gateway version. */
 export async function gatewayOfEtcd(program: string): Promise<string> {
   const target = await startOnce({ program, args: [], port: 0 });
   try {
@@ -138,8 +147,8 @@ export async function gatewayOfEtcd(program: string): Promise<string> {
 }
 
 /**
- * Starts a server in an empty directory and waits until it serves, in the term of the recorded ones. `dispose` ends it
- * and removes the directory.
+ * Starts a server in an empty directory and waits until it is ready, in the same term as the
+ * recordings. `dispose` stops it and removes the directory.
  */
 export async function startRealEtcd(options: RealEtcdOptions): Promise<Target> {
   for (let start = 1; ; start++) {
@@ -154,7 +163,8 @@ async function startOnce({ program, args, port }: RealEtcdOptions): Promise<Real
   const peerPort = port === 0 ? await freePort() : port + 1;
   const directory = mkdtempSync(join(tmpdir(), 'etcd-differential-'));
   const child = spawn(
-    basename(program) === program ? program : absolute(program), // it starts in another folder
+    // The process starts in a different working directory.
+    basename(program) === program ? program : absolute(program),
     [
       '--data-dir',
       join(directory, 'data'),

@@ -1,4 +1,7 @@
-/** The simulated cluster as a target: each request is a curl in a client of the world, virtual time jumps. */
+/**
+ * Target backed by the simulator. Each request runs as a simulated curl command, and virtual time
+ * skips ahead.
+ */
 
 import {
   Lab,
@@ -14,7 +17,7 @@ const MICROS_PER_MILLI = 1000;
 const SETTLE_MICROS = 300_000;
 const TRAILER = 'Grpc-Trailer-Content-Type: application/grpc\r\n';
 
-/** Takes `curl -i`'s output apart. */
+/** Parses the output of `curl -i`. */
 function answerOf({ stdout, code }: ProcessOutput): Answer {
   const outcome =
     code === '0' ? 'ended' : code === '28' || code.startsWith('signal') ? 'open' : 'broken';
@@ -32,15 +35,15 @@ function answerOf({ stdout, code }: ProcessOutput): Answer {
   };
 }
 
-/** What is modelled: its version and that of its JSON gateway. */
+/** The etcd and JSON gateway versions to simulate. */
 export type SimulatedEtcd = Pick<RecordedCluster, 'version' | 'gateway'>;
 
-/** Mutable; owns a world. */
+/** Mutable; owns a simulator. */
 export class SimulatedTarget implements Target {
   readonly #lab: Lab;
   readonly #streams = new Map<string, string>();
 
-  /** @throws Error for an unknown version or flag */
+  /** @throws Error if the version or a flag is unknown */
   constructor(etcd: SimulatedEtcd, args: readonly string[]) {
     const options = labOptions({ cluster: 'single', ...etcd, args });
     if (typeof options === 'string') throw new Error(options);

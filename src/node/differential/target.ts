@@ -1,23 +1,29 @@
-/** Something that answers requests as etcd does: a real server, the simulated cluster, a broken one of a test. */
+/**
+ * Interface for servers under comparison: real etcd, the simulated cluster, or a deliberately
+ * broken server in tests.
+ */
 
 import type { Answer, Operation, RequestOperation } from '#node/differential/operation.ts';
 
-/** One fresh cluster of one member. */
+/** A fresh single-member cluster. */
 export interface Target {
   /** @throws TargetGone if the server has stopped */
   ask(request: RequestOperation): Promise<Answer>;
-  /** Opens a stream under a name and lets it settle. */
+  /** Opens a named stream and waits for it to settle. */
   open(name: string, path: string, body: string): Promise<void>;
-  /** What a stream has said; ends it. */
+  /** Closes a stream and returns its output so far. */
   close(name: string): Promise<Answer>;
   pass(millis: number): Promise<void>;
   dispose(): Promise<void>;
 }
 
-/** A server stopped by itself: real etcd panics on a few requests, which are not to be copied. */
+/**
+ * Error thrown when a server exits unexpectedly. Real etcd panics on a few requests, and the
+ * simulator should not reproduce that.
+ */
 export class TargetGone extends Error {
   override readonly name = 'TargetGone';
 }
 
-/** Makes a fresh target for a sequence. */
+/** Creates a fresh target for a sequence. */
 export type MakeTarget = (operations: readonly Operation[]) => Promise<Target>;

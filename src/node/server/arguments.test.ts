@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 
 import { readArguments } from '#node/server/arguments.ts';
 
-describe('the command line', () => {
+describe('readArguments', () => {
   it.each([
     [
       [],
@@ -57,7 +57,7 @@ describe('the command line', () => {
     [['--headless', 'a', 'b'], 'one scenario file, not "b" too'],
     [['--headless', '--'], 'a command must follow --'],
     [['--nothing'], "Unknown option '--nothing'"],
-  ])('is refused with what is wrong: %j', (args, message) => {
+  ])('rejects %j with an explanation', (args, message) => {
     expect(readArguments(args)).toMatchObject({
       type: 'error',
       message: expect.stringContaining(message),

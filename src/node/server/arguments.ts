@@ -1,4 +1,4 @@
-/** The command line of `etcd-playground`. */
+/** Command-line parsing for `etcd-playground`. */
 
 import { parseArgs, type ParseArgsConfig } from 'node:util';
 
@@ -8,13 +8,13 @@ import { readEndpoints } from '#runtime/remote/endpoints.ts';
 
 export interface HeadlessArguments {
   readonly type: 'headless';
-  /** A scenario file; undefined: a cluster without faults. */
+  /** Scenario file. If undefined, the cluster runs without faults. */
   readonly file: string | undefined;
-  /** What the command line says of the cluster; `clientPort` 0 is a free one. */
+  /** Cluster options from the command line. A `clientPort` of 0 picks a free port. */
   readonly cluster: RunOptionsInput;
   readonly trace: string | undefined;
   readonly save: string | undefined;
-  /** A command that runs while the cluster does; empty: the cluster runs until it is stopped. */
+  /** Command to run alongside the cluster. If empty, the cluster runs until it is stopped. */
   readonly command: readonly string[];
 }
 
@@ -24,14 +24,17 @@ type Environment = Readonly<Record<string, string | undefined>>;
 export interface SiteArguments {
   readonly type: 'site';
   readonly host: string;
-  /** Undefined: the default port. */
+  /** Undefined for the default port. */
   readonly port: number | undefined;
-  /** Client port of the first member; 0 takes a free one, undefined keeps that of the page's cluster. */
+  /**
+   * Client port of the first member. Use 0 for a free port, or undefined to keep the page's
+   * setting.
+   */
   readonly clientPort: number | undefined;
   readonly open: boolean;
-  /** Endpoints of a real cluster that the page shows; undefined: it has one of its own. */
+  /** Endpoints of a remote cluster to show. If undefined, the page simulates its own. */
   readonly attach?: readonly string[] | undefined;
-  /** Whether pages may change real clusters. */
+  /** Whether pages may modify remote clusters. */
   readonly write: boolean;
   /** Certificate files and credentials for that cluster. */
   readonly access?: AccessArguments | undefined;
@@ -51,7 +54,7 @@ const HEADLESS = {
   trace: { type: 'string' },
   save: { type: 'string' },
 } as const;
-/** Named as in etcdctl. */
+/** Flag names match etcdctl's. */
 const ACCESS = {
   cacert: { type: 'string' },
   cert: { type: 'string' },
@@ -158,7 +161,10 @@ function attachOf(
   }
 }
 
-/** Reads the words after the command's name. @param env supplies the ETCDCTL_ variables for `--attach` */
+/**
+ * Reads the words after the command's name. @param env supplies the ETCDCTL_ variables for
+ * `--attach`
+ */
 export function readArguments(args: readonly string[], env: Environment = {}): Arguments {
   const cut = args.indexOf('--');
   const command = cut === -1 ? [] : args.slice(cut + 1);

@@ -1,6 +1,6 @@
 /**
- * One TCP connection of an outside client: forwards its calls, gRPC or HTTP, to the simulated cluster and the responses
- * back.
+ * TCP connection of an external client. Forwards its gRPC or HTTP calls to the simulated cluster
+ * and relays the responses.
  */
 
 import { Code } from '#etcd/api/errors.ts';
@@ -9,36 +9,39 @@ import type { Bytes } from '#base/bytes.ts';
 import type { ExternalConnection, ExternalListener } from '#sim/external-clients/clients.ts';
 import type { ExternalInput } from '#sim/external-clients/input.ts';
 
-/** The simulated cluster behind the ports: in this process, or in a tab. */
+/** The simulated cluster behind the ports, either in this process or in a browser tab. */
 export interface Backend {
   connect(about: ExternalConnection, listener: ExternalListener): BackendConnection;
-  /** The longest request that a member takes, in bytes. */
+  /** Maximum request size that a member accepts, in bytes. */
   readonly requestBytesMax: () => number;
 }
 
 export interface BackendConnection {
   send(input: ExternalInput): void;
   close(): void;
-  /** Whether responses are held back, because the client is frozen or cut off. */
+  /** Whether responses are withheld because the client is frozen or partitioned. */
   readonly isSilent: () => boolean;
 }
 
 type WithoutCall<T> = T extends unknown ? Omit<T, 'call'> : never;
 
-/** The client's side of an open call. */
+/** Client side of an open call. */
 export interface Call {
   message(body: Bytes): void;
   halfClose(): void;
-  /** Flow control: so many bytes of the response have been written to the client. */
+  /** Reports response bytes written to the client, for flow control. */
   take(bytes: number): void;
   cancel(): void;
 }
 
-/** Written bytes are reported to the member in batches of a quarter of HTTP/2's window. */
+/** Written bytes are reported to the member in batches of a quarter of the HTTP/2 window. */
 const WINDOW_UPDATE_BYTES = 65_535 >> 2;
-/** Open calls of one connection; a further one is refused. */
+/** Maximum open calls per connection. Additional calls are rejected. */
 export const CALLS_MAX = 100_000;
-/** A refused connection stays open this long, so that the client reads the reason before it reconnects. */
+/**
+ * How long a rejected connection stays open, so that the client can read the reason before it
+ * reconnects.
+ */
 const CLOSE_REFUSED_MILLIS = 1000;
 
 const ignore = (): void => undefined;
@@ -49,7 +52,7 @@ const refusalEvent = (reason: string): CallEvent => ({
   message: `etcd-playground: ${reason}`,
 });
 
-/** Mutable; ends with its TCP connection. */
+/** Mutable; lives as long as its TCP connection. */
 export class Connection {
   readonly #backend: Backend;
   readonly #about: Omit<ExternalConnection, 'agent'>;
@@ -60,7 +63,7 @@ export class Connection {
   #next = 1;
   readonly #calls = new Map<number, (event: CallEvent) => void>();
 
-  /** @param disconnect ends the TCP connection */
+  /** @param disconnect closes the TCP connection */
   constructor(backend: Backend, about: Omit<ExternalConnection, 'agent'>, disconnect: () => void) {
     this.#backend = backend;
     this.#about = about;
@@ -75,7 +78,10 @@ export class Connection {
     return this.#refusal === undefined && (this.#upstream?.isSilent() ?? false);
   }
 
-  /** @param receive gets the events of the response; the last is `end`, or the last `http-body` */
+  /**
+   * Opens a call.
+   * @param receive receives the response events, ending with `end` or the last `http-body`
+   */
   open(
     agent: string,
     input: WithoutCall<Extract<ExternalInput, { do: 'call' | 'http' }>>,
@@ -118,7 +124,10 @@ export class Connection {
     };
   }
 
-  /** A limit is reached: open and later calls fail with the reason, and then the connection is closed. */
+  /**
+   * Fails all open and future calls with the reason, then closes the connection. Called when a
+   * limit is reached.
+   */
   refuse(reason: string): void {
     this.#refusal = reason;
     const open = [...this.#calls.values()];
@@ -135,7 +144,7 @@ export class Connection {
     call: (call, event) => {
       const receive = this.#calls.get(call);
       if (receive === undefined) return;
-      // The member's process has ended.
+      // The member's process has exited.
       if (event.type === 'refused' || event.type === 'broken') return this.#disconnect();
       if (event.type === 'end' || (event.type === 'http-body' && event.last))
         this.#calls.delete(call);
@@ -144,7 +153,7 @@ export class Connection {
     ended: (refusal) => (refusal === undefined ? this.#disconnect() : this.refuse(refusal)),
   };
 
-  /** The TCP connection has ended. */
+  /** Cleans up after the TCP connection has closed. */
   close(): void {
     clearTimeout(this.#closeTimer);
     this.#calls.clear();

@@ -54,7 +54,7 @@ afterEach(async () => {
   for (const cluster of open.clusters.splice(0)) await cluster.stop();
 });
 
-/** How a port answers a connection. */
+/** Tries to connect and returns `accepted` or the error code. */
 const dialled = (endpoint: string): Promise<string> =>
   new Promise((resolve) => {
     const socket = connect(Number(new URL(endpoint).port), '127.0.0.1');
@@ -69,8 +69,8 @@ const until = async (holds: () => boolean | Promise<boolean>): Promise<void> => 
   while (!(await holds())) await new Promise((resolve) => setTimeout(resolve, 20));
 };
 
-describe('the ports of a headless cluster', () => {
-  it('speak gRPC and HTTP alike', async () => {
+describe('client ports of a headless cluster', () => {
+  it('serve both gRPC and HTTP', async () => {
     const { endpoints } = await begin();
     const [first = '', second = ''] = endpoints;
     expect((await dial(first).ask(KVService.Put, put('a', 'b'))).status).toBe(0);
@@ -85,7 +85,7 @@ describe('the ports of a headless cluster', () => {
     expect(await (await fetch(`${first}/metrics`)).text()).toContain('etcd_server_has_leader 1');
   });
 
-  it("refuse in etcd's words", async () => {
+  it("reject invalid requests with etcd's error messages", async () => {
     const { endpoints } = await begin('', { nodes: 1 });
     const client = dial(endpoints[0]);
     const empty = await client.ask(KVService.Put, put('', 'b'));
@@ -107,7 +107,7 @@ describe('the ports of a headless cluster', () => {
     expect([late.status, late.text]).toEqual([4, 'context deadline exceeded']);
   });
 
-  it('watch until they are told to stop, and give back all of a large answer', async () => {
+  it('stream watch events until canceled and deliver large responses in full', async () => {
     const { endpoints } = await begin('', { nodes: 1 });
     const client = dial(endpoints[0]);
     const stream = client.open(WatchService.Watch);
@@ -128,7 +128,7 @@ describe('the ports of a headless cluster', () => {
     expect([snapshot.status, snapshot.messages.at(-1)?.remainingBytes]).toEqual([0, 0n]);
   });
 
-  it('refuse while the member is dead, and open again', async () => {
+  it('refuse connections while the member is down and reopen after a restart', async () => {
     const { endpoints } = await begin(
       `play until 'key "cue" = "kill"'\nplay kill 1\nplay until 'key "cue" = "back"'\nplay restart 1\nplay run 1h`,
     );
@@ -138,15 +138,15 @@ describe('the ports of a headless cluster', () => {
     await doomed.until(1);
     const other = dial(second);
     await other.ask(KVService.Put, put('cue', 'kill'));
-    expect((await doomed.ended).status).toBe(-1); // the connection broke
+    expect((await doomed.ended).status).toBe(-1); // The connection broke.
     expect(await dialled(first)).toBe('ECONNREFUSED');
-    // The leader may have been the one: whoever asks meanwhile may wait for the next.
+    // The killed member may have been the leader, so retry until a new one is elected.
     await until(async () => (await other.ask(KVService.Put, put('cue', 'back'))).status === 0);
     await until(async () => (await dialled(first)) === 'accepted');
     expect((await dial(first).ask(KVService.Range, get('cue'))).status).toBe(0);
   });
 
-  it('are silent while the member is frozen', async () => {
+  it('withhold responses while the member is frozen', async () => {
     const { endpoints } = await begin(
       `play until 'key "cue" = "freeze"'\nplay freeze 1\nplay run 500ms\nplay thaw 1\nplay run 1h`,
     );
@@ -160,7 +160,7 @@ describe('the ports of a headless cluster', () => {
     expect(performance.now() - began).toBeGreaterThan(200);
   });
 
-  it('leave a run that plays again without its clients', async () => {
+  it('record a run that replays without its clients', async () => {
     const cluster = await begin('play run 100ms');
     const client = dial(cluster.endpoints[0]);
     const stream = client.open(WatchService.Watch);

@@ -1,6 +1,6 @@
 /**
- * `--headless`: a cluster without a page. Its client ports are open on this machine while a scenario file is played by
- * the clock.
+ * `--headless`: a cluster without a page. It serves client ports on this machine while a scenario
+ * runs in real time.
  */
 
 import { once } from 'node:events';
@@ -29,12 +29,14 @@ import { WallClock } from '#node/server/wall-clock.ts';
 export interface HeadlessSetup {
   /** Called with each command of the run, even if the run is too long to be recorded. */
   readonly onCommand?: (command: SimCommand) => void;
-  /** The scenario file, '' for none. */
+  /** Scenario source, or '' for none. */
   readonly text: string;
   readonly cluster: RunOptionsInput;
-  /** The host port of the first member. Without it, the ports that the members advertise are opened. */
+  /**
+   * The host port of the first member. Without it, the ports that the members advertise are opened.
+   */
   readonly hostPort?: number | undefined;
-  /** What its terminal shows. */
+  /** Receives terminal output. */
   readonly print: (text: string) => void;
   readonly trace?: TraceSink;
   /** Bytes of commands that are recorded for replay. By default, nothing is recorded. */
@@ -43,16 +45,19 @@ export interface HeadlessSetup {
 
 export interface HeadlessEnd {
   readonly failure: ScenarioFailure | undefined;
-  /** Where the scenario was, if the cluster was stopped before its end. */
+  /** Scenario position, if the cluster was stopped before the scenario finished. */
   readonly unfinished: ScenarioProgress | undefined;
-  /** Properties of Raft and etcd that were violated. */
+  /** Names of the violated Raft and etcd properties. */
   readonly violations: readonly string[];
   readonly sim: Simulator | undefined;
   /** How many instants of that world were played. */
   readonly instants: number;
 }
 
-/** Latencies of one machine. The page's defaults are longer, so that messages can be seen. */
+/**
+ * Latencies typical of a single machine. The page's defaults are higher so that messages are
+ * visible.
+ */
 const LOCAL_LATENCY = { minMicros: 100, maxMicros: 1000 };
 const LOCAL_LATENCIES: RunOptionsInput = {
   latency: LOCAL_LATENCY,
@@ -63,7 +68,7 @@ const LOCAL_LATENCIES: RunOptionsInput = {
 
 const IDLE_MICROS = 1_000_000;
 
-/** Lets a world go on for ever. */
+/** Runs the simulator indefinitely. */
 function* runForever(sim: Simulator): Steps<never> {
   for (;;) {
     if (sim.nextStepAt() === undefined) yield* passTo(sim, simTime(sim.now + IDLE_MICROS));
@@ -71,7 +76,10 @@ function* runForever(sim: Simulator): Steps<never> {
   }
 }
 
-/** Mutable; one for a process. {@link HeadlessCluster.play} ends with {@link HeadlessCluster.stop}. */
+/**
+ * Mutable; one per process. {@link HeadlessCluster.play} runs until {@link HeadlessCluster.stop} is
+ * called.
+ */
 export class HeadlessCluster {
   readonly #setup: HeadlessSetup;
   readonly #seen = new SeenViolations();
@@ -111,7 +119,8 @@ export class HeadlessCluster {
       for (const refusal of this.#clients.submit(sim))
         setup.print(`a client was refused: ${refusal}\n`);
       if (sim.commandCount === before) return false;
-      // Only input from outside leads to trimming, so a scenario without clients always produces the same trace.
+      // Only input from outside leads to trimming, so a scenario without clients always produces
+      // the same trace.
       const nodes = membersToTrim(sim, host);
       if (nodes.length > 0) sim.submit({ type: 'trim', nodes });
       return true;
@@ -131,7 +140,7 @@ export class HeadlessCluster {
     });
   }
 
-  /** Undefined before the run has begun. */
+  /** Undefined until the run starts. */
   get sim(): Simulator | undefined {
     return this.#sim;
   }
@@ -143,7 +152,10 @@ export class HeadlessCluster {
       : placesOf(this.#sim, this.#setup.hostPort).map(({ port }) => `http://127.0.0.1:${port}`);
   }
 
-  /** Resolves when a member leads and the ports are open; false if one of them could not be. */
+  /**
+   * Waits until a leader is elected and the ports are open. Resolves to false if a port could not
+   * be opened.
+   */
   async ready(): Promise<boolean> {
     if (this.#sim === undefined || leaderName(this.#sim) === undefined)
       await once(this.#events, 'leader');
@@ -152,8 +164,9 @@ export class HeadlessCluster {
   }
 
   /**
-   * Plays the file, and then goes on until it is stopped. A failed expectation ends it.
-   * @param played the file is done
+   * Runs the scenario, then keeps the cluster running until it is stopped. A failed expectation
+   * ends the run.
+   * @param played called when the scenario finishes
    * @throws Error if a port cannot be opened
    */
   async play(played: () => void): Promise<HeadlessEnd> {
@@ -214,7 +227,7 @@ export class HeadlessCluster {
     this.#clock.stop();
   }
 
-  /** Does something to the cluster now, as a `play` line would. */
+  /** Submits a command immediately, like a `play` line. */
   act(command: SimCommand): void {
     this.#commands.push(command);
     this.#clock.wake();
@@ -229,7 +242,7 @@ export class HeadlessCluster {
     this.#seen.begun(sim);
     this.#sim = sim;
     if (isFirst) return;
-    // A new cluster: close the connections to the old one.
+    // This is a new cluster, so close the connections to the old one.
     this.#clients = new ExternalClients();
     this.#ports.update([]);
   }

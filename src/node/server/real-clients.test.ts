@@ -1,6 +1,6 @@
 /**
- * Clients that others wrote lose their leader: what was acknowledged is there, and nobody hangs. Those that a machine
- * lacks are skipped.
+ * Kills the leader while third-party clients are writing, and checks that acknowledged writes
+ * survive and no client hangs. Clients that are not installed are skipped.
  */
 
 import { execFile, spawn, spawnSync } from 'node:child_process';
@@ -18,7 +18,7 @@ import { skipIfMissing, type Prerequisite } from '#base/testing/skip.ts';
 
 const WRITES = 30;
 const LOSE_LEADER = `play until 'key "cue" = "now"' --within 1h\nplay kill leader\nplay until leader\nplay restart all\nplay run 1h`;
-const PYTHON = '/usr/bin/python3'; // that of Debian's packages
+const PYTHON = '/usr/bin/python3'; // The interpreter that Debian's packages use.
 
 const pythonPackage = (name: string, module: string): Prerequisite => ({
   isMissing: spawnSync(PYTHON, ['-c', `import ${module}`]).status !== 0,
@@ -26,10 +26,10 @@ const pythonPackage = (name: string, module: string): Prerequisite => ({
 });
 const keys = Array.from({ length: WRITES }, (_, i) => `w${i}`);
 
-/** Writes all keys one after the other, and tells which were acknowledged. */
+/** Writes all keys sequentially and reports each acknowledged one. */
 type Writer = (endpoints: readonly string[], acknowledged: (key: string) => void) => Promise<void>;
 
-/** A program that prints each key that was acknowledged. */
+/** Creates a writer from a Python program that prints each acknowledged key. */
 const python =
   (program: string): Writer =>
   (endpoints, acknowledged) =>
@@ -89,7 +89,7 @@ const etcdctl =
         { env },
       ).then(
         () => acknowledged(key),
-        () => undefined, // nobody knows whether it was written
+        () => undefined, // The write's outcome is unknown.
       );
   };
 
@@ -104,12 +104,12 @@ const etcd3: Writer = async (endpoints, acknowledged) => {
       .value('x')
       .then(
         () => acknowledged(key),
-        () => undefined, // as above
+        () => undefined, // The write's outcome is unknown.
       );
   client.close();
 };
 
-/** Plays a writer against a cluster that loses its leader after a few writes. */
+/** Runs a writer against a cluster that loses its leader after a few writes. */
 async function play(
   write: Writer,
   readBack: (endpoint: string) => Promise<readonly string[]>,
@@ -126,7 +126,7 @@ async function play(
     });
     await given;
     expect(cluster.printed()).toContain('play kill leader');
-    // Each failure takes as long as its client waits; the others go through.
+    // Each failed write lasts until the client times out. The rest succeed.
     expect(acknowledged.length).toBeGreaterThan(WRITES / 2);
     expect(await readBack(cluster.endpoints[1] ?? '')).toEqual(
       expect.arrayContaining(acknowledged),
@@ -152,9 +152,9 @@ async function readV2Keys(endpoint: string): Promise<readonly string[]> {
   return answer.node.nodes.map(({ key }) => key.slice(1));
 }
 
-// Its requests name the whole address as their host.
+// These requests use a full URL as their authority.
 for (const release of ETCDCTL_RELEASES)
-  it.concurrent(`${release.title} finds all members by what one says of them`, async (context) => {
+  it.concurrent(`${release.title} discovers all members from one endpoint`, async (context) => {
     skipIfMissing(context, release);
     const cluster = await testCluster();
     const env = { ...process.env, ETCDCTL_API: '3' };
@@ -171,19 +171,19 @@ for (const release of ETCDCTL_RELEASES)
     expect(new Set(found)).toEqual(new Set(cluster.endpoints));
   });
 
-// They mostly wait for elections and timeouts, so they run side by side.
-describe.concurrent('no acknowledged write is lost with the leader', () => {
-  it('to etcd3 of npm', () => play(etcd3, readKeys));
+// These tests mostly wait for elections and timeouts, so they run concurrently.
+describe.concurrent('acknowledged writes survive a leader failure', () => {
+  it('with the etcd3 npm client', () => play(etcd3, readKeys));
   for (const release of ETCDCTL_RELEASES)
-    it(`to ${release.title}`, async (context) => {
+    it(`with ${release.title}`, async (context) => {
       skipIfMissing(context, release);
       await play(etcdctl(release.program), readKeys);
     });
-  it('to etcd3gw of Python', async (context) => {
+  it('with the etcd3gw Python client', async (context) => {
     skipIfMissing(context, pythonPackage('etcd3gw', 'etcd3gw'));
     await play(python(GATEWAY), readKeys);
   });
-  it('to python-etcd, which speaks v2', async (context) => {
+  it('with python-etcd, a v2 client', async (context) => {
     skipIfMissing(context, pythonPackage('python-etcd', 'etcd'));
     await play(python(V2), readV2Keys);
   });

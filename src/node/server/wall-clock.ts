@@ -1,4 +1,4 @@
-/** Runs a world at the speed of the wall clock, and submits the input of outside clients between instants. */
+/** Runs the simulator in real time and submits external client input between steps. */
 
 import type { Steps } from '#sim/hosts/driver-requests.ts';
 import { supplyFor, type ScenarioWatcher } from '#sim/scenario/driver.ts';
@@ -6,7 +6,7 @@ import type { SyncNodeHost } from '#sim/state/member-host.ts';
 import { simTime, type SimTime } from '#base/brand.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
-/** Node's timers are no finer: what is due within it is played at once. */
+/** Node's timer resolution. Events due within this window run immediately. */
 const EARLY_MICROS = 1000;
 /** A longer lag is dropped instead of caught up, so virtual time slows down on a slow machine. */
 const LATE_MICROS_MAX = 100_000;
@@ -14,15 +14,15 @@ const LATE_MICROS_MAX = 100_000;
 const SLICE_MILLIS = 5;
 const WAIT_MILLIS_MAX = 1000;
 
-/** Submits pending input to the world. @returns whether there was any */
+/** Submits pending input to the simulator and returns whether there was any. */
 export type SubmitPending = (sim: Simulator) => boolean;
 
-/** Mutable; plays one run after the other. */
+/** Mutable; drives one run at a time. */
 export class WallClock {
   readonly #host: SyncNodeHost;
   readonly #submitPending: SubmitPending;
   readonly #watcher: ScenarioWatcher;
-  /** Milliseconds of the process's clock at virtual time 0. */
+  /** Process clock reading at virtual time 0, in milliseconds. */
   #zero = performance.now();
   #yielded = performance.now();
   #wake: (() => void) | undefined;
@@ -35,7 +35,7 @@ export class WallClock {
     this.#watcher = watcher;
   }
 
-  /** Signals pending input. Input of the same turn of the event loop is submitted together. */
+  /** Signals pending input. Input from the same event loop turn is submitted together. */
   wake(): void {
     if (this.#isWaking) return;
     this.#isWaking = true;
@@ -45,13 +45,13 @@ export class WallClock {
     });
   }
 
-  /** Ends {@link WallClock.play} as soon as it can. */
+  /** Stops {@link WallClock.play} as soon as possible. */
   stop(): void {
     this.#stopped = true;
     this.wake();
   }
 
-  /** @returns what the steps end with; undefined if they were stopped */
+  /** Runs the steps in real time. Returns their result, or undefined if stopped. */
   async play<T>(steps: Steps<T>): Promise<T | undefined> {
     for (let next = steps.next(); ;) {
       if (next.done === true) return next.value;
@@ -67,7 +67,10 @@ export class WallClock {
     }
   }
 
-  /** Waits until a virtual time has come. @returns false if the world was given something before */
+  /**
+   * Waits until the given virtual time.
+   * @returns false if the wait was interrupted by new input or a stop
+   */
   async #pass(sim: Simulator, until: SimTime): Promise<boolean> {
     for (;;) {
       if (this.#stopped) return false;

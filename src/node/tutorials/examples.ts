@@ -1,27 +1,33 @@
 /**
- * Examples of etcd tutorials as they are printed, each with what must come of it here. The short names are those of the
- * checklist of what real etcd does.
+ * Examples copied verbatim from etcd tutorials, with their expected results in the playground. The
+ * IDs refer to the checklist of real etcd behavior.
  */
 
-/** `works`: as real etcd does. `explained`: it cannot do anything here, or is wrong there, and a sentence says so. */
+/**
+ * `works`: behaves like real etcd. `explained`: does not apply here or is wrong in the tutorial,
+ * and the output says why.
+ */
 export type ExampleSupport = 'works' | 'explained';
 
 export interface Example {
   readonly id: string;
-  /** As it would be pasted, prompts and line numbers with it. */
+  /** Text to paste, including prompts and line numbers. */
   readonly paste: string;
   readonly outcome: ExampleSupport;
-  /** Texts that its output holds. `ID` stands for 16 hexadecimal digits. */
+  /** Strings that the output must contain. `ID` matches 16 hexadecimal digits. */
   readonly says: readonly string[];
-  /** Virtual milliseconds to wait afterwards. */
+  /** Virtual milliseconds to wait afterward. */
   readonly wait?: number;
-  /** Lines typed before it, which a tutorial's own machine would not need: the page's members have the ports. */
+  /**
+   * Setup commands that a real machine would not need, because the page's members already occupy
+   * the ports.
+   */
   readonly before?: string;
-  /** It runs until Ctrl-C: started, and interrupted at the end of its part. */
+  /** Runs until Ctrl-C, and is interrupted at the end of its section. */
   readonly watches?: true;
 }
 
-/** Examples that are tried one after another on one cluster. */
+/** Examples that run in order on one cluster. */
 export interface Part {
   readonly title: string;
   readonly nodes: 1 | 3;
@@ -42,12 +48,12 @@ const told = (id: string, paste: string, ...says: string[]): Example => ({
   says,
 });
 
-/** The page's own members give their ports and directories back. */
+/** Frees the ports and data directories of the page's own members. */
 const FREE = 'play kill all; play wipe all';
-/** Virtual ms until a cluster has begun. */
+/** Virtual ms to wait for a cluster to start. */
 const STARTED = 3000;
 
-/** The three files that the script starts from. */
+/** Creates the three config files that the tutorial's script uses. */
 const CONFIG_FILES = [1, 2, 3]
   .map((i) => {
     const [peer, client] = [`http://127.0.0.1:2${i + 2}80`, `http://127.0.0.1:2${i + 2}79`];

@@ -1,4 +1,4 @@
-/** The examples as the table of docs/tutorials.md. */
+/** Renders the examples as the tables in docs/tutorials.md. */
 
 import type { Example, Part } from '#node/tutorials/examples.ts';
 
@@ -17,7 +17,7 @@ function row({ id, paste, outcome, says }: Example): string {
   return `| ${id} | ${shown} | ${outcome} | ${answer} |`;
 }
 
-/** Code in a cell, cut at a length. */
+/** Formats text as inline code for a table cell, truncated to `length`. */
 function cell(text: string, length: number): string {
   if (text === '') return '';
   const short = text.length > length ? `${text.slice(0, length)}…` : text;
@@ -25,7 +25,7 @@ function cell(text: string, length: number): string {
   return `${fence}${short.replaceAll('|', '\\|').replaceAll('\t', ' ')}${fence}`;
 }
 
-/** The whole file. */
+/** Returns the contents of docs/tutorials.md. */
 export function tutorialsTable(parts: readonly Part[]): string {
   const all = parts.flatMap((part) => part.examples);
   const count = (outcome: Example['outcome']): number =>

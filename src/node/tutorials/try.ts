@@ -1,10 +1,10 @@
-/** Pastes the examples of tutorials into a shell over a cluster and holds what comes of them. */
+/** Pastes tutorial examples into a shell on a simulated cluster and checks their output. */
 
 import { cleanPaste } from '#terminal/text/paste.ts';
 import type { Example, Part } from '#node/tutorials/examples.ts';
 import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 
-/** What an example printed, and what of that was expected and is not there. */
+/** An example's output and the expected strings missing from it. */
 export interface Tried {
   readonly example: Example;
   readonly printed: string;
@@ -14,10 +14,10 @@ export interface Tried {
 const SETTLE_MILLIS = 300;
 const COLUMNS = 100;
 
-/** Ids and times differ from run to run of a tutorial, not their shape. */
+/** Masks IDs, which vary between runs but keep their format. */
 const comparable = (text: string): string => text.replace(/\b[0-9a-f]{16}\b/g, 'ID');
 
-/** Examples in their order. */
+/** Runs a section's examples in order. */
 export function tryPart(part: Part): readonly Tried[] {
   const lab = new ShellFixture({ nodes: part.nodes, enableV2: part.v2 === true }, {}, COLUMNS);
   lab.pass(2000);

@@ -4,7 +4,7 @@ import { PARTS } from '#node/tutorials/examples.ts';
 import { tutorialsTable } from '#node/tutorials/table.ts';
 import { tryPart } from '#node/tutorials/try.ts';
 
-describe('every example of the tutorials, pasted as printed', () => {
+describe('tutorial examples pasted verbatim', () => {
   it.each(PARTS.map((part) => [part.title, part] as const))('%s', (_, part) => {
     const wrong = tryPart(part).filter(({ missing }) => missing.length > 0);
     expect(
@@ -16,7 +16,7 @@ describe('every example of the tutorials, pasted as printed', () => {
     ).toEqual([]);
   });
 
-  it('the table in the docs is the one that the examples make', () => {
+  it('match the table in docs/tutorials.md', () => {
     expect(readFileSync(new URL('../../../docs/tutorials.md', import.meta.url), 'utf8')).toBe(
       tutorialsTable(PARTS),
     );

@@ -1,4 +1,4 @@
-/** Bytes as people read them: text where they are text, hex otherwise, JSON laid out. */
+/** Formats bytes for display as text, hex or indented JSON. */
 
 import { equalBytes, fromLatin1, textOfBytes, type Bytes } from '#base/bytes.ts';
 import { hexEscapes } from '#base/text/byte-escapes.ts';
@@ -13,13 +13,13 @@ function isControl(text: string): boolean {
   return false;
 }
 
-/** The text of bytes that are one; undefined if they are not UTF-8, or hold control characters. */
+/** Decodes bytes as text. Returns undefined if they are not UTF-8 or contain control characters. */
 export function textOf(bytes: Bytes): string | undefined {
   const text = textOfBytes(bytes);
   return /\p{Cs}/u.test(text) || isControl(text) ? undefined : text;
 }
 
-/** Text as it is; other bytes as `\xNN`. */
+/** Returns text unchanged, and escapes nonprintable bytes of binary data as `\xNN`. */
 export function showBytes(bytes: Bytes): string {
   return (
     textOf(bytes) ??
@@ -29,7 +29,7 @@ export function showBytes(bytes: Bytes): string {
   );
 }
 
-/** On one line, for a row of a list. */
+/** Formats bytes on a single truncated line for a list row. */
 export function showLine(bytes: Bytes, max = 120): string {
   const text = showBytes(bytes.length > max ? bytes.slice(0, max) : bytes).replaceAll('\n', '⏎');
   return bytes.length > max ? `${text}…` : text;
@@ -37,7 +37,7 @@ export function showLine(bytes: Bytes, max = 120): string {
 
 const HEX_COLUMNS = 8;
 
-/** `00000000  61 62 …  ab…`, eight bytes a line. */
+/** Formats a hex dump with eight bytes per line. */
 export function hexDump(bytes: Bytes): string {
   const lines: string[] = [];
   for (let at = 0; at < bytes.length; at += HEX_COLUMNS) {
@@ -57,8 +57,8 @@ const INDENT_LEVELS_MAX = 100;
 const JSON_TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|\{\s*\}|\[\s*\]|[{}[\],:]|[^\s{}[\],:"]+/g;
 
 /**
- * Indents a JSON object or array, and returns undefined for anything else. Only whitespace changes: serializing the
- * parsed value would round large integers and drop duplicate keys.
+ * Indents a JSON object or array, and returns undefined for anything else. Only whitespace changes:
+ * serializing the parsed value would round large integers and drop duplicate keys.
  */
 export function prettyJson(bytes: Bytes): string | undefined {
   const text = textOf(bytes);
@@ -80,20 +80,23 @@ export function prettyJson(bytes: Bytes): string | undefined {
   }).join('');
 }
 
-/** Bytes as a key that objects and maps can hold; not for showing. */
+/** Converts bytes to a string for use as a map key, not for display. */
 export const byteId = (bytes: Bytes): string => fromLatin1(bytes, 0, bytes.length);
 
 /** Raw bytes, and characters that are invisible or easily lost when a command is copied. */
 const HIDDEN = /(?![ \n\t])[\p{Cc}\p{Cf}\p{Cs}\p{Z}]/u;
 
-/** Quotes bytes as one shell word. A shell cannot pass a NUL in an argument; `key-commands.ts` handles that case. */
+/**
+ * Quotes bytes as one shell word. A shell cannot pass a NUL in an argument; `key-commands.ts`
+ * handles that case.
+ */
 export function shellWord(bytes: Bytes): string {
   const text = textOfBytes(bytes);
   if (HIDDEN.test(text)) return `$'${text.replace(/[^ -~]+|['\\]/g, hexEscapes)}'`;
   return /^[A-Za-z0-9_./:@%+=,-]+$/.test(text) ? text : inSingleQuotes(text);
 }
 
-/** Whether a range is all keys that begin with `key`. */
+/** Returns whether the range covers exactly the keys with prefix `key`. */
 export function isPrefix(key: Bytes, rangeEnd: Bytes): boolean {
   return key.length > 0 && equalBytes(rangeEnd, prefixEnd(key));
 }

@@ -1,4 +1,4 @@
-/** Bytes, keys and transactions as the data views write them. */
+/** Tests the formatting of bytes, keys and transactions in the data views. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { utf8 } from '#base/bytes.ts';
@@ -17,8 +17,8 @@ import { listRows, treeRows } from '#protocol/data/key-tree.ts';
 import { gatewayLine, needsGateway, parseGatewayTxn, txnJson } from '#protocol/data/txn-json.ts';
 import { parseTxnResult, txnInput, txnLine, type Txn } from '#protocol/data/txn-text.ts';
 
-describe('bytes', () => {
-  it('are shown as text where they are text, escaped where they are not', () => {
+describe('byte formatting', () => {
+  it('shows text as is and escapes binary data', () => {
     expect(showBytes(utf8('键 = 1'))).toBe('键 = 1');
     expect(textOf(Uint8Array.of(0xff, 0x41))).toBeUndefined();
     expect(showBytes(Uint8Array.of(0xff, 0x41))).toBe('\\xffA');
@@ -29,13 +29,13 @@ describe('bytes', () => {
     );
   });
 
-  it('are laid out if they are an object or a list in JSON', () => {
+  it('pretty-prints only JSON objects and arrays', () => {
     expect(prettyJson(utf8('{"a":1}'))).toBe('{\n  "a": 1\n}');
     expect(prettyJson(utf8('12'))).toBeUndefined();
     expect(prettyJson(utf8('{a}'))).toBeUndefined();
   });
 
-  it('become words of a shell line that give them back', () => {
+  it('quotes bytes as shell words', () => {
     expect(shellWord(utf8('/a/b'))).toBe('/a/b');
     expect(shellWord(utf8(''))).toBe("''");
     expect(shellWord(utf8("it's $HOME"))).toBe(`'it'\\''s $HOME'`);
@@ -54,7 +54,7 @@ describe('bytes', () => {
     expect(byteId(utf8(`${'k'.repeat(5000)}a`))).not.toBe(byteId(utf8(`${'k'.repeat(5000)}b`)));
   });
 
-  it('of a range tell a prefix from another interval', () => {
+  it('distinguishes a prefix range from other ranges', () => {
     expect(isPrefix(utf8('ab'), prefixEnd(utf8('ab')))).toBe(true);
     expect(isPrefix(Uint8Array.of(0x61, 0xff), utf8('b'))).toBe(true);
     expect(isPrefix(utf8('ab'), utf8('ad'))).toBe(false);
@@ -63,7 +63,7 @@ describe('bytes', () => {
   });
 });
 
-describe('the tree of keys', () => {
+describe('key tree', () => {
   const names = ['/a/b/1', '/a/b/2', '/a/c', 'plain', 'x/'];
   const shown = (isOpen: (path: string) => boolean): readonly string[] =>
     treeRows(names, isOpen).map(
@@ -71,7 +71,7 @@ describe('the tree of keys', () => {
         `${'  '.repeat(row.level - 1)}${row.name}${row.index === undefined ? ` (${row.count})` : ''} ${row.place}/${row.siblings}`,
     );
 
-  it('cuts keys at each slash, and counts what is below', () => {
+  it('splits keys at slashes and counts descendants', () => {
     expect(shown(() => true)).toEqual([
       '/a/ (3) 1/3',
       '  b/ (2) 1/2',
@@ -83,7 +83,7 @@ describe('the tree of keys', () => {
     ]);
   });
 
-  it('hides what is in a closed folder', () => {
+  it('hides the contents of collapsed folders', () => {
     expect(shown((path) => path === '/a/')).toEqual([
       '/a/ (3) 1/3',
       '  b/ (2) 1/2',
@@ -94,7 +94,7 @@ describe('the tree of keys', () => {
     expect(shown(() => false)).toEqual(['/a/ (3) 1/3', 'plain 2/3', 'x/ 3/3']);
   });
 
-  it('keeps each key’s place in the list', () => {
+  it("preserves each key's list index", () => {
     expect(treeRows(names, () => true).flatMap(({ index }) => index ?? [])).toEqual([
       0, 1, 2, 3, 4,
     ]);
@@ -102,7 +102,7 @@ describe('the tree of keys', () => {
   });
 });
 
-describe('a transaction', () => {
+describe('transaction formatting', () => {
   const txn: Txn = {
     compares: [
       { target: 'value', key: 'say "hi"', relation: '!=', operand: 'a\\b' },
@@ -115,7 +115,7 @@ describe('a transaction', () => {
     failure: [],
   };
 
-  it('is written as etcdctl reads it: three lists with an empty line after each', () => {
+  it('writes etcdctl input as three lists, each followed by an empty line', () => {
     expect(txnInput(txn)).toBe(
       [
         'value("say \\"hi\\"") != "a\\\\b"',
@@ -145,7 +145,7 @@ describe('a transaction', () => {
     failure: [{ type: 'del', key: '', value: '', prefix: true }],
   };
 
-  it('goes through the JSON gateway if etcdctl cannot say it: nested, or comparing a prefix', () => {
+  it('uses the JSON gateway for nested transactions and prefix compares', () => {
     expect(needsGateway(txn)).toBe(false);
     expect(needsGateway(nested)).toBe(true);
     expect(txnJson(nested)).toEqual({
@@ -174,7 +174,7 @@ describe('a transaction', () => {
     );
   });
 
-  it('is answered by the gateway in JSON, which is shown as etcdctl would print it', () => {
+  it('formats a gateway response as etcdctl would', () => {
     const answer = {
       header: { revision: '3' },
       succeeded: true,
@@ -198,7 +198,7 @@ describe('a transaction', () => {
     expect(parseGatewayTxn('curl: (7) Failed to connect')).toBeUndefined();
   });
 
-  it('says by its first word which branch was taken', () => {
+  it('reads the branch taken from the first word of the output', () => {
     expect(parseTxnResult('SUCCESS\n\nOK\n')).toEqual({ branch: 'success', text: 'OK' });
     expect(parseTxnResult('FAILURE\n\nk\nv\n')).toEqual({ branch: 'failure', text: 'k\nv' });
     expect(parseTxnResult('Error: etcdserver: request timed out\n')).toBeUndefined();
@@ -212,7 +212,7 @@ describe('formatted JSON', () => {
     ).toBe('{\n  "id": 7587869165435862017,\n  "price": 1.10,\n  "a": "\\u00e9, {",\n  "a": []\n}');
   });
 
-  it('has the layout of JSON.stringify', () => {
+  it('matches the layout of JSON.stringify', () => {
     fc.assert(
       fc.property(
         fc.array(fc.jsonValue({ stringUnit: 'grapheme-ascii' })),

@@ -1,6 +1,6 @@
 import type { DataFlags } from '#protocol/data/data.ts';
 
-/** The data views, in the order of their buttons. */
+/** Data views in button order. */
 export const DATA_VIEWS = [
   'keys',
   'revisions',
@@ -15,14 +15,14 @@ export const DATA_VIEWS = [
 ] as const;
 export type DataView = (typeof DATA_VIEWS)[number];
 
-/** What a view has nothing to show without. */
+/** Capability that each view requires. */
 const NEEDS: Readonly<Partial<Record<DataView, keyof DataFlags>>> = {
   txn: 'shell',
   load: 'faults',
   v2: 'shell',
 };
 
-/** The views that a source can fill. */
+/** Returns the views that a data source supports. */
 export function viewsOf(flags: DataFlags): readonly DataView[] {
   return DATA_VIEWS.filter((view) => {
     const need = NEEDS[view];

@@ -1,32 +1,39 @@
 /**
- * Where the data views read from, in terms of etcd's calls: a cluster in this tab, or, behind the same face, a real one
- * through its JSON gateway. What only some sources can do stands in flags, and the views leave out what the source
- * cannot. All of it is plain data; times are virtual µs.
+ * Data source interface for the data views, modeled on etcd's API. It is implemented by the
+ * simulated cluster and by remote clusters through their JSON gateway. Flags describe optional
+ * capabilities, and the views hide unsupported features. All values are plain data, and times are
+ * in virtual µs.
  */
 
 import type { Bytes } from '#base/bytes.ts';
 
-/** What a source can do beyond etcd's own calls. */
+/** Capabilities of a source beyond etcd's API. */
 export interface DataFlags {
-  /** It takes `play` lines: members can be started, other clusters made, loads run. */
+  /** Accepts `play` commands, which start members, create clusters and run load. */
   readonly faults: boolean;
-  /** What no call of etcd's tells: watchers of all clients, a member's own leases, the leader's bookkeeping. */
+  /**
+   * Exposes state that etcd's API does not: all clients' watchers, each member's leases and the
+   * leader's bookkeeping.
+   */
   readonly internals: boolean;
-  /** Keys can be changed, by lines of etcdctl. */
+  /** Allows modifying keys with etcdctl commands. */
   readonly writes: boolean;
-  /** Lines run in a shell, with files, pipes, and terminals for what goes on. */
+  /** Runs commands in a shell, with files, pipes and terminals for long-running commands. */
   readonly shell: boolean;
 }
 
-/** Every answer says when and by whom it was given, and in etcd's words why not. */
+/** Fields common to all responses: the time, the responding member and any etcd error. */
 export interface Answered {
   readonly at: number;
   readonly member: string;
-  /** Set if there is no answer: the member does not run, or etcd refuses. */
+  /** Set if the member is down or etcd rejected the request. */
   readonly error: string | undefined;
 }
 
-/** The keys in [key, rangeEnd). An empty `rangeEnd` selects `key` alone, and `\0` leaves the range open. */
+/**
+ * The keys in [key, rangeEnd). An empty `rangeEnd` selects `key` alone, and `\0` leaves the range
+ * open.
+ */
 export interface KeyRange {
   readonly key: Bytes;
   readonly rangeEnd: Bytes;
@@ -38,7 +45,7 @@ export interface RangeQuery {
   readonly member: string;
   readonly key: Bytes;
   readonly rangeEnd: Bytes;
-  /** 0: the newest. */
+  /** 0 for the latest revision. */
   readonly revision: number;
   readonly limit: number;
   /** Allows the source to omit the values. A real cluster also omits them from every long list. */
@@ -47,16 +54,16 @@ export interface RangeQuery {
 
 export interface StoredKey {
   readonly key: Bytes;
-  /** At most {@link VALUE_BYTES_MAX}, and less where many are listed. */
+  /** Truncated to {@link VALUE_BYTES_MAX}, or further when many keys are listed. */
   readonly value: Bytes;
-  /** Bytes of the whole value. */
+  /** Full size of the value in bytes. */
   readonly size: number;
   /** Set if the value was not read: `value` and `size` are then empty. */
   readonly isValueOmitted?: boolean;
   readonly createRevision: number;
   readonly modRevision: number;
   readonly version: number;
-  /** Hex; empty for none. */
+  /** Lease ID in hex, or empty. */
   readonly lease: string;
 }
 
@@ -70,16 +77,18 @@ export interface RangeAnswer extends Answered {
   readonly readable?: readonly KeyRange[] | undefined;
 }
 
-/** Bytes of one value that the page gets. */
+/** Maximum bytes of a single value sent to the page. */
 export const VALUE_BYTES_MAX = 64 * 1024;
 
-/** Changes of the keys in [key, rangeEnd), newest first (what a watch from a past revision gives). */
+/**
+ * Changes to the keys in [key, rangeEnd), newest first. Equivalent to a watch from a past revision.
+ */
 export interface ChangesQuery {
   readonly type: 'changes';
   readonly member: string;
   readonly key: Bytes;
   readonly rangeEnd: Bytes;
-  /** Only below this main revision; 0: all. */
+  /** Exclusive upper bound on the main revision, or 0 for none. */
   readonly before: number;
   /** Older revisions are not needed, so a source may skip them. */
   readonly from?: number | undefined;
@@ -88,7 +97,7 @@ export interface ChangesQuery {
 
 export interface StoredChange extends StoredKey {
   readonly tombstone: boolean;
-  /** The value before, where the store still has it. */
+  /** Previous value, if the store still has it. */
   readonly before: Bytes | undefined;
 }
 
@@ -108,41 +117,41 @@ export interface WatchersQuery {
 export interface WatcherView {
   readonly member: string;
   readonly client: string;
-  /** The line that opened it, as far as it is known. */
+  /** Command line that opened the watch, if known. */
   readonly line: string;
-  /** The terminal it runs in; empty if it does not run in one. */
+  /** Terminal that it runs in, or empty. */
   readonly terminal: string;
   readonly call: number;
   readonly watch: number;
   readonly key: Bytes;
   readonly rangeEnd: Bytes;
   readonly state: 'synced' | 'unsynced' | 'victim';
-  /** The first revision that it hears of. */
+  /** First revision that it watches. */
   readonly since: number;
   readonly nextRevision: number;
-  /** The member's own newest revision. */
+  /** The member's latest revision. */
   readonly revision: number;
 }
 
-/** How many a member has, by its metrics. */
+/** A member's watcher counts, from its metrics. */
 export interface WatcherCount {
   readonly member: string;
   readonly watchers: number;
   readonly streams: number;
-  /** They have not caught up, or their clients read too slowly. */
+  /** Watchers that have not caught up or whose clients read too slowly. */
   readonly slow: number;
-  /** Events that wait to be sent. */
+  /** Events waiting to be sent. */
   readonly pending: number;
 }
 
 export interface WatchersAnswer extends Answered {
   readonly type: 'watchers';
   readonly watchers: readonly WatcherView[];
-  /** From a source that does not tell them one by one. */
+  /** Provided by sources that cannot list individual watchers. */
   readonly counts?: readonly WatcherCount[];
 }
 
-/** The leases as one member knows them (LeaseLeases, LeaseTimeToLive). */
+/** Leases as seen by one member (LeaseLeases, LeaseTimeToLive). */
 export interface LeasesQuery {
   readonly type: 'leases';
   readonly member: string;
@@ -156,11 +165,14 @@ export interface LeasesQuery {
 export const LEASE_KEYS_MAX = 50;
 
 export interface LeaseRow {
-  /** Hex. */
+  /** Lease ID in hex. */
   readonly id: string;
-  /** Seconds. */
+  /** TTL in seconds. */
   readonly ttl: number;
-  /** When it ends, by this member; undefined on one that does not count (only the leader does). */
+  /**
+   * Expiry time according to this member. Undefined on followers, since only the leader tracks
+   * expiry.
+   */
   readonly expiresAt: number | undefined;
   /** At most {@link LEASE_KEYS_MAX}. */
   readonly keys: readonly Bytes[];
@@ -170,10 +182,10 @@ export interface LeaseRow {
 
 export interface LeasesAnswer extends Answered {
   readonly type: 'leases';
-  /** This member counts the time. */
+  /** Whether this member tracks lease expiry. */
   readonly isPrimary: boolean;
   readonly leases: readonly LeaseRow[];
-  /** All that there are, where fewer are told. */
+  /** Total number of leases, if `leases` is truncated. */
   readonly count?: number;
   /** The offset of the next page; undefined on the last page. */
   readonly next?: number | undefined;
@@ -185,7 +197,10 @@ export interface LeasesAnswer extends Answered {
 export interface AuthQuery {
   readonly type: 'auth';
   readonly member: string;
-  /** Where asking leaves a trace in the cluster: with the same number the answer is the one that was given. */
+  /**
+   * Cache key for sources where the query has side effects on the cluster. Repeating a number
+   * returns the previous response.
+   */
   readonly asked?: number;
   /** The number of users, and of roles, to skip. */
   readonly offset?: number | undefined;
@@ -233,24 +248,24 @@ export interface V2Answer extends Answered {
   readonly nodes: readonly V2Node[];
 }
 
-/** The cluster: Cluster.MemberList of one member, Maintenance.Status of each. */
+/** Cluster overview, from one member's Cluster.MemberList and every member's Maintenance.Status. */
 export interface ClusterQuery {
   readonly type: 'cluster';
   readonly member: string;
 }
 
-/** A member of the configuration, or a machine of the run that is not in it. */
+/** A member of the configuration, or a simulated machine outside it. */
 export interface ClusterRow {
-  /** Empty until it was started. */
+  /** Empty until the member has started. */
   readonly name: string;
-  /** Hex; empty for a machine that never was a member. */
+  /** Member ID in hex, or empty for a machine that was never a member. */
   readonly id: string;
   readonly peerUrls: readonly string[];
   readonly clientUrls: readonly string[];
   readonly isLearner: boolean;
-  /** In the configuration that the asked member has applied. */
+  /** Whether it is in the configuration that the queried member has applied. */
   readonly isMember: boolean;
-  /** What its own process says; undefined if it does not run. */
+  /** Self-reported status, or undefined if it is not running. */
   readonly status:
     | {
         readonly version: string;
@@ -260,13 +275,19 @@ export interface ClusterRow {
         readonly applied: number;
         readonly dbSize: number;
         readonly dbSizeInUse: number;
-        /** Bytes; -1: no limit; undefined: not told. */
+        /** Quota in bytes, -1 if unlimited, or undefined if not reported. */
         readonly quota: number | undefined;
-        /** Its backend works on something until then (a defragmentation), µs; undefined if not. */
+        /**
+         * Time (µs) until which the backend is busy, such as with defragmentation. Undefined if
+         * idle.
+         */
         readonly busyUntil: number | undefined;
       }
     | undefined;
-  /** How far the leader knows it to be; undefined for the leader and where there is none. */
+  /**
+   * The leader's match index for this member. Undefined for the leader itself or if there is no
+   * leader.
+   */
   readonly match: number | undefined;
   readonly alarms: readonly string[];
 }
@@ -282,20 +303,20 @@ export interface ClusterAnswer extends Answered {
   readonly lastIndex: number;
 }
 
-/** What the load generator does and measured. */
+/** Status and measurements of the load generator. */
 export interface TrafficQuery {
   readonly type: 'traffic';
 }
 
-/** Requests that ended in one stretch of time. */
+/** Requests that completed in one time interval. */
 export interface TrafficBucket {
   readonly at: number;
   readonly ok: number;
   readonly failed: number;
-  /** They may have taken effect or not. */
+  /** Requests that may or may not have taken effect. */
   readonly unknown: number;
   readonly inFlight: number;
-  /** µs; 0 where nothing was answered. */
+  /** Latency percentiles in µs, or 0 if there were no responses. */
   readonly p50: number;
   readonly p95: number;
   readonly p99: number;
@@ -303,16 +324,16 @@ export interface TrafficBucket {
 
 export interface TrafficAnswer extends Answered {
   readonly type: 'traffic';
-  /** `none`: it was never started in this run. */
+  /** `none` if the load generator was never started in this run. */
   readonly state: 'none' | 'running' | 'stopped';
-  /** The settings, as the line gives them. */
+  /** Settings in command-line form. */
   readonly line: string;
   readonly bucketMicros: number;
   /** Oldest first, at most 120. */
   readonly buckets: readonly TrafficBucket[];
-  /** Over the whole load. */
+  /** Totals since the load started. */
   readonly total: TrafficBucket;
-  /** What could not be sent in time because too much was under way. */
+  /** Requests skipped because too many were in flight. */
   readonly skipped: number;
   readonly kinds: readonly {
     readonly kind: string;
@@ -342,16 +363,16 @@ export type DataAnswer =
   | ClusterAnswer
   | TrafficAnswer;
 
-/** The answer to a query of a type. */
+/** Response type for a query type. */
 export type AnswerTo<Q extends DataQuery> = Extract<DataAnswer, { readonly type: Q['type'] }>;
 
-/** Where the data views read from. */
+/** Source of data for the data views. */
 export interface DataSource {
   readonly flags: DataFlags;
   ask<Q extends DataQuery>(query: Q): Promise<AnswerTo<Q>>;
 }
 
-/** The first key after all that begin with a prefix; `\0` (no end) if there is none. */
+/** Returns the range end for a prefix, or `\0` (unbounded) if no key sorts after it. */
 export function prefixEnd(prefix: Bytes): Bytes {
   for (let i = prefix.length - 1; i >= 0; i--) {
     const b = prefix[i] ?? 0;

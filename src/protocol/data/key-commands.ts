@@ -1,4 +1,7 @@
-/** Command lines for one key. Each passes the exact bytes, both in the playground and in bash with the real etcdctl. */
+/**
+ * Command lines for one key. Each passes the exact bytes, both in the playground and in bash with
+ * the real etcdctl.
+ */
 
 import { textOfBytes, type Bytes } from '#base/bytes.ts';
 import { hexEscapes } from '#base/text/byte-escapes.ts';
@@ -21,7 +24,8 @@ function commandLine(
   const words = [...command, ...(operands.some((operand) => operand[0] === DASH) ? ['--'] : [])];
   if (!operands.some((operand) => operand.includes(0)))
     return etcdctl(...words, ...operands.map(shellWord));
-  // An argument ends at its first NUL, so it would name a different key. `etcdctl txn` reads escapes from its input.
+  // An argument ends at its first NUL, so it would name a different key. `etcdctl txn` reads
+  // escapes from its input.
   const delimiter = command.some((word) => word.includes('$')) ? 'EOF' : "'EOF'";
   return `${etcdctl('txn')} <<${delimiter}\n\n${[...words, ...operands.map(goLiteral)].join(' ')}\n\n\nEOF`;
 }
@@ -33,7 +37,10 @@ export const putLine = (etcdctl: Etcdctl, key: Bytes, value: Bytes, lease = ''):
 export const deleteLine = (etcdctl: Etcdctl, key: Bytes): string =>
   commandLine(etcdctl, ['del'], [key]);
 
-/** `watch` runs the words after `--` as a command, so keys that cannot be plain arguments take other routes. */
+/**
+ * `watch` runs the words after `--` as a command, so keys that cannot be plain arguments take other
+ * routes.
+ */
 export function watchLine(etcdctl: Etcdctl, key: Bytes, flags: readonly string[]): string {
   if (key.includes(0)) {
     const request = ['watch', ...flags, goLiteral(key)].join(' ');

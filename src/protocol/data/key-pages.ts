@@ -1,6 +1,7 @@
 /**
- * Pages and scans over a range of keys. etcd walks the index of the whole requested range to count it, whatever the
- * limit, so a page of a large range is counted once and then refreshed within its own bounds.
+ * Pages and scans over a range of keys. etcd walks the index of the whole requested range to count
+ * it, whatever the limit, so a page of a large range is counted once and then refreshed within its
+ * own bounds.
  */
 
 import type { Bytes } from '#base/bytes.ts';
@@ -74,7 +75,10 @@ export const newScan = (from: Bytes): KeyScan => ({
   error: undefined,
 });
 
-/** Scans the next batch of keys at the newest revision, so that a compaction cannot invalidate a paused scan. */
+/**
+ * Scans the next batch of keys at the newest revision, so that a compaction cannot invalidate a
+ * paused scan.
+ */
 export async function scanBatch(
   ask: AskRange,
   { member, rangeEnd }: Pick<RangeQuery, 'member' | 'rangeEnd'>,

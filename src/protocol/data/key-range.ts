@@ -38,7 +38,10 @@ export function intersectRanges(
   return parts;
 }
 
-/** Returns the folders that contain a key, outermost first. A leading slash belongs to the first name. */
+/**
+ * Returns the folders that contain a key, outermost first. A leading slash belongs to the first
+ * name.
+ */
 export const foldersOf = (key: Bytes): readonly Bytes[] =>
   Array.from(key.subarray(0, -1)).flatMap((byte, at) =>
     byte === SLASH && at > 0 ? [key.slice(0, at + 1)] : [],

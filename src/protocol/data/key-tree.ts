@@ -1,20 +1,20 @@
 /**
- * Keys as rows of a list, or of a tree that is cut at each `/`. etcd has no folders: a folder here is what several keys
- * begin with.
+ * Arranges keys as a flat list or as a tree split at each `/`. etcd has no folders, so a folder
+ * here is just a common prefix.
  */
 
-/** A row; `index` is the key's place in the list, undefined for a folder. */
+/** A list or tree row. `index` is the key's position in the list, or undefined for a folder. */
 export interface KeyRow {
   readonly id: string;
   readonly name: string;
-  /** From 1. */
+  /** 1-based depth. */
   readonly level: number;
   readonly index: number | undefined;
   readonly count: number;
   /** The folder may have more keys on other pages. */
   readonly isPartial: boolean;
   readonly open: boolean;
-  /** Place among its siblings, from 1, and how many there are. */
+  /** 1-based position among its siblings. */
   readonly place: number;
   readonly siblings: number;
 }

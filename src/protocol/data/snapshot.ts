@@ -1,16 +1,19 @@
-/** What the page knows of a snapshot file of a real etcd that somebody brought. */
+/** Types for importing a snapshot file from real etcd. */
 
-/** Bytes of a file that is read, and of what a compressed one holds. */
+/** Size limit for a snapshot file, both before and after decompression. */
 export const SNAPSHOT_BYTES_MAX = 512 * 1024 * 1024;
 
-/** What a cluster in the tab begins with at most: keys, and bytes of keys and values. */
+/**
+ * Limits on the data copied into a simulated cluster: number of keys and total bytes of keys and
+ * values.
+ */
 export const COPY_KEYS_MAX = 1000;
 export const COPY_BYTES_MAX = 1024 * 1024;
 
 export type SnapshotProblem =
   | 'no-snapshot'
   | 'cut-off'
-  /** The SHA-256 at its end is that of other bytes. */
+  /** The trailing SHA-256 does not match the contents. */
   | 'wrong-hash'
   | 'damaged'
   | 'damaged-gzip'
@@ -21,13 +24,13 @@ export type SnapshotAnswer =
   | {
       readonly type: 'ok';
       readonly revision: number;
-      /** Of the cluster, such as `3.5`; empty if it does not tell. */
+      /** Cluster version, such as `3.5`, or empty if unknown. */
       readonly version: string;
-      /** Keys with the prefix. */
+      /** Number of keys with the prefix. */
       readonly count: number;
-      /** The first of them, as many as fit. */
+      /** Number of keys copied, starting from the first, within the limits. */
       readonly copied: number;
-      /** A scenario that begins a cluster with these. */
+      /** Scenario that starts a cluster with these keys. */
       readonly text: string;
     }
   | { readonly type: 'error'; readonly problem: SnapshotProblem; readonly detail: string };

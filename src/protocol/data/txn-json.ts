@@ -1,6 +1,6 @@
 /**
- * A transaction for etcd's JSON gateway: what etcdctl's language has no words for, nested transactions and compares of
- * all keys that begin with a prefix, goes that way. And what the gateway says of it, as etcdctl would print it.
+ * Encodes transactions for etcd's JSON gateway and formats its responses as etcdctl would. Used for
+ * nested transactions and prefix compares, which etcdctl cannot express.
  */
 
 import { isRecord } from '#base/serializable.ts';
@@ -37,7 +37,10 @@ const keys = (key: string, prefix: boolean): Readonly<Record<string, string>> =>
     ? { key: key === '' ? 'AA==' : text64(key), range_end: base64(prefixEnd(utf8(key))) }
     : { key: text64(key) };
 
-/** A lease is written in hex, as etcdctl prints it; the gateway takes whole numbers as text. */
+/**
+ * Encodes a compare operand. Lease IDs are entered in hex, as etcdctl prints them, but the gateway
+ * expects decimal strings.
+ */
 function operandOf({ target, operand }: TxnCompare): string {
   if (target === 'value') return text64(operand);
   return target === 'lease' && /^[0-9a-f]{1,16}$/i.test(operand)
@@ -65,7 +68,7 @@ function opJson(op: TxnOp): object {
   }
 }
 
-/** Etcd's TxnRequest as JSON. */
+/** Returns etcd's TxnRequest as JSON. */
 export function txnJson(txn: Txn): object {
   return {
     compare: txn.compares.map(compareJson),
@@ -74,7 +77,7 @@ export function txnJson(txn: Txn): object {
   };
 }
 
-/** Etcdctl cannot say it. */
+/** Returns whether the transaction cannot be expressed in etcdctl. */
 export function needsGateway(txn: Txn): boolean {
   return (
     txn.compares.some(({ prefix }) => prefix === true) ||
@@ -82,7 +85,10 @@ export function needsGateway(txn: Txn): boolean {
   );
 }
 
-/** @param url of the member's client port */
+/**
+ * Returns the curl command for a transaction.
+ * @param url the member's client URL
+ */
 export function gatewayLine(url: string, txn: Txn): string {
   const json = JSON.stringify(txnJson(txn)).replaceAll("'", String.raw`\u0027`);
   return `curl -s ${url.replace(/\/$/, '')}/v3/kv/txn -d '${json}'`;
@@ -117,7 +123,7 @@ const txnLines = (txn: Json): readonly string[] => [
   ...list(txn['responses']).flatMap((response) => ['', ...responseLines(response)]),
 ];
 
-/** Reads what the gateway answered; undefined if it is no result of a transaction. */
+/** Parses a gateway response. Returns undefined if it is not a transaction result. */
 export function parseGatewayTxn(output: string): TxnResult | undefined {
   let json: unknown;
   try {

@@ -1,6 +1,6 @@
 /**
- * A transaction as etcdctl reads it: compares, what is done if all hold, what is done else; and what etcdctl says of
- * it.
+ * Formats transactions as etcdctl input (compares, success operations, failure operations) and
+ * parses etcdctl's output.
  */
 
 import { goQuote } from '#base/text/go-quote.ts';
@@ -15,11 +15,11 @@ export interface TxnCompare {
   readonly key: string;
   readonly relation: TxnRelation;
   readonly operand: string;
-  /** Of every key that begins so: all of them have to hold. */
+  /** Compares every key with this prefix. All of them must satisfy the condition. */
   readonly prefix?: boolean;
 }
 
-/** An operation of etcdctl's language. */
+/** An operation that etcdctl can express. */
 export interface SimpleOp {
   readonly type: 'put' | 'get' | 'del';
   readonly key: string;
@@ -27,7 +27,7 @@ export interface SimpleOp {
   readonly prefix: boolean;
 }
 
-/** One of them, or a transaction within the transaction. */
+/** A simple operation or a nested transaction. */
 export type TxnOp = SimpleOp | { readonly type: 'txn'; readonly txn: Txn };
 
 export interface Txn {
@@ -54,7 +54,8 @@ const opLines = (ops: readonly TxnOp[]): readonly string[] =>
   ops.flatMap((op) => (op.type === 'txn' ? [] : [opLine(op)]));
 
 /**
- * The three lists, with an empty line after each; what the language has no words for is left out (see `txn-json.ts`).
+ * Returns the three lists, each followed by an empty line. Omits anything that etcdctl cannot
+ * express (see `txn-json.ts`).
  */
 export const txnInput = (txn: Txn): string =>
   [
@@ -66,17 +67,20 @@ export const txnInput = (txn: Txn): string =>
     '',
   ].join('\n');
 
-/** One line for the shell: the input as a here-document. `etcdctl` stands for the program and its endpoints. */
+/**
+ * Returns a shell command that passes the transaction as a here-document. `etcdctl` is the command
+ * with its endpoint flags.
+ */
 export const txnLine = (etcdctl: string, txn: Txn): string =>
   `${etcdctl} <<'EOF'\n${txnInput(txn)}\nEOF`;
 
 export interface TxnResult {
   readonly branch: 'success' | 'failure';
-  /** What etcdctl printed of the answers. */
+  /** Responses as printed by etcdctl. */
   readonly text: string;
 }
 
-/** Reads what `etcdctl txn` printed; undefined if it is no result. */
+/** Parses the output of `etcdctl txn`. Returns undefined if it is not a transaction result. */
 export function parseTxnResult(output: string): TxnResult | undefined {
   const match = /^(SUCCESS|FAILURE)\n?([\s\S]*)$/.exec(output);
   if (match === null) return undefined;

@@ -1,10 +1,8 @@
-/**
- * What the page knows of a history that somebody brought: whether it is linearizable, and the operations that show it.
- */
+/** Types for checking an imported client history for linearizability. */
 
 import type { ClientOperation } from '#protocol/explain/operations.ts';
 
-/** What a history is held against; the names are those of `npm run linearizable`. */
+/** Models to check a history against, named as in `npm run linearizable`. */
 export const HISTORY_MODELS = [
   'register',
   'cas-register',
@@ -15,16 +13,16 @@ export const HISTORY_MODELS = [
 ] as const;
 export type HistoryModel = (typeof HISTORY_MODELS)[number];
 
-/** What somebody says of a history. What is left out is guessed. */
+/** User-supplied options. Omitted ones are inferred. */
 export interface HistoryOptions {
   readonly model?: HistoryModel | undefined;
-  /** What is there at the beginning, as it was typed. */
+  /** Initial value, as typed. */
   readonly initial?: string | undefined;
 }
 
 /**
- * Where an operation stands in its file: by the file's own times, or by lines where it has none. Without `end` nobody
- * answered.
+ * Position of an operation in its file: timestamps if the file has them, otherwise line numbers.
+ * `end` is undefined if there was no response.
  */
 export interface HistoryPlace {
   readonly by: 'time' | 'line';
@@ -37,13 +35,13 @@ export type HistoryAnswer =
       readonly type: 'judged';
       readonly verdict: 'linearizable' | 'not linearizable' | 'undecided';
       readonly model: HistoryModel;
-      /** Of the whole history. */
+      /** Number of operations in the whole history. */
       readonly count: number;
-      /** What may be there at the beginning, as text. */
+      /** Possible initial values, as text. */
       readonly initial: readonly string[];
       /**
-       * Where it is wrong, the smallest part that still is; else the first ones. Times are those of the file, or places
-       * in it.
+       * A minimal non-linearizable subset if the check failed, otherwise the first operations.
+       * Times are the file's timestamps or positions in it.
        */
       readonly operations: readonly (ClientOperation & { readonly place: HistoryPlace })[];
     }

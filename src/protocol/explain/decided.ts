@@ -1,6 +1,6 @@
 /**
- * "When was it decided?": what one can ask about, the run that is played again for it, and the answer. Plain data,
- * times in virtual µs.
+ * Types for decision point analysis ("When was it decided?"): the outcomes that can be queried, the
+ * run to replay and the result. Plain data, with times in virtual µs.
  */
 
 import type { SafetyProperty } from '#protocol/safety.ts';
@@ -9,7 +9,7 @@ interface Fallen {
   readonly type: 'guarantee';
   readonly property: SafetyProperty;
 }
-/** Who led first, in this term or a later one. */
+/** The first leader in this term or a later one. */
 interface Elected {
   readonly type: 'leader';
   readonly member: string;
@@ -22,15 +22,17 @@ interface Written {
   readonly fate: 'kept' | 'lost';
 }
 
-/** An outcome of the run that is shown. */
+/** An outcome of the displayed run. */
 export type AskedOutcome =
   | Fallen
   | Elected
   | Written
-  /** A client's request that failed or was given up: by the event that opened its call. */
+  /**
+   * A client request that failed or was abandoned, identified by the event that opened its call.
+   */
   | { readonly type: 'request'; readonly id: number; readonly label: string };
 
-/** The same as it can be recognized in another course of the run. */
+/** An outcome in a form that can be recognized in a different replay. */
 export type ReplayedOutcome =
   | Fallen
   | Elected
@@ -38,48 +40,51 @@ export type ReplayedOutcome =
   | { readonly type: 'failed'; readonly process: string }
   | { readonly type: 'refused'; readonly client: string; readonly call: number };
 
-/** What is played again, by whoever has the time. */
+/** Everything that a worker needs to replay the run. */
 export interface ReplayedRun {
   readonly outcome: ReplayedOutcome;
   /** An encoded run. */
   readonly spec: Uint8Array;
-  /** An encoded checkpoint; undefined: from the beginning. */
+  /** Encoded checkpoint, or undefined to replay from the start. */
   readonly base: Uint8Array | undefined;
   readonly until: number;
 }
 
-/** `recorded`: with all that was done later. `untouched`: without later faults and maintenance. */
+/** `recorded` replays all later commands. `untouched` omits later faults and maintenance. */
 export type DecidedLine = 'recorded' | 'untouched';
 
 export interface DecidedCurve {
   readonly line: DecidedLine;
-  /** So many of the replays from an instant came to the outcome. */
+  /**
+   * For each start time, the number of replays that reached the outcome (`yes`) and the total
+   * (`of`).
+   */
   readonly points: readonly { readonly at: number; readonly yes: number; readonly of: number }[];
 }
 
-/** Where the outcome became likely at once. */
+/** A point where the outcome's probability jumped. */
 export interface DecidedStep {
   readonly line: DecidedLine;
-  /** The last instant before it, and its own. */
+  /** The last time before the jump, and the time of the jump. */
   readonly before: number;
   readonly at: number;
-  /** How likely the outcome was before and after, 0 to 1. */
+  /** Probability of the outcome before and after, from 0 to 1. */
   readonly from: number;
   readonly to: number;
-  /** Faults and maintenance of that instant, as lines of the command language. */
+  /** Faults and maintenance at that time, as command lines. */
   readonly commands: readonly string[];
 }
 
 /**
- * `absent`: played again, the run does not come to that outcome, because what the checks knew of earlier times is
- * forgotten.
+ * `absent` means that replaying the run does not reach the outcome, because the checkers' earlier
+ * state was discarded.
  */
 export type DecidedAnswer =
   | {
       readonly type: 'decided';
       readonly outcomeAt: number;
       readonly curves: readonly DecidedCurve[];
-      /** The steepest first. */
+      /** Largest jump first. */
       readonly steps: readonly DecidedStep[];
       readonly replays: number;
     }

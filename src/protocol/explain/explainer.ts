@@ -1,7 +1,4 @@
-/**
- * What the page asks of the conductor to explain a run. Answers are about the instant that is shown; asking changes
- * nothing.
- */
+/** Read-only queries that explain the run at the displayed time. */
 
 import type { AskedOutcome, ReplayedRun } from '#protocol/explain/decided.ts';
 import type {
@@ -15,25 +12,26 @@ import type { Selection } from '#protocol/selection.ts';
 import type { RelatedEvents, WhyAnswer } from '#protocol/explain/why.ts';
 
 export interface Explainer {
-  /** Why something is as it is; without a selection, the cluster. */
+  /** Explains the state of the selection, or of the cluster if nothing is selected. */
   why(selection: Selection | undefined): Promise<WhyAnswer>;
-  /** The events that led to something and that it led to. */
+  /** Returns the causes and effects of the selection. */
   related(selection: Selection): Promise<RelatedEvents>;
-  /** The requests that are remembered, the newest first. */
+  /** Returns the retained requests, newest first. */
   requests(): Promise<readonly RequestSummary[]>;
-  /** The stages of one request; undefined if it is not remembered. */
+  /** Returns the stages of a request, or undefined if it is no longer retained. */
   requestLife(id: number): Promise<RequestLife | undefined>;
-  /** A member in every detail; undefined if it does not run. */
+  /** Returns a member's detailed state, or undefined if it is not running. */
   inspectMember(member: string): Promise<MemberInspection | undefined>;
-  /** The newest lines of a member's own log, oldest first. */
+  /** Returns the most recent lines of a member's server log, oldest first. */
   memberLog(query: MemberLogQuery): Promise<readonly MemberLogLine[]>;
-  /** The text of a member's `/metrics`; empty if it does not run. */
+  /** Returns a member's `/metrics` text, or an empty string if it is not running. */
   memberMetrics(member: string): Promise<string>;
-  /** What clients asked and heard in a stretch of time. */
+  /** Returns the client operations in a time range. */
   operations(query: OperationsQuery): Promise<Operations>;
   /**
-   * What has to be played again to find out when an outcome was decided; undefined if it is forgotten.
-   * @param at when it came to this, about (virtual µs)
+   * Returns the run to replay in order to find an outcome's decision point, or undefined if it was
+   * discarded.
+   * @param at approximate time of the outcome (virtual µs)
    */
   replayed(asked: AskedOutcome, at: number): Promise<ReplayedRun | undefined>;
 }

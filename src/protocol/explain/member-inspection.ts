@@ -1,6 +1,6 @@
 /**
- * One member in every detail, for its inspector: plain data, asked for when somebody looks. Times in virtual µs,
- * members by name.
+ * Detailed member state for the inspector, fetched on demand. Plain data, with times in virtual µs
+ * and members identified by name.
  */
 
 export interface SaveInspection {
@@ -10,65 +10,66 @@ export interface SaveInspection {
 
 export interface DiskInspection {
   readonly files: readonly { readonly name: string; readonly bytes: number }[];
-  /** Segments of the write-ahead log among them, and their bytes. */
+  /** Number of WAL segments among the files, and their total size. */
   readonly segments: number;
   readonly walBytes: number;
-  /** Index up to which a snapshot lies on the disk, 0 if none. */
+  /** Index of the snapshot on disk, or 0 if there is none. */
   readonly snapshotIndex: number;
   readonly dbBytes: number;
   readonly dbBytesInUse: number;
-  /** How long a write of the log with its flush takes, from and to. */
+  /** Latency range of a WAL write, including fsync. */
   readonly latency: readonly [least: number, most: number];
-  /** What was done to the disk on purpose, the newest last. */
+  /** Injected disk faults, newest last. */
   readonly faults: readonly string[];
 }
 
 export interface MemberInspection {
   readonly name: string;
-  /** What must survive a crash: term, vote, commit index; and the last entry that is flushed. */
+  /** Durable state: term, vote, commit index and the last fsynced entry. */
   readonly term: number;
   readonly vote: string | undefined;
   readonly commit: number;
   readonly stable: number;
   readonly applied: number;
-  /** Ticks since the election timer was reset, and the timeout that was drawn for this round. */
+  /** Ticks since the election timer was reset, and the current randomized timeout. */
   readonly elapsedTicks: number;
   readonly timeoutTicks: number;
   readonly tickMicros: number;
   readonly voters: readonly string[];
   readonly learners: readonly string[];
-  /** Whom a leader hands over to. */
+  /** Target of a leadership transfer in progress. */
   readonly transferee: string | undefined;
   /**
-   * What waits: requests for their entry, reads for a safe index, writes for the disk, committed entries for the store.
+   * Pending work: proposals waiting for their entry, reads waiting for a read index, disk writes
+   * and unapplied committed entries.
    */
   readonly proposals: number;
   readonly reads: number;
   readonly saves: readonly SaveInspection[];
   readonly unapplied: number;
   readonly leaderChanges: number;
-  /** How fast its clock runs: 1 is right. */
+  /** Clock speed, where 1 is accurate. */
   readonly clockRate: number;
   readonly disk: DiskInspection;
 }
 
 export type LogLevelName = 'debug' | 'info' | 'warn' | 'error' | 'fatal';
 
-/** A line of etcd's own log. */
+/** A line of etcd's server log. */
 export interface MemberLogLine {
   readonly event: number;
   readonly at: number;
   readonly level: LogLevelName;
-  /** `raft` for the core's lines. */
+  /** `raft` for lines from the Raft library. */
   readonly logger: string;
   readonly text: string;
 }
 
-/** Which lines are wanted. */
+/** Filter for log lines. */
 export interface MemberLogQuery {
   readonly member: string;
-  /** The least level. */
+  /** Minimum level. */
   readonly level: LogLevelName;
-  /** Words that a line must have; case does not matter. */
+  /** Words that a line must contain, case-insensitive. */
   readonly text: string;
 }

@@ -1,48 +1,57 @@
-/** What clients asked and heard, as plain data for a picture of overlapping operations. Times in virtual µs. */
+/**
+ * Client operations as plain data for the chart of overlapping operations. Times are in virtual µs.
+ */
 
-/** The number of most recent requests that a run remembers. */
+/** Number of recent requests that a run retains. */
 export const OPERATIONS_MAX = 40;
 
-/** One request of a client, as an interval. */
+/** A client request as a time interval. */
 export interface ClientOperation {
   readonly client: string;
-  /** With `client`, names it in a violation: `client#call`. */
+  /** Call number. Violations identify the request as `client#call`. */
   readonly call: number;
-  /** The member that it was sent to; undefined where nobody listens. */
+  /** Target member, or undefined if nothing listens at the endpoint. */
   readonly member: string | undefined;
   readonly invokedAt: number;
-  /** When the answer came; undefined while there is none, and for ever where the outcome is unknown. */
+  /** Response time. Undefined while pending, and permanently if the outcome is unknown. */
   readonly returnedAt: number | undefined;
   /**
-   * `open`: still waited for. `unknown`: given up or cut off; it may have happened, at any time after it began, or not.
+   * `open` means pending. `unknown` means abandoned or disconnected, so the request may take effect
+   * at any time after it started, or never.
    */
   readonly outcome: 'open' | 'ok' | 'failed' | 'unknown';
   readonly kind: 'get' | 'put' | 'delete' | 'txn' | 'lease' | 'compact' | 'other';
-  /** Answered from one member's own state (`--consistency=s`). */
+  /** Whether it is served from one member's local state (`--consistency=s`). */
   readonly serializable: boolean;
-  /** The first key that it is about, as text; empty if it is about none. */
+  /** First key involved, as text, or empty. */
   readonly key: string;
-  /** What it put, or what a read of one key showed; undefined if neither, or if the key was absent. */
+  /**
+   * Value written, or value returned by a single-key read. Undefined otherwise, or if the key was
+   * absent.
+   */
   readonly value: string | undefined;
-  /** Of the answer's header, 0 without one. */
+  /** Revision from the response header, or 0 if there is none. */
   readonly revision: number;
-  /** Such as `put "a" "1"`, for a label. */
+  /** Label, such as `put "a" "1"`. */
   readonly text: string;
-  /** Why it failed or is unknown; empty otherwise. */
+  /** Reason for a failed or unknown outcome, otherwise empty. */
   readonly message: string;
-  /** No order goes on with it. */
+  /** Whether no linearization order can continue with this operation. */
   readonly isStuck?: boolean;
 }
 
-/** Operations that overlap a stretch of time. */
+/** Query for the operations that overlap a time range. */
 export interface OperationsQuery {
   readonly from: number;
   readonly to: number;
 }
 
 export interface Operations {
-  /** When recording began. It is 0 unless the run continues from a checkpoint that carries no requests. */
+  /**
+   * Time at which recording started. It is 0 unless the run continues from a checkpoint without
+   * requests.
+   */
   readonly since: number;
-  /** In the order of their beginning. */
+  /** Ordered by start time. */
   readonly operations: readonly ClientOperation[];
 }

@@ -1,71 +1,71 @@
 /**
- * The stages of a request from the client and back, as the trace tells them: plain data, times in virtual µs, members
- * and clients by name.
+ * Stages of a request's round trip, derived from the trace. Plain data, with times in virtual µs
+ * and members and clients identified by name.
  */
 
 export type LifeStageKind =
   /** From the client to its member. */
   | 'call'
-  /** From a member that does not lead to the one that does. */
+  /** From a follower to the leader. */
   | 'forward'
-  /** The leader's log has it. */
+  /** The leader appends the entry to its log. */
   | 'append'
-  /** A write of a log and its flush. */
+  /** A WAL write and its fsync. */
   | 'save'
   /** From the leader to a follower. */
   | 'replicate'
-  /** A follower's acknowledgement to the leader. */
+  /** A follower's acknowledgment to the leader. */
   | 'acknowledge'
-  /** A majority holds it. */
+  /** A quorum has the entry. */
   | 'commit'
-  /** The news of the commit, from the leader to a follower. */
+  /** The leader notifies a follower of the commit. */
   | 'tell'
-  /** Committed, it waits for its turn at the store. */
+  /** The committed entry waits to be applied. */
   | 'apply'
-  /** A read asks the leader for an index that is safe. */
+  /** A read requests a read index from the leader. */
   | 'read-index'
   /** From the member to the client. */
   | 'answer'
-  /** A watch hears of it. */
+  /** A watcher is notified. */
   | 'watch';
 
 export interface LifeStage {
   readonly kind: LifeStageKind;
-  /** Where it happened, or where it ended. */
+  /** Where the stage took place or ended. */
   readonly lane: string;
-  /** Where it came from, if it travelled. */
+  /** Sender, if the stage is a message. */
   readonly origin: string | undefined;
   readonly from: number;
-  /** Undefined while it lasts. */
+  /** Undefined while in progress. */
   readonly to: number | undefined;
-  /** The event that began it. */
+  /** Event that started the stage. */
   readonly event: number;
   readonly lost: boolean;
-  /** The answer waited for it. */
+  /** Whether the response had to wait for this stage. */
   readonly decisive: boolean;
 }
 
 export type RequestOutcome = 'waiting' | 'done' | 'failed' | 'given-up';
 
-/** A request of the remembered run. */
+/** A request in the retained history. */
 export interface RequestSummary {
   /** The event that opened its call. */
   readonly id: number;
   readonly label: string;
   readonly client: string;
   readonly at: number;
-  /** Until its answer arrived; undefined while it waits. */
+  /** Time until the response arrived, or undefined while pending. */
   readonly micros: number | undefined;
   readonly outcome: RequestOutcome;
 }
 
 export interface RequestLife extends RequestSummary {
-  /** The member that it reached. */
+  /** Member that received the request. */
   readonly member: string | undefined;
-  /** The entry of the log that carries it; undefined for a read. */
+  /** Index of its log entry, or undefined for a read. */
   readonly entry: number | undefined;
   readonly error: string;
   readonly revision: number;
-  /** In the order in which they began. */
+  /** Ordered by start time. */
   readonly stages: readonly LifeStage[];
 }

@@ -1,15 +1,15 @@
 /**
- * Why something is as it is: typed facts out of the trace and of what the members say of themselves, with the events
- * that they are about. The catalogue in #words turns them into sentences; the page decides nothing. Members, clients
- * and keys by name, times in virtual µs.
+ * Explanations as typed facts, derived from the trace and member status and linked to their events.
+ * The message catalogs turn them into sentences, so the page needs no logic of its own. Members,
+ * clients and keys are identified by name, and times are in virtual µs.
  */
 
 import type { FeedItem } from '#protocol/feed.ts';
 import type { ProcessStatus, MemberRole, MessageView } from '#protocol/frame.ts';
 
 /**
- * Why one member hears nothing of another. `lost`: what was sent last did not get there; `missed`: it found nobody
- * running; `unknown`: the trace does not say.
+ * Why a member receives nothing from another. `lost`: the last message did not arrive. `missed`: it
+ * arrived while the member was down. `unknown`: the trace does not say.
  */
 export type SilenceReason =
   | 'dead'
@@ -21,10 +21,10 @@ export type SilenceReason =
   | 'not-leading'
   | 'unknown';
 
-/** What keeps a voter's answer from a candidate; `unknown`: it has been asked. */
+/** Why a candidate has no response from a voter. `unknown` means only that the request was sent. */
 export type BallotReason = Exclude<SilenceReason, 'not-leading'> | 'on-the-way' | 'not-asked';
 
-/** What keeps a voter's acknowledgement of an entry away. */
+/** Why a voter has not acknowledged an entry. */
 export type MissingReason =
   | 'dead'
   | 'crashed'
@@ -38,13 +38,13 @@ export type MissingReason =
   | 'lost'
   | 'missed';
 
-/** An entry, as a log has it. */
+/** Index and term of a log entry. */
 export interface LogPosition {
   readonly index: number;
   readonly term: number;
 }
 
-/** What is asked. */
+/** The subject of an explanation. */
 export type WhyQuestion =
   | { readonly type: 'no-leader'; readonly electing: readonly string[] }
   | { readonly type: 'leads'; readonly leader: string; readonly term: number }
@@ -74,7 +74,7 @@ export type WhyQuestion =
       readonly type: 'request';
       readonly label: string;
       readonly member: string | undefined;
-      /** `streams`, `closed`: a call that nobody expects to end, such as a watch. */
+      /** `streams` and `closed` apply to long-lived calls, such as watches. */
       readonly state: 'waiting' | 'done' | 'failed' | 'given-up' | 'streams' | 'closed';
     }
   | {
@@ -101,12 +101,12 @@ export type WhyQuestion =
       readonly state: 'open' | 'cancelled';
     }
   | { readonly type: 'term'; readonly term: number }
-  /** It happened before what is remembered of the run. */
+  /** The event predates the retained history. */
   | { readonly type: 'forgotten' };
 
-/** One reason. */
+/** A single fact in an explanation. */
 export type WhyFact =
-  /** An event as the feed tells it. */
+  /** An event from the feed. */
   | { readonly type: 'happened'; readonly item: FeedItem }
   | {
       readonly type: 'message';
@@ -114,7 +114,7 @@ export type WhyFact =
       readonly from: string;
       readonly to: string;
       readonly state: 'travels' | 'arrived' | 'lost';
-      /** Of its journey; undefined while it travels. */
+      /** Transit time, or undefined while in flight. */
       readonly micros: number | undefined;
       readonly loss: 'cut' | 'loss' | 'dead' | 'tls' | 'dropped' | undefined;
     }
@@ -312,13 +312,16 @@ export type WhyFact =
       readonly needed: number;
       readonly of: number;
     }
-  /** The voters that run, by the sides of a cut, none of which has a majority. */
+  /** Running voters grouped by side of a partition, where no side has a quorum. */
   | {
       readonly type: 'split';
       readonly sides: readonly (readonly string[])[];
       readonly needed: number;
     }
-  /** The voters that run on its side of a cut: too few, while another side has enough. */
+  /**
+   * Running voters on this member's side of a partition. They lack a quorum, while another side has
+   * one.
+   */
   | {
       readonly type: 'minority-side';
       readonly member: string;
@@ -347,7 +350,8 @@ export type WhyFact =
   | { readonly type: 'held-by-network'; readonly client: string; readonly member: string }
   | { readonly type: 'waits-for-leader'; readonly member: string }
   /**
-   * It is up and has not published itself through the log yet: what its clients sent (`held` pieces) waits until then.
+   * The member is up but has not yet published itself through the log. Until it does, `held` client
+   * inputs are waiting.
    */
   | {
       readonly type: 'not-serving';
@@ -405,47 +409,47 @@ export type WhyFact =
     }
   | { readonly type: 'lease-gone'; readonly lease: string; readonly member: string };
 
-/** A reason with the event that it is about: choosing it goes there. */
+/** A fact and its event. Selecting it navigates to the event. */
 export interface WhyReason {
   readonly fact: WhyFact;
-  /** An event of the trace, 0 if it is about a state and not an event. */
+  /** Trace event ID, or 0 if the fact describes a state. */
   readonly event: number;
-  /** The event's instant; undefined with no event. */
+  /** Time of the event, or undefined if there is none. */
   readonly at: number | undefined;
   /**
-   * It tells how something stood at this instant (virtual µs); undefined: how it stands at the one that is shown, or
-   * what had happened by then.
+   * Time (virtual µs) whose state the fact describes. If undefined, it describes the state at, or
+   * events up to, the displayed time.
    */
   readonly of: number | undefined;
 }
 
 export interface WhyAnswer {
   readonly question: WhyQuestion;
-  /** The reasons, the nearest first. */
+  /** Reasons, most immediate first. */
   readonly reasons: readonly WhyReason[];
-  /** The causal chain of the event in question, the nearest cause first. */
+  /** Causal chain of the event, most immediate cause first. */
   readonly chain: readonly WhyReason[];
 }
 
-/** Events that led to something, and events that it led to, by the ids that feed items, messages and flights carry. */
+/** Causes and effects of an event, using the same IDs as feed items, messages and flights. */
 export interface RelatedEvents {
   readonly causes: readonly number[];
   readonly effects: readonly number[];
-  /** The entries that these events wrote to logs. */
+  /** Log entries written by these events. */
   readonly entries: readonly RelatedEntry[];
-  /** When these events happened, each instant once for each side. */
+  /** Times of these events, deduplicated per side. */
   readonly instants: readonly RelatedInstant[];
 }
 
 export type RelatedSide = 'cause' | 'effect';
 
-/** An entry of a member's log that lay on the way. */
+/** A log entry on the causal path. */
 export interface RelatedEntry extends LogPosition {
   readonly member: string;
   readonly side: RelatedSide;
 }
 
-/** Virtual µs at which something on the way happened. */
+/** Time (virtual µs) of an event on the causal path. */
 export interface RelatedInstant {
   readonly at: number;
   readonly side: RelatedSide;

@@ -1,4 +1,4 @@
-/** The conductor's {@link Environment} in a worker of a browser. */
+/** The controller's {@link Environment} in a browser worker. */
 
 import { assertDefined } from '#base/assert.ts';
 import type { Environment, Storage } from '#runtime/workers/environment.ts';
@@ -12,17 +12,17 @@ import { workerPort } from '#runtime/browser/worker-port.ts';
 
 const ROOT = 'etcd-playground';
 /**
- * A tab that is just being reloaded holds its lock until its worker has ended, which may take 2 s if that is busy; a
- * little more is waited.
+ * A reloading tab holds its lock until its worker exits, which can take 2 s if the worker is busy.
+ * Wait slightly longer than that.
  */
 const LOCK_WAIT_MILLIS = 2500;
-/** What the page takes to draw its first frame, on two slow processors. */
+/** Time for the page to render its first frame on two slow cores. */
 const FIRST_PICTURE_MILLIS = 80;
-/** What tabs ask each other, so that a second one need not wait for a lock that it will not get. */
+/** Messages between tabs that let a second tab skip waiting for a lock that it will not get. */
 const WHOSE = 'whose?';
 const MINE = 'mine';
 
-/** Where a scope's cluster is kept. */
+/** Returns the storage path for a scope. */
 const folderOf = (scope: string): readonly string[] => [
   ROOT,
   scope === '' ? 'main' : `scope-${scope.replaceAll(/[^A-Za-z0-9_-]/g, '_')}`,
@@ -30,14 +30,14 @@ const folderOf = (scope: string): readonly string[] => [
 
 const owned = new Set<string>();
 
-/** Takes the lock of a name for as long as the worker lives; false if another tab has it. */
+/** Acquires a named lock for the worker's lifetime. Resolves to false if another tab holds it. */
 function takeLock(name: string): Promise<boolean> {
   if (owned.has(name)) return Promise.resolve(true);
   const others = new BroadcastChannel(name);
   return new Promise((resolve, reject) => {
     const giveUp = new AbortController();
     const timer = setTimeout(() => giveUp.abort(), LOCK_WAIT_MILLIS);
-    // A worker that is ending answers nothing more.
+    // A worker that is shutting down no longer replies.
     others.onmessage = ({ data }) => {
       if (data === MINE) giveUp.abort();
     };
@@ -49,12 +49,12 @@ function takeLock(name: string): Promise<boolean> {
       };
       others.postMessage(MINE);
       resolve(true);
-      return new Promise(() => undefined); // held until the worker ends
+      return new Promise(() => undefined); // Hold the lock until the worker exits.
     };
     navigator.locks.request(name, { signal: giveUp.signal }, hold).catch((error: unknown) => {
       clearTimeout(timer);
       others.close();
-      // Only who gave up waiting met another tab; a browser may refuse the lock itself.
+      // Only an aborted wait indicates another tab. The browser may also deny the lock outright.
       if (giveUp.signal.aborted) resolve(false);
       else reject(error);
     });
@@ -78,7 +78,7 @@ async function openStorage(scope: string, ended: AbortSignal): Promise<Storage> 
 const newWorker = (): WorkerPort =>
   workerPort(new Worker(new URL('./node-worker.ts', import.meta.url), { type: 'module' }));
 
-/** What runs as soon as everybody else had a turn. A timer would take 4 ms for that. */
+/** Runs callbacks right after other pending tasks. A timer would add a 4 ms delay. */
 const soon = new MessageChannel();
 const dueSoon: (() => void)[] = [];
 soon.port1.onmessage = () => dueSoon.shift()?.();
@@ -102,11 +102,14 @@ function after(millis: number, run: () => void): () => void {
 
 const takeWorker = workerPool(newWorker, after);
 
-/** Filled when they have been loaded. */
+/** Populated by `loadCommands`. */
 const programs: Record<string, Program> = {};
 let shell: Shell | undefined;
 
-/** A third of the engine's code: the page shows a cluster before the browser has read it. */
+/**
+ * Lazily loads the shell and programs. They are a third of the engine's code, so the page shows a
+ * cluster first.
+ */
 async function loadCommands(): Promise<void> {
   const [loaded, { SHELL }] = await Promise.all([
     import('#sim/traffic/programs.ts'),
@@ -116,7 +119,10 @@ async function loadCommands(): Promise<void> {
   shell = SHELL;
 }
 
-/** @param ended from then on no timer fires, no worker answers and nothing is stored: that ends a conductor */
+/**
+ * Creates the environment for one controller.
+ * @param ended shuts the controller down by stopping its timers, worker replies and storage writes
+ */
 export const browserEnvironment = (ended: AbortSignal): Environment => ({
   now: () => performance.now() * 1000,
   after: (millis, run) =>
@@ -124,7 +130,7 @@ export const browserEnvironment = (ended: AbortSignal): Environment => ({
       if (!ended.aborted) run();
     }),
   yieldToPage: () => new Promise((resolve) => setTimeout(resolve, FIRST_PICTURE_MILLIS)),
-  // Some browsers let only pages have workers.
+  // Some browsers do not support nested workers.
   spawn: 'Worker' in globalThis ? () => takeWorker(ended) : undefined,
   programs,
   shell: () => assertDefined(shell, () => 'the shell has not been loaded'),

@@ -1,8 +1,9 @@
 /**
- * Lets a worker import its code once it runs. Chromium keeps only that compiled: a worker's own script and its static
- * imports are parsed again at each start, 40 ms for a member. Messages that come meanwhile are delivered afterwards, in
- * order. Code that cannot be loaded is an error of the worker.
- * @param url of code that is built as an entry, which makes it one file
+ * Imports a worker's code dynamically. Chromium only caches compiled code for dynamic imports; a
+ * worker's own script and static imports are reparsed on every start, which takes 40 ms for a
+ * member. Messages that arrive while loading are delivered afterward, in order. A load failure is
+ * reported as a worker error.
+ * @param url URL of code built as an entry point, so that it is a single file
  */
 export function loadThread(url: string): void {
   const early: unknown[] = [];

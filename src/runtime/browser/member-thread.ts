@@ -1,4 +1,7 @@
-/** One member in its own worker: buffers in, buffers out, one message each way for an instant (node-runtime.ts). */
+/**
+ * Runs one member in its own worker, exchanging one buffer in each direction per step
+ * (node-runtime.ts).
+ */
 
 import { decodeRequest, encodeReply } from '#runtime/workers/node-message.ts';
 import { NodeRuntime } from '#runtime/workers/node-runtime.ts';
@@ -7,7 +10,7 @@ import { ETCD_KIND } from '#sim/hosts/etcd-members.ts';
 let runtime = new NodeRuntime(ETCD_KIND);
 
 onmessage = (event: MessageEvent<ArrayBuffer>) => {
-  // It waits for another member (worker-pool.ts).
+  // An empty message resets the worker for reuse (worker-pool.ts).
   if (event.data.byteLength === 0) {
     runtime = new NodeRuntime(ETCD_KIND);
     return;

@@ -1,4 +1,4 @@
-/** The script of a member's worker. */
+/** Entry script of a member worker. */
 
 import { loadThread } from '#runtime/browser/load-thread.ts';
 // oxlint-disable-next-line import/default -- Vite makes it (worker-url.d.ts)

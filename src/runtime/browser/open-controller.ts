@@ -1,11 +1,11 @@
-/** The page's side: begins a conductor in the engine's worker, and wraps it. */
+/** Page-side client that starts a controller in the simulation worker and wraps it in a proxy. */
 
 import { wrap } from 'comlink';
 import type { SimController } from '#protocol/controller.ts';
 import { rejectOnWorkerExit } from '#runtime/browser/raced-calls.ts';
 import type { StartedEngine } from '#runtime/browser/start-engine.ts';
 
-/** @param ended from then on nothing is heard of this conductor */
+/** @param ended once aborted, the controller delivers no more results or callbacks */
 export function openController(engine: StartedEngine, ended: AbortSignal): SimController {
   const death = engine.lost.then((reason) => Promise.reject(new Error(reason)));
   return rejectOnWorkerExit(wrap<SimController>(engine.connect()), death, ended);

@@ -14,7 +14,7 @@ afterEach(() => {
   for (const port of ports.splice(0)) port.close();
 });
 
-/** An object behind a message channel, as one in a worker is. */
+/** Exposes an object over a message channel, as a worker would. */
 function far(ended = new AbortController().signal): {
   readonly other: Other;
   readonly die: (reason: string) => void;
@@ -42,14 +42,14 @@ function far(ended = new AbortController().signal): {
   return { other: rejectOnWorkerExit<Other>(wrap<Other>(port1), death, ended), die };
 }
 
-describe('calls to another thread', () => {
-  it('are answered, and fail as they fail there', async () => {
+describe('rejectOnWorkerExit', () => {
+  it('forwards results and errors', async () => {
     const { other } = far();
     expect(await other.add(1, 2)).toBe(3);
     await expect(other.fail()).rejects.toThrow('too far');
   });
 
-  it('call a function of this thread back, and wait for its answer', async () => {
+  it('supports callbacks and awaits their results', async () => {
     const { other } = far();
     const heard: string[] = [];
     const hear = async (word: string): Promise<number> => heard.push(word);
@@ -57,7 +57,7 @@ describe('calls to another thread', () => {
     expect(heard).toEqual(['a', 'b']);
   });
 
-  it('end when the other thread does, those under way and those that come later', async () => {
+  it('rejects pending and later calls when the worker exits', async () => {
     const { other, die } = far();
     const waiting = other.forever();
     die('out of memory');
@@ -65,7 +65,7 @@ describe('calls to another thread', () => {
     await expect(other.forever()).rejects.toThrow('out of memory');
   });
 
-  it('are neither answered nor called back once the caller has ended', async () => {
+  it('delivers no results or callbacks after the caller aborts', async () => {
     const caller = new AbortController();
     const { other, die } = far(caller.signal);
     const heard: unknown[] = [];
@@ -78,7 +78,7 @@ describe('calls to another thread', () => {
     expect(heard).toEqual([]);
   });
 
-  it('have a face that can be handed on by a promise', async () => {
+  it('returns a proxy that a promise can resolve to', async () => {
     const { other } = far();
     expect(await (await Promise.resolve(other)).add(2, 2)).toBe(4);
   });

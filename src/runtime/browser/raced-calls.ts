@@ -1,23 +1,26 @@
-/** Calls to another thread that end when that thread does: comlink leaves what was asked of a dead worker hanging. */
+/**
+ * Wraps a Comlink remote so that calls reject when its worker exits. Comlink would leave them
+ * pending forever.
+ */
 
 import { proxy, type Remote } from 'comlink';
 
 type Call = (...args: readonly unknown[]) => Promise<unknown>;
 
 /**
- * An object of calls with the face of the one in the other thread.
- * @param remote whose functions take plain data, and functions directly among their arguments: those are called back
- * from there
- * @param death rejects, and all that waits with it, when the other thread ends
- * @param ended from then on nothing is answered, refused or called back
+ * Returns a proxy with the same interface as the remote object.
+ * @param remote object whose methods take plain data and top-level callback arguments
+ * @param death rejects when the worker exits, which rejects all pending calls
+ * @param ended once aborted, calls never settle and callbacks are not invoked
  */
 export function rejectOnWorkerExit<T extends object>(
   remote: Remote<T>,
   death: Promise<never>,
   ended: AbortSignal,
 ): T {
-  const calls = remote as unknown as Readonly<Record<string, Call>>; // comlink's proxy takes any name as a call
-  // Not Promise.race: `death` would keep every answer for as long as it is pending.
+  // Comlink's proxy treats every property as a method.
+  const calls = remote as unknown as Readonly<Record<string, Call>>;
+  // Avoid Promise.race, because `death` would retain every result for as long as it is pending.
   const waiting = new Set<(error: unknown) => void>();
   let isDead = false;
   death.catch((error: unknown) => {
@@ -25,7 +28,7 @@ export function rejectOnWorkerExit<T extends object>(
     for (const reject of waiting) reject(error);
   });
   ended.addEventListener('abort', () => waiting.clear());
-  /** A function stays here and is called from there. */
+  /** Callbacks stay in this thread and are invoked through a proxy. */
   const callable = (argument: unknown): unknown =>
     typeof argument === 'function'
       ? proxy((...args: readonly unknown[]): unknown =>
@@ -48,12 +51,12 @@ export function rejectOnWorkerExit<T extends object>(
   const target: object = {};
   const face = new Proxy(target, {
     get: (_, name) => {
-      // An object with a `then` would be waited for.
+      // Hide `then`, or the proxy would be awaited as a promise.
       if (typeof name !== 'string' || name === 'then') return undefined;
       const call = known.get(name) ?? raced(name);
       known.set(name, call);
       return call;
     },
   });
-  return face as T; // every name of T is a call, as said above
+  return face as T; // The proxy provides a method for every property of T.
 }

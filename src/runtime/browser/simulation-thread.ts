@@ -1,6 +1,7 @@
 /**
- * The conductor's worker: owns the world and the members' workers; the page talks to it through comlink
- * (open-controller.ts). A second one, which has no run, plays an earlier one again (find-decision.ts).
+ * Simulation worker. Owns the simulator and the member workers, and serves the page through Comlink
+ * (open-controller.ts). A second instance with no run of its own performs replays
+ * (find-decision.ts).
  */
 
 import { expose } from 'comlink';
@@ -9,10 +10,12 @@ import type { SimController } from '#protocol/controller.ts';
 import type { DecidedAnswer, ReplayedRun } from '#protocol/explain/decided.ts';
 import { browserEnvironment } from '#runtime/browser/browser-environment.ts';
 
-/** Milliseconds between two messages of how far it is. */
+/** Minimum interval between progress messages, in milliseconds. */
 const OFTEN = 80;
 
-/** It is exposed with the conductor: a name that both had would hide one of them. */
+/**
+ * Services exposed alongside the controller. Names must not overlap, or one would shadow the other.
+ */
 type ControllerServices = { readonly [K in keyof SimController]?: never } & Readonly<
   Record<string, unknown>
 >;
@@ -35,12 +38,12 @@ export type Replayer = typeof replayer;
 
 let present: AbortController | undefined;
 
-// Each port gets a conductor of its own, in the place of the one before.
+// Each new port gets its own controller, which replaces the previous one.
 onmessage = ({ data: port }: MessageEvent<MessagePort>) => {
   present?.abort();
   present = new AbortController();
   present.signal.addEventListener('abort', () => port.close());
-  // What cannot be loaded is heard of as of a worker that did not start.
+  // Load failures are reported the same way as a worker that failed to start.
   expose(
     Object.assign(createController(browserEnvironment(present.signal), reportError), replayer),
     port,

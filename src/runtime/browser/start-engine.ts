@@ -1,20 +1,24 @@
-/** The page's side: starts a worker with the whole engine. */
+/** Page-side code that starts the simulation worker. */
 
-/** Wall ms after which a second worker is started beside one that has neither begun nor failed. */
+/** Wall ms to wait before starting a second worker if the first has neither started nor failed. */
 const SECOND_TRY_MILLIS = 4000;
 
 export interface StartedEngine {
-  /** Gives the port of a new conductor, and ends the one before. What is posted waits until a worker has begun. */
+  /**
+   * Shuts down the previous controller and returns the port of a new one. Messages are queued until
+   * a worker has started.
+   */
   readonly connect: () => MessagePort;
-  /** Resolves, never rejects, when the worker dies; with the reason. */
+  /** Resolves with the reason when the worker dies. Never rejects. */
   readonly lost: Promise<string>;
-  /** Ends the worker: what was asked of it is neither answered nor refused. */
+  /** Terminates the worker. Pending calls never settle. */
   readonly close: () => void;
 }
 
 /**
- * In Chromium a worker that is made just after a navigation sometimes never begins, without an error. The network may
- * also just be slow, so the first worker stays until one of the two has begun.
+ * Starts the simulation worker. In Chromium, a worker created right after a navigation sometimes
+ * silently never starts, so a second one is tried after a delay. The network may simply be slow, so
+ * the first is kept until one of them starts.
  */
 export function startEngine(): StartedEngine {
   const workers: Worker[] = [];

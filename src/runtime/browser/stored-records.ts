@@ -1,4 +1,6 @@
-/** What a tab keeps, in the browser's database; and the files in which the first release kept it. */
+/**
+ * Persists a tab's records in IndexedDB, and reads the files that the first release used instead.
+ */
 
 import { deleteDB, openDB, type IDBPDatabase } from 'idb';
 import type { Records } from '#runtime/workers/environment.ts';
@@ -6,12 +8,12 @@ import type { Bytes } from '#base/bytes.ts';
 
 const STORE = 'records';
 
-/** Longer than this nobody waits for a database that does not answer. */
+/** Timeout for an unresponsive database. */
 const ANSWER_MILLIS = 5000;
 
 /**
- * WebKit neither finishes nor aborts a transaction whose worker ends just after `commit()`, and its database answers
- * nobody from then on. Nothing but the browser's name tells of that.
+ * In WebKit, a transaction whose worker exits right after `commit()` neither completes nor aborts,
+ * and the database then hangs for everyone. This can only be detected from the user agent.
  */
 const hangsAfterCommit = (agent: string): boolean =>
   agent.includes('AppleWebKit/') && !agent.includes('Chrome/');
@@ -20,7 +22,7 @@ const opened = new Map<string, IDBPDatabase>();
 
 async function openDatabase(name: string): Promise<IDBPDatabase> {
   const database = await openDB(name, 1, { upgrade: (made) => void made.createObjectStore(STORE) });
-  await database.count(STORE); // it may open and then let nobody read
+  await database.count(STORE); // A database can open and still be unreadable.
   return database;
 }
 
@@ -35,9 +37,9 @@ function inTime<T>(answer: Promise<T>): Promise<T> {
 }
 
 /**
- * @param folder where the first release kept the same, from the root of the origin private file system. Rejects where
- * the browser refuses
- * @param ended closes the database, once what was handed to it is written
+ * Opens the record store. Rejects if the browser denies access.
+ * @param folder path of the first release's data in the origin private file system
+ * @param ended closes the database once pending writes finish
  */
 export async function openRecords(folder: readonly string[], ended: AbortSignal): Promise<Records> {
   const name = folder.join('/');
@@ -50,7 +52,8 @@ export async function openRecords(folder: readonly string[], ended: AbortSignal)
     read: async () => {
       const { store } = database.transaction(STORE);
       const [names, values] = await Promise.all([store.getAllKeys(), store.getAll()]);
-      return new Map(names.map((key, i) => [key as string, values[i] as Bytes])); // as written below
+      // `write` only stores string keys and byte values.
+      return new Map(names.map((key, i) => [key as string, values[i] as Bytes]));
     },
     write: async (changes) => {
       const transaction = database.transaction(STORE, 'readwrite', { durability: 'relaxed' });
@@ -58,8 +61,9 @@ export async function openRecords(folder: readonly string[], ended: AbortSignal)
       for (const [key, bytes] of changes)
         void (bytes === undefined ? store.delete(key) : store.put(whole(bytes), key)).catch(
           () => undefined,
-        ); // `done` says so too
-      if (!endsWithTab) transaction.commit(); // from here on the browser finishes it without this tab
+        ); // `done` reports the same error.
+      // From here on, the browser completes the transaction even if the tab closes.
+      if (!endsWithTab) transaction.commit();
       await done;
     },
     readFirstForm: () => readFiles([...folder, 'run']),
@@ -67,11 +71,11 @@ export async function openRecords(folder: readonly string[], ended: AbortSignal)
   };
 }
 
-/** A part of a buffer would be stored with all of it. */
+/** Copies a subarray, because storing a view would store its entire buffer. */
 const whole = (bytes: Bytes): Bytes =>
   bytes.byteLength === bytes.buffer.byteLength ? bytes : bytes.slice();
 
-/** Removes what this tab keeps under a name; what another one keeps stays. */
+/** Deletes the records that this tab has open under a name. Leaves other tabs' records alone. */
 export async function removeRecords(folder: readonly string[]): Promise<void> {
   const name = folder.join('/');
   const database = opened.get(name);
@@ -82,7 +86,7 @@ export async function removeRecords(folder: readonly string[]): Promise<void> {
   await removeFolder(folder);
 }
 
-/** Undefined where the browser has no such files, or lets nobody have them. */
+/** Returns the origin private file system's root, or undefined if it is unsupported or denied. */
 async function openRoot(): Promise<FileSystemDirectoryHandle | undefined> {
   try {
     return await navigator.storage.getDirectory();

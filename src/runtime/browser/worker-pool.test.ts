@@ -16,7 +16,7 @@ function fakeWorker() {
   return worker;
 }
 
-/** A pool whose first worker was asked something. */
+/** Creates a pool whose first worker has a pending request. */
 function asked() {
   const worker = fakeWorker();
   const spawn = vi.fn<() => WorkerPort>(fakeWorker).mockReturnValueOnce(worker);
@@ -44,8 +44,8 @@ function asked() {
   };
 }
 
-describe('a worker that is given back', () => {
-  it('forgets its member and serves one other, out of the reach of who had it', () => {
+describe('released worker', () => {
+  it('is reset and reused once, and its previous owner loses access', () => {
     const { worker, spawn, controller, port, wait, next } = asked();
     worker.answer(ASKED);
     controller.abort();
@@ -60,7 +60,7 @@ describe('a worker that is given back', () => {
   });
 
   it.each(['owes an answer', 'has failed', 'fails while it waits', 'is not wanted'])(
-    'ends if it %s',
+    'is terminated if it %s',
     (what) => {
       const { worker, spawn, port, wait, next } = asked();
       if (what !== 'owes an answer') worker.answer(ASKED);
@@ -75,7 +75,7 @@ describe('a worker that is given back', () => {
   );
 });
 
-it('a conductor that has ended gets no worker', () => {
+it('does not give a worker to a controller that has shut down', () => {
   const { spawn, pool } = asked();
   pool(AbortSignal.abort());
   expect(spawn).toHaveBeenCalledOnce();

@@ -1,22 +1,23 @@
 /**
- * Members' workers are used again. Each change of the run (a branch, a beat of a lesson, a link) ends those that it had
- * and asks for as many, and a new one has to compile the member's code.
+ * Pool of member workers. Every change of run (a branch, lesson step or link) releases its workers
+ * and needs as many again, and each new worker would have to compile the member code.
  */
 
 import type { After, WorkerPort } from '#runtime/workers/node-client.ts';
 
-/** Wall ms for which a worker waits for its next member. */
+/** Wall ms that an idle worker is kept. */
 const IDLE_MILLIS = 3000;
 
 /**
- * A worker is kept only if it has not failed and owes no answer. An empty message makes it forget its member.
- * @returns what gives a worker, until that is terminated or `ended` is aborted
+ * Creates a worker pool. A worker is only reused if it has not failed and has no pending requests.
+ * An empty message resets it.
+ * @returns a function that leases a worker until it is terminated or `ended` is aborted
  */
 export function workerPool(
   spawn: () => WorkerPort,
   after: After,
 ): (ended: AbortSignal) => WorkerPort {
-  /** With what cancels the end of each. */
+  /** Idle workers, each with a function that cancels its termination timer. */
   const idle = new Map<WorkerPort, () => void>();
 
   const take = (worker: WorkerPort): WorkerPort => {

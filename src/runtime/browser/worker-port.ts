@@ -1,10 +1,10 @@
-/** A dedicated worker as a {@link WorkerPort}. */
+/** Adapts a dedicated worker to {@link WorkerPort}. */
 
 import type { WorkerPort } from '#runtime/workers/node-client.ts';
 
 /**
- * Buffers are transferred; a message that is no buffer cannot come from our worker. A failure before anybody listens is
- * told when somebody does.
+ * Wraps a worker. Buffers are transferred, and our workers never send anything else. A failure that
+ * occurs before a listener is registered is reported upon registration.
  */
 export function workerPort(worker: Worker): WorkerPort {
   let failure: string | undefined;
@@ -12,7 +12,7 @@ export function workerPort(worker: Worker): WorkerPort {
     failure ??= message;
   };
   worker.onerror = (event) => {
-    // Or it would become an error of the conductor's worker too.
+    // Otherwise the error would propagate to the simulation worker.
     event.preventDefault();
     tell(
       event.message === '' || event.message === undefined

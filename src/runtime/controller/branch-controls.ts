@@ -1,4 +1,4 @@
-/** Branches of the run, and its bookmarks. */
+/** Controller methods for branches and bookmarks. */
 
 import { simCommandLine } from '#terminal/sim-command-line.ts';
 import type { Session } from '#runtime/controller/session.ts';
@@ -7,7 +7,7 @@ import type { BranchControls } from '#protocol/controller.ts';
 export function branchControls(session: Session): BranchControls {
   const { travel } = session;
 
-  /** Changes the names of things, not the run. */
+  /** Applies a metadata change that does not affect the run. */
   const change = (act: () => void): Promise<void> =>
     session.turn(async () => {
       act();

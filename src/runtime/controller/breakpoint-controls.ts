@@ -1,4 +1,4 @@
-/** The breakpoints, as the page sets them; `play break` does the same from a terminal. */
+/** Controller methods for breakpoints. `play break` is the terminal equivalent. */
 
 import type { Session } from '#runtime/controller/session.ts';
 import type { BreakpointAnswer } from '#protocol/breakpoint.ts';

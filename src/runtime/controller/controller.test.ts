@@ -17,8 +17,8 @@ async function withLeader(): Promise<Page> {
   return page;
 }
 
-describe('the conductor', () => {
-  it('answers after the first picture what was asked before it, in order', async () => {
+describe('controller', () => {
+  it('runs calls made before the first frame afterward, in order', async () => {
     const page = new Page(new FakeStorage());
     const asked = [
       page.controller.execute('main', 'echo one'),
@@ -43,7 +43,7 @@ describe('the conductor', () => {
     expect(page.feed.some((f) => f.fact.type === 'killed' && f.member === old)).toBe(true);
   });
 
-  it('runs a put from the terminal through the log of every member', async () => {
+  it("replicates a put from the terminal to every member's log", async () => {
     const page = await withLeader();
     await page.run('etcdctl put foo bar');
     expect(page.output()).toBe('OK\n');
@@ -71,10 +71,11 @@ describe('the conductor', () => {
     );
   });
 
-  it('lets a put into a minority time out within 5 s, with the text of etcd', async () => {
+  it("times out a put to a minority within 5 s with etcd's error message", async () => {
     const page = await withLeader();
     const old = page.leader ?? '';
-    await page.controller.execute('watching', 'etcdctl watch --prefix a'); // nobody is impatient with it
+    // This watch stays open without timing out.
+    await page.controller.execute('watching', 'etcdctl watch --prefix a');
     await page.run(`play isolate ${old}`);
     const took = await page.run(`at ${old}: etcdctl put x 1`, 8 * SECOND);
     expect(took).toBeLessThan(5.5 * SECOND);
@@ -82,7 +83,7 @@ describe('the conductor', () => {
     expect(page.exits().at(-1)).not.toBe(0);
   });
 
-  it('stands still while paused and while hidden, and catches nothing up', async () => {
+  it('stops time while paused or hidden and does not catch up afterward', async () => {
     const page = await withLeader();
     await page.controller.pause();
     const { now } = page.frame;
@@ -97,7 +98,7 @@ describe('the conductor', () => {
     expect(page.frame.now).toBeLessThan(now + SECOND);
   });
 
-  it('with reduced motion tells four frames a second, and what the visitor does at once', async () => {
+  it('sends four frames per second with reduced motion, but reports user actions immediately', async () => {
     const page = await withLeader();
     await page.controller.setSpeed({ type: 'fixed', rate: 1 });
     const framesInTwoSeconds = async () => {
@@ -112,7 +113,7 @@ describe('the conductor', () => {
     expect(page.frame.playing).toBe(false);
   });
 
-  it('says that a command needs time while paused, and shows what it began', async () => {
+  it('reports that a command is blocked while paused and shows its request in flight', async () => {
     const page = await withLeader();
     await page.controller.pause();
     await page.controller.execute('main', 'etcdctl put foo bar');
@@ -123,7 +124,7 @@ describe('the conductor', () => {
     expect(page.output()).toBe('OK\n');
   });
 
-  it('kills at once while paused', async () => {
+  it('kills a member immediately while paused', async () => {
     const page = await withLeader();
     await page.controller.pause();
     await page.controller.execute('main', 'play kill etcd-2');
@@ -147,7 +148,7 @@ describe('the conductor', () => {
     expect(Math.max(...page.frame.members.map((m) => m.term))).toBe(term + 1);
   });
 
-  it('steps from heartbeat to heartbeat in a calm cluster', async () => {
+  it('steps through heartbeats in an idle cluster', async () => {
     const page = await withLeader();
     await page.tab.passUntil(() => false, 2 * SECOND);
     await page.controller.pause();
@@ -162,7 +163,7 @@ describe('the conductor', () => {
     expect([...kinds].sort()).toEqual(['heartbeat', 'heartbeat-ack']);
   });
 
-  it('ends a watch at Ctrl-C and a wait too', async () => {
+  it('interrupts a watch and a wait on Ctrl-C', async () => {
     const page = await withLeader();
     await page.controller.execute('main', 'etcdctl watch foo');
     await page.tab.passUntil(() => false, SECOND);
@@ -176,7 +177,7 @@ describe('the conductor', () => {
     expect(page.exits()[1]).toBe(130);
   });
 
-  it('answers what it does not know as a shell does', async () => {
+  it('reports unknown commands like a shell', async () => {
     const page = await boot();
     await page.run('frobnicate --now');
     expect(page.output()).toContain('frobnicate: command not found');
@@ -185,7 +186,7 @@ describe('the conductor', () => {
     expect(page.output()).toContain('etcd-9');
   });
 
-  it('begins a new cluster when asked, by a line or by the page', async () => {
+  it('starts a new cluster from a command or from the page', async () => {
     const page = await withLeader();
     await page.controller.execute('main', 'play new --nodes 5 --seed 3');
     await page.until(() => page.frame.run.nodes === 5, SECOND);
@@ -195,7 +196,7 @@ describe('the conductor', () => {
     await page.until(() => page.leader === 'default', 8 * SECOND);
   });
 
-  it('shows how each property stands, red where a rule is broken on purpose, and again from a link to that run', async () => {
+  it('reports safety property status with a broken rule and preserves the run in a link', async () => {
     const page = await boot();
     await page.controller.execute(
       'main',
@@ -211,7 +212,7 @@ describe('the conductor', () => {
     expect((await again.controller.share()).fragment?.split('&')[0]).toBe(fragment?.split('&')[0]);
   });
 
-  it('tells what clients asked, as intervals with their outcome', async () => {
+  it('reports client operations as intervals with their outcomes', async () => {
     const page = await withLeader();
     await page.run('etcdctl put foo bar');
     await page.run('etcdctl get foo --consistency=s');
@@ -238,7 +239,7 @@ describe('the conductor', () => {
     expect(operations[0]?.returnedAt).toBeLessThan(operations[1]?.invokedAt ?? 0);
   });
 
-  it('tells what clients had asked at an instant of the past, from before its checkpoint too, and no answer that came later', async () => {
+  it('reports operations as of a past time, including those before its checkpoint but no later responses', async () => {
     const page = await withLeader();
     await page.run('etcdctl put early 1; sleep 8; etcdctl put late 1');
     const [, late] = (await page.controller.operations({ from: 0, to: Infinity })).operations;
@@ -252,7 +253,7 @@ describe('the conductor', () => {
     ]);
   });
 
-  it('prints its run as a script and plays one in the place of the cluster; a file with something wrong changes nothing', async () => {
+  it('exports and loads a run as a script, and keeps the cluster if the script is invalid', async () => {
     const page = await new Page(new FakeStorage()).boot();
     await page.until(() => page.leader !== undefined, 8 * SECOND);
     await page.run('etcdctl put from script');
@@ -272,7 +273,7 @@ describe('the conductor', () => {
     expect(page.output()).toMatch(/from\nscript\n$/);
   });
 
-  it('begins what follows a sleep after it, also where nothing happened meanwhile', async () => {
+  it('runs a command after the preceding sleep even if no events occurred meanwhile', async () => {
     const page = await withLeader();
     await page.run(
       'play kill etcd-1 etcd-2 etcd-3; play run 3s; play start etcd-1; play freeze etcd-1; sleep 0.03; play thaw etcd-1; play script',
@@ -283,7 +284,7 @@ describe('the conductor', () => {
     expect(times.map((at) => at - (times[0] ?? 0))).toEqual([0, 3_000_000, 3_030_001]);
   });
 
-  it('ends the lines of a cluster that is replaced', async () => {
+  it('interrupts running commands when the cluster is replaced', async () => {
     const page = await withLeader();
     await page.controller.execute('main', 'etcdctl watch foo');
     await page.controller.newRun({});
@@ -291,7 +292,7 @@ describe('the conductor', () => {
   });
 
   it.each(['fixed', 'fastest'] as const)(
-    'does not notice that workers die, at pace %s',
+    'recovers transparently from worker crashes at %s speed',
     async (type) => {
       const page = await new Page(new FakeStorage(), {
         readingMicros: type === 'fastest' ? 150 : 0,
@@ -315,14 +316,14 @@ describe('the conductor', () => {
 });
 
 describe('after a reload', () => {
-  it('the page is at the same instant of the same run, at whatever moment it was left', async () => {
+  it('restores the same run and time, whenever the page was closed', async () => {
     let page = await boot();
     for (const micros of [300_000, 1_200_000, 2_000_000, 700_000, 4_000_000]) {
       await page.tab.passUntil(() => false, micros);
       const before = page.frame;
       page = await page.reload();
       expect(page.notices).toEqual([expect.objectContaining({ type: 'restored' })]);
-      // The frame before may be up to one slice old.
+      // The earlier frame may be up to one slice old.
       expect(Math.abs(page.frame.now - before.now)).toBeLessThan(200_000);
       expect(page.frame.members.map((m) => [m.name, m.term, m.role, m.lastIndex])).toEqual(
         before.members.map((m) => [m.name, m.term, m.role, m.lastIndex]),
@@ -331,7 +332,7 @@ describe('after a reload', () => {
     await page.until(() => page.leader !== undefined, 8 * SECOND);
   });
 
-  it('the run goes on as if there had been none', async () => {
+  it('continues the run as if it had not been interrupted', async () => {
     const straight = await boot();
     const broken = await boot();
     await straight.run('play until "leader"');
@@ -344,7 +345,7 @@ describe('after a reload', () => {
     expect(b).toEqual(a);
   });
 
-  it('the feed and the tape tell what happened before', async () => {
+  it('restores earlier events in the feed and timeline', async () => {
     const page = await withLeader();
     await page.tab.passUntil(() => false, 5 * SECOND);
     await page.run('play kill leader');
@@ -358,7 +359,7 @@ describe('after a reload', () => {
     expect(again.tape?.filter((t) => t.type === 'mark' && t.kind === 'leader')).toHaveLength(1);
   });
 
-  it('time that was stopped stays stopped, time that ran goes on', async () => {
+  it('preserves the paused or playing state', async () => {
     const page = await withLeader();
     await page.controller.pause();
     const { now } = page.frame;
@@ -368,7 +369,7 @@ describe('after a reload', () => {
     expect((await stopped.reload()).frame.playing).toBe(true);
   });
 
-  it('what was put is there, and the terminal of a running watch is too', async () => {
+  it('preserves stored keys and the terminal of a running watch', async () => {
     const page = await withLeader();
     await page.run('etcdctl put foo bar');
     await page.controller.execute('main', 'etcdctl watch foo');
@@ -379,7 +380,7 @@ describe('after a reload', () => {
     await again.until(() => again.output().includes('baz'), 5 * SECOND);
   });
 
-  it('a damaged run is told and left as it is until the visitor starts over', async () => {
+  it('reports a corrupted run and leaves it intact until the user starts over', async () => {
     const page = await withLeader();
     page.tab.close();
     page.storage.records.set('spec', utf8('{'));
@@ -394,14 +395,14 @@ describe('after a reload', () => {
 });
 
 describe('links and storage', () => {
-  it('a link of another engine is played, and told', async () => {
+  it('runs a link from a different engine version and shows a notice', async () => {
     const spec = { ...newRunSpec(99, { ...defaultRunOptions(), nodes: 5 }), engine: '0' };
     const visitor = await new Page(new FakeStorage()).boot(`#${runToFragment(spec)}`);
     expect(visitor.frame.run).toMatchObject({ nodes: 5, seed: 99, engine: '0' });
     expect(visitor.notices).toEqual([{ type: 'other-engine', made: '0', present: ENGINE_VERSION }]);
   });
 
-  it('a link opens its run and leaves the stored one alone', async () => {
+  it("opens a link's run without affecting the saved run", async () => {
     const page = await withLeader();
     await page.run('etcdctl put foo bar');
     await page.controller.pause();
@@ -419,13 +420,13 @@ describe('links and storage', () => {
     expect(fragment).toMatch(/^run=[\w-]+&head=\d+\.[0-9a-f]{64}$/);
   });
 
-  it('a bad link is told with a reason, and the own cluster opens', async () => {
+  it("reports an invalid link and opens the user's own cluster", async () => {
     const page = await new Page(new FakeStorage()).boot('#run=AAAA');
     expect(page.notices).toEqual([expect.objectContaining({ type: 'bad-link' })]);
     expect(page.frame.run.storage).toBe('browser');
   });
 
-  it('a second tab and a browser that refuses get a cluster in memory, and are told', async () => {
+  it('falls back to memory with a notice in a second tab or when storage is denied', async () => {
     const second = await new Page(new FakeStorage(), { owner: false }).boot();
     expect(second.notices).toEqual([{ type: 'second-tab' }]);
     expect(second.frame.run).toMatchObject({ secondTab: true, storage: 'memory' });
@@ -437,7 +438,7 @@ describe('links and storage', () => {
     await refused.until(() => refused.frame.members.every((m) => m.life === 'up'), SECOND);
   });
 
-  it('records that the browser cannot read are told of and stay, and a cluster runs in memory', async () => {
+  it('reports unreadable records, keeps them and runs a cluster in memory', async () => {
     const storage = (await withLeader()).storage.copy();
     const before = new Map(storage.records);
     storage.read = () => Promise.reject(new Error('no such file'));
@@ -447,7 +448,7 @@ describe('links and storage', () => {
     expect(storage.records).toEqual(before);
   });
 
-  it('a start that fails before there is a run says so, and another run can begin', async () => {
+  it('reports a boot failure and still allows a new run', async () => {
     const page = new Page(new FakeStorage());
     Object.assign(page.tab.environment, { openStorage: () => Promise.reject(new Error('no way')) });
     await expect(page.boot()).rejects.toThrow('no way');
@@ -455,7 +456,7 @@ describe('links and storage', () => {
     await page.until(() => page.leader !== undefined, 8 * SECOND);
   });
 
-  it('a browser that takes nothing more is told of, and a reload comes back to what it had taken', async () => {
+  it('reports full storage and restores the last saved state on reload', async () => {
     const page = await withLeader();
     await page.run('etcdctl put foo bar');
     await page.tab.passUntil(() => false, SECOND);
@@ -467,7 +468,7 @@ describe('links and storage', () => {
     expect((await again.keys('etcd-1')).map(({ key }) => key)).toEqual(['foo']);
   });
 
-  it('deleting what is stored leaves nothing of the old cluster', async () => {
+  it('leaves nothing of the old cluster after deleting stored data', async () => {
     const page = await withLeader();
     await page.run('etcdctl put foo bar');
     await page.controller.deleteStored();
@@ -478,8 +479,8 @@ describe('links and storage', () => {
   });
 });
 
-describe('a member that joins the cluster', () => {
-  it('is on the page, goes when it is removed, and is there again after a reload', async () => {
+describe('member added to the cluster', () => {
+  it('appears on the page, survives a reload and stops when removed', async () => {
     const page = await new Page(new FakeStorage()).boot();
     await page.controller.setSpeed({ type: 'fixed', rate: 1 });
     await page.run('play run 8s', 60 * SECOND);

@@ -1,4 +1,4 @@
-/** What the page gets to ask "When was it decided?" with, and what comes of it. */
+/** Tests decision point analysis ("When was it decided?") through the controller. */
 import { describe, expect, it } from 'vitest';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 import { Page } from '#runtime/testing/test-page.ts';
@@ -7,7 +7,7 @@ import type { AskedOutcome, DecidedAnswer } from '#protocol/explain/decided.ts';
 
 const SECOND = 1_000_000;
 
-/** A cluster of a seed that has a leader. */
+/** Starts a seeded cluster and waits for a leader. */
 async function begin(line = 'play new --nodes 3 --seed 7'): Promise<Page> {
   const page = await new Page(new FakeStorage()).boot();
   await page.controller.execute('main', line);
@@ -22,8 +22,8 @@ async function ask(page: Page, asked: AskedOutcome): Promise<DecidedAnswer> {
   return answerDecided(structuredClone(run), () => undefined);
 }
 
-describe('when it was decided', () => {
-  it('an election after minutes: from a checkpoint shortly before it', async () => {
+describe('decision point analysis', () => {
+  it('replays a late election from a checkpoint shortly before it', async () => {
     const page = await begin();
     await page.until(() => page.frame.now > 120 * SECOND, 60 * SECOND);
     const { leader } = page;
@@ -43,7 +43,7 @@ describe('when it was decided', () => {
     );
   });
 
-  it('a request that failed: by its program, and not by the call', async () => {
+  it('identifies a failed request by its process instead of its call', async () => {
     const page = await begin();
     await page.run('play kill followers');
     await page.run('etcdctl --command-timeout=1s put a 1', 60 * SECOND);
@@ -57,7 +57,7 @@ describe('when it was decided', () => {
     });
   });
 
-  it('what is not remembered cannot be asked about', async () => {
+  it('returns nothing for an outcome that is no longer retained', async () => {
     const page = await begin();
     expect(
       await page.controller.replayed({ type: 'request', id: 5, label: '' }, 0),

@@ -1,4 +1,7 @@
-/** "When was it decided?" for the page: the run that a question needs, and the answer, which another thread finds. */
+/**
+ * Decision point analysis for the page: prepares the run to replay, and computes the result in
+ * another thread.
+ */
 
 import { decideAll, REPLAYS, type Progress } from '#analysis/decision-point/decide.ts';
 import { simCommandLine } from '#terminal/sim-command-line.ts';
@@ -17,13 +20,17 @@ import type {
 } from '#protocol/explain/decided.ts';
 
 /**
- * Virtual µs before the outcome that are played again in a long run, and how long a run may be to be played from its
- * beginning.
+ * Virtual µs to replay before the outcome in a long run, and the longest run that is replayed from
+ * the start.
  */
 const REACH = 20_000_000;
 const SHORT = 40_000_000;
 
-/** @param at when it came to this, about (virtual µs) @param head end of the branch */
+/**
+ * Returns the run to replay for an outcome, or undefined if the outcome is no longer retained.
+ * @param at approximate time of the outcome (virtual µs)
+ * @param head end of the branch
+ */
 export function replayedRun(
   asked: AskedOutcome,
   at: number,
@@ -51,7 +58,10 @@ export function replayedRun(
   };
 }
 
-/** A program that ended is judged as a whole: it may have asked again. */
+/**
+ * Identifies a request's outcome. A failed process is treated as a whole, because it may have
+ * retried.
+ */
 function requestOutcome(q: ExplainContext, id: number): ReplayedOutcome | undefined {
   const opened = q.index.get(id);
   if (opened === undefined || !isTrace(opened, ['call-opened'])) return undefined;
@@ -62,7 +72,10 @@ function requestOutcome(q: ExplainContext, id: number): ReplayedOutcome | undefi
     : { type: 'refused', client: nameOf(q, opened.actor), call };
 }
 
-/** Finds the answer; takes seconds. @throws DecodeError if the run cannot be read */
+/**
+ * Finds the decision points, which takes seconds.
+ * @throws DecodeError if the run cannot be decoded
+ */
 export function answerDecided(
   { outcome, spec, base, until }: ReplayedRun,
   told: (progress: Progress) => void,

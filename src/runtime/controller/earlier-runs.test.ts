@@ -5,9 +5,10 @@ import { FakeStorage } from '#runtime/testing/test-tab.ts';
 
 const SECOND = 1_000_000;
 const LINKS = new URL('../../../e2e/released/version-1/scenarios.links.json', import.meta.url);
-const SCENARIO_LINKS = JSON.parse(readFileSync(LINKS, 'utf8')) as Readonly<Record<string, string>>; // as they were given away
+// A checked-in fixture of released links.
+const SCENARIO_LINKS = JSON.parse(readFileSync(LINKS, 'utf8')) as Readonly<Record<string, string>>;
 
-/** A cluster in which `mine` was put, standing still. */
+/** Returns a paused cluster that contains the key `mine`. */
 async function withKey(storage = new FakeStorage()): Promise<Page> {
   const page = await new Page(storage).boot();
   await page.until(() => page.leader !== undefined, 8 * SECOND);
@@ -19,7 +20,7 @@ async function withKey(storage = new FakeStorage()): Promise<Page> {
 const mine = async (page: Page): Promise<readonly string[]> =>
   (await page.keys('etcd-1')).map(({ key }) => key);
 
-describe('what takes the place of the cluster', () => {
+describe('replacing the cluster', () => {
   it.each([
     ['a new cluster', (page: Page) => page.controller.newRun({ nodes: 5, seed: 11 })],
     ['play new', (page: Page) => page.controller.execute('main', 'play new --nodes 1 --seed 12')],
@@ -36,7 +37,7 @@ describe('what takes the place of the cluster', () => {
       async (page: Page) =>
         void (await page.controller.openRun(SCENARIO_LINKS['two-leaders'] ?? '')),
     ],
-  ])('is undone like a command: %s', async (_name, replace) => {
+  ])('can be undone like a command: %s', async (_name, replace) => {
     const page = await withKey();
     const { now, run, members } = page.frame;
     await replace(page);
@@ -49,7 +50,7 @@ describe('what takes the place of the cluster', () => {
       members.map(({ name, term, life }) => [name, term, life]),
     );
     expect(await mine(page)).toEqual(['mine']);
-    // It is the same run: it goes on, and its commands alone lead to it.
+    // The restored run continues without branching and is reproducible from its commands.
     await page.controller.play();
     await page.run('etcdctl put more 2');
     expect(page.notices.some(({ type }) => type === 'branched')).toBe(false);
@@ -57,7 +58,7 @@ describe('what takes the place of the cluster', () => {
     expect(await page.isReproducible()).toBe(true);
   });
 
-  it('is undone after the commands that were given in it', async () => {
+  it('is undone only after the commands run since', async () => {
     const page = await withKey();
     const { seed } = page.frame.run;
     await page.controller.newRun({ seed: 13 });
@@ -70,7 +71,7 @@ describe('what takes the place of the cluster', () => {
     expect(page.frame.run.seed).toBe(seed);
   });
 
-  it('can be gone back to in turn, and comes back after a reload where it lay in the storage', async () => {
+  it('can switch between replaced runs, and a restored run survives a reload', async () => {
     const page = await withKey();
     const { seed } = page.frame.run;
     await page.controller.newRun({ seed: 13 });
@@ -85,8 +86,8 @@ describe('what takes the place of the cluster', () => {
     await page.controller.bringBack(notice.left);
     expect(page.frame.run.seed).toBe(14);
     await page.controller.undo();
-    await page.controller.undo(); // the put
-    await page.controller.undo(); // the cluster itself
+    await page.controller.undo(); // Undo the put.
+    await page.controller.undo(); // Undo the new cluster.
     expect(page.frame.run.seed).toBe(seed);
     const again = await page.reload();
     expect(again.notices.map(({ type }) => type)).toEqual(['restored']);

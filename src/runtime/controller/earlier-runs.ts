@@ -1,7 +1,7 @@
 /**
- * Runs whose place another one has taken, so that a new cluster or an opened file can be undone as a command can. Each
- * is what would be stored of it, with a checkpoint of the moment in which it was left. They lie in memory: a reload
- * forgets them.
+ * Keeps replaced runs so that starting a new cluster or opening a file can be undone like a
+ * command. Each is held in its stored form, with a checkpoint from when it was replaced. They are
+ * in memory only and do not survive a reload.
  */
 
 import { equalBytes } from '#base/bytes.ts';
@@ -12,22 +12,22 @@ import type { TimeTravel } from '#runtime/time-travel/time-travel.ts';
 import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
 
-/** Over that the one that was left longest ago is forgotten. */
+/** The oldest run is dropped when this limit is exceeded. */
 const EARLIER_RUNS_MAX = 4;
 
-/** What the present run is besides itself. */
+/** A run's position in the undo history. */
 interface Place {
-  /** Its number, also after it was left and came back. */
+  /** Stays the same when the run is replaced and restored. */
   readonly id: number;
-  /** Commands that it began with: nobody gave them here. */
+  /** Commands that the run started with, as opposed to those the user entered. */
   readonly given: readonly TimedCommand[];
-  /** The run whose place it took. */
+  /** ID of the run that it replaced. */
   readonly instead: number | undefined;
 }
 
 export interface LeftRun {
   readonly stored: StoredRun;
-  /** What lay in the tab's storage then was not this run. */
+  /** Whether the tab's storage held a different run at the time. */
   readonly guarded: boolean;
 }
 
@@ -38,10 +38,11 @@ interface Earlier {
 
 const FIRST: Place = { id: 0, given: [], instead: undefined };
 
+// Commands are plain data but lack an index signature.
 const isSame = (a: TimedCommand | undefined, b: TimedCommand | undefined): boolean =>
   a !== undefined &&
   b !== undefined &&
-  equalBytes(encodePlain(a as unknown as Serializable), encodePlain(b as unknown as Serializable)); // commands are plain data without an index signature
+  equalBytes(encodePlain(a as unknown as Serializable), encodePlain(b as unknown as Serializable));
 
 /** Mutable; owned by the session. */
 export class EarlierRuns {
@@ -49,31 +50,34 @@ export class EarlierRuns {
   #place = FIRST;
   #next = 1;
 
-  /** The present run is about to be left. @returns its number */
+  /** Saves the current run before it is replaced, and returns its ID. */
   leave(run: LeftRun): number {
     const place = this.#place;
     this.#left = [...this.#left, { run, place }].slice(-EARLIER_RUNS_MAX);
     return place.id;
   }
 
-  /** Another run is there. @param instead the one whose place it took */
+  /**
+   * Records that a new run has started.
+   * @param instead ID of the run that it replaced
+   */
   began(given: readonly TimedCommand[], instead: number | undefined): void {
     this.#place = { id: this.#next++, given, instead };
   }
 
-  /** Takes one out, to be the present run again; undefined if it was forgotten. */
+  /** Removes and returns a run so that it can be restored. Returns undefined if it was dropped. */
   take(id: number): Earlier | undefined {
     const found = this.#left.find(({ place }) => place.id === id);
     this.#left = this.#left.filter((each) => each !== found);
     return found;
   }
 
-  /** A run that was taken out is there. */
+  /** Records that a run from `take` is current again. */
   cameBack({ place }: Earlier): void {
     this.#place = place;
   }
 
-  /** Whether somebody has done something to a run that is still done. */
+  /** Returns whether the user has issued a command in this run that has not been undone. */
   isTouched(run: LiveRun): boolean {
     const { commands } = run.sim.spec();
     const last = commands.findLastIndex((command) => command.at <= run.playhead);
@@ -81,8 +85,8 @@ export class EarlierRuns {
   }
 
   /**
-   * The run that comes back when the beginning of the present one is undone; undefined if there is none, or if
-   * something was done since.
+   * Returns the run to restore when the start of the current one is undone. Returns undefined if
+   * there is none or the user has issued commands since.
    */
   beneath(run: LiveRun): number | undefined {
     const { instead } = this.#place;
@@ -98,8 +102,9 @@ export class EarlierRuns {
 }
 
 /**
- * A run as it would be stored now, standing still. The world must be between instants.
- * @param origin of one that began on disks that were not empty
+ * Returns the stored form of a run, paused at the current time. The simulator must be between
+ * steps.
+ * @param origin first checkpoint of a run that started from non-empty disks
  */
 export async function storedNow(
   run: LiveRun,
@@ -109,7 +114,7 @@ export async function storedNow(
   run.catchUp();
   const { played } = run;
   const checkpoint = played < 0 ? undefined : { at: played, ...(await run.checkpoint()) };
-  // Time that passed since the last instant is none that the branch was played.
+  // Time elapsed since the last step does not count toward the branch's head.
   const head = travel.whole.recordedHead < 0 ? Math.max(0, played) : travel.whole.recordedHead;
   const state = travel.save(run);
   const branches = state.branches.map((branch) =>

@@ -1,4 +1,6 @@
-/** Asks the remembered trace and the members why, at the instant that is shown. */
+/**
+ * Controller methods that explain the displayed state, using the retained trace and the members.
+ */
 
 import type { Session } from '#runtime/controller/session.ts';
 import type { Answers } from '#runtime/explain/explain.ts';
@@ -6,7 +8,7 @@ import { inquiryOf, type ExplainContext } from '#runtime/explain/context.ts';
 import type { Explainer } from '#protocol/explain/explainer.ts';
 
 export function explainer(session: Session): Explainer {
-  /** @param otherwise the answer while there is no run */
+  /** @param otherwise result to return if there is no run */
   const inquire = async <T>(
     otherwise: T,
     ask: (answers: Answers, q: ExplainContext) => T | Promise<T>,

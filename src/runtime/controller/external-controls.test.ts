@@ -10,13 +10,16 @@ import { copiedKeys } from '#sim/scenario/copied-keys.ts';
 const SECOND = 1_000_000;
 const PORT = 12_379;
 
-/** A page, and the server's side of it. */
+/** Boots a page and simulates the server side of its connection. */
 async function served() {
   const page = await new Page(new FakeStorage()).boot();
   const told: FromTab[] = [];
   await page.controller.serveExternal((text) => void told.push(...(readFromTab(text) ?? [])), PORT);
   let connections = 0;
-  /** On a connection of its own. @returns what has been answered so far */
+  /**
+   * Sends a POST on a new connection.
+   * @returns a function that returns the response so far
+   */
   const post = async (target: string, body: string): Promise<() => string> => {
     const connection = ++connections;
     const line = externalLine({
@@ -46,7 +49,7 @@ async function served() {
   return { page, told, post };
 }
 
-it('a copy has the wanted ports, and all its keys for the first client', async () => {
+it('serves a copied cluster on the requested ports with all keys present for the first client', async () => {
   const { page, told, post } = await served();
   const keys = Array.from({ length: 250 }, (_, i) => ({ key: utf8(`k${i}`), value: utf8('v') }));
   const { text } = copiedKeys({ keys, bytesMax: Infinity, voters: 1, version: '' });
@@ -80,7 +83,7 @@ it('a restored run that has other client ports is kept, and served on the reques
   expect(page.leader).toBeDefined();
 });
 
-/** A cluster with a leader, and a client that watches the key `a`. */
+/** Starts a cluster with a leader and a client watching the key `a`. */
 async function watching() {
   const { page, told, post } = await served();
   await page.until(() => told.length > 0, SECOND);
@@ -89,7 +92,7 @@ async function watching() {
   return { page, told, post, watched };
 }
 
-it('going back in time ends streams, and who dials again is served in the present', async () => {
+it('closes streams on rewind and serves reconnecting clients in the present', async () => {
   const { page, told, post, watched } = await watching();
   await page.controller.pause();
   const { now } = page.frame;
@@ -105,7 +108,7 @@ it('going back in time ends streams, and who dials again is served in the presen
   expect(watched()).not.toContain('events');
 });
 
-it('a call is answered when its answer is due, and the page is drawn no more often for that', async () => {
+it('responds as soon as a response is due without rendering extra frames', async () => {
   const { page, told, post } = await served();
   await page.controller.execute('main', 'play new --latency 1ms --disk-latency 1ms');
   await page.until(() => told.length > 0, SECOND);
@@ -118,12 +121,12 @@ it('a call is answered when its answer is due, and the page is drawn no more oft
     await page.tab.passExactly(12_000);
     expect(answer(), `put ${i}`).toContain('revision');
   }
-  // 96 ms have six slices.
+  // 96 ms span six slices.
   expect(page.frames - frames).toBeLessThanOrEqual(6);
   expect(await page.isReproducible()).toBe(true);
 });
 
-it('what clients did plays again from the middle of a call, and those that are gone end after it', async () => {
+it('replays client calls from mid-call and then ends the disconnected clients', async () => {
   const { page, post } = await watching();
   const middle = page.frame.now;
   await page.tab.passExactly(SECOND);

@@ -1,6 +1,6 @@
 /**
- * Programs outside of the page as clients of its run: what they say is given to the world in turn, while time passes in
- * the present.
+ * Connects external programs to the page's run. Their input is submitted through the session's
+ * queue while the simulation is running in the present.
  */
 
 import type { Session } from '#runtime/controller/session.ts';
@@ -15,11 +15,14 @@ import { readToTab, textFromTab, type FromTab, type ToTab } from '#sim/external-
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import type { ExternalControls } from '#protocol/controller.ts';
 
-/** Wall ms between two looks at the members. */
+/** Wall ms between polls of member state. */
 const LOOK_MILLIS = 50;
-/** Wall µs after the last connection until time passes as the visitor had it. */
+/** Wall µs after the last connection closes before the previous speed is restored. */
 const SPEED_REST_MICROS = 5_000_000;
-/** Wall µs after a client has said something in which instants are played when due, between the page's slices. */
+/**
+ * Wall µs after client input during which steps run as soon as they are due, instead of waiting for
+ * the next slice.
+ */
 const PROMPT_MICROS = 100_000;
 
 export function externalControls(session: Session): ExternalControls {
@@ -37,7 +40,7 @@ export function externalControls(session: Session): ExternalControls {
   };
 }
 
-/** Mutable; lives as long as the server is connected. */
+/** External clients relayed by the server. Mutable; lives as long as the server is connected. */
 class CarriedClients {
   readonly #session: Session;
   readonly #tell: (text: string) => void;
@@ -50,14 +53,16 @@ class CarriedClients {
   #isSettling = false;
   #isOver = false;
   #wasLooking = false;
-  /** The world may have processes of connections that were made before it was met. */
+  /** Whether the simulator may contain processes from connections that predate `#meet`. */
   #hasFormerClients = false;
-  /** Wall µs at which a client said something last. */
+  /** Time of the last client input, in wall µs. */
   #heardAt = -Infinity;
   #cancelWaking: (() => void) | undefined;
-  /** Of the present standstill. */
+  /** Whether the `clients-wait` notice was sent during the current pause. */
   #isWaitTold = false;
-  /** Wall µs at which somebody was connected last, if time passes as on the wall for that. */
+  /**
+   * Last time a client was connected, in wall µs. Only set while we have forced real-time speed.
+   */
   #pacedAt: number | undefined;
 
   constructor(session: Session, tell: (text: string) => void, clientPort: number) {
@@ -99,7 +104,7 @@ class CarriedClients {
     }
   }
 
-  /** What is said in one go is told together. */
+  /** Queues a message. Messages from the same task are sent as one batch. */
   #say(message: FromTab): void {
     this.#untold.push(message);
     if (this.#untold.length > 1) return;
@@ -130,7 +135,10 @@ class CarriedClients {
     });
   }
 
-  /** A put takes a few virtual ms: its client is not kept waiting for slices of the page. */
+  /**
+   * Runs due steps right away. A put takes only a few virtual ms, so its client should not have to
+   * wait for the next slice.
+   */
   async #playPromptly(run: LiveRun): Promise<void> {
     const { environment } = this.#session;
     this.#cancelWaking?.();
@@ -151,7 +159,7 @@ class CarriedClients {
     if (isLooking && !this.#wasLooking) this.#disconnectAll();
     this.#wasLooking = isLooking;
     this.#pace();
-    // Whoever asks while time stands, or while the past is looked at, waits.
+    // Requests wait while the simulation is paused or showing the past.
     if (session.isPlaying && !isLooking) {
       this.#isWaitTold = false;
       if (this.#hasFormerClients) this.#endFormerClients(run);
@@ -176,7 +184,7 @@ class CarriedClients {
     this.#told = text;
   }
 
-  /** Who was connected finds the connection broken, as when servers start again. */
+  /** Drops all client connections, as a server restart would. */
   #disconnectAll(): void {
     for (const [connection, line] of this.#lines) {
       line.close();
@@ -185,7 +193,7 @@ class CarriedClients {
     this.#lines.clear();
   }
 
-  /** Another run, or another instant of it. */
+  /** Attaches to a new simulator, for a different run or a different time in the same run. */
   #meet(sim: Simulator): void {
     this.#disconnectAll();
     this.#clients = new ExternalClients();
@@ -194,7 +202,10 @@ class CarriedClients {
     this.#hasFormerClients = true;
   }
 
-  /** Ending them is a command, which would leave what is recorded ahead: that plays first, unless somebody asks. */
+  /**
+   * Ends the processes of former clients. That is a command and would branch off the recorded
+   * future, so it waits for the replay to finish unless a client has a pending request.
+   */
   #endFormerClients({ sim, played }: LiveRun): void {
     const isReplay =
       played <
@@ -210,8 +221,8 @@ class CarriedClients {
   }
 
   /**
-   * Their timeouts are those of the wall: time passes as there while somebody is connected, unless the visitor chose
-   * another pace.
+   * Switches to real-time speed while clients are connected, because their timeouts use the wall
+   * clock. Does not override a speed that the user chose.
    */
   #pace(): void {
     const { playback, environment } = this.#session;

@@ -1,4 +1,4 @@
-/** What the page looks up in the run at the instant that is shown. Nothing is changed by it, and nothing traced. */
+/** Read-only queries about the run at the displayed time. They leave no trace events. */
 
 import type { Session } from '#runtime/controller/session.ts';
 import { answerQuery } from '#runtime/data/answer-query.ts';

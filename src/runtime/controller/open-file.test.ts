@@ -7,8 +7,8 @@ const SECOND = 1_000_000;
 const open = (page: Page, file: Bytes | string) =>
   page.controller.openFile('mine', typeof file === 'string' ? utf8(file) : file, 'main');
 
-describe('a file that somebody brings', () => {
-  it('takes the place of the cluster if it is a run or a scenario, and of anything else is told what it is', async () => {
+describe('opening a file', () => {
+  it('replaces the cluster with a run or scenario, and reports the type of any other file', async () => {
     const page = await new Page(new FakeStorage()).boot();
     await page.until(() => page.leader !== undefined, 8 * SECOND);
     await page.run('etcdctl put a 1');
@@ -26,7 +26,7 @@ describe('a file that somebody brings', () => {
       reason: {
         type: 'script',
         message: expect.stringMatching(/^mine:1: Dear reader,\n/) as string,
-      }, // a matcher in the place of a text
+      }, // An asymmetric matcher in place of a string.
     });
     expect(
       await open(page, (await page.controller.share()).file.replace('"start"', '"begin"')),
@@ -34,7 +34,7 @@ describe('a file that somebody brings', () => {
     await page.run(`printf 'a { b\\n' > /tmp/no; play load /tmp/no`);
     expect(page.exits().at(-1)).toBe(1);
     expect(page.frame.run.generation).toBe(generation);
-    // The same reader stands behind `play load`: a script of Windows PowerShell.
+    // Check a script saved by Windows PowerShell. `play load` uses the same reader.
     const script = '\ufeffplay new --nodes 1 --seed 5\r\necho hello\r\n';
     const file = new Uint8Array(
       Uint16Array.from({ length: script.length }, (_, i) => script.charCodeAt(i)).buffer,
@@ -44,7 +44,7 @@ describe('a file that somebody brings', () => {
     expect(page.output()).toContain('$ echo hello\nhello\n');
   });
 
-  it('can be looked at as it is at the end of a scenario, before time has come there', async () => {
+  it('allows seeking to the end of a scenario before playback reaches it', async () => {
     const page = await new Page(new FakeStorage()).boot();
     const script = utf8(
       'play new --nodes 1 --seed 5\nplay until "leader" --within 10s\netcdctl put a 1\nplay run 1s\n',

@@ -1,7 +1,4 @@
-/**
- * A file that somebody brings to the page, read as far as it can take the place of the present run. Nothing is changed
- * by it.
- */
+/** Parses an imported file into something that can replace the current run. Has no side effects. */
 
 import type { ProgramRegistry } from '#terminal/program.ts';
 import { detectFileType } from '#base/files/kind.ts';
@@ -15,7 +12,10 @@ import type { OpenFileError } from '#protocol/shared-run.ts';
 export type ReadFile =
   | { readonly type: 'run'; readonly run: RunExport }
   | { readonly type: 'lesson'; readonly text: string }
-  /** `printed`: what the terminal of a scenario showed. `end`: when its last line was done, virtual µs. */
+  /**
+   * `printed` is the scenario's terminal output. `end` is when its last line finished, in virtual
+   * µs.
+   */
   | {
       readonly type: 'script';
       readonly spec: RunSpec;
@@ -26,7 +26,10 @@ export type ReadFile =
 
 const failed = (reason: OpenFileError): ReadFile => ({ type: 'error', reason });
 
-/** @param name for messages */
+/**
+ * Detects a file's type and parses it.
+ * @param name file name for messages
+ */
 export function readGivenFile(name: string, file: Bytes, programs: ProgramRegistry): ReadFile {
   const given = detectFileType(file);
   switch (given.type) {

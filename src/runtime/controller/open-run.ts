@@ -1,4 +1,4 @@
-/** Opens runs: a new one, one that was stored or left, one at an earlier instant. */
+/** Opens runs: new, stored, replaced, or at an earlier time. */
 
 import type { Environment } from '#runtime/workers/environment.ts';
 import { LiveRun, type LiveRunSetup } from '#runtime/run/live-run.ts';
@@ -10,7 +10,7 @@ import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
 import type { RunSpec } from '#sim/run/spec.ts';
 import { restoreInfo, type Checkpoint } from '#sim/simulator/checkpoint.ts';
 
-/** The tab's callbacks for what happens in a run. */
+/** The environment and the tab's callbacks for run events. */
 export type OpenSetup = { readonly environment: Environment } & Omit<
   LiveRunSetup,
   'spec' | 'programs' | 'shell' | 'host' | 'store' | 'resumed'
@@ -29,7 +29,7 @@ function liveRun(
   });
 }
 
-/** The members of a run become those of a checkpoint. */
+/** Restores a run's members from a checkpoint. */
 async function restoreMembers(run: LiveRun, members: Checkpoint['members']): Promise<void> {
   for (const member of members) {
     const how = restoreInfo(run.sim, member.actor);
@@ -37,7 +37,7 @@ async function restoreMembers(run: LiveRun, members: Checkpoint['members']): Pro
   }
 }
 
-/** Begins a run at time 0. `store` undefined: nothing of it is kept. */
+/** Starts a run at time 0. It is not persisted if `store` is undefined. */
 export function openNewRun(setup: OpenSetup, spec: RunSpec, store: RunStore | undefined): LiveRun {
   store?.begin(spec);
   return liveRun(setup, { spec, store, resumed: undefined });
@@ -47,15 +47,15 @@ export type ReopenResult =
   | {
       readonly type: 'open';
       readonly run: LiveRun;
-      /** Another version of the engine had played it: what is to be known of that. */
+      /** Set if a different engine version produced the run. */
       readonly takeOver: TakeOver | undefined;
     }
   | { readonly type: 'broken'; readonly detail: string };
 
 /**
- * Comes back to the stored instant. Changes nothing that is stored unless it succeeds; whatever goes wrong is an
- * answer, not an exception.
- * @param store undefined: nothing of it is kept
+ * Restores a run at its stored time. Only modifies storage on success, and returns failures instead
+ * of throwing.
+ * @param store undefined if the run should not be persisted
  */
 export async function reopenRun(
   setup: OpenSetup,
@@ -84,7 +84,7 @@ export async function reopenRun(
   }
 }
 
-/** The present run at the instant of a replica of it. */
+/** Returns a live run that continues from a replica's time, and disposes of `from`. */
 export async function moveTo(
   setup: OpenSetup,
   from: LiveRun,

@@ -1,6 +1,6 @@
 /**
- * What the page is told, and when: frames, facts, the tape, words of the terminals. It is told again only when it has
- * taken the last update in.
+ * Builds and pushes page updates: frames, feed items, the timeline and terminal output. A new
+ * update is sent only after the page has processed the previous one.
  */
 
 import type { Storage } from '#runtime/workers/environment.ts';
@@ -16,23 +16,26 @@ import type { BreakpointHit } from '#protocol/breakpoint.ts';
 import type { ViewOptions } from '#protocol/shared-run.ts';
 import type { Frame } from '#protocol/frame.ts';
 
-/** A change of the pace by less than this share is not worth telling. */
+/** Relative speed changes below this threshold do not trigger an update. */
 const RATE_SHARE = 0.02;
 
-/** `playing`: the visitor lets time run. `running`: it does run, because the page is seen and nothing failed. */
+/**
+ * `playing` means that the user has not paused. `running` additionally requires that the page is
+ * visible and the engine has not failed.
+ */
 export interface PlayState {
   readonly playing: boolean;
   readonly running: boolean;
 }
 
-/** Mutable; owned by the conductor. */
+/** Mutable; owned by the session. */
 export class PageUpdates {
   onUpdate: (update: Update) => void | Promise<void> = () => undefined;
   readonly #travel: TimeTravel;
   readonly #playback: Playback;
   readonly #storage: () => Storage;
   #notices: Notice[] = [];
-  /** The last output of the terminals of a run that ended. */
+  /** Final terminal output of a run that has ended. */
   readonly #ended: TerminalEvent[] = [];
   #generation = 0;
   #pushing = false;
@@ -59,24 +62,24 @@ export class PageUpdates {
     this.#storage = storage;
   }
 
-  /** What the panel of the lesson shows; undefined: there is none. */
+  /** Sets the lesson panel's contents, or undefined if there is no lesson. */
   set lesson(lesson: LessonView | undefined) {
     this.#lesson = lesson ?? 'none';
   }
 
-  /** What waits for a person who decides for a member; undefined: nobody does. */
+  /** Sets the state of the manually controlled member, or undefined if there is none. */
   set takeover(takeover: TakeoverView | undefined) {
     this.#takeover = takeover ?? 'none';
-    // Time may stand still for it before anything else was played.
+    // A prompt can pause the simulation before any step has run, so force an update.
     this.#late = true;
   }
 
-  /** Another run. */
+  /** Records that a new run has started. */
   begin(): void {
     this.#generation++;
   }
 
-  /** What is shown is another instant than was told last. */
+  /** Resends the feed, timeline and branches because a different time is now displayed. */
   showAnew(): void {
     this.#feedReset = true;
     this.#timelineStale = true;
@@ -91,12 +94,12 @@ export class PageUpdates {
     this.#branchesStale = true;
   }
 
-  /** A breakpoint stopped time. */
+  /** Records a breakpoint hit. */
   stopped(hit: BreakpointHit): void {
     this.#stopped = hit;
   }
 
-  /** A run that was given away was opened. */
+  /** Records that a shared run was opened. */
   opened(view: ViewOptions): void {
     this.#opened = view;
   }
@@ -109,17 +112,17 @@ export class PageUpdates {
     this.#ended.push(...events);
   }
 
-  /** Something was left untold: the page was busy, or nothing was played. */
+  /** Whether an update is overdue, because the page was busy or no step has run. */
   get isLate(): boolean {
     return this.#late;
   }
 
-  /** The page extrapolates with a pace that is not the present one. */
+  /** Whether the page is extrapolating with an outdated speed. */
   get wasToldOtherRate(): boolean {
     return Math.abs(this.#playback.rate - this.#toldRate) > RATE_SHARE * this.#toldRate;
   }
 
-  /** Tells what is new. */
+  /** Sends pending changes to the page. */
   async push(run: LiveRun, time: PlayState): Promise<void> {
     if (this.#pushing) {
       this.#late = true;
@@ -140,7 +143,7 @@ export class PageUpdates {
     }
   }
 
-  /** @param shown the present run, or an instant of its past */
+  /** @param shown the current run, or a replica at a past time */
   #update(run: LiveRun, shown: LiveRun, time: PlayState): Update {
     const [news, tape] = [shown.feed.take(), run.tape.take()];
     const isWhole = this.#travel.whole.recordedHead < 0;

@@ -1,4 +1,4 @@
-/** Which run there is, and how it is taken away and brought back. */
+/** Controller methods for creating, saving, sharing and restoring runs. */
 
 import type { Session } from '#runtime/controller/session.ts';
 import { stateToText } from '#runtime/share/given-state.ts';
@@ -15,7 +15,8 @@ import type { OpenFileError } from '#protocol/shared-run.ts';
 async function openCopy(session: Session, text: string): Promise<OpenFileError | undefined> {
   const loaded = loadScenario('copy.play', text, session.environment.programs);
   if (loaded.type === 'error') return { type: 'script', message: loaded.message };
-  // No turn comes between the two: a command before the last put would begin a branch that lacks keys.
+  // Queue both tasks back to back. A command before the last put would start a branch with missing
+  // keys.
   await Promise.all([
     session.replace(() => session.keeper.beginSpec(loaded.spec)),
     session.withRun(async (run) => {
@@ -51,14 +52,17 @@ export function runControls(session: Session): RunControls {
         const bookmarks = session.travel.branches.bookmarks
           .filter((each) => each.here)
           .map(({ at, name }) => ({ at, name }));
-        // Before its first instant a run has no state yet.
+        // A run has no state before its first step.
         const hasState = run !== undefined && head !== undefined && run.played >= 0;
         const state = hasState
           ? stateToText({ at: run.played, ...(await run.checkpoint()) })
           : undefined;
         return shareRun(spec, { head, view, bookmarks, state });
       }),
-    /** Made outside the turns: a long run takes seconds to play again, and the present goes on meanwhile. */
+    /**
+     * Runs outside the queue, because replaying a long run takes seconds and must not block the
+     * live one.
+     */
     traceJson: async () => {
       const run = session.shown;
       if (run === undefined) return '';

@@ -1,7 +1,7 @@
 /**
- * Which run the tab has: the one of a link, the stored one, or a new one; and what of it is kept. Nothing that is
- * stored is replaced before the visitor asks for it: a run from a link, or one begun while what is stored could not be
- * opened, lives in memory only, and so does a new cluster made after it.
+ * Selects the tab's run (linked, stored or new) and manages its persistence. Stored data is never
+ * replaced unless the user asks. A run opened from a link, or started because the stored one was
+ * unreadable, stays in memory, as does any new cluster created after it.
  */
 
 import type { RunOptionsInput } from '#terminal/sim-command.ts';
@@ -20,24 +20,24 @@ import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
 import { newRunSpec, type RunSpec } from '#sim/run/spec.ts';
 import type { BootOptions, Notice } from '#protocol/controller.ts';
 
-/** What the runs tell, besides storage. */
+/** Run callbacks, other than those for storage. */
 export type RunEvents = Pick<
   OpenSetup,
   'onNewRun' | 'onBreak' | 'onRefused' | 'onAssertion' | 'onBranched' | 'head'
 >;
 
-/** A run that somebody gave away is about to begin. */
+/** Callback invoked just before a shared run starts. */
 export interface GivenEvents {
   readonly onGiven: (given: RunExport) => void;
 }
 
-/** Most visitors come without a link: what reads one is loaded for those who have it. */
+/** Parses a link. The parser is loaded lazily because most users arrive without one. */
 async function readLink(fragment: string): Promise<GivenRunResult | undefined> {
   const { fragmentToRun, readGivenRun } = await import('#runtime/share/link.ts');
   return fragment.startsWith('{') ? readGivenRun(fragment) : fragmentToRun(fragment);
 }
 
-/** Mutable; owned by the conductor, called in turn. */
+/** Mutable; owned by the session and called from its queue. */
 export class RunKeeper {
   readonly #environment: Environment;
   readonly #events: RunEvents;
@@ -47,9 +47,9 @@ export class RunKeeper {
   #scope = '';
   #storage: Storage = { type: 'refused', detail: '' };
   #store: RunStore | undefined;
-  /** What is stored is not the present run: it may not be replaced unasked. */
+  /** Whether storage holds a different run, which must not be replaced unless the user asks. */
   #guarded = false;
-  /** The first checkpoint of a run that cannot be played from its beginning (stored-run.ts). */
+  /** First checkpoint of a run that cannot be replayed from the start (stored-run.ts). */
   #origin: StoredRun['origin'];
 
   constructor(
@@ -69,7 +69,10 @@ export class RunKeeper {
     return this.#storage;
   }
 
-  /** The present run began on disks that were not empty: its commands alone do not lead to it. */
+  /**
+   * Whether the current run started from non-empty disks, so that its commands alone cannot
+   * reproduce it.
+   */
   get isFromDisks(): boolean {
     return this.#origin !== undefined;
   }
@@ -79,12 +82,12 @@ export class RunKeeper {
     this.#origin = undefined;
   }
 
-  /** Where a run is kept, if it is. */
+  /** Returns the run's store, or undefined if it is not persisted. */
   storeOf(run: LiveRun): RunStore | undefined {
     return run.isKept ? this.#store : undefined;
   }
 
-  /** Opens the tab's storage and the run to begin with. */
+  /** Opens the tab's storage and the initial run. */
   async open({ scope, fragment, forgets = false }: BootOptions): Promise<LiveRun> {
     this.#scope = scope;
     if (!forgets) await this.#openStorage();
@@ -98,7 +101,7 @@ export class RunKeeper {
     return this.#openStored();
   }
 
-  /** Begins a run that somebody gave away: it lives in memory only. */
+  /** Starts a shared run, in memory only. */
   async openGiven(given: RunExport): Promise<LiveRun> {
     this.#guarded = true;
     const whole = given.spec.engine === ENGINE_VERSION ? undefined : await this.#openWhole(given);
@@ -114,8 +117,8 @@ export class RunKeeper {
   }
 
   /**
-   * A run of another version of the engine that was given away with its state goes on from that; undefined if it has
-   * none that can be used.
+   * Continues a shared run from a different engine version using its embedded state. Returns
+   * undefined if it has no usable state.
    */
   async #openWhole(given: RunExport): Promise<LiveRun | undefined> {
     const stored = givenAsStored(given);
@@ -169,7 +172,7 @@ export class RunKeeper {
     return this.begin({});
   }
 
-  /** What is known of the past of a run that came back. */
+  /** Restores the history of a reopened run. */
   #comeBack({ spec, branches, checkpoint, origin, takeOver }: StoredRun): void {
     const from = takeOver?.from;
     const takenOver = from && { spec, from, isPastLost: takeOver?.isPastLost === true };
@@ -178,8 +181,9 @@ export class RunKeeper {
   }
 
   /**
-   * What another version of the engine played of a run can be gone to, or not: keeps what has become known.
-   * @returns whether something has
+   * Persists whether the history produced by a different engine version can be replayed, once that
+   * is known.
+   * @returns whether there was a new result
    */
   keepProof(run: LiveRun): boolean {
     const [from, proof] = [this.#travel.takenOverFrom, this.#travel.takeProof()];
@@ -193,12 +197,12 @@ export class RunKeeper {
     return true;
   }
 
-  /** The present run as it is, for {@link RunKeeper.bringBack}. */
+  /** Captures the current run for {@link RunKeeper.bringBack}. */
   async leave(run: LiveRun): Promise<LeftRun> {
     return { stored: await storedNow(run, this.#travel, this.#origin), guarded: this.#guarded };
   }
 
-  /** A run that was left, where it stood then, in the place of the present one. */
+  /** Replaces the current run with an earlier one, at the time it was left. */
   async bringBack({ stored, guarded }: LeftRun): Promise<LiveRun> {
     this.#guarded = guarded;
     const store = guarded ? undefined : this.#store;
@@ -210,34 +214,34 @@ export class RunKeeper {
     return reopened.run;
   }
 
-  /** A new cluster in the place of the present one. */
+  /** Replaces the current run with a new cluster. */
   begin(input: RunOptionsInput): LiveRun {
     const { seed, options } = optionsFromInput({ seed: this.#environment.newSeed(), ...input });
     return this.beginSpec(newRunSpec(seed, options));
   }
 
-  /** A run from its beginning, in the place of the present one; its commands come by at their times. */
+  /** Replaces the current run with one that starts at time 0 and runs its commands as scheduled. */
   beginSpec(spec: RunSpec): LiveRun {
     this.#beginAnew();
     return openNewRun(this.#setup(), spec, this.#guarded ? undefined : this.#store);
   }
 
-  /** The cluster of a lesson: it lives in memory only. */
+  /** Starts a lesson's cluster, in memory only. */
   beginLesson(spec: RunSpec): LiveRun {
     this.#guarded = true;
     this.#beginAnew();
     return openNewRun(this.#setup(), spec, undefined);
   }
 
-  /** A new cluster in the place of whatever is stored, which the visitor has given up. */
+  /** Starts a new cluster that overwrites the stored run, which the user has discarded. */
   startOver(): LiveRun {
     this.#guarded = false;
     return this.begin({});
   }
 
   /**
-   * The present run at the instant of a replica.
-   * @param settle called once it is there, before anything of it is kept
+   * Moves the current run to a replica's time.
+   * @param settle called after the move, before anything is persisted
    */
   async move(from: LiveRun, replica: LiveRun, settle: (moved: LiveRun) => void): Promise<LiveRun> {
     const store = this.storeOf(from);
@@ -251,17 +255,17 @@ export class RunKeeper {
     return run;
   }
 
-  /** Stores the branches of a run that is kept. */
+  /** Saves the branches of a persisted run. */
   keepBranches(run: LiveRun): void {
     this.storeOf(run)?.branches(this.#travel.save(run));
   }
 
-  /** Stores what is new. To be called before the page is told. */
+  /** Saves pending changes. Call this before updating the page. */
   async save(): Promise<void> {
     await this.#store?.save();
   }
 
-  /** Deletes everything that the site stored; the present run must have been closed. */
+  /** Deletes all of the site's stored data. The current run must already be closed. */
   async deleteAll(): Promise<LiveRun> {
     await this.#environment.deleteStored(this.#scope);
     await this.#openStorage();

@@ -1,6 +1,6 @@
 /**
- * A tab's session: the run that it has, played as wall time passes. Everything that touches the world takes turns with
- * the instants. What goes wrong in here is told, with a report that carries the run.
+ * A tab's session, which advances its run in real time. All access to the simulator is serialized
+ * with the simulation steps. Failures are sent to the page with a report that includes the run.
  */
 
 import { Breakpoints } from '#runtime/playback/breakpoints.ts';
@@ -20,31 +20,34 @@ import type { ManualAction } from '#base/manual-action.ts';
 import type { RunSpec, TimedCommand } from '#sim/run/spec.ts';
 import type { BootOptions, Update } from '#protocol/controller.ts';
 
-/** Who leads the run through a lesson (lesson-guide.ts). */
+/** Hooks for driving the run through a lesson (lesson-guide.ts). */
 export interface Guide {
-  /** Time has passed. */
+  /** Called after time has advanced. */
   passed(): Promise<void>;
-  /** An instant was played. @returns whether time stops there */
+  /** Called after each step. Returns whether to pause there. */
   played(run: LiveRun): Promise<boolean>;
-  /** The run goes on as another object, from an instant of it. */
+  /** Called when the run continues from another time as a new object. */
   moved(from: LiveRun, to: LiveRun): void;
-  /** The visitor wants to be alone with the cluster, or began another. */
+  /** Called when the user leaves the lesson or starts a different cluster. */
   leave(): void;
 }
 
-/** Who decides for a member of the run (`runtime/takeover/takeover.ts`). */
+/** Manual control of a member (`runtime/takeover/takeover.ts`). */
 export interface Decider {
-  /** A message waits for a decision, and time with it. */
+  /** Whether the simulation is waiting for a decision about a message. */
   readonly isAsked: boolean;
-  /** @param event of the message @param chosen undefined: nobody chose in time */
+  /**
+   * @param event event ID of the message
+   * @param chosen undefined if the user did not choose in time
+   */
   answer(event: number, chosen: ManualAction | undefined): void;
-  /** The run goes on as another object, from an instant of it. */
+  /** Called when the run continues from another time as a new object. */
   moved(to: LiveRun): void;
-  /** The member decides for itself again. */
+  /** Returns control to the member. */
   end(): void;
 }
 
-/** Mutable; one for each tab, owned by its conductor. */
+/** Mutable; one per tab, owned by its controller. */
 export class Session {
   readonly environment: Environment;
   readonly playback: Playback;
@@ -56,20 +59,20 @@ export class Session {
   readonly #turns = new SerialQueue();
   readonly #checkpoints: Checkpoints;
   #run: LiveRun | undefined;
-  /** Undefined while there is no lesson. */
+  /** Undefined unless a lesson is open. */
   guide: Guide | undefined;
-  /** Undefined while all members decide for themselves. */
+  /** Undefined unless a member is controlled manually. */
   decider: Decider | undefined;
-  /** The run that a lesson opened last. */
+  /** The run most recently opened by a lesson. */
   #ofLesson: LiveRun | undefined;
-  /** Of the run that is being opened, if somebody gave it away. */
+  /** Export data of the run being opened, if it is a shared run. */
   #given: RunExport | undefined;
   #playing = false;
   #visible = true;
   #failed = false;
-  /** Instants were played that the page has not been told of. */
+  /** Whether steps have run since the last page update. */
   #untold = false;
-  /** The branches changed and are to be stored. */
+  /** Whether the branches have unsaved changes. */
   #branchesUnkept = false;
 
   constructor(environment: Environment) {
@@ -104,22 +107,22 @@ export class Session {
     );
   }
 
-  /** The present run; undefined before the first was opened, and between two. */
+  /** The current run. Undefined before the first one opens and while switching runs. */
   get run(): LiveRun | undefined {
     return this.#run;
   }
 
-  /** What is shown: an instant of the past, or the present run. */
+  /** The displayed run: a replica at a past time, or the current run. */
   get shown(): LiveRun | undefined {
     return this.travel.looking ?? this.#run;
   }
 
-  /** The visitor lets time run. */
+  /** Whether the user has left the simulation playing. */
   get isPlaying(): boolean {
     return this.#playing;
   }
 
-  /** The engine failed: time stands still until another run begins. */
+  /** Whether the engine has failed. Time stays stopped until another run starts. */
   get hasFailed(): boolean {
     return this.#failed;
   }
@@ -128,7 +131,7 @@ export class Session {
     return this.#playing && this.#visible && !this.#failed;
   }
 
-  /** Opens the run to begin with, and plays from then on. */
+  /** Opens the initial run and starts playback. */
   async boot(
     options: BootOptions,
     onUpdate: (update: Update) => void | Promise<void>,
@@ -139,12 +142,12 @@ export class Session {
       await this.turn(async () => {
         const run = await this.keeper.open(options);
         await this.#install(run);
-        // The first picture shows members that run.
+        // Run one step so that the first frame shows running members.
         if (this.#isRunning && run.played < 0 && (await run.runNextStep())) await this.stops(run);
       });
       await this.environment.yieldToPage?.();
     } finally {
-      // Also after a failure: the visitor may begin another run.
+      // Schedule even after a failure, since the user may start another run.
       this.#schedule();
     }
   }
@@ -157,7 +160,8 @@ export class Session {
     this.#playing = !run.paused;
     const given = this.#given;
     this.#given = undefined;
-    // Otherwise a paused link would play until the page's seek arrives, and could overshoot on a slow machine.
+    // Otherwise a paused link would play until the page's seek arrives, and could overshoot on a
+    // slow machine.
     if (given?.head !== undefined && given.view['time'] === 'stands') {
       this.halt(run);
       run.keepPresent();
@@ -172,7 +176,7 @@ export class Session {
     void this.#checkGiven(given, run);
   }
 
-  /** Replays a run that was given away, beside the present one, and tells whether its trace is what it was then. */
+  /** Replays a shared run in the background and reports whether its trace matches the original. */
   async #checkGiven(given: RunExport, run: LiveRun): Promise<void> {
     const notice = await compareGiven(given, (at) => this.travel.learnGiven(run, at));
     await this.turn(() => {
@@ -182,8 +186,8 @@ export class Session {
   }
 
   /**
-   * Puts another run in the place of the present one, which can be gone back to, and lets time run.
-   * @param only nothing is done if this is no longer the present run when the turn comes
+   * Replaces the current run and starts playback. The replaced run can be restored.
+   * @param only skips the replacement if this is no longer the current run when the task executes
    */
   replace(next: () => Promise<LiveRun> | LiveRun, only?: LiveRun): Promise<void> {
     return this.turn(async () => {
@@ -203,7 +207,7 @@ export class Session {
     });
   }
 
-  /** Puts another run in the place of the present one for good. */
+  /** Replaces the current run permanently. */
   startOver(next: () => Promise<LiveRun> | LiveRun): Promise<void> {
     return this.turn(async () => {
       this.endLesson();
@@ -213,7 +217,7 @@ export class Session {
     });
   }
 
-  /** Goes back to a run whose place another has taken, where it was left; called in turn. */
+  /** Restores a replaced run at the time it was left. Must be called from the queue. */
   async comeBack(id: number): Promise<void> {
     const earlier = this.earlier.take(id);
     if (earlier === undefined) return;
@@ -227,7 +231,8 @@ export class Session {
   }
 
   /**
-   * Keeps the present run to come back to; undefined if there is none that works. `touched`: something was done to it.
+   * Saves the current run for undo. Returns undefined if there is none or it has failed. `touched`
+   * is true if the user issued commands in it.
    */
   async #leave(): Promise<{ readonly id: number; readonly touched: boolean } | undefined> {
     const run = this.#run;
@@ -247,11 +252,11 @@ export class Session {
   }
 
   /**
-   * Puts the run of a lesson in the place of the present one. Time stands still, at an instant (virtual µs). To be
-   * called in turn.
+   * Replaces the current run with a lesson's run, paused at `at` (virtual µs). Must be called from
+   * the queue.
    */
   async openAt(spec: RunSpec, at: number): Promise<LiveRun> {
-    // What was there before the lesson can be gone back to.
+    // Keep the run from before the lesson so that it can be restored.
     const left = this.#run === this.#ofLesson ? undefined : await this.#leave();
     await this.#close();
     const run = this.keeper.beginLesson(spec);
@@ -268,14 +273,14 @@ export class Session {
     return moved;
   }
 
-  /** The present run, whatever was looked at. To be called in turn. */
+  /** Stops viewing the past and returns the current run. Must be called from the queue. */
   leavePast(): LiveRun | undefined {
     if (this.travel.looking !== undefined) this.updates.showAnew();
     this.travel.leave();
     return this.#run;
   }
 
-  /** Ends the present run and its workers. */
+  /** Shuts down the current run and its workers. */
   async #close(): Promise<void> {
     const run = this.#run;
     this.#run = undefined;
@@ -284,18 +289,21 @@ export class Session {
     await run?.host.dispose();
   }
 
-  /** Asks in turn; the asker hears of what fails. */
+  /** Queues a query. Errors propagate to the caller. */
   ask<T>(ask: () => Promise<T> | T): Promise<T> {
     return this.#turns.take(ask);
   }
 
-  /** Acts in turn; what fails in it stops time and is told. The page is told what is new. */
+  /**
+   * Queues an action and then updates the page. An error stops the simulation and is reported to
+   * the page.
+   */
   turn(act: (() => Promise<void>) | (() => void)): Promise<void> {
     return this.#turns.take(async () => {
       try {
         await act();
       } catch (error) {
-        // Notices go with the frame of a run: without one, only the caller can tell the page.
+        // Notices are sent with a run's frame. Without a run, only the caller can inform the page.
         if (this.#run === undefined) throw error;
         this.#fail(error, { fatal: true });
       }
@@ -303,7 +311,9 @@ export class Session {
     });
   }
 
-  /** Acts in turn on the run that there is; if an earlier instant is looked at, the run is brought there first. */
+  /**
+   * Queues an action on the current run. If a past time is displayed, first moves the run there.
+   */
   withRun(act: (run: LiveRun) => Promise<void> | void): Promise<void> {
     this.travel.beginLook();
     return this.turn(async () => {
@@ -314,7 +324,7 @@ export class Session {
     });
   }
 
-  /** Brings the members to the instant that is looked at. */
+  /** Moves the members to the displayed time. */
   async #comeAlong(): Promise<void> {
     const [run, replica] = [this.#run, this.travel.looking];
     if (run === undefined || replica === undefined) return;
@@ -322,8 +332,8 @@ export class Session {
   }
 
   /**
-   * Brings the members to a replica of the run; time is paused then.
-   * @param settle called once they are there, before anything of it is kept
+   * Moves the members to a replica's state and pauses.
+   * @param settle called after the move, before anything is persisted
    */
   async moveTo(run: LiveRun, replica: LiveRun, settle: (moved: LiveRun) => void): Promise<LiveRun> {
     run.terminals.endAll();
@@ -341,7 +351,7 @@ export class Session {
     return moved;
   }
 
-  /** The branches changed: the page is told of them, and they are stored. */
+  /** Saves the branches and includes them in the next page update. */
   keepBranches(): void {
     if (this.#run === undefined) return;
     this.#branchesUnkept = false;
@@ -349,7 +359,7 @@ export class Session {
     this.keeper.keepBranches(this.#run);
   }
 
-  /** A command in the past was accepted. */
+  /** Creates a branch after a command was accepted in the past. */
   #branch(before: readonly TimedCommand[]): void {
     const run = this.#run;
     if (run === undefined) return;
@@ -373,15 +383,15 @@ export class Session {
     this.playback.halt();
   }
 
-  /** The page is seen, or not: then time stands still. */
+  /** Sets page visibility. Time stops while the page is hidden. */
   set visible(visible: boolean) {
     this.#visible = visible;
     if (!visible) this.playback.halt();
   }
 
   /**
-   * An instant of the present run was played: it may be due for a checkpoint.
-   * @returns whether a breakpoint stops time there
+   * Called after each step of the current run. Takes a checkpoint if one is due.
+   * @returns whether a breakpoint or the lesson pauses the simulation there
    */
   readonly stops = async (run: LiveRun): Promise<boolean> => {
     if (run !== this.#run) return false;
@@ -418,8 +428,9 @@ export class Session {
   }
 
   /**
-   * Plays what is due without waiting for the next slice, which will draw it. To be called in turn.
-   * @returns wall ms until more is due
+   * Runs due steps without waiting for the next slice, which will render them. Must be called from
+   * the queue.
+   * @returns wall ms until the next step is due
    */
   async playDue(run: LiveRun): Promise<number> {
     if (!this.#isRunning || this.playback.pace.type !== 'fixed') return Infinity;
@@ -452,7 +463,7 @@ export class Session {
     }
   }
 
-  /** Tells the page what is new. */
+  /** Sends pending changes to the page. */
   async #push(): Promise<void> {
     const run = this.#run;
     if (run === undefined) return;

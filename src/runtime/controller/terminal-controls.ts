@@ -1,4 +1,4 @@
-/** What is typed. */
+/** Controller methods for terminal input. */
 
 import { cleanPaste } from '#terminal/text/paste.ts';
 import { completeLine } from '#runtime/terminal/completion.ts';
@@ -7,11 +7,11 @@ import type { Session } from '#runtime/controller/session.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import type { TerminalControls } from '#protocol/controller.ts';
 
-/** Commands that one line may add while time is paused. */
+/** Maximum commands that one line may submit while paused. */
 const PAUSED_COMMANDS_MAX = 50;
 
 export function terminalControls(session: Session): TerminalControls {
-  /** Commands were submitted: stores them and, while time is paused, plays the instants that apply them. */
+  /** Saves submitted commands and, if paused, runs the steps that apply them. */
   const settle = async (run: LiveRun): Promise<void> => {
     for (let n = 0; n < PAUSED_COMMANDS_MAX && run.keepCommands() > 0 && !session.isPlaying; n++) {
       if (await run.runNextStep()) await session.stops(run);
@@ -45,7 +45,7 @@ export function terminalControls(session: Session): TerminalControls {
           ? { from: cursor, words: [] }
           : completeLine(line, cursor, completionFacts(run, terminal));
       }),
-    /** One piece: the shell reads several lines as what they are. */
+    /** Return a single chunk, since the shell handles multi-line input itself. */
     cleanPaste: async (text) => {
       const clean = cleanPaste(text);
       return clean === '' ? [] : [clean];

@@ -1,4 +1,4 @@
-/** Time passes, stands still, goes a step or back. */
+/** Controller methods for playing, pausing, stepping and rewinding. */
 
 import type { Session } from '#runtime/controller/session.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
@@ -8,7 +8,7 @@ import type { TimeControls } from '#protocol/controller.ts';
 export function timeControls(session: Session): TimeControls {
   const { travel } = session;
 
-  /** Looks at another instant; time stands still for it. */
+  /** Pauses and displays a different time. */
   const look = (at: (run: LiveRun, lookNumber: number) => Promise<void>): Promise<void> => {
     const lookNumber = travel.beginLook();
     return session.turn(async () => {

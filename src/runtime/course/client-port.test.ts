@@ -1,4 +1,7 @@
-/** Every lesson and built-in scenario, played in a page that is served with a different `--client-port`. */
+/**
+ * Every lesson and built-in scenario, played in a page that is served with a different
+ * `--client-port`.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 

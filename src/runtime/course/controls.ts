@@ -1,4 +1,4 @@
-/** A lesson over the run. What it takes is loaded with the first one. */
+/** Controller methods for lessons. The lesson code is loaded on first use. */
 
 import type { Session } from '#runtime/controller/session.ts';
 import type { LessonGuide } from '#runtime/course/lesson-guide.ts';
@@ -6,7 +6,7 @@ import type { LessonControls } from '#protocol/controller.ts';
 
 export function lessonControls(session: Session): LessonControls {
   let guide: LessonGuide | undefined;
-  /** Acts on the lesson that there is, in turn. */
+  /** Queues an action on the open lesson, if any. */
   const withGuide = (act: (open: LessonGuide) => Promise<void>): Promise<void> =>
     session.turn(async () => {
       if (guide !== undefined && guide === session.guide) await act(guide);

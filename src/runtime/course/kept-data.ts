@@ -1,14 +1,14 @@
-/** What a task must leave as it is: every confirmed value that nobody deleted on purpose. */
+/** Checks that a task preserved every acknowledged value that was not deliberately deleted. */
 
 import type { TimedCommand } from '#sim/run/spec.ts';
 import type { KeysAnswer } from '#etcd/server/contract/inspection.ts';
 import { fromUtf8, utf8 } from '#base/bytes.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 
-/** Keys with the revision of their last write. */
+/** Mod revision by key. */
 export type Keys = ReadonlyMap<string, number>;
 
-/** More than a lesson has. */
+/** More than any lesson uses. */
 const KEYS_MAX = 10_000;
 const ALL = {
   type: 'keys',
@@ -18,7 +18,9 @@ const ALL = {
   limit: KEYS_MAX,
 } as const;
 
-/** What the member holds that knows most. A leader comes first: what it has counts. */
+/**
+ * Returns the keys of the most up-to-date member. Prefers the leader, whose state is authoritative.
+ */
 export async function keysOf(run: LiveRun): Promise<Keys | undefined> {
   const running = run.sim.core.slots.filter(
     ({ life, status }) => life === 'up' && status !== undefined,
@@ -27,12 +29,13 @@ export async function keysOf(run: LiveRun): Promise<Keys | undefined> {
     (status?.role === 'leader' ? 1e15 : 0) + (status?.revision ?? 0);
   const [newest] = running.sort((a, b) => rank(b) - rank(a));
   if (newest === undefined) return undefined;
-  const answer = (await run.ask(newest.actor, ALL)) as unknown as KeysAnswer | undefined; // the member's answer to such a question
+  // A `keys` inspection returns this type.
+  const answer = (await run.ask(newest.actor, ALL)) as unknown as KeysAnswer | undefined;
   if (answer === undefined) return undefined;
   return new Map(answer.keys.map(({ key, modRevision }) => [fromUtf8(key), Number(modRevision)]));
 }
 
-/** A learner may delete what is theirs. */
+/** Returns whether the learner ran a command that may deliberately delete keys. */
 const mayDelete = (commands: readonly TimedCommand[]): boolean =>
   commands.some(
     ({ command }) =>
@@ -40,7 +43,7 @@ const mayDelete = (commands: readonly TimedCommand[]): boolean =>
       command.argv.some((word) => /^(del|txn|revoke)$|deleterange|txn$/.test(word)),
   );
 
-/** Keys that were there and are gone, or are older than they were. */
+/** Returns the keys that have disappeared or reverted to an older revision. */
 export const lostKeys = (
   before: Keys,
   now: Keys,

@@ -25,8 +25,8 @@ const next = async (page: Page, phase: string): Promise<void> => {
   );
 };
 
-describe('a lesson over the run of the page', () => {
-  it('shows what was graded, and goes on in the cluster that the learner changed', async () => {
+describe('lesson guide', () => {
+  it('shows graded answers and continues in the cluster that the learner modified', async () => {
     const page = await open('04-leader-dies');
     expect(page.lesson).toMatchObject({ beat: 0, beats: 6, phase: 'playing', right: undefined });
     await stands(page);
@@ -67,7 +67,7 @@ describe('a lesson over the run of the page', () => {
     await page.until(() => page.lesson === undefined && page.frame.playing, SECOND);
   });
 
-  it('opens at a beat, and in a cluster of its own again when the learner left nothing to learn from', async () => {
+  it("opens at a step and falls back to its own cluster when the learner's no longer fits", async () => {
     const page = await open('04-leader-dies', 3);
     expect(page.lesson).toMatchObject({ beat: 3, phase: 'asking' });
     expect(page.frame.members.filter(({ life }) => life === 'up')).toHaveLength(2);
@@ -78,7 +78,7 @@ describe('a lesson over the run of the page', () => {
     expect(page.leader).toBeDefined();
   });
 
-  it('shows a way to the goal', async () => {
+  it('demonstrates a solution to the goal', async () => {
     const page = await open('08-one-put', 4);
     expect(page.lesson).toMatchObject({ type: 'do', phase: 'doing' });
     await page.controller.showWay();
@@ -86,7 +86,7 @@ describe('a lesson over the run of the page', () => {
     expect(await page.keys('etcd-1', 'a')).toMatchObject([{ value: '2' }]);
   });
 
-  it('calls a drill solved only if nothing confirmed was lost, and shows how it was done', async () => {
+  it('accepts a drill only if no acknowledged write was lost, then shows the solutions', async () => {
     const text = `lesson: Drill
 play new --nodes 3 --seed 7
 play timeout etcd-1
@@ -113,7 +113,7 @@ play run 100ms`;
     });
   });
 
-  it('leaves the cluster to the learner, and the cluster alone that is there when it cannot be opened', async () => {
+  it('keeps the cluster when the lesson is left or fails to open', async () => {
     const page = await open('08-one-put');
     await stands(page);
     await page.controller.leaveLesson();

@@ -1,7 +1,7 @@
 /**
- * Leads the page's run through a lesson. The lesson was played beforehand; here the run gets the same commands at the
- * same times, and time stops where a beat ends. What a learner does otherwise is taken into the lesson's run where that
- * still holds, else the lesson goes on in a cluster of its own.
+ * Drives the page's run through a lesson. The lesson is simulated in advance, so the live run gets
+ * the same commands at the same times and pauses at the end of each step. The learner's own actions
+ * are merged in if the lesson remains valid. Otherwise, the lesson continues in its own cluster.
  */
 
 import { simCommandLine } from '#terminal/sim-command-line.ts';
@@ -21,12 +21,11 @@ import type { PlaybackSpeed } from '#protocol/frame.ts';
 const isSame = (a: readonly TimedCommand[], b: readonly TimedCommand[]): boolean =>
   JSON.stringify(a) === JSON.stringify(b);
 
-/** Virtual µs that the answer to a learner's command may take: less than an election. */
+/** Virtual µs to wait for the response to a learner's command. Shorter than an election. */
 const ANSWER_MICROS = 500_000;
 
 /**
- * Virtual µs between two looks at what is lost, and how long it may take until a new leader has carried out all that it
- * has.
+ * Virtual µs between checks for lost keys, and the time allowed for a new leader to apply its log.
  */
 const LOOK_MICROS = 100_000;
 const CATCH_UP_MICROS = 1_000_000;
@@ -34,33 +33,38 @@ const CATCH_UP_MICROS = 1_000_000;
 const linesOf = (commands: readonly TimedCommand[]): readonly string[] =>
   commands.flatMap(({ command }) => simCommandLine(command) ?? []);
 
-/** Mutable; one for each lesson that is opened, owned by the session. */
+/** Mutable; one per open lesson, owned by the session. */
 export class LessonGuide implements Guide {
   readonly #session: Session;
   readonly #name: string;
   readonly #lesson: Lesson;
-  /** As it would go by itself. */
+  /** The lesson as it runs without learner actions. */
   readonly #model: PlayedLesson;
   #played: PlayedLesson;
-  /** What the learner did in the place of it. */
+  /** The learner's actions, which replace the lesson's own. */
   #done: readonly Done[] = [];
   #state: LessonState;
-  /** The run that it leads; another one in its place is not the lesson's. */
+  /** The run being guided. A run that replaces it does not belong to the lesson. */
   #run: LiveRun | undefined;
-  /** Looked at until it holds, and time stands still. */
+  /** Goal to check until it holds and the simulation pauses. */
   #goal: Condition | undefined;
-  /** When it came to hold, virtual µs. */
+  /** When the goal was reached, in virtual µs. */
   #reachedAt: number | undefined;
-  /** Confirmed when a task began that must keep it, and how many commands had been given then. */
+  /**
+   * For a task that must preserve data: the acknowledged keys and the command count at its start.
+   */
   #kept: { readonly keys: Keys; readonly commands: number } | undefined;
-  /** When its goal was first reached with something lost, and when that was looked at last, virtual µs. */
+  /**
+   * When the goal was first reached with keys missing, and when that was last checked, in virtual
+   * µs.
+   */
   #lossAt: { readonly first: number; readonly last: number } | undefined;
   #lost: readonly string[] = [];
   #ways: LessonView['ways'];
   #isAnew = false;
   readonly #pace: PlaybackSpeed;
 
-  /** @param name in the course; empty for a file that somebody brought */
+  /** @param name the lesson's name in the course, or empty for an imported file */
   constructor(session: Session, name: string, lesson: Lesson, played: PlayedLesson) {
     this.#session = session;
     this.#name = name;
@@ -85,7 +89,7 @@ export class LessonGuide implements Guide {
     return beat;
   }
 
-  /** Goes to a beat, in the lesson's own cluster. */
+  /** Goes to a lesson step in the lesson's own cluster. */
   async begin(beat: number): Promise<void> {
     this.#session.playback.until = undefined;
     this.#played = this.#model;
@@ -99,7 +103,7 @@ export class LessonGuide implements Guide {
     await this.#enter();
   }
 
-  /** The run stands where the beat begins. */
+  /** Sets up the current lesson step. The run must be at the step's start time. */
   async #enter(): Promise<void> {
     const beat = this.#lesson.beats[this.#state.beat];
     const { playback } = this.#session;
@@ -137,7 +141,7 @@ export class LessonGuide implements Guide {
     if (this.#run !== undefined) this.#session.resume(this.#run);
   }
 
-  /** Lets the run come to the end of the beat by the lesson's own commands. */
+  /** Runs to the end of the lesson step using the lesson's own commands. */
   async #play(): Promise<void> {
     const { spec, before, to } = this.#beat;
     this.#run?.sim.foresee(spec.commands.slice(before));
@@ -146,7 +150,7 @@ export class LessonGuide implements Guide {
     await this.passed();
   }
 
-  /** Time has passed: perhaps up to the end of the beat. */
+  /** Finishes the lesson step if time has reached its end. */
   async passed(): Promise<void> {
     const { playback } = this.#session;
     const run = this.#run;
@@ -166,7 +170,7 @@ export class LessonGuide implements Guide {
     this.#tell();
   }
 
-  /** An instant was played. @returns whether time stops there */
+  /** Checks the goal after a simulation step. Returns whether to pause there. */
   async played(run: LiveRun): Promise<boolean> {
     const goal = this.#goal;
     if (goal === undefined || run !== this.#run) return false;
@@ -183,7 +187,10 @@ export class LessonGuide implements Guide {
     return this.#settle(run, run.played);
   }
 
-  /** Whether a task that must keep what was confirmed did so; then it is told how it was done. */
+  /**
+   * Returns whether the task preserved the acknowledged keys, if required. On success, records the
+   * solutions to display.
+   */
   async #isKept(run: LiveRun): Promise<boolean> {
     const kept = this.#kept;
     if (kept === undefined) return true;
@@ -204,7 +211,10 @@ export class LessonGuide implements Guide {
     return false;
   }
 
-  /** The goal is reached: time stands still once the learner's command has been answered. @returns whether it does */
+  /**
+   * Pauses once the goal is reached and the learner's command has completed. Returns whether it
+   * paused.
+   */
   #settle(run: LiveRun, since: number): boolean {
     if (run.terminals.busy && run.played < since + ANSWER_MICROS) return false;
     this.#goal = undefined;
@@ -216,7 +226,7 @@ export class LessonGuide implements Guide {
     if (from === this.#run) this.#run = to;
   }
 
-  /** Whether the run is not where the lesson has it. */
+  /** Returns whether the run has diverged from the lesson's plan. */
   #hasStrayed(run: LiveRun): boolean {
     const { spec, to } = this.#beat;
     return (
@@ -226,7 +236,10 @@ export class LessonGuide implements Guide {
     );
   }
 
-  /** What the learner did becomes part of the lesson. @returns whether it still holds then */
+  /**
+   * Merges the learner's actions into the lesson. Returns whether the lesson is still valid with
+   * them.
+   */
   async #takeOver(run: LiveRun): Promise<boolean> {
     if (run !== this.#session.run) return false;
     const { beat } = this.#state;
@@ -241,7 +254,10 @@ export class LessonGuide implements Guide {
     return true;
   }
 
-  /** Whether its questions have the answers that its sentences explain. What is clicked on may be another. */
+  /**
+   * Returns whether the correct answers still match the lesson's explanations. Click targets may
+   * differ.
+   */
   #isStillSo(played: PlayedLesson): boolean {
     return this.#lesson.beats.every((beat, i) => {
       if (beat.type !== 'predict' || beat.click !== undefined) return true;
@@ -252,7 +268,7 @@ export class LessonGuide implements Guide {
     });
   }
 
-  /** The lesson's own cluster at the end of the beat. */
+  /** Switches to the lesson's own cluster at the end of the step. */
   async #showEnd(): Promise<void> {
     this.#played = this.#model;
     this.#done = [];
@@ -260,7 +276,7 @@ export class LessonGuide implements Guide {
     this.#run = await this.#session.openAt(this.#beat.spec, this.#beat.to);
   }
 
-  /** A question is answered. */
+  /** Answers the current question. */
   async choose(name: string): Promise<void> {
     const next = choose(this.#state, this.#played, name);
     if (next === this.#state) return;
@@ -269,7 +285,7 @@ export class LessonGuide implements Guide {
     this.#tell();
   }
 
-  /** Goes on; after the last beat the lesson is over. @returns whether it is */
+  /** Advances to the next lesson step. Returns true if the lesson is finished. */
   async next(): Promise<boolean> {
     if (this.#state.phase !== 'standing') return false;
     const { beat } = this.#state;
@@ -299,7 +315,7 @@ export class LessonGuide implements Guide {
     return false;
   }
 
-  /** Plays the lesson's own way to the goal. */
+  /** Runs the lesson's own solution. */
   async showWay(): Promise<void> {
     if (this.#state.phase !== 'doing') return;
     await this.begin(this.#state.beat);
@@ -310,7 +326,7 @@ export class LessonGuide implements Guide {
     this.#tell();
   }
 
-  /** The cluster is the learner's: time runs as before. */
+  /** Leaves the cluster to the learner and restores the previous speed. */
   leave(): void {
     const { playback, updates } = this.#session;
     this.#session.handBack();

@@ -1,4 +1,4 @@
-/** A lesson's text → a guide that can lead through it, or what is wrong with it. The present run does not notice. */
+/** Parses and validates a lesson and creates its guide, without affecting the current run. */
 
 import type { Session } from '#runtime/controller/session.ts';
 import { LessonGuide } from '#runtime/course/lesson-guide.ts';
@@ -8,7 +8,7 @@ import { sheetOf } from '#runtime/lessons/lesson-sheet.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
 import type { LessonSummary, LessonSheet } from '#protocol/lesson.ts';
 
-/** @param name in the course, or empty */
+/** @param name the lesson's name in the course, or empty */
 export async function openLesson(
   session: Session,
   name: string,

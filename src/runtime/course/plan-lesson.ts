@@ -1,4 +1,7 @@
-/** Plays a lesson beside the present run, in this thread and in turns, so that the page goes on meanwhile. */
+/**
+ * Simulates a lesson alongside the current run. Runs in this thread but yields regularly, so the
+ * page keeps updating.
+ */
 
 import type { ReplayEnvironment } from '#runtime/time-travel/replay/replica.ts';
 import type { Lesson } from '#runtime/lessons/lesson.ts';
@@ -7,12 +10,12 @@ import type { Done, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
 import { InProcessHost } from '#sim/hosts/in-process-host.ts';
 import { supplyFor } from '#sim/scenario/driver.ts';
 
-/** Wall µs of play after which others get their turn. */
+/** Wall µs to simulate before yielding. */
 const TURN_MICROS = 20_000;
-/** Instants that a lesson may take: more than an hour of a quiet cluster. */
+/** Maximum simulation steps per lesson, more than an hour of an idle cluster. */
 const STEPS_MAX = 400_000;
 
-/** What comes out of a lesson in which some beats were done another way. */
+/** Simulates a lesson, using the learner's own actions for the steps in `done`. */
 export async function planLesson(
   lesson: Lesson,
   done: readonly Done[],

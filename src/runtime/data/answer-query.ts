@@ -1,4 +1,4 @@
-/** Answers the data views out of the run in this tab. */
+/** Answers data view queries from this tab's run. */
 
 import { readCluster } from '#runtime/data/read-cluster.ts';
 import { readChanges, readRange } from '#runtime/data/read-keys.ts';

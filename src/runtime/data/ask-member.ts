@@ -1,4 +1,4 @@
-/** Asks one member of a run, and says in etcd's manner why it does not answer. */
+/** Result of querying one member: its response, or an etcd-style error. */
 
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
@@ -23,7 +23,7 @@ export async function askMember(
   return answer === undefined ? notRunning : { slot, answer };
 }
 
-/** What stands in every answer. */
+/** Returns the fields common to all data responses. */
 export const answered = (run: ReadableRun, member: string, error?: string): Answered => ({
   at: Math.floor(run.playhead),
   member,

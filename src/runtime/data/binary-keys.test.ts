@@ -1,4 +1,7 @@
-/** Arbitrary bytes on every route between the data views, the simulated shell, files and shared runs. */
+/**
+ * Arbitrary bytes on every route between the data views, the simulated shell, files and shared
+ * runs.
+ */
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

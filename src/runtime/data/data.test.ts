@@ -1,4 +1,4 @@
-/** The data views' questions, asked of a cluster that lives in a test's tab. */
+/** Tests data view queries against a cluster in a test tab. */
 import { describe, expect, it } from 'vitest';
 import { createController } from '#runtime/controller.ts';
 import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
@@ -30,7 +30,7 @@ class Tab {
     return this.frame?.headline.type === 'leader' ? this.frame.headline.leader : '';
   }
 
-  /** Runs lines, each to its end; gives what was said. */
+  /** Runs each command to completion and returns the output. */
   async run(...lines: readonly string[]): Promise<string> {
     const from = this.events.length;
     for (const line of lines) {
@@ -50,7 +50,10 @@ class Tab {
     await this.tab.passUntil(() => false, micros);
   }
 
-  /** The same of virtual time: wall time also goes by while an earlier instant is rehearsed. */
+  /**
+   * Advances by virtual time. Wall time is unreliable here, because it also passes during
+   * background replays.
+   */
   async play(micros: number): Promise<void> {
     const now = (): number => this.frame?.now ?? 0;
     const until = now() + micros;
@@ -60,15 +63,15 @@ class Tab {
   async ask<Q extends DataQuery>(query: Q): Promise<AnswerTo<Q>> {
     const answer = await this.controller.data(query);
     expect(answer.type).toBe(query.type);
-    return answer as AnswerTo<Q>; // checked on the line above
+    return answer as AnswerTo<Q>; // The type is asserted on the previous line.
   }
 }
 
 const texts = (list: readonly { readonly key: Uint8Array }[]): readonly string[] =>
   list.map(({ key }) => fromUtf8(key));
 
-describe('keys of a member', () => {
-  it('are those of its own store at a revision; a compacted one gets etcd’s words', async () => {
+describe('key queries', () => {
+  it("read a member's store at a revision and return etcd's error for a compacted one", async () => {
     const tab = await new Tab().open();
     await tab.run(
       'etcdctl put /a/x 1',
@@ -89,7 +92,7 @@ describe('keys of a member', () => {
     expect((await tab.ask({ ...query, member: 'nobody' })).error).toBe('no member "nobody"');
   });
 
-  it('have a history with what was there before, deletions included, of a key and of a prefix', async () => {
+  it('return the history of a key or prefix, including deletions and previous values', async () => {
     const tab = await new Tab().open();
     await tab.run(
       'etcdctl put k 1',
@@ -135,8 +138,8 @@ describe('keys of a member', () => {
   });
 });
 
-describe('watchers, leases, users', () => {
-  it('watchers are known with their member, line, terminal and position', async () => {
+describe('watcher, lease and auth queries', () => {
+  it('list watchers with their member, command, terminal and revision', async () => {
     const tab = await new Tab().open();
     await tab.controller.execute('terminal-2', 'etcdctl watch --prefix /a');
     await tab.pass(SECOND);
@@ -158,7 +161,7 @@ describe('watchers, leases, users', () => {
     expect((await tab.ask({ type: 'watchers' })).watchers).toEqual([]);
   });
 
-  it('only the leader counts the time of a lease', async () => {
+  it('report lease expiry only on the leader', async () => {
     const tab = await new Tab().open();
     await tab.run('etcdctl lease grant 60');
     const rows = await Promise.all(
@@ -176,7 +179,7 @@ describe('watchers, leases, users', () => {
     expect(left).toBeLessThanOrEqual(60 * SECOND);
   });
 
-  it('users and roles come with their permissions', async () => {
+  it('return users and roles with their permissions', async () => {
     const tab = await new Tab().open();
     await tab.run(
       'etcdctl role add r',
@@ -196,10 +199,11 @@ describe('watchers, leases, users', () => {
   });
 });
 
-describe('the cluster', () => {
-  it('shows a learner that was added and not started, then what it knows', async () => {
+describe('cluster query', () => {
+  it('shows a learner before and after it starts', async () => {
     const tab = await new Tab().open();
-    await tab.pass(6 * SECOND); // etcd refuses while the members have not been connected for some seconds
+    // Etcd rejects the request until the members have been connected for a few seconds.
+    await tab.pass(6 * SECOND);
     expect(
       await tab.run('etcdctl member add etcd-4 --learner --peer-urls=http://127.0.0.1:2680'),
     ).toContain('added to cluster');
@@ -222,8 +226,8 @@ describe('the cluster', () => {
   });
 });
 
-describe('the load generator', () => {
-  it('sends at its rate, measures, survives a checkpoint, and stops with what it measured', async () => {
+describe('load generator', () => {
+  it('sends at the configured rate and keeps its measurements across a checkpoint and a stop', async () => {
     const tab = await new Tab().open();
     expect((await tab.ask({ type: 'traffic' })).state).toBe('none');
     await tab.run(
@@ -258,7 +262,7 @@ describe('the load generator', () => {
     expect((await tab.ask({ type: 'traffic' })).total).toEqual(running.total);
   });
 
-  it('says what may have taken effect when members die', async () => {
+  it('reports unknown outcomes when the leader dies', async () => {
     const tab = await new Tab().open();
     await tab.run('play traffic start --clients 3 --rate 300 --mix put');
     await tab.pass(SECOND);
@@ -269,7 +273,7 @@ describe('the load generator', () => {
     expect(total.ok).toBeGreaterThan(300);
   });
 
-  it('refuses what it cannot do', async () => {
+  it('rejects invalid commands', async () => {
     const tab = await new Tab().open();
     expect(await tab.run('play traffic stop')).toContain('no traffic is running');
     expect(await tab.run('play traffic start --mix fly:1')).toContain('--mix: such as put:50');

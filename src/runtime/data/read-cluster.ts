@@ -1,5 +1,6 @@
 /**
- * The members as one of them knows the cluster, with what each says of itself, and the machines that are no members.
+ * Reads the cluster's membership as seen by one member, with each member's own status and any
+ * non-member machines.
  */
 
 import { answered, askMember } from '#runtime/data/ask-member.ts';
@@ -18,10 +19,11 @@ export async function readCluster(
 ): Promise<ClusterAnswer> {
   const asked = await askMember(run, member, { type: 'members' });
   const { slots } = run.sim.core;
+  // A `members` inspection returns this type, and both sides are the same build.
   const known: MembersAnswer =
     'error' in asked
       ? { version: '', alarms: [], raised: [], members: [] }
-      : (asked.answer as unknown as MembersAnswer); // the member's own answer; both ends are the same build
+      : (asked.answer as unknown as MembersAnswer);
   const leader = slots
     .filter((s) => s.life === 'up' && s.status?.role === 'leader')
     .sort((a, b) => (b.status?.term ?? 0) - (a.status?.term ?? 0))[0];
@@ -105,7 +107,7 @@ async function statusOf(run: ReadableRun, slot: SimMember): Promise<ClusterRow['
   if (status === undefined || (slot.life !== 'up' && slot.life !== 'frozen')) return undefined;
   const answer = await run.ask(slot.actor, { type: 'disk' });
   if (answer === undefined) return undefined;
-  const disk = answer as unknown as DiskAnswer; // as above
+  const disk = answer as unknown as DiskAnswer; // A `disk` inspection returns this type.
   return {
     version: slot.config.profile,
     role: status.role,

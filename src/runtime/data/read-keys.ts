@@ -1,4 +1,4 @@
-/** Keys of one member's store at a revision, and what changed them. */
+/** Reads a member's keys at a revision, and their change history. */
 
 import { answered, askMember } from '#runtime/data/ask-member.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
@@ -15,10 +15,10 @@ import {
   type StoredKey,
 } from '#protocol/data/data.ts';
 
-/** Keys in one answer at most. */
+/** Maximum keys per response. */
 const KEYS_MAX = 10_000;
 const CHANGES_MAX = 1000;
-/** Bytes of a value where many keys are listed: what a row can show. */
+/** Value bytes to include when listing many keys, enough to fill a row. */
 const LISTED_BYTES_MAX = 120;
 const MANY = 50;
 
@@ -44,7 +44,7 @@ function storedKey(kv: Stored, max: number): StoredKey {
   };
 }
 
-/** A copy, so that no large buffer travels with a small part of it. */
+/** Truncates by copying, so that a small slice does not carry its large buffer along. */
 const cut = (value: Bytes, max: number): Bytes =>
   value.length > max ? value.slice(0, max) : value;
 
@@ -54,9 +54,10 @@ export async function readRange(run: ReadableRun, query: RangeQuery): Promise<Ra
   const limit = Math.min(KEYS_MAX, Math.max(1, query.limit));
   const asked = await askMember(run, member, { type: 'keys', key, rangeEnd, revision, limit });
   if ('error' in asked) return { ...nothing, ...answered(run, member, asked.error) };
-  const found = asked.answer as unknown as KeysAnswer; // the member's own answer; both ends are the same build
+  // A `keys` inspection returns this type, and both sides are the same build.
+  const found = asked.answer as unknown as KeysAnswer;
   const at = { revision: found.revision, compactRevision: found.compactRevision };
-  // As a client sees it: the server puts its name before the store's words.
+  // Match what a client sees. The server prefixes store errors with its name.
   if (found.error !== '')
     return { ...nothing, ...at, ...answered(run, member, `etcdserver: ${found.error}`) };
   const max = found.keys.length > MANY ? LISTED_BYTES_MAX : VALUE_BYTES_MAX;
@@ -82,7 +83,8 @@ export async function readChanges(run: ReadableRun, query: ChangesQuery): Promis
       changes: [],
       ...answered(run, member, asked.error),
     };
-  const found = asked.answer as unknown as KeyChangesAnswer; // as above
+  // A `key-changes` inspection returns this type.
+  const found = asked.answer as unknown as KeyChangesAnswer;
   const max =
     rangeEnd.length > 0 && found.changes.length > MANY ? LISTED_BYTES_MAX : VALUE_BYTES_MAX;
   return {

@@ -1,4 +1,4 @@
-/** The leases as one member knows them; only the leader counts their time. */
+/** Reads the leases as seen by one member. Only the leader tracks their expiry. */
 
 import { answered, askMember } from '#runtime/data/ask-member.ts';
 import { idToHex } from '#runtime/frame/actor-names.ts';
@@ -17,7 +17,8 @@ export async function readLeases(
   const asked = await askMember(run, member, { type: 'leases' });
   if ('error' in asked)
     return { type: 'leases', isPrimary: false, leases: [], ...answered(run, member, asked.error) };
-  const { isPrimary, leases } = asked.answer as unknown as MemberAnswer; // the member's own answer; both ends are the same build
+  // A `leases` inspection returns this type, and both sides are the same build.
+  const { isPrimary, leases } = asked.answer as unknown as MemberAnswer;
   return {
     type: 'leases',
     isPrimary,

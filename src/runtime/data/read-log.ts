@@ -1,7 +1,4 @@
-/**
- * A stretch of the members' logs, for a page that looks further back than the newest cells of a frame. Asking changes
- * nothing and is not traced.
- */
+/** Reads log entries older than those included in a frame. Read-only and not traced. */
 
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import { EMPTY_DETAIL } from '#runtime/frame/member-detail.ts';
@@ -9,10 +6,10 @@ import type { LogAnswer } from '#etcd/server/contract/inspection.ts';
 import type { LogQuery, LogWindow } from '#protocol/controller.ts';
 import type { LogCell } from '#protocol/frame.ts';
 
-/** Indexes in one answer. */
+/** Maximum indexes per response. */
 const WINDOW_MAX = 400;
 
-/** @param run undefined: nothing is known */
+/** Returns each member's log cells in a range. The result is empty if `run` is undefined. */
 export async function readLogWindow(
   run: ReadableRun | undefined,
   query: LogQuery,
@@ -22,9 +19,9 @@ export async function readLogWindow(
   if (run === undefined) return { from, to, members: [] };
   const members = await Promise.all(
     run.sim.core.slots.map(async ({ actor, name, status }) => {
-      // A member that does not run answers nothing: what it was asked before it ended is still known.
+      // A stopped member does not respond, so fall back to the cells cached before it stopped.
       const answer = await run.ask(actor, { type: 'log', from, to });
-      // The answer's type is the member's own (inspection.ts); both ends are the same build.
+      // A `log` inspection returns this type (inspection.ts), and both sides are the same build.
       const asked = answer === undefined ? undefined : (answer as unknown as LogAnswer).cells;
       const known =
         asked ??

@@ -1,4 +1,4 @@
-/** What the load generator measured: its clients' stretches of time added up. */
+/** Aggregates the load generator's per-client measurements by time bucket. */
 
 import { answered } from '#runtime/data/ask-member.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';

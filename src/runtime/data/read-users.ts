@@ -1,4 +1,4 @@
-/** Users and roles, and the v2 tree, as one member knows them. */
+/** Reads users, roles and the v2 tree as seen by one member. */
 
 import { answered, askMember } from '#runtime/data/ask-member.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
@@ -16,7 +16,8 @@ export async function readAuth(run: ReadableRun, { member }: AuthQuery): Promise
       roles: [],
       ...answered(run, member, asked.error),
     };
-  const { enabled, revision, users, roles } = asked.answer as unknown as MemberAuth; // the member's own answer; both ends are the same build
+  // An `auth` inspection returns this type, and both sides are the same build.
+  const { enabled, revision, users, roles } = asked.answer as unknown as MemberAuth;
   return { type: 'auth', enabled, revision, users, roles, ...answered(run, member) };
 }
 
@@ -31,6 +32,7 @@ export async function readV2(run: ReadableRun, { member }: V2Query): Promise<V2A
       nodes: [],
       ...answered(run, member, asked.error),
     };
-  const { enabled, index, more, nodes } = asked.answer as unknown as V2KeysAnswer; // as above
+  // A `v2-keys` inspection returns this type.
+  const { enabled, index, more, nodes } = asked.answer as unknown as V2KeysAnswer;
   return { type: 'v2', enabled, index, more, nodes, ...answered(run, member) };
 }

@@ -1,4 +1,4 @@
-/** Watchers of all members, with the line that opened each. */
+/** Reads the watchers of all members, with the command that opened each. */
 
 import { answered } from '#runtime/data/ask-member.ts';
 import { terminalOf } from '#runtime/frame/actor-names.ts';
@@ -7,14 +7,14 @@ import type { WatchersAnswer as MemberAnswer } from '#etcd/server/contract/inspe
 import { actorName } from '#sim/state/sim-state.ts';
 import type { WatcherView, WatchersAnswer } from '#protocol/data/data.ts';
 
-/** Watchers in one answer at most. */
+/** Maximum watchers per response. */
 const WATCHERS_MAX = 500;
 const LINE_CHARS_MAX = 200;
 
 const stateOf = (state: string): WatcherView['state'] =>
   state === 'synced' || state === 'unsynced' ? state : 'victim';
 
-/** `--rev N` of an etcdctl watch: a watcher that began in the past. */
+/** Returns the start revision from `etcdctl watch --rev N`, if any. */
 function askedRevision(argv: readonly string[]): number | undefined {
   const at = argv.findIndex((word) => word === '--rev' || word.startsWith('--rev='));
   const text = argv[at]?.slice('--rev='.length) || argv[at + 1];
@@ -28,7 +28,8 @@ export async function readWatchers(run: ReadableRun): Promise<WatchersAnswer> {
     if (slot.life !== 'up' && slot.life !== 'frozen') continue;
     const answer = await run.ask(slot.actor, { type: 'watchers' });
     if (answer === undefined) continue;
-    const found = answer as unknown as MemberAnswer; // the member's own answer; both ends are the same build
+    // A `watchers` inspection returns this type, and both sides are the same build.
+    const found = answer as unknown as MemberAnswer;
     for (const watcher of found.watchers.slice(0, WATCHERS_MAX - watchers.length)) {
       const { key, rangeEnd, call, watch } = watcher;
       const state = stateOf(watcher.state);
@@ -46,7 +47,7 @@ export async function readWatchers(run: ReadableRun): Promise<WatchersAnswer> {
         key,
         rangeEnd,
         state,
-        // etcd does not move the revision of a watcher that has heard everything.
+        // etcd does not advance the revision of a synced watcher.
         nextRevision:
           state === 'synced' ? Math.max(revision + 1, watcher.nextRevision) : watcher.nextRevision,
         revision,

@@ -1,4 +1,6 @@
-/** What voters said to a candidate, and why: from the core's own reasons and the messages that carried them. */
+/**
+ * Explains voters' responses to a candidate, using Raft events and the messages that carried them.
+ */
 
 import { NO_NODE } from '#base/brand.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
@@ -19,7 +21,7 @@ import type { BallotReason, WhyReason } from '#protocol/explain/why.ts';
 type Ballot = RaftOf<'vote-cast' | 'vote-rejected' | 'vote-ignored-in-lease'>;
 export const BALLOTS = ['vote-cast', 'vote-rejected', 'vote-ignored-in-lease'] as const;
 
-/** What each voter said to a campaign that began at a place, and why. */
+/** Explains each voter's response to a campaign that started at trace position `from`. */
 export function ballotsOf(
   context: ExplainContext,
   candidate: SimMember,
@@ -52,7 +54,7 @@ export function ballotsOf(
   });
 }
 
-/** What keeps a voter's answer from a candidate that asked from a place of the trace on. */
+/** Explains why a voter has not responded to a campaign that started at trace position `from`. */
 function unanswered(
   context: ExplainContext,
   candidate: SimMember,
@@ -79,14 +81,17 @@ function unanswered(
       event.to === voter.status?.id,
   )?.known;
   const journey = asked === undefined ? undefined : journeyOf(context, asked);
-  // A candidate asks when its own vote is on its disk.
+  // A candidate only requests votes once its own vote is durable.
   if (journey === undefined) return { reason: 'not-asked', known: undefined };
   if (journey.end === undefined) return { reason: 'on-the-way', known: asked };
   const { event, known: ended } = journey.end;
   return { reason: event.type === 'message-lost' ? lossOf(event) : 'unknown', known: ended };
 }
 
-/** Why a voter refused: its vote of this term, its log, or that it still hears a leader. */
+/**
+ * Explains a rejected vote: the voter already voted this term, has a newer log, or is still in
+ * contact with a leader.
+ */
 export function whyRefused(
   context: ExplainContext,
   known: IndexedEvent,
@@ -105,7 +110,8 @@ export function whyRefused(
       event.type === 'vote-ignored-in-lease' && event.lead !== NO_NODE
         ? idName(context, event.lead)
         : from;
-    // Of a voter that was frozen meanwhile only its own clock says how long that is.
+    // Omit the duration if it exceeds the election timeout. For a voter that was frozen meanwhile,
+    // only its own clock is meaningful.
     const passed = heard === undefined ? Infinity : known.at - heard.at;
     const micros =
       from === leader && passed < (simMemberAt(context, known.actor)?.config.electionMicros ?? 0)
@@ -149,7 +155,7 @@ function comparedLogs(context: ExplainContext, known: IndexedEvent, event: Ballo
   return state(context, { type: 'compared-logs', ...names, own, theirs, behind }, known, known);
 }
 
-/** Why a voter said yes. */
+/** Explains a granted vote. */
 export function whyGranted(
   context: ExplainContext,
   known: IndexedEvent,

@@ -1,6 +1,7 @@
 /**
- * Whatever is answered to "why", at any instant of any run, is so: questions of every kind are asked, and each claim is
- * held against the run by a check of its own (testing/claims.ts). Also what the tape and the headline say.
+ * Checks that explanations are true at any time in any run. Issues every kind of query and verifies
+ * each claim independently against the run (testing/claims.ts). Also checks the timeline and the
+ * headline.
  */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
@@ -11,12 +12,14 @@ import { REASON_KINDS } from '#runtime/explain/testing/claims.ts';
 import { randomRun } from '#runtime/explain/testing/random-run.ts';
 import type { WhyFact, WhyQuestion } from '#protocol/explain/why.ts';
 
-/** Virtual time under faults, µs. */
+/** Virtual µs to run with faults. */
 const MICROS = 6_000_000;
-/** Playing a run costs more than questioning it, and so does each earlier instant that an answer needs. */
+/**
+ * Simulating a run costs more than querying it, as does each past time that an explanation needs.
+ */
 const HOW: Questioning = { present: 120, past: 30, share: 0.1, replayed: 0.1 };
 
-/** A run of each mix of faults. Of the seeds that were tried, these bring about the most kinds of reason. */
+/** One seed per fault mix. Of those tried, these produce the most kinds of reasons. */
 const SEEDS: Readonly<Record<string, number>> = {
   every: 101,
   seldom: 79,
@@ -51,7 +54,7 @@ const QUESTIONS: readonly WhyQuestion['type'][] = [
   'watch',
   'term',
 ];
-/** Reasons that these runs bring about a few times or never. Every other kind has to be met. */
+/** Reasons that these runs produce rarely or never. Every other kind must occur. */
 const SELDOM: ReadonlySet<string> = new Set<WhyFact['type']>([
   'answer-on-the-way',
   'backs-up',
@@ -86,7 +89,7 @@ async function expectNoLies(
   ).toEqual([]);
 }
 
-it('is true, whatever is asked at thousands of instants of the present and the past', async () => {
+it('gives only true explanations at thousands of present and past times', async () => {
   const tally = new Tally();
   for (const mix of Object.keys(FAULT_MIXES))
     await expectNoLies(SEEDS[mix] ?? 1, mix, MICROS, tally);
@@ -96,8 +99,8 @@ it('is true, whatever is asked at thousands of instants of the present and the p
   expect(REASON_KINDS.filter((kind) => !tally.claims.has(kind) && !SELDOM.has(kind))).toEqual([]);
 });
 
-// With this one `npm run fuzz` comes to other seeds.
-it('is true in a run of any seed and mix', () =>
+// `npm run fuzz` uses this test to cover other seeds.
+it('gives only true explanations for any seed and fault mix', () =>
   fc.assert(
     fc.asyncProperty(
       fc.integer({ min: 1, max: 1_000_000_000 }),

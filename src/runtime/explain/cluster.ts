@@ -1,4 +1,4 @@
-/** Why there is a leader or none, why a member is what it is, and why a link does not carry. */
+/** Explains why there is or is not a leader, a member's state, and a link's state. */
 
 import { NO_NODE } from '#base/brand.ts';
 import { isRaft, type IndexedEvent } from '#runtime/explain/event-index.ts';
@@ -37,9 +37,9 @@ import type { WhyQuestion, WhyReason } from '#protocol/explain/why.ts';
 interface Answer {
   readonly question: WhyQuestion;
   readonly reasons: readonly WhyReason[];
-  /** The event in question. */
+  /** The event being explained. */
   readonly root: IndexedEvent | undefined;
-  /** What knows the root, if that is more than what is remembered at the instant that is shown. */
+  /** Context that contains the root event, if the displayed time's context no longer does. */
   readonly rootIn?: ExplainContext | undefined;
 }
 
@@ -47,7 +47,7 @@ const isElecting = (slot: SimMember): boolean =>
   slot.life === 'up' &&
   (slot.status?.role === 'candidate' || slot.status?.role === 'pre-candidate');
 
-/** The cluster as a whole: who leads and why, or why nobody does. */
+/** Explains why the current leader was elected, or why there is none. */
 export async function whyCluster(context: ExplainContext): Promise<Answer> {
   const leader = leaderOf(context);
   if (leader !== undefined) {
@@ -69,7 +69,10 @@ export async function whyCluster(context: ExplainContext): Promise<Answer> {
   return { question, reasons: whyNoLeader(context, undefined), root: undefined };
 }
 
-/** Why a member leads: how it won its term, and why it still thinks so if nobody follows it. */
+/**
+ * Explains how a member won its term and, if it has lost its followers, why it still acts as
+ * leader.
+ */
 async function whyLeadsNow(
   context: ExplainContext,
   leader: SimMember,
@@ -85,8 +88,8 @@ async function whyLeadsNow(
 }
 
 /**
- * Why nobody leads, or nobody that one member could hear.
- * @param near the member that asks; undefined: the whole cluster
+ * Explains why there is no leader, or none that a member can reach.
+ * @param near member whose perspective to take, or undefined for the whole cluster
  */
 export function whyNoLeader(
   context: ExplainContext,
@@ -99,7 +102,7 @@ export function whyNoLeader(
   const needed = majorityOf(voters.count);
   const living = voters.slots.filter((slot) => slot.life === 'up');
   const gone = voters.slots.filter((slot) => slot.life !== 'up');
-  // Who was added and never started is known by its id alone.
+  // A member that was added but never started has only an ID.
   const unborn = (asks.status?.voters ?? [])
     .filter((id) => simMemberOfId(context, id) === undefined)
     .map((id) => idName(context, id));
@@ -132,7 +135,10 @@ export function whyNoLeader(
   return [parted, ...elsewhere, ...reasons.slice(1)];
 }
 
-/** Why an entry is committed, or is not; while nobody leads, also why nobody does: only a leader can commit it. */
+/**
+ * Explains why an entry is or is not committed. If there is no leader to commit it, also explains
+ * that.
+ */
 export async function whyEntryNow(
   context: ExplainContext,
   member: string,
@@ -153,7 +159,10 @@ export async function whyEntryNow(
   };
 }
 
-/** The network keeps every majority apart, or this member from the one that there is. */
+/**
+ * Returns a reason if a partition leaves no side with a quorum, or separates this member from the
+ * side that has one.
+ */
 function splitOf(
   context: ExplainContext,
   voters: Voters,
@@ -179,7 +188,7 @@ function splitOf(
   );
 }
 
-/** An election is under way, or bound to come. */
+/** Explains an election that is in progress or imminent. */
 function electionReasons(
   context: ExplainContext,
   living: readonly SimMember[],
@@ -203,7 +212,7 @@ function electionReasons(
       ...ballots,
       ...electing.slice(0, 1).flatMap((slot) => whyCampaign(context, slot.actor, context.end)),
     ];
-  // Also of a voter that was added after who asks last heard of the cluster.
+  // Include voters that were added after the queried member last had contact with the cluster.
   const next = slots(context)
     .filter(({ cluster }) => living.some((slot) => slot.cluster?.id === cluster?.id))
     .flatMap((slot) => {
@@ -229,7 +238,7 @@ function electionReasons(
   ];
 }
 
-/** µs until a member's election timer fires; undefined for a leader, and for who is no voter. */
+/** Returns the µs until a member's election timer fires, or undefined for a leader or non-voter. */
 function timeoutIn(context: ExplainContext, slot: SimMember): number | undefined {
   const { status, life } = slot;
   if (
@@ -265,7 +274,7 @@ function stateOf(context: ExplainContext, slot: SimMember): MemberState {
   return 'follower';
 }
 
-/** Why a member is what it is. */
+/** Explains a member's current state. */
 export async function whyMember(
   context: ExplainContext,
   name: string,
@@ -340,7 +349,8 @@ async function memberReasons(
     case 'behind':
     case 'follower': {
       const { lead = NO_NODE, term = 0 } = slot.status ?? {};
-      // Who learns of a leader and of its term by one message becomes its follower at once, and finds none.
+      // A member that learns the leader and the term from one message emits `became-follower`
+      // without `leader-found`.
       const found = context.index.lastRaft(
         context.end,
         slot.actor,
@@ -394,7 +404,7 @@ async function memberReasons(
   }
 }
 
-/** Why one way between two members carries or does not. */
+/** Explains the state of one direction of a link. */
 export function whyLink(context: ExplainContext, from: string, to: string): Answer | undefined {
   const [a, b] = [simMemberNamed(context, from), simMemberNamed(context, to)];
   if (a === undefined || b === undefined) return undefined;

@@ -1,6 +1,6 @@
 /**
- * What every answer to "why" is looked up in: the remembered trace up to an instant, and the world as it stands then.
- * Reads only.
+ * Read-only inputs for explanations: the retained trace up to a point in time, and the simulator's
+ * state at that time.
  */
 
 import { decodePlain } from '#base/serializable.ts';
@@ -24,40 +24,48 @@ import type { MessageView } from '#protocol/frame.ts';
 import type { WhyFact, WhyReason } from '#protocol/explain/why.ts';
 
 export interface AskedRun extends ReadableRun {
-  /** The newest part of its trace. */
+  /** The most recent part of the trace. */
   readonly window: TraceWindow;
-  /** Who led which term from when, for longer than the trace is kept. */
+  /** Leader and start time of each term, retained longer than the trace. */
   readonly tape: { readonly items: readonly TimelineItem[] };
 }
 
 export interface ExplainContext {
   readonly index: EventIndex;
-  /** Place after the last event that counts. */
+  /** Position just past the last event to consider. */
   readonly end: number;
-  /** Virtual µs that are shown. */
+  /** Displayed time in virtual µs. */
   readonly now: number;
   readonly run: AskedRun;
   readonly actorNames: ActorNames;
-  /** The same, asked at an earlier instant (virtual µs); undefined if that cannot be gone to any more. */
+  /**
+   * Returns the context for an earlier time (virtual µs), or undefined if that time is no longer
+   * retained.
+   */
   readonly earlier: (at: number) => Promise<ExplainContext | undefined>;
 }
 
-/** The run as it stood at an instant of its past; undefined if that is forgotten. */
+/** Returns the run at a past time, or undefined if that time is no longer retained. */
 export type Recall = (at: number) => Promise<AskedRun | undefined> | undefined;
 
-/** @param shown the present run, or an instant of its past; @param window what is remembered of the branch */
+/**
+ * Creates an explanation context.
+ * @param shown the current run, or a replica at a past time
+ * @param window the branch's retained trace
+ */
 export function inquiryOf(shown: AskedRun, window: TraceWindow, recall: Recall): ExplainContext {
   const index = window.index();
   const now = shown.playhead;
   const earlier = async (at: number): Promise<ExplainContext | undefined> => {
     const then = await recall(at);
-    // After a reload little is remembered of the branch, and what was played again for this knows more.
+    // After a reload, little of the branch's trace is retained, so the replayed window may reach
+    // further back.
     return then && inquiryOf(then, then.window.since < window.since ? then.window : window, recall);
   };
   return { index, end: index.endAt(now), now, run: shown, actorNames: shown.actorNames, earlier };
 }
 
-/** Something that happened: said of the past, and so from then on. */
+/** Creates a reason about a past event, which stays true from then on. */
 export const about = (fact: WhyFact, known: IndexedEvent | undefined): WhyReason => ({
   fact,
   event: known?.id ?? 0,
@@ -66,8 +74,8 @@ export const about = (fact: WhyFact, known: IndexedEvent | undefined): WhyReason
 });
 
 /**
- * How something stands at the instant of the question, or stood when an event came.
- * @param known what made it so
+ * Creates a reason about the state at the queried time, or at the time of the event `when`.
+ * @param known the event that caused the state
  */
 export const state = (
   context: ExplainContext,
@@ -79,7 +87,7 @@ export const state = (
   of: when?.at ?? context.now,
 });
 
-/** The event as the feed tells it, if the feed does. */
+/** Returns a reason for the event's feed item, if it has one. */
 export function happened(
   context: ExplainContext,
   known: IndexedEvent | undefined,
@@ -105,12 +113,12 @@ export const ticksToMicros = (context: ExplainContext, ticks: number): number =>
 export const majorityOf = (voters: number): number => Math.floor(voters / 2) + 1;
 
 export interface Voters {
-  /** Those without a slot are left out here, and counted in `count`. */
+  /** Excludes voters without a simulated member. Those are still included in `count`. */
   readonly slots: readonly SimMember[];
   readonly count: number;
 }
 
-/** The voters by a member's configuration, at the instant of the question or as it was at a place of the trace. */
+/** Returns the voters in a member's configuration, at the queried time or at a trace position. */
 export function votersOf(context: ExplainContext, slot: SimMember, place = context.end): Voters {
   const changed =
     place === context.end
@@ -120,23 +128,24 @@ export function votersOf(context: ExplainContext, slot: SimMember, place = conte
   return { slots: ids.flatMap((id) => simMemberOfId(context, id) ?? []), count: ids.length };
 }
 
-/** The running member that leads in the highest term. */
+/** Returns the running leader with the highest term. */
 export function leaderOf(context: ExplainContext): SimMember | undefined {
   return slots(context)
     .filter((slot) => slot.life === 'up' && slot.status?.role === 'leader')
     .sort((a, b) => (b.status?.term ?? 0) - (a.status?.term ?? 0))[0];
 }
 
-/** What a member says of its core; undefined if it does not run. */
+/** Returns a member's Raft state, or undefined if it is not running. */
 export async function askRaft(
   context: ExplainContext,
   slot: SimMember,
 ): Promise<RaftAnswer | undefined> {
   const answer = await context.run.ask(slot.actor, { type: 'raft' });
-  return answer === undefined ? undefined : (answer as unknown as RaftAnswer); // the member's own type, of the same build
+  // A `raft` inspection returns this type, and both sides are the same build.
+  return answer === undefined ? undefined : (answer as unknown as RaftAnswer);
 }
 
-/** What became of something that one actor sent another. */
+/** A sent message and its delivery or loss. */
 export interface Journey {
   readonly sent: IndexedEvent;
   readonly kind: MessageView['kind'];
@@ -145,7 +154,7 @@ export interface Journey {
   readonly end: Found<TraceOf<'message-delivered'>> | Found<TraceOf<'message-lost'>> | undefined;
 }
 
-/** The journey of a message between members; undefined for any other event. */
+/** Returns the delivery record of a peer message, or undefined for any other event. */
 export function journeyOf(context: ExplainContext, sent: IndexedEvent): Journey | undefined {
   if (!isTrace(sent, ['message-sent'])) return undefined;
   const kind = sentKind(sent.trace);
@@ -163,7 +172,7 @@ export function journeyOf(context: ExplainContext, sent: IndexedEvent): Journey 
 const lossOf = (text: string): 'cut' | 'loss' | 'dead' | 'tls' | 'dropped' =>
   text === 'cut' || text === 'loss' || text === 'dead' || text === 'tls' ? text : 'dropped';
 
-/** The journey as a reason. */
+/** Converts a delivery record to a fact. */
 export function journeyFact(
   context: ExplainContext,
   { sent, kind, from, to, end }: Journey,
@@ -177,14 +186,17 @@ export function journeyFact(
   return { type: 'message', ...names, state: 'lost', micros, loss: lossOf(end.event.reason) };
 }
 
-/** The same as a reason: one that is on its way is so at the instant of the question. */
+/**
+ * Converts a delivery record to a reason. An in-flight message is described as of the queried time.
+ */
 export function journeyReason(context: ExplainContext, journey: Journey): WhyReason {
   const fact = journeyFact(context, journey);
   return journey.end === undefined ? state(context, fact, journey.sent) : about(fact, journey.sent);
 }
 
-/** The command of the visitor that an event comes from, if it is one. */
+/** Returns the user command that an event records, if any. */
 export function commandOf(known: IndexedEvent): SimCommand | undefined {
   if (!isTrace(known, ['command'])) return undefined;
-  return decodePlain(known.trace.command) as unknown as SimCommand; // written by the world
+  // The simulator encoded this command.
+  return decodePlain(known.trace.command) as unknown as SimCommand;
 }

@@ -1,4 +1,4 @@
-/** Why a key has its value, a lease its time, a watch its end. */
+/** Explains a key's value, a lease's remaining time and a watch's state. */
 
 import { fromUtf8, toHex, utf8 } from '#base/bytes.ts';
 import type { KeysAnswer, LeasesAnswer } from '#etcd/server/contract/inspection.ts';
@@ -23,7 +23,10 @@ interface Answer {
   readonly root: IndexedEvent | undefined;
 }
 
-/** The member whose store speaks for the cluster: the leader's, or that of the one that applied most. */
+/**
+ * Returns the member whose store represents the cluster: the leader, or else the one with the
+ * highest applied index.
+ */
 function speaker(context: ExplainContext): SimMember | undefined {
   const up = slots(context).filter((slot) => slot.life === 'up' && slot.status !== undefined);
   return (
@@ -31,7 +34,7 @@ function speaker(context: ExplainContext): SimMember | undefined {
   );
 }
 
-/** Which request gave a key its value. */
+/** Explains which request gave a key its value. */
 export async function whyKey(context: ExplainContext, key: string): Promise<Answer> {
   const question: WhyQuestion = { type: 'key', key };
   const slot = speaker(context);
@@ -44,7 +47,8 @@ export async function whyKey(context: ExplainContext, key: string): Promise<Answ
     revision: 0,
     limit: 1,
   });
-  const found = (answer as unknown as KeysAnswer | undefined)?.keys[0]; // the member's own type, of the same build
+  // A `keys` inspection returns this type, and both sides are the same build.
+  const found = (answer as unknown as KeysAnswer | undefined)?.keys[0];
   const value = found === undefined ? undefined : fromUtf8(found.value);
   const now = state(context, {
     type: 'key-state',
@@ -75,7 +79,10 @@ export async function whyKey(context: ExplainContext, key: string): Promise<Answ
   };
 }
 
-/** How long a lease lives, and what hangs on it. @param lease in hex */
+/**
+ * Explains a lease's remaining time and attached keys.
+ * @param lease lease ID in hex
+ */
 export async function whyLease(context: ExplainContext, lease: string): Promise<Answer> {
   const question: WhyQuestion = { type: 'lease', lease };
   const slot = speaker(context);
@@ -83,7 +90,7 @@ export async function whyLease(context: ExplainContext, lease: string): Promise<
   const answer = await context.run.ask(slot.actor, { type: 'leases' });
   const found = (answer as unknown as LeasesAnswer | undefined)?.leases.find(
     ({ id }) => id.toString(16) === lease.replace(/^0+/, ''),
-  ); // as above
+  ); // A `leases` inspection returns this type.
   if (found === undefined)
     return {
       question,
@@ -102,7 +109,7 @@ export async function whyLease(context: ExplainContext, lease: string): Promise<
   return { question, reasons: [state(context, fact)], root: undefined };
 }
 
-/** Why a watch is open, or ended. */
+/** Explains why a watch is open or was canceled. */
 export function whyWatch(
   context: ExplainContext,
   member: string,
@@ -148,7 +155,10 @@ export function whyWatch(
   };
 }
 
-/** Why a member ended a watch: the client's wish, compaction, or etcd's refusal. */
+/**
+ * Explains why a member canceled a watch: at the client's request, because of compaction, or
+ * because etcd rejected it.
+ */
 export function whyWatchEnded(context: ExplainContext, known: IndexedEvent): readonly WhyReason[] {
   if (!isTrace(known, ['watch-cancelled'])) return [];
   const { client, call, watch, reason } = known.trace;

@@ -1,6 +1,6 @@
 /**
- * Why somebody asked for votes, got or did not get one, won, stepped down. From the core's own reasons and the messages
- * that carried them.
+ * Explains campaigns, votes, election wins and step-downs, using Raft events and the messages that
+ * carried them.
  */
 
 import { nodeId } from '#base/brand.ts';
@@ -23,7 +23,10 @@ import { BALLOTS } from '#runtime/explain/ballots.ts';
 import { sentKind } from '#runtime/frame/message-text.ts';
 import type { SilenceReason, WhyReason } from '#protocol/explain/why.ts';
 
-/** Why a member called an election: its timer, what it last heard, and why no more came. */
+/**
+ * Explains why a member started an election: its timeout, its last contact with a leader, and why
+ * that contact stopped.
+ */
 export function whyCampaign(
   context: ExplainContext,
   actor: number,
@@ -47,7 +50,7 @@ export function whyCampaign(
   return [timed, ...whySilent(context, actor, known)];
 }
 
-/** What a member had last heard of a leader when an event came, or has now, and why no more came. */
+/** Explains a member's last contact with a leader, as of `when` or now, and why it stopped. */
 export function whySilent(
   context: ExplainContext,
   actor: number,
@@ -63,7 +66,7 @@ export function whySilent(
   )?.known;
   if (began !== undefined && (heard === undefined || heard.place < began.place))
     return [state(context, { type: 'never-heard', member }, began, when)];
-  // Who began before everything that is remembered may have heard of one.
+  // A member that started before the retained trace may have had contact with a leader.
   if (heard === undefined || !isTrace(heard, ['message-delivered'])) return [];
   const speaker = heard.trace.from;
   const leader = nameOf(context, speaker);
@@ -91,21 +94,23 @@ export function whySilent(
     : silent('not-leading', stopped.known);
 }
 
-/** Voters by the configuration that a member had when an event of it came. */
+/** Returns the number of voters in a member's configuration at the time of one of its events. */
 function countAt(context: ExplainContext, { actor, place }: IndexedEvent): number {
   const slot = simMemberAt(context, actor);
   return slot === undefined ? 0 : votersOf(context, slot, place).count;
 }
 
-/** A win with what is known of the instant at which it came. */
+/** An election win and a context that contains it. */
 export interface Win {
   readonly q: ExplainContext;
   readonly known: IndexedEvent;
 }
 
 /**
- * The event that made somebody leader of a term; where the trace is forgotten, its instant is played again for that.
- * @param winner whose win it is: where a rule is broken, a term may have two. Undefined: whoever won last
+ * Finds the event that elected a term's leader, replaying that time if the trace is no longer
+ * retained.
+ * @param winner the member to look for, since a term can have two leaders when a rule is broken.
+ * Defaults to the last winner.
  */
 export async function winOf(
   context: ExplainContext,
@@ -130,7 +135,7 @@ export async function winOf(
   return then && known && { q: then, known };
 }
 
-/** Why a member leads a term: the votes, and why it asked for them. */
+/** Explains an election win: the votes received and why the member campaigned. */
 export function whyLeads(context: ExplainContext, won: IndexedEvent): readonly WhyReason[] {
   const asked = context.index.lastRaft(won.place, won.actor, ['became-candidate']);
   const counted = context.index.lastRaft(
@@ -176,7 +181,7 @@ export function whyLeads(context: ExplainContext, won: IndexedEvent): readonly W
   ];
 }
 
-/** The event at which a vote that was received was given. */
+/** Returns the event in which a received vote was cast. */
 function castBehind(context: ExplainContext, received: IndexedEvent): IndexedEvent {
   const delivered = context.index.get(received.cause);
   if (delivered === undefined || !isTrace(delivered, ['message-delivered'])) return received;
@@ -191,7 +196,7 @@ function castBehind(context: ExplainContext, received: IndexedEvent): IndexedEve
   );
 }
 
-/** Why a member became a candidate: the pre-vote that it won, and why it asked. */
+/** Explains why a member became a candidate: the pre-vote that it won and why it campaigned. */
 export function whyCandidate(context: ExplainContext, known: IndexedEvent): readonly WhyReason[] {
   const counted = context.index.lastRaft(
     known.place,
@@ -218,7 +223,7 @@ export function whyCandidate(context: ExplainContext, known: IndexedEvent): read
   return [...won, ...whyCampaign(context, known.actor, known.place)];
 }
 
-/** Why a leader leads no more. */
+/** Explains why a leader stepped down. */
 export function whySteppedDown(
   context: ExplainContext,
   known: IndexedEvent,
@@ -229,7 +234,7 @@ export function whySteppedDown(
     const leader = simMemberAt(context, known.actor);
     if (check === undefined || leader === undefined) return [];
     const voters = votersOf(context, leader, known.place);
-    // A learner that was heard does not count.
+    // Active learners do not count toward the quorum.
     const heard = check.event.active.map((id) => idName(context, id));
     const active = heard.filter(
       (name) => name !== leader.name && voters.slots.some((slot) => slot.name === name),
@@ -257,7 +262,7 @@ export function whySteppedDown(
   return whyNewerTerm(context, known);
 }
 
-/** Whose newer term ended a role, and why it has one. */
+/** Explains which member's higher term forced a role change, and why it had that term. */
 export function whyNewerTerm(context: ExplainContext, known: IndexedEvent): readonly WhyReason[] {
   const higher = context.index.lastRaft(known.place, known.actor, ['higher-term-received']);
   if (higher === undefined || higher.known.cause !== known.cause) return [];

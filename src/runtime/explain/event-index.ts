@@ -1,7 +1,4 @@
-/**
- * The decoded events of a stretch of the trace, by id and by cause, in their order: what the answers to "why" are
- * looked up in.
- */
+/** Index of decoded trace events by ID, cause and order, used to build explanations. */
 
 import { eventActor, type EventId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
@@ -17,19 +14,19 @@ interface KnownBase {
   /** Virtual µs. */
   readonly at: number;
   readonly actor: number;
-  /** Place in the order of the index. */
+  /** Position in the index. */
   readonly place: number;
-  /** What it is about, such as `put foo bar`; may be empty. */
+  /** Description such as `put foo bar`. May be empty. */
   readonly label: string;
 }
 
-/** An event of the world, a member or a client. */
+/** A non-Raft event from the simulator, a member or a client. */
 export interface KnownTrace extends KnownBase {
   readonly trace: Exclude<TraceEvent, { readonly type: 'raft' }>;
   readonly raft: undefined;
 }
 
-/** An event of a member's Raft core. */
+/** An event from a member's Raft node. */
 export interface KnownRaft extends KnownBase {
   readonly trace: undefined;
   readonly raft: RaftEvent;
@@ -38,13 +35,13 @@ export interface KnownRaft extends KnownBase {
 export type IndexedEvent = KnownTrace | KnownRaft;
 export type TraceOf<K extends TraceKind> = Extract<TraceEvent, { readonly type: K }>;
 export type RaftOf<K extends RaftEventType> = Extract<RaftEvent, { readonly type: K }>;
-/** A found event with its fields. */
+/** A matched event and its typed payload. */
 export interface Found<E> {
   readonly known: IndexedEvent;
   readonly event: E;
 }
 
-/** Mutable; owned by a window of the trace. */
+/** Mutable; owned by a trace window. */
 export class EventIndex implements EventListener {
   readonly #feed: FeedBuilder;
   readonly #all: IndexedEvent[] = [];
@@ -61,7 +58,7 @@ export class EventIndex implements EventListener {
     return this.#all.length;
   }
 
-  /** Takes a block of the trace that follows what was taken before. */
+  /** Indexes the next block of the trace. */
   take(block: Bytes): void {
     for (const item of this.#feed.add(block)) this.#itemById.set(item.id, item);
     this.#feed.take();
@@ -99,22 +96,25 @@ export class EventIndex implements EventListener {
     return this.#byId.get(id);
   }
 
-  /** The event as the feed tells it; undefined if the feed is silent about it. */
+  /** Returns the event's feed item, or undefined if it has none. */
   itemOf(id: number): FeedItem | undefined {
     return this.#itemById.get(id);
   }
 
-  /** Events that name this one as their cause, in order. */
+  /** Returns the events directly caused by this one, in order. */
   effectsOf(id: number): readonly IndexedEvent[] {
     return this.#byCause.get(id) ?? [];
   }
 
-  /** The place after the last event up to and with an instant (virtual µs): a bound for the searches. */
+  /**
+   * Returns the position just past the last event at or before a time (virtual µs), for use as a
+   * search bound.
+   */
   endAt(at: number): number {
     return countWhile(this.#all, (known) => known.at <= at);
   }
 
-  /** The newest event before a place that `holds` accepts. */
+  /** Returns the last event before a position that satisfies `holds`. */
   last(before: number, holds: (known: IndexedEvent) => boolean): IndexedEvent | undefined {
     for (let i = Math.min(before, this.#all.length) - 1; i >= 0; i--) {
       const known = this.#all[i];
@@ -123,7 +123,10 @@ export class EventIndex implements EventListener {
     return undefined;
   }
 
-  /** The same among events of some types: one that never came is not looked for through the whole trace. */
+  /**
+   * Like `last`, but only searches the given types, which avoids scanning the whole trace for an
+   * event that never occurred.
+   */
   lastOf(
     before: number,
     types: readonly (TraceKind | RaftEventType)[],
@@ -141,7 +144,7 @@ export class EventIndex implements EventListener {
     return found;
   }
 
-  /** The newest event of the world, a member or a client before a place. */
+  /** Returns the last matching non-Raft event before a position. */
   lastTrace<K extends TraceKind>(
     before: number,
     types: readonly K[],
@@ -155,7 +158,7 @@ export class EventIndex implements EventListener {
     return known !== undefined && isTrace(known, types) ? { known, event: known.trace } : undefined;
   }
 
-  /** The newest event of a member's core before a place. */
+  /** Returns a member's last matching Raft event before a position. */
   lastRaft<K extends RaftEventType>(
     before: number,
     actor: number,
@@ -170,12 +173,12 @@ export class EventIndex implements EventListener {
     return known !== undefined && isRaft(known, types) ? { known, event: known.raft } : undefined;
   }
 
-  /** Events from a place on, in order, up to another. */
+  /** Returns the events at positions [from, to). */
   between(from: number, to: number): readonly IndexedEvent[] {
     return this.#all.slice(Math.max(0, from), Math.max(0, to));
   }
 
-  /** The instant of the first event, µs. */
+  /** Time of the first event in µs. */
   get since(): number {
     return this.#all[0]?.at ?? 0;
   }
@@ -187,7 +190,10 @@ function append<K>(lists: Map<K, IndexedEvent[]>, key: K, known: IndexedEvent): 
   else list.push(known);
 }
 
-/** How many events at the beginning of a list `holds` accepts, if it accepts none after them. */
+/**
+ * Returns the length of the prefix that satisfies `holds`, by binary search. No later item may
+ * satisfy it.
+ */
 function countWhile(
   list: readonly IndexedEvent[],
   holds: (known: IndexedEvent) => boolean,
@@ -202,7 +208,7 @@ function countWhile(
   return lo;
 }
 
-/** Whether it is one of these events of the world, a member or a client. */
+/** Returns whether the event is a non-Raft event of one of these types. */
 export function isTrace<K extends TraceKind>(
   known: IndexedEvent,
   types: readonly K[],
@@ -210,7 +216,7 @@ export function isTrace<K extends TraceKind>(
   return known.trace !== undefined && isAmong(types, known.trace.type);
 }
 
-/** Whether it is one of these events of a core. */
+/** Returns whether the event is a Raft event of one of these types. */
 export function isRaft<K extends RaftEventType>(
   known: IndexedEvent,
   types: readonly K[],

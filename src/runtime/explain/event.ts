@@ -1,4 +1,4 @@
-/** Why an event of the trace happened: what its kind has to say, and the chain of its causes. */
+/** Explains a trace event with type-specific reasons and its causal chain. */
 
 import {
   about,
@@ -34,10 +34,10 @@ import {
 import { whyWatchEnded } from '#runtime/explain/data.ts';
 import type { WhyReason } from '#protocol/explain/why.ts';
 
-/** Links of a chain at most. */
+/** Maximum length of a causal chain. */
 const CHAIN_MAX = 14;
 
-/** The reasons that are peculiar to a kind of event. */
+/** Returns the reasons specific to the event's type. */
 export function eventReasons(context: ExplainContext, known: IndexedEvent): readonly WhyReason[] {
   return known.raft === undefined ? traceReasons(context, known) : raftReasons(context, known);
 }
@@ -120,7 +120,10 @@ function traceReasons(context: ExplainContext, known: KnownTrace): readonly WhyR
   }
 }
 
-/** The causes of an event, the nearest first: what the feed tells of, and the messages in between. */
+/**
+ * Returns an event's causal chain, nearest first. It consists of feed items and the messages
+ * between them.
+ */
 export function chainOf(context: ExplainContext, root: IndexedEvent): readonly WhyReason[] {
   const chain: WhyReason[] = [];
   const seen = new Set<number>([root.id]);
@@ -138,7 +141,7 @@ export function chainOf(context: ExplainContext, root: IndexedEvent): readonly W
   return chain;
 }
 
-/** A cause as the chain tells it; a message is told once, by its sending. */
+/** Converts a cause to a chain link. A message appears once, at its send event. */
 function linkOf(
   context: ExplainContext,
   known: IndexedEvent,
@@ -149,7 +152,7 @@ function linkOf(
     return journey === undefined ? [] : [journeyReason(context, journey)];
   }
   if (isTrace(known, ['message-delivered'])) return [];
-  // Several events of one decision are one link: the one that the feed tells of.
+  // Collapse the events of one decision into a single link, using the one that appears in the feed.
   const own = happened(context, known);
   if (own.length > 0 || known.cause === effect.id) return own;
   const twin = context.index

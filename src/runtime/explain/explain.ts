@@ -1,6 +1,5 @@
 /**
- * Answers what the page asks about a selection: why it is as it is, what it is related to. Nothing is changed by
- * asking, and nothing traced.
+ * Entry point for explaining a selection and finding its related events. Read-only and not traced.
  */
 
 import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
@@ -21,11 +20,11 @@ interface Part {
   readonly question: WhyQuestion;
   readonly reasons: readonly WhyReason[];
   readonly root: IndexedEvent | undefined;
-  /** What knows the root, if that is more than what is remembered at the instant that is shown. */
+  /** Context that contains the root event, if the displayed time's context no longer does. */
   readonly rootIn?: ExplainContext | undefined;
 }
 
-/** Why it is as it is; the cluster if nothing is selected. */
+/** Explains the selection, or the cluster if nothing is selected. */
 async function whyOf(
   context: ExplainContext,
   selection: Selection | undefined,
@@ -36,7 +35,7 @@ async function whyOf(
       reasons: [],
       root: undefined,
     };
-  // What is said of the instant that is shown needs no date.
+  // Facts about the displayed time need no timestamp.
   const reasons = distinct(part.reasons).map((reason) =>
     reason.of === context.now ? { ...reason, of: undefined } : reason,
   );
@@ -86,7 +85,7 @@ async function partOf(
   }
 }
 
-/** An event that is not remembered is asked about at its instant, which is played again for that. */
+/** Explains an event that is no longer retained by replaying its time. */
 async function forgottenPart(
   context: ExplainContext,
   selection: Selection | undefined,
@@ -101,7 +100,7 @@ async function forgottenPart(
   return then && whyEvent(then, selection.id);
 }
 
-/** An event; a refused or failed answer is asked about as its request. */
+/** Explains an event. Request and response events are explained as their request. */
 async function whyEvent(context: ExplainContext, id: number): Promise<Part | undefined> {
   const known = context.index.get(id);
   if (known === undefined) return undefined;
@@ -118,8 +117,8 @@ async function whyEvent(context: ExplainContext, id: number): Promise<Part | und
 }
 
 /**
- * Reasons and lines of a log lead to events of which the feed is silent. One is asked about as its message, as what
- * the feed tells of the same step, as its cause, or else as the member at which it happened.
+ * Explains an event without a feed item, which reasons and log lines can link to. Falls back to, in
+ * order: its message or request, a feed item from the same step, its cause, and its member.
  */
 async function whyUntold(context: ExplainContext, known: IndexedEvent): Promise<Part | undefined> {
   if (isTrace(known, ['message-delivered', 'message-lost']))
@@ -164,7 +163,7 @@ async function whyTerm(context: ExplainContext, term: number): Promise<Part> {
   };
 }
 
-/** The same reason is given once. */
+/** Removes duplicate reasons. */
 function distinct(reasons: readonly WhyReason[]): readonly WhyReason[] {
   const seen = new Set<string>();
   return reasons.filter(({ fact, event }) => {
@@ -175,7 +174,7 @@ function distinct(reasons: readonly WhyReason[]): readonly WhyReason[] {
   });
 }
 
-/** Everything that is answered here; loaded when somebody asks for the first time. */
+/** All explanation queries. This module is loaded on first use. */
 export const answers = {
   why: whyOf,
   related: relatedTo,

@@ -1,4 +1,7 @@
-/** A member in every detail, its log lines and its metrics: asked of the member, the world and the remembered trace. */
+/**
+ * Builds a member's details, log lines and metrics from the member, the simulator and the retained
+ * trace.
+ */
 
 import { nodeId } from '#base/brand.ts';
 import { decodePlain, type Serializable } from '#base/serializable.ts';
@@ -14,12 +17,12 @@ import type {
   MemberLogQuery,
 } from '#protocol/explain/member-inspection.ts';
 
-/** Lines in one answer, the newest. */
+/** Maximum log lines per response. The newest are kept. */
 const LINES_MAX = 300;
-/** Faults of a disk that are listed, the newest. */
+/** Maximum disk faults to list. The newest are kept. */
 const FAULTS_MAX = 5;
 
-/** Undefined if it does not run. */
+/** Returns a member's detailed state, or undefined if it is not running. */
 export async function inspectMember(
   context: ExplainContext,
   name: string,
@@ -31,7 +34,8 @@ export async function inspectMember(
     context.run.ask(slot.actor, { type: 'disk' }),
   ]);
   if (raft === undefined || plain === undefined) return undefined;
-  const disk = plain as unknown as DiskAnswer; // the member's own type, of the same build
+  // A `disk` inspection returns this type, and both sides are the same build.
+  const disk = plain as unknown as DiskAnswer;
   const wal = disk.files.filter((file) => file.name.endsWith('.wal'));
   const nameOrNone = (id: bigint): string | undefined =>
     id === 0n ? undefined : idName(context, id);
@@ -84,7 +88,7 @@ const LEVELS: readonly LogLevelName[] = ['debug', 'info', 'warn', 'error', 'fata
 const levelOf = (name: string | undefined): LogLevelName =>
   LEVELS.find((level) => level === name) ?? 'info';
 
-/** The newest lines of a member's log that are wanted, oldest first. */
+/** Returns a member's most recent matching log lines, oldest first. */
 export function memberLog(
   context: ExplainContext,
   { member, level, text }: MemberLogQuery,
@@ -141,10 +145,11 @@ function fieldsText(fields: Serializable): string {
     .join('');
 }
 
-/** The text of `/metrics`; empty if the member does not run. */
+/** Returns the `/metrics` text, or an empty string if the member is not running. */
 export async function memberMetrics(context: ExplainContext, member: string): Promise<string> {
   const slot = simMemberNamed(context, member);
   const answer =
     slot === undefined ? undefined : await context.run.ask(slot.actor, { type: 'metrics' });
-  return (answer as unknown as { readonly text: string } | undefined)?.text ?? ''; // the member's own type, of the same build
+  // A `metrics` inspection returns this type, and both sides are the same build.
+  return (answer as unknown as { readonly text: string } | undefined)?.text ?? '';
 }

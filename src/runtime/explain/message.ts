@@ -1,4 +1,4 @@
-/** Why a message travels, arrived or was lost, and what led to it. */
+/** Explains whether a message is in flight, delivered or lost, and why. */
 
 import {
   about,
@@ -22,7 +22,10 @@ interface Answer {
   readonly root: IndexedEvent | undefined;
 }
 
-/** A message between members. @param sent the event that sent it */
+/**
+ * Explains a peer message or a client call message.
+ * @param sent the event that sent it
+ */
 export function whyMessage(context: ExplainContext, sent: IndexedEvent): Answer | undefined {
   const journey = journeyOf(context, sent);
   if (journey === undefined) return whyCallMessage(context, sent);
@@ -40,7 +43,7 @@ export function whyMessage(context: ExplainContext, sent: IndexedEvent): Answer 
   };
 }
 
-/** Why it did not get there. */
+/** Explains why a message was lost. */
 export function whyLost(
   context: ExplainContext,
   { sent, from, to, end }: Journey,
@@ -93,8 +96,8 @@ export function whyLost(
 }
 
 /**
- * The cut that took a message: it was there when that was sent, or came while it was under way, and may have been
- * mended before the loss is noticed.
+ * Finds the partition that dropped a message. It existed at send time or started while the message
+ * was in flight, and may have healed before the loss was detected.
  */
 function cutOnTheWay(
   context: ExplainContext,
@@ -113,7 +116,10 @@ function cutOnTheWay(
   return undefined;
 }
 
-/** A piece of a call, an answer or a watch event; undefined for one that neither travels nor arrived. */
+/**
+ * Explains a call message, response or watch event. Returns undefined if it is neither in flight
+ * nor delivered.
+ */
 function whyCallMessage(context: ExplainContext, known: IndexedEvent): Answer | undefined {
   const delivered = isTrace(known, ['call-delivered'])
     ? known
@@ -140,7 +146,10 @@ function whyCallMessage(context: ExplainContext, known: IndexedEvent): Answer | 
   };
 }
 
-/** Whether a piece of a call will not arrive any more: it was refused, or its client has ended the call. */
+/**
+ * Returns whether a call message will never arrive, because it was refused or the client ended the
+ * call.
+ */
 function isOver(context: ExplainContext, { id, actor, trace }: IndexedEvent): boolean {
   if (
     context.index

@@ -1,4 +1,4 @@
-/** What a leader knows of an entry on the disks of others, and what keeps it from learning more. */
+/** Explains which voters have acknowledged an entry to the leader, and why the others have not. */
 
 import type { RaftAnswer } from '#etcd/server/contract/inspection.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
@@ -13,7 +13,7 @@ import {
 import { cutBefore, lifeBefore, lossOf } from '#runtime/explain/reach.ts';
 import type { MissingReason, WhyReason } from '#protocol/explain/why.ts';
 
-/** What keeps a voter's acknowledgement from a leader. */
+/** Returns why the leader lacks a voter's acknowledgment of an index. */
 export function missingOf(
   context: ExplainContext,
   leader: SimMember,
@@ -78,7 +78,7 @@ export function missingOf(
   return { reason: isSent ? 'unanswered' : 'behind', known: sent?.known };
 }
 
-/** What keeps a message that is not there yet; undefined if it has arrived. */
+/** Returns why a message has not arrived, or undefined if it has. */
 function notArrived(
   context: ExplainContext,
   sent: IndexedEvent,
@@ -90,7 +90,7 @@ function notArrived(
     : { reason: lossOf(journey.end.event), known: journey.end.known };
 }
 
-/** The acknowledgements that a leader has for an index, and those that it lacks. */
+/** Returns reasons for the acknowledgments of an index that a leader has and lacks. */
 export function acknowledgements(
   context: ExplainContext,
   leader: SimMember,

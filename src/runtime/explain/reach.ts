@@ -1,4 +1,7 @@
-/** Who ran, and who could reach whom, at the instant of a question and at earlier places of the trace. */
+/**
+ * Determines which members were running and reachable, at the queried time or an earlier trace
+ * position.
+ */
 
 import { NO_NODE } from '#base/brand.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
@@ -37,24 +40,27 @@ const LIFE_EVENTS: readonly LifeEvent[] = [
 
 interface Life {
   readonly life: ProcessStatus;
-  /** What made it so; undefined if that is not remembered. */
+  /** The event that caused the status, or undefined if it is no longer retained. */
   readonly known: IndexedEvent | undefined;
 }
 
-/** Whether a member ran at a place of the trace, and the event that made it so. */
+/** Returns a member's process status at a trace position, and the event that caused it. */
 export function lifeBefore(context: ExplainContext, actor: number, place: number): Life {
   const found = context.index.lastTrace(place, LIFE_EVENTS, (event) => event.member === actor);
   if (found === undefined) return { life: lifeUnheard(context, actor, place), known: undefined };
   const { known, event } = found;
   if (event.type !== 'member-wiped') return { life: LIFE[event.type], known };
-  // A disk can be wiped under a member that does not run: that is not what ended it.
+  // A wipe does not count as the cause if the member was already down.
   const before = lifeBefore(context, actor, known.place);
   return before.life === 'up' || before.life === 'frozen'
     ? { life: 'dead', known }
     : { life: 'dead', known: before.known };
 }
 
-/** What went before is forgotten: what comes next tells how it was, or else it is so still. */
+/**
+ * Infers a status when no earlier event is retained, from the next status change or else the
+ * current status.
+ */
 function lifeUnheard(context: ExplainContext, actor: number, place: number): ProcessStatus {
   const next = context.index
     .between(place, context.end)
@@ -67,7 +73,7 @@ function lifeUnheard(context: ExplainContext, actor: number, place: number): Pro
 const sidesOf = (text: string): readonly (readonly string[])[] =>
   text === '' ? [] : text.split(' / ').map((side) => side.split(','));
 
-/** Whether one way was cut at a place of the trace, and the event that cut it. */
+/** Returns whether a link direction was cut at a trace position, and the event that cut it. */
 export function cutBefore(
   context: ExplainContext,
   from: number,
@@ -92,18 +98,21 @@ export function cutBefore(
     return { cut: changed.event.setting.includes('cut=true'), known: changed.known };
   if (parted !== undefined || changed !== undefined || healed >= 0)
     return { cut: false, known: undefined };
-  // Nothing is remembered: what holds now was so then, if nothing changed it since.
+  // No earlier event is retained, so use the current state unless it has changed since.
   const isNew = context.index
     .between(place, context.end)
     .some((known) => isTrace(known, ['network-partitioned', 'network-healed', 'link-changed']));
   return { cut: !isNew && context.run.sim.core.links.isCut(from, to), known: undefined };
 }
 
-/** A message that finds nobody running is lost by no fault of the network. */
+/**
+ * Classifies a loss. A message sent to a stopped member is `missed`, since the network is not at
+ * fault.
+ */
 export const lossOf = ({ reason }: TraceOf<'message-lost'>): 'lost' | 'missed' =>
   reason === 'dead' ? 'missed' : 'lost';
 
-/** Why nothing of `speaker` reached `listener` lately. */
+/** Returns why no recent message from `speaker` has reached `listener`. */
 export function silenceOf(
   context: ExplainContext,
   speaker: number,
@@ -126,7 +135,7 @@ export function silenceOf(
 
 const FROM_LEADER: ReadonlySet<string> = new Set(['MsgApp', 'MsgHeartbeat', 'MsgSnap']);
 
-/** The newest message of a leader that reached a member. */
+/** Returns the last leader message delivered to a member. */
 export function lastHeard(
   context: ExplainContext,
   actor: number,
@@ -143,7 +152,7 @@ export function lastHeard(
   })?.known;
 }
 
-/** Whether two members run and can hear each other. */
+/** Returns whether two members are running and can reach each other. */
 export function areInTouch(context: ExplainContext, a: SimMember, b: SimMember): boolean {
   const { links } = context.run.sim.core;
   return (
@@ -155,8 +164,8 @@ export function areInTouch(context: ExplainContext, a: SimMember, b: SimMember):
 }
 
 /**
- * Why a member that is up does not serve its clients yet; nothing for one that does. etcd publishes a member's name and
- * URLs through the log first.
+ * Explains why a running member is not serving clients yet, if that is the case. etcd first
+ * publishes the member's name and URLs through the log.
  */
 export async function notServing(
   context: ExplainContext,

@@ -1,4 +1,4 @@
-/** What led to something, and what it led to, as ids of events: for lighting them up in every view. */
+/** Finds the event IDs of a selection's causes and effects, for highlighting in every view. */
 
 import type { Selection } from '#protocol/selection.ts';
 import { isRaft, isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
@@ -12,13 +12,13 @@ import type {
   RelatedSide,
 } from '#protocol/explain/why.ts';
 
-/** Ids on each side at most: more than that lights up everything. */
+/** Limits on the IDs per side. Any more would highlight everything. */
 const CAUSES_MAX = 60;
 const EFFECTS_MAX = 300;
-/** Entries at most; one append may carry thousands. */
+/** Limit on the entries, since one append can carry thousands. */
 const ENTRIES_MAX = 300;
 
-/** The event that a selection is about; undefined if it is about a state. */
+/** Returns the event that a selection refers to, or undefined if it refers to a state. */
 export function rootOf(context: ExplainContext, selection: Selection): IndexedEvent | undefined {
   switch (selection.type) {
     case 'event':
@@ -39,7 +39,9 @@ export function rootOf(context: ExplainContext, selection: Selection): IndexedEv
   }
 }
 
-/** Its causes and effects, itself among the causes, with the entries that they wrote and the instants of both. */
+/**
+ * Returns a selection's causes (including itself) and effects, with their log entries and times.
+ */
 export function relatedTo(context: ExplainContext, selection: Selection): RelatedEvents {
   const root = rootOf(context, selection);
   if (root === undefined) return { causes: [], effects: [], entries: [], instants: [] };
@@ -89,7 +91,10 @@ function causesOf(context: ExplainContext, root: IndexedEvent): readonly number[
   return causes;
 }
 
-/** Everything that came of it, the nearest first. Heartbeats and ticks go on for ever and are left out. */
+/**
+ * Returns an event's transitive effects, nearest first. Excludes heartbeats and ticks, which never
+ * end.
+ */
 function effectsOf(context: ExplainContext, root: IndexedEvent): ReadonlySet<number> {
   const found = new Set<number>();
   let front: readonly IndexedEvent[] = [root];
@@ -108,7 +113,7 @@ function effectsOf(context: ExplainContext, root: IndexedEvent): ReadonlySet<num
   return found;
 }
 
-/** The way of one request alone: of what came of its call, other requests that travelled along are no part. */
+/** Returns the effects of one request, excluding other requests that were batched with it. */
 function requestEffects(context: ExplainContext, root: IndexedEvent): ReadonlySet<number> {
   const trace = traceRequest(context, root.id);
   if (trace === undefined) return effectsOf(context, root);

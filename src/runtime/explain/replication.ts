@@ -1,6 +1,6 @@
 /**
- * Why entries are where they are: committed or not, refused, replaced, sent as a snapshot. From the core's reasons, the
- * leader's bookkeeping and the messages.
+ * Explains why entries are committed, uncommitted, rejected, overwritten or sent as a snapshot.
+ * Uses Raft events, the leader's progress tracking and messages.
  */
 
 import { nodeId } from '#base/brand.ts';
@@ -32,7 +32,7 @@ import { areInTouch, lifeBefore } from '#runtime/explain/reach.ts';
 import { acknowledgements, missingOf } from '#runtime/explain/missing.ts';
 import type { WhyQuestion, WhyReason } from '#protocol/explain/why.ts';
 
-/** The event by which a leader committed an index with its quorum; the first that is remembered. */
+/** Finds the retained event in which a leader committed an index by quorum. */
 export function commitOf(
   context: ExplainContext,
   index: number,
@@ -52,8 +52,9 @@ export function commitOf(
 }
 
 /**
- * Why a leader could commit: who holds it, how the last of them said so, and whose term it is.
- * @param index the entry in question
+ * Explains a commit: which members have the entry, the deciding acknowledgment and the entry's
+ * term.
+ * @param index the entry to explain
  */
 export function whyCommitted(
   context: ExplainContext,
@@ -79,7 +80,8 @@ export function whyCommitted(
 }
 
 /**
- * Term of an entry in a member's log, or of the one that was applied there; undefined if it has none, or does not say.
+ * Returns the term of an entry in a member's log, or of the applied entry if it was compacted.
+ * Returns undefined if it is absent or unknown.
  */
 async function termAt(
   context: ExplainContext,
@@ -87,7 +89,8 @@ async function termAt(
   index: number,
 ): Promise<number | undefined> {
   const answer = await context.run.ask(slot.actor, { type: 'log', from: index, to: index });
-  const log = answer as unknown as LogAnswer | undefined; // the member's own type, of the same build
+  // A `log` inspection returns this type, and both sides are the same build.
+  const log = answer as unknown as LogAnswer | undefined;
   const cells = log?.cells ?? context.run.details.get(slot.actor)?.cells ?? [];
   return cells.find((cell) => cell.index === index)?.term ?? appliedTerm(context, slot, index);
 }
@@ -102,7 +105,7 @@ const appliedTerm = (
         .term
     : undefined;
 
-/** What awaits a leader that is not in touch with a majority. */
+/** Explains what will happen to a leader that cannot reach a quorum. */
 export function whyStale(
   context: ExplainContext,
   leader: SimMember,
@@ -118,10 +121,10 @@ export function whyStale(
     term: leader.status?.term ?? 0,
   });
   const { status, config } = leader;
-  // One that was removed stops by itself.
+  // A removed leader shuts down on its own.
   if (!config.checkQuorum || status?.voters.includes(status.id) !== true) return [claims];
   const ticks = Math.round(config.electionMicros / config.heartbeatMicros);
-  // Whom it has heard since its last check counts once more.
+  // Voters that were active since the last quorum check still count in the next one.
   const heard = raft.progress.filter(
     ({ id, active }) =>
       active && status.voters.some((voter) => voter === id && voter !== status.id),
@@ -152,7 +155,7 @@ const entryQuestion = (
   state: what,
 });
 
-/** Why an entry is committed, or is not. */
+/** Explains why an entry is or is not committed. */
 export async function whyEntry(
   context: ExplainContext,
   member: string,
@@ -191,7 +194,8 @@ export async function whyEntry(
       root,
     };
   const theirs = leading === slot ? term : await termAt(context, leading, index);
-  // What a leader has compacted is committed: as this entry, if nothing else is known.
+  // An index that the leader has compacted is committed. Assume that it was this entry unless known
+  // otherwise.
   const isKnown = theirs !== undefined || index >= (leading.status?.firstIndex ?? 0);
   if (theirs !== term && isKnown)
     return {
@@ -249,7 +253,7 @@ export async function whyEntry(
   };
 }
 
-/** Whether a leader is not in touch with a majority of its voters. */
+/** Returns whether a leader cannot reach a quorum of its voters. */
 export function hasLost(context: ExplainContext, leader: SimMember): boolean {
   const voters = votersOf(context, leader);
   const heard = voters.slots.filter(
@@ -333,7 +337,7 @@ function goneReasons(
       ];
 }
 
-/** Why a member removed entries of its own. */
+/** Explains why a member truncated its own entries. */
 export function whyConflict(
   context: ExplainContext,
   known: IndexedEvent,
@@ -362,7 +366,7 @@ export function whyConflict(
   ];
 }
 
-/** Where an entry entered a member's log. */
+/** Returns the event that appended an entry to a member's log. */
 export function appendOf(
   context: ExplainContext,
   slot: SimMember,
@@ -376,7 +380,9 @@ export function appendOf(
   )?.known;
 }
 
-/** Why a follower refused an append, told at either end. */
+/**
+ * Explains why a follower rejected an append, given the event at either the follower or the leader.
+ */
 export function whyAppendRefused(
   context: ExplainContext,
   known: IndexedEvent,
@@ -392,13 +398,13 @@ export function whyAppendRefused(
     { type: 'log-mismatch', follower, leader, index, leaderTerm: logTerm, ownTerm },
     refusal,
   );
-  // A refusal that comes late changes nothing.
+  // A stale rejection has no effect.
   const after = context.index
     .between(known.place, Math.min(known.place + 8, context.end))
     .filter((each) => each.cause === known.cause && each.actor === known.actor);
   const back = after.find((each) => isRaft(each, ['progress-decreased']));
   if (back === undefined) return [mismatch];
-  // Where its log does not reach back that far, it tries no further append.
+  // If the leader's log does not reach back that far, it sends a snapshot instead of retrying.
   const snapshot = after.find((each) => isRaft(each, ['snapshot-sent']));
   if (snapshot !== undefined) return [mismatch, ...whySnapshot(context, snapshot, snapshot.raft)];
   return [
@@ -407,14 +413,14 @@ export function whyAppendRefused(
   ];
 }
 
-/** The refusal at the follower whose answer the leader received. */
+/** Returns the follower's rejection event for a rejection that the leader received. */
 function refusalBehind(context: ExplainContext, received: IndexedEvent): IndexedEvent | undefined {
   const delivered = context.index.get(received.cause);
   if (delivered === undefined || !isTrace(delivered, ['message-delivered'])) return undefined;
   return context.index.lastRaft(delivered.place, delivered.trace.from, ['append-rejected'])?.known;
 }
 
-/** Why a leader sends a snapshot instead of entries. */
+/** Explains why a leader sends a snapshot instead of entries. */
 export function whySnapshot(
   context: ExplainContext,
   known: IndexedEvent,
@@ -439,7 +445,7 @@ export function whySnapshot(
   ];
 }
 
-/** Why a member is behind its leader. */
+/** Explains why a member lags behind the leader. */
 export async function whyBehind(
   context: ExplainContext,
   slot: SimMember,

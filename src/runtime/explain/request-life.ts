@@ -1,4 +1,4 @@
-/** The life of a request as stages with their times, from what the trace tells of it. */
+/** Derives a request's timed lifecycle stages from the trace. */
 
 import { nameOf, type ExplainContext, type Journey } from '#runtime/explain/context.ts';
 import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
@@ -17,7 +17,7 @@ import type {
   RequestSummary,
 } from '#protocol/explain/request-life.ts';
 
-/** Requests in one list. */
+/** Maximum requests to list. */
 const LISTED_MAX = 40;
 
 function summaryOf(context: ExplainContext, trace: RequestTrace): RequestSummary {
@@ -32,7 +32,7 @@ function summaryOf(context: ExplainContext, trace: RequestTrace): RequestSummary
   };
 }
 
-/** The newest first; calls that nobody expects to end are left out. */
+/** Returns recent requests, newest first, excluding long-lived streams. */
 export function requestsOf(context: ExplainContext): readonly RequestSummary[] {
   const found: RequestSummary[] = [];
   for (let place = context.end; found.length < LISTED_MAX;) {
@@ -48,7 +48,7 @@ export function requestsOf(context: ExplainContext): readonly RequestSummary[] {
   return found;
 }
 
-/** Without looking at the entry's way, which a list does not show. */
+/** Summarizes a request without tracing its log entry, which the list does not show. */
 function briefOf(context: ExplainContext, opened: IndexedEvent): RequestSummary {
   const call = isTrace(opened, ['call-opened']) ? opened.trace.call : 0;
   const end = context.index.between(opened.place, context.end).find((known) => {
@@ -84,7 +84,7 @@ function briefOf(context: ExplainContext, opened: IndexedEvent): RequestSummary 
   };
 }
 
-/** Collects stages; `decisive` are events without which the answer would not have come when it did. */
+/** Collects stages. `decisive` contains the events on the response's critical path. */
 class Stages {
   readonly #context: ExplainContext;
   readonly #decisive: ReadonlySet<number>;
@@ -95,7 +95,7 @@ class Stages {
     this.#decisive = decisive;
   }
 
-  /** From one event to another; `end` undefined: it lasts. */
+  /** Adds a stage between two events. `end` is undefined if it is still in progress. */
   span(
     kind: LifeStageKind,
     actor: number,
@@ -131,7 +131,7 @@ class Stages {
   }
 }
 
-/** Ids on the way from the call to its end: the causes of the answer. */
+/** Returns the event IDs on the critical path from the call to its response. */
 function decisiveOf(context: ExplainContext, trace: RequestTrace): ReadonlySet<number> {
   const ids = new Set<number>();
   for (const start of [trace.ended?.known, trace.reply, trace.answered?.known]) {
@@ -145,7 +145,10 @@ function decisiveOf(context: ExplainContext, trace: RequestTrace): ReadonlySet<n
   return ids;
 }
 
-/** @param id the event that opened the call; undefined if it is not remembered */
+/**
+ * Returns a request's lifecycle, or undefined if it is no longer retained.
+ * @param id the event that opened the call
+ */
 export function requestLifeOf(context: ExplainContext, id: number): RequestLife | undefined {
   const trace = traceRequest(context, id);
   if (trace === undefined) return undefined;
@@ -218,8 +221,8 @@ function addWrite(stages: Stages, context: ExplainContext, trace: RequestTrace):
 }
 
 /**
- * From when on a member could apply an entry: it heard of its commit, by the news that the trace shows or by some
- * before.
+ * Returns the event from which a member could apply an entry: the commit notification in the trace,
+ * or the apply itself if it learned of the commit earlier.
  */
 function applicableFrom(
   { told }: RequestTrace,
@@ -230,7 +233,7 @@ function applicableFrom(
   return news.place < applied.place ? news : applied;
 }
 
-/** The message that told a member, as it was sent. */
+/** Returns the send event of the message that notified a member of the commit. */
 function sendingBehind(context: ExplainContext, told: IndexedEvent): IndexedEvent | undefined {
   const delivered = context.index.get(told.cause);
   return delivered !== undefined && isTrace(delivered, ['message-delivered'])

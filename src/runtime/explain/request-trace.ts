@@ -1,6 +1,6 @@
 /**
- * Everything that the trace tells about one request: from the call that a client opened to the answer, with its entry
- * on every disk on the way.
+ * Collects all trace events of one request, from the client's call to the response, including its
+ * entry's writes on every member.
  */
 
 import { nodeId } from '#base/brand.ts';
@@ -20,13 +20,13 @@ import {
   type Journey,
 } from '#runtime/explain/context.ts';
 
-/** A write with its flush. */
+/** A disk write and its fsync. */
 export interface SaveTrace {
   readonly submitted: IndexedEvent;
   readonly completed: IndexedEvent | undefined;
 }
 
-/** The entry's way to one follower. */
+/** Replication of the entry to one follower. */
 export interface ReplicaTrace {
   readonly actor: number;
   readonly sent: Journey | undefined;
@@ -42,14 +42,14 @@ export interface RequestTrace {
   readonly received: IndexedEvent | undefined;
   readonly proposed: Found<TraceOf<'request-proposed'>> | undefined;
   readonly forward: Journey | undefined;
-  /** The member that leads and takes the entry. */
+  /** The leader that receives the proposal. */
   readonly leader: number | undefined;
   readonly appended: Found<RaftOf<'entries-appended'>> | undefined;
   readonly index: number | undefined;
   readonly leaderSave: SaveTrace | undefined;
   readonly replicas: readonly ReplicaTrace[];
   readonly commit: Found<RaftOf<'commit-advanced'>> | undefined;
-  /** Each member's news of the commit, and its application of the entry. */
+  /** Events in which each member learned of the commit and applied the entry. */
   readonly told: readonly IndexedEvent[];
   readonly applied: readonly IndexedEvent[];
   readonly readWaiting: IndexedEvent | undefined;
@@ -89,7 +89,7 @@ const NOTHING: Own = {
   failed: undefined,
 };
 
-/** What names the call itself. */
+/** Collects the events that refer to the call directly. */
 function ownEvents(
   context: ExplainContext,
   opened: IndexedEvent,
@@ -100,12 +100,12 @@ function ownEvents(
   for (const known of context.index.between(opened.place, context.end)) {
     const event = known.trace;
     if (event === undefined || !('call' in event) || event.call !== call) continue;
-    // A client's own events carry its number in their id.
+    // A client's own events identify it through their event ID.
     if ('client' in event ? event.client !== client : known.actor !== client) continue;
     switch (event.type) {
       case 'call-delivered':
         if (event.what === 'open') own.delivered ??= { known, event };
-        // A stream has replies before the answer that ends it.
+        // A stream delivers replies before its final response.
         else if (event.what === 'reply' && own.answered !== undefined) own.reply ??= known;
         break;
       case 'request-received':
@@ -145,7 +145,7 @@ function sentBy(
     isTrace(known, ['message-sent']) &&
     known.trace.message === message &&
     known.place < context.end;
-  // Requests of one instant leave together, by the last one's event.
+  // Requests from the same step are sent together, with the last one's event as the cause.
   const sent =
     context.index.effectsOf(cause.id).find(isIt) ??
     context.index
@@ -154,7 +154,7 @@ function sentBy(
   return sent === undefined ? undefined : journeyOf(context, sent);
 }
 
-/** How many requests of the same instant the member proposed before this one: their entries come first. */
+/** Counts the member's earlier proposals in the same step, whose entries precede this one. */
 function placeInBatch(
   context: ExplainContext,
   { known }: Found<TraceOf<'request-proposed'>>,
@@ -230,7 +230,7 @@ function replicaOf(
       known.trace.to === id
     ) {
       const carries = known.trace.index < index && index <= known.trace.index + known.trace.entries;
-      // One that was lost is sent again: the one that got there counts.
+      // A lost append is resent. Use the one that was delivered.
       if (carries && appended === undefined && sent?.end?.event.type !== 'message-delivered')
         sent = journeyOf(context, known) ?? sent;
     } else if (
@@ -248,7 +248,10 @@ function replicaOf(
   return { actor, sent, appended, save: saveOf(context, appended), ack };
 }
 
-/** @param id the event that opened the call; undefined if it is not remembered */
+/**
+ * Collects a request's events, or returns undefined if it is no longer retained.
+ * @param id the event that opened the call
+ */
 export function traceRequest(context: ExplainContext, id: number): RequestTrace | undefined {
   const known = context.index.get(id);
   if (known === undefined || !isTrace(known, ['call-opened'])) return undefined;
@@ -353,7 +356,10 @@ function entryTrace(
   };
 }
 
-/** Whether who committed an index had this entry there, and not one of its own that took its place. */
+/**
+ * Returns whether the committing leader had this entry at the index, as opposed to one that
+ * overwrote it.
+ */
 function hasEntry(
   context: ExplainContext,
   committed: IndexedEvent,
@@ -400,11 +406,11 @@ function confirmedBy(
 }
 
 const STREAMS = ['/Watch', '/LeaseKeepAlive', '/Observe', '/Snapshot'];
-/** Whether a call is a stream that nobody expects to end. */
+/** Returns whether a method is a long-lived stream. */
 export const isStreamCall = (method: string): boolean =>
   STREAMS.some((end) => method.endsWith(end));
 
-/** How it ended: `given-up` if the client did not wait. */
+/** Returns a request's outcome. `given-up` means that the client stopped waiting. */
 export function outcomeOf(
   trace: Pick<RequestTrace, 'answered' | 'ended' | 'cancelled' | 'failed'>,
 ): 'waiting' | 'done' | 'failed' | 'given-up' {

@@ -1,6 +1,6 @@
 /**
- * Why a request hangs, failed or is done: where it stands between its client, its member, the leader, the log, the
- * store and back.
+ * Explains why a request is pending, failed or succeeded, based on its progress through the client,
+ * member, leader, log and store.
  */
 
 import { endpointOf } from '#base/text/member-urls.ts';
@@ -34,7 +34,10 @@ interface Answer {
   readonly root: IndexedEvent | undefined;
 }
 
-/** @param id the event that opened its call */
+/**
+ * Explains a request.
+ * @param id the event that opened its call
+ */
 export async function whyRequest(context: ExplainContext, id: number): Promise<Answer | undefined> {
   const trace = traceRequest(context, id);
   if (trace === undefined) return undefined;
@@ -50,7 +53,7 @@ export async function whyRequest(context: ExplainContext, id: number): Promise<A
   return { question, ...(await requestReasons(context, trace, state)) };
 }
 
-/** A stream is done or given up when its client ends it. */
+/** A stream that the client ends counts as closed, whether it completed or was abandoned. */
 const STREAM_STATES: Partial<Record<string, 'streams' | 'closed'>> = {
   waiting: 'streams',
   done: 'closed',
@@ -76,7 +79,7 @@ async function requestReasons(
         root: answered?.known ?? ended?.known ?? failed?.known,
       };
     case 'given-up': {
-      // A program that is ended takes its calls with it.
+      // Terminating a process cancels its calls.
       const signal = cancelled === undefined ? undefined : context.index.get(cancelled.cause);
       const isEnded = signal !== undefined && isTrace(signal, ['process-signalled', 'command']);
       const gaveUp = about({ type: isEnded ? 'closed-by-client' : 'deadline', client }, cancelled);
@@ -97,14 +100,14 @@ async function requestReasons(
   }
 }
 
-/** What it is about: the words of its command, or the name of its method. */
+/** Returns a request's label: its command, or else its method name. */
 export function labelOf({ opened }: RequestTrace): string {
   return opened.known.label === ''
     ? (opened.event.method.split('/').at(-1) ?? '')
     : opened.known.label;
 }
 
-/** The member that listens at the endpoint that the client named. */
+/** Returns the member at the endpoint that the client used. */
 function memberAsked(context: ExplainContext, trace: RequestTrace): SimMember | undefined {
   const open = context.run.sim.core.clients.get(trace.client)?.calls.get(trace.opened.event.call);
   if (open !== undefined) return simMemberAt(context, open.member);
@@ -119,7 +122,7 @@ function memberAsked(context: ExplainContext, trace: RequestTrace): SimMember | 
 const UNKNOWN_EFFECT =
   /timed out|deadline exceeded|unavailable|leader changed|lost leader|connection|EOF/i;
 
-/** What an error says, and whether the request may have taken effect all the same. */
+/** Returns a request's error message and whether it may still have taken effect. */
 function errorOf({ answered, ended, failed }: RequestTrace): {
   readonly text: string;
   readonly effect: 'none' | 'unknown';
@@ -138,13 +141,19 @@ const errorReasons = (trace: RequestTrace): readonly WhyReason[] => [
   ),
 ];
 
-/** A member looked at it and said no: how far it had come has nothing to do with that. */
+/**
+ * Returns whether a member explicitly rejected the request, in which case its progress is
+ * irrelevant.
+ */
 const isRefusal = (trace: RequestTrace): boolean =>
   trace.failed === undefined &&
   errorOf(trace).effect === 'none' &&
   !/no leader/.test(errorOf(trace).text);
 
-/** Where it stood, and what kept it there, just before it ended: the cluster may be another since. */
+/**
+ * Explains what was blocking a request just before it ended, since the cluster may have changed
+ * since.
+ */
 async function lastReasons(
   context: ExplainContext,
   { opened, answered, cancelled, failed, ended }: RequestTrace,
@@ -166,7 +175,7 @@ function doneReasons(context: ExplainContext, trace: RequestTrace): readonly Why
   ];
 }
 
-/** Where it stands, and what keeps it there. */
+/** Explains how far a request has progressed and what is blocking it. */
 async function stuckReasons(
   context: ExplainContext,
   trace: RequestTrace,
@@ -198,7 +207,7 @@ function answerHeld(context: ExplainContext, trace: RequestTrace): readonly WhyR
     : [state(context, { type: 'answer-on-the-way', member, client }, trace.answered?.known)];
 }
 
-/** It has not been taken by its member. */
+/** Explains a request that its member has not accepted yet. */
 async function notReceived(
   context: ExplainContext,
   trace: RequestTrace,
@@ -225,7 +234,7 @@ async function notReceived(
     if (reasons.length > 0)
       return [...reasons, ...(member.status?.lead === NO_NODE ? whyNoLeader(context, member) : [])];
   }
-  // Nobody ran there when it came, and the client is yet to hear of it.
+  // The member was down when the call arrived, and the client has not been notified yet.
   const lost = context.index
     .effectsOf(trace.opened.known.id)
     .find((known) => isTrace(known, ['message-lost']) && known.place < context.end);
@@ -259,7 +268,7 @@ async function notReceived(
 const isTlsLoss = (known: IndexedEvent): boolean =>
   isTrace(known, ['message-lost']) && known.trace.reason === 'tls';
 
-/** The member knows no leader to propose it to. */
+/** Explains a request whose member has no leader to propose it to. */
 function noLeaderReasons(context: ExplainContext, member: SimMember): readonly WhyReason[] {
   return [
     state(context, { type: 'waits-for-leader', member: member.name }),
@@ -342,7 +351,7 @@ async function writeReasons(
   const applied = member.status?.applied ?? 0;
   if (applied >= index) return [];
   const committer = simMemberAt(context, commit.known.actor);
-  // Who was started again since may not know any more what it committed.
+  // A member that has restarted since may have lost its commit index.
   const committed = committer?.status?.commit ?? 0;
   if (committer !== undefined && committed >= index && (member.status?.commit ?? 0) < index) {
     const untold = {
@@ -372,7 +381,7 @@ function leaderSilent(
       ];
 }
 
-/** What a client waits for or did last. */
+/** Explains a client's pending or most recent request. */
 export async function whyClient(
   context: ExplainContext,
   name: string,
@@ -391,7 +400,7 @@ export async function whyClient(
   return whyRequest(context, opened.known.id);
 }
 
-/** The call that an event belongs to, if it belongs to one. */
+/** Returns the event that opened the call that this event belongs to, if any. */
 export function callBehind(context: ExplainContext, known: IndexedEvent): IndexedEvent | undefined {
   const event = known.trace;
   if (event === undefined || !('call' in event)) return undefined;

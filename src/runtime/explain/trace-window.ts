@@ -1,7 +1,7 @@
 /**
- * The newest part of a run's trace, kept as it came, for "why" and for the life of a request. Keeping costs nothing on
- * the hot path; decoding happens when somebody asks, and goes on from where it stopped. Bounded: the oldest blocks go
- * first, and what they told is forgotten.
+ * The most recent part of a run's trace, kept in raw form for explanations and request lifecycles.
+ * Storing it adds no work to the hot path, because it is decoded incrementally on demand. The size
+ * is bounded by dropping the oldest blocks.
  */
 
 import type { Bytes } from '#base/bytes.ts';
@@ -9,9 +9,9 @@ import { Reader } from '#base/codec.ts';
 import type { ActorNames } from '#runtime/frame/actor-names.ts';
 import { EventIndex } from '#runtime/explain/event-index.ts';
 
-/** Bytes of trace kept: some minutes of a calm cluster, some seconds under heavy load. */
+/** Bytes of trace to retain: a few minutes when idle, or a few seconds under heavy load. */
 const BYTES_MAX = 3 * 1024 * 1024;
-/** Share of the index that may be about forgotten blocks before it is made anew. */
+/** Fraction of the index that may refer to dropped blocks before it is rebuilt. */
 const STALE_SHARE = 0.3;
 
 interface Block {
@@ -26,7 +26,7 @@ export class TraceWindow {
   #blocks: Block[] = [];
   #bytes = 0;
   #index: EventIndex | undefined;
-  /** Blocks that the index has taken, and bytes of them that are forgotten. */
+  /** Number of indexed blocks, and the bytes of indexed blocks that have since been dropped. */
   #indexed = 0;
   #stale = 0;
 
@@ -35,7 +35,7 @@ export class TraceWindow {
     this.#limit = limit;
   }
 
-  /** Takes whole records of one instant. */
+  /** Adds the complete records of one step. */
   add(bytes: Bytes): void {
     if (bytes.length === 0) return;
     this.#blocks.push({ bytes, at: instantOf(bytes) });
@@ -55,7 +55,10 @@ export class TraceWindow {
     else this.#indexed -= gone;
   }
 
-  /** Takes over what another window knows up to `at` (virtual µs): this one hears what comes later. */
+  /**
+   * Copies another window's blocks up to `at` (virtual µs). This window receives everything after
+   * that.
+   */
   adopt(earlier: TraceWindow, at: number): void {
     const own = this.#blocks;
     this.#blocks = [];
@@ -65,12 +68,12 @@ export class TraceWindow {
     for (const { bytes } of own) this.add(bytes);
   }
 
-  /** The first instant that is remembered, µs; Infinity if nothing is. */
+  /** Earliest retained time in µs, or Infinity if the window is empty. */
   get since(): number {
     return this.#blocks[0]?.at ?? Infinity;
   }
 
-  /** Everything that is remembered, decoded. */
+  /** Returns the decoded index of all retained events. */
   index(): EventIndex {
     if (this.#index === undefined) {
       this.#index = new EventIndex(this.#actorNames);
@@ -85,7 +88,7 @@ export class TraceWindow {
   }
 }
 
-/** The instant of a block's first record. */
+/** Returns the timestamp of a block's first record. */
 function instantOf(block: Bytes): number {
   const record = new Reader(new Reader(block).bytes());
   record.varint();

@@ -1,4 +1,4 @@
-/** Every answer is checked against what really happened in the run: nothing is guessed. */
+/** Checks explanations against what actually happened in the run. */
 import { describe, expect, it } from 'vitest';
 import { LiveRunFixture } from '#runtime/testing/live-run-fixture.ts';
 import { answers } from '#runtime/explain/explain.ts';
@@ -18,13 +18,16 @@ function factsOf<T extends WhyFact['type']>(
 ): readonly Extract<WhyFact, { readonly type: T }>[] {
   return answer.reasons.flatMap(({ fact }) =>
     fact.type === type ? [fact as Extract<WhyFact, { readonly type: T }>] : [],
-  ); // its type was just looked at
+  ); // The type was just checked.
 }
 
 const putLine = (lab: LiveRunFixture, member: string, key: string): string =>
   `etcdctl --endpoints=${lab.slot(member).config.clientUrls[0] ?? ''} put ${key} 1`;
 
-/** Five members; the leader and one follower are cut off from the other three, and a put hangs in the minority. */
+/**
+ * Partitions the leader and one follower from the other three members, with a put pending in the
+ * minority.
+ */
 async function minority(): Promise<{
   readonly lab: LiveRunFixture;
   readonly leader: string;
@@ -46,8 +49,8 @@ async function minority(): Promise<{
   return { lab, leader, friend, others, index, term };
 }
 
-describe('a leader', () => {
-  it('leads because a majority voted for it, and asked for votes because its timer fired', async () => {
+describe('leader explanations', () => {
+  it('cite the majority vote and the election timeout that started the campaign', async () => {
     const lab = new LiveRunFixture(7, { nodes: 5 });
     const leader = await lab.untilLeader();
     await lab.pass(SECOND / 2);
@@ -65,7 +68,7 @@ describe('a leader', () => {
     });
   });
 
-  it('that steps down did not hear a majority for an election timeout, and each silence has its reason', async () => {
+  it('attribute a step-down to a failed quorum check, with a reason for each unreachable voter', async () => {
     const { lab, leader, friend, others } = await minority();
     await lab.until(() => lab.items.some(({ fact }) => fact.type === 'stepped-down'));
     const answer = await whyOf(lab.inquiry, eventOf(lab.fact('stepped-down')));
@@ -80,9 +83,9 @@ describe('a leader', () => {
   });
 });
 
-describe('a member that is added', () => {
+describe('added member', () => {
   const ADD = 'etcdctl member add etcd-4 --peer-urls=http://127.0.0.1:2680';
-  /** Each line has time to end. */
+  /** Runs each command and gives it time to finish. */
   async function typeAll(
     lab: LiveRunFixture,
     lines: readonly string[],
@@ -94,7 +97,7 @@ describe('a member that is added', () => {
     }
   }
 
-  it('as a learner does not count in a quorum check', async () => {
+  it('does not count in a quorum check while it is a learner', async () => {
     const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(6 * SECOND);
@@ -111,7 +114,7 @@ describe('a member that is added', () => {
     ]);
   });
 
-  it('may have the next timer to fire, also for who has not heard of it', async () => {
+  it('can be the next to time out, even for a member that does not know about it', async () => {
     const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(6 * SECOND);
@@ -130,8 +133,8 @@ describe('a member that is added', () => {
   });
 });
 
-describe('a leader that was removed', () => {
-  it('ends before any quorum check, and none is foretold', async () => {
+describe('removed leader', () => {
+  it('stops before any quorum check, and no step-down is predicted', async () => {
     const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(6 * SECOND);
@@ -150,8 +153,8 @@ describe('a leader that was removed', () => {
   });
 });
 
-describe('a candidate', () => {
-  it('last heard from the leader that was killed', async () => {
+describe('candidate explanations', () => {
+  it('cite the last contact with the killed leader', async () => {
     const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(SECOND);
@@ -170,8 +173,8 @@ describe('a candidate', () => {
   });
 });
 
-describe('a vote', () => {
-  it('is refused to a candidate with an older log, with both logs’ ends', async () => {
+describe('vote explanations', () => {
+  it("cite both last entries when a candidate's log is behind", async () => {
     const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(SECOND / 2);
@@ -185,7 +188,7 @@ describe('a vote', () => {
     await lab.type(`play kill ${leader}`);
     await lab.type(`play restart ${behind}`);
     await lab.pass(1000);
-    // A leader of before is still heard for a while; then the one that lacks the entry asks.
+    // Wait for the old leader's lease to expire, then make the lagging member campaign.
     await lab.pass(1_200_000);
     await lab.type(`play timeout ${behind}`);
     await lab.until(() =>
@@ -204,8 +207,8 @@ describe('a vote', () => {
   });
 });
 
-describe('an entry', () => {
-  it('in the minority is not committed: who holds it, who lacks it and why, when the leader steps down', async () => {
+describe('entry explanations', () => {
+  it('list the holders, missing acknowledgments and step-down time for an entry in the minority', async () => {
     const { lab, leader, friend, others, index, term } = await minority();
     const answer = await whyOf(lab.inquiry, { type: 'entry', member: leader, index, term });
     expect(answer.question).toEqual({ type: 'entry', member: leader, index, state: 'uncommitted' });
@@ -217,7 +220,7 @@ describe('an entry', () => {
         needed: 3,
         of: 5,
       },
-    ]); // a matcher has no type of its own
+    ]); // Asymmetric matchers are untyped.
     expect(
       factsOf(answer, 'missing-ack')
         .map(({ voter, reason }) => `${voter} ${reason}`)
@@ -228,7 +231,7 @@ describe('an entry', () => {
     expect(factsOf(answer, 'will-step-down')[0]?.micros).toBe(lab.run.played - now);
   });
 
-  it('of a leader that was isolated and has stepped down waits for a leader, from which the network keeps it', async () => {
+  it('cite the partition for an entry of an isolated leader that has stepped down', async () => {
     const lab = new LiveRunFixture(7, { nodes: 5 });
     const leader = await lab.untilLeader();
     await lab.pass(SECOND / 2);
@@ -236,8 +239,8 @@ describe('an entry', () => {
     await lab.pass(1000);
     await lab.type(putLine(lab, leader, 'x'));
     await lab.pass(SECOND * 0.3);
-    // Who isolates a member does not isolate it from its clients: the request arrived, and hangs for want of a
-    // majority.
+    // Isolating a member does not cut off its clients, so the request arrives and waits for a
+    // quorum.
     const request = requestsOf(lab.inquiry).find(({ label }) => label === 'put x 1');
     const hanging = await whyOf(lab.inquiry, { type: 'request', id: request?.id ?? 0 });
     expect(factsOf(hanging, 'missing-ack').filter(({ reason }) => reason === 'cut')).toHaveLength(
@@ -253,7 +256,7 @@ describe('an entry', () => {
     ]);
   });
 
-  it('is going to be replaced once another leads a newer term, and then it is gone', async () => {
+  it('predict that a newer leader will overwrite an entry, then report the conflict', async () => {
     const { lab, leader, index, term } = await minority();
     await lab.until(() => lab.leader !== leader && lab.leader !== undefined);
     await lab.pass(SECOND / 5);
@@ -268,14 +271,14 @@ describe('an entry', () => {
     expect(gone.question).toMatchObject({
       type: 'entry',
       state: expect.stringMatching(/gone|committed/) as string,
-    }); // as above
+    }); // Asymmetric matchers are untyped.
     const truncated = await whyOf(lab.inquiry, eventOf(lab.fact('truncated')));
     expect(factsOf(truncated, 'conflict')).toMatchObject([
       { index, ownTerm: term, newTerm: term + 1 },
     ]);
   });
 
-  it('is committed by those whose acknowledgements the leader counted', async () => {
+  it('list the members whose acknowledgments committed an entry', async () => {
     const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(SECOND / 2);
@@ -289,8 +292,8 @@ describe('an entry', () => {
   });
 });
 
-describe('a request', () => {
-  it('hangs in a minority for want of acknowledgements, and nobody knows whether it took effect when it is given up', async () => {
+describe('request explanations', () => {
+  it('cite missing acknowledgments in a minority, then the timeout or error', async () => {
     const { lab, leader } = await minority();
     const [put] = requestsOf(lab.inquiry);
     const hanging = await whyOf(lab.inquiry, { type: 'request', id: put?.id ?? 0 });
@@ -305,11 +308,11 @@ describe('a request', () => {
     const late = await whyOf(lab.inquiry, { type: 'request', id: put?.id ?? 0 });
     expect(late.question).toMatchObject({
       state: expect.stringMatching(/given-up|failed/) as string,
-    }); // as above
+    }); // Asymmetric matchers are untyped.
     expect(factsOf(late, 'deadline').length + factsOf(late, 'error').length).toBeGreaterThan(0);
   });
 
-  it('through a leader that was cut off hangs on the smaller side of the cut, and is told so after the cut is mended too', async () => {
+  it('cite the minority side for a request to an isolated leader, even after the partition heals', async () => {
     const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(SECOND / 2);
@@ -319,7 +322,7 @@ describe('a request', () => {
     await lab.pass(SECOND / 10);
     const put = { type: 'request', id: requestsOf(lab.inquiry)[0]?.id ?? 0 } as const;
     const hanging = await whyOf(lab.inquiry, put);
-    // The other side has the two, and leads.
+    // The other side has two members and a leader.
     expect(factsOf(hanging, 'split')).toEqual([]);
     expect(factsOf(hanging, 'minority-side')).toEqual([
       { type: 'minority-side', member: leader, side: [leader], needed: 2, of: 3 },
@@ -339,13 +342,13 @@ describe('a request', () => {
     const later = await whyOf(lab.inquiry, put);
     expect(later.question).toMatchObject({
       state: expect.stringMatching(/given-up|failed/) as string,
-    }); // as above
+    }); // Asymmetric matchers are untyped.
     expect(factsOf(later, 'minority-side')).toHaveLength(1);
     expect(later.reasons.filter(({ of }) => of !== undefined)).toEqual(ended);
     for (const { of } of ended) expect(of).toBeLessThan(lab.run.playhead - 3 * SECOND);
   });
 
-  it('does not wait for news of a commit from a leader that has forgotten it', async () => {
+  it('do not wait for a commit notification from a leader that has lost its commit index', async () => {
     const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(SECOND / 2);
@@ -369,7 +372,7 @@ describe('a request', () => {
     ]);
   });
 
-  it('hangs at a frozen endpoint', async () => {
+  it('cite a frozen endpoint', async () => {
     const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(SECOND / 2);
@@ -385,7 +388,7 @@ describe('a request', () => {
     ]);
   });
 
-  it('hangs without a leader, with who is left to elect one', async () => {
+  it('cite the missing leader and the remaining voters', async () => {
     const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(SECOND / 2);
@@ -405,7 +408,7 @@ describe('a request', () => {
     expect(factsOf(answer, 'alive')[0]).toMatchObject({ up: [second], needed: 2, of: 3 });
   });
 
-  it('waits at a member that is up but has not published itself, and the member says so of itself', async () => {
+  it("cite a running member that has not published itself, as does the member's own explanation", async () => {
     const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(SECOND / 2);
@@ -431,7 +434,7 @@ describe('a request', () => {
     ).toEqual([]);
   });
 
-  it('that reads waits for a leader that cannot hear a majority', async () => {
+  it('cite the pending read index when the leader cannot reach a quorum', async () => {
     const { lab, leader } = await minority();
     await lab.type(
       `etcdctl --endpoints=${lab.slot(leader).config.clientUrls[0] ?? ''} get x`,
@@ -445,7 +448,7 @@ describe('a request', () => {
     ]);
   });
 
-  it('lives through call, forward, append, saves, acknowledgements, commit, apply and answer, in that order', async () => {
+  it('list the lifecycle stages in order from call to response', async () => {
     const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(SECOND / 2);
@@ -494,8 +497,8 @@ describe('a request', () => {
   });
 });
 
-describe('a message', () => {
-  it('is lost to a cut, and the cut is named', async () => {
+describe('message explanations', () => {
+  it('cite the partition that dropped a message', async () => {
     const { lab, leader, others } = await minority();
     const lost = lab.fact('message-lost', (fact) => fact.from === leader);
     const answer = await whyOf(lab.inquiry, eventOf(lost));
@@ -508,8 +511,8 @@ describe('a message', () => {
   });
 });
 
-describe('a call that found nobody', () => {
-  it('is on its way no more', async () => {
+describe('call to a dead member', () => {
+  it('is no longer reported as in flight once it is lost', async () => {
     const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.type(`play kill ${leader}`);
@@ -531,8 +534,8 @@ describe('a call that found nobody', () => {
   });
 });
 
-describe('a member', () => {
-  it('that is behind has its reason', async () => {
+describe('member explanations', () => {
+  it('say why a member is behind', async () => {
     const { lab, others } = await minority();
     const answer = await whyOf(lab.inquiry, { type: 'member', name: others[0] ?? '' });
     expect(answer.question).toMatchObject({ type: 'member', state: 'behind' });
@@ -540,7 +543,7 @@ describe('a member', () => {
     expect(factsOf(answer, 'missing-ack')[0]).toMatchObject({ reason: 'cut' });
   });
 
-  it('that was down lacks entries, and no message was lost in the network', async () => {
+  it('attribute missing entries to downtime instead of network loss', async () => {
     const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(SECOND / 2);
@@ -557,7 +560,7 @@ describe('a member', () => {
     expect(factsOf(answer, 'missing-ack')).toMatchObject([{ voter: follower, reason: 'missed' }]);
   });
 
-  it('that lacks entries refuses what a new leader wants to append after them, for want of an entry', async () => {
+  it('attribute a rejected append from a new leader to missing entries', async () => {
     const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(SECOND / 2);
@@ -579,7 +582,7 @@ describe('a member', () => {
     expect(factsOf(answer, 'backs-up')).toMatchObject([{ follower, leader: next }]);
   });
 
-  it('that lacks what a new leader has compacted gets a snapshot for its refusal, and no earlier append', async () => {
+  it('cite a snapshot instead of a retry when the new leader has compacted the missing entries', async () => {
     const lab = new LiveRunFixture(7, { snapshotCount: 4, snapshotCatchUpEntries: 1 });
     const leader = await lab.untilLeader();
     await lab.pass(SECOND / 2);
@@ -601,7 +604,7 @@ describe('a member', () => {
     expect(factsOf(answer, 'needs-snapshot')).toMatchObject([{ member: follower }]);
   });
 
-  it('that learns of a leader and its term by one message follows it since that message', async () => {
+  it('cite the single message from which a member learned the leader and term', async () => {
     const { lab, leader, friend } = await minority();
     await lab.until(() => lab.leader !== leader && lab.leader !== undefined);
     await lab.pass(SECOND / 5);
@@ -615,7 +618,7 @@ describe('a member', () => {
     expect(chain[0]?.fact).toMatchObject({ type: 'message', from: lab.leader, to: friend });
   });
 
-  it('that was added and never started is a voter that does not run', async () => {
+  it('count a member that was added but never started as a stopped voter', async () => {
     const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(6 * SECOND);
@@ -628,7 +631,7 @@ describe('a member', () => {
     expect(alive?.down).toHaveLength(2);
   });
 
-  it('that is down was killed, by a command', async () => {
+  it('trace a dead member back to the kill command', async () => {
     const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.type(`play kill ${leader}`);
@@ -642,8 +645,8 @@ describe('a member', () => {
   });
 });
 
-describe('a watch', () => {
-  it('that is ended for want of a leader gets that answer after it was given, whatever it got before', async () => {
+describe('watch explanations', () => {
+  it('time the final response correctly when a watch is canceled for lack of a leader', async () => {
     const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(SECOND / 2);
@@ -656,7 +659,7 @@ describe('a watch', () => {
     expect(answer?.to).toBeGreaterThan(answer?.from ?? Infinity);
   });
 
-  it('on a compacted revision ends, with what it asked for and the compaction', async () => {
+  it('cite the requested revision and the compaction that canceled a watch', async () => {
     const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(SECOND / 2);
@@ -676,8 +679,8 @@ describe('a watch', () => {
   });
 });
 
-describe('a reason that is chosen', () => {
-  it('leads to an answer, also where the feed is silent about its event', async () => {
+describe('selecting a reason', () => {
+  it('yields an explanation even if its event has no feed item', async () => {
     const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(SECOND);
@@ -707,8 +710,8 @@ describe('a reason that is chosen', () => {
   });
 });
 
-describe('an event of before a reload', () => {
-  it('has its reasons still: its instant is played again', async () => {
+describe('event from before a reload', () => {
+  it('is explained by replaying its time', async () => {
     const lab = new LiveRunFixture(7);
     await lab.untilLeader();
     await lab.pass(2 * SECOND);
@@ -723,8 +726,8 @@ describe('an event of before a reload', () => {
   });
 });
 
-describe('a message of before a reload', () => {
-  it('was on its way then, and is not said to be so now', async () => {
+describe('message from before a reload', () => {
+  it('is reported as in flight at that time, not now', async () => {
     const lab = new LiveRunFixture(7);
     await lab.untilLeader();
     await lab.pass(2 * SECOND);
@@ -736,8 +739,8 @@ describe('a message of before a reload', () => {
   });
 });
 
-describe('two leaders of one term', () => {
-  it('have won it by votes for themselves, each', async () => {
+describe('two leaders in one term', () => {
+  it('are each explained by their own votes', async () => {
     const align = { at: 0, command: { type: 'timers', nodes: ['all'], mode: 'align' } } as const;
     const lab = new LiveRunFixture(1, { nodes: 5, preVote: false, broken: ['vote-twice'] }, [
       align,
@@ -754,8 +757,8 @@ describe('two leaders of one term', () => {
   });
 });
 
-describe('a leader that won before everything that is remembered', () => {
-  it('has its reasons still, and so have its followers and its term', async () => {
+describe('leader elected before the retained trace', () => {
+  it('is still explained, as are its followers and its term', async () => {
     const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(2 * SECOND);
@@ -785,8 +788,8 @@ describe('a leader that won before everything that is remembered', () => {
   });
 });
 
-describe('what is related', () => {
-  it('leads from a put to its entry on every member and back', async () => {
+describe('related events', () => {
+  it('link a put to its request and to its entry on every member', async () => {
     const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(SECOND / 2);

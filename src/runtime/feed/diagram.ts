@@ -1,7 +1,7 @@
 /**
- * The run so far as flights and spans, for the space-time diagram. It hears the events that the feed decodes; of a run
- * under heavy load the feed decodes only what changes the picture, and flights are missing then. Bounded: the oldest
- * goes first.
+ * Records the run as flights and spans for the space-time diagram. It receives the events that the
+ * feed decodes. Under heavy load, the feed only decodes events that change the view, so flights are
+ * missing. The oldest records are dropped first.
  */
 
 import { eventActor, eventIdFromNumber, nodeId, type EventId } from '#base/brand.ts';
@@ -21,16 +21,16 @@ import type {
   SaveRecord,
 } from '#protocol/space-time.ts';
 
-/** Flights kept, of heartbeats and of everything else. */
+/** Retention limits for heartbeats and for all other flights. */
 const HEARTBEATS_MAX = 2_000;
 const FLIGHTS_MAX = 6_000;
 const SPANS_MAX = 3_000;
-/** Flights in one answer; the newest. */
+/** Maximum flights per response. The newest are kept. */
 const ANSWER_MAX = 1_500;
-/** Sources of client messages that are remembered until those arrive. */
+/** Maximum send times to track for messages that have not arrived yet. */
 const SENT_MAX = 10_000;
 
-/** A save as it is remembered, with what its end is known by. */
+/** A save, with the key that identifies its completion. */
 interface OpenSave extends SaveRecord {
   readonly actor: number;
   readonly op: number;
@@ -41,7 +41,7 @@ type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 const isHeartbeat = (kind: MessageView['kind']): boolean =>
   kind === 'heartbeat' || kind === 'heartbeat-ack';
 
-/** Drops the oldest tenth of a list that is too long. */
+/** Drops the oldest tenth of a list that exceeds the limit. */
 function bound<T>(list: T[], limit: number): void {
   if (list.length > limit) list.splice(0, Math.ceil(limit / 10));
 }
@@ -57,7 +57,7 @@ export class HistoryBuilder {
   readonly #saves: Mutable<OpenSave>[] = [];
   readonly #saving = new Map<string, Mutable<OpenSave>>();
   readonly #applied: AppliedRecord[] = [];
-  /** When what crosses between clients and members was sent, by event. */
+  /** Send times of messages between clients and members, by event ID. */
   readonly #sent = new Map<EventId, number>();
   readonly #clients = new Set<string>();
   readonly #terms = new Map<number, number>();
@@ -67,7 +67,10 @@ export class HistoryBuilder {
     this.#actorNames = actorNames;
   }
 
-  /** Takes an event of the trace. @param label what it is about */
+  /**
+   * Records a trace event.
+   * @param label short description of the event
+   */
   add(event: TraceEvent, label: string): void {
     this.#since ??= event.at;
     switch (event.type) {
@@ -85,7 +88,7 @@ export class HistoryBuilder {
       case 'call-delivered':
         return this.#call(event, label);
       case 'save-submitted':
-        // Only what is flushed takes time.
+        // Only fsynced writes take time.
         return event.sync ? this.#save(event.id, event.op, event.at) : undefined;
       case 'save-completed':
         return this.#saved(event.id, event.op, event.at);
@@ -108,7 +111,7 @@ export class HistoryBuilder {
     }
   }
 
-  /** Takes an event of the Raft core. */
+  /** Records a Raft event. */
   addRaft(id: EventId, at: number, event: RaftEvent): void {
     const role = roleOf(event);
     if (role === undefined) return;
@@ -122,7 +125,10 @@ export class HistoryBuilder {
     bound(this.#roles, SPANS_MAX);
   }
 
-  /** What is known of a stretch of time: flights that touch it, and the roles and lives that hold at its beginning. */
+  /**
+   * Returns the flights and spans that overlap a time range, with the role and status changes up to
+   * its end.
+   */
   history({ from, to, heartbeats }: HistoryQuery): SpaceTimeData {
     const touches = (flight: FlightRecord): boolean =>
       flight.sentAt <= to && (flight.endedAt ?? to) >= from;
@@ -146,8 +152,8 @@ export class HistoryBuilder {
   }
 
   /**
-   * Takes over what another builder knows up to `at` (virtual µs), the instant from which this one hears events. What
-   * was on its way then has not ended yet: it may end otherwise.
+   * Copies another builder's records up to `at` (virtual µs), after which this one receives events.
+   * Anything in progress at that time is reopened, since it may now end differently.
    */
   adopt(earlier: HistoryBuilder, at: number): void {
     this.#since = earlier.#since;

@@ -17,7 +17,7 @@ import type { Frame, MessageView } from '#protocol/frame.ts';
 
 const SECOND = 1_000_000;
 
-/** A world with a feed on it. */
+/** Test fixture: a simulator with an event feed attached. */
 class Stage {
   readonly sim: Simulator;
   readonly host = createEtcdHost();
@@ -112,7 +112,7 @@ class Stage {
   }
 }
 
-describe('the feed of a leader that is cut off and comes back', () => {
+describe('event feed when the leader is isolated and then reconnected', () => {
   const stage = new Stage();
   let old = '';
   let fresh = '';
@@ -133,10 +133,11 @@ describe('the feed of a leader that is cut off and comes back', () => {
     stage.playTo(stage.sim.now + 3 * SECOND);
   });
 
-  it('says why the election began and how it was won', () => {
+  it('reports why the election started and how it was won', () => {
     const [first, later] = stage.facts('election-timeout');
     expect(first?.fact.ticks).toBeGreaterThanOrEqual(10);
-    // Members start at 0 and heard nobody since; etcd lets 8 of the first 10 ticks pass at once (its adjustTicks).
+    // Members start at time 0 and have received nothing since. etcd skips 8 of the first 10 ticks
+    // at startup (adjustTicks).
     expect(first?.fact).toMatchObject({ afterMicros: first?.at, skipped: true });
     expect(first?.at).toBe(((first?.fact.ticks ?? 0) - 8) * 100_000);
     expect(later?.fact).toMatchObject({
@@ -149,7 +150,7 @@ describe('the feed of a leader that is cut off and comes back', () => {
     expect(stage.facts('vote-granted').some((v) => v.fact.to === old && !v.fact.pre)).toBe(true);
   });
 
-  it('says that the old leader lost its quorum, and that another was elected', () => {
+  it('reports that the old leader lost quorum and a new leader was elected', () => {
     expect(stage.facts('stepped-down', old)[0]?.fact.reason).toBe('quorum-lost');
     expect(stage.facts('became-leader').map((f) => f.member)).toEqual([old, fresh]);
     expect(fresh).not.toBe(old);
@@ -157,7 +158,7 @@ describe('the feed of a leader that is cut off and comes back', () => {
     expect(isolated.partition.flat().sort()).toEqual(['etcd-1', 'etcd-2', 'etcd-3']);
   });
 
-  it('says what was lost on cut links, but not each heartbeat', () => {
+  it('reports messages lost on cut links, except heartbeats', () => {
     const lost = stage.facts('message-lost');
     expect(
       lost.some((l) => l.fact.kind === 'MsgApp' && l.fact.from === old && l.fact.reason === 'cut'),
@@ -165,7 +166,7 @@ describe('the feed of a leader that is cut off and comes back', () => {
     expect(lost.every((l) => l.fact.kind !== 'MsgHeartbeat')).toBe(true);
   });
 
-  it('says that the entry of the minority was cut off the log, and what took its place', () => {
+  it("reports that the minority's entry was truncated and replaced", () => {
     const appended = stage.facts('appended', old).find((f) => f.fact.label === 'put lost 1');
     expect(appended).toBeDefined();
     expect(stage.facts('truncated', old)[0]?.fact).toMatchObject({
@@ -178,7 +179,7 @@ describe('the feed of a leader that is cut off and comes back', () => {
     expect(stage.facts('applied', old).some((f) => f.fact.label === 'put kept 1')).toBe(true);
   });
 
-  it('tells the requests with their words from beginning to end', () => {
+  it('labels a request from arrival to response', () => {
     expect(stage.facts('request', fresh)[0]?.fact).toEqual({
       type: 'request',
       client: 'you',
@@ -194,7 +195,7 @@ describe('the feed of a leader that is cut off and comes back', () => {
     expect(stage.facts('acknowledged', fresh).length).toBeGreaterThan(0);
   });
 
-  it('counts up, and every fact names an event of the trace and its cause', () => {
+  it('numbers items sequentially and links each to a trace event and its cause', () => {
     expect.hasAssertions();
     for (const [i, item] of stage.items.entries()) {
       expect(item.seq).toBe(i + 1);
@@ -203,7 +204,7 @@ describe('the feed of a leader that is cut off and comes back', () => {
     }
   });
 
-  it('has bands of terms and marks on the tape', () => {
+  it('adds term bands and event marks to the timeline', () => {
     const tape = stage.tape.take() ?? [];
     expect(
       tape
@@ -222,8 +223,8 @@ describe('the feed of a leader that is cut off and comes back', () => {
   });
 });
 
-describe('what is on its way', () => {
-  it('is drawn with its kind, place of loss and fields', () => {
+describe('in-flight messages', () => {
+  it('include their kind, fields and the point where they are lost', () => {
     const stage = new Stage();
     const leader = stage.leader();
     stage.playTo(stage.sim.now + SECOND);

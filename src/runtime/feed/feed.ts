@@ -1,7 +1,7 @@
 /**
- * The feed: trace events, the Raft core's among them, as facts with the ids of their event and of its cause. Decodes
- * what it is given; when far more comes than anybody could read, only what changes the picture (lives, terms, faults)
- * is decoded.
+ * Converts trace events, including Raft events, into feed items that carry the IDs of the event and
+ * its cause. Under heavy load, only events that change the cluster view (lifecycle, terms, faults)
+ * are decoded.
  */
 
 import { eventActor, eventIdFromNumber, simTime, type EventId } from '#base/brand.ts';
@@ -24,9 +24,9 @@ import {
 } from '#etcd/trace/event.ts';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 
-/** Facts that are kept for an update; the oldest are dropped. */
+/** Maximum number of items buffered per update. The oldest are dropped. */
 const PENDING_MAX = 500;
-/** Bytes of one update beyond which only what changes the picture is decoded. */
+/** After this many bytes in one update, only events that change the cluster view are decoded. */
 const EAGER_BYTES_MAX = 256 * 1024;
 const MEMORY_MAX = 20_000;
 
@@ -34,7 +34,7 @@ const LIFE_KINDS: ReadonlySet<number> = new Set<number>([
   ...Array.from({ length: 30 }, (_, kind) => kind),
   TRACE_SCHEMA.raft.kind,
 ]);
-/** Of the core's events, those that an overloaded feed still decodes, by their stable number. */
+/** Raft event types that are still decoded under heavy load. */
 const LIFE_RAFT_TYPES: ReadonlySet<RaftEvent['type']> = new Set<RaftEvent['type']>([
   'became-follower',
   'became-pre-candidate',
@@ -47,16 +47,16 @@ const LIFE_RAFT_TYPES: ReadonlySet<RaftEvent['type']> = new Set<RaftEvent['type'
   'raft-started',
 ]);
 
-/** The actor of the world's own events. */
+/** Actor number of the simulator's own events. */
 const SIMULATOR = 0;
 
-/** Whoever wants to know of the same events as the feed, with what each is about. */
+/** Receives the same events as the feed, along with their labels. */
 export interface EventListener {
   add(event: TraceEvent, label: string): void;
   addRaft(id: EventId, at: number, event: RaftEvent, cause: EventId, label: string): void;
 }
 
-/** Mutable; owned by the conductor. */
+/** Mutable. Owned by the simulation worker. */
 export class FeedBuilder {
   readonly #actorNames: ActorNames;
   readonly #labels = new Labels();
@@ -69,21 +69,21 @@ export class FeedBuilder {
   };
   readonly #labelByCall = new Map<string, string>();
   readonly #labelByRequest = new Map<bigint, string>();
-  /** The label of the newest proposal of a member that has not left it yet. */
+  /** Per member, the label of its latest proposal that has not been appended or forwarded yet. */
   readonly #proposedBy = new Map<number, { readonly label: string; readonly at: number }>();
   readonly #refusals = new Map<string, boolean>();
   readonly #leaders = new Map<string, number>();
   readonly #listener: EventListener | undefined;
-  /** The instant (µs) of the world's last event. */
+  /** Time of the simulator's last event, in µs. */
   #now: number | undefined;
   #pending: FeedItem[] = [];
   #bytes = 0;
   #seq: number;
 
   /**
-   * @param seq where the numbering continues
-   * @param past facts of before a reload: they are taken first
-   * @param listener hears every event that is decoded
+   * @param seq sequence number to continue from
+   * @param past items from before a reload, which are returned first
+   * @param listener receives every decoded event
    */
   constructor(
     actorNames: ActorNames,
@@ -101,7 +101,7 @@ export class FeedBuilder {
     return this.#seq;
   }
 
-  /** Takes a block of the trace; gives the facts in it, which also wait for {@link take}. */
+  /** Decodes a trace block and returns its feed items. They are also buffered for {@link take}. */
   add(block: Bytes): readonly FeedItem[] {
     const eager = this.#bytes < EAGER_BYTES_MAX;
     this.#bytes += block.length;
@@ -118,7 +118,7 @@ export class FeedBuilder {
     return facts;
   }
 
-  /** Whether an event is told however much happens; looks only at its head. */
+  /** Returns whether an event is reported even under heavy load. Reads only the record's header. */
   #concernsLife(record: Bytes): boolean {
     const r = new Reader(record);
     const [id, , at, kind] = [r.varint(), r.varint(), r.varint(), r.varint()];
@@ -127,8 +127,8 @@ export class FeedBuilder {
   }
 
   /**
-   * The event at the instant at which it happened: a member dates its own by its clock, which may be wrong, after one
-   * of the world that is dated right.
+   * Corrects an event's timestamp. Members use their own clock, which may be skewed, so this takes
+   * the time of the preceding simulator event.
    */
   #dated(event: TraceEvent): TraceEvent {
     const actor = eventActor(event.id);
@@ -138,7 +138,7 @@ export class FeedBuilder {
       : { ...event, at: simTime(this.#now) };
   }
 
-  /** A fact that is no event of the trace. */
+  /** Adds an item that has no corresponding trace event. */
   note(at: number, fact: FeedEvent): FeedItem {
     const item: FeedItem = {
       seq: ++this.#seq,
@@ -153,7 +153,10 @@ export class FeedBuilder {
     return item;
   }
 
-  /** The facts since the last call, oldest first; some are missing if there were too many. */
+  /**
+   * Returns the items added since the last call, oldest first. Some are dropped if there were too
+   * many.
+   */
   take(): readonly FeedItem[] {
     const items = this.#pending;
     this.#pending = [];
@@ -162,7 +165,7 @@ export class FeedBuilder {
     return items;
   }
 
-  /** What an event is about. */
+  /** Returns the label of the request that an event belongs to. */
   labelOf(id: EventId): string {
     return this.#labels.get(id);
   }
@@ -186,7 +189,10 @@ export class FeedBuilder {
       this.#push(event, fact, memberOfEvent(this.#actorNames, event.id), memory.term);
   }
 
-  /** Who led when the facts of before ended: what they do next is told of a leader. */
+  /**
+   * Records the leaders at the end of the restored feed, so that their next events are reported as
+   * a leader's.
+   */
   knowLeaders(leaders: ReadonlyMap<string, number>): void {
     for (const [name, term] of leaders) this.#leaders.set(name, term);
   }
@@ -203,7 +209,8 @@ export class FeedBuilder {
   }
 
   #addEvent(event: TraceEvent): void {
-    // A member that starts anew leads nobody and has proposed nothing, whatever it did before it died.
+    // A restarted member is a follower with no pending proposal, regardless of its state before the
+    // crash.
     if (event.type === 'member-started') {
       this.#raft.set(event.member, {
         ...this.#newRaftMemory(event.member),
@@ -230,8 +237,9 @@ export class FeedBuilder {
   }
 
   /**
-   * An answer is caused by what made it durable; what it is about is known from its request. A proposal or an entry of
-   * nobody's request, such as a publish, is about nothing that came before it.
+   * Looks up a label by request instead of by cause, because a response is caused by whatever made
+   * the write durable. Proposals and entries without a client request, such as a publish, get an
+   * empty label.
    */
   #labelOfRequest(event: TraceEvent): string | undefined {
     if (event.type === 'message-sent' && event.message === 'MsgProp')
@@ -255,8 +263,8 @@ export class FeedBuilder {
   }
 
   /**
-   * What a member proposed just before: it leaves, or is appended, by an event that may be another's effect in the same
-   * step.
+   * Takes the label of the proposal that a member made in this step. The event that forwards or
+   * appends the proposal may have a different cause.
    */
   #takeProposed(actor: number, at: number): string | undefined {
     const proposed = this.#proposedBy.get(actor);
@@ -278,7 +286,7 @@ export class FeedBuilder {
       last.at === event.at &&
       last.fact.index === fact.index
     ) {
-      // The same entries to another follower: one fact.
+      // Merge appends of the same entries to different followers into one item.
       this.#pending[this.#pending.length - 1] = {
         ...last,
         fact: { ...last.fact, to: [...last.fact.to, ...fact.to] },
@@ -305,10 +313,14 @@ export class FeedBuilder {
   }
 }
 
-/** The label that an event begins: a program's command line, or the request of an outside client. */
+/**
+ * Returns the label that an event introduces: a program's command line or an external client's
+ * request.
+ */
 function ownLabel(event: TraceEvent): string | undefined {
+  // Encoded by the simulator.
   if (event.type === 'command')
-    return externalRequestLabel(decodePlain(event.command) as unknown as SimCommand); // written by the world
+    return externalRequestLabel(decodePlain(event.command) as unknown as SimCommand);
   if (event.type !== 'process-started') return undefined;
   const argv = decodePlain(event.argv);
   return Array.isArray(argv) ? activityOf(argv.map(String)) : undefined;

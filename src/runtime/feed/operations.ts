@@ -16,21 +16,24 @@ import {
   type OperationsQuery,
 } from '#protocol/explain/operations.ts';
 
-/** Longer texts are cut. */
+/** Longer descriptions are truncated. */
 const TEXT_MAX = 80;
-/** The same of keys. */
+/** Longer keys are truncated. */
 const KEY_CHARS_MAX = 2000;
 
 type Opened = Omit<Operation, 'outcome' | 'returnedAt'>;
 
-/** An operation is formatted only when it is shown or saved. Under load, most are dropped before that. */
+/**
+ * An operation is formatted only when it is shown or saved. Under load, most are dropped before
+ * that.
+ */
 type Entry =
   | ClientOperation
   | { readonly member: string | undefined; readonly raw: Opened & Partial<Operation> };
 
-/** Mutable; one for each run. */
+/** Mutable. One per run. */
 export class OperationLog {
-  /** By operation name, in the order in which they were sent. */
+  /** Keyed by operation name, in the order sent. */
   readonly #entries = new Map<string, Entry>();
   readonly #since: number;
 
@@ -39,7 +42,7 @@ export class OperationLog {
     for (const operation of operations) this.#entries.set(operationName(operation), operation);
   }
 
-  /** @param member the name of the member that it was sent to, if any */
+  /** @param member name of the member that the request was sent to, if any */
   opened(raw: Opened, member: string | undefined): void {
     rememberIn(this.#entries, operationName(raw), { member, raw }, OPERATIONS_MAX);
   }
@@ -118,7 +121,7 @@ function subjectOf(request: Request): Pick<ClientOperation, 'kind' | 'key'> {
   }
 }
 
-/** What it put, or what a read of one key showed. */
+/** Returns the value that the operation wrote, or the value returned by a single-key read. */
 function shownBy({
   request,
   outcome,

@@ -1,6 +1,6 @@
 /**
- * What the Raft core says of itself, as facts of the feed: who did it, and why. Events that a reader need not see give
- * nothing.
+ * Converts Raft core events into feed events that say which member acted and why. Events of no
+ * interest to the user are skipped.
  */
 
 import type { NodeId } from '#base/brand.ts';
@@ -8,16 +8,19 @@ import type { ActorNames } from '#runtime/frame/actor-names.ts';
 import type { RaftEvent } from '#etcd/raft/event.ts';
 import type { FeedEvent } from '#protocol/feed.ts';
 
-/** What is remembered of a member between its events. Mutable; owned by the feed. */
+/** Per-member state kept between events. Mutable and owned by the feed. */
 export interface RaftMemory {
   term: number;
   role: 'follower' | 'pre-candidate' | 'candidate' | 'leader';
   votes: number;
   voters: number;
-  /** Virtual µs of its start; undefined if that is not remembered. */
+  /** Start time in virtual µs, or undefined if unknown. */
   startedAt: number | undefined;
   readonly name: string;
-  /** Of all members, by `member/index`: whether a log that refused an append had no entry there. */
+  /**
+   * Whether a member that rejected an append had no entry at that index. Shared by all members and
+   * keyed by `member/index`.
+   */
   readonly refusals: Map<string, boolean>;
 }
 
@@ -44,9 +47,9 @@ const REFUSALS = {
 } as const satisfies Record<string, VoteRefusal>;
 
 /**
- * The fact that an event stands for, if any; brings the member's memory up to date.
- * @param label of the request that it is about, or ''
- * @param at virtual µs
+ * Returns the feed event for a Raft event, if any, and updates `memory`.
+ * @param label label of the related request, or ''
+ * @param at time in virtual µs
  */
 export function raftFact(
   event: RaftEvent,
@@ -155,7 +158,7 @@ export function raftFact(
   }
 }
 
-/** A timer cannot have run for longer than the process. */
+/** Builds an election timeout event. The elapsed time is capped at the process's uptime. */
 function timedOut(ticks: number, micros: number, running: number): FeedEvent {
   return {
     type: 'election-timeout',
@@ -185,6 +188,6 @@ function becameFollower(
       return { type: 'stepped-down', reason: 'removed', byMember: undefined, newTerm: undefined };
     return { type: 'stepped-down', reason: 'higher-term', byMember: lead, newTerm: event.term };
   }
-  // A leader that is found is told by `leader-found`; the start of a process has its own fact.
+  // Discovering a leader is reported by `leader-found`, and a process start has its own event.
   return event.reason === 'election-lost' ? { type: 'became-follower', lead } : undefined;
 }

@@ -1,4 +1,7 @@
-/** World and member events of the trace as facts of the feed. The Raft core's own events are in raft-facts.ts. */
+/**
+ * Converts simulator and member trace events into feed events. See raft-facts.ts for Raft core
+ * events.
+ */
 
 import { eventActor, nodeId, type EventId } from '#base/brand.ts';
 import { fromUtf8 } from '#base/bytes.ts';
@@ -10,22 +13,25 @@ import type { SimCommand } from '#terminal/sim-command.ts';
 import type { TraceEvent } from '#etcd/trace/event.ts';
 import type { FeedEvent } from '#protocol/feed.ts';
 
-/** What a lost or saved thing was, remembered from when it was sent. Mutable; owned by the feed; bounded by it. */
+/**
+ * Details of earlier sends and writes, used to describe their later outcome. Mutable. The feed owns
+ * it and bounds its size.
+ */
 export interface EventMemory {
-  /** Raft messages by the event that sent them. */
+  /** Raft messages, keyed by the ID of the send event. */
   readonly messages: Map<EventId, SentMessage>;
-  /** The highest index that one member acknowledged to another: `from/to`. */
+  /** Highest index that one member acknowledged to another, keyed by `from/to`. */
   readonly acknowledged: Map<string, number>;
-  /** Writes under way: `actor/op`. */
+  /** Writes in progress, keyed by `actor/op`. */
   readonly saves: Map<
     string,
     { readonly bytes: number; readonly entries: number; readonly lastIndex: number }
   >;
-  /** Ticks lost to the write under way, by actor. */
+  /** Ticks missed during the current write, keyed by actor. */
   readonly lostTicks: Map<number, number>;
 }
 
-/** What of a message its later events are told with. */
+/** The message fields needed to describe its delivery or loss. */
 interface SentMessage {
   readonly kind: string;
   readonly index: number;
@@ -43,7 +49,10 @@ const lossReason = (text: string): LossReason =>
 const memberSides = (text: string): readonly (readonly string[])[] =>
   text === '' ? [] : text.split(' / ').map((side) => side.split(','));
 
-/** An event's fact, if it has one, and the member that it happened at when that is not the event's actor. */
+/**
+ * Returns the feed event for a trace event, if any. Also returns the affected member if it is not
+ * the event's actor.
+ */
 export function eventFact(
   event: TraceEvent,
   memory: EventMemory,
@@ -67,7 +76,8 @@ function simFact(
   });
   switch (event.type) {
     case 'command': {
-      const line = simCommandLine(decodePlain(event.command) as unknown as SimCommand); // written by the world
+      // Encoded by the simulator.
+      const line = simCommandLine(decodePlain(event.command) as unknown as SimCommand);
       return line === undefined ? undefined : { fact: { type: 'command', line } };
     }
     case 'member-started':
@@ -151,7 +161,7 @@ function simFact(
   }
 }
 
-/** A follower's answer that raises what the leader knows of it. */
+/** Reports an MsgAppResp that advances the follower's match index. */
 function acknowledged(
   event: Extract<TraceEvent, { readonly type: 'message-delivered' }>,
   memory: EventMemory,
@@ -173,7 +183,7 @@ function memberFact(
 ): { readonly fact: FeedEvent } | undefined {
   const actor = eventActor(event.id);
   const client = (number: number): string => actorNames.actorName(number);
-  // What a member asks of itself for a lock is no client's.
+  // Skip requests that a member sends to itself to implement locks.
   if ('client' in event && event.client === INNER_CLIENT) return undefined;
   switch (event.type) {
     case 'message-sent':

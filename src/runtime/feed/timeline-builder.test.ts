@@ -1,8 +1,8 @@
-/** The tape says who leads only as long as that is so. */
+/** The timeline must stop showing a member as leader once it no longer leads. */
 import { expect, it } from 'vitest';
 import { LiveRunFixture } from '#runtime/testing/live-run-fixture.ts';
 
-it('says of a leader that was killed, with all others, that it led', async () => {
+it("ends the leader's band when all members are killed", async () => {
   const lab = new LiveRunFixture(7);
   const leader = await lab.untilLeader();
   const leading = (): unknown =>

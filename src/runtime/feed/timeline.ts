@@ -1,4 +1,7 @@
-/** The tape: terms as bands, what happened as marks. Bounded: the oldest marks and bands go first. */
+/**
+ * Builds the timeline, with terms as bands and events as marks. Its size is bounded by dropping the
+ * oldest ones.
+ */
 
 import type { FeedEvent, FeedItem, TimelineItem } from '#protocol/feed.ts';
 
@@ -8,13 +11,13 @@ const TERMS_MAX = 200;
 type Mark = Extract<TimelineItem, { readonly type: 'mark' }>;
 type Band = Extract<TimelineItem, { readonly type: 'term' }>;
 
-/** Plain, part of what is kept with a checkpoint. */
+/** Serializable state that is saved with checkpoints. */
 export interface TimelineState {
   readonly marks: readonly Mark[];
   readonly bands: readonly Band[];
 }
 
-/** After these a member leads no more. */
+/** Events that end a member's leadership. */
 const ENDS: ReadonlySet<FeedEvent['type']> = new Set([
   'stepped-down',
   'killed',
@@ -56,7 +59,7 @@ function markOf(fact: FeedEvent, member: string): Pick<Mark, 'kind' | 'label'> |
   }
 }
 
-/** Mutable; owned by the conductor. */
+/** Mutable. Owned by the simulation worker. */
 export class TimelineBuilder {
   readonly #marks: Mark[];
   #bands: Band[];
@@ -67,7 +70,7 @@ export class TimelineBuilder {
     this.#bands = [...state.bands];
   }
 
-  /** Takes a fact of the feed, in order. */
+  /** Adds a feed item. Items must be added in order. */
   add(item: FeedItem): void {
     const mark = markOf(item.fact, item.member ?? '');
     if (mark !== undefined) {
@@ -104,7 +107,7 @@ export class TimelineBuilder {
     this.#changed = true;
   }
 
-  /** Who leads, with the term. */
+  /** Current leaders and their terms. */
   get leaders(): ReadonlyMap<string, number> {
     const leading = this.#bands.filter(({ leaderTo }) => leaderTo === undefined);
     return new Map(
@@ -114,12 +117,12 @@ export class TimelineBuilder {
     );
   }
 
-  /** The whole tape. */
+  /** All bands and marks. */
   get items(): readonly TimelineItem[] {
     return [...this.#bands, ...this.#marks];
   }
 
-  /** The whole tape if it changed since the last call. */
+  /** Returns all items if the timeline changed since the last call. */
   take(): readonly TimelineItem[] | undefined {
     if (!this.#changed) return undefined;
     this.#changed = false;

@@ -1,26 +1,26 @@
-/** Who is who in a run: names by actor number and by id, as the page shows them. */
+/** Resolves actor numbers and Raft IDs to display names. */
 
 import { eventActor, type EventId, type NodeId } from '#base/brand.ts';
 
 export interface ActorNames {
-  /** Name of a member or client; its number if it has none yet. */
+  /** Returns a member's or client's name, or its number if it has no name yet. */
   actorName(actor: number): string;
-  /** Name of a member by its Raft id; hex if it is not known. */
+  /** Returns the name of the member with this Raft ID, or the ID in hex if it is unknown. */
   nodeName(id: NodeId): string;
-  /** A member's number is at most this. */
+  /** Highest actor number that belongs to a member. */
   readonly members: number;
   readonly heartbeatMicros: number;
 }
 
-/** Hex, as etcdctl prints ids. */
+/** Formats an ID in hex, like etcdctl. */
 export const idToHex = (id: NodeId): string => id.toString(16);
 
-/** The member that an event happened at; undefined for the world and for clients. */
+/** Returns the member on which an event occurred, or undefined for simulator and client events. */
 export function memberOfEvent(actorNames: ActorNames, id: EventId): string | undefined {
   const actor = eventActor(id);
   return actor >= 1 && actor <= actorNames.members ? actorNames.actorName(actor) : undefined;
 }
 
-/** Processes of terminals are named `TERMINAL/NUMBER`. */
+/** Returns a process's terminal. Terminal processes are named `TERMINAL/NUMBER`. */
 export const terminalOf = (process: string): string =>
   process.slice(0, Math.max(0, process.lastIndexOf('/')));

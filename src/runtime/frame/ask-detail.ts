@@ -1,4 +1,7 @@
-/** Asks a member for what the page shows of it beyond its status. Asking changes nothing and is not traced. */
+/**
+ * Queries a member for UI details that are not in its status. Queries are read-only and are not
+ * traced.
+ */
 
 import { nodeId } from '#base/brand.ts';
 import type { ActorNames } from '#runtime/frame/actor-names.ts';
@@ -10,7 +13,7 @@ import type { PeerProgress } from '#protocol/frame.ts';
 const stateOf = (state: string): PeerProgress['state'] =>
   state === 'replicate' || state === 'snapshot' ? state : 'probe';
 
-/** Undefined if the member does not run. */
+/** Returns undefined if the member is not running. */
 export async function askDetail(
   run: ReadableRun,
   actor: number,
@@ -24,7 +27,7 @@ export async function askDetail(
     run.ask(actor, { type: 'raft' }),
   ]);
   if (log === undefined || raft === undefined) return undefined;
-  // The answers' types are the member's own (inspection.ts); both ends are the same build.
+  // The member returns these types (see inspection.ts), and both sides come from the same build.
   return detailOf(log as unknown as LogAnswer, raft as unknown as RaftAnswer, actorNames);
 }
 

@@ -1,6 +1,6 @@
 /**
- * A frame: the world and what its members answered, as plain data for the page. Reads only; nothing here reaches the
- * trace.
+ * Builds a frame: simulator and member state as plain data for the UI. Read-only, so it never
+ * affects the trace.
  */
 
 import { LOAD_PROGRAM } from '#terminal/load-settings.ts';
@@ -27,7 +27,7 @@ import type {
   RunView,
 } from '#protocol/frame.ts';
 
-/** How the run is shown, as the conductor knows it. */
+/** Playback state, supplied by the controller. */
 export interface FrameTime {
   /** Virtual µs. */
   readonly now: number;
@@ -37,14 +37,14 @@ export interface FrameTime {
   readonly pace: PlaybackSpeed;
   readonly head: number;
   readonly looking: boolean;
-  /** As {@link Frame.since}. */
+  /** See {@link Frame.since}. */
   readonly since: number;
 }
 
-/** What stays the same over a run. */
+/** Metadata that is constant for a run. */
 export type RunFacts = Pick<RunView, 'generation' | 'storage' | 'secondTab' | 'engine'>;
 
-/** Names of a world's actors. */
+/** Creates a name resolver for a simulator's actors. */
 export function actorNamesOf(sim: () => Simulator): ActorNames {
   const core = (): Simulator['core'] => sim().core;
   return {
@@ -108,7 +108,7 @@ function runView({ options, seed, core }: Simulator, facts: RunFacts): RunView {
 
 function clientView(client: ClientActor): ClientView {
   const clock = clockView(client.clock);
-  // A load that was told to stop stays for its measurements, and asks nothing more.
+  // A stopped load generator stays around for its measurements but sends no more requests.
   const process = [...client.processes.values()].findLast(
     (each) => each.argv[0] !== LOAD_PROGRAM || loadStateOf(each).sending,
   );
@@ -147,7 +147,7 @@ function linkView(link: Link, actorNames: ActorNames): LinkView {
   };
 }
 
-/** Entries of bootstrap are at term 1; the first election begins the second. */
+/** Bootstrap entries have term 1. The first election starts term 2. */
 const BOOTSTRAP_TERM = 1;
 
 function headlineOf(sim: Simulator, members: readonly MemberView[]): Headline {

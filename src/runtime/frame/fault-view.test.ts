@@ -14,8 +14,8 @@ const RUN = playLines(
   'play kill 1 --at defragBeforeCopy --power-loss',
 );
 
-describe('what the page knows of faults', () => {
-  it('is in the frame, member by member, and nothing where nothing is', () => {
+describe('fault views', () => {
+  it("list each member's active faults and are undefined for healthy members", () => {
     const { slots, options } = RUN.sim.core;
     const views = slots.map((slot) => memberFaults(slot, options));
     expect(views[0]).toMatchObject({
@@ -38,7 +38,7 @@ describe('what the page knows of faults', () => {
     expect(sound.slots.map((slot) => memberFaults(slot, sound.options))).toEqual([undefined]);
   });
 
-  it('is told as sentences', () => {
+  it('describe faults as sentences in the feed', () => {
     const feed = new FeedBuilder(actorNamesOf(() => RUN.sim));
     for (const block of RUN.blocks) feed.add(block);
     const told = feed

@@ -1,4 +1,4 @@
-/** Faults in force as the page sees them. */
+/** Converts active faults to their UI representation. */
 
 import type { LatencyRange } from '#terminal/sim-command.ts';
 import { sameLatency, type Link } from '#sim/state/links.ts';
@@ -12,11 +12,11 @@ const latencyView = ({ minMicros, maxMicros, spiky }: LatencyRange): LatencyView
   spiky: spiky === true,
 });
 
-/** Undefined for a clock that runs as the world's does. */
+/** Returns undefined if the clock matches the simulator's. */
 export const clockView = ({ rate, offset }: MemberClock): ClockView | undefined =>
   rate === 1 && offset === 0 ? undefined : { rate, offsetMicros: offset };
 
-/** Undefined if nothing is in force. */
+/** Returns undefined if the member has no active faults. */
 export function memberFaults(
   { latency, disk, armed, clock }: SimMember,
   options: Pick<RunOptions, 'walLatency' | 'backendLatency'>,

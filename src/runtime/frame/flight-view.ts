@@ -1,4 +1,7 @@
-/** What is on its way, for the drawing and for the pace. Decodes each Raft message once, as long as it is in flight. */
+/**
+ * Tracks in-flight messages for rendering and for adaptive speed. Each Raft message is decoded once
+ * and cached while in flight.
+ */
 
 import type { NodeId } from '#base/brand.ts';
 import type { ActorNames } from '#runtime/frame/actor-names.ts';
@@ -11,36 +14,40 @@ import { FIRST_CLIENT } from '#sim/state/links.ts';
 import type { CrowdView, MessageView } from '#protocol/frame.ts';
 
 /**
- * Something in flight that a viewer would follow. Virtual µs; `endsAt` is its arrival or the place where it is lost.
+ * An in-flight message that the user is likely to follow. `endsAt` is when it arrives or is lost,
+ * in virtual µs.
  */
 export interface Followed {
   readonly id: number;
   readonly endsAt: number;
 }
 
-/** Messages drawn at most; under load the ones that arrive first. */
+/** Maximum number of messages drawn. Under load, those that arrive first are kept. */
 const DRAWN_MAX = 200;
 
 const RAFT_TYPES: ReadonlySet<string> = new Set(MESSAGE_TYPES);
 
 interface Known {
-  /** Undefined: not drawn. */
+  /** Undefined if the message is not drawn. */
   readonly view: MessageView | undefined;
   readonly followed: boolean;
 }
 
-/** Mutable; owned by the conductor. */
+/** Mutable. Owned by the simulation worker. */
 export class FlightView {
   readonly #actorNames: ActorNames;
   #known = new Map<number, Known>();
-  /** Highest index that was acknowledged from one member to another: repeated acknowledgements are not followed. */
+  /**
+   * Highest index acknowledged between each pair of members. Used to avoid following repeated
+   * acknowledgments.
+   */
   readonly #acked = new Map<string, number>();
 
   constructor(actorNames: ActorNames) {
     this.#actorNames = actorNames;
   }
 
-  /** Looks at the agenda of a world. */
+  /** Collects the in-flight messages from the simulator's event queue. */
   look(
     entries: readonly ScheduledEvent[],
     methodOf: (client: number, call: number) => string | undefined,
@@ -107,7 +114,8 @@ export class FlightView {
     flight: InFlightMessage,
     base: Omit<MessageView, 'kind'>,
   ): Known {
-    // What travels between members and is not the core's (requests about leases) is drawn as something handed on.
+    // Peer messages that are not Raft messages, such as lease requests, are drawn as forwarded
+    // requests.
     if (!RAFT_TYPES.has(flight.kind))
       return {
         view: { ...base, kind: 'forward', fields: [['type', flight.kind]] },
@@ -151,11 +159,14 @@ function flightOf(item: SimEvent): InFlightMessage | undefined {
     : undefined;
 }
 
-/** Heartbeats and empty appends are seen, but time does not wait for them. */
+/** Heartbeats and empty appends are drawn, but playback does not slow down for them. */
 const isFollowed = (kind: MessageView['kind'], entries: number): boolean =>
   kind !== 'heartbeat' && kind !== 'heartbeat-ack' && (kind !== 'append' || entries > 0);
 
-/** Of a call, the pieces that a reader would follow: the question and the answer, not the ends of streams. */
+/**
+ * Returns the kind of a call segment. Requests and responses are drawn, but stream terminators are
+ * not.
+ */
 function segmentKind(
   item: SimEvent,
   methodOf: (client: number, call: number) => string | undefined,

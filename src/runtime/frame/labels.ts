@@ -1,7 +1,7 @@
 /**
- * What an event is about, in the words of the command that led to it: a label is given to a program's start
- * (`put foo bar`) and handed on from cause to effect, so that an append three members away still knows what it carries.
- * Bounded: the oldest labels are forgotten.
+ * Labels each event with the command that led to it. A label such as `put foo bar` is assigned when
+ * a program starts and propagates from cause to effect, so even an append several hops away can be
+ * labeled. The oldest labels are evicted to bound memory.
  */
 
 import type { EventId } from '#base/brand.ts';
@@ -10,11 +10,11 @@ import { externalActivity } from '#sim/external-clients/labels.ts';
 const LABELS_MAX = 20_000;
 const LABEL_CHARS_MAX = 60;
 
-/** Mutable; owned by the feed. */
+/** Mutable. Owned by the feed. */
 export class Labels {
   readonly #labelByEvent = new Map<EventId, string>();
 
-  /** The label of an event: its own if it has one, else that of its cause. */
+  /** Records and returns an event's label: `own` if given, otherwise the label of its cause. */
   note(id: EventId, cause: EventId, own?: string): string {
     const label = own === undefined ? (this.#labelByEvent.get(cause) ?? '') : shorten(own);
     if (label === '') return '';
@@ -39,7 +39,10 @@ export class Labels {
 const shorten = (text: string): string =>
   text.length <= LABEL_CHARS_MAX ? text : `${text.slice(0, LABEL_CHARS_MAX - 1)}…`;
 
-/** `put foo bar` of `etcdctl --endpoints=… put foo bar`: the words that are no flags. */
+/**
+ * Summarizes a command line by dropping the program name and global flags. For example, `etcdctl
+ * --endpoints=… put foo bar` becomes `put foo bar`.
+ */
 export function activityOf(argv: readonly string[]): string {
   const words: string[] = [];
   let skip = false;

@@ -1,14 +1,17 @@
-/** What a member is asked for the page beyond its status: the newest log cells, votes and the leader's bookkeeping. */
+/**
+ * Member details that the UI needs in addition to the status: recent log entries, votes and
+ * replication progress.
+ */
 
 import type { LogCell, MemberView, PeerProgress } from '#protocol/frame.ts';
 
-/** Newest cells that the page gets. */
+/** Maximum number of recent log entries sent to the UI. */
 export const CELLS_MAX = 40;
 
 export interface MemberDetail {
-  /** Ascending; whether a cell is committed or applied is read from the status. */
+  /** In ascending order. Whether an entry is committed or applied is derived from the status. */
   readonly cells: readonly Omit<LogCell, 'committed' | 'applied'>[];
-  /** Last entry made by bootstrap. */
+  /** Index of the last bootstrap entry. */
   readonly bootstrapTo: number;
   readonly votes: MemberView['votes'];
   readonly progress: readonly PeerProgress[];

@@ -1,5 +1,5 @@
 /**
- * One member as the page sees it: what the world knows of its place, what its status says, and what was asked of it.
+ * Builds a member's UI view from the simulator's member record, its status and its queried details.
  */
 
 import { NO_NODE, type NodeId } from '#base/brand.ts';
@@ -12,8 +12,8 @@ import { canComeBack, worldTime, type SimMember } from '#sim/state/sim-member.ts
 import type { LogView, MemberView } from '#protocol/frame.ts';
 
 /**
- * Whether a member follows a leader in its term: it knows it as its leader, or has voted for it and not yet heard of
- * any.
+ * Returns whether a member follows `leader` in its term: it either recognizes it as leader, or
+ * voted for it and knows of no leader yet.
  */
 function isFollowing(status: MemberStatus, leader: MemberStatus): boolean {
   if (status.term !== leader.term) return false;
@@ -23,7 +23,10 @@ function isFollowing(status: MemberStatus, leader: MemberStatus): boolean {
   );
 }
 
-/** Whether a majority of a leader's voters follow it in its term; `slots` are all of the run. */
+/**
+ * Returns whether a quorum of the leader's voters follow it in its term. `slots` contains all
+ * members of the run.
+ */
 export function hasFollowing(leader: MemberStatus, slots: readonly SimMember[]): boolean {
   const following = slots.filter(
     (s) =>
@@ -35,7 +38,10 @@ export function hasFollowing(leader: MemberStatus, slots: readonly SimMember[]):
   return following.length * 2 > leader.voters.length;
 }
 
-/** When the election timer was reset and when it fires, in world time; undefined for who has none running. */
+/**
+ * Returns when the election timer was reset and when it fires, in simulator time, or undefined if
+ * no timer is running.
+ */
 function timerOf(
   slot: SimMember,
   status: MemberStatus,
@@ -56,7 +62,8 @@ function logView(status: MemberStatus, detail: MemberDetail): LogView {
   return {
     compactedTo: Math.max(0, status.firstIndex - 1),
     bootstrapTo: detail.bootstrapTo,
-    // Field by field: a spread that gains fields is slow, and this is done for each cell of each frame.
+    // Copy fields explicitly. Spreading and then adding fields is slow, and this runs for every
+    // entry in every frame.
     cells: detail.cells.map(({ index, term, kind, label, stable }) => ({
       index,
       term,
@@ -69,7 +76,7 @@ function logView(status: MemberStatus, detail: MemberDetail): LogView {
   };
 }
 
-/** How long the run's disks take by themselves. */
+/** Disk latencies when no fault is active. */
 type UsualLatency = Pick<RunOptions, 'walLatency' | 'backendLatency'>;
 
 const NO_STATUS = {
@@ -85,7 +92,7 @@ const NO_STATUS = {
   compactRevision: -1,
 } as const;
 
-/** @param detail what the member answered last */
+/** @param detail the most recently queried details */
 export function memberView(
   slot: SimMember,
   slots: readonly SimMember[],

@@ -1,4 +1,6 @@
-/** A Raft message in the words of the page: its kind, and its fields as short text for the inspector. */
+/**
+ * Describes Raft messages for the UI: their kind, and their fields as short text for the inspector.
+ */
 
 import type { NodeId } from '#base/brand.ts';
 import type { Message } from '#etcd/raft/message.ts';
@@ -7,7 +9,10 @@ import type { MessageView } from '#protocol/frame.ts';
 type Kind = MessageView['kind'];
 type Field = readonly [string, string];
 
-/** The kind of each type of message; for answers that of a refusal too; undefined for those that never travel. */
+/**
+ * UI kind of each message type. Some responses have separate accepted and rejected kinds.
+ * Local-only messages map to undefined.
+ */
 const KINDS: Readonly<
   Record<Message['type'], Kind | readonly [accepted: Kind, refused: Kind] | undefined>
 > = {
@@ -41,13 +46,13 @@ const KIND_BY_NAME = new Map<string, (typeof KINDS)[Message['type']]>(Object.ent
 const chosen = (kind: (typeof KINDS)[Message['type']], reject: boolean): Kind | undefined =>
   typeof kind === 'object' ? kind[reject ? 1 : 0] : kind;
 
-/** Undefined for messages that never travel. */
+/** Returns undefined for local-only messages. */
 export const messageKind = (m: Message): Kind | undefined =>
   chosen(KINDS[m.type], 'reject' in m && m.reject);
 
 /**
- * The same for a message of which the trace tells; what is not the core's own (requests about leases) is something
- * handed on.
+ * Like `messageKind`, but for a message recorded in the trace. Non-Raft messages, such as lease
+ * requests, count as forwarded.
  */
 export const sentKind = ({
   message,
@@ -58,11 +63,11 @@ export const sentKind = ({
 }): Kind | undefined =>
   KIND_BY_NAME.has(message) ? chosen(KIND_BY_NAME.get(message), reject) : 'forward';
 
-/** Entries that a message carries. */
+/** Returns the number of entries in a message. */
 export const messageEntries = (m: Message): number =>
   m.type === 'MsgApp' || m.type === 'MsgProp' ? m.entries.length : 0;
 
-/** All fields by their Raft names, those of the envelope first. */
+/** Lists a message's fields under their Raft names, with the common fields first. */
 export function messageFields(m: Message, nameOf: (id: NodeId) => string): readonly Field[] {
   const fields: Field[] = [
     ['type', m.type],

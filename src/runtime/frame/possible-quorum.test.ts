@@ -1,11 +1,14 @@
-/** Who has to be started again for a majority to meet: as many as that takes, and only who can help. */
+/**
+ * The suggested restarts must be the minimum needed for quorum and include only members that can
+ * help.
+ */
 import { expect, it } from 'vitest';
 import { LiveRunFixture } from '#runtime/testing/live-run-fixture.ts';
 import { isQuorumPossible, rescueOf } from '#runtime/frame/possible-quorum.ts';
 import { headlineIn } from '#runtime/explain/testing/page-claims.ts';
 import type { Headline } from '#protocol/frame.ts';
 
-it('names as many members as it takes, on one side of the network, with disks of their own', async () => {
+it('suggests restarting the fewest reachable members that still have their data', async () => {
   const lab = new LiveRunFixture(7, { nodes: 5 });
   await lab.untilLeader();
   await lab.pass(500_000);
@@ -20,7 +23,7 @@ it('names as many members as it takes, on one side of the network, with disks of
   expect(await after('play partition etcd-5,etcd-2 / etcd-1,etcd-3,etcd-4')).toEqual([]);
 });
 
-/** The headline of a cluster of three, some seconds after these lines. */
+/** Runs these commands on a three-member cluster and returns the headline a few seconds later. */
 async function headlineAfter(...lines: readonly string[]): Promise<Headline> {
   const lab = new LiveRunFixture(7);
   await lab.untilLeader();
@@ -42,7 +45,7 @@ const noQuorum = (more: object): unknown => ({
 });
 const HEAL = { remedy: { type: 'heal' } };
 
-it('counts nobody behind a link that is cut, be it one way', async () => {
+it('excludes members behind a cut link, even a one-way cut', async () => {
   expect(
     await headlineAfter('play kill etcd-1 etcd-2', 'play link etcd-1 \\> etcd-3 --cut'),
   ).toEqual(noQuorum({ rescue: ['etcd-2'] }));
@@ -55,7 +58,7 @@ it('counts nobody behind a link that is cut, be it one way', async () => {
   ).toEqual(noQuorum(HEAL));
 });
 
-it('advises to thaw only who would be heard, and to heal only where a cut is in the way', async () => {
+it('suggests thawing only reachable members, and healing only when a cut blocks quorum', async () => {
   const thaw = { remedy: { type: 'thaw', member: 'etcd-2' } };
   expect(await headlineAfter('play freeze etcd-1 etcd-2', 'play isolate etcd-1')).toEqual(
     noQuorum(thaw),
@@ -65,13 +68,13 @@ it('advises to thaw only who would be heard, and to heal only where a cut is in 
   ).toEqual(noQuorum(HEAL));
 });
 
-it('advises nothing where too many disks are gone', async () => {
+it('suggests nothing when too many disks are wiped', async () => {
   const lost = ['play kill etcd-1 etcd-2', 'play wipe etcd-1 etcd-2'];
   expect(await headlineAfter(...lost, 'play isolate etcd-3')).toEqual(noQuorum({}));
   expect(await headlineAfter(...lost, 'play freeze etcd-3')).toEqual(noQuorum({}));
 });
 
-it('does not wait for a first election that a cut rules out', async () => {
+it('stops reporting booting when a partition prevents the first election', async () => {
   const lab = new LiveRunFixture(7);
   await lab.pass(1000);
   expect(headlineIn(lab.run)).toEqual({ type: 'booting' });

@@ -1,13 +1,13 @@
-/** Whether a majority can meet, and what it would take. */
+/** Determines whether a quorum is possible and how to restore it. */
 
 import { canComeBack, type SimMember } from '#sim/state/sim-member.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import type { Remedy } from '#protocol/frame.ts';
 
 /**
- * Whether some member could ask a majority of its voters and hear their answers, itself among them, if these members
- * ran.
- * @param isHealed as if nothing were cut
+ * Returns whether, with these members running, some voter has two-way connectivity to a quorum that
+ * includes itself.
+ * @param isHealed whether to ignore cut links
  */
 function canMeet(
   { core: { links, slots } }: Simulator,
@@ -18,7 +18,7 @@ function canMeet(
     const near = running.filter(
       (other) => isHealed || !(links.isCut(actor, other.actor) || links.isCut(other.actor, actor)),
     );
-    // Who has just begun knows of no voters yet: all members count.
+    // A member that has just started knows no voters yet, so count all members.
     if (status === undefined || status.voters.length === 0) return near.length * 2 > slots.length;
     const { id, voters } = status;
     return (
@@ -34,27 +34,36 @@ const living = (sim: Simulator): readonly SimMember[] =>
 const isStartable = (slot: SimMember): boolean =>
   (slot.life === 'dead' || slot.life === 'crashed') && canComeBack(slot);
 
-/** Whether the members that run could elect a leader. */
+/** Returns whether the running members could elect a leader. */
 export const isQuorumPossible = (sim: Simulator): boolean => canMeet(sim, living(sim));
 
-/** The fewest of some members with whom a majority could meet; empty if all of them are not enough. */
+/**
+ * Returns the smallest subset of `able` that would restore quorum, or an empty array if there is
+ * none.
+ */
 function fewestOf(sim: Simulator, able: readonly SimMember[]): readonly SimMember[] {
   let groups: readonly (readonly SimMember[])[] = [[]];
   for (let size = 1; size <= able.length; size++) {
     groups = groups.flatMap((group) =>
       able.slice(able.indexOf(group.at(-1) as SimMember) + 1).map((slot) => [...group, slot]),
-    ); // -1 for none
+    ); // For an empty group, indexOf returns -1.
     const found = groups.find((group) => canMeet(sim, [...living(sim), ...group]));
     if (found !== undefined) return found;
   }
   return [];
 }
 
-/** The fewest members that need only be started again for a majority to meet; empty if that does not help. */
+/**
+ * Returns the fewest members to restart to restore quorum, or an empty array if restarting does not
+ * help.
+ */
 export const rescueOf = (sim: Simulator): readonly string[] =>
   fewestOf(sim, sim.core.slots.filter(isStartable)).map(({ name }) => name);
 
-/** What brings a majority nearer where none can meet and starting members is not enough; undefined if nothing does. */
+/**
+ * Suggests a step toward restoring quorum when restarting members is not enough. Returns undefined
+ * if nothing helps.
+ */
 export function remedyOf(sim: Simulator): Remedy | undefined {
   if (canMeet(sim, living(sim), true)) return { type: 'heal' };
   const able = sim.core.slots.filter((slot) => slot.life === 'frozen' || isStartable(slot));

@@ -1,6 +1,6 @@
 /**
- * What may be read of a run that is played in the page: for what is told of it, which need not know how it is played or
- * stored.
+ * Read-only view of a live run, for code that reports on it without depending on playback or
+ * storage.
  */
 
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
@@ -12,18 +12,17 @@ import type { Simulator } from '#sim/simulator/simulator.ts';
 
 export interface ReadableRun {
   readonly sim: Simulator;
-  /** Who is who. */
   readonly actorNames: ActorNames;
-  /** Virtual µs up to which time has passed on the page. */
+  /** Playback position in virtual µs. */
   readonly playhead: number;
-  /** What is known of each member, by its actor. */
+  /** Member details, keyed by actor number. */
   readonly details: ReadonlyMap<number, MemberDetail>;
   readonly terminals: {
-    /** What the terminals wait for. */
+    /** Returns the conditions that terminal jobs are waiting on. */
     waits(): readonly JobWait[];
-    /** The working folder of a terminal. */
+    /** Returns a terminal's working directory. */
     folderOf(terminal: string): string;
   };
-  /** Asks a member; it changes nothing there. */
+  /** Sends a read-only query to a member. */
   ask(actor: number, question: InspectQuery): Promise<Serializable>;
 }

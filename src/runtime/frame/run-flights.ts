@@ -1,10 +1,10 @@
-/** What is on its way in a run, for the drawing, and who waits for it, for the adaptive pace. */
+/** Tracks a run's in-flight messages for rendering, and its pending requests for adaptive speed. */
 
 import { FlightView, type Followed } from '#runtime/frame/flight-view.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import type { CrowdView, MessageView } from '#protocol/frame.ts';
 
-/** Mutable; one for each run. */
+/** Mutable. One per run. */
 export class RunFlights {
   readonly #run: ReadableRun;
   readonly #view: FlightView;
@@ -15,7 +15,7 @@ export class RunFlights {
     this.#view = new FlightView(run.actorNames);
   }
 
-  /** What is on its way. */
+  /** Returns the in-flight messages. */
   look(): {
     readonly messages: readonly MessageView[];
     readonly crowd: readonly CrowdView[];
@@ -31,7 +31,7 @@ export class RunFlights {
     return seen;
   }
 
-  /** When the newest call was made, if one that will be answered is open. */
+  /** Start time of the latest call, or undefined if no unary call is pending. */
   get callOpenedAt(): number | undefined {
     for (const client of this.#run.sim.core.clients.values())
       for (const call of client.calls.values())
@@ -39,7 +39,7 @@ export class RunFlights {
     return undefined;
   }
 
-  /** Whether somebody in a terminal waits for something that is bound to come: not for a watch. */
+  /** Whether a terminal is waiting for something that will finish, unlike a watch. */
   get isWaiting(): boolean {
     return this.#run.terminals
       .waits()

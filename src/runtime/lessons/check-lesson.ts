@@ -1,4 +1,4 @@
-/** A lesson played on members that answer at once, and all that can be wrong with it. */
+/** Runs a lesson on in-process members and validates it. */
 
 import type { Lesson, LessonProblem } from '#runtime/lessons/lesson.ts';
 import { playLesson, type LessonSetup } from '#runtime/lessons/play-lesson.ts';
@@ -7,7 +7,7 @@ import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { supplyFor } from '#sim/scenario/driver.ts';
 
-/** Plays it to its end. */
+/** Runs a lesson to completion. */
 export function playLessonSync(
   lesson: Lesson,
   setup: Omit<LessonSetup, 'programs'> = {},
@@ -18,11 +18,11 @@ export function playLessonSync(
     if (next.done === true) return next.value;
 }
 
-/** Names of the true answers of a question. */
+/** Returns the names of a question's correct answers. */
 export const rightOf = (beat: PlayedStep | undefined): readonly string[] =>
   beat?.choices.filter(({ isTrue }) => isTrue).map(({ name }) => name) ?? [];
 
-/** Questions whose answer stays the same though the rule is broken that they name. */
+/** Reports questions whose answer does not change when the Raft rule they name is broken. */
 export function checkRules(lesson: Lesson, played: PlayedLesson): readonly LessonProblem[] {
   return lesson.beats.flatMap((beat, i) => {
     if (beat.type !== 'predict' || beat.rule === undefined) return [];

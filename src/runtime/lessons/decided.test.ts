@@ -1,4 +1,4 @@
-/** In the runs of etcd's defects and surprises the outcome was decided by the fault that was planted there. */
+/** For each known etcd issue, the decision point must be the injected fault. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
@@ -11,7 +11,7 @@ import { readLesson } from '#runtime/lessons/read-lesson.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { DEFECT_IDS, defectFile } from '#protocol/defects.ts';
 
-/** The command that each of them turns on. */
+/** The command that triggers each issue. */
 const PLANTED: Readonly<Record<string, string>> = {
   'issue-14370': '"type":"kill"',
   'issue-15271': '"type":"isolate"',
@@ -19,7 +19,10 @@ const PLANTED: Readonly<Record<string, string>> = {
   'issue-18089': '"etcdctl","compact","3"',
 };
 
-/** Runs with a fault in which no guarantee falls: what holds at their end, or which command fails, and that fault. */
+/**
+ * Issues that violate no guarantee. Each row has the ID, the final condition or failing command,
+ * and the injected fault.
+ */
 const SURPRISES = [
   ['issue-13433', 'key "version" = "1" on leader', '"type":"disk"'],
   ['issue-10811', 'key "report" = "by-alice" on leader', '"type":"freeze"'],
@@ -67,22 +70,22 @@ function runOf(id: string) {
   return { spec: last.spec, programs: PROGRAMS, base: undefined, until: last.to };
 }
 
-describe('the planted fault of a defect of etcd', () => {
+describe('decision points of known etcd issues', () => {
   const runs = DEFECT_IDS.map((id) => ({ id, run: runOf(id) }));
   const broken = runs.flatMap(({ id, run }) => {
     const property = fallenIn(run);
     return property === undefined ? [] : [{ id, run, property }];
   });
 
-  it('is known of each run in which a guarantee falls', () => {
+  it('has an expected fault for every run that violates a guarantee', () => {
     expect(broken.map(({ id }) => id).toSorted()).toEqual(Object.keys(PLANTED));
   });
 
-  it.each(broken)('$id: the steepest step lies at it', ({ id, run, property }) => {
+  it.each(broken)('$id: the steepest step is at the injected fault', ({ id, run, property }) => {
     expectStepAt(run, { type: 'guarantee', property }, PLANTED[id], 150);
   });
 
-  it.each(SURPRISES)('%s, %s: the steepest step lies at it', (id, text, fault) => {
+  it.each(SURPRISES)('%s, %s: the steepest step is at the injected fault', (id, text, fault) => {
     const run = runOf(id);
     expectStepAt(run, outcomeOf(run, text), fault, 100);
   });

@@ -1,4 +1,4 @@
-/** Defects and surprises of etcd, each played by its own way: what it says is seen must come out of the run. */
+/** Runs each known etcd issue and checks that it produces the behavior it describes. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
@@ -9,17 +9,17 @@ import { DEFECT_IDS, defectFile } from '#protocol/defects.ts';
 
 const FOLDER = new URL('../../../content/known-issues/', import.meta.url);
 
-/** What clients must have heard, where no line of the run itself holds it. */
+/** Output that clients must receive, for issues whose script does not check it. */
 const HEARD: Readonly<Record<string, RegExp>> = {
   'issue-15271': /"mod_revision":"33"/,
   'issue-18089': /^PUT\na\n2$/m,
   'issue-8980': /no leader/,
 };
-/** What they must not have heard. */
+/** Output that clients must not receive. */
 const UNHEARD: Readonly<Record<string, RegExp>> = { 'issue-18089': /DELETE/ };
 
-describe('the defects', () => {
-  it('lists what lies in its folder', () => {
+describe('known issues', () => {
+  it('lists every file in the known-issues directory', () => {
     const files = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' }).map((file) =>
       file.replace('\\', '/'),
     );

@@ -1,6 +1,6 @@
 /**
- * The lines of a lesson, taken apart: what is said (`word: text`, with its translations below it), and the scenario
- * that is left when that is taken out.
+ * Splits a lesson into its directives (`word: text`, with translations on the following lines) and
+ * the remaining scenario script.
  */
 
 import { parseScenarioLine } from '#terminal/scenario-line.ts';
@@ -8,7 +8,7 @@ import { lastLineOfCommand } from '#terminal/shell/parse.ts';
 import type { LessonProblem } from '#runtime/lessons/lesson.ts';
 import type { LessonText } from '#protocol/lesson.ts';
 
-/** Words that begin a line of a lesson, as docs/lessons.md explains them. */
+/** Directive keywords. See docs/lessons.md. */
 const WORDS = [
   'lesson',
   'chapter',
@@ -40,13 +40,13 @@ const WORDS = [
 ] as const;
 export type LessonWord = (typeof WORDS)[number];
 
-/** Something that a lesson says. */
+/** A `keyword: text` line in a lesson. */
 export interface Said {
   readonly word: LessonWord;
   readonly line: number;
-  /** As it stands behind the word. */
+  /** The raw text after the keyword. */
   readonly value: string;
-  /** The same in all its languages. */
+  /** The text in every language. */
   readonly text: LessonText;
 }
 
@@ -56,18 +56,18 @@ export interface LessonLines {
   /** See {@link Lesson.script}. */
   readonly script: string;
   readonly languages: readonly string[];
-  /** Lines with nothing but `---`. */
+  /** Line numbers of `---` separators. */
   readonly separators: readonly number[];
 }
 
-/** Characters of a file. */
+/** Maximum file length. */
 const CHARACTERS_MAX = 200_000;
 const FIRST_LANGUAGE = 'en';
 const LANGUAGE = /^[a-z]{2,3}(-[A-Za-z0-9]{2,8})*$/;
 
 const linesOf = (text: string): readonly string[] => text.replace(/^\uFEFF/, '').split(/\r?\n/);
 
-/** Whether a text is meant as a lesson: its first line that is neither empty nor a comment says so. */
+/** Returns whether the first line that is not blank or a comment starts with `lesson:`. */
 export function isLesson(text: string): boolean {
   const first = linesOf(text.slice(0, CHARACTERS_MAX)).find(
     (line) => line.trim() !== '' && !line.trim().startsWith('#'),
@@ -82,7 +82,7 @@ const problem = (line: number, message: string): LessonProblem => ({
   message,
 });
 
-/** Takes a lesson apart. */
+/** Splits a lesson into directives and script. */
 export function readLines(text: string): LessonLines | LessonProblem {
   if (text.length > CHARACTERS_MAX)
     return problem(1, `a lesson has at most ${CHARACTERS_MAX} characters`);
@@ -143,8 +143,8 @@ export function readLines(text: string): LessonLines | LessonProblem {
 }
 
 /**
- * Index of the last line of the command that begins at one; lines of a loop that is open belong to it, whatever they
- * look like.
+ * Returns the index of the last line of the command that starts at `first`. All lines inside an
+ * open loop belong to the command, even if they look like directives.
  */
 function endOfCommand(lines: readonly string[], first: number): number | LessonProblem {
   const parsed = parseScenarioLine(lines[first] ?? '');

@@ -1,4 +1,4 @@
-/** Looks on while the scenario of a lesson is played, and notes what comes out of each beat. */
+/** Observes a lesson's scenario as it runs and records the result of each lesson step. */
 
 import type { SeenViolations } from '#analysis/checker/live/seen-violations.ts';
 import { simTime } from '#base/brand.ts';
@@ -15,18 +15,21 @@ import {
 } from '#sim/hosts/driver-requests.ts';
 import type { StepBatch, Simulator } from '#sim/simulator/simulator.ts';
 
-/** What is looked at while a beat is played. */
+/** State tracked for the lesson step in progress. */
 interface Watched {
   readonly beat: LessonStep;
   readonly from: number;
-  /** Commands of its cluster that came before it. */
+  /** Number of commands sent to the cluster before this step. */
   readonly before: number;
   readonly grader: Grader | undefined;
   readonly goal: Watch | undefined;
 }
 
 export interface CourseSetting {
-  /** All that the lesson says must come out; not where a rule is broken on purpose. */
+  /**
+   * Whether the run must match everything the lesson states. False when a Raft rule is deliberately
+   * broken.
+   */
   readonly isStrict: boolean;
   readonly done: readonly Done[];
   readonly heard: ResponseRecorder;
@@ -39,7 +42,7 @@ const problem = (line: number, message: string): LessonProblem => ({
 });
 const NO_CLUSTER = 'a lesson begins with its cluster: play new must stand before its first beat';
 
-/** Mutable; owned by who plays the lesson. */
+/** Mutable. Owned by the code that runs the lesson. */
 export class LessonRecorder {
   readonly #lesson: Lesson;
   readonly #lines: readonly string[];
@@ -47,13 +50,16 @@ export class LessonRecorder {
   readonly #setting: CourseSetting;
   readonly #beats: PlayedStep[] = [];
   #problem: LessonProblem | undefined;
-  /** The present beat; undefined while what is played is not to be seen. */
+  /** The current lesson step, or undefined during a hidden section. */
   #watched: Watched | undefined;
-  /** Moments of the lesson, by their line: looked at in every cluster, since a beat may mean one before it. */
+  /**
+   * Watchers for `moment:` conditions, keyed by line. They run in every cluster because a step may
+   * refer to an earlier moment.
+   */
   #moments = new Map<number, Watch>();
   #cluster = -1;
   #line = 0;
-  /** Commands of this unseen part, the present one with them. */
+  /** Number of commands in the current hidden section, including the current one. */
   #unseen = 0;
 
   constructor(lesson: Lesson, violations: SeenViolations, setting: CourseSetting) {
@@ -71,7 +77,7 @@ export class LessonRecorder {
     this.#problem ??= found;
   }
 
-  /** Another cluster begins. */
+  /** Called when a new cluster starts. */
   begun(sim: Simulator): void {
     if (this.#watched !== undefined || this.#unseen !== 1)
       this.fail(
@@ -85,7 +91,7 @@ export class LessonRecorder {
     this.#moments = new Map();
   }
 
-  /** A line is about to be played. */
+  /** Called before a line runs. */
   *line(line: number, sim: Simulator | undefined): Steps<DriverResponse> {
     this.#line = line;
     if (this.#lesson.separators.includes(line) && sim !== undefined) {
@@ -110,7 +116,7 @@ export class LessonRecorder {
     return { type: 'line' };
   }
 
-  /** Plays what a learner did, and goes on behind the beat. */
+  /** Replays the learner's commands in place of the step's own, then continues after the step. */
   *#redo({ commands, at }: Done, index: number, sim: Simulator): Steps<DriverResponse> {
     const known = sim.spec().commands;
     if (JSON.stringify(known) !== JSON.stringify(commands.slice(0, known.length)))
@@ -130,7 +136,7 @@ export class LessonRecorder {
     };
   }
 
-  /** Looks on while steps of its own are played. */
+  /** Observes simulation steps that the recorder runs itself. */
   *#watching(steps: Steps<void>): Steps<void> {
     for (let next = steps.next(); next.done !== true;) {
       const demand = next.value;
@@ -158,7 +164,7 @@ export class LessonRecorder {
     this.#watched = { beat, from: sim.now, before: sim.commandCount, grader, goal };
   }
 
-  /** An instant was played. */
+  /** Called after each simulation step. */
   *instant({ work }: StepBatch, sim: Simulator): Steps<void> {
     const actors = work.map(({ actor }) => actor);
     this.#violations.played(sim, actors);
@@ -166,7 +172,8 @@ export class LessonRecorder {
       if (moment === undefined) continue;
       const known =
         this.#moments.get(moment.line) ?? watchOf(moment.text, sim, this.#violations.names);
-      if (typeof known === 'string') continue; // another cluster of the lesson has the member that it names
+      // The member it names belongs to a different cluster in this lesson.
+      if (typeof known === 'string') continue;
       this.#moments.set(moment.line, known);
       yield* known.played(sim, actors);
     }
@@ -200,7 +207,7 @@ export class LessonRecorder {
       this.fail(problem(beat.moment.line, 'this moment never comes'));
   }
 
-  /** One answer must be true. */
+  /** Checks that exactly one answer is correct. */
   #hold(beat: QuestionStep, choices: readonly Choice[]): void {
     const right = choices.filter(({ isTrue }) => isTrue).map(({ name }) => name);
     if (right.length === 1) return;
@@ -211,7 +218,7 @@ export class LessonRecorder {
     this.fail(problem(beat.line, `${found}. One must`));
   }
 
-  /** The file has ended, or something in it failed. */
+  /** Called when the script ends or fails. */
   *end(sim: Simulator): Steps<void> {
     if (this.#watched === undefined) this.fail(problem(this.#line, NO_CLUSTER));
     yield* this.#close(sim);

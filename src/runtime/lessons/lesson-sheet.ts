@@ -1,21 +1,24 @@
-/** A lesson on paper, for who teaches it: what is said and asked, what comes out, and how long it takes. */
+/**
+ * Builds a printable lesson sheet for instructors, with the text, questions, answers and estimated
+ * duration.
+ */
 
 import type { LessonStep, Lesson } from '#runtime/lessons/lesson.ts';
 import type { PlayedStep, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
 import type { LessonSheet, LessonText, SheetStep } from '#protocol/lesson.ts';
 
-/** Words of English that are read aloud in a second. */
+/** Speed of reading English aloud. */
 const WORDS_A_SECOND = 2.2;
-/** For hands and a word about them, for a task, and for what was said otherwise: seconds. */
+/** Seconds allowed for voting, tasks and discussion, by step type. */
 const TALK: Readonly<Record<LessonStep['type'], number>> = {
   see: 5,
   predict: 50,
   do: 60,
   understand: 20,
 };
-/** Virtual time for one unit of wall time where a beat does not say it, roughly. */
+/** Approximate playback speed for steps that do not set one. */
 const USUAL_SPEED = 1 / 4;
-/** Nobody watches for longer, s. */
+/** Maximum time spent watching one step, in seconds. */
 const WATCHED_MAX = 40;
 
 const wordsOf = (text: LessonText | undefined): number =>
@@ -54,7 +57,6 @@ function stepOf(beat: LessonStep, played: PlayedStep, script: string, end: numbe
   };
 }
 
-/** The whole lesson. */
 export function sheetOf(name: string, lesson: Lesson, { beats }: PlayedLesson): LessonSheet {
   const { title, chapter, belief, source, separators, script } = lesson;
   const count = script.split('\n').length;

@@ -1,6 +1,6 @@
 /**
- * Where a learner stands in a lesson, as a state machine over its beats. What is done to the run for it is the business
- * of whoever plays.
+ * State machine for the learner's position in a lesson. The caller is responsible for driving the
+ * run to match.
  */
 
 import { isQuiz, type LessonStep, type Lesson } from '#runtime/lessons/lesson.ts';
@@ -14,7 +14,7 @@ import type {
 } from '#protocol/lesson.ts';
 
 export interface LessonState {
-  /** Index of the beat. */
+  /** Index of the lesson step. */
   readonly beat: number;
   readonly phase: LessonPhase;
   /** See {@link LessonView.chosen}. */
@@ -28,14 +28,17 @@ const FIRST_PHASE: Readonly<Record<LessonStep['type'], LessonPhase>> = {
   do: 'doing',
 };
 
-/** The beginning of a beat. */
+/** Returns the initial state of a lesson step. */
 export const enter = (lesson: Lesson, beat: number): LessonState => ({
   beat,
   phase: FIRST_PHASE[lesson.beats[beat]?.type ?? 'see'],
   chosen: undefined,
 });
 
-/** A question is answered once, by something that can be chosen; an empty name lets the run answer without a choice. */
+/**
+ * Records an answer. A question can be answered only once, with one of its choices. An empty name
+ * reveals the answer without choosing.
+ */
 export function choose(state: LessonState, played: PlayedLesson, name: string): LessonState {
   const isThere =
     name === '' ||
@@ -45,16 +48,16 @@ export function choose(state: LessonState, played: PlayedLesson, name: string): 
     : state;
 }
 
-/** All of the beat was seen, or its goal was reached. */
+/** Marks the step as finished, after it has played to the end or its goal is reached. */
 export const stand = (state: LessonState): LessonState =>
   state.phase === 'asking' ? state : { ...state, phase: 'standing' };
 
-/** The panels that are open at a beat: those of the last one that said so. */
+/** Returns the panels open at a step, as set by the most recent `show:`. */
 function panelsAt(lesson: Lesson, beat: number): readonly LessonPanel[] {
   return lesson.beats.slice(0, beat + 1).findLast(({ show }) => show !== undefined)?.show ?? [];
 }
 
-/** What the page is told of it. Nothing of what the run is still to show. */
+/** Builds the UI view of a lesson. Results stay hidden until the step has finished. */
 export function viewOf(
   name: string,
   lesson: Lesson,

@@ -15,7 +15,7 @@ const lessonOf = (...beats: readonly string[]): string =>
   ['lesson: A title', CLUSTER, ...beats].join('\n');
 const ASKED = 'predict: Who leads after the leader has died?\nclick: member\n  if: leader = it';
 
-/** The lesson and its run, or what is wrong with it. */
+/** Parses and runs a lesson. Returns the result or an error message. */
 function play(text: string) {
   const read = readLesson(text);
   if (read.type === 'error') return `${read.line}: ${read.message}`;
@@ -25,8 +25,8 @@ function play(text: string) {
     : `${played.problem.line}: ${played.problem.message}`;
 }
 
-describe('a lesson', () => {
-  it('can be copied from docs/lessons.md', () => {
+describe('lessons', () => {
+  it('accept the example in docs/lessons.md', () => {
     const [, example = ''] = readFileSync(
       new URL('../../../docs/lessons.md', import.meta.url),
       'utf8',
@@ -34,7 +34,7 @@ describe('a lesson', () => {
     expect(play(example)).toBeTypeOf('object');
   });
 
-  it('tells what clients were answered in a beat, by name and without', () => {
+  it('record the responses of named and default clients in each step', () => {
     const read = play(
       lessonOf(
         'see: Look',
@@ -53,13 +53,13 @@ describe('a lesson', () => {
     ]);
   });
 
-  it('is known by its first word, whatever comments stand before it', () => {
+  it('are detected by their first keyword, ignoring leading comments', () => {
     expect(isLesson('\uFEFF# mine\r\n\r\n  lesson: One\r\n')).toBe(true);
     expect(isLesson('play new\nlesson: One')).toBe(false);
     expect(isLesson('{"etcd-playground run": 1}')).toBe(false);
   });
 
-  it('says its sentences in the languages of its title', () => {
+  it('accept translations only in the languages of the title', () => {
     const read = readLesson(
       'lesson: Ein Titel\n  fr: Un titre\nlanguage: de\nsee: Schau\n  fr: Regarde\nplay run 1s\nunderstand: Ja\n  en: Yes',
     );
@@ -76,14 +76,14 @@ describe('a lesson', () => {
     });
   });
 
-  it('gives a state to ask about, once its beat was played', () => {
+  it('parse a state sketch from `draw:`', () => {
     const read = play(lessonOf('understand: Look', 'draw: S1 leader 2: 1 2 ; S2: 1*'));
     if (typeof read === 'string') throw new Error(read);
     expect(read.lesson.beats[0]?.draw).toBe('S1 leader 2: 1 2\nS2: 1*');
     expect(play(lessonOf('understand: Look', 'draw: S1: 1 x'))).toMatch(/^6: draw: x is no term/);
   });
 
-  it('leaves the lines of a loop to the shell, though one begins like a beat', () => {
+  it('treat lines inside a loop as shell, even if they look like directives', () => {
     expect(
       play(
         lessonOf(
@@ -100,13 +100,13 @@ describe('a lesson', () => {
     ).toBeTypeOf('object');
   });
 
-  it('finds the member that is to be clicked by playing on', () => {
+  it('find the correct member to click by running the step', () => {
     const found = play(lessonOf(ASKED, 'play kill leader', 'play until leader --within 20s'));
     expect(found).toBeTypeOf('object');
     if (typeof found === 'object') expect(rightOf(found.played.beats[0])).toEqual(['etcd-3']);
   });
 
-  it('goes on in the cluster in which a learner did it another way', () => {
+  it("continue from the learner's own solution to a task", () => {
     const file = lessonOf(
       'do: Kill somebody',
       'goal: dead etcd-1 or dead etcd-2 or dead etcd-3',
@@ -134,7 +134,7 @@ describe('a lesson', () => {
     expect(done.beats[0]).toMatchObject({ to: own.at + 100_000, spec: { commands } });
   });
 
-  it('is a quiz once a question names the lessons that explain it, and says at its end what was asked', () => {
+  it('list the questions at the end of a quiz, which is marked by `again:`', () => {
     const file = lessonOf(
       `${ASKED}\nagain: 03-first-election, 06-how-many`,
       'play kill leader\nplay until leader --within 20s',
@@ -159,7 +159,7 @@ describe('a lesson', () => {
     });
   });
 
-  it('is printed with its answers, a way to each goal, and how long it takes', () => {
+  it('produce a sheet with answers, task solutions and durations', () => {
     const found = play(
       lessonOf(
         ASKED,
@@ -179,7 +179,7 @@ describe('a lesson', () => {
     for (const { seconds } of beats) expect(seconds).toBeGreaterThan(50);
   });
 
-  it('says what `violated` and `vote` mean over its run', () => {
+  it('evaluate `violated` and `vote` conditions over the run', () => {
     const cut = [
       'play isolate etcd-1',
       'at etcd-1: etcdctl put a 1',
@@ -263,11 +263,11 @@ describe('a lesson', () => {
       lessonOf('see: Look', 'play run 1s', 'play new --nodes 1'),
       /^7: another cluster begins unseen/,
     ],
-  ])('%s is refused with the line', (_, text, message) => {
+  ])('reject a lesson %s and report the line', (_, text, message) => {
     expect(play(text)).toMatch(message);
   });
 
-  it('is advised on what is hard to read', () => {
+  it('get lint warnings for long sentences and missing explanations', () => {
     const long = Array.from({ length: 26 }, () => 'word').join(' ');
     const found = play(
       lessonOf(`predict: ${long}.`, 'answer: a', ' if: leader', 'answer: b', ' if: leaders = 2'),

@@ -1,25 +1,28 @@
 /**
- * A lesson (docs/lessons.md): a scenario file that begins with the word `lesson:`. What is said and asked stands
- * between the lines that are played. Its tree is here, text → tree in read-lesson.ts, what comes out of its run in
- * play-lesson.ts.
+ * Syntax tree of a lesson (see docs/lessons.md). A lesson is a scenario file that starts with
+ * `lesson:` and mixes text and questions with commands. read-lesson.ts parses it and play-lesson.ts
+ * runs it.
  */
 
 import type { Predicate } from '#terminal/predicate/predicate.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
 import type { DecidedQuestion, LessonPanel, LessonText } from '#protocol/lesson.ts';
 
-/** A condition and the line that it stands in, counted from 1. */
+/** A condition and its 1-based line number. */
 export interface LessonCondition {
   readonly line: number;
   readonly text: string;
   readonly predicate: Predicate;
 }
 
-/** What makes an answer true: `if` looks at the end of the beat, the others after each instant of it. */
+/**
+ * A condition for an answer to be correct. `if` is checked at the end of the lesson step, and
+ * `ever` and `never` after each simulation step.
+ */
 export interface AnswerCondition {
   readonly when: 'if' | 'ever' | 'never';
   readonly line: number;
-  /** Of an answer by a click `it` stands for what was clicked. */
+  /** In a click answer, `it` refers to the clicked item. */
   readonly text: string;
 }
 
@@ -28,11 +31,11 @@ export interface LessonAnswer {
   readonly text: LessonText;
   /** All must hold. */
   readonly conditions: readonly AnswerCondition[];
-  /** The idea behind it, told to those who chose it and were wrong. */
+  /** The misconception behind this answer, shown to learners who choose it incorrectly. */
   readonly idea: LessonText | undefined;
 }
 
-/** An answer by a click, on a member or on an index of the log. */
+/** An answer given by clicking a member or a log index. */
 export interface LessonClick {
   readonly line: number;
   readonly on: 'member' | 'entry';
@@ -41,26 +44,26 @@ export interface LessonClick {
 }
 
 interface StepBase {
-  /** Its first line, counted from 1. */
+  /** First line of the step, 1-based. */
   readonly line: number;
   readonly text: LessonText;
-  /** Told when the beat was played: why it went so. */
+  /** Explanation shown after the step has played. */
   readonly because: LessonText | undefined;
   readonly source: LessonText | undefined;
-  /** The instant to look at again. */
+  /** The moment that the learner can revisit. */
   readonly moment: LessonCondition | undefined;
-  /** Virtual time for one unit of wall time; undefined: as it is by itself. */
+  /** Virtual time per unit of wall time. Undefined means the default speed. */
   readonly pace: number | undefined;
-  /** Panels from this beat on; undefined: as before. */
+  /** Panels to show from this step on. Undefined leaves them unchanged. */
   readonly show: readonly LessonPanel[] | undefined;
-  /** A state of a cluster, as text: the learner is sent to ask whether it can happen. */
+  /** A state sketch, as text, that the learner can check for reachability. */
   readonly draw: string | undefined;
-  /** An outcome of the beat: the learner is sent to ask when it was decided. */
+  /** An outcome of the step whose decision point the learner can look for. */
   readonly decided: DecidedQuestion | undefined;
 }
 
 export interface TextStep extends StepBase {
-  /** `see`: its commands are played while it is read. `understand`: what was learned. */
+  /** `see` runs its commands while the learner reads. `understand` states the takeaway. */
   readonly type: 'see' | 'understand';
 }
 
@@ -68,9 +71,9 @@ export interface QuestionStep extends StepBase {
   readonly type: 'predict';
   readonly answers: readonly LessonAnswer[];
   readonly click: LessonClick | undefined;
-  /** With this rule broken, others are. */
+  /** A Raft rule that changes the correct answer when it is broken. */
   readonly rule: BrokenRule | undefined;
-  /** Lessons that explain it, by their names in the course: a question of a quiz has some. */
+  /** Names of the lessons that explain this question. Set on quiz questions. */
   readonly again: readonly string[];
 }
 
@@ -79,11 +82,11 @@ export interface TaskStep extends StepBase {
   readonly goal: LessonCondition;
   readonly hint: LessonText | undefined;
   /**
-   * It is solved only if every confirmed value is still there; then the way of the lesson is shown beside the learner's
-   * own.
+   * Whether a solution must preserve every acknowledged write. If so, the lesson's solution is
+   * shown next to the learner's.
    */
   readonly keepsData: boolean;
-  /** The member that the learner decides for; undefined: none. */
+  /** The member that the learner controls, if any. */
   readonly takes: string | undefined;
 }
 
@@ -94,20 +97,22 @@ export interface Lesson {
   readonly chapter: LessonText | undefined;
   readonly belief: LessonText | undefined;
   readonly source: LessonText | undefined;
-  /** Tags of the languages that it is written in, that of the lines without a tag first. */
+  /** Language tags, starting with the language of untagged lines. */
   readonly languages: readonly string[];
   readonly beats: readonly LessonStep[];
-  /** Lines behind which all is played unseen, up to the next beat. */
+  /** Line numbers of separators. Commands between a separator and the next step run hidden. */
   readonly separators: readonly number[];
-  /** What is played: the same file with the lesson's own lines empty, so that lines have the same numbers. */
+  /**
+   * The scenario to run: the file with its directives blanked out, which preserves line numbers.
+   */
   readonly script: string;
 }
 
-/** Whether its last page says what was known, and what deserves another look. */
+/** Returns whether a lesson is a quiz, which ends with results and lessons to review. */
 export const isQuiz = ({ beats }: Lesson): boolean =>
   beats.some((beat) => beat.type === 'predict' && beat.again.length > 0);
 
-/** What is wrong with a lesson, and in which line. */
+/** An error in a lesson, with its line number. */
 export interface LessonProblem {
   readonly type: 'error';
   readonly line: number;

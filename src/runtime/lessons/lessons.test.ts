@@ -1,6 +1,5 @@
 /**
- * Every lesson of the course, played by its own way: what it asks, what it wants done and what it says must come out of
- * the run.
+ * Runs every lesson in the course and checks that the run matches its questions, goals and claims.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
@@ -18,7 +17,7 @@ const SCENARIOS = new URL('../../../content/scenarios/', import.meta.url);
 
 const FILES = nonEmpty(readdirSync(FOLDER), 'lessons');
 
-describe('the lessons of the course', () => {
+describe('course lessons', () => {
   it.each([...FILES, ...SCENARIO_IDS.map((id) => `${id}.play`)])('%s', (file) => {
     const read = readLesson(
       readFileSync(new URL(file, isOfCourse(file) ? FOLDER : SCENARIOS), 'utf8'),
@@ -33,13 +32,13 @@ describe('the lessons of the course', () => {
     expect(checkRules(lesson, played)).toEqual([]);
     const named = lesson.beats.flatMap((beat) => (beat.type === 'predict' ? beat.again : []));
     for (const name of named) expect(FILES).toContain(`${name}.play`);
-    // Of a quiz every question says where it is explained.
+    // Every quiz question must name the lessons that explain it.
     if (isQuiz(lesson))
       for (const beat of lesson.beats)
         expect(beat.type === 'predict' ? beat.again : [beat]).not.toEqual([]);
   });
 
-  it('ends each chapter with a quiz', () => {
+  it('end each chapter with a quiz', () => {
     const lessons = FILES.sort().flatMap((file) => {
       const read = readLesson(readFileSync(new URL(file, FOLDER), 'utf8'));
       return read.type === 'ok' ? [read.lesson] : [];

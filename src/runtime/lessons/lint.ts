@@ -1,4 +1,6 @@
-/** What makes a lesson hard to follow, though it can be played. Ours have none of it (lessons.test.ts). */
+/**
+ * Readability checks for valid lessons. The bundled lessons must pass them (see lessons.test.ts).
+ */
 
 import type { LessonStep, Lesson, LessonProblem } from '#runtime/lessons/lesson.ts';
 import type { PlayedLesson } from '#runtime/lessons/played-lesson.ts';
@@ -6,12 +8,12 @@ import type { LessonText } from '#protocol/lesson.ts';
 
 const STEPS_MAX = 10;
 const WORDS_MAX = 25;
-/** Of what a beat begins with. */
+/** Maximum number of words in a step's opening text. */
 const STEP_WORDS_MAX = 30;
-/** A language that writes no spaces between its words: characters that take as long as one of them. */
+/** Characters that count as one word in languages written without spaces. */
 const CHARACTERS = 2;
 
-/** Says what could be better, each with its line. */
+/** Returns readability warnings with their line numbers. */
 export function adviceOn(lesson: Lesson, { beats }: PlayedLesson): readonly LessonProblem[] {
   const advice: LessonProblem[] = [];
   const say = (line: number, message: string): void =>

@@ -1,7 +1,6 @@
 /**
- * Plays a lesson to its end and says what came out: for each beat the run that leads to its end, which answers it made
- * true, when its moment was. The page's run gets the same commands at the same times, so what a visitor sees is what
- * was graded here.
+ * Runs a lesson to completion and records each step's run, correct answers and moment. The UI
+ * replays the same commands at the same times, so the user sees exactly what was graded here.
  */
 
 import { SeenViolations } from '#analysis/checker/live/seen-violations.ts';
@@ -15,20 +14,20 @@ import type { Done, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
 import { playScenario } from '#sim/scenario/scenario.ts';
 import type { Steps, DriverResponse } from '#sim/hosts/driver-requests.ts';
 
-/** The client that the commands of lessons belong to: whoever learns. */
+/** The client that runs lesson commands, representing the learner. */
 export const LESSON_CLIENT = 'you';
 
 export interface LessonSetup {
   readonly programs: ProgramRegistry;
-  /** Rules that its clusters break on purpose. */
+  /** Raft rules to break deliberately in the lesson's clusters. */
   readonly broken?: readonly BrokenRule[];
-  /** One for each beat at most, ascending. */
+  /** The learner's solutions, at most one per step, in step order. */
   readonly done?: readonly Done[];
-  /** Shows what a terminal would. */
+  /** Receives terminal output. */
   readonly print?: (text: string) => void;
 }
 
-/** Plays all of it, or up to what is wrong. */
+/** Runs a lesson to the end or to the first error. */
 export function* playLesson(lesson: Lesson, setup: LessonSetup): Steps<PlayedLesson> {
   const violations = new SeenViolations();
   const { programs, broken = [], print = () => undefined } = setup;
@@ -65,7 +64,10 @@ export function* playLesson(lesson: Lesson, setup: LessonSetup): Steps<PlayedLes
   return course.played;
 }
 
-/** Lets a course look on while steps are played. @returns undefined if it gave up before their end */
+/**
+ * Runs `steps` while the recorder observes them.
+ * @returns undefined if the recorder reported an error first
+ */
 function* lookingOn<T>(steps: Steps<T>, course: LessonRecorder): Steps<T | undefined> {
   for (let next = steps.next(); ;) {
     if (next.done === true) return next.value;

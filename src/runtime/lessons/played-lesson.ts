@@ -1,41 +1,41 @@
-/** What came out of the run of a lesson. */
+/** Results of running a lesson. */
 
 import type { LessonProblem } from '#runtime/lessons/lesson.ts';
 import type { HeardAnswer } from '#protocol/lesson.ts';
 import type { Choice } from '#runtime/lessons/verdict.ts';
 import type { RunSpec, TimedCommand } from '#sim/run/spec.ts';
 
-/** What a learner did in the place of a beat's own commands. */
+/** The commands that a learner ran in place of a step's own. */
 export interface Done {
-  /** Index of the beat. */
+  /** Index of the lesson step. */
   readonly beat: number;
-  /** All that was done to its cluster, from the beginning. */
+  /** All commands sent to the cluster since it started. */
   readonly commands: readonly TimedCommand[];
-  /** Where the cluster stands, virtual µs. */
+  /** The cluster's current time, in virtual µs. */
   readonly at: number;
 }
 
 export interface PlayedStep {
-  /** Counts the clusters of the lesson, from 0. */
+  /** Zero-based index of the cluster within the lesson. */
   readonly cluster: number;
-  /** Virtual µs of its cluster. */
+  /** Start time on the cluster's clock, in virtual µs. */
   readonly from: number;
   readonly to: number;
-  /** The cluster and all that was done to it up to the end of this beat. */
+  /** The cluster's configuration and all commands up to the end of this step. */
   readonly spec: RunSpec;
-  /** How many of those commands came before it. */
+  /** Number of those commands that precede this step. */
   readonly before: number;
-  /** Of a question. */
+  /** Graded choices, if the step is a question. */
   readonly choices: readonly Choice[];
-  /** What its clients were answered, the last ones. */
+  /** The last few client responses. */
   readonly heard: readonly HeardAnswer[];
-  /** When what it says to look at happened. */
+  /** Time at which the step's `moment:` condition became true. */
   readonly moment: number | undefined;
 }
 
 export interface PlayedLesson {
-  /** As many as could be played. */
+  /** The steps that ran before the end or the first error. */
   readonly beats: readonly PlayedStep[];
-  /** What is wrong with it; with a rule broken on purpose perhaps what that did. */
+  /** The first error. It may be the result of a deliberately broken Raft rule. */
   readonly problem: LessonProblem | undefined;
 }

@@ -1,4 +1,4 @@
-/** Text → lesson, or what is wrong with it and where. Nothing is played here. */
+/** Parses lesson text without running it. */
 
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
 import { BROKEN_RULES } from '#base/broken-rule.ts';
@@ -35,20 +35,20 @@ const OF_EACH_STEP: readonly LessonWord[] = [
   'draw',
   'decided',
 ];
-/** What may stand in a beat besides. */
+/** Additional keywords allowed in each step type. */
 const OF_STEP: Readonly<Record<(typeof STEPS)[number], readonly LessonWord[]>> = {
   see: [],
   understand: [],
   predict: ['answer', 'click', 'if', 'ever', 'never', 'idea', 'rule', 'again'],
   do: ['goal', 'hint', 'keep', 'take'],
 };
-/** What may stand more than once. */
+/** Keywords that may be repeated. */
 const REPEATED: readonly LessonWord[] = ['answer', 'if', 'ever', 'never', 'idea'];
 const STEPS_MAX = 50;
-/** Answers are chosen by the keys 1 to 9. */
+/** Answers are selected with the keys 1 to 9. */
 const ANSWERS_MAX = 9;
 
-/** Ends the reading; caught where it began. */
+/** Aborts parsing. Caught in `readLesson`. */
 class Wrong extends Error {
   readonly line: number;
   constructor(line: number, message: string) {
@@ -60,7 +60,7 @@ class Wrong extends Error {
 const isStep = (word: LessonWord): word is (typeof STEPS)[number] =>
   STEPS.some((beat) => beat === word);
 
-/** Reads a lesson. */
+/** Parses a lesson, or returns the first error and its line. */
 export function readLesson(text: string): LessonResult {
   const lines = readLines(text);
   if (lines.type === 'error') return lines;
@@ -106,7 +106,7 @@ export function readLesson(text: string): LessonResult {
   }
 }
 
-/** Refuses what does not belong there, and what stands there twice. */
+/** Rejects misplaced and duplicate directives. */
 function hold(said: readonly Said[], allowed: readonly LessonWord[], where: string): void {
   for (const [i, { word, line }] of said.entries()) {
     if (!allowed.includes(word)) throw new Wrong(line, `${word}: does not belong ${where}`);
@@ -195,7 +195,7 @@ function readSpeed({ value, line }: Said): number {
 const listOf = (text: string, separator: string): string[] =>
   text.split(separator).map((item) => item.trim());
 
-/** Members stand in one line here. */
+/** Parses a one-line state sketch, with members separated by semicolons. */
 function drawnState({ value, line }: Said): string {
   const text = listOf(value, ';').join('\n');
   const read = readDrawing(text);
@@ -227,7 +227,7 @@ function readRule(said: Said | undefined): (typeof BROKEN_RULES)[number] | undef
   return rule;
 }
 
-/** Names of lessons. Whether they are there is for who has the course. */
+/** Parses a list of lesson names. The caller checks that they exist in the course. */
 function readNames(said: Said | undefined): readonly string[] {
   const names = said === undefined ? [] : listOf(said.value, ',');
   const wrong = names.find((name) => !/^[\w-]+$/.test(name));
@@ -236,7 +236,7 @@ function readNames(said: Said | undefined): readonly string[] {
   return names;
 }
 
-/** Answers and a click, each with what stands between it and the next. */
+/** Parses the `answer:` and `click:` directives, each with the directives that follow it. */
 function readAnswers(
   line: number,
   said: readonly Said[],
@@ -288,6 +288,6 @@ function conditionOf({ word, value, line }: Said, of: Said): readonly AnswerCond
 
 const IT = /(?<=^|[\s(=])it(?=$|[\s)])/;
 
-/** A condition of a click, with what was clicked in the place of `it`. */
+/** Replaces `it` in a click condition with the clicked item. */
 export const withIt = (condition: string, it: string): string =>
   condition.replaceAll(new RegExp(IT, 'g'), it);

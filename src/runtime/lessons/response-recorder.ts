@@ -1,26 +1,26 @@
-/** What clients are answered while a beat is played. */
+/** Records client responses during a lesson step. */
 
 import type { HeardAnswer } from '#protocol/lesson.ts';
 
-/** Of one beat; earlier ones fall off. */
+/** Maximum responses per step. Older ones are dropped. */
 const ANSWERS_MAX = 4;
-/** Of one answer. */
+/** Maximum length of one response. */
 const CHARACTERS_MAX = 200;
-/** A command of a lesson: who runs it, at which member, and the command. */
+/** Matches a lesson command: optional client, optional target member, and the command itself. */
 const COMMAND = /^(?!.*\n)(?:&(\S+)\s+)?(?:at\s+\S+\s*:\s*)?(.+)/;
 
-/** Mutable; one for each lesson that is played. */
+/** Mutable. One per lesson run. */
 export class ResponseRecorder {
   readonly #client: string;
   readonly #lines = new Map<string, string>();
   #answers: HeardAnswer[] = [];
 
-  /** @param client who runs commands without a name */
+  /** @param client default client for commands that do not name one */
   constructor(client: string) {
     this.#client = client;
   }
 
-  /** A line is about to be played. */
+  /** Called before a line runs. */
   line(text: string): void {
     const [, name = this.#client, command = ''] = COMMAND.exec(text.trim()) ?? [];
     if (/^(etcdctl|curl)\b/.test(command))
@@ -40,7 +40,7 @@ export class ResponseRecorder {
     ].slice(-ANSWERS_MAX);
   }
 
-  /** What was answered since this was asked last. */
+  /** Returns the responses recorded since the last call. */
   take(): readonly HeardAnswer[] {
     const taken = this.#answers;
     this.#answers = [];

@@ -1,4 +1,4 @@
-/** Which answers to a question the run makes true. */
+/** Grades a question's answers against the run. */
 
 import type { AnswerCondition, QuestionStep, LessonProblem } from '#runtime/lessons/lesson.ts';
 import { withIt } from '#runtime/lessons/read-lesson.ts';
@@ -7,7 +7,7 @@ import type { Steps } from '#sim/hosts/driver-requests.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
 /**
- * What can be chosen, and whether it is true. Answers are named by their number from 1, a click by what was clicked.
+ * A choice and whether it is correct. Its name is the 1-based answer number or the clicked item.
  */
 export interface Choice {
   readonly name: string;
@@ -19,10 +19,10 @@ interface Candidate {
   readonly conditions: readonly { readonly when: AnswerCondition['when']; readonly watch: Watch }[];
 }
 
-/** Entries that a question by a click may mean: the newest ones. */
+/** Number of most recent log entries that a click question considers. */
 const ENTRIES_MAX = 40;
 
-/** Mutable; looks on while the commands of one question are played. */
+/** Observes the run during one question. Mutable. */
 export class Grader {
   readonly #candidates: readonly Candidate[];
 
@@ -30,7 +30,7 @@ export class Grader {
     this.#candidates = candidates;
   }
 
-  /** @param world as it is when the question is asked */
+  /** @param sim the simulator at the time the question is shown */
   static begin(
     beat: QuestionStep,
     sim: Simulator,
@@ -49,13 +49,13 @@ export class Grader {
     return new Grader(candidates);
   }
 
-  /** An instant was played. */
+  /** Called after each simulation step. */
   *played(sim: Simulator, actors: readonly number[]): Steps<void> {
     for (const { conditions } of this.#candidates)
       for (const { when, watch } of conditions) if (when !== 'if') yield* watch.played(sim, actors);
   }
 
-  /** All was played. */
+  /** Grades the choices after the question's commands have finished. */
   *judge(sim: Simulator): Steps<readonly Choice[]> {
     const choices: Choice[] = [];
     for (const { name, conditions } of this.#candidates) {

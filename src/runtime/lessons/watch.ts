@@ -1,4 +1,4 @@
-/** Conditions over a run that is played: whether they hold now, and when they came to hold. */
+/** Tracks whether a condition holds during a run, and when it became true. */
 
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
 import { Condition } from '#sim/conditions/condition.ts';
@@ -6,18 +6,21 @@ import { EVENT_KINDS } from '#sim/conditions/moment-events.ts';
 import type { Steps } from '#sim/hosts/driver-requests.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
-/** Mutable; owned by who plays. */
+/** Mutable. Owned by the code that drives the run. */
 export class Watch {
   readonly #condition: Condition;
   #held = false;
-  /** Virtual µs at which it came to hold, in the present world. */
+  /** Times at which the condition became true in the current simulator, in virtual µs. */
   #times: number[] = [];
 
   constructor(condition: Condition) {
     this.#condition = condition;
   }
 
-  /** Whether it holds now. @param actors members that did something since it was asked last; undefined: nobody knows */
+  /**
+   * Returns whether the condition holds now.
+   * @param actors members that ran since the last check, or undefined if unknown
+   */
   *holds(sim: Simulator, actors?: readonly number[]): Steps<boolean> {
     this.#condition.played(actors);
     for (;;) {
@@ -31,31 +34,37 @@ export class Watch {
     }
   }
 
-  /** An instant was played. */
+  /** Called after each simulation step. */
   *played(sim: Simulator, actors: readonly number[]): Steps<void> {
     const holds = yield* this.holds(sim, actors);
     if (holds && !this.#held) this.#times.push(sim.now);
     this.#held = holds;
   }
 
-  /** Another world, or nothing seen yet. */
+  /** Resets the state for a new simulator. */
   begin(): void {
     this.#held = false;
     this.#times = [];
   }
 
-  /** Whether it held after an instant, since {@link begin}. */
+  /** Whether the condition held after any step since {@link begin}. */
   get hasHeld(): boolean {
     return this.#times.length > 0;
   }
 
-  /** When it came to hold: the first time since `from` (virtual µs), else the last one before. */
+  /**
+   * Returns the first time at or after `from` (virtual µs) that the condition became true, or else
+   * the last time before it.
+   */
   timeFrom(from: number): number | undefined {
     return this.#times.find((at) => at >= from) ?? this.#times.at(-1);
   }
 }
 
-/** A condition over a world, whose members it may name; a text says what is wrong with it. */
+/**
+ * Creates a watcher for a condition that may name the simulator's members. Returns an error message
+ * if it is invalid.
+ */
 export function watchOf(
   text: string,
   sim: Simulator,

@@ -1,4 +1,6 @@
-/** Breakpoints: time stops at the instant in which a condition comes to hold, and the page is told which. */
+/**
+ * Playback pauses at the step where a breakpoint's condition becomes true, and the UI is notified.
+ */
 import { describe, expect, it } from 'vitest';
 import { createController } from '#runtime/controller.ts';
 import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
@@ -30,7 +32,7 @@ class Page {
     return page;
   }
 
-  /** Plays until it is stopped. */
+  /** Plays until a breakpoint is hit. */
   async untilStopped(): Promise<BreakpointHit> {
     const before = this.hits.length;
     await this.controller.play();
@@ -49,8 +51,8 @@ class Page {
   }
 }
 
-describe('a breakpoint', () => {
-  it('stops time where its condition comes to hold, and not again while it goes on holding', async () => {
+describe('breakpoints', () => {
+  it('pause when the condition becomes true, but not again while it stays true', async () => {
     const page = await Page.open();
     await page.controller.setSpeed({ type: 'fastest' });
     expect(await page.controller.addBreakpoint('leader')).toEqual({ type: 'ok', id: 1 });
@@ -63,7 +65,7 @@ describe('a breakpoint', () => {
     expect(page.frame?.members.map((member) => member.role)).not.toContain('leader');
   });
 
-  it('on a moment stops at each of them, and on a change where it changes', async () => {
+  it('pause on every matching event and on every value change', async () => {
     const page = await Page.open();
     await page.controller.setSpeed({ type: 'fastest' });
     await page.controller.addBreakpoint('event applied on etcd-2');
@@ -84,7 +86,7 @@ describe('a breakpoint', () => {
     });
   });
 
-  it('is typed, listed, switched off and deleted', async () => {
+  it('can be added, listed, disabled and deleted from the terminal', async () => {
     const page = await Page.open();
     expect(await page.line('play break term > 99')).toBe(0);
     expect(await page.line('play break "outcome any = unknown"')).toBe(0);
@@ -106,7 +108,7 @@ describe('a breakpoint', () => {
     });
   });
 
-  it('is not part of the run: the trace is what it is without', async () => {
+  it('do not affect the trace', async () => {
     const hashes: string[] = [];
     for (const condition of ['leader', undefined]) {
       const page = await Page.open();
@@ -124,7 +126,7 @@ describe('a breakpoint', () => {
     expect(hashes[0]).toBe(hashes[1]);
   });
 
-  it('says when it names a member that the present cluster has not', async () => {
+  it('report an error when they name a member that is not in the current cluster', async () => {
     const page = await Page.open();
     await page.controller.addBreakpoint('leader = etcd-3');
     await page.controller.newRun({ nodes: 1 });

@@ -1,6 +1,7 @@
 /**
- * The breakpoints of a tab: after each instant of the present run their conditions are looked at, and time stops at the
- * first that came to hold. They are presentation: the run does not know of them, and they stay when it is replaced.
+ * A tab's breakpoints. Conditions are evaluated after each step of the current run, and playback
+ * pauses at the first that becomes true. Breakpoints are UI state: they do not affect the run, and
+ * they persist when it is replaced.
  */
 
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
@@ -11,9 +12,9 @@ import type { BreakAnswer } from '#sim/conditions/waits.ts';
 import { EVENT_KINDS } from '#sim/conditions/moment-events.ts';
 import type { BreakpointAnswer, BreakpointHit, BreakpointView } from '#protocol/breakpoint.ts';
 
-/** Breakpoints of a tab. */
+/** Maximum number of breakpoints per tab. */
 const BREAKPOINTS_MAX = 32;
-/** Characters of one condition. */
+/** Maximum length of a condition, in characters. */
 const CONDITION_MAX = 2000;
 
 interface Breakpoint {
@@ -23,23 +24,23 @@ interface Breakpoint {
   enabled: boolean;
   hits: number;
   lastHitAt: number | undefined;
-  /** Whether it held when it was looked at last; undefined before the first look in a run. */
+  /** Result of the last evaluation, or undefined before the first one in a run. */
   held: boolean | undefined;
 }
 
-/** Mutable; owned by the conductor, called in turn. */
+/** Mutable. Owned by the controller, which serializes calls. */
 export class Breakpoints {
   readonly #present: () => LiveRun | undefined;
   #all: Breakpoint[] = [];
   #nextId = 1;
-  /** They changed since they were told. */
+  /** Whether the list changed since it was last sent to the UI. */
   #changed = false;
 
   constructor(present: () => LiveRun | undefined) {
     this.#present = present;
   }
 
-  /** The list if it changed since the last call. */
+  /** Returns the list if it changed since the last call. */
   take(): readonly BreakpointView[] | undefined {
     if (!this.#changed) return undefined;
     this.#changed = false;
@@ -61,7 +62,10 @@ export class Breakpoints {
     });
   }
 
-  /** Adds one; it is looked at at once, so that what holds already does not stop time. */
+  /**
+   * Adds a breakpoint and evaluates it immediately, so that a condition that already holds does not
+   * pause playback.
+   */
   async add(text: string): Promise<BreakpointAnswer> {
     const refused = (message: string): BreakpointAnswer => ({ type: 'error', message, column: 0 });
     if (text.length > CONDITION_MAX)
@@ -95,7 +99,7 @@ export class Breakpoints {
     return { type: 'ok', id: added.id };
   }
 
-  /** @returns whether it was there */
+  /** @returns whether the breakpoint existed */
   remove(id: number): boolean {
     const before = this.#all.length;
     this.#all = this.#all.filter((each) => each.id !== id);
@@ -103,7 +107,7 @@ export class Breakpoints {
     return this.#all.length < before;
   }
 
-  /** @returns whether it is there */
+  /** @returns whether the breakpoint exists */
   async enable(id: number, enabled: boolean): Promise<boolean> {
     const found = this.#all.find((each) => each.id === id);
     if (found === undefined) return false;
@@ -114,7 +118,10 @@ export class Breakpoints {
     return true;
   }
 
-  /** Another run, or another instant of it: what holds there already does not stop time. */
+  /**
+   * Re-evaluates conditions after a seek or a change of run, so that those that already hold do not
+   * pause playback.
+   */
   async meet(run: LiveRun): Promise<void> {
     for (const each of this.#all) {
       each.held = undefined;
@@ -124,9 +131,9 @@ export class Breakpoints {
   }
 
   /**
-   * An instant was played.
-   * @param actors members that did something in it.
-   * @returns the first that stops time, if any
+   * Evaluates the breakpoints after a step.
+   * @param actors members that ran in the step
+   * @returns the first breakpoint hit, if any
    */
   async played(run: LiveRun, actors: readonly number[]): Promise<BreakpointHit | undefined> {
     let hit: BreakpointHit | undefined;
@@ -145,12 +152,12 @@ export class Breakpoints {
     return hit;
   }
 
-  /** Whether there is anything to look at. */
+  /** Whether any breakpoint is enabled. */
   get isOn(): boolean {
     return this.#all.some((each) => each.enabled);
   }
 
-  /** Does what a `play break` line says. */
+  /** Executes a `play break` command. */
   async command(action: BreakAction): Promise<BreakAnswer> {
     const none = (id: number): BreakAnswer => ({ text: `no breakpoint ${id}`, failed: true });
     switch (action.type) {
@@ -194,7 +201,7 @@ async function look(
   }
 }
 
-/** One breakpoint a line. */
+/** Formats the list with one breakpoint per line. */
 function listText(list: readonly BreakpointView[]): string {
   if (list.length === 0) return 'no breakpoints\n';
   const line = ({ id, condition, enabled, hits, problem }: BreakpointView): string => {

@@ -4,8 +4,8 @@ import { LiveRunFixture } from '#runtime/testing/live-run-fixture.ts';
 
 const MILLI = 1000;
 
-describe('playback', () => {
-  it('asks for a picture of each slice, but at the fastest pace for ten a second', () => {
+describe('Playback', () => {
+  it('requests a frame per slice, but only ten per second at the fastest speed', () => {
     let wall = 0;
     const playback = new Playback(() => wall);
     const pictures = (millis: number): number => {
@@ -21,7 +21,7 @@ describe('playback', () => {
     expect(pictures(1000)).toBe(100);
   });
 
-  it('goes on at once at the fastest pace while there is more to play, and rests when there is nothing', async () => {
+  it('skips the delay between slices at the fastest speed unless it is idle', async () => {
     let wall = 0;
     const playback = new Playback(() => (wall += MILLI));
     const lab = new LiveRunFixture(7);

@@ -1,6 +1,7 @@
 /**
- * Wall time into virtual time: plays instants as their moment comes, at the chosen pace, and says when the page should
- * see something new. While paused or hidden time stands still and is never caught up.
+ * Maps wall time to virtual time. Runs steps as they become due at the selected speed, and decides
+ * when the UI needs a new frame. Time does not advance while the page is paused or hidden, and does
+ * not catch up afterward.
  */
 
 import { AdaptiveSpeed, fixedRate, type Scene } from '#runtime/playback/speed.ts';
@@ -11,43 +12,43 @@ import { leaderName } from '#sim/conditions/answers.ts';
 import type { StepSize } from '#protocol/controller.ts';
 import { REDUCED_MOTION_MILLIS, type PlaybackSpeed } from '#protocol/frame.ts';
 
-/** Wall time between two slices, ms. */
+/** Wall time between slices, in ms. */
 export const SLICE_MILLIS = 16;
-/** Wall time that a slice may work before the page is told and others have their turn, µs. */
+/** Wall time budget for a slice before it updates the UI and yields, in µs. */
 const WORK_MICROS = 12_000;
-/** The same at the fastest pace, where nobody waits for a picture of every slice. */
+/** Slice budget at the fastest speed, where not every slice is rendered. */
 const WORK_FASTEST_MICROS = 40_000;
 /**
- * Wall time between two pictures of the fastest pace, µs: nobody can follow it, and drawing takes the processor from
- * the members.
+ * Wall time between frames at the fastest speed, in µs. More frames would be unreadable and take
+ * CPU time from the members.
  */
 const PICTURE_MICROS = 100_000;
-/** Wall time that one slice stands for at most: a stalled tab does not catch up. */
+/** Maximum wall time that one slice accounts for, so a stalled tab does not catch up. */
 const ELAPSED_MAX = 100_000;
-/** Instants that a single step plays at most. */
+/** Maximum number of simulation steps in one manual step. */
 const SIM_STEPS_MAX = 20_000;
-/** Virtual time that a single step passes at most, µs. */
+/** Maximum virtual time that one manual step advances, in µs. */
 const STEP_MICROS_MAX = 60_000_000;
 
-/** Whether time stops after the instant that was just played. */
+/** Returns whether to pause after the step that just ran. */
 export type Stops = (run: LiveRun) => Promise<boolean>;
 
-/** Mutable; owned by the conductor. */
+/** Mutable. Owned by the controller. */
 export class Playback {
   readonly #now: () => number;
   readonly #adaptive = new AdaptiveSpeed();
   #pace: PlaybackSpeed = { type: 'adaptive' };
   #lastWall: number | undefined;
-  /** Wall µs for which time has been running. */
+  /** Total wall time spent playing, in µs. */
   #running = 0;
   #rate = 0;
-  /** The last slice ended before all that was due was played. */
+  /** Whether the last slice ended before all due steps had run. */
   #isBehind = false;
-  /** When {@link isPictureDue} last said so. */
+  /** Wall time at which {@link isPictureDue} last returned true. */
   #pictureAt = -Infinity;
-  /** Virtual µs at which time stands still by itself, all instants up to and with it played. */
+  /** Virtual time (µs) at which playback pauses, after running all steps up to and including it. */
   until: number | undefined;
-  /** The visitor asked for reduced motion. */
+  /** Whether the user prefers reduced motion. */
   reducesMotion = false;
 
   constructor(now: () => number) {
@@ -63,7 +64,7 @@ export class Playback {
     if (pace.type !== 'adaptive') this.#adaptive.atHome();
   }
 
-  /** Virtual µs for one wall µs, as of the last slice; 0 if no constant speed describes it. */
+  /** Virtual µs per wall µs as of the last slice, or 0 if the rate is unbounded. */
   get rate(): number {
     return Number.isFinite(this.#rate) ? this.#rate : 0;
   }
@@ -73,7 +74,7 @@ export class Playback {
     return this.#pace.type === 'fastest' && this.#isBehind ? 0 : SLICE_MILLIS;
   }
 
-  /** Wall ms until the next instant of a run, at the rate of the last slice. */
+  /** Returns the wall ms until the run's next step, at the rate of the last slice. */
   millisUntilDue(run: LiveRun): number {
     if (this.#lastWall === undefined || this.#rate === 0) return Infinity;
     const dueAt = this.#lastWall + ((run.sim.nextStepAt() ?? Infinity) - run.playhead) / this.#rate;
@@ -81,8 +82,8 @@ export class Playback {
   }
 
   /**
-   * Whether what was played is to be shown after this slice; at the fastest pace and with reduced motion not after
-   * each.
+   * Returns whether to render after this slice. Frames are throttled at the fastest speed and with
+   * reduced motion.
    */
   isPictureDue(): boolean {
     if (this.#pace.type !== 'fastest' && !this.reducesMotion) return true;
@@ -96,12 +97,12 @@ export class Playback {
     return true;
   }
 
-  /** Somebody looks for whom all of this is new. */
+  /** Enables the slower playback for first-time users. */
   welcome(): void {
     this.#adaptive.welcome();
   }
 
-  /** Time stands still from now on. */
+  /** Stops the clock. */
   halt(): void {
     this.#lastWall = undefined;
     this.#rate = 0;
@@ -113,12 +114,12 @@ export class Playback {
   }
 
   /**
-   * Plays what is due since the last slice.
-   * @param stops asked after each instant; true ends the slice there
-   * @returns how many instants
+   * Runs the steps that became due since the last slice.
+   * @param stops called after each step; returning true ends the slice
+   * @returns the number of steps run
    */
   async slice(run: LiveRun, stops: Stops): Promise<number> {
-    // A message to a worker and back takes many times what an instant does.
+    // A round trip to a worker takes much longer than a step.
     await (this.#pace.type === 'fastest' ? run.host.gather() : run.host.spread());
     const wall = this.#now();
     let elapsed = Math.min(ELAPSED_MAX, wall - (this.#lastWall ?? wall));
@@ -160,13 +161,19 @@ export class Playback {
   }
 }
 
-/** The moment that a line slept for, between instants. @returns whether it went on */
+/**
+ * Resumes a command whose sleep ends between steps.
+ * @returns whether it resumed
+ */
 async function resume(run: LiveRun, awaited: number): Promise<boolean> {
   await run.pump();
   return run.terminals.nextAwaited !== awaited;
 }
 
-/** From this rate on (requests a second) a load is not followed message by message: time passes as it is. */
+/**
+ * Above this load (requests per second), playback runs in real time instead of following individual
+ * messages.
+ */
 const FOLLOWED_RATE_MAX = 20;
 
 function sceneOf(run: LiveRun): Scene {
@@ -190,12 +197,12 @@ function sceneOf(run: LiveRun): Scene {
 }
 
 /**
- * The same of a step by one state change: a calm cluster has none, and nobody who follows it wants to be a minute
- * further.
+ * Time limit for stepping to the next state change. An idle cluster has none, and the user would
+ * not expect to skip a full minute.
  */
 const STATE_MICROS_MAX = 2_000_000;
 
-/** Plays as far as one step of a size goes. */
+/** Advances the run by one manual step of the given size. */
 export async function playStep(
   run: LiveRun,
   size: StepSize,
@@ -211,8 +218,8 @@ export async function playStep(
 }
 
 /**
- * What a step of one state change looks for: a member's life, role, term, vote, leader or commit index is another one,
- * or the network is.
+ * Serializes the state that a state-change step compares: network partitions and each member's
+ * lifecycle, role, term, vote, leader and commit index.
  */
 function statesOf(run: LiveRun): string {
   const { slots, links } = run.sim.core;
@@ -224,11 +231,17 @@ function statesOf(run: LiveRun): string {
   return [...members, links.sides.map((side) => side.join(',')).join('|')].join(' ');
 }
 
-/** The messages that the stage draws one by one, heartbeats too: a calm cluster has nothing else to step to. */
+/**
+ * Returns the IDs of individually drawn messages. Heartbeats count, because an idle cluster has
+ * nothing else to step to.
+ */
 const drawnMessages = (run: LiveRun): ReadonlySet<number> =>
   new Set(run.flights.look().messages.map((message) => message.id));
 
-/** Says after each instant whether the step is over. */
+/**
+ * Returns a predicate, called after each simulation step, that reports whether the manual step is
+ * done.
+ */
 function stepCondition(run: LiveRun, size: StepSize): () => boolean {
   const termOf = (): number => Math.max(0, ...run.sim.core.slots.map((s) => s.status?.term ?? 0));
   const term = termOf();

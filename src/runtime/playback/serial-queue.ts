@@ -1,13 +1,12 @@
-/**
- * One thing at a time: instants and everything that touches the world between them take turns, in the order in which
- * they came.
- */
+/** FIFO queue that serializes simulation steps with all other access to the simulator. */
 
-/** Mutable; owned by the conductor. */
+/** Mutable. Owned by the controller. */
 export class SerialQueue {
   #last: Promise<unknown> = Promise.resolve();
 
-  /** Runs when all earlier turns are over. A turn that throws does not stop the next. */
+  /**
+   * Runs a task after all earlier ones have finished. A task that throws does not block the next.
+   */
   take<T>(run: () => Promise<T> | T): Promise<T> {
     const turn = this.#last.then(run, run);
     this.#last = turn;

@@ -19,14 +19,14 @@ interface Script {
   readonly waiting?: boolean;
   readonly awaitedUntil?: number;
   readonly leaderlessUntil?: number;
-  /** A client's call is open until then. */
+  /** A client call is pending until this time. */
   readonly callUntil?: number;
   readonly newcomer?: boolean;
 }
 
 /**
- * Plays a script as the conductor does, changing rate at each start and end of a trip; gives wall µs in all and of each
- * trip.
+ * Plays a script like the controller, updating the rate whenever a trip starts or ends. Returns the
+ * total and per-trip wall time in µs.
  */
 function play({
   until,
@@ -78,8 +78,8 @@ function play({
 
 const SECOND = 1_000_000;
 /**
- * Latencies at both ends of the default 2..8 ms, sent to two peers at once: the leg is over when the slower one
- * arrives.
+ * A broadcast to two peers with the minimum and maximum default latency (2 and 8 ms). The leg ends
+ * when the slower message arrives.
  */
 const leg = (at: number): readonly Trip[] => [
   { from: at, to: at + 2000 },
@@ -88,7 +88,7 @@ const leg = (at: number): readonly Trip[] => [
 const legs = (at: number, count: number): readonly Trip[] =>
   Array.from({ length: count }, (_, i) => leg(at + i * 10_000)).flat();
 
-describe('adaptive pace', () => {
+describe('adaptive speed', () => {
   it('keeps every followed message at least 250 ms in flight', () => {
     const trips: Trip[] = [];
     for (let i = 0; i < 40; i++)
@@ -118,14 +118,14 @@ describe('adaptive pace', () => {
     expect(twice.wall).toBeLessThan(8 * SECOND);
   });
 
-  it('shows a new leader within 6 s of a kill', () => {
+  it('shows a new leader within 6 s of killing the old one', () => {
     expect(
       play({ until: 1.95 * SECOND, trips: legs(1.9 * SECOND, 4), leaderlessUntil: 2 * SECOND })
         .wall,
     ).toBeLessThan(6 * SECOND);
   });
 
-  it('brings a client timeout of 5 to 7 virtual seconds within 5 s', () => {
+  it('reaches a client timeout of 5 to 7 virtual seconds within 5 s', () => {
     for (const timeout of [5, 7]) {
       const trips = [
         { from: 0, to: 1500 },
@@ -141,13 +141,13 @@ describe('adaptive pace', () => {
     }
   });
 
-  it('brings the end of a lease of a minute within 5 s', () => {
+  it('reaches the expiry of a one-minute lease within 5 s', () => {
     expect(
       play({ until: 60 * SECOND, waiting: true, awaitedUntil: 60 * SECOND }).wall,
     ).toBeLessThan(5 * SECOND);
   });
 
-  it('shows a newcomer the first election so that each message can be read, and the next one as others see it', () => {
+  it('slows down only the first election for a first-time user', () => {
     const first = play({
       until: 1.95 * SECOND,
       trips: legs(1.9 * SECOND, 4),
@@ -165,7 +165,7 @@ describe('adaptive pace', () => {
     expect(Math.max(...later.tripWall)).toBeLessThan(0.6 * SECOND);
   });
 
-  it('shows a newcomer the first request as slowly, until it is answered', () => {
+  it("slows down a first-time user's first request until it completes", () => {
     const trips = legs(0, 4);
     const put = play({ until: 40_000, trips, callUntil: 40_000, waiting: true, newcomer: true });
     expect(put.wall).toBeGreaterThan(3.5 * SECOND);
@@ -180,7 +180,7 @@ describe('adaptive pace', () => {
     expect(Math.max(...next.tripWall)).toBeLessThan(0.6 * SECOND);
   });
 
-  it('shows nothing more slowly to whoever has chosen a pace', () => {
+  it('drops the first-time slowdown once the user selects a speed', () => {
     const [pace, known] = [new AdaptiveSpeed(), new AdaptiveSpeed()];
     pace.welcome();
     pace.atHome();
@@ -195,13 +195,13 @@ describe('adaptive pace', () => {
     expect(pace.rate(scene, 0)).toBe(known.rate(scene, 0));
   });
 
-  it('runs at the speed of the wall clock when nothing happens and nobody waits', () => {
+  it('runs in real time when the cluster is idle and no command is waiting', () => {
     expect(play({ until: 3 * SECOND }).wall).toBeCloseTo(3 * SECOND, -2);
   });
 });
 
-describe('fixed pace', () => {
-  it('is kept within 1/1000 and 1000, and fastest has no bound', () => {
+describe('fixed speed', () => {
+  it('is clamped between 1/1000 and 1000, except for the fastest speed', () => {
     expect(fixedRate({ type: 'fixed', rate: 1e-9 })).toBe(1 / 1000);
     expect(fixedRate({ type: 'fixed', rate: 0.5 })).toBe(0.5);
     expect(fixedRate({ type: 'fastest' })).toBe(Infinity);

@@ -1,43 +1,46 @@
 /**
- * How fast virtual time passes (pace is presentation). No constant speed shows both a 2 ms message and a 1 s election,
- * so the adaptive pace is slow while something worth following travels and quick through quiet stretches, the quicker
- * the longer somebody waits. Nothing here reaches the engine: it only decides when the next instant is played.
+ * Playback speed. No constant speed can show both a 2 ms message and a 1 s election. The adaptive
+ * speed slows down while interesting messages are in flight and speeds up through quiet periods,
+ * more so the longer the user waits. It only decides when the next step runs and never affects the
+ * engine.
  *
- * Targets: a message worth following takes at least 250 ms of wall time; first leader within 8 s, a new one within 6 s
- * of a kill, a client's timeout or a lease within 5 s.
+ * Targets, in wall time:
+ * - A followed message is in flight for at least 250 ms.
+ * - The first leader appears within 8 s, and a new one within 6 s of a kill.
+ * - A client timeout or lease expiry is reached within 5 s.
  */
 
 import type { Followed } from '#runtime/frame/flight-view.ts';
 import type { PlaybackSpeed } from '#protocol/frame.ts';
 
-/** What the pace looks at. Virtual times in µs. */
+/** Inputs to the adaptive speed. Times are in virtual µs. */
 export interface Scene {
   readonly now: number;
   readonly followed: readonly Followed[];
-  /** No member leads with a majority behind it, and members that could elect one are up. */
+  /** No leader has a quorum, but enough members are up to elect one. */
   readonly leaderless: boolean;
-  /** Somebody waits in the foreground: a terminal's or a form's command. */
+  /** A foreground command from a terminal or form is pending. */
   readonly waiting: boolean;
-  /** The last thing that it waits for (timeout of a client, end of a lease), if known. */
+  /** Latest time that the command waits for, such as a client timeout or lease expiry, if known. */
   readonly awaitedUntil: number | undefined;
-  /** When the newest open call was made; undefined if there is none. */
+  /** Start time of the latest pending call, if any. */
   readonly callOpenedAt: number | undefined;
 }
 
-/** Least wall time that a followed message is in flight, µs. */
+/** Minimum wall time that a followed message is in flight, in µs. */
 export const FLIGHT_WALL_MICROS = 250_000;
-/** Virtual time through nothing but heartbeats, nobody waiting: as it is. */
+/** Real-time rate, used when there are only heartbeats and no command is waiting. */
 const IDLE_RATE = 1;
-/** Fastest that a followed message is carried once it was long enough in flight. */
+/** Maximum rate while a followed message is in flight, once it has had its minimum time. */
 const FOLLOW_RATE_MAX = 1 / 40;
-/** The same after an election that takes long. */
+/** Higher limit that applies when an election takes a long time. */
 const FOLLOW_RATE_LATE = 1 / 10;
-/** While a call is young, its disk writes and read confirmations are seen too. */
+/** Rate during the start of a call, slow enough to show its disk writes and read confirmations. */
 const REQUEST_RATE = 1 / 20;
 const REQUEST_MICROS = 60_000;
 /**
- * The same for whoever sees the first election or the first request of a life: what each message does can be read
- * before the next one.
+ * Slower settings for a user's first election and first request, so that each message can be read
+ * before the next.
  */
 const FIRST_FLIGHT_WALL_MICROS = 900_000;
 const FIRST_REQUEST_RATE = 1 / 100;
@@ -45,36 +48,39 @@ const WAIT_RATE = 1.2;
 const WAIT_PATIENCE_MICROS = 1_000_000;
 const WAIT_DOUBLING_MICROS = 800_000;
 const WAIT_RATE_MAX = 20;
-/** An awaited moment is reached within this much wall time of waiting. */
+/** Wall time within which an awaited moment is reached. */
 const AWAITED_WALL_MICROS = 3_500_000;
 const AWAITED_WALL_LEAST = 300_000;
 const LATE_MICROS = 3_000_000;
 const RATE_MAX = 500;
 const RATE_MIN = 1 / 2000;
 
-/** The adaptive pace. Mutable: remembers since when (wall time) it sees what. */
+/**
+ * Computes the adaptive speed. Mutable: tracks the wall time at which each message and wait was
+ * first seen.
+ */
 export class AdaptiveSpeed {
   #seenAt = new Map<number, number>();
   #waitingSince: number | undefined;
   #leaderlessSince: number | undefined;
   #leaderlessSeen = false;
   #callSeen = false;
-  /** What is still to be seen for the first time. */
+  /** Events that the user has not seen yet. */
   #first = { election: false, request: false };
 
-  /** Somebody looks who has seen neither an election nor a request. */
+  /** Enables the slowdown for a user who has not seen an election or a request yet. */
   welcome(): void {
     this.#first = { election: true, request: true };
   }
 
-  /** Who chooses a pace needs none of that. */
+  /** Disables the first-time slowdown, because the user has selected a speed. */
   atHome(): void {
     this.#first = { election: false, request: false };
   }
 
   /**
-   * @param wall wall µs for which time has been running; stands still while paused
-   * @returns virtual µs for one µs of wall time, until the scene changes
+   * @param wall total wall time spent playing, in µs, excluding pauses
+   * @returns virtual µs per wall µs, valid until the scene changes
    */
   rate(scene: Scene, wall: number): number {
     this.#remember(scene, wall);
@@ -90,14 +96,17 @@ export class AdaptiveSpeed {
     return Math.min(RATE_MAX, Math.max(RATE_MIN, rate));
   }
 
-  /** A new run, or a jump: nothing was seen yet. */
+  /** Clears the tracked state after a seek or for a new run. */
   reset(): void {
     this.#seenAt.clear();
     this.#waitingSince = undefined;
     this.#leaderlessSince = undefined;
   }
 
-  /** Whether the first election or the first request is under way. Each is over when what it was for is there. */
+  /**
+   * Returns whether the first election or first request is in progress. They end when a leader is
+   * elected or the call completes.
+   */
   #isFirst({ leaderless, callOpenedAt }: Scene): boolean {
     const { election, request } = this.#first;
     if (!leaderless && this.#leaderlessSeen) this.#first = { ...this.#first, election: false };
@@ -128,7 +137,7 @@ export class AdaptiveSpeed {
     return Math.max(quiet, (scene.awaitedUntil - scene.now) / left);
   }
 
-  /** @param least wall µs that a message is in flight */
+  /** @param least minimum wall time that a message is in flight, in µs */
   #followRate(scene: Scene, wall: number, least: number): number {
     const late = this.#leaderlessSince !== undefined && wall - this.#leaderlessSince > LATE_MICROS;
     let rate = late ? FOLLOW_RATE_LATE : FOLLOW_RATE_MAX;
@@ -141,7 +150,10 @@ export class AdaptiveSpeed {
   }
 }
 
-/** The rate of a pace that does not look at the scene; undefined for the adaptive one. `fastest` has none: Infinity. */
+/**
+ * Returns the rate of a non-adaptive speed (Infinity for `fastest`), or undefined for the adaptive
+ * speed.
+ */
 export function fixedRate(pace: PlaybackSpeed): number | undefined {
   switch (pace.type) {
     case 'adaptive':

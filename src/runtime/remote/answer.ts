@@ -1,4 +1,4 @@
-/** Dispatches the queries of the page of a real cluster. */
+/** Dispatches queries from the remote cluster page. */
 
 import type { CopyQuery, LineQuery, LookQuery } from '#protocol/remote.ts';
 import { copyKeys } from '#runtime/remote/copy.ts';

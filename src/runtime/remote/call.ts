@@ -1,4 +1,4 @@
-/** Calls of etcd's services through its JSON gateway. */
+/** Calls etcd's services through its JSON gateway. */
 
 import { messageFromJson } from '#etcd/api/json/decode.ts';
 import { messageToJson } from '#etcd/api/json/encode.ts';
@@ -11,22 +11,23 @@ const PATHS: ReadonlyMap<string, string> = new Map(
   Array.from(GATEWAY_ROUTES, ([path, method]) => [method.path, `/v3${path}`]),
 );
 
-/** Where the gateway has a method, by its gRPC path. */
+/** Returns the gateway path for a gRPC method path. */
 export const gatewayPathOf = (method: string): string | undefined => PATHS.get(method);
 
 export const toJson = (method: Pick<Method, 'requestType'>, request: object): unknown =>
   JSON.parse(messageToJson(method.requestType, request));
 
-/** Undefined if the text does not match the schema. */
+/** Returns undefined if the text does not match the schema. */
 export function fromJson<Response>(
   method: Pick<Method<unknown, Response>, 'responseType' | 'response'>,
   text: string,
 ): Response | undefined {
   const read = messageFromJson(method.responseType, text);
-  return read.type === 'ok' ? (read.message as Response) : undefined; // it is read by the schema that the type is generated from
+  // Parsed with the schema that the type is generated from.
+  return read.type === 'ok' ? (read.message as Response) : undefined;
 }
 
-/** Asks a member, by its id. */
+/** Calls a method on the member with the given ID. */
 export async function callMember<Request extends object, Response>(
   reader: RealClusterReader,
   member: string,
@@ -45,7 +46,7 @@ export async function callMember<Request extends object, Response>(
     : { answer };
 }
 
-/** The fields common to all answers to the data views. */
+/** Returns the fields shared by all data view responses. */
 export const answered = (
   member: string,
   trouble?: GatewayTrouble,

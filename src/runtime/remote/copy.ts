@@ -1,4 +1,4 @@
-/** The keys of a real cluster as the beginning of one in the tab. */
+/** Copies a remote cluster's keys to seed a simulated cluster. */
 
 import { copiedKeys } from '#sim/scenario/copied-keys.ts';
 import type { CopyAnswer, CopyQuery } from '#protocol/remote.ts';
@@ -8,7 +8,9 @@ import type { GatewayTrouble } from '#runtime/remote/gateway.ts';
 import { readPermittedRange, type Kv } from '#runtime/remote/read-range.ts';
 import type { RealClusterReader } from '#runtime/remote/real-cluster.ts';
 
-/** Values per request. Reading stops once the copy is full, so at most this many are read in vain. */
+/**
+ * Values per request. Reading stops once the copy is full, so at most this many are read in vain.
+ */
 const BATCH = 20;
 
 const failed = ({ detail }: GatewayTrouble): CopyAnswer => ({

@@ -1,4 +1,4 @@
-/** The addresses of a real cluster, as `etcdctl --endpoints` takes them. */
+/** Parses remote cluster addresses in the format of `etcdctl --endpoints`. */
 
 const ENDPOINTS_MAX = 32;
 
@@ -8,8 +8,8 @@ type TlsSettings = Readonly<Partial<Record<'ca' | 'cert' | 'key', string | undef
 };
 
 /**
- * Parses a list of endpoints. As in etcdctl, an endpoint without a scheme means `https://` if there is any TLS setting.
- * Otherwise it takes the first scheme in the list.
+ * Parses a list of endpoints. As in etcdctl, an endpoint without a scheme means `https://` if there
+ * is any TLS setting. Otherwise it takes the first scheme in the list.
  * @returns the distinct origins
  * @throws Error if an endpoint is invalid, or would ignore the TLS settings
  */
@@ -54,7 +54,10 @@ function readEndpoint(text: string, scheme: string, usesTls: boolean): string {
   return url.origin;
 }
 
-/** Returns `host:port` in canonical form, with the scheme's default port filled in. Invalid addresses are unchanged. */
+/**
+ * Returns `host:port` in canonical form, with the scheme's default port filled in. Invalid
+ * addresses are unchanged.
+ */
 export function addressOf(address: string, scheme = 'http'): string {
   const url = parseUrl(address, scheme);
   return url === undefined || url.hostname === ''
@@ -62,7 +65,10 @@ export function addressOf(address: string, scheme = 'http'): string {
     : `${url.hostname}:${url.port || (url.protocol === 'https:' ? 443 : 80)}`;
 }
 
-/** Compares URLs or `host:port` addresses, ignoring the scheme and the spelling of the loopback address. */
+/**
+ * Compares URLs or `host:port` addresses, ignoring the scheme and the spelling of the loopback
+ * address.
+ */
 export function isSameEndpoint(a: string, b: string): boolean {
   const scheme = defaultScheme([a, b]);
   const normalize = (address: string): string =>

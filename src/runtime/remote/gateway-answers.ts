@@ -1,5 +1,6 @@
 /**
- * Answers of etcd's JSON gateway, as far as they are read here. It leaves out what is zero, and writes 64 bits as text.
+ * Schemas for the parts of etcd's JSON gateway responses that we read. The gateway omits zero
+ * values and encodes 64-bit integers as strings.
  */
 
 import * as v from 'valibot';
@@ -84,7 +85,7 @@ export const rangeAnswer = v.object({
 
 export const authenticateAnswer = v.object({ token: v.string() });
 
-/** Undefined if the text does not match the schema. */
+/** Returns undefined if the text does not match the schema. */
 export function readAnswer<T extends v.GenericSchema>(
   schema: T,
   given: string,

@@ -5,7 +5,7 @@ import type { RemoteFailure } from '#protocol/remote.ts';
 
 export type GatewayAnswer =
   | { readonly type: 'ok'; readonly text: string }
-  /** `code`: gRPC's, where the endpoint said one. */
+  /** `code` is the gRPC status code, if the endpoint sent one. */
   | {
       readonly type: 'trouble';
       readonly kind: RemoteFailure;
@@ -19,12 +19,15 @@ export type GatewayTrouble = Extract<GatewayAnswer, { readonly type: 'trouble' }
 export interface GatewayQuestion {
   readonly url: string;
   readonly path: string;
-  /** Of a POST, as plain data; undefined: a GET. */
+  /** POST body as plain data, or undefined for a GET. */
   readonly body: unknown;
   readonly token: string | undefined;
-  /** How long an answer is waited for. */
+  /** Response timeout. */
   readonly millis: number;
-  /** For a stream: whether to stop after this line. On a timeout, the lines received so far are the answer. */
+  /**
+   * For streams, returns whether to stop after this line. On timeout, the lines received so far
+   * become the response.
+   */
   readonly until?: ((line: string) => boolean) | undefined;
 }
 
@@ -44,7 +47,7 @@ export class ResponseBuffer {
     this.#until = until;
   }
 
-  /** @returns whether nothing more is wanted */
+  /** @returns whether to stop reading */
   add(part: string): boolean {
     this.text += part;
     if (this.text.length > ANSWER_BYTES_MAX) return true;
@@ -61,7 +64,7 @@ export class ResponseBuffer {
     return false;
   }
 
-  /** The answer, with this status. */
+  /** Builds the response from the collected body and the HTTP status. */
   answer(status: number): GatewayAnswer {
     return this.text.length > ANSWER_BYTES_MAX ? TOO_LARGE : answerOf(status, this.text);
   }
@@ -86,7 +89,9 @@ export const isError = (answer: GatewayAnswer, { message }: ApiError): boolean =
 /** Limits how much of an unknown error page is quoted. */
 const EXCERPT_LENGTH = 200;
 
-/** Message and code of a gateway error; undefined for any other body. */
+/**
+ * Extracts the message and code from a gateway error body. Returns undefined for any other body.
+ */
 function refusalIn(text: string): { readonly detail: string; readonly code?: number } | undefined {
   try {
     const said: unknown = JSON.parse(text);
@@ -118,7 +123,8 @@ function answerOf(status: number, text: string): GatewayAnswer {
     return { type: 'trouble', kind: 'said', ...refusal };
   if (status < 400 || status === 404)
     return { type: 'trouble', kind: 'not-etcd', detail: `HTTP ${status}` };
-  // etcd or a proxy may send any other status for many reasons, so quote the response instead of guessing.
+  // etcd or a proxy may send any other status for many reasons, so quote the response instead of
+  // guessing.
   return {
     type: 'trouble',
     kind: 'failed',

@@ -1,4 +1,7 @@
-/** The data views' questions, put to a member of a real cluster. Each is answered from its own store. */
+/**
+ * Runs data view queries against a member of a remote cluster, which serves them from its local
+ * store.
+ */
 
 import { ERRORS } from '#etcd/api/errors.ts';
 import {
@@ -22,7 +25,7 @@ import { readUsers } from '#runtime/remote/read-users.ts';
 import { readWatchers } from '#runtime/remote/read-watchers.ts';
 import type { RealClusterReader } from '#runtime/remote/real-cluster.ts';
 
-/** What the page may ask for. */
+/** Queries that the UI can send. */
 export type RealQuery = RangeQuery | ChangesQuery | LeasesQuery | WatchersQuery | AuthQuery;
 
 const KEYS_MAX = 10_000;
@@ -64,8 +67,8 @@ async function readRange(reader: RealClusterReader, query: RangeQuery): Promise<
 }
 
 /**
- * A key's versions since it was created, newest first: each says at which revision it was written, and the one before
- * it was there until then. What was before a deletion no range tells.
+ * Returns a key's versions since its creation, newest first, by repeatedly reading just before the
+ * last mod revision. Range requests cannot reveal history from before a deletion.
  */
 async function readChanges(reader: RealClusterReader, query: ChangesQuery): Promise<ChangesAnswer> {
   const { member, key, before, limit } = query;

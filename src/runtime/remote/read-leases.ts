@@ -1,6 +1,7 @@
 /**
- * One page of the leases of a real cluster, with their remaining TTL and their keys. etcd cannot page through leases or
- * the keys of a lease, so a long list is read once and kept until the user refreshes it.
+ * One page of the leases of a real cluster, with their remaining TTL and their keys. etcd cannot
+ * page through leases or the keys of a lease, so a long list is read once and kept until the user
+ * refreshes it.
  */
 
 import { LeaseService } from '#etcd/api/rpc.ts';
@@ -79,7 +80,7 @@ async function readLease(
   ];
 }
 
-/** `expiresAt` is relative; the page adds its own clock. */
+/** `expiresAt` is relative. The UI adds its own clock. */
 export async function readLeases(
   reader: RealClusterReader,
   { member, offset = 0, asked }: LeasesQuery,

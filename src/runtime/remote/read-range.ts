@@ -1,4 +1,7 @@
-/** Serializable range reads from a real cluster. They are never sorted, because etcd would then read every value. */
+/**
+ * Serializable range reads from a real cluster. They are never sorted, because etcd would then read
+ * every value.
+ */
 
 import type * as v from 'valibot';
 
@@ -34,7 +37,8 @@ export async function readRangeOf(
     keys_only: keysOnly,
     count_only: limit === 0,
   });
-  // Keys and values may be a mebibyte each, and then fewer of them fit. A page needs two keys to advance.
+  // Keys and values may be a mebibyte each, and then fewer of them fit. A page needs two keys to
+  // advance.
   if (answer.type === 'trouble' && answer.kind === 'too-large' && limit > 2)
     return readRangeOf(reader, { ...wanted, limit: Math.max(2, Math.ceil(limit / 10)) });
   if (answer.type === 'trouble') return { trouble: answer };

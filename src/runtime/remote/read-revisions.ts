@@ -1,4 +1,6 @@
-/** What the last revisions of a real cluster changed, deletions too: a watch from a past revision tells them. */
+/**
+ * Reads a remote cluster's recent changes, including deletions, by watching from a past revision.
+ */
 
 import { KVService, WatchService } from '#etcd/api/rpc.ts';
 import type { WatchResponse } from '#etcd/api/gen/rpc.ts';
@@ -13,7 +15,7 @@ import { answered, callMember, fromJson, gatewayPathOf, toJson } from '#runtime/
 import { readPermitted, type Failed } from '#runtime/remote/readable-ranges.ts';
 import type { RealClusterReader } from '#runtime/remote/real-cluster.ts';
 
-/** Each has at least one change; a watch gives them with their whole values. */
+/** Each revision has at least one change, and a watch returns full values. */
 const REVISIONS_MAX = 100;
 const DELETED = 1;
 const RESULT = /^\{"result":(.*)\}$/;
@@ -84,7 +86,7 @@ async function readParts(
 }
 
 interface RevisionRange extends Pick<ChangesQuery, 'member' | 'key' | 'rangeEnd'> {
-  /** Main revisions; both belong to it. */
+  /** Inclusive range of main revisions. */
   readonly first: number;
   readonly last: number;
 }

@@ -1,6 +1,6 @@
 /**
- * Users and roles of a real cluster. etcd answers each of these questions through its Raft log, so they are asked only
- * when somebody wants to know.
+ * Reads a remote cluster's users and roles. etcd sends each of these requests through its Raft log,
+ * so they are made only on demand.
  */
 
 import { ERRORS } from '#etcd/api/errors.ts';
@@ -10,7 +10,7 @@ import { answered, callMember } from '#runtime/remote/call.ts';
 import { isError, type GatewayTrouble } from '#runtime/remote/gateway.ts';
 import type { RealClusterReader } from '#runtime/remote/real-cluster.ts';
 
-/** Of users, and of roles: each is an entry of the log. */
+/** Maximum number of users, and of roles. Reading each one adds a log entry. */
 const NAMES_MAX = 100;
 const KINDS = ['read', 'write', 'readwrite'] as const;
 
@@ -66,7 +66,10 @@ export async function readUsers(
   };
 }
 
-/** 3.4 has no call for it, but refuses to sign anybody in while it is off. */
+/**
+ * Returns whether auth is enabled. etcd 3.4 has no AuthStatus call, but it rejects Authenticate
+ * while auth is disabled.
+ */
 async function isEnabled(reader: RealClusterReader, member: string): Promise<boolean> {
   const status = await callMember(reader, member, AuthService.AuthStatus);
   if ('answer' in status) return status.answer.enabled;

@@ -1,4 +1,7 @@
-/** How many watchers the members of a real cluster have. Who they are and what they watch, etcd does not tell. */
+/**
+ * Reads each remote member's watcher counts from its metrics. etcd does not expose the watchers or
+ * their keys.
+ */
 
 import type { WatchersAnswer } from '#protocol/data/data.ts';
 import { answered } from '#runtime/remote/call.ts';

@@ -8,7 +8,9 @@ import { callMember } from '#runtime/remote/call.ts';
 import type { GatewayTrouble } from '#runtime/remote/gateway.ts';
 import type { RealClusterReader } from '#runtime/remote/real-cluster.ts';
 
-/** Reading a user or a role adds an entry to the Raft log, so the result is reused for this long. */
+/**
+ * Reading a user or a role adds an entry to the Raft log, so the result is reused for this long.
+ */
 const KEPT_MILLIS = 60_000;
 
 type Ranges = readonly KeyRange[] | undefined;

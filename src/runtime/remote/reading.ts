@@ -1,4 +1,4 @@
-/** The read-only methods. Without `--write` all others are refused. */
+/** The read-only methods. All others are rejected without `--write`. */
 
 import { gatewayMethod } from '#etcd/api/json/gateway.ts';
 import {
@@ -27,8 +27,8 @@ const READING: ReadonlySet<string> = new Set(
   ].map(({ path }) => path),
 );
 
-/** Whether a call of a method changes nothing. */
+/** Returns whether a method is read-only. */
 export const isReading = (method: string): boolean => READING.has(method);
 
-/** The same for a POST to a path of the JSON gateway. */
+/** Returns whether a POST to this JSON gateway path is read-only. */
 export const isReadingPath = (path: string): boolean => isReading(gatewayMethod(path)?.path ?? '');

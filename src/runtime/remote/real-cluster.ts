@@ -1,6 +1,7 @@
 /**
- * A real cluster, read from the endpoints that were given and from no other. Nothing that is asked here enters its Raft
- * log: that leaves out `/health`, alarms and users, for which etcd proposes an entry. Alarms stand in the status, too.
+ * Reads a remote cluster, using only the configured endpoints. Polling must not add entries to the
+ * Raft log, so it avoids `/health`, alarm and user requests, which etcd proposes. Alarms are read
+ * from the status instead.
  */
 
 import type * as v from 'valibot';
@@ -14,7 +15,10 @@ import { Session, type User } from '#runtime/remote/session.ts';
 const STATUS_TIMEOUT_MILLIS = 2500;
 const REQUEST_TIMEOUT_MILLIS = 15_000;
 const STREAM_TIMEOUT_MILLIS = 3000;
-/** How long a poll waits for an endpoint that timed out last time, so that it does not hold up the others. */
+/**
+ * How long a poll waits for an endpoint that timed out last time, so that it does not hold up the
+ * others.
+ */
 const GRACE_MILLIS = 250;
 const NEVER_REACHED: GatewayTrouble = {
   type: 'trouble',
@@ -23,7 +27,7 @@ const NEVER_REACHED: GatewayTrouble = {
 };
 const QUOTA = /^etcd_server_quota_backend_bytes (\S+)$/m;
 const VERSION = /"etcdserver":\s*"([^"]+)"/;
-/** 3.4: major and minor number. */
+/** Version 3.4, encoded as major * 100 + minor. */
 const FIRST_VERSION = 304;
 const ALARM = /memberID:(\d+) alarm:(\w+)/;
 const NOT_ETCD: GatewayTrouble = {
@@ -39,14 +43,14 @@ type Seen =
   | { readonly url: string; readonly status: undefined; readonly trouble: GatewayTrouble };
 type Answering = Extract<Seen, { status: Status }>;
 
-/** Mutable: caches the member id of each endpoint. */
+/** Mutable: caches each endpoint's member ID. */
 export class RealClusterReader {
   /** The user whom etcd sees, if known. */
   readonly userName: string | undefined;
   readonly #urls: readonly string[];
   readonly #session: Session;
   readonly #ids = new Map<string, string>();
-  /** Backend quota by endpoint, read from the metrics once for each process. */
+  /** Backend quota by endpoint, read from the metrics once per etcd process. */
   readonly #quotas = new Map<string, number | undefined>();
   readonly #lastSeen = new Map<string, Seen>();
   /** The last member list that could be read. */
@@ -137,7 +141,9 @@ export class RealClusterReader {
       : this.#session.ask(url, path, body, REQUEST_TIMEOUT_MILLIS);
   }
 
-  /** Reads a stream from the member of this id until `until` holds or the timeout passes. */
+  /**
+   * Reads a stream from the member with this ID until `until` returns true or the timeout expires.
+   */
   async listen(
     id: string,
     path: string,
@@ -150,7 +156,10 @@ export class RealClusterReader {
       : this.#session.ask(url, path, body, STREAM_TIMEOUT_MILLIS, until);
   }
 
-  /** Asks an endpoint by the address that etcdctl has for it: `host:port`, or whole. Undefined if it was not given. */
+  /**
+   * Sends a request to an endpoint given as `host:port` or a full URL, as in etcdctl. Returns
+   * undefined if it is not a configured endpoint.
+   */
   askAt(address: string, path: string, body: unknown): Promise<GatewayAnswer> | undefined {
     const url =
       this.#urls.find((one) => one === address) ??
@@ -160,7 +169,10 @@ export class RealClusterReader {
       : this.#session.ask(url, path, body, REQUEST_TIMEOUT_MILLIS);
   }
 
-  /** Returns the metrics by member id. Endpoints that failed the last poll are skipped, so that they cause no delay. */
+  /**
+   * Returns the metrics by member id. Endpoints that failed the last poll are skipped, so that they
+   * cause no delay.
+   */
   async metrics(): Promise<ReadonlyMap<string, string>> {
     const reachable = Array.from(this.#ids).filter(
       ([url]) => this.#lastSeen.get(url)?.status !== undefined,
@@ -230,7 +242,10 @@ export class RealClusterReader {
     return { type: 'trouble', kind, detail: version };
   }
 
-  /** Returns the error if signing in fails. Learners and members without a leader cannot sign anyone in. */
+  /**
+   * Returns the error if signing in fails. Learners and members without a leader cannot sign anyone
+   * in.
+   */
   async #checkSignIn({ url, status }: Seen): Promise<GatewayTrouble | undefined> {
     return status === undefined || status.isLearner || status.leader === ''
       ? undefined
@@ -245,8 +260,8 @@ export class RealClusterReader {
   }
 
   /**
-   * Reads the member list from the first member that provides it. If none does, returns the last known list plus the
-   * members that answer.
+   * Reads the member list from the first member that provides it. If none does, returns the last
+   * known list plus the members that answer.
    */
   async #listMembers(
     cluster: string,
@@ -331,7 +346,7 @@ function isTooOld(version: string): boolean {
   return major * 100 + minor < FIRST_VERSION;
 }
 
-/** A member known only from its status, because the member list was refused. */
+/** A member known only from its status, because MemberList was rejected. */
 const unlisted = ({ header, isLearner }: Status): Member => ({
   ID: header.member_id,
   name: '',

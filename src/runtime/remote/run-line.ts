@@ -1,6 +1,7 @@
 /**
- * A line of etcdctl, run against a real cluster by the playground's own etcdctl: its calls go through the gateway of
- * the endpoints that were given. It has no shell or files; its only input is a here-document.
+ * A line of etcdctl, run against a real cluster by the playground's own etcdctl: its calls go
+ * through the gateway of the endpoints that were given. It has no shell or files; its only input is
+ * a here-document.
  */
 
 import { Code } from '#etcd/api/errors.ts';
@@ -16,7 +17,7 @@ import { fromJson, gatewayPathOf, toJson } from '#runtime/remote/call.ts';
 import { isReading } from '#runtime/remote/reading.ts';
 import type { RealClusterReader } from '#runtime/remote/real-cluster.ts';
 
-/** Characters: a page shows no more. */
+/** Maximum output that the page shows, in characters. */
 const OUTPUT_MAX = 16 * 1024 * 1024;
 const FAILED = 1;
 const HERE_DOCUMENT = /^([^\n]*) <<'EOF'\n(.*\n)EOF$/s;
@@ -28,8 +29,8 @@ const failure = (text: string): LineAnswer => ({
 });
 
 /**
- * Runs a line to its end. One that changes the cluster runs if that is agreed to; else it stops before anything is sent
- * that does.
+ * Runs a command to completion. Unless the user has confirmed it, the command stops before sending
+ * any write.
  */
 export function runLine(
   reader: RealClusterReader,
@@ -53,7 +54,7 @@ export function runLine(
   return new LineRun(reader, agreed).run(words, bytesOfText(input));
 }
 
-/** One command while it runs. Mutable. */
+/** A running command. Mutable. */
 class LineRun {
   readonly #reader: RealClusterReader;
   readonly #agreed: boolean;
@@ -144,7 +145,7 @@ class LineRun {
         this.#open.set(effect.call, effect.endpoint);
         return this.#ask(effect.call, effect.endpoint, effect.method, effect.body);
       case 'send':
-        // Only keep-alives send again.
+        // Only keep-alives send more than one message.
         return this.#ask(
           effect.call,
           this.#open.get(effect.call) ?? '',
@@ -173,7 +174,7 @@ class LineRun {
       method !== undefined &&
       route !== undefined &&
       (method.kind === 'unary' || path === LeaseService.LeaseKeepAlive.path);
-    // A codec gives objects.
+    // Codecs always decode to objects.
     const asked = isSupported
       ? this.#reader.askAt(endpoint, route, toJson(method, method.request.decode(body) as object))
       : undefined;
@@ -207,7 +208,7 @@ class LineRun {
   }
 }
 
-/** A stream's answers stand in lines of their own, each within `result`. */
+/** Parses a response body. A stream has one message per line, each wrapped in `result`. */
 function messagesIn(method: Method, text: string): readonly Bytes[] {
   const texts =
     method.kind === 'unary'

@@ -1,7 +1,10 @@
 import { expect, it } from 'vitest';
 import { Session } from '#runtime/remote/session.ts';
 
-/** Sends one request to a cluster that rejects the first token with `detail`. Returns the tokens that were sent. */
+/**
+ * Sends one request to a cluster that rejects the first token with `detail`. Returns the tokens
+ * that were sent.
+ */
 async function tokensAfter(detail: string): Promise<(string | undefined)[]> {
   const sent: (string | undefined)[] = [];
   let issued = 0;
@@ -31,10 +34,10 @@ it.each([
   'auth: revision in header is old',
   'etcdserver: invalid auth token',
   'etcdserver: user name is empty',
-])('signs in again after "%s"', async (detail) => {
+])('re-authenticates after "%s"', async (detail) => {
   expect(await tokensAfter(detail)).toEqual(['token-1', 'token-2']);
 });
 
-it('does not repeat a request that was denied', async () => {
+it('does not retry a request that was denied', async () => {
   expect(await tokensAfter('etcdserver: permission denied')).toEqual(['token-1']);
 });

@@ -1,6 +1,6 @@
 /**
- * Asks endpoints as a user, who is signed in where the cluster has users. Name, password and tokens are kept in memory
- * alone.
+ * Sends requests as a user, authenticating if the cluster has auth enabled. Credentials and tokens
+ * are kept only in memory.
  */
 
 import { Code, ERRORS } from '#etcd/api/errors.ts';
@@ -21,10 +21,13 @@ export interface User {
   readonly password: string;
 }
 
-/** Delay after a refused sign-in, so that a wrong password is not sent with every poll. */
+/** Delay after a failed authentication, so that a wrong password is not sent with every poll. */
 const RETRY_MILLIS = 30_000;
 const SIGN_IN_MILLIS = 5000;
-/** A simple token expires when it is idle or its member restarts. A JWT expires with any change to users or roles. */
+/**
+ * A simple token expires when it is idle or its member restarts. A JWT expires with any change to
+ * users or roles.
+ */
 const TOKEN_ERRORS = [ERRORS.InvalidAuthToken, ERRORS.UserEmpty, ERRORS.AuthOldRevision];
 /** Matched without the prefix, since etcd can also pass on the auth store's own errors. */
 const TOKEN_TEXTS = [
@@ -33,7 +36,10 @@ const TOKEN_TEXTS = [
 ];
 const isTokenExpired = (detail: string): boolean =>
   TOKEN_TEXTS.some((text) => detail.includes(text));
-/** Most etcd releases answer these without a token. They are tried that way first, since signing in needs a quorum. */
+/**
+ * Most etcd releases answer these without a token. They are tried that way first, since signing in
+ * needs a quorum.
+ */
 const PUBLIC_METHODS: ReadonlySet<unknown> = new Set([
   MaintenanceService.Status,
   ClusterService.MemberList,
@@ -46,14 +52,14 @@ const needsUser = (answer: GatewayAnswer): boolean =>
 
 type SignedIn = { readonly token: string | undefined } | { readonly refused: GatewayTrouble };
 
-/** The answer to a write without `--write`. */
+/** The response to a write without `--write`. */
 const READS_ONLY: GatewayAnswer = {
   type: 'trouble',
   kind: 'said',
   detail: 'etcd-playground reads only: start it with --write to change this cluster',
 };
 
-/** All requests to a real cluster go through it. Mutable: caches a token for each endpoint. */
+/** Sends all requests to a remote cluster. Mutable: caches a token for each endpoint. */
 export class Session {
   readonly #ask: AskGateway;
   readonly #user: User | undefined;
@@ -72,7 +78,7 @@ export class Session {
     this.mayWrite = mayWrite;
   }
 
-  /** @param body of a POST; undefined: a GET */
+  /** @param body POST body, or undefined for a GET */
   async ask(
     url: string,
     path: string,

@@ -1,6 +1,6 @@
 /**
- * The branches of a run: acting in the past begins another one, and the old one is kept. A branch is its commands and
- * how far it was played; what it has in common with its parent follows from the commands.
+ * A run's branches. Acting in the past starts a new branch and keeps the old one. A branch consists
+ * of its commands and how far it has run. The commands determine what it shares with its parent.
  */
 
 import * as v from 'valibot';
@@ -9,30 +9,33 @@ import type { Serializable } from '#base/serializable.ts';
 import { validateRunSpec, type RunSpec, type TimedCommand } from '#sim/run/spec.ts';
 
 /**
- * Branches of one run. Over that, the oldest from which nothing grew goes first, then the oldest; never the present one
- * or the one just left.
+ * Maximum number of branches per run. The oldest leaf branch is evicted first, then the oldest
+ * branch. The current branch and the one just left are never evicted.
  */
 export const BRANCHES_MAX = 40;
 export const BOOKMARK_NAME_MAX = 60;
 const NAME_MAX = BOOKMARK_NAME_MAX;
 
 export interface Branch {
-  /** From 1, never used again. */
+  /** Starts at 1. */
   readonly id: number;
-  /** Given by the visitor; empty if none. */
+  /** User-assigned name, or empty. */
   readonly name: string;
-  /** The branch that it grew from; undefined for the first. */
+  /** The branch that this one forked from. Undefined for the root. */
   readonly parent: number | undefined;
-  /** Virtual µs up to which it is its parent. */
+  /** Time at which it diverges from its parent, in virtual µs. */
   readonly forkedAt: number;
   readonly commands: readonly TimedCommand[];
-  /** Virtual µs up to which it was played, or to the last command of one that was never played to its end. */
+  /**
+   * How far the branch has run, in virtual µs. For a branch that never ran to its end, the time of
+   * its last command.
+   */
   readonly head: number;
 }
 
-/** A named instant of a branch. */
+/** A named point in time on a branch. */
 export interface Bookmark {
-  /** From 1, never used again. */
+  /** Starts at 1. */
   readonly id: number;
   readonly branch: number;
   /** Virtual µs. */
@@ -40,10 +43,10 @@ export interface Bookmark {
   readonly name: string;
 }
 
-/** Bookmarks of one run; over that the oldest goes first. */
+/** Maximum number of bookmarks per run. The oldest is evicted first. */
 export const BOOKMARKS_MAX = 100;
 
-/** What is stored of a tree. */
+/** Persisted state of a branch tree. */
 export interface BranchState {
   readonly current: number;
   readonly branches: readonly Branch[];
@@ -75,7 +78,7 @@ const stateSchema = v.object({
   ),
 });
 
-/** Branches that were stored with a run; undefined if they cannot be used. */
+/** Parses the branches stored with a run. Returns undefined if they are invalid. */
 export function branchesFrom(stored: Serializable, spec: RunSpec): BranchState | undefined {
   const parsed = v.safeParse(stateSchema, stored);
   if (!parsed.success) return undefined;
@@ -95,7 +98,7 @@ export function branchesFrom(stored: Serializable, spec: RunSpec): BranchState |
 const endOf = (commands: readonly TimedCommand[]): number => commands.at(-1)?.at ?? 0;
 
 /**
- * Mutable; owned by the conductor. The current branch's commands and head are those of its last
+ * Mutable. Owned by the controller. The current branch's commands and head are as of the last
  * {@link BranchTree.update}.
  */
 export class BranchTree {
@@ -131,7 +134,8 @@ export class BranchTree {
   }
 
   /**
-   * The bookmarks, by their instant; `here`: the present branch has that instant, because it or what it grew from does.
+   * Bookmarks in time order. `here` is true if the bookmark is in the current branch's history,
+   * including the part inherited from its ancestors.
    */
   get bookmarks(): readonly (Bookmark & { readonly here: boolean })[] {
     const reach = new Map<number, number>();
@@ -146,7 +150,7 @@ export class BranchTree {
       .sort((a, b) => a.at - b.at || a.id - b.id);
   }
 
-  /** Marks an instant of the current branch. */
+  /** Adds a bookmark to the current branch. */
   bookmark(at: number, name: string): void {
     const id = Math.max(0, ...this.#bookmarks.map((each) => each.id)) + 1;
     const made = {
@@ -158,7 +162,7 @@ export class BranchTree {
     this.#bookmarks = [...this.#bookmarks, made].slice(-BOOKMARKS_MAX);
   }
 
-  /** @param name undefined deletes it */
+  /** @param name the new name, or undefined to delete the bookmark */
   changeBookmark(id: number, name: string | undefined): void {
     this.#bookmarks = this.#bookmarks.flatMap((each) =>
       each.id !== id
@@ -169,7 +173,10 @@ export class BranchTree {
     );
   }
 
-  /** Where the current branch stands; a fraction of a µs of the head is left out. The head never falls. */
+  /**
+   * Updates the current branch's commands and head. The head is rounded down to whole µs and never
+   * decreases.
+   */
   update(commands: readonly TimedCommand[], head: number): void {
     this.#change(this.#current, (branch) => ({
       ...branch,
@@ -179,9 +186,9 @@ export class BranchTree {
   }
 
   /**
-   * The current branch is left at `at` for a new one.
-   * @param before its commands, with those that were still to come
-   * @returns the branch that was left, and the ids of those that were forgotten to make room
+   * Forks a new branch from the current one at `at`.
+   * @param before the old branch's commands, including future ones
+   * @returns the old branch and the IDs of any evicted branches
    */
   fork(
     before: readonly TimedCommand[],
@@ -195,7 +202,7 @@ export class BranchTree {
     return { left, forgotten: this.#makeRoom(left.id) };
   }
 
-  /** Goes over to another branch. */
+  /** Switches to another branch. */
   select(id: number): void {
     if (this.find(id) !== undefined) this.#current = id;
   }
@@ -204,7 +211,10 @@ export class BranchTree {
     this.#change(id, (branch) => ({ ...branch, name: name.trim().slice(0, NAME_MAX) }));
   }
 
-  /** Deletes a branch that nobody is on; what grew from it then grows from its parent. @returns whether it is gone */
+  /**
+   * Deletes a branch other than the current one and moves its children to its parent.
+   * @returns whether it was deleted
+   */
   delete(id: number): boolean {
     const branch = this.find(id);
     if (branch === undefined || id === this.#current) return false;

@@ -1,4 +1,4 @@
-/** Bytes behind their checksum, as most of what is stored is kept. */
+/** Prefixes bytes with their checksum. Most stored records use this format. */
 
 import type { Bytes } from '#base/bytes.ts';
 import { DecodeError, Reader, Writer } from '#base/codec.ts';
@@ -10,7 +10,7 @@ import { decodeCheckpoint, encodeCheckpoint } from '#sim/simulator/checkpoint.ts
 export const seal = (bytes: Bytes): Bytes =>
   new Writer(bytes.length + 16).u32(crc32c(bytes)).bytes(bytes).finish();
 
-/** @throws DecodeError naming what it was */
+/** @throws DecodeError with `what` in its message */
 export function unseal(sealed: Bytes, what: string): Bytes {
   const r = new Reader(sealed);
   const crc = r.u32();

@@ -1,6 +1,6 @@
 /**
- * A command is part of the trace, byte for byte. Whichever way it comes into a run, and however its fields stand, it is
- * the same command.
+ * Commands are part of the trace, so they must encode to the same bytes regardless of their source
+ * or field order.
  */
 
 import fc from 'fast-check';
@@ -25,8 +25,8 @@ const ACT_AT = simTime(1_500_000);
 const END_AT = simTime(1_700_000);
 
 /**
- * Whether a command can be done is seen when it is applied once another waits before it: each is recorded, whatever it
- * says.
+ * Queued first so that later commands are validated only when they are applied. That way every
+ * generated command is recorded.
  */
 const FIRST: SimCommand = { type: 'heal' };
 
@@ -50,7 +50,7 @@ function replayed(spec: RunSpec): string {
   return sim.traceHash().hash;
 }
 
-/** The same data with the fields of each object in an order drawn at random, and with fields that say nothing. */
+/** Returns a deep copy with each object's fields in random order. */
 function shuffled(value: unknown, draw: () => number): unknown {
   if (Array.isArray(value)) return value.map((item) => shuffled(item, draw));
   if (typeof value !== 'object' || value === null) return value;
@@ -91,8 +91,8 @@ const TYPES: Readonly<Record<SimCommand['type'], true>> = {
   decide: true,
 };
 
-describe('a command of any type', () => {
-  it('is among those that are drawn', () => {
+describe('simulator commands', () => {
+  it('are all covered by the generator', () => {
     const drawn = new Set(
       fc.sample(anySimCommand, { numRuns: 3000, seed: 1 }).map(({ type }) => type),
     );
@@ -101,14 +101,15 @@ describe('a command of any type', () => {
     );
   });
 
-  it('gives the same trace in whichever order its fields come, and with fields that are undefined or unknown', () => {
+  it('produce the same trace regardless of field order and of undefined or unknown fields', () => {
     fc.assert(
       fc.property(some, places, (commands, stream) => {
         const draw = (): number => Number(stream.next().value);
         const others = commands.map((command) => {
           const extra =
             command.type === 'start' ? {} : { settled: undefined, comment: 'of nobody' };
-          return shuffled({ ...command, ...extra }, draw) as SimCommand; // fields of another order and some more
+          // Same command, with reordered and extra fields.
+          return shuffled({ ...command, ...extra }, draw) as SimCommand;
         });
         const [once, again] = [submitted(commands), submitted(others)];
         expect(again.traceHash()).toEqual(once.traceHash());
@@ -126,7 +127,7 @@ describe('a command of any type', () => {
     );
   });
 
-  it('gives the same trace from JSON, from a link and from a scenario file', () => {
+  it('produce the same trace from JSON, a link and a scenario file', () => {
     fc.assert(
       fc.property(some, (commands) => {
         const sim = submitted(commands);
@@ -153,7 +154,7 @@ describe('a command of any type', () => {
   });
 });
 
-describe('a command outside the limits', () => {
+describe('an invalid command', () => {
   const bad: readonly (readonly [SimCommand, RegExp])[] = [
     [{ type: 'clock', nodes: ['etcd-1'], rate: 1000 }, /^rate: .*<=100 .*1000/],
     [{ type: 'kill', nodes: ['no name'], powerLoss: false }, /^nodes\.0: not a name$/],
@@ -180,7 +181,7 @@ describe('a command outside the limits', () => {
   ];
 
   it.each(bad)(
-    'is refused in words that name the field, and changes nothing: %o',
+    'is rejected with an error that names the field, and has no effect: %o',
     (command, words) => {
       const sim = played(() => undefined);
       const before = sim.save();
@@ -191,7 +192,7 @@ describe('a command outside the limits', () => {
     },
   );
 
-  it('is an error of a file that names the command, unknown fields too', () => {
+  it('is reported with its location when a run file has an unknown field', () => {
     const file = runToFile({ ...empty, commands: [{ at: 5, command: { type: 'heal' } }] });
     expect(readGivenRun(file.replace('"type":"heal"', '"type":"heal","al":true'))).toEqual({
       type: 'error',

@@ -1,6 +1,6 @@
 /**
- * A run that is played at the fastest pace, where all members are in the conductor's thread, and a tab that ends at any
- * moment of it.
+ * Tests the fastest speed, where all members run in the simulation worker, and recovery when the
+ * tab closes at any point.
  */
 import { describe, expect, it } from 'vitest';
 import { Page } from '#runtime/testing/test-page.ts';
@@ -8,7 +8,10 @@ import { FakeStorage } from '#runtime/testing/test-tab.ts';
 
 const SECOND = 1_000_000;
 
-/** A page at the fastest pace, with a leader. @param readingMicros the more, the oftener it is told something */
+/**
+ * Opens a page at the fastest speed and waits for a leader.
+ * @param readingMicros higher values make UI updates more frequent
+ */
 async function atFullSpeed(line?: string, readingMicros = 150): Promise<Page> {
   const page = await new Page(new FakeStorage(), { readingMicros }).boot();
   if (line !== undefined) await page.controller.execute('main', line);
@@ -17,7 +20,7 @@ async function atFullSpeed(line?: string, readingMicros = 150): Promise<Page> {
   return page;
 }
 
-/** A moment at which the tab may have ended, and what the page had been told by then. */
+/** A point at which the tab could close, and the state that the UI had received by then. */
 interface Moment {
   readonly storage: FakeStorage;
   readonly now: number;
@@ -26,7 +29,7 @@ interface Moment {
 
 const oks = (page: Page): number => page.output().match(/^OK$/gm)?.length ?? 0;
 
-/** All moments while a line runs: one after each writing. */
+/** Runs a command and captures a snapshot after each storage write. */
 async function momentsOf(page: Page, line: string): Promise<readonly Moment[]> {
   const moments: Moment[] = [];
   page.storage.onWrite = () =>
@@ -37,8 +40,8 @@ async function momentsOf(page: Page, line: string): Promise<readonly Moment[]> {
 }
 
 /**
- * The page that comes back is where the other was last told to be, or later, and the run is the one that its commands
- * lead to, now and later.
+ * Checks that the reopened page is at or after the last time shown, and that its run is still
+ * reproducible from its commands.
  */
 async function comesBack({ storage, now, oks: answered }: Moment): Promise<void> {
   const page = await new Page(storage).boot();
@@ -50,8 +53,8 @@ async function comesBack({ storage, now, oks: answered }: Moment): Promise<void>
   expect(keys.length).toBeGreaterThanOrEqual(answered);
 }
 
-describe('a run at the fastest pace', () => {
-  it('has the trace that its commands lead to', async () => {
+describe('a run at the fastest speed', () => {
+  it('is reproducible from its commands', async () => {
     const page = await atFullSpeed();
     await page.run(
       'for i in $(seq 1 40); do etcdctl put k$i v$i; done; play kill leader --power-loss; etcdctl put k41 v --command-timeout 9s',
@@ -63,7 +66,7 @@ describe('a run at the fastest pace', () => {
     expect(oks(page)).toBeGreaterThanOrEqual(40);
   });
 
-  it('shows what it shows at any other pace', async () => {
+  it('produces the same feed as at other speeds', async () => {
     const [fast, slow] = [await atFullSpeed(), await new Page(new FakeStorage()).boot()];
     await slow.until(() => slow.feed.length >= 60, 8 * SECOND);
     const told = (page: Page) =>
@@ -71,16 +74,16 @@ describe('a run at the fastest pace', () => {
     expect(told(fast)).toEqual(told(slow));
   });
 
-  it('comes back from every writing of a loop of puts', async () => {
+  it('recovers from every storage write during a loop of puts', async () => {
     const page = await atFullSpeed(undefined, 1500);
     const moments = await momentsOf(page, 'for i in $(seq 1 100); do etcdctl put k$i v$i; done');
     expect(oks(page)).toBe(100);
     expect(moments.length).toBeGreaterThan(20);
-    expect(moments.length).toBeLessThan(60); // and not one for each put
+    expect(moments.length).toBeLessThan(60); // Fewer than one write per put.
     for (const moment of moments) await comesBack(moment);
   });
 
-  it('comes back from every writing while snapshots are made, logs are cut, and members die, are wiped, and join', async () => {
+  it('recovers from storage writes during snapshots, compaction, crashes, wipes and joins', async () => {
     const page = await atFullSpeed(
       'play new --nodes 3 --seed 3 --snapshot-count 5 --catch-up-entries 3',
       1500,
@@ -104,7 +107,7 @@ play kill etcd-4; play wipe etcd-4; play run 200ms`,
     for (const moment of moments.filter((_, i) => i % 3 === 0)) await comesBack(moment);
   });
 
-  it('goes on from where it came back to as if there had been no end', async () => {
+  it('continues normally after recovery', async () => {
     expect.hasAssertions();
     const page = await atFullSpeed();
     const moments = await momentsOf(page, 'for i in $(seq 1 30); do etcdctl put k$i v$i; done');
@@ -113,7 +116,8 @@ play kill etcd-4; play wipe etcd-4; play run 200ms`,
       await again.controller.setSpeed({ type: 'fastest' });
       await again.run('play run 100ms; etcdctl put after all; play run 1s', 30 * SECOND);
       await again.controller.pause();
-      expect(again.output()).toMatch(/^(OK\n){1,2}$/); // the put that was under way has its terminal again
+      // The in-flight put is reattached to its terminal.
+      expect(again.output()).toMatch(/^(OK\n){1,2}$/);
       expect(await again.isReproducible()).toBe(true);
       expect((await again.reload()).notices).toEqual([
         expect.objectContaining({ type: 'restored' }),
@@ -121,7 +125,7 @@ play kill etcd-4; play wipe etcd-4; play run 200ms`,
     }
   });
 
-  it('has its members in their workers again when the pace changes, time stops, or another instant is lived', async () => {
+  it('moves members back to their workers after a speed change, pause or seek', async () => {
     const page = await atFullSpeed();
     await page.run('for i in $(seq 1 20); do etcdctl put k$i v$i; done', 20 * SECOND);
     await page.controller.setSpeed({ type: 'fixed', rate: 1 });
@@ -143,7 +147,7 @@ play kill etcd-4; play wipe etcd-4; play run 200ms`,
     expect((await page.reload()).notices).toEqual([expect.objectContaining({ type: 'restored' })]);
   });
 
-  it('carries seven members under a thousand puts a second, with a backlog that is bounded', async () => {
+  it('handles seven members at 1,000 puts per second with a bounded backlog', async () => {
     const page = await atFullSpeed('play new --nodes 7 --seed 5');
     await page.controller.execute('main', 'play traffic start --clients 10 --rate 1000');
     const end = page.frame.now + SECOND;

@@ -1,7 +1,7 @@
 /**
- * One run while it is played in the page: the world, its members, its terminals, and what is shown and stored of it.
- * Plays one instant when it is told to; when that is, is the conductor's business. All methods are called in turn
- * (serial-queue.ts), so that nothing comes between the halves of an instant.
+ * A run in the browser: the simulator, members, terminals, UI state and persistence. The controller
+ * decides when each step runs. All calls are serialized (see serial-queue.ts), so nothing
+ * interleaves with the two halves of a step.
  */
 
 import { actorNamesOf } from '#runtime/frame/build.ts';
@@ -36,7 +36,7 @@ import type { RunSpec, TimedCommand } from '#sim/run/spec.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 
-/** What a reload brings back besides the members. */
+/** State restored after a reload, apart from the members. */
 export interface Resumed extends SavedSafety {
   readonly world: Bytes;
   readonly played: number;
@@ -44,15 +44,18 @@ export interface Resumed extends SavedSafety {
   readonly paused: boolean;
   readonly feedSeq: number;
   readonly tape: TimelineState;
-  /** The newest facts that the page has seen, oldest first. */
+  /** The most recent feed items sent to the UI, oldest first. */
   readonly feed: readonly FeedItem[];
-  /** What was known of the members that do not run. */
+  /** Last known details of stopped members. */
   readonly details: readonly (readonly [actor: number, detail: MemberDetail])[];
-  /** The trace blocks between the checkpoint and the present, and the violations found in them, in order. */
+  /**
+   * The trace blocks between the checkpoint and the present, and the violations found in them, in
+   * order.
+   */
   readonly trace: readonly (Bytes | Violation)[];
 }
 
-/** Facts of the feed that a checkpoint keeps. */
+/** Number of feed items saved in a checkpoint. */
 const RECENT_MAX = 200;
 
 export interface LiveRunSetup {
@@ -60,29 +63,33 @@ export interface LiveRunSetup {
   readonly programs: ProgramRegistry;
   readonly shell: () => Shell;
   readonly host: WorkerMemberHost;
-  /** Where the run is kept; undefined for one that is not. */
+  /** Storage for the run, or undefined if it is not persisted. */
   readonly store: RunStore | undefined;
   readonly resumed: Resumed | undefined;
   readonly onNewRun: (next: NextRun) => void;
-  /** A line is about breakpoints; undefined for a run that nobody types in. */
+  /** Handles `play break` commands. Undefined for non-interactive runs. */
   readonly onBreak?: (action: BreakAction) => Promise<BreakAnswer>;
-  /** It began on disks that were not empty; undefined: it did not. */
+  /** Returns whether the run started from non-empty disks. Defaults to false. */
   readonly isFromDisks?: () => boolean;
-  /** A recorded command did not fit the world. */
+  /** Called when the simulator rejects a recorded command. */
   readonly onRefused: (message: string) => void;
   /**
-   * Virtual µs up to which this branch of the run was played before: a command accepted earlier begins another branch.
+   * Returns how far this branch has already run, in virtual µs. A command accepted before that time
+   * starts a new branch.
    */
   readonly head: () => number;
-  /** That has happened; `before`: the commands of the branch that was left. */
+  /** Called when a new branch starts. `before` holds the old branch's commands. */
   readonly onBranched: (before: readonly TimedCommand[]) => void;
-  /** A member's own invariant does not hold. */
+  /** Called when an assertion fails inside a member. */
   readonly onAssertion: (member: string, message: string) => void;
-  /** An instant was played, nothing was done in it yet. `before`: the one before it, -1 for none. */
+  /**
+   * Called after a step, before any commands are submitted at that time. `before` is the previous
+   * step's time, or -1.
+   */
   readonly onPlayed?: (run: LiveRun, before: number) => void;
 }
 
-/** Mutable; owned by the conductor. */
+/** Mutable. Owned by the controller. */
 export class LiveRun {
   readonly sim: Simulator;
   readonly host: WorkerMemberHost;
@@ -90,11 +97,9 @@ export class LiveRun {
   readonly tape: TimelineBuilder;
   readonly feed: FeedBuilder;
   readonly history: HistoryBuilder;
-  /** The newest part of its trace, for those who ask why. */
+  /** The most recent part of the trace, used for explanations. */
   readonly window: TraceWindow;
-  /** Who is who. */
   readonly actorNames: ActorNames;
-  /** What is on its way. */
   readonly flights: RunFlights;
   readonly #details: MemberDetails;
   readonly #store: RunStore | undefined;
@@ -102,21 +107,24 @@ export class LiveRun {
   readonly #onBranched: LiveRunSetup['onBranched'];
   readonly #onPlayed: LiveRunSetup['onPlayed'];
   readonly #head: LiveRunSetup['head'];
-  /** The commands of before the world left them. */
+  /** The command list from before the simulator branched. */
   #left: readonly TimedCommand[] | undefined;
   readonly #recent: FeedItem[];
   readonly safety: SafetyWatch;
   #actors: readonly number[] = [];
-  /** How many commands of the world have been accounted for. */
+  /** Number of the simulator's commands that have been processed for storage. */
   #notedCommands: number;
   #played: number;
-  /** Virtual µs up to which time has passed on the page; fractions of a µs while it runs slowly. */
+  /** Playback position in virtual µs. May be fractional at slow speeds. */
   playhead: number;
-  /** The visitor has stopped time: told to the store with the present, so that a reload does not start it again. */
+  /**
+   * Whether the user has paused. Stored with the current position, so the run stays paused after a
+   * reload.
+   */
   paused: boolean;
-  /** Asked before each instant is played, if there is one; true: it has to wait. */
+  /** Optional hook called before each step. Returning true holds the step back. */
   gate: ((run: LiveRun) => Promise<boolean>) | undefined;
-  /** Facts of the last instant, for single steps. */
+  /** Number of feed items produced by the last step. Used for single-stepping. */
   lastFacts = 0;
 
   constructor(setup: LiveRunSetup) {
@@ -201,32 +209,32 @@ export class LiveRun {
       for (const process of client.processes.keys()) this.terminals.adopt(process);
   }
 
-  /** Whether a reload comes back to it. */
+  /** Whether the run survives a reload. */
   get isKept(): boolean {
     return this.#store?.works === true;
   }
 
-  /** What is known of each member besides its status. */
+  /** Member details that are not part of the status. */
   get details(): ReadonlyMap<number, MemberDetail> {
     return this.#details.known;
   }
 
-  /** Asks the members of which something changed what the page shows of them. */
+  /** Re-queries the details of members that have changed. */
   refreshDetails(): Promise<void> {
     return this.#details.refresh();
   }
 
-  /** Members that did something in the last instant. */
+  /** Members that ran in the last step. */
   get actors(): readonly number[] {
     return this.#actors;
   }
 
-  /** Properties that were found violated since the run began. */
+  /** Properties violated since the run started. */
   get violations(): readonly string[] {
     return this.safety.violated;
   }
 
-  /** The last instant that was played, -1 before the first. */
+  /** Time of the last step, or -1 before the first. */
   get played(): number {
     return this.#played;
   }
@@ -242,7 +250,7 @@ export class LiveRun {
       this.#recent.splice(0, this.#recent.length - RECENT_MAX);
   }
 
-  /** Plays the next instant; false if it has to wait, or if nothing will ever happen again. */
+  /** Runs the next step. Returns false if it is held back or no events remain. */
   async runNextStep(): Promise<boolean> {
     const next = this.sim.nextStepAt();
     if (next === undefined || (await this.gate?.(this)) === true) return false;
@@ -275,21 +283,24 @@ export class LiveRun {
     return true;
   }
 
-  /** Lets the world's clock come up to the playhead, so that a command is applied where the page shows the present. */
+  /**
+   * Advances the simulator's clock to the playhead, so that commands apply at the time the UI
+   * shows.
+   */
   catchUp(): void {
     const next = this.sim.nextStepAt();
     const at = Math.min(Math.floor(this.playhead), next ?? Infinity);
     if (at > this.sim.now) this.sim.advanceTo(simTime(at));
   }
 
-  /** Time has passed without an instant: lines that waited for that go on where the page shows the present. */
+  /** Resumes terminal commands at the playhead after time has advanced without a step. */
   async pump(): Promise<void> {
     this.catchUp();
     await this.terminals.pump(0);
     this.keepCommands();
   }
 
-  /** Has the store know where the playhead stands: to be called before the page is told. */
+  /** Saves the playback position. Must be called before updating the UI. */
   keepPresent(): void {
     this.catchUp();
     this.#store?.present({
@@ -299,7 +310,10 @@ export class LiveRun {
     });
   }
 
-  /** A failed assertion stops its member; the page gets a report that carries the run. */
+  /**
+   * Reports failed assertions. The member stops, and the UI gets a bug report that includes the
+   * run.
+   */
   #report(results: readonly MemberResult[]): void {
     for (const { actor, outputs } of results) {
       const halt = outputs.at(-1)?.halt;
@@ -319,7 +333,10 @@ export class LiveRun {
     this.#recent.push(item);
   }
 
-  /** Stores the commands that were accepted; gives how many. A branch that they begin is told. */
+  /**
+   * Stores newly accepted commands and returns their count. Calls `onBranched` if they start a new
+   * branch.
+   */
   keepCommands(): number {
     const accepted = this.sim.commandCount - this.#notedCommands;
     if (accepted === 0) return 0;
@@ -334,29 +351,31 @@ export class LiveRun {
     return accepted;
   }
 
-  /** The newest facts, oldest first: what a page that comes back to this run should show. */
+  /** The most recent feed items, oldest first, for display when the user returns to this run. */
   get recentFacts(): readonly FeedItem[] {
     return this.#recent.slice(-RECENT_MAX);
   }
 
-  /** Asks a member; undefined if it does not run. */
+  /** Queries a member. Resolves to undefined if it is not running. */
   ask(actor: number, question: InspectQuery): Promise<Serializable> {
     return this.host.inspect(actor, question);
   }
 
-  /** The whole run at this moment, and what the page remembers of it. */
+  /** Captures the full state of the run, along with its UI state. */
   async checkpoint(): Promise<{ readonly checkpoint: Checkpoint; readonly view: Serializable }> {
     const members = await Promise.all(
       this.sim.core.slots.map((slot) => this.host.checkpoint(slot.actor)),
     );
-    const tape = this.tape.save() as unknown as Serializable; // plain data; interfaces have no index signature
-    const feed = this.#recent.slice(-RECENT_MAX) as unknown as Serializable; // as above
+    // Plain data, but interfaces have no index signature.
+    const tape = this.tape.save() as unknown as Serializable;
+    // Plain data, but interfaces have no index signature.
+    const feed = this.#recent.slice(-RECENT_MAX) as unknown as Serializable;
     const silent = this.sim.core.slots
       .filter((slot) => slot.life !== 'up' && slot.life !== 'frozen')
       .map((slot) => slot.actor);
     const details = [...this.details].filter(([actor]) =>
       silent.includes(actor),
-    ) as unknown as Serializable; // as above
+    ) as unknown as Serializable; // Plain data, but interfaces have no index signature.
     return {
       checkpoint: { world: this.sim.save(), members },
       view: { feedSeq: this.feed.seq, tape, feed, details, ...this.safety.save() },

@@ -1,6 +1,6 @@
 /**
- * What the page shows of each member besides its status. A member is asked again when something may have changed it,
- * and for the last time before it is killed.
+ * Caches member details for the UI. A member is queried again whenever its details may have
+ * changed, and one last time before it is killed.
  */
 
 import { askDetail } from '#runtime/frame/ask-detail.ts';
@@ -9,16 +9,16 @@ import type { MemberDetail } from '#runtime/frame/member-detail.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import type { MemberWork } from '#sim/state/member-host.ts';
 
-/** What it needs of the run that it belongs to (live-run.ts). */
+/** The parts of the owning run that this class needs (see live-run.ts). */
 interface Run extends ReadableRun {
   readonly feed: { readonly seq: number };
 }
 
-/** Mutable; one for each run. */
+/** Mutable. One per run. */
 export class MemberDetails {
   readonly #run: Run;
   readonly #known = new Map<number, MemberDetail>();
-  /** What each member was like when it was asked last: it is asked again when that changes. */
+  /** Each member's fingerprint at its last query. A change triggers a new query. */
   readonly #askedAt = new Map<number, string>();
 
   constructor(run: Run) {
@@ -29,13 +29,14 @@ export class MemberDetails {
     return this.#known;
   }
 
-  /** What was known of members that do not run, after a reload. */
+  /** Restores the details of stopped members after a reload. */
   resume(details: readonly (readonly [actor: number, detail: MemberDetail])[]): void {
     for (const [actor, detail] of details) this.#known.set(actor, detail);
   }
 
   /**
-   * A member that is about to be killed is looked at for the last time: it answers no more, and its log is still shown.
+   * Queries members that are about to be killed, so that the UI can still show their logs
+   * afterward.
    */
   async beforeKills(work: readonly MemberWork[]): Promise<void> {
     for (const { actor, ops } of work) {
@@ -45,7 +46,7 @@ export class MemberDetails {
     }
   }
 
-  /** Asks the members of which something changed what the page shows of them. */
+  /** Re-queries the members whose fingerprint changed. */
   async refresh(): Promise<void> {
     const { sim, feed } = this.#run;
     const asked = sim.core.slots.filter((slot) => {
@@ -64,7 +65,10 @@ export class MemberDetails {
   }
 }
 
-/** Changes when a member's log, votes or bookkeeping may have; heartbeats alone change nothing of it. */
+/**
+ * Returns a string that changes whenever a member's log, votes or progress may have changed.
+ * Heartbeats alone do not affect it.
+ */
 function fingerprint({ incarnation, status }: SimMember, facts: number): string {
   if (status === undefined) return '';
   const { role, term, commit, applied, firstIndex, lastIndex, lastTerm, saving } = status;

@@ -1,4 +1,7 @@
-/** A restored cluster and a second one have histories of their own: what the page says does not mix them up. */
+/**
+ * A restored cluster and a second cluster each have their own history, and the checks must keep
+ * them separate.
+ */
 import { expect, it } from 'vitest';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
@@ -25,13 +28,13 @@ const RESTORE = [
   'play restart all; play until leader; sleep 1',
 ];
 
-it('a restore into the same directories breaks no guarantee', async () => {
+it('reports no violation after a restore into the same directories', async () => {
   const page = await after(...RESTORE, 'etcdctl put c new; etcdctl put d new; etcdctl get a');
   expect(page.output()).toMatch(/OK\nOK\na\nold\n$/);
   expect(broken(page)).toEqual([]);
 });
 
-it('nor does a member that is made to go on alone', async () => {
+it('reports no violation after --force-new-cluster', async () => {
   const page = await after(
     'etcdctl put a old; sleep 1; play kill etcd-1; play until leader; etcdctl --endpoints 127.0.0.1:2479 put a lost; play kill etcd-2 etcd-3',
     'etcd --name etcd-1 --data-dir etcd-1.etcd --force-new-cluster 2> forced.log &',
@@ -41,7 +44,7 @@ it('nor does a member that is made to go on alone', async () => {
   expect(broken(page)).toEqual([]);
 });
 
-it('a second cluster breaks none either, and its leader is no stale one', async () => {
+it('reports no violation or stale leader for a second cluster', async () => {
   const [client, peer] = ['http://127.0.0.1:3379', 'http://127.0.0.1:3380'];
   const page = await after(
     `etcd --name copy --listen-client-urls ${client} --advertise-client-urls ${client} --listen-peer-urls ${peer} --initial-advertise-peer-urls ${peer} --initial-cluster copy=${peer} 2> copy.log &`,

@@ -1,6 +1,6 @@
 /**
- * Coming back after a reload: the run is replayed in this thread from its newest checkpoint to the last instant that
- * the page was told of.
+ * Restores a run after a reload by replaying it in this thread, from its latest checkpoint to the
+ * last step shown in the UI.
  */
 
 import type { Bytes } from '#base/bytes.ts';
@@ -26,7 +26,10 @@ export interface Replayed {
   readonly members: readonly MemberCheckpoint[];
 }
 
-/** Replays a stored run of which at least one instant was played. @throws DecodeError if a checkpoint does not fit */
+/**
+ * Replays a stored run that has at least one step.
+ * @throws DecodeError if a checkpoint is incompatible
+ */
 export function replayStored(
   run: StoredRun,
   programs: ProgramRegistry,
@@ -53,7 +56,7 @@ export function replayStored(
       ? Simulator.begin(setup)
       : restoreCheckpoint(setup, checkpoint.checkpoint, host);
   started = sim;
-  // A checkpoint of an instant that was looked at stands between the last instant that was played and the next.
+  // A checkpoint taken while viewing a past time can fall between the last step and the next.
   advanceTo(sim, host, simTime(Math.max(sim.now, present.played)), ({ work }) => {
     safety.look(
       sim.played,
@@ -79,8 +82,9 @@ export function replayStored(
 }
 
 /**
- * Replays a run that another version of the engine played: with this one, from the newest checkpoint on. A state that
- * this engine cannot go on with costs what the older one made of the commands: they are played again.
+ * Replays a run from another engine version, starting at its latest checkpoint. If this engine
+ * cannot continue from that state, the older engine's results are discarded and all commands are
+ * replayed.
  */
 export function replayOlder(
   stored: StoredRun,
@@ -101,7 +105,9 @@ export function replayOlder(
   }
 }
 
-/** What the page remembers; a damaged one costs the tape, not the run. */
+/**
+ * Parses a checkpoint's UI state. If it is corrupt, the timeline is lost but the run still loads.
+ */
 export function viewOf(
   view: Serializable,
 ): Pick<Resumed, 'feedSeq' | 'tape' | 'feed' | 'details' | keyof SavedSafety> {
@@ -127,7 +133,7 @@ export function viewOf(
     readonly details?: Serializable;
     readonly safety?: Serializable;
     readonly safetyMemory?: Serializable;
-  }; // an object, as was just seen
+  }; // Checked above to be an object.
   const { feedSeq, tape } = parts;
   if (
     typeof feedSeq !== 'number' ||
@@ -137,8 +143,9 @@ export function viewOf(
     !('bands' in tape)
   )
     return empty;
-  const feed: readonly FeedItem[] = Array.isArray(parts.feed) ? parts.feed : []; // this, the tape and the details were written by LiveRun.checkpoint, behind a CRC
-  const details: Resumed['details'] = Array.isArray(parts.details) ? parts.details : []; // as above
+  // The feed, timeline and details were written by LiveRun.checkpoint and are protected by a CRC.
+  const feed: readonly FeedItem[] = Array.isArray(parts.feed) ? parts.feed : [];
+  const details: Resumed['details'] = Array.isArray(parts.details) ? parts.details : [];
   return {
     feedSeq,
     tape: tape as unknown as TimelineState,
@@ -146,5 +153,5 @@ export function viewOf(
     details,
     safety: parts.safety,
     safetyMemory: parts.safetyMemory,
-  }; // as above
+  }; // Written by LiveRun.checkpoint and protected by a CRC.
 }

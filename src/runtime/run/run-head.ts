@@ -1,6 +1,9 @@
-/** Where a run stood when it was given away: the hash of its trace up to and with the instant `at` (virtual µs). */
+/**
+ * A run's position when it was shared: the hash of its trace up to and including time `at` (virtual
+ * µs).
+ */
 export interface RunHead {
   readonly at: number;
-  /** SHA-256, 64 digits of lower-case hex. */
+  /** SHA-256 as 64 lowercase hex digits. */
   readonly trace: string;
 }

@@ -45,7 +45,7 @@ function slots(...statuses: readonly Partial<MemberStatus>[]): SimMember[] {
 const newWatch = (saved?: ReturnType<SafetyWatch['save']>): SafetyWatch =>
   new SafetyWatch(() => undefined, '3.5', saved && { ...saved, played: 0 });
 
-it('says of each property how it stands, since when, and what was found first, also after a reload', () => {
+it("reports each property's state, start time and first violation, even after a reload", () => {
   const watch = newWatch();
   watch.look(1000, slots({}, {}));
   expect(watch.take()).toEqual([]);
@@ -70,7 +70,7 @@ it('says of each property how it stands, since when, and what was found first, a
   });
 });
 
-it('compares the ends of logs (Log Matching, §5.3)', () => {
+it('compares log tails (Log Matching, §5.3)', () => {
   const watch = newWatch();
   const cell = (index: number, term: number, label: string) => ({
     index,

@@ -1,9 +1,9 @@
 /**
- * Watches over what must hold, while a run is played on the page: after each instant what the members say of
- * themselves, and each answer that a client gets. The checks are the cheap ones of the checker; the thorough ones,
- * which read whole logs and histories, are the command line's (`npm run chaos`).
+ * Checks safety properties while a run plays in the browser, using member statuses after each step
+ * and every client response. Only the cheap checks run here. The thorough ones, which read whole
+ * logs and histories, run from the command line (`npm run chaos`).
  *
- * The result depends only on the run and the time. Checks follow virtual time, never the page's frames, and
+ * The result depends only on the run and the time. Checks follow virtual time, never UI frames, and
  * checkpoints carry all of their state.
  */
 
@@ -37,15 +37,21 @@ import type { Operations } from '#protocol/explain/operations.ts';
 const GROUPS = Object.entries(SAFETY_GROUPS) as readonly (readonly [
   SafetyGroup,
   readonly SafetyProperty[],
-])[]; // the object's own keys
+])[]; // Object.entries widens the keys to string.
 const WATCHED = GROUPS.flatMap(([group, properties]) =>
   properties.map((property) => [group, property] as const),
 );
 
-/** Logs are compared at most once in this many virtual µs, because reading one is a round trip to a worker. */
+/**
+ * Logs are compared at most once in this many virtual µs, because reading one is a round trip to a
+ * worker.
+ */
 const LOG_INTERVAL_MICROS = 100_000;
 
-/** The version of {@link Memory}. A checkpoint with another version is treated as one without memory. */
+/**
+ * The version of {@link Memory}. A checkpoint with another version is treated as one without
+ * memory.
+ */
 const MEMORY_FORM = 1;
 
 /** The parts of a checkpoint's view that belong to the checks. */
@@ -77,14 +83,14 @@ interface State {
   readonly nextLogsAt: number;
 }
 
-/** A request to read the end of a member's log. */
+/** A request to read the tail of a member's log. */
 export interface LogRead {
   readonly actor: number;
   readonly question: InspectQuery;
   readonly check: (answer: Serializable) => void;
 }
 
-/** Mutable; one for each run. */
+/** Mutable. One per run. */
 export class SafetyWatch {
   readonly operations: OperationLog;
   readonly #checks: LiveChecks;
@@ -119,14 +125,15 @@ export class SafetyWatch {
     this.#checks.board.load(from?.safety);
     this.#logs = new LogCells(this.#checks.board);
     if (memory === undefined) return;
-    const state = decodePlain(memory.state) as unknown as State; // written by save, behind a CRC
+    // Written by `save` and protected by a CRC.
+    const state = decodePlain(memory.state) as unknown as State;
     this.#checks.load(state.checks, memory.blocks);
     this.#logs.load(state.logs, memory.blocks);
     for (const [actor, end] of state.logEnds) this.#logEnds.set(actor, end);
     this.#nextLogsAt = state.nextLogsAt;
   }
 
-  /** What the world must tell. */
+  /** The listener to attach to the simulator. */
   get listener(): LiveChecks['listener'] {
     return this.#checks.listener;
   }
@@ -148,12 +155,12 @@ export class SafetyWatch {
     return { safety: this.#checks.board.save(), safetyMemory: asPlain(memory) };
   }
 
-  /** The properties that have been violated since the run began. */
+  /** Properties violated since the run started. */
   get violated(): readonly string[] {
     return this.#checks.board.violations.map(({ property }) => property);
   }
 
-  /** First violations found since the last call. */
+  /** Returns the first-time violations found since the last call. */
   take(): readonly Violation[] {
     return this.#checks.board.take();
   }
@@ -173,12 +180,15 @@ export class SafetyWatch {
     });
   }
 
-  /** Looks at members that did something at an instant (virtual µs). */
+  /** Checks the members that ran in the step at `at` (virtual µs). */
   look(at: number, slots: readonly SimMember[]): void {
     for (const slot of slots) this.#checks.look(at, slot);
   }
 
-  /** Returns the logs to read after an instant (virtual µs). The caller passes the answers to `check` in this order. */
+  /**
+   * Returns the logs to read after the step at `at` (virtual µs). The caller must pass the results
+   * to `check` in this order.
+   */
   logsDue(at: number): readonly LogRead[] {
     if (at < this.#nextLogsAt) return NO_READS;
     this.#nextLogsAt = at + LOG_INTERVAL_MICROS;
@@ -187,7 +197,7 @@ export class SafetyWatch {
       if (status === undefined || !isRunning(slot)) return [];
       const { firstIndex, lastIndex, lastTerm } = status;
       const known = this.#logEnds.get(actor);
-      // Within a term a log only grows, so the entries before its previous end need no second look.
+      // Within a term, a log only grows, so entries before its previous end do not need rechecking.
       const hasOnlyGrown =
         known?.incarnation === incarnation &&
         known.lastTerm === lastTerm &&
@@ -200,16 +210,19 @@ export class SafetyWatch {
         hasOnlyGrown ? known.lastIndex : 0,
       );
       const check = (answer: Serializable): void => {
-        const log = answer as unknown as LogAnswer | undefined; // the member's answer to a `log` question
+        const log = answer as unknown as LogAnswer | undefined; // The result type of a `log` query.
         if (log !== undefined) this.lookAtLog(at, name, cluster?.id ?? '', log.cells);
       };
       return [{ actor, question: { type: 'log', from, to: lastIndex }, check }];
     });
   }
 
-  /** Looks at the end of a member's log. @param cluster hex */
+  /**
+   * Checks the tail of a member's log.
+   * @param cluster cluster ID in hex
+   */
   lookAtLog(at: number, name: string, cluster: string, cells: readonly LogCellView[]): void {
-    // A restored cluster may have the id of the old one.
+    // A restored cluster may have the same ID as the original.
     const restores =
       this.#sim()?.core.slots.reduce((sum, slot) => sum + (slot.restores ?? 0), 0) ?? 0;
     this.#logs.look(at, name, `${cluster} ${restores}`, cells);
@@ -221,5 +234,5 @@ const NO_READS: readonly LogRead[] = [];
 function memoryOf(saved: Serializable): Memory | undefined {
   return isPlainRecord(saved) && saved['form'] === MEMORY_FORM
     ? (saved as unknown as Memory)
-    : undefined; // written by save, behind a CRC
+    : undefined; // Written by `save` and protected by a CRC.
 }

@@ -34,21 +34,24 @@ async function reload(storage: FakeStorage): Promise<StoredRun> {
   return result.run;
 }
 
-describe('the stored run', () => {
+describe('RunStore', () => {
   it.each([
     [false, ['saved']],
     [true, ['written', 'saved']],
-  ])('is waited for only where a write ends with the tab: %s', async (endsWithTab, expected) => {
-    const order: string[] = [];
-    const write = () =>
-      new Promise((resolve) => setTimeout(resolve)).then(() => void order.push('written'));
-    const store = new RunStore(Object.assign(new FakeStorage(), { endsWithTab, write }), refused);
-    store.begin(spec);
-    await store.save();
-    expect([...order, 'saved']).toEqual(expected);
-  });
+  ])(
+    'waits for a write only if closing the tab would abort it (endsWithTab: %s)',
+    async (endsWithTab, expected) => {
+      const order: string[] = [];
+      const write = () =>
+        new Promise((resolve) => setTimeout(resolve)).then(() => void order.push('written'));
+      const store = new RunStore(Object.assign(new FakeStorage(), { endsWithTab, write }), refused);
+      store.begin(spec);
+      await store.save();
+      expect([...order, 'saved']).toEqual(expected);
+    },
+  );
 
-  it('comes back with its commands, its checkpoints and the present instant', async () => {
+  it('restores the commands, checkpoints and current position', async () => {
     const { storage, store } = await stored();
     store.commands(heals(2), false);
     for (const at of [10, 60]) store.checkpoint({ at, checkpoint, view: { seq: at } });
@@ -63,7 +66,7 @@ describe('the stored run', () => {
     });
   });
 
-  it('is written in one piece, and only where there is something new', async () => {
+  it('writes atomically, and only when something changed', async () => {
     const { storage, store } = await stored();
     let writings = 0;
     storage.onWrite = () => void writings++;
@@ -72,7 +75,7 @@ describe('the stored run', () => {
     expect(writings).toBe(1);
   });
 
-  it('has all commands, however many come at a time, and those of another branch in their place', async () => {
+  it('stores any number of commands and replaces them when the branch changes', async () => {
     const { storage, store } = await stored();
     for (const count of [1, 99, 100, 101, 350]) {
       store.commands(heals(count), false);
@@ -95,7 +98,7 @@ describe('the stored run', () => {
     expect((await reload(storage)).spec.commands).toEqual(heals(3));
   });
 
-  it('says what is wrong and changes nothing when it cannot be read', async () => {
+  it('reports unreadable records and leaves them unchanged', async () => {
     for (const [name, detail] of [
       ['spec', 'stored run'],
       ['form', 'a later version'],
@@ -113,7 +116,7 @@ describe('the stored run', () => {
     }
   });
 
-  it('keeps the branches until another run begins', async () => {
+  it('keeps the branches until a new run starts', async () => {
     const { storage, store } = await stored();
     const state = {
       current: 2,

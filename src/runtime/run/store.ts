@@ -1,11 +1,15 @@
 /**
- * The stored run: what it takes to come back to the same instant after a reload, in the second form. All of it is
- * written by this, as records that change together or not at all: whenever the page is about to be told something, what
- * is new since the last time.
+ * Persists a run in storage format 2, so that a reload returns to the same point in time. Pending
+ * changes are written atomically before each UI update.
  *
- * `form`, `spec` (engine, seed, options), `commands-N` (some at a time), `present`, `checkpoint` (the newest),
- * `standing` (where time stood still), and where there is something to say `branches`, `origin` and `engine` (see
- * {@link StoredRun}).
+ * Records (see {@link StoredRun}):
+ * - `form`: the format version
+ * - `spec`: engine, seed and options
+ * - `commands-N`: batches of commands
+ * - `present`: the playback position
+ * - `checkpoint`: the latest checkpoint
+ * - `standing`: a checkpoint at the paused position
+ * - `branches`, `origin`, `engine`: only when needed
  */
 
 import { EMPTY_BYTES, fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
@@ -31,37 +35,40 @@ import {
 } from '#sim/run/spec.ts';
 
 const FORM = '2';
-/** Commands in one record. */
+/** Number of commands per record. */
 const TOGETHER = 100;
-/** Writings that may be under way: over that the next one waits for the oldest. */
+/** Maximum number of writes in flight. The next write waits for the oldest. */
 const UNDER_WAY_MAX = 8;
 
-/** Mutable; owned by the conductor. */
+/** Mutable. Owned by the controller. */
 export class RunStore {
   readonly #records: Records;
   readonly #onRefused: (detail: string) => void;
   #changes = new Map<string, Bytes | undefined>();
   #commands: readonly TimedCommand[] = [];
-  /** So many of the commands are stored, in so many records. */
+  /** Number of stored commands, and of the records that hold them. */
   #stored = 0;
   #parts = 0;
   #underWay: readonly Promise<void>[] = [];
   #isRefused = false;
 
-  /** @param onRefused the browser takes nothing any more: what is stored stays as it was when that began */
+  /**
+   * @param onRefused called when the browser rejects a write. The stored run stays as it was before
+   * that write.
+   */
   constructor(records: Records, onRefused: (detail: string) => void) {
     this.#records = records;
     this.#onRefused = onRefused;
   }
 
-  /** Whether a reload comes back to what is kept here. */
+  /** Whether storage still works, so that the run survives a reload. */
   get works(): boolean {
     return !this.#isRefused;
   }
 
   /**
-   * Reads what is there. A run in the first form is carried over: what the first release had written goes when it lies
-   * here as a whole.
+   * Loads the stored run. A format 1 run is migrated, and its old files are deleted only after the
+   * migration is fully written.
    */
   async load(): Promise<StoredResult> {
     const records = await this.#records.read();
@@ -87,7 +94,7 @@ export class RunStore {
     }
   }
 
-  /** Begins a new run in the place of whatever is stored. */
+  /** Replaces the stored run with a new one. */
   begin(spec: RunSpec): void {
     for (const name of ['checkpoint', 'standing', 'branches', 'origin', 'engine'])
       this.#changes.set(name, undefined);
@@ -97,7 +104,7 @@ export class RunStore {
     this.present({ now: 0, played: -1, paused: false });
   }
 
-  /** Puts a whole run in the place of whatever is stored. */
+  /** Replaces the stored run with an existing one. */
   put({ spec, present, checkpoint, newest, origin, branches, takeOver }: StoredRun): void {
     this.begin(spec);
     if (checkpoint !== undefined) this.checkpoint(checkpoint);
@@ -108,7 +115,7 @@ export class RunStore {
     this.present(present);
   }
 
-  /** @param isRewritten the list does not continue that of the last call */
+  /** @param isRewritten true if the list does not extend the one from the previous call */
   commands(all: readonly TimedCommand[], isRewritten: boolean): void {
     if (isRewritten) this.#changes.set('standing', undefined);
     if (isRewritten) this.#stored = 0;
@@ -123,7 +130,7 @@ export class RunStore {
     this.#changes.set('branches', encodePlain(asPlain(state)));
   }
 
-  /** Keeps where time stands still, until the commands branch. */
+  /** Stores a checkpoint at the paused position. It is dropped when the commands branch. */
   standing(kept: StoredCheckpoint): void {
     this.#changes.set('standing', sealCheckpoint(kept));
   }
@@ -132,13 +139,16 @@ export class RunStore {
     this.#changes.set('checkpoint', sealCheckpoint(kept));
   }
 
-  /** This engine goes on with a run that another version had played. */
+  /** Records that this engine version continues a run from another version. */
   takeOver({ by, isPastLost, from }: TakeOver): void {
     const w = new Writer(1 << 16).text(by).bool(isPastLost);
     this.#changes.set('engine', (from === undefined ? w : w.bytes(sealCheckpoint(from))).finish());
   }
 
-  /** Hands all that is new to the browser; from then on the end of the tab loses none of it. */
+  /**
+   * Hands all pending changes to the browser. Once this resolves, closing the tab does not lose
+   * them.
+   */
   async save(): Promise<void> {
     if (this.#isRefused) return;
     this.#encodeCommands();
@@ -180,7 +190,7 @@ export class RunStore {
   }
 }
 
-/** @throws DecodeError if the run cannot be used */
+/** @throws DecodeError if the run is unusable */
 function readRecords(records: ReadonlyMap<string, Bytes>): StoredRun {
   const read = (name: string): Bytes => records.get(name) ?? EMPTY_BYTES;
   const form = fromUtf8(read('form'));
@@ -192,7 +202,8 @@ function readRecords(records: ReadonlyMap<string, Bytes>): StoredRun {
   const commands: unknown[] = [];
   for (let part = 0; records.has(`commands-${part}`); part++) {
     const some = decodePlain(read(`commands-${part}`));
-    if (Array.isArray(some)) commands.push(...(some as readonly unknown[])); // isArray forgets the items' type
+    // Array.isArray narrows to any[].
+    if (Array.isArray(some)) commands.push(...(some as readonly unknown[]));
   }
   const checked = validateRunSpec({ ...decoded.spec, commands });
   if (checked.type === 'error')
@@ -208,7 +219,7 @@ function readRecords(records: ReadonlyMap<string, Bytes>): StoredRun {
   const checkpoint = checkpointOf('checkpoint') ?? takeOver?.from ?? origin;
   return {
     spec,
-    present: decodePlain(read('present')) as unknown as Present, // written by RunStore.present
+    present: decodePlain(read('present')) as unknown as Present, // Written by RunStore.present.
     checkpoint,
     newest: stood !== undefined && stood.at > (checkpoint?.at ?? -1) ? stood : checkpoint,
     origin,

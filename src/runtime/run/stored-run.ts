@@ -1,71 +1,74 @@
-/** A run as it comes out of a tab's storage, whichever form it was stored in. */
+/** A run as loaded from a tab's storage, independent of the storage format. */
 
 import type { Serializable } from '#base/serializable.ts';
 import type { BranchState } from '#runtime/run/branches.ts';
 import type { Checkpoint } from '#sim/simulator/checkpoint.ts';
 import type { RunSpec } from '#sim/run/spec.ts';
 
-/** The present, in virtual µs. */
+/** The playback position, in virtual µs. */
 export interface Present {
-  /** Up to which time has passed. */
+  /** The current time. */
   readonly now: number;
-  /** The last instant that was played, -1 before the first. */
+  /** Time of the last step, or -1 before the first. */
   readonly played: number;
-  /** The visitor had stopped time. */
+  /** Whether the user had paused. */
   readonly paused: boolean;
 }
 
-/** A checkpoint with what the page remembers besides (feed numbering, tape), as plain data. */
+/** A checkpoint plus UI state (feed numbering, timeline), as plain data. */
 export interface StoredCheckpoint {
-  /** The last instant in it. */
+  /** Time of its last step. */
   readonly at: number;
   readonly checkpoint: Checkpoint;
   readonly view: Serializable;
 }
 
-/** An engine went on with a run that another version had played until then. */
+/** Records that an engine version continued a run from another version. */
 export interface TakeOver {
-  /** The version that went on. */
+  /** The version that continued the run. */
   readonly by: string;
   /**
-   * Where it did; undefined if a replay by this engine comes to the same, so that nothing is special about that
-   * instant.
+   * The checkpoint that it continued from. Undefined if replaying with this engine gives the same
+   * state.
    */
   readonly from: StoredCheckpoint | undefined;
   /**
-   * A replay by this engine does not come to what `from` says: nothing before it can be gone to. False as long as
-   * nobody has looked.
+   * Whether replaying with this engine fails to reproduce `from`, which makes earlier times
+   * unreachable. False until this has been checked.
    */
   readonly isPastLost: boolean;
 }
 
 export interface StoredRun {
-  /** Its `engine` is the version that began the run. */
+  /** Its `engine` is the version that started the run. */
   readonly spec: RunSpec;
   readonly present: Present;
-  /** The newest one. */
+  /** The latest regular checkpoint. */
   readonly checkpoint: StoredCheckpoint | undefined;
   /**
-   * The same, or a newer one of where time stood still: of no use to the engine that played there, which remembers more
-   * after a replay.
+   * Either `checkpoint` or a newer one at the paused position. Only other engine versions use it,
+   * because the same engine restores more state by replaying.
    */
   readonly newest: StoredCheckpoint | undefined;
   /**
-   * Of a run that began on disks that were not empty, as one could in the first release: its first checkpoint, from
-   * which alone it can be replayed.
+   * The first checkpoint of a run that started from non-empty disks, which the first release
+   * allowed. Such a run can be replayed only from here.
    */
   readonly origin: StoredCheckpoint | undefined;
-  /** Its branches; undefined for a run that never had another one. */
+  /** Undefined if the run never branched. */
   readonly branches: BranchState | undefined;
-  /** Undefined for a run that one version of the engine has played. */
+  /** Undefined if only one engine version has played the run. */
   readonly takeOver: TakeOver | undefined;
 }
 
-/** `none`: nothing is stored. `broken`: something is, and it cannot be used; it is left as it is. */
+/**
+ * `none` means that nothing is stored. `broken` means that the stored data is unusable and was left
+ * untouched.
+ */
 export type StoredResult =
   | { readonly type: 'none' }
   | { readonly type: 'run'; readonly run: StoredRun }
   | { readonly type: 'broken'; readonly detail: string };
 
-/** The version of the engine that played the stored present. */
+/** Returns the engine version that produced the stored position. */
 export const playedBy = ({ takeOver, spec }: StoredRun): string => takeOver?.by ?? spec.engine;

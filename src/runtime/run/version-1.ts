@@ -1,8 +1,12 @@
 /**
- * Reads the first form in which runs were stored: files `slot-N`, each with a header of 512 bytes that names its
- * content. Under a name lie `spec` (engine, seed, options), `commands` (appended, each with its CRC), `present` (two
- * cells, written in turn, so that one torn write leaves the other), `checkpoint-N` (the newest two) and, where there is
- * something to say, `branches` and `origin` (the first checkpoint of a run that began on disks that were not empty).
+ * Reads storage format 1, which consists of `slot-N` files. Each has a 512-byte header that names
+ * its content:
+ * - `spec`: engine, seed and options
+ * - `commands`: append-only, each with a CRC
+ * - `present`: two cells written alternately, so one survives a torn write
+ * - `checkpoint-N`: the latest two checkpoints
+ * - `branches` (optional)
+ * - `origin` (optional): the first checkpoint of a run that started from non-empty disks
  */
 
 import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
@@ -20,7 +24,10 @@ const CELL_BYTES = 64;
 
 type Files = ReadonlyMap<string, Bytes>;
 
-/** The run in these slots; undefined if they hold none. @throws DecodeError if it cannot be used */
+/**
+ * Returns the run stored in these slots, or undefined if there is none.
+ * @throws DecodeError if the run is unusable
+ */
 export function readVersion1(slots: Files): StoredRun | undefined {
   const { files, damaged } = namedFiles(slots);
   const read = (name: string): Bytes => files.get(name) ?? EMPTY_BYTES;
@@ -41,7 +48,7 @@ export function readVersion1(slots: Files): StoredRun | undefined {
   if (files.has('origin') && checkpoint === undefined)
     throw new DecodeError('the first checkpoint of the run cannot be read');
   const origin = files.has('origin') ? (first ?? checkpoint) : undefined;
-  // Damaged ones cost the other branches, not the run.
+  // If this record is corrupt, the other branches are lost but the run still loads.
   const branches = files.has('branches')
     ? intact(() => branchesFrom(decodePlain(unseal(read('branches'), 'branches')), spec))
     : undefined;
@@ -49,7 +56,8 @@ export function readVersion1(slots: Files): StoredRun | undefined {
 }
 
 /**
- * Of two slots with the same name the one that was named later counts: a tab ended while it was replacing the other.
+ * Indexes the slots by name. If the tab closed while replacing a slot, two have the same name and
+ * the newer one wins.
  */
 function namedFiles(slots: Files): { readonly files: Files; readonly damaged: number } {
   const found = new Map<string, { readonly generation: number; readonly content: Bytes }>();
@@ -57,7 +65,7 @@ function namedFiles(slots: Files): { readonly files: Files; readonly damaged: nu
   for (const slot of slots.values()) {
     const header = intact(() => readHeader(slot));
     if (header === undefined) {
-      // A replacement that was never named has zeros there, a freed slot nothing.
+      // An unfinished replacement has an all-zero header, and a freed slot is empty.
       if (slot.subarray(0, HEADER_BYTES).some((byte) => byte !== 0)) damaged++;
     } else if (header.generation > (found.get(header.name)?.generation ?? -1))
       found.set(header.name, {
@@ -76,7 +84,7 @@ function readHeader(slot: Bytes): { readonly generation: number; readonly name: 
   return { generation: inner.varint(), name: inner.text() };
 }
 
-/** Undefined for what is damaged. */
+/** Returns undefined if `read` throws a DecodeError. */
 function intact<T>(read: () => T): T | undefined {
   try {
     return read();
@@ -99,11 +107,11 @@ function readPresent(bytes: Bytes): Present {
 function readCell(cell: Bytes): { readonly sequence: number; readonly present: Present } {
   const r = new Reader(unseal(new Reader(cell).bytes(), 'cell'));
   const [sequence, now, played] = [r.varint(), r.varint(), r.varint() - 1];
-  r.varint(); // how far the members' disks could be: they are not looked at any more
+  r.varint(); // Skip the members' disk position, which is no longer used.
   return { sequence, present: { now, played, paused: r.bool() } };
 }
 
-/** A torn last record is left out: its command was not accepted yet when the tab ended. */
+/** Ignores a torn final record, because its command had not been accepted when the tab closed. */
 function readCommands(bytes: Bytes): unknown[] {
   const r = new Reader(bytes);
   const commands: unknown[] = [];
@@ -113,12 +121,13 @@ function readCommands(bytes: Bytes): unknown[] {
     const plain = decodePlain(unseal(record, `stored command ${commands.length + 1}`));
     if (!Array.isArray(plain))
       throw new DecodeError(`stored command ${commands.length + 1} is no pair`);
-    commands.push({ at: plain[0] as unknown, command: plain[1] as unknown }); // isArray forgets the items' type; the spec is validated as a whole
+    // Array.isArray narrows to any[]. The whole spec is validated later.
+    commands.push({ at: plain[0] as unknown, command: plain[1] as unknown });
   }
   return commands;
 }
 
-/** A broken checkpoint costs a longer replay, nothing else. */
+/** Skips corrupt checkpoints, which only makes the replay longer. */
 function newestCheckpoint(files: Files, played: number): StoredCheckpoint | undefined {
   const whole = [...files].flatMap(([name, sealed]) =>
     name.startsWith('checkpoint-') ? (intact(() => unsealCheckpoint(sealed, name)) ?? []) : [],

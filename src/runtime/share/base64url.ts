@@ -1,4 +1,4 @@
-/** Bytes as text that a link can carry (RFC 4648 §5), without padding. */
+/** Encodes bytes as unpadded base64url (RFC 4648 §5). */
 
 import { base64, fromBase64 } from '#base/text/base64.ts';
 import type { Bytes } from '#base/bytes.ts';
@@ -6,7 +6,7 @@ import type { Bytes } from '#base/bytes.ts';
 export const toBase64url = (bytes: Bytes): string =>
   base64(bytes).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 
-/** Undefined for text that is no base64url. */
+/** Returns undefined if the text is not valid base64url. */
 export function fromBase64url(text: string): Bytes | undefined {
   if (/[^\w-]/.test(text)) return undefined;
   const standard = text.replaceAll('-', '+').replaceAll('_', '/');

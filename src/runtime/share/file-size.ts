@@ -1,4 +1,7 @@
-/** The size limit of run and trace files, for the code that reads them and the code that writes them. */
+/**
+ * The size limit of run and trace files, for the code that reads them and the code that writes
+ * them.
+ */
 
 import { fitsInFile } from '#base/files/size.ts';
 

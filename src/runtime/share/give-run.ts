@@ -1,7 +1,11 @@
 /**
- * A run as it is given away: a link (`run=…`, deflated and base64url; `head=…`, where it stood and the hash of its
- * trace there; `view.NAME=…`, how it was looked at; `marks=…`, its bookmarks) and a file with the same as JSON, a
- * command a line. `link.ts` reads both.
+ * A shared run, exported as a link or a file. A link has these parts:
+ * - `run=…`: the spec, deflated and base64url-encoded
+ * - `head=…`: the position and the trace hash at that time
+ * - `view.NAME=…`: view options
+ * - `marks=…`: bookmarks
+ *
+ * A file has the same content as JSON, with one command per line. `link.ts` reads both.
  */
 
 import { deflateSync } from 'fflate';
@@ -14,12 +18,12 @@ import { LINK_CHARACTERS_MAX, type SharedRun, type ViewOptions } from '#protocol
 
 export interface RunExport {
   readonly spec: RunSpec;
-  /** Undefined for one of which nothing was played, or that was written down by hand. */
+  /** Undefined if the run has not started or was written by hand. */
   readonly head: RunHead | undefined;
   readonly view: ViewOptions;
-  /** Left out if it has none. */
+  /** Omitted if there are none. */
   readonly bookmarks?: readonly GivenBookmark[];
-  /** Of a file: the state that it was in (given-state.ts). */
+  /** The saved state, in files only (see given-state.ts). */
   readonly state?: string | undefined;
 }
 
@@ -27,14 +31,14 @@ export const PREFIX = 'run=';
 export const HEAD = 'head=';
 export const VIEW = 'view.';
 export const MARKS = 'marks=';
-/** Marks the file, with the version of its form. */
+/** Key that identifies a run file. Its value is the format version. */
 export const FILE_MARK = 'etcd-playground run';
 export const FILE_FORM = 1;
 
 type HowGiven = Pick<RunExport, 'head' | 'view' | 'bookmarks' | 'state'>;
 const BARE: HowGiven = { head: undefined, view: {} };
 
-/** The fragment of a link, without `#`, however long it gets. */
+/** Returns the link fragment, without `#` and with no length limit. */
 export function runToFragment(
   spec: RunSpec,
   { head, view, bookmarks = [] }: HowGiven = BARE,
@@ -47,7 +51,7 @@ export function runToFragment(
   return parts.join('&');
 }
 
-/** The run as JSON, for a file or a report: a command a line. */
+/** Formats the run as JSON for a file or bug report, with one command per line. */
 export function runToFile(
   spec: RunSpec,
   { head, view, bookmarks = [], state }: HowGiven = BARE,

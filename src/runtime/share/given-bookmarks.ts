@@ -1,12 +1,12 @@
 /**
- * Bookmarks of a run that is given away: in a link as `marks=AT.NAME,AT.NAME`, in a file as a list. What comes from
- * outside is checked and bounded.
+ * Bookmarks of a shared run, encoded as `marks=AT.NAME,AT.NAME` in links and as a list in files.
+ * Input is validated and size-limited.
  */
 
 import * as v from 'valibot';
 import { BOOKMARK_NAME_MAX, BOOKMARKS_MAX } from '#runtime/run/branches.ts';
 
-/** A named instant (virtual µs). */
+/** A named point in time (virtual µs). */
 export interface GivenBookmark {
   readonly at: number;
   readonly name: string;
@@ -40,7 +40,7 @@ export function checkBookmarks(input: unknown): Checked {
 export const bookmarksToText = (bookmarks: readonly GivenBookmark[]): string =>
   bookmarks.map(({ at, name }) => `${at}.${encodeURIComponent(name)}`).join(',');
 
-/** @param decode gives undefined for what is no text of a link */
+/** @param decode percent-decodes text, returning undefined if it is invalid */
 export function bookmarksFromText(
   text: string,
   decode: (text: string) => string | undefined,

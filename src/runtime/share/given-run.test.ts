@@ -1,6 +1,6 @@
 /**
- * Runs that come from outside, as files and links: whatever is wrong with them is an error that says where, and the
- * present cluster goes on.
+ * Invalid run files and links must produce an error with a location and leave the current cluster
+ * running.
  */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -47,8 +47,8 @@ const given: RunExport = {
   view: { at: '6500000', panel: 'log & "more" = 100%', view: 'space-time' },
 };
 
-describe('a run that is given away', () => {
-  it('comes back from its file and from its link with where it stood and how it was looked at', () => {
+describe('a shared run', () => {
+  it('round-trips through a file and a link with its head and view options', () => {
     expect(readGivenRun(runToFile(spec, given))).toEqual({ type: 'ok', run: given });
     expect(readGivenRun(`https://example.org/play/#${runToFragment(spec, given)}`)).toEqual({
       type: 'ok',
@@ -57,7 +57,7 @@ describe('a run that is given away', () => {
     expect(readGivenRun(runToFragment(spec, given))).toEqual({ type: 'ok', run: given });
   });
 
-  it('brings its bookmarks along', () => {
+  it('round-trips its bookmarks', () => {
     const marked: RunExport = {
       ...given,
       bookmarks: [
@@ -74,20 +74,20 @@ describe('a run that is given away', () => {
     ['x.a', 'bookmarks.0.at'],
     [`1.a,2.${'b'.repeat(61)}`, 'bookmarks.1.name'],
     [Array.from({ length: 101 }, (_, at) => `${at}.a`).join(','), 'bookmarks'],
-  ])('is refused with bookmarks that are none: %#', (marks, where) => {
+  ])('is rejected if its bookmarks are invalid: %#', (marks, where) => {
     expect(readGivenRun(`${runToFragment(spec, given)}&marks=${marks}`)).toMatchObject({
       type: 'error',
       where,
     });
   });
 
-  it('has a command a line in its file', () => {
+  it('has one command per line in its file', () => {
     expect(runToFile(spec, given).split('\n')[8]).toBe(
       '  {"at":3000000,"command":{"type":"kill","nodes":["leader"],"powerLoss":true}},',
     );
   });
 
-  it('has no link where it is too long for one', () => {
+  it('has no link if it is too long', () => {
     const random = Array.from({ length: 4000 }, (_, i) =>
       ((i * 2654435761) % 2 ** 32).toString(36),
     );
@@ -130,7 +130,7 @@ describe('a run that is given away', () => {
       'view.view (line 7)',
       /text/,
     ],
-  ])('is refused with what is wrong where: %#', (text, where, message) => {
+  ])('is rejected with the location and cause of the error: %#', (text, where, message) => {
     expect(readGivenRun(text)).toEqual({
       type: 'error',
       where: expect.stringContaining(where) as string,
@@ -138,7 +138,7 @@ describe('a run that is given away', () => {
     });
   });
 
-  it('gives a value whatever the file has become', () => {
+  it('never throws on a file with corrupted text', () => {
     const file = runToFile(spec, given);
     const change = fc.record({
       at: fc.nat(file.length - 1),
@@ -159,7 +159,7 @@ describe('a run that is given away', () => {
     );
   });
 
-  it('gives a value whatever the tree of the file has become', () => {
+  it('never throws on a file with a corrupted JSON structure', () => {
     const tree: unknown = JSON.parse(runToFile(spec, given));
     fc.assert(
       fc.property(
@@ -174,7 +174,7 @@ describe('a run that is given away', () => {
     );
   });
 
-  it('gives a value whatever the link has become', () => {
+  it('never throws on a corrupted link', () => {
     const link = runToFragment(spec, given);
     const change = fc.record({
       at: fc.nat(link.length - 1),
@@ -194,7 +194,7 @@ describe('a run that is given away', () => {
   });
 });
 
-/** The tree with something else where a path of child numbers leads. */
+/** Returns a copy of the tree with the node at a path of child indexes replaced. */
 function replaced(tree: unknown, [first, ...rest]: readonly number[], put: unknown): unknown {
   if (first === undefined || typeof tree !== 'object' || tree === null) return put;
   const entries = Object.entries(tree);
@@ -228,12 +228,12 @@ async function stand(fragment = ''): Promise<Stand> {
   return { tab, controller, notices, opened, frame: () => frame };
 }
 
-/** “Leader killed” as the page of commit f9686a3 gave it away. */
+/** The "Leader killed" link as shared by commit f9686a3. */
 const RELEASED_LINK =
   'run=JY3BDcIgFEClUPnSDdxBY9uYqkkHMPHgCg18DRGBAK3pzYN7uIqjWWPe9eU9kTMCZMd4QbgP7qINAq3XW5GJjH1ebcFZGj1CHlMX0k-RGCNkvpxLo9EmoKPrWReug8iBY5JKJgPL1Qqt8k7bFNuyatabifJQ1c0eqO8TkA5ISdEOxWxKK20Jl870dxvZeTo_38eC_s_spo3JrVMYBYG5wU5hWHj3wHByMWZf&head=3200000.1e78dabb11c0962833fccebfcebc7cb0eb1eb789f49a91d2b50430757bd08bac&view.at=1150000&view.time=runs&view.stage=ring';
 
-describe('a link of the first release', () => {
-  /** The page with the run, which has played nothing yet. */
+describe('a link from the first release', () => {
+  /** Opens the link and seeks to its start position. */
   async function lecture(marks = ''): Promise<Page> {
     const page = await new Page(new FakeStorage()).boot(RELEASED_LINK + marks);
     await page.controller.seek(1_150_000);
@@ -242,7 +242,7 @@ describe('a link of the first release', () => {
   const marksOf = (page: Page): number =>
     page.tape?.filter((item) => item.type === 'mark').length ?? 0;
 
-  it('runs from its instant, with all on its tape that happened before and will', async () => {
+  it('plays from its start position, with past and future events on the timeline', async () => {
     const page = await lecture();
     expect(page.frame).toMatchObject({ now: 1_150_000, head: 3_200_000 });
     await page.until(
@@ -251,26 +251,26 @@ describe('a link of the first release', () => {
     );
     await page.controller.play();
     expect(page.frame.now).toBeGreaterThanOrEqual(1_150_000);
-    // An older engine played it: the page says so, and that it comes out the same.
+    // The link is from an older engine. The UI reports that, and that the trace matches.
     expect(page.notices).toMatchObject([
       { type: 'other-engine', made: '8' },
       { type: 'trace-compared', same: true },
     ]);
   });
 
-  it('runs from the start of time too, where that is its instant', async () => {
+  it('also plays from time 0', async () => {
     const page = await new Page(new FakeStorage()).boot(RELEASED_LINK);
     await page.controller.seek(0);
     await page.controller.play();
     await page.until(() => page.leader !== undefined, 30 * SECOND);
-    // An older engine played it: the page says so, and that it comes out the same.
+    // The link is from an older engine. The UI reports that, and that the trace matches.
     expect(page.notices).toMatchObject([
       { type: 'other-engine', made: '8' },
       { type: 'trace-compared', same: true },
     ]);
   });
 
-  it('keeps what is known of it, wherever one looks', async () => {
+  it('keeps its timeline marks when seeking', async () => {
     const page = await lecture();
     await page.controller.seek(page.frame.head);
     const known = marksOf(page);
@@ -279,7 +279,7 @@ describe('a link of the first release', () => {
     expect(marksOf(page)).toBe(known);
   });
 
-  it('is given on whole by somebody who has only looked at it', async () => {
+  it('can be shared again in full after only viewing it', async () => {
     const page = await lecture();
     const again = async (): Promise<RunExport> => {
       const read = readGivenRun((await page.controller.share({ at: '1150000' })).file);
@@ -295,7 +295,7 @@ describe('a link of the first release', () => {
     expect((await again()).head).toEqual(released?.type === 'ok' ? released.run.head : undefined);
   });
 
-  it('may have bookmarks by now, which are given on', async () => {
+  it('supports bookmarks and includes them when shared again', async () => {
     const page = await lecture('&marks=1200000.Before%20the%20cut');
     await page.controller.bookmark(2_000_000, 'After it');
     const shared = await page.controller.share();
@@ -309,7 +309,7 @@ describe('a link of the first release', () => {
 });
 
 describe('opening a run', () => {
-  it('leaves the present one as it is if the text is wrong', async () => {
+  it('leaves the current run unchanged if the input is invalid', async () => {
     const page = await stand();
     await page.tab.passUntil(() => page.frame()?.headline.type === 'leader', 10 * SECOND);
     const before = page.frame()?.run;
@@ -321,7 +321,7 @@ describe('opening a run', () => {
     expect(page.frame()?.headline.type).toBe('leader');
   });
 
-  it('plays it from its beginning, in memory, and tells how it was looked at', async () => {
+  it('plays it from the start, in memory, and reports its view options', async () => {
     const page = await stand();
     expect(
       await page.controller.openRun(runToFile(spec, { head: undefined, view: { at: '5' } })),
@@ -330,7 +330,7 @@ describe('opening a run', () => {
     expect(page.opened).toEqual([{ at: '5' }]);
   });
 
-  /** A run of this engine that played a little, as a file. */
+  /** Returns the file of a short run made by this engine. */
   async function played(): Promise<string> {
     const page = await stand();
     await page.controller.newRun({ seed: 9 });
@@ -347,12 +347,12 @@ describe('opening a run', () => {
     return page.notices;
   };
 
-  it('tells if the trace is another one', async () => {
+  it('reports a trace hash mismatch', async () => {
     const other = (await played()).replace(/("trace":")..../, '$10000');
     expect(await told(other)).toMatchObject([{ type: 'trace-compared', same: false }]);
   });
 
-  it('of this engine says nothing if the trace is the same', async () => {
+  it('reports nothing if the engine and trace hash match', async () => {
     expect(await told(await played())).toEqual([]);
   });
 });

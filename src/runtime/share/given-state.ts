@@ -1,7 +1,7 @@
 /**
- * The state that a run was in when it was saved, in its file beside the commands: another version of the engine may
- * play those otherwise. An idle cluster of three takes 10 to 20 thousand characters. It comes from outside: what is too
- * large or damaged is not used, and the commands are played.
+ * The saved state that a run file carries next to its commands, because another engine version may
+ * replay them differently. An idle three-member cluster takes 10,000 to 20,000 characters. The
+ * state is untrusted input: if it is too large or corrupt, the commands are replayed instead.
  */
 
 import { deflateSync } from 'fflate';
@@ -12,10 +12,10 @@ import { sealCheckpoint, unsealCheckpoint } from '#runtime/run/checksummed.ts';
 import type { StoredCheckpoint, StoredRun } from '#runtime/run/stored-run.ts';
 import { DecodeError } from '#base/codec.ts';
 
-/** Bytes of a state, not packed: of a larger one the commands have to do. */
+/** Maximum uncompressed state size. Larger runs rely on their commands alone. */
 const STATE_BYTES_MAX = 2 * 1024 * 1024;
 
-/** Undefined for one that is too large. What the page remembers is left out. */
+/** Encodes a checkpoint without its UI state. Returns undefined if it is too large. */
 export function stateToText({ at, checkpoint }: StoredCheckpoint): string | undefined {
   const bytes = sealCheckpoint({ at, checkpoint, view: undefined });
   return bytes.length > STATE_BYTES_MAX ? undefined : toBase64url(deflateSync(bytes));
@@ -33,9 +33,7 @@ function stateFromText(text: string): StoredCheckpoint | undefined {
   }
 }
 
-/**
- * A run that was given away with its state, as if it had been stored here; undefined if it has none that can be used.
- */
+/** Converts a shared run to a stored run. Returns undefined if it has no usable state. */
 export function givenAsStored({ spec, head, state }: RunExport): StoredRun | undefined {
   const kept = state === undefined ? undefined : stateFromText(state);
   if (kept === undefined || head === undefined || kept.at > head.at) return undefined;

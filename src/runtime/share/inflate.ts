@@ -1,10 +1,13 @@
 import { Inflate } from 'fflate';
 import { concatBytes, type Bytes } from '#base/bytes.ts';
 
-/** Bytes of a run behind a link, inflated. Deflate shrinks at most 1,032 times, so every shared link fits. */
+/**
+ * Bytes of a run behind a link, inflated. Deflate shrinks at most 1,032 times, so every shared link
+ * fits.
+ */
 const RUN_BYTES_MAX = 24 * 1024 * 1024;
 
-/** A text says what is wrong. */
+/** Returns the decompressed bytes or an error message. */
 export function inflate(bytes: Bytes): Bytes | string {
   const parts: Bytes[] = [];
   let size = 0;

@@ -1,15 +1,15 @@
 /**
- * Where in a JSON text something stands, for the error about it: JSON.parse forgets that. JSON is YAML, and its reader
- * remembers.
+ * Finds line numbers in JSON text for error messages. JSON.parse discards positions, but JSON is
+ * valid YAML and the YAML parser keeps them.
  */
 
 import { isMap, isScalar, isSeq, LineCounter, parseDocument, type ParsedNode } from 'yaml';
 import { isYamlTooDeep } from '#base/files/yaml-depth.ts';
 
-/** Texts longer than this are not read a second time for the sake of a line number. Characters. */
+/** Maximum length, in characters, of a text that is re-parsed to find a line number. */
 const TEXT_MAX = 4 * 1024 * 1024;
 
-/** The line, from 1, of what a path leads to, or of the deepest part of the path that is there. */
+/** Returns the 1-based line of the value at `path`, or of its deepest existing ancestor. */
 export function lineOfPath(text: string, path: readonly string[]): number | undefined {
   if (text.length > TEXT_MAX || isYamlTooDeep(text)) return undefined;
   const lines = new LineCounter();

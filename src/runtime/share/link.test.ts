@@ -20,8 +20,8 @@ const spec: RunSpec = {
   })),
 };
 
-describe('a run as a link', () => {
-  it('comes back from its fragment, also beside other parts', () => {
+describe('run links', () => {
+  it('round-trip through a fragment, even next to other parameters', () => {
     expect(fragmentToRun(runToFragment(spec))).toEqual({
       type: 'ok',
       run: { spec, head: undefined, view: {} },
@@ -33,12 +33,12 @@ describe('a run as a link', () => {
     expect(fragmentToRun('#theme=dark')).toBeUndefined();
   });
 
-  it('is short', () => {
+  it('are short', () => {
     expect(runToFragment(newRunSpec(1, defaultRunOptions())).length).toBeLessThan(64);
     expect(runToFragment(spec).length).toBeLessThan(1200);
   });
 
-  it('is refused with a reason when it is damaged, for every way to cut it', () => {
+  it('are rejected with a reason when truncated at any position', () => {
     const whole = runToFragment(newRunSpec(42, { ...defaultRunOptions(), nodes: 5 }));
     for (let n = 'run='.length; n < whole.length; n++) {
       const result = fragmentToRun(whole.slice(0, n));
@@ -48,7 +48,7 @@ describe('a run as a link', () => {
     expect(fragmentToRun('run=ä§$')?.type).toBe('error');
   });
 
-  it('is read whichever engine made it', () => {
+  it('are accepted from any engine version', () => {
     expect(fragmentToRun(runToFragment({ ...spec, engine: '999' }))).toEqual({
       type: 'ok',
       run: { spec: { ...spec, engine: '999' }, head: undefined, view: {} },

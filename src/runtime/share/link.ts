@@ -1,5 +1,6 @@
 /**
- * Reads runs that were given away (give-run.ts). What comes from outside is checked and bounded; an error is a value.
+ * Parses shared runs (see give-run.ts). Input is validated and size-limited, and errors are
+ * returned as values.
  */
 
 import { isRecord } from '#base/serializable.ts';
@@ -23,12 +24,15 @@ import { defaultRunOptions } from '#sim/run/options.ts';
 import { decodeRunSpec, validateRunSpec, type RunSpec, type RunSpecResult } from '#sim/run/spec.ts';
 import { VIEW_ENTRIES_MAX, VIEW_VALUE_MAX, type ViewOptions } from '#protocol/shared-run.ts';
 
-/** `where` is a path into the run, in a file with its line; empty for the whole. */
+/**
+ * `where` is the path to the invalid field, with a line number for files. It is empty if the error
+ * concerns the whole input.
+ */
 export type GivenRunResult =
   | { readonly type: 'ok'; readonly run: RunExport }
   | { readonly type: 'error'; readonly where: string; readonly message: string };
 
-/** Marks the file of a trace, which carries the run that made it. */
+/** Key that identifies a trace file, which also contains its run. */
 const TRACE_MARK = 'etcd-playground trace';
 
 const failed = (
@@ -40,7 +44,7 @@ const failed = (
   message,
 });
 
-/** Reads what somebody was given: the text of a file, a link, or the fragment of one. */
+/** Parses a run from a file's text, a link or a link fragment. */
 export function readGivenRun(text: string): GivenRunResult {
   const trimmed = text.trim();
   if (trimmed === '') return failed('it is empty');
@@ -52,7 +56,10 @@ export function readGivenRun(text: string): GivenRunResult {
   );
 }
 
-/** The run in a fragment, whichever engine made it; undefined if the fragment names none. */
+/**
+ * Parses the run in a fragment, from any engine version. Returns undefined if the fragment has no
+ * run.
+ */
 export function fragmentToRun(fragment: string): GivenRunResult | undefined {
   const parts = fragment.replace(/^#/, '').split('&');
   const part = parts.find((p) => p.startsWith(PREFIX));
@@ -86,7 +93,7 @@ export function fragmentToRun(fragment: string): GivenRunResult | undefined {
 
 const NO_BOOKMARKS = checkBookmarks([]);
 
-/** A run of its parts, or the first thing that is wrong with them. */
+/** Assembles a run from its parsed parts, or returns the first error. */
 function givenRun(
   spec: RunSpec,
   head: RunHead | undefined,
@@ -111,7 +118,6 @@ function fromPercent(text: string): string | undefined {
   }
 }
 
-/** Reads the text of a file. */
 function fileToRun(text: string): GivenRunResult {
   if (text.length > FILE_CHARACTERS_MAX)
     return failed(`the file is longer than ${FILE_CHARACTERS_MAX / 1024 / 1024} Mi characters`);
@@ -128,7 +134,10 @@ function fileToRun(text: string): GivenRunResult {
   return line === undefined ? result : { ...result, where: `${result.where} (line ${line})` };
 }
 
-/** Engines tell a position, some a line too. */
+/**
+ * Derives a line number from a JSON.parse error. JavaScript engines report a position, and only
+ * some add the line.
+ */
 function lineOfPosition(text: string, message: string): string {
   const position = /at position (\d+)\b(?!.*line)/.exec(message)?.[1];
   return position === undefined
@@ -163,7 +172,7 @@ function readFile(json: unknown): GivenRunResult {
     : { type: 'ok', run: { ...given.run, state } };
 }
 
-/** A run with the options that it says; the others are those of its profile. */
+/** Validates a spec, filling in missing options from its profile's defaults. */
 function checkSpec(spec: object, options: unknown): RunSpecResult {
   if (!isRecord(options)) return failed('must be an object', 'options');
   return validateRunSpec({
@@ -173,8 +182,8 @@ function checkSpec(spec: object, options: unknown): RunSpecResult {
 }
 
 /**
- * A trace opens the run that made it, at its last instant, standing still: what is done next comes after all that it
- * tells.
+ * Opens a trace file's run paused at its last step, so that any new action comes after the recorded
+ * events.
  */
 function readTraceFile({ run, at, traceHash }: Readonly<Record<string, unknown>>): GivenRunResult {
   if (!isRecord(run)) return failed('must be an object', 'run');

@@ -1,11 +1,14 @@
-/** What the page shows after it opens a link to a paused run. */
+/** Tests the UI state after opening a link to a paused run. */
 import { expect, it } from 'vitest';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 
 const SECOND = 1_000_000;
 
-/** Shares a run after `line`, and opens the link in a page that finishes verifying it before it seeks. */
+/**
+ * Shares a run after `line`, and opens the link in a page that finishes verifying it before it
+ * seeks.
+ */
 async function openLinkAfter(line: string): Promise<Page> {
   const sharer = await new Page(new FakeStorage()).boot();
   await sharer.run('play new --nodes 3 --seed 7');

@@ -9,8 +9,8 @@ import { PROGRAMS } from '#sim/traffic/programs.ts';
 import type { SnapshotAnswer } from '#protocol/data/snapshot.ts';
 
 /**
- * What `etcdctl snapshot save` of this release wrote: 120 pods of which one was deleted, a key that was put twice, one
- * that is gone, and one with a quote.
+ * Loads the output of `etcdctl snapshot save` for a release. It has 120 pods (one deleted), a key
+ * that was put twice, a deleted key and a value with a quote.
  */
 const snapshotOf = (release: string): Uint8Array<ArrayBuffer> =>
   new Uint8Array(
@@ -20,10 +20,10 @@ const snapshotOf = (release: string): Uint8Array<ArrayBuffer> =>
 const problemOf = (answer: SnapshotAnswer): string =>
   answer.type === 'error' ? answer.problem : answer.type;
 
-describe.each([['3.4'], ['3.5']])('a snapshot file of etcd %s', (release) => {
+describe.each([['3.4'], ['3.5']])('a snapshot file from etcd %s', (release) => {
   const file = snapshotOf(release);
 
-  it('begins a cluster with its newest keys', () => {
+  it('seeds a cluster with the latest version of each key', () => {
     const all = readRealSnapshot(file, EMPTY_BYTES);
     expect(all).toMatchObject({
       type: 'ok',
@@ -48,7 +48,7 @@ describe.each([['3.4'], ['3.5']])('a snapshot file of etcd %s', (release) => {
     expect(played.printed).toContain('"count":121');
   });
 
-  it('is read by prefix', () => {
+  it('can be filtered by prefix', () => {
     expect(readRealSnapshot(file, utf8('/registry/pods/web-11'))).toMatchObject({
       count: 11,
       copied: 11,
@@ -61,14 +61,14 @@ describe.each([['3.4'], ['3.5']])('a snapshot file of etcd %s', (release) => {
     });
   });
 
-  it('may be the database of a member, without a hash', () => {
+  it("is accepted without a hash, like a member's database file", () => {
     expect(readRealSnapshot(file.subarray(0, -32), EMPTY_BYTES)).toMatchObject({
       type: 'ok',
       count: 121,
     });
   });
 
-  it('is refused if it is cut off, damaged or none, wherever that is', () => {
+  it('is rejected if it is truncated, corrupt or not a snapshot', () => {
     for (let size = 1; size < file.length - 32; size += 997)
       expect(['cut-off', 'no-snapshot']).toContain(
         problemOf(readRealSnapshot(file.subarray(0, size), EMPTY_BYTES)),
@@ -91,8 +91,8 @@ describe.each([['3.4'], ['3.5']])('a snapshot file of etcd %s', (release) => {
     expect(problemOf(readRealSnapshot(database, EMPTY_BYTES))).toBe('damaged');
   });
 
-  it('gives an answer whatever its bytes are', () => {
-    // Without its hash, which would tell.
+  it('never throws on corrupted bytes', () => {
+    // Strip the hash, which would detect the corruption first.
     const database = file.slice(0, -32);
     for (let at = 0; at < database.length; at += 211) {
       const changed = database.slice();
@@ -105,8 +105,8 @@ describe.each([['3.4'], ['3.5']])('a snapshot file of etcd %s', (release) => {
 });
 
 describe('a large snapshot', () => {
-  it('gives the first keys in the order of their bytes', () => {
-    // The pods come in the order of their numbers, and stand in that of their names.
+  it('returns the first keys in byte order', () => {
+    // The pods were written in numeric order but must be returned in key order.
     const answer = readRealSnapshot(snapshotOf('3.5'), utf8('/registry/'));
     if (answer.type !== 'ok') throw new Error(answer.problem);
     const keys = [...answer.text.matchAll(/"key":"([^"]+)"/g)].map(([, key = '']) =>

@@ -1,7 +1,7 @@
 /**
- * A snapshot file of a real etcd (`etcdctl snapshot save`), or the `db` of a member's directory: its newest keys. The
- * bucket `key` has every version of each, by revision; a `t` behind the revision is a deletion. Behind a snapshot
- * stands its SHA-256.
+ * Reads the latest keys from an etcd snapshot (`etcdctl snapshot save`) or a member's `db` file.
+ * The `key` bucket holds every version of each key by revision, and a `t` after the revision marks
+ * a tombstone. A snapshot ends with its SHA-256.
  */
 
 import { sha256 } from '@noble/hashes/sha2.js';
@@ -25,11 +25,11 @@ import {
   type SnapshotProblem,
 } from '#protocol/data/snapshot.ts';
 
-/** A database is a whole number of sectors: what is left over behind them is the hash. */
+/** A database is a whole number of sectors, so any remainder is the hash. */
 const SECTOR_BYTES = 512;
 const HASH_BYTES = 32;
 const REVISION_BYTES = 17;
-/** Field 1, bytes. */
+/** Protobuf tag for field 1, length-delimited. */
 const KEY_TAG = 10;
 /** Field 5, bytes. */
 const VALUE_TAG = 42;
@@ -40,7 +40,7 @@ const failed = (problem: SnapshotProblem, detail: string): SnapshotAnswer => ({
   detail,
 });
 
-/** @param prefix only keys that begin so; empty: all */
+/** @param prefix key prefix to filter by, or empty for all keys */
 export function readRealSnapshot(file: Bytes, prefix: Bytes): SnapshotAnswer {
   try {
     const left = file.length % SECTOR_BYTES;
@@ -60,7 +60,7 @@ export function readRealSnapshot(file: Bytes, prefix: Bytes): SnapshotAnswer {
   }
 }
 
-/** The key in an encoded `KeyValue`, whose first field it is. */
+/** Extracts the key, which is the first field of an encoded `KeyValue`. */
 function keyIn(encoded: Bytes): Bytes {
   const reader = new BinaryReader(encoded);
   if (reader.uint32() !== KEY_TAG) throw new WireError('a value without its key');
@@ -69,7 +69,10 @@ function keyIn(encoded: Bytes): Bytes {
   return encoded.subarray(reader.pos, reader.pos + length);
 }
 
-/** Returns the value in an encoded `KeyValue`. The generated codec would add its encoder to the worker's bundle. */
+/**
+ * Returns the value in an encoded `KeyValue`. The generated codec would add its encoder to the
+ * worker's bundle.
+ */
 function valueIn(encoded: Bytes): Bytes {
   const reader = new BinaryReader(encoded);
   while (reader.pos < encoded.length) {
@@ -80,7 +83,10 @@ function valueIn(encoded: Bytes): Bytes {
   return EMPTY_BYTES;
 }
 
-/** The first ones in the order of their keys. Sorting some hundred thousand would take most of the time. */
+/**
+ * Returns the first `max` pairs in key order. Avoids a full sort, which would dominate the run time
+ * for hundreds of thousands of keys.
+ */
 function firstOf(all: Iterable<Pair>, max: number): readonly Pair[] {
   let first: readonly Pair[] = [];
   let more: Pair[] = [];
@@ -99,9 +105,9 @@ function firstOf(all: Iterable<Pair>, max: number): readonly Pair[] {
 }
 
 function answerOf(bolt: BoltFile, prefix: Bytes): SnapshotAnswer {
-  /** Values are those of the bucket: most of them are never read. */
+  /** Values stay encoded, because most are never read. */
   const newest = new Map<string, Pair>();
-  // An etcd begins at revision 1.
+  // etcd starts at revision 1.
   let revision = 1;
   let isFound = false;
   for (const { key: at, value } of bolt.bucket(utf8('key'))) {
@@ -115,7 +121,7 @@ function answerOf(bolt: BoltFile, prefix: Bytes): SnapshotAnswer {
     else newest.set(id, { key, value });
   }
   const members = Array.from(bolt.bucket(utf8('members')));
-  // Every etcd that has started has a member.
+  // Any etcd that has started has at least one member.
   if (!isFound && members.length === 0) return failed('no-snapshot', 'no keys and no members');
   const [cluster] = Array.from(bolt.bucket(utf8('cluster'))).filter(
     ({ key }) => fromUtf8(key) === 'clusterVersion',

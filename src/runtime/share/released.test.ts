@@ -11,7 +11,7 @@ const FOLDER = new URL('../../../e2e/released/version-1/', import.meta.url);
 
 afterEach(resetEngine);
 
-/** A browser in which a released page was used. */
+/** Returns browser storage as left by a session with the released version. */
 function browserWith(session: string): FakeStorage {
   const files = unpack(readFileSync(new URL(`${session}.storage`, FOLDER)));
   const run = 'etcd-playground/main/run/';
@@ -25,12 +25,12 @@ function browserWith(session: string): FakeStorage {
   );
 }
 
-/** Of the engine that played the sessions. */
+/** The engine version that recorded the sessions. */
 const RELEASED = '8';
 
 /**
- * Engines that meet what the released one stored: that one, a later version, and one that plays the same commands
- * otherwise.
+ * Engines that open the stored data: the same version, a later one, and a later one that replays
+ * commands differently.
  */
 const ENGINES = [
   { engine: 'the engine that played it', version: RELEASED, isOther: false },
@@ -40,7 +40,7 @@ const ENGINES = [
 
 const ROOT = 'etcdctl --user root:secret';
 
-/** Runs a line; what it prints. */
+/** Runs a command and returns its output. */
 async function answer(page: Page, line: string): Promise<string> {
   const before = page.output('second').length;
   const ended = page.exits('second').length;
@@ -50,7 +50,7 @@ async function answer(page: Page, line: string): Promise<string> {
 }
 
 describe.each(ENGINES)(
-  'what the first released page stored, met by $engine',
+  'data stored by the first release, opened by $engine',
   ({ version, isOther }) => {
     const reopen = async (session: string): Promise<Page> => {
       setEngine(version, { isOther });
@@ -60,7 +60,7 @@ describe.each(ENGINES)(
       return page;
     };
 
-    it('keeps the instant, keys, leases, users, members, branches, bookmarks, files and what runs in a terminal', async () => {
+    it('keeps the time, keys, leases, users, members, branches, bookmarks, files and running commands', async () => {
       const page = await reopen('everything');
       expect(page.frame).toMatchObject({ now: 460_105_000, playing: false });
       expect(page.branches).toMatchObject([
@@ -72,7 +72,8 @@ describe.each(ENGINES)(
       const keys = (await answer(page, `${ROOT} get "" --prefix --keys-only | grep .`))
         .trim()
         .split('\n');
-      expect(keys).toHaveLength(32); // key/1 to key/30 without the deleted one, after, branch and session
+      // key/1 to key/30 minus the deleted one, plus after, branch and session.
+      expect(keys).toHaveLength(32);
       expect(await answer(page, `${ROOT} get key/7 --print-value-only`)).toBe('changed\n');
       expect(await answer(page, `${ROOT} lease timetolive $(cat lease.txt) --keys`)).toMatch(
         /remaining\([23]\d{3}s\), attached keys\(\[session\]\)/,
@@ -82,19 +83,19 @@ describe.each(ENGINES)(
         'permission denied',
       );
       expect(await answer(page, `${ROOT} member list`)).toMatch(/etcd-4, .*, true\n/);
-      // The watch that ran when the tab was closed still does.
+      // The watch that was running when the tab closed is still running.
       await answer(page, `${ROOT} put key/1 seen`);
       await page.until(() => page.output().includes('seen'), 10 * SECOND);
     });
 
-    it('keeps what a loop had put when the tab was closed in the middle of it, at the fastest pace', async () => {
+    it("keeps a loop's writes when the tab was closed mid-loop at the fastest speed", async () => {
       const page = await reopen('loop');
       expect(
         Number(await answer(page, 'etcdctl get loop/ --prefix --keys-only | grep -c loop')),
       ).toBeGreaterThan(40);
     });
 
-    it('keeps a division, a member that is down, a slow disk and a fast clock', async () => {
+    it('keeps a partition, a stopped member, a slow disk and a fast clock', async () => {
       const page = await reopen('divided');
       expect(page.frame.now).toBe(161_300_000);
       expect(page.frame.members.map(({ name, life }) => [name, life]).at(-1)).toEqual([
@@ -112,7 +113,7 @@ describe.each(ENGINES)(
   },
 );
 
-it('what the first released page stored is carried over, wherever the tab ends on the way', async () => {
+it('migrates data from the first release even if the tab closes during the migration', async () => {
   setEngine(RELEASED);
   const storage = browserWith('everything');
   const moments = [storage.copy()];
@@ -135,12 +136,12 @@ it('what the first released page stored is carried over, wherever the tab ends o
   }
 });
 
-it('the run file and the links of the first released page are read, and hold the same run', () => {
+it("reads the same run from the first release's run file and links", () => {
   const text = (name: string): string => readFileSync(new URL(name, FOLDER), 'utf8');
   const { stands, runs } = JSON.parse(text('everything.links.json')) as Record<
     'stands' | 'runs',
     string
-  >; // as it was recorded
+  >; // The shape of the recorded fixture.
   const [file, ...links] = [text('everything.run.json'), `#${stands}`, `#${runs}`].map(
     readGivenRun,
   );
@@ -155,10 +156,10 @@ it('the run file and the links of the first released page are read, and hold the
     });
 });
 
-it('the links to scenarios that pages gave away open just before what they show', () => {
+it('opens released scenario links before the end of their run', () => {
   const links = JSON.parse(
     readFileSync(new URL('scenarios.links.json', FOLDER), 'utf8'),
-  ) as Readonly<Record<string, string>>; // as they were
+  ) as Readonly<Record<string, string>>; // The shape of the recorded fixture.
   expect(Object.keys(links)).toHaveLength(9);
   for (const link of Object.values(links)) {
     const read = readGivenRun(`#${link}`);

@@ -1,7 +1,4 @@
-/**
- * Whether a run that was given away still has the trace that it had: it is replayed without anybody looking, and
- * hashed.
- */
+/** Verifies a shared run by replaying it headlessly and comparing trace hashes. */
 
 import { ChunkPool } from '#runtime/time-travel/chunk-pool.ts';
 import { HeadlessRun, type HeadlessSetup } from '#runtime/time-travel/replay/headless-run.ts';
@@ -11,7 +8,10 @@ import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
 import type { RunSpec } from '#sim/run/spec.ts';
 import type { Notice } from '#protocol/controller.ts';
 
-/** Hash of the trace of all instants up to and with `at` (virtual µs), in hex; undefined if it got stale on the way. */
+/**
+ * Returns the hex hash of the trace up to and including `at` (virtual µs), or undefined if the
+ * request became stale.
+ */
 export async function traceHashAt(
   at: number,
   spec: RunSpec,
@@ -22,10 +22,11 @@ export async function traceHashAt(
 }
 
 /**
- * Holds the trace of a run that was given away against what it is here.
- * @param replay gives the hash of its trace up to and with an instant; undefined if the run was left on the way
- * @returns what the page is told of it: that its trace is another, or that of a run of another engine it is the same;
- * undefined if there is nothing to tell
+ * Compares a shared run's trace hash with that of a local replay.
+ * @param replay returns the trace hash up to and including a time, or undefined if the user left
+ * the run
+ * @returns a notice if the hashes differ, or if they match for a run from another engine version;
+ * otherwise undefined
  */
 export async function compareGiven(
   { head, spec: { engine: made } }: RunExport,

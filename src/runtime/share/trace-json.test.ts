@@ -1,4 +1,3 @@
-/** The trace as a file. */
 import { describe, expect, it } from 'vitest';
 import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
 import { readGivenRun } from '#runtime/share/link.ts';
@@ -21,11 +20,12 @@ const read = async (
 ): Promise<TraceFile> => {
   const { environment } = new TestTab(new FakeStorage());
   const spec = { ...newRunSpec(7, defaultRunOptions()), commands };
-  return JSON.parse(await traceJson(environment, spec, at)) as TraceFile; // just written
+  // The output of traceJson.
+  return JSON.parse(await traceJson(environment, spec, at)) as TraceFile;
 };
 
-describe('a trace as JSON', () => {
-  it('tells each event with its cause, and what is encoded inside it', async () => {
+describe('traceJson', () => {
+  it("includes each event's cause and decodes nested payloads", async () => {
     const file = await read(3 * SECOND);
     expect(file.omitted).toBe(0);
     const ids = new Set(file.events.map((event) => event['id']));
@@ -38,7 +38,7 @@ describe('a trace as JSON', () => {
     expect(raft).toContainEqual(expect.objectContaining({ type: 'became-leader' }));
   });
 
-  it('is the same for the same run, and carries that run up to its instant', async () => {
+  it('is deterministic and includes only commands up to the given time', async () => {
     const kill = (at: number) =>
       ({ at, command: { type: 'kill', nodes: ['leader'], powerLoss: false } }) as const;
     const [one, two] = await Promise.all([
@@ -50,7 +50,7 @@ describe('a trace as JSON', () => {
     expect(one.run.commands).toHaveLength(1);
   });
 
-  it('opens the run that made it', async () => {
+  it('produces a file that opens as a run', async () => {
     const { environment } = new TestTab(new FakeStorage());
     const spec = newRunSpec(7, defaultRunOptions());
     const read = readGivenRun(await traceJson(environment, spec, SECOND));

@@ -1,7 +1,7 @@
 /**
- * A run's trace as JSON: every event with its cause, for other tools and for those who want to look closer. It is made
- * by playing the run once more from its beginning in this thread, and carries the run itself, so that opening the file
- * opens the run.
+ * Exports a run's trace as JSON, with every event and its cause, for external tools and manual
+ * inspection. The trace is produced by replaying the run from the start in this thread. The file
+ * also contains the run, so it can be opened in the playground.
  */
 
 import { base64 } from '#base/text/base64.ts';
@@ -17,14 +17,14 @@ import type { RunSpec } from '#sim/run/spec.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 import { decodeTrace, type TraceEvent } from '#etcd/trace/event.ts';
 
-/** Events in one file, the newest: a longer trace would not be opened by anything. */
+/** Maximum number of events per file, keeping the newest. Larger files would be too big to open. */
 export const TRACE_EVENTS_MAX = 100_000;
-/** Wall µs of replay after which others get their turn. */
+/** Wall time that the replay runs before yielding, in µs. */
 const TURN_MICROS = 40_000;
 const SEPARATOR = ',\n';
 const END = '\n]}\n';
 
-/** 64-bit ids as etcd prints them, bytes as text where they are text. */
+/** JSON replacer that formats 64-bit IDs like etcd, and bytes as text if they are valid UTF-8. */
 function toJson(_key: string, value: unknown): unknown {
   if (typeof value === 'bigint') return value.toString(16);
   if (!(value instanceof Uint8Array)) return value;
@@ -32,7 +32,7 @@ function toJson(_key: string, value: unknown): unknown {
   return equalBytes(utf8(text), value) ? text : { base64: base64(value) };
 }
 
-/** What is encoded inside an event is shown as what it says. */
+/** Decodes the payload nested in an event. */
 function openedUp(event: TraceEvent): object {
   const actor = eventActor(event.id);
   switch (event.type) {
@@ -51,7 +51,7 @@ function openedUp(event: TraceEvent): object {
   }
 }
 
-/** The newest events, an entry each; the oldest fall off. */
+/** Buffer of the most recent trace events. */
 class Kept {
   readonly #blocks: { readonly bytes: Bytes; readonly events: number }[] = [];
   #count = 0;
@@ -80,10 +80,11 @@ class Kept {
 /**
  * The trace of a run up to an instant.
  *
- * @param spec a run that begins with empty disks; commands after `at` are left out of what the file carries
+ * @param spec a run that begins with empty disks; commands after `at` are left out of what the file
+ * carries
  * @param at virtual µs; instants up to and with it are played
- * @returns JSON text: `run`, `traceHash` (SHA-256 over the whole trace up to `at`), `omitted` (how many older events
- * did not fit), `events`
+ * @returns JSON text: `run`, `traceHash` (SHA-256 over the whole trace up to `at`), `omitted` (how
+ * many older events did not fit), `events`
  * @throws Error if the run alone is too large for a file
  */
 export async function traceJson(

@@ -1,4 +1,4 @@
-/** A question to a member, as the page shows it. */
+/** Builds the UI prompt for a member's pending decision. */
 
 import type { ActorNames } from '#runtime/frame/actor-names.ts';
 import { NO_NODE, nodeId } from '#base/brand.ts';
@@ -6,7 +6,7 @@ import type { Message } from '#etcd/raft/message.ts';
 import type { PendingDecision } from '#sim/takeover/due.ts';
 import type { DecisionPrompt, LogPlace } from '#protocol/takeover.ts';
 
-/** What a message says of a log. */
+/** Returns the log position that a message refers to. */
 function placeOf(message: Message): LogPlace {
   if (message.type === 'MsgSnap')
     return { index: message.snapshot.index, term: message.snapshot.term };

@@ -1,4 +1,7 @@
-/** A person decides for a member. What it takes is loaded with the first one. */
+/**
+ * Creates the controls for manually deciding for a member. The implementation is loaded on first
+ * use.
+ */
 
 import type { Session } from '#runtime/controller/session.ts';
 import type { TakeoverControls } from '#protocol/controller.ts';

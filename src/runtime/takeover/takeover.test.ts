@@ -1,6 +1,6 @@
 /**
- * A member that a person decides for: time waits for the answer, a right one changes nothing, a wrong one is part of
- * the run.
+ * While the user controls a member, playback waits for each decision. A correct decision changes
+ * nothing, and a wrong one becomes part of the run.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
@@ -12,7 +12,7 @@ import type { DecisionPrompt } from '#protocol/takeover.ts';
 
 const SECOND = 1_000_000;
 
-/** Two of three members ask etcd-3 for its vote in the same term. */
+/** Two of three members send RequestVote to etcd-3 in the same term. */
 const SPLIT = `play new --nodes 3 --seed 7 --prevote=false
 play run 20ms
 play timeout etcd-1 etcd-2
@@ -28,7 +28,7 @@ async function open(): Promise<Page> {
   return page;
 }
 
-/** Waits for the next question, and gives it. */
+/** Waits for the next prompt and returns it. */
 async function asked(page: Page): Promise<DecisionPrompt> {
   await page.until(() => page.takeover?.asked !== undefined && !page.frame.playing, 30 * SECOND);
   const question = page.takeover?.asked;
@@ -45,8 +45,8 @@ const ended = (page: Page): Promise<number> =>
 const broken = (page: Page): readonly string[] =>
   page.frame.safety.flatMap(({ property, state }) => (state === 'violated' ? [property] : []));
 
-describe('a member that a person decides for', () => {
-  it('waits with each decision, and says after it what it would have done and why', async () => {
+describe('a manually controlled member', () => {
+  it('pauses at each decision, then reports what Raft would have done and why', async () => {
     const page = await open();
     await page.controller.takeOver('etcd-3');
     const first = await asked(page);
@@ -79,7 +79,7 @@ describe('a member that a person decides for', () => {
     });
   });
 
-  it('leaves the run as it is without anybody, if all answers are right', async () => {
+  it('leaves the run unchanged if every decision is correct', async () => {
     const files: string[] = [];
     for (const member of ['etcd-3', undefined]) {
       const page = await open();
@@ -93,7 +93,7 @@ describe('a member that a person decides for', () => {
         const question = page.takeover?.asked;
         if (question === undefined) continue;
         answers.add(question.event);
-        // Without a choice the member takes its own step.
+        // With no choice, the member follows Raft.
         await page.controller.decide(question.event, undefined);
       }
       expect(answers.size > 2).toBe(member !== undefined);
@@ -108,7 +108,7 @@ describe('a member that a person decides for', () => {
     expect(files[0]).toBe(files[1]);
   });
 
-  it('breaks a guarantee when that breaks, and a link to the run has it too', async () => {
+  it('violates a guarantee after a wrong decision, also when the run is shared or reloaded', async () => {
     const page = await open();
     await page.controller.takeOver('etcd-3');
     await answer(page, { does: 'grant' });
@@ -123,7 +123,7 @@ describe('a member that a person decides for', () => {
     expect(broken(reloaded)).toContain('election-safety');
   });
 
-  it('can be killed while it is asked', async () => {
+  it('can be killed while a decision is pending', async () => {
     const page = await open();
     await page.controller.takeOver('etcd-3');
     await asked(page);
@@ -131,7 +131,7 @@ describe('a member that a person decides for', () => {
     expect(page.frame.members[2]?.life).toBe('dead');
   });
 
-  it('is handed over by a lesson, whose goals are reached by right answers alone', async () => {
+  it('is assigned by a lesson whose goals need only correct decisions', async () => {
     const text = readFileSync(
       new URL('../../../content/lessons/22m-you-are-the-member.play', import.meta.url),
       'utf8',
@@ -147,7 +147,7 @@ describe('a member that a person decides for', () => {
         await page.until(() => page.takeover?.asked !== undefined || stands(), 300 * SECOND);
         expect(page.takeover?.member).toBe(member);
         counts[page.lesson?.beat ?? 0] = answers;
-        // The member's own step: what a right answer is.
+        // Let the member follow Raft, which is the correct decision.
         if (page.takeover?.asked !== undefined)
           await page.controller.decide(page.takeover.asked.event, undefined);
       }
@@ -157,7 +157,7 @@ describe('a member that a person decides for', () => {
     }
     expect(page.lesson?.type).toBe('understand');
     expect(page.takeover).toBeUndefined();
-    // Few enough to be read, enough to be worth it.
+    // Few enough prompts to read, but enough to be useful.
     for (const count of counts) expect([1, 2, 3, 4, 5, 6, 7, 8]).toContain(count);
   });
 });

@@ -1,7 +1,8 @@
 /**
- * A member that a person decides for. Time stops just before a message reaches it that asks for a decision. The
- * member's own step is found on a copy; chosen by the person, it is left to the member, so that the run is what it
- * would have been. Any other choice becomes a command of the run.
+ * Lets the user make decisions for a member. Playback pauses just before the member receives a
+ * message that requires a decision. The correct decision is computed on a copy of the member. If
+ * the user chooses it, the member proceeds normally and the run is unchanged. Any other choice is
+ * recorded as a command.
  */
 
 import { askedView } from '#runtime/takeover/asked-view.ts';
@@ -13,12 +14,12 @@ import { mayBeAsked, nextQuestion, type PendingDecision } from '#sim/takeover/du
 import { isSameDecision } from '#sim/takeover/question.ts';
 import type { TakeoverView, VerdictView } from '#protocol/takeover.ts';
 
-/** Mutable; one for each time that a member is taken over, owned by the session. */
+/** Mutable. One per takeover, owned by the session. */
 export class Takeover implements Decider {
   readonly #session: Session;
   readonly #member: string;
   #run: LiveRun;
-  /** Messages about which somebody has decided, by their events. */
+  /** Event IDs of the messages already decided. */
   readonly #answered = new Set<number>();
   #question: PendingDecision | undefined;
   #answers = 0;
@@ -30,7 +31,7 @@ export class Takeover implements Decider {
     this.#run = run;
   }
 
-  /** Somebody decides for a member of the present run from now on, and for no other. */
+  /** Gives the user control of a member in the current run, ending any earlier takeover. */
   static begin(session: Session, run: LiveRun, member: string): Takeover {
     session.handBack();
     const takeover = new Takeover(session, run, member);
@@ -53,7 +54,10 @@ export class Takeover implements Decider {
     this.#session.updates.takeover = this.view;
   }
 
-  /** Called before each instant. @returns whether it has to wait */
+  /**
+   * Called before each step.
+   * @returns whether the step must wait
+   */
   readonly #holds = async (run: LiveRun): Promise<boolean> => {
     const actor = run.sim.core.slots.find(({ name }) => name === this.#member)?.actor ?? 0;
     const isAnswered = (event: number): boolean => this.#answered.has(event);
@@ -61,7 +65,7 @@ export class Takeover implements Decider {
     const { programs } = run.sim.core;
     const question = nextQuestion(run.sim, programs, await run.host.checkpoint(actor), isAnswered);
     if (question === undefined) return false;
-    // A moment before it comes: whatever is done meanwhile is done before it.
+    // Stop just before the delivery, so that anything the user does meanwhile happens first.
     run.playhead = Math.max(run.played, question.at - 1);
     if (this.#session.isPlaying) this.#session.halt(run);
     this.#question = question;
@@ -70,9 +74,9 @@ export class Takeover implements Decider {
   };
 
   /**
-   * Somebody has decided.
-   * @param event the message about which it is: an answer that comes late is for none
-   * @param chosen undefined: it was not answered in time
+   * Applies the user's decision.
+   * @param event event ID of the message, used to ignore stale decisions
+   * @param chosen the decision, or undefined if the user ran out of time
    */
   answer(event: number, chosen: ManualAction | undefined): void {
     const [question, run] = [this.#question, this.#run];
@@ -102,7 +106,7 @@ export class Takeover implements Decider {
     this.#session.resume(run);
   }
 
-  /** The run goes on as another object, from an instant of it: what was answered later is asked again. */
+  /** Attaches to the run object created by a seek. Decisions after that time are prompted again. */
   moved(to: LiveRun): void {
     this.#run.gate = undefined;
     this.#run = to;
@@ -112,7 +116,7 @@ export class Takeover implements Decider {
     this.#tell();
   }
 
-  /** The member decides for itself again. */
+  /** Returns control to the member. */
   end(): void {
     this.#run.gate = undefined;
     this.#session.updates.takeover = undefined;

@@ -1,4 +1,4 @@
-/** What completion may know of a run: asked when Tab is pressed, and not traced. */
+/** Run data for tab completion. It is queried when Tab is pressed and is not traced. */
 
 import { endpointOf } from '#base/text/member-urls.ts';
 import { newestRelease } from '#sim/state/releases.ts';
@@ -10,10 +10,10 @@ import { bytesOfText, textOfBytes, utf8 } from '#base/bytes.ts';
 import { shellWord } from '#protocol/data/byte-text.ts';
 import { prefixEnd } from '#protocol/data/data.ts';
 
-/** Keys that are offered. */
+/** Maximum number of keys offered. */
 const KEYS_MAX = 500;
 
-/** @param terminal whose folder relative paths mean */
+/** @param terminal the terminal whose working directory resolves relative paths */
 export function completionFacts(run: ReadableRun, terminal: string): CompletionFacts {
   const { core } = run.sim;
   const alive = core.slots.find((slot) => slot.life === 'up');

@@ -11,7 +11,7 @@ const FACTS: CompletionFacts = {
     folder === '' ? ['backup.db', 'etcd-1.etcd/'] : folder === '/tmp/' ? ['x'] : [],
 };
 
-/** The line with `|` where the cursor is, and what comes of it. */
+/** Returns the completed lines for input in which the last `|` marks the cursor. */
 async function ways(marked: string): Promise<readonly string[]> {
   const cursor = marked.lastIndexOf('|');
   const line = marked.slice(0, cursor) + marked.slice(cursor + 1);
@@ -19,7 +19,7 @@ async function ways(marked: string): Promise<readonly string[]> {
   return words.map((word) => line.slice(0, from) + word);
 }
 
-describe('completion', () => {
+describe('tab completion', () => {
   it.each([
     ['etcdc|', ['etcdctl']],
     ['etcdctl memb|', ['etcdctl member']],
@@ -43,7 +43,7 @@ describe('completion', () => {
     ['cat back|', ['cat backup.db']],
     ['cat /tmp/|', ['cat /tmp/x']],
     ['nothing-like-this|', []],
-  ] as const)('of %s', async (line, expected) => {
+  ] as const)('completes %s', async (line, expected) => {
     expect(await ways(line)).toEqual(expected);
   });
 });

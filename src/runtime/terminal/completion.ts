@@ -1,6 +1,6 @@
 /**
- * Tab completion: ways to go on with the word at the cursor. A function of the line and of what is known of the world;
- * it changes nothing.
+ * Tab completion for the word at the cursor. It depends only on the line and the simulator's state,
+ * and has no side effects.
  */
 
 import { etcdctlWords } from '#terminal/etcdctl-program.ts';
@@ -9,28 +9,31 @@ import { SHELL_COMMANDS, TOOLS } from '#terminal/shell/commands/command-table.ts
 import { CRASH_POINT_NAMES } from '#etcd/server/contract/crash-points.ts';
 import type { Completion } from '#protocol/controller.ts';
 
-/** What of the world completion looks at. */
+/** Simulator data used for completion. */
 export interface CompletionFacts {
-  /** Programs that clients can start. */
+  /** Programs that clients can run. */
   readonly programs: readonly string[];
   readonly members: readonly string[];
   /** `host:port` of each member's client URL. */
   readonly endpoints: readonly string[];
   readonly profile: string;
-  /** Keys of the store that begin so, as far as one member knows. */
+  /** Returns one member's keys with the given prefix. */
   readonly keys: (prefix: string) => Promise<readonly string[]>;
-  /** Names in the folder of a path, folders with a slash at the end. */
+  /** Lists a directory. Subdirectories have a trailing slash. */
   readonly files: (folder: string) => readonly string[];
 }
 
-/** Ways that are shown at most. */
+/** Maximum number of completions shown. */
 const CHOICES_MAX = 60;
 /** etcdctl commands whose first argument is a key. */
 const KEY_COMMANDS = new Set(['get', 'put', 'del', 'watch', 'ls', 'set', 'mk', 'rm', 'update']);
 const WRAPPERS = new Set(['sudo', 'time', 'nohup', 'exec', 'xargs']);
 const ROLES = ['leader', 'followers', 'all'];
 
-/** The words of the simple command that the cursor is in, up to it; the last is the one to go on with. */
+/**
+ * Splits the simple command at the cursor into words, up to the cursor. The last word is the one to
+ * complete.
+ */
 function wordsAt(
   line: string,
   cursor: number,
@@ -61,7 +64,7 @@ export async function completeLine(
   const { words, from } = wordsAt(line, cursor);
   const word = words.at(-1) ?? '';
   const found = await candidates(words, word, facts);
-  // What stands before a `=` or a `,` belongs to the same word and stays.
+  // Keep the part of the word before a `=` or `,`.
   const stem = found.stem;
   const unique = [
     ...new Set(found.words.filter((each) => each.startsWith(word.slice(stem)))),
@@ -70,7 +73,7 @@ export async function completeLine(
 }
 
 interface Candidates {
-  /** Characters of the word that stay. */
+  /** Number of leading characters of the word to keep. */
   readonly stem: number;
   readonly words: readonly string[];
 }

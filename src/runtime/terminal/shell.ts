@@ -1,4 +1,6 @@
-/** The shell that terminals use: all of it, since whoever types one command may type any. */
+/**
+ * The shell used by terminals. It includes every command, because the user may type any of them.
+ */
 
 import { parseShell } from '#terminal/shell/parse.ts';
 import type { Shell } from '#runtime/terminal/terminals.ts';

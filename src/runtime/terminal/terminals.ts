@@ -1,7 +1,7 @@
 /**
- * The terminals of the page: each has a shell of its own over the world that everybody shares, and runs one line at a
- * time in the foreground; further lines wait their turn. Nothing here plays the world: whoever does calls
- * {@link Terminals.pump} after each instant.
+ * The UI's terminals. Each has its own shell on the shared simulator, runs one foreground command
+ * at a time, and queues the rest. Terminals do not advance the simulator. The caller must invoke
+ * {@link Terminals.pump} after each step.
  */
 
 import { terminalOf } from '#runtime/frame/actor-names.ts';
@@ -18,22 +18,22 @@ import type { Run, SessionSetting, ShellSession } from '#sim/shell/session.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import type { TerminalEvent } from '#protocol/controller.ts';
 
-/** etcdctl's own. */
+/** etcdctl's default endpoint. */
 const DEFAULT_ENDPOINT = '127.0.0.1:2379';
-/** Lines that may wait for the one that runs. */
+/** Maximum number of queued lines. */
 const QUEUE_MAX = 100;
 const INTERRUPTED = 130;
-/** The client that the terminals' programs belong to. */
+/** The client that terminal programs run as. */
 export const TERMINAL_CLIENT = 'you';
 const COLUMNS = 100;
-/** Characters that one line may print; what comes then is counted, not shown. */
+/** Maximum output shown per command line. Further output is dropped. */
 const OUTPUT_MAX = 4 * 1024 * 1024;
-/** Terminals at a time. */
+/** Maximum number of open terminals. */
 const TERMINALS_MAX = 32;
 
 interface Foreground {
   readonly run: Run | undefined;
-  /** After a reload: a process that runs on without its shell. */
+  /** A process that survived a reload without its shell. */
   readonly adopted: string | undefined;
 }
 
@@ -41,30 +41,30 @@ interface Terminal {
   readonly name: string;
   readonly session: ShellSession;
   readonly queue: string[];
-  /** Lines of a command that goes on: an open quote, a loop without its end. */
+  /** Lines of an incomplete command, such as an open quote or an unfinished loop. */
   partial: string;
-  /** The prompt that was told last. */
+  /** The last prompt sent to the UI. */
   prompt: string;
   foreground: Foreground | undefined;
-  /** Characters printed since the last line began, and whether it was said that there is too much. */
+  /** Amount of output from the current line, and whether it has been truncated. */
   printed: number;
   isCut: boolean;
-  /** Instants played when each wait began. */
+  /** Step count at which each wait started, by ticket. */
   readonly since: Map<number, number>;
 }
 
-/** What takes the place of the present run. */
+/** The run that replaces the current one. */
 export type NextRun =
   | { readonly type: 'options'; readonly options: RunOptionsInput }
   | { readonly type: 'spec'; readonly spec: RunSpec };
 
 /**
- * What terminals run lines with. It is larger than a cluster, and is there when somebody types
- * (`runtime/terminal/shell.ts`).
+ * The shell implementation (`runtime/terminal/shell.ts`). It is larger than the cluster code, so it
+ * is loaded only when the user types.
  */
 export interface Shell {
   readonly open: (setting: Omit<SessionSetting, 'possible'>) => ShellSession;
-  /** Whether nothing has to follow a text: no open quote, no loop without its end. */
+  /** Returns whether the text is a complete command, with no open quote or unfinished loop. */
   readonly isWhole: (text: string) => boolean;
   readonly loadScenario: typeof loadScenario;
   readonly readsInput: typeof readsInput;
@@ -72,21 +72,21 @@ export interface Shell {
 
 export interface TerminalsSetup extends WaitSources {
   readonly shell: () => Shell;
-  /** A line asks for another run. */
+  /** Called when a command requests a new run. */
   readonly onNewRun: (next: NextRun) => void;
-  /** Properties that checks found violated, for conditions. */
+  /** Returns the violated properties, for use in conditions. */
   readonly violations: () => readonly string[];
-  /** The run began on disks that were not empty. */
+  /** Returns whether the run started from non-empty disks. */
   readonly isFromDisks: () => boolean;
 }
 
-/** Mutable; owned by the conductor; lives as long as a run. */
+/** Mutable. Owned by the controller, and lives as long as its run. */
 export class Terminals {
   readonly #setup: TerminalsSetup;
   readonly #terminals = new Map<string, Terminal>();
   #events: TerminalEvent[] = [];
   #instants = 0;
-  /** It has asked for another run: what is typed in it from then on is for that. */
+  /** The terminal that requested a new run. Its further input goes to that run. */
   #leaving: Terminal | undefined;
   #nextProcess: number;
 
@@ -95,7 +95,7 @@ export class Terminals {
     this.#nextProcess = nextProcess;
   }
 
-  /** For the world's listener. */
+  /** Routes process output from the simulator's listener. */
   output(process: string, stderr: boolean, data: Bytes): void {
     for (const { session } of this.#terminals.values())
       if (session.output(process, stderr, data)) return;
@@ -104,19 +104,22 @@ export class Terminals {
       this.#say(name, stderr, fromUtf8(data));
   }
 
-  /** For the world's listener: members that run in a shell write their log there. */
+  /**
+   * Routes member traces from the simulator's listener, so that members started in a shell log to
+   * it.
+   */
   memberTrace(actor: number, trace: Bytes): void {
     for (const { session } of this.#terminals.values()) session.memberTrace(actor, trace);
   }
 
-  /** Whether anything runs in any terminal, in the background too. */
+  /** Whether any terminal has a foreground or background job. */
   get busy(): boolean {
     for (const { foreground, session } of this.#terminals.values())
       if (foreground !== undefined || session.hasJobs || session.waits().length > 0) return true;
     return false;
   }
 
-  /** What lines wait for, beyond the next instant. */
+  /** Returns the waits that last beyond the next step. */
   waits(): readonly JobWait[] {
     return [...this.#terminals.values()].flatMap(({ session, foreground }) =>
       foreground?.adopted === undefined
@@ -125,14 +128,14 @@ export class Terminals {
     );
   }
 
-  /** The end of the last span of time that a line waits for, if it says so itself. µs. */
+  /** End of the latest explicit time wait, in µs. */
   get awaitedUntil(): number | undefined {
     let last: number | undefined;
     for (const wait of this.waits()) if (wait.type === 'time') last = Math.max(last ?? 0, wait.at);
     return last;
   }
 
-  /** The first moment that a line waits for: the end of a sleep, or of its patience. µs. */
+  /** Earliest time at which a sleep ends or a condition times out, in µs. */
   get nextAwaited(): number | undefined {
     let first: number | undefined;
     for (const wait of this.waits()) {
@@ -143,14 +146,14 @@ export class Terminals {
     return first;
   }
 
-  /** What was said since the last call. */
+  /** Returns the events since the last call. */
   take(): readonly TerminalEvent[] {
     const events = this.#events;
     this.#events = [];
     return events;
   }
 
-  /** Runs a line, or lets it wait for the one that runs. The world must be between instants. */
+  /** Runs a line, or queues it behind the running one. The simulator must be between steps. */
   async execute(name: string, line: string): Promise<void> {
     const terminal = this.#terminal(name);
     if (terminal === undefined) {
@@ -172,14 +175,14 @@ export class Terminals {
     await this.#advance(terminal);
   }
 
-  /** The folder that a terminal's shell is in. */
+  /** Returns a terminal's working directory. */
   folderOf(name: string): string {
     return this.#terminals.get(name)?.session.folder ?? HOME;
   }
 
   /**
-   * Ctrl-C: programs get the signal, waits are given up, waiting lines are forgotten. What does not heed it is killed
-   * by the second.
+   * Handles Ctrl-C: signals running programs, cancels waits and clears the queue. A second Ctrl-C
+   * kills programs that ignore the first.
    */
   interrupt(name: string): void {
     const terminal = this.#terminals.get(name);
@@ -197,7 +200,10 @@ export class Terminals {
     this.#settle(terminal);
   }
 
-  /** Standard input for what runs in the foreground. If nothing does any more, it was typed ahead and is a line. */
+  /**
+   * Sends stdin to the foreground command. If there is none, the text was typed ahead and runs as a
+   * command.
+   */
   async input(name: string, text: string, end: boolean): Promise<void> {
     const terminal = this.#terminals.get(name);
     const { run, adopted } = terminal?.foreground ?? {};
@@ -205,7 +211,7 @@ export class Terminals {
       if (text !== '') await this.execute(name, text.replace(/\n$/, ''));
       return;
     }
-    // After Ctrl-D nobody reads any more but the shell.
+    // After Ctrl-D, further input goes to the shell.
     if (
       run?.stdin.isEnded === true ||
       (adopted !== undefined && !this.#setup.shell().readsInput(this.#setup.sim().core, adopted))
@@ -219,13 +225,13 @@ export class Terminals {
     this.#settle(terminal);
   }
 
-  /** An instant was played, or time has passed: resumes what waited for it. */
+  /** Resumes waiting commands after a step has run or time has advanced. */
   async pump(instants: number): Promise<void> {
     this.#instants += instants;
     for (const terminal of this.#terminals.values()) await this.#advance(terminal);
   }
 
-  /** Says of every line that waits that it needs time. */
+  /** Emits `needs-time` for every terminal that is waiting for time to advance. */
   sayNeedsTime(): void {
     for (const { name, session, foreground } of this.#terminals.values()) {
       const needs =
@@ -236,7 +242,10 @@ export class Terminals {
     }
   }
 
-  /** After a reload: a program that still runs has its terminal again. Children belong to their parents. */
+  /**
+   * Reattaches a running process to its terminal after a reload. Child processes stay with their
+   * parents.
+   */
   adopt(process: string): void {
     if (!/\/\d+$/.test(process)) return;
     const terminal = this.#terminal(terminalOf(process));
@@ -244,12 +253,12 @@ export class Terminals {
     terminal.foreground = { run: undefined, adopted: process };
   }
 
-  /** What was typed after the line that asked for another run. */
+  /** Lines typed after the command that requested a new run. */
   get typedAhead(): { readonly terminal: string; readonly lines: readonly string[] } | undefined {
     return this.#leaving && { terminal: this.#leaving.name, lines: [...this.#leaving.queue] };
   }
 
-  /** The run ends: whatever waits is over. */
+  /** Ends all jobs and waits when the run ends. */
   endAll(): void {
     for (const terminal of this.#terminals.values()) {
       terminal.queue.length = 0;
@@ -289,7 +298,7 @@ export class Terminals {
     return terminal;
   }
 
-  /** @returns whether the line runs; one that is not whole waits for what follows it */
+  /** @returns whether the line started; an incomplete line waits for more input */
   #start(terminal: Terminal, line: string): boolean {
     const text = terminal.partial === '' ? line : `${terminal.partial}\n${line}`;
     if (!this.#setup.shell().isWhole(text)) {
@@ -307,7 +316,7 @@ export class Terminals {
     return true;
   }
 
-  /** Shows the prompt again when the line has ended, and begins the next that waits. */
+  /** If the foreground command has exited, shows the prompt and starts the next queued line. */
   #settle(terminal: Terminal): void {
     const { run, adopted } = terminal.foreground ?? {};
     const adoptedEnd =
@@ -315,7 +324,7 @@ export class Terminals {
     const code = run?.task.done === true ? run.task.code : adoptedEnd?.code;
     if (code === undefined) return;
     this.#end(terminal, code);
-    // What was typed ahead and nobody read is for the shell.
+    // Unread type-ahead goes to the shell.
     if (run !== undefined && run.group.interrupted === undefined)
       terminal.queue.unshift(...linesOf(fromUtf8(run.stdin.take())));
     if (terminal === this.#leaving) return;
@@ -323,7 +332,7 @@ export class Terminals {
     if (line !== undefined) this.#start(terminal, line);
   }
 
-  /** Answers all waits that are over, until none is. */
+  /** Resolves completed waits until none remain. */
   async #advance(terminal: Terminal): Promise<void> {
     for (let isOver = false; !isOver;) {
       isOver = true;
@@ -361,7 +370,7 @@ export class Terminals {
     }
   }
 
-  /** Plays a scenario file beside the present run. A text says why it cannot be played. */
+  /** Loads a scenario file in a separate simulator. Returns the next run or an error message. */
   #load(
     terminal: Terminal,
     { file, text }: Extract<JobWait, { readonly type: 'load' }>,
@@ -381,7 +390,7 @@ export class Terminals {
     this.#events.push({ type: 'prompt', terminal: terminal.name, text: prompt });
   }
 
-  /** A line's output, up to its limit. */
+  /** Prints a command's output, up to the limit. */
   #print(terminal: Terminal, stderr: boolean, data: Bytes): void {
     if (terminal.isCut) return;
     terminal.printed += data.length;
@@ -403,13 +412,15 @@ export class Terminals {
   }
 }
 
-/** Typed text as lines; what follows the last line end is one too, if there is something. */
+/** Splits input into lines, including a non-empty unterminated last line. */
 function linesOf(text: string): readonly string[] {
   const lines = text.split('\n');
   return lines.at(-1) === '' ? lines.slice(0, -1) : lines;
 }
 
-/** Says where etcdctl talks to, and the folder when it is not the first. */
+/**
+ * Builds the prompt from etcdctl's target and, outside the home directory, the working directory.
+ */
 function promptOf(session: ShellSession, sim: Simulator): string {
   const endpoints = (
     session.variable('ETCDCTL_ENDPOINTS') ??
@@ -436,7 +447,7 @@ function adoptedWait(process: string, sim: () => Simulator): JobWait {
   return { type: 'process', process, isReady: () => sim().core.exits.has(process) };
 }
 
-/** The number after those of all processes in a run's commands: new ones are named from there. */
+/** Returns the next unused process number, given the process names in a run's commands. */
 export function nextProcessNumber(processes: readonly string[]): number {
   let next = 1;
   for (const process of processes)

@@ -10,13 +10,13 @@ async function withLeader(): Promise<Page> {
   return page;
 }
 
-describe('what is typed while a line runs', () => {
+describe('input typed while a command runs', () => {
   it.each([
     ['etcdctl put a 1', 'OK\nafter\n'],
     ['curl -s http://127.0.0.1:2379/health', '{"health":"true"}after\n'],
     ['sleep 1', 'after\n'],
     ['sleep 1; etcdctl get nothing', 'after\n'],
-  ])('is the next line after %s', async (line, said) => {
+  ])('runs as the next command after %s', async (line, said) => {
     const page = await withLeader();
     await page.controller.execute('main', line);
     await page.controller.input('main', 'echo after\n', false);
@@ -24,7 +24,7 @@ describe('what is typed while a line runs', () => {
     expect(page.output().replace(/,"reason":""/, '')).toBe(said);
   });
 
-  it('is for the program that reads it, and what that leaves is the next line', async () => {
+  it('goes to a program that reads stdin, and the rest runs as the next command', async () => {
     const page = await withLeader();
     await page.controller.execute('main', 'etcdctl user add anna');
     for (const text of ['secret\n', 'secret\n', 'echo after\n'])
@@ -40,14 +40,14 @@ describe('what is typed while a line runs', () => {
     expect(await page.isReproducible()).toBe(true);
   });
 
-  it('is a line where the page takes for running what a run before this one had', async () => {
+  it('runs as a command if the UI wrongly assumes that one from an earlier run is still active', async () => {
     const page = await withLeader();
     await page.controller.input('main', 'echo after\n', false);
     await page.until(() => page.exits().length === 1, SECOND);
     expect(page.output()).toBe('after\n');
   });
 
-  it('goes on in the new cluster when the line was for one', async () => {
+  it('runs in the new cluster after `play new`', async () => {
     const page = await withLeader();
     await page.controller.execute('main', 'sleep 1; play new --nodes 1 --seed 5');
     await page.controller.input('main', 'echo after\n', false);

@@ -1,4 +1,4 @@
-/** Whether what a line of a shell waits for is there, and what it is told then. Asked after each instant. */
+/** Dependencies for resolving shell waits, which are checked after each step. */
 
 import type { BreakAction } from '#terminal/sim-command.ts';
 import type { Serializable } from '#base/serializable.ts';
@@ -8,16 +8,16 @@ import type { Simulator } from '#sim/simulator/simulator.ts';
 
 export interface WaitSources {
   readonly sim: () => Simulator;
-  /** Virtual µs up to which time has passed on the page: at or after the world's own. */
+  /** Returns the playback position in virtual µs, which is at or after the simulator's time. */
   readonly playhead: () => number;
   readonly ask: (question: Question) => Promise<Serializable>;
-  /** A line is about breakpoints. */
+  /** Handles `play break` commands. */
   readonly onBreak: (action: BreakAction) => Promise<BreakAnswer>;
 }
 
 /**
- * What a wait is answered with, or undefined while it has to wait.
- * @param hasPlayed an instant was played since it began
+ * Returns the result of a wait, or undefined if it is still pending.
+ * @param hasPlayed whether a step has run since the wait started
  */
 export async function answerTo(
   wait: Exclude<JobWait, { readonly type: 'new' | 'load' }>,

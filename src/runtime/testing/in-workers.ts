@@ -1,6 +1,6 @@
 /**
- * Members that do nothing but start before all of them are in their workers: of the page's some begin in the
- * conductor's thread.
+ * Test host that runs members only after all are in their workers. In the browser, some start in
+ * the simulation worker instead.
  */
 
 import type { WorkerMemberHost } from '#runtime/workers/members.ts';
@@ -8,7 +8,7 @@ import type { MemberHost } from '#sim/state/member-host.ts';
 
 const TRIES_MAX = 2000;
 
-/** @param rest lets workers load */
+/** @param rest yields so that workers can load */
 export function inWorkers(members: WorkerMemberHost, rest: () => Promise<void>): MemberHost {
   let settling: Promise<void> | undefined;
   const settle = async (): Promise<void> => {

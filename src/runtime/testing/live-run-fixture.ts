@@ -1,4 +1,4 @@
-/** A run as the conductor holds it, in this thread and without wall time, for tests of what is answered about it. */
+/** A live run in this thread with no wall clock, for testing queries against it. */
 
 import { CheckpointSpacing } from '#runtime/time-travel/checkpoint-spacing.ts';
 import { ChunkPool } from '#runtime/time-travel/chunk-pool.ts';
@@ -16,7 +16,7 @@ import { newRunSpec, type TimedCommand } from '#sim/run/spec.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 
-/** Instants that one wait may take. */
+/** Maximum number of steps per wait. */
 const STEPS_MAX = 200_000;
 
 const ENVIRONMENT = {
@@ -27,18 +27,17 @@ const ENVIRONMENT = {
   memberKind: ETCD_KIND,
 };
 
-/** Mutable. */
 export class LiveRunFixture {
   readonly run: LiveRun;
   readonly items: FeedItem[] = [];
   readonly past = CheckpointCache.begin(new ChunkPool());
-  /** Hears of each instant that was played. */
+  /** Called after each step. */
   onStep: ((run: LiveRun) => void) | undefined;
   readonly #spacing: CheckpointSpacing;
   readonly #askedInstant = new AskedInstant();
   readonly #shownInstant = new AskedInstant();
 
-  /** @param commands that the run has from its beginning, with their times */
+  /** @param commands timed commands that the run starts with */
   constructor(
     seed: number,
     options: Partial<RunOptions> = {},
@@ -63,18 +62,21 @@ export class LiveRunFixture {
     this.#spacing = new CheckpointSpacing(ENVIRONMENT.now, this.run, this.past);
   }
 
-  /** What is asked about the present. */
+  /** Context for explaining the present. */
   get inquiry(): ExplainContext {
     return inquiryOf(this.run, this.run.window, (at) => this.recall(at));
   }
 
-  /** What is asked while an earlier instant is looked at; what was looked at before is played on, if that is nearer. */
+  /**
+   * Returns the context for explaining an earlier time. Continues from the previously viewed time
+   * if that is closer.
+   */
   async lookingBack(at: number): Promise<ExplainContext | undefined> {
     const shown = await this.#shownInstant.at(at, this.#replay);
     return shown && inquiryOf(shown, this.run.window, (earlier) => this.recall(earlier));
   }
 
-  /** The run as it stood at an earlier instant. */
+  /** Returns the run as it was at an earlier time. */
   recall(at: number): Promise<LiveRun | undefined> {
     return this.#askedInstant.at(at, this.#replay);
   }
@@ -95,7 +97,7 @@ export class LiveRunFixture {
     return slot;
   }
 
-  /** Types a line; it is applied with the next instant. */
+  /** Enters a command, which takes effect at the next step. */
   async type(line: string, terminal = 'main'): Promise<void> {
     this.run.catchUp();
     await this.run.terminals.execute(terminal, line);
@@ -119,7 +121,7 @@ export class LiveRunFixture {
     this.run.catchUp();
   }
 
-  /** The running leader in the highest term that a majority follows. */
+  /** The running leader with the highest term. */
   get leader(): string | undefined {
     const slots = this.run.sim.core.slots.filter(
       ({ life, status }) => life === 'up' && status?.role === 'leader',
@@ -132,14 +134,15 @@ export class LiveRunFixture {
     return this.leader ?? '';
   }
 
-  /** The newest fact of a type. */
+  /** Returns the latest feed item of a type. */
   fact<T extends FeedEvent['type']>(
     type: T,
     holds: (fact: Extract<FeedEvent, { readonly type: T }>, item: FeedItem) => boolean = () => true,
   ): FeedItem {
-    // The type was just looked at.
+    // The type is checked first.
+    // Safe because `isIt` checks the type.
     const isIt = (item: FeedItem): boolean =>
-      item.fact.type === type && holds(item.fact as Extract<FeedEvent, { readonly type: T }>, item); // see above
+      item.fact.type === type && holds(item.fact as Extract<FeedEvent, { readonly type: T }>, item);
     const found = this.items.findLast(isIt);
     if (found === undefined) throw new Error(`nothing of type ${type} happened`);
     return found;

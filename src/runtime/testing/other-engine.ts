@@ -1,6 +1,7 @@
 /**
- * Lets a test meet another version of the engine. In unit tests the engine imports this module in place of the two
- * below (`tools/testing/other-engine-hook.mjs`); it is the same as they are until a test says otherwise.
+ * Simulates another engine version. In unit tests, the engine imports this module instead of the
+ * two that it wraps (see `tools/testing/other-engine-hook.mjs`). It behaves like them until a test
+ * calls `setEngine`.
  */
 
 import { createPrng as createOwnPrng, type Prng } from '#base/prng.ts';
@@ -14,11 +15,14 @@ let seedShift = 0;
 export const createPrng = (seed: number, stream: string): Prng =>
   createOwnPrng(seed + seedShift, stream);
 
-/** Sets the engine of the pages that are opened next. `isOther`: it draws other latencies. */
+/**
+ * Sets the engine version for pages opened later. With `isOther`, the engine generates different
+ * latencies.
+ */
 export function setEngine(version: string, { isOther = false } = {}): void {
   ENGINE_VERSION = version;
   seedShift = isOther ? 1 : 0;
 }
 
-/** To be called after each test that set it: test files share their modules. */
+/** Call this after each test that uses `setEngine`, because test files share modules. */
 export const resetEngine = (): void => setEngine(OWN_VERSION);

@@ -1,9 +1,12 @@
-/** The files of a browser's storage as one file, for recordings of what released pages stored (`e2e/released`). */
+/**
+ * Packs a browser's stored files into one file, for the recordings of released versions in
+ * `e2e/released`.
+ */
 
 import { deflateSync, inflateSync } from 'fflate';
 import { decodePlain, encodePlain } from '#base/serializable.ts';
 
-/** Bytes of files by their path in the origin private file system. */
+/** File contents by path in the origin private file system. */
 export type StoredFiles = ReadonlyMap<string, Uint8Array<ArrayBuffer>>;
 
 export const pack = (files: StoredFiles): Uint8Array =>
@@ -12,4 +15,4 @@ export const pack = (files: StoredFiles): Uint8Array =>
 export const unpack = (packed: Uint8Array): StoredFiles =>
   new Map(
     Object.entries(decodePlain(inflateSync(packed)) as Record<string, Uint8Array<ArrayBuffer>>),
-  ); // what pack wrote
+  ); // Written by `pack`.

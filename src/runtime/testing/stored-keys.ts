@@ -1,4 +1,4 @@
-/** A member's keys, asked for as the data views do. */
+/** Reads a member's keys the same way as the data views. */
 
 import { utf8 } from '#base/bytes.ts';
 import { showBytes } from '#protocol/data/byte-text.ts';
@@ -11,7 +11,7 @@ export type TextKey = Omit<StoredKey, 'key' | 'value'> & {
   readonly value: string;
 };
 
-/** The newest keys that begin with a prefix. Throws if the member does not answer. */
+/** Returns the current keys with a prefix. Throws if the member does not respond. */
 export async function keysOf(
   controller: SimController,
   member: string,

@@ -1,4 +1,4 @@
-/** A visitor's page in memory: a tab, its conductor, and all that the conductor told it. */
+/** An in-memory page for tests: a tab, its controller, and all updates received from it. */
 
 import { createController } from '#runtime/controller.ts';
 import { readGivenRun } from '#runtime/share/link.ts';
@@ -13,7 +13,7 @@ import type { Frame } from '#protocol/frame.ts';
 
 const SECOND = 1_000_000;
 
-/** A tab with what its page has seen. */
+/** A tab and the updates that it has received. */
 export class Page {
   readonly tab: TestTab;
   readonly storage: FakeStorage;
@@ -74,12 +74,12 @@ export class Page {
     );
   }
 
-  /** The newest keys of a member that begin with a prefix. */
+  /** Returns a member's current keys with a prefix. */
   keys(member: string, prefix = ''): Promise<readonly TextKey[]> {
     return keysOf(this.controller, member, prefix);
   }
 
-  /** Wall µs until it holds. */
+  /** Waits until the condition holds and returns the elapsed wall µs. */
   async until(holds: () => boolean, within: number): Promise<number> {
     const before = this.tab.wall;
     if (!(await this.tab.passUntil(holds, within)))
@@ -87,24 +87,25 @@ export class Page {
     return this.tab.wall - before;
   }
 
-  /** Runs a line to its end. */
+  /** Runs a command to completion. */
   async run(line: string, within = 10 * SECOND): Promise<number> {
     const ended = this.exits().length;
     await this.controller.execute('main', line);
     return this.until(() => this.exits().length > ended, within);
   }
 
-  /** The run as it was given away now, and whether its commands alone lead to the trace that it has. */
+  /** Exports the run and returns whether replaying its commands produces the same trace. */
   async isReproducible(): Promise<boolean> {
     const read = readGivenRun((await this.controller.share()).file);
     if (read.type === 'error' || read.run.head === undefined)
       throw new Error('the run cannot be read');
     const { head, spec } = read.run;
-    const environment = { ...this.tab.environment, now: () => 0 }; // it takes no turns
+    // A frozen clock keeps the replay from yielding.
+    const environment = { ...this.tab.environment, now: () => 0 };
     return (await traceHashAt(head.at, spec, { environment, isStale: () => false })) === head.trace;
   }
 
-  /** The same visitor, after a reload at this moment. */
+  /** Simulates a reload and returns the new page. */
   async reload(): Promise<Page> {
     this.tab.close();
     return new Page(this.storage).boot();

@@ -1,6 +1,6 @@
 /**
- * The conductor's environment in memory, for tests: a wall clock that only moves when told, workers in this thread,
- * records that a "reload" finds again.
+ * In-memory controller environment for tests, with a manual wall clock, same-thread workers and
+ * storage that survives a simulated reload.
  */
 
 import type { Environment, Records, Storage } from '#runtime/workers/environment.ts';
@@ -12,14 +12,14 @@ import { ETCD_KIND } from '#sim/hosts/etcd-members.ts';
 import { SHELL } from '#runtime/terminal/shell.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 
-/** A browser's storage. Outlives the tabs of a test. */
+/** Fake browser storage. Outlives a test's tabs. */
 export class FakeStorage implements Records {
   records: Map<string, Bytes>;
-  /** What the first release left. */
+  /** Files in storage format 1, from the first release. */
   firstForm: Map<string, Bytes>;
-  /** Called after each writing. */
+  /** Called after each write. */
   onWrite: (() => void) | undefined;
-  /** Every writing after so many is refused. */
+  /** Number of writes that succeed before all further writes fail. */
   writesLeft = Infinity;
 
   constructor(
@@ -30,7 +30,7 @@ export class FakeStorage implements Records {
     this.firstForm = new Map(firstForm);
   }
 
-  /** What a tab would find that is opened now, after the other ended. */
+  /** Returns the storage that a new tab would see if this one closed now. */
   copy(): FakeStorage {
     return new FakeStorage(this.records, this.firstForm);
   }
@@ -58,13 +58,13 @@ export class FakeStorage implements Records {
   }
 }
 
-/** A worker in this thread. */
+/** A fake worker that runs in this thread. */
 export class ThreadWorker implements WorkerPort {
   readonly #runtime = new NodeRuntime(ETCD_KIND);
   #listener: (bytes: Uint8Array) => void = () => undefined;
   #onError: (message: string) => void = () => undefined;
   isEnded = false;
-  /** It takes requests and never answers. */
+  /** If true, the worker accepts requests but never responds. */
   isMute = false;
 
   post(bytes: Uint8Array<ArrayBuffer>): void {
@@ -84,7 +84,7 @@ export class ThreadWorker implements WorkerPort {
     this.#onError = listener;
   }
 
-  /** It dies by itself. */
+  /** Simulates a worker crash. */
   fail(message: string): void {
     this.#onError(message);
   }
@@ -94,7 +94,7 @@ export class ThreadWorker implements WorkerPort {
   }
 }
 
-/** Lets all promises that can settle do so. */
+/** Waits one event loop turn so that pending promises settle. */
 function turnOfLoop(): Promise<void> {
   return new Promise((resolve) => {
     const { port1, port2 } = new MessageChannel();
@@ -111,19 +111,19 @@ interface Timer {
   readonly run: () => void;
 }
 
-/** Waits longer than this (wall ms) are watchdogs: they never fire here. */
+/** Timers of at least this many wall ms are watchdogs and never fire in tests. */
 const WATCHDOG_MILLIS = 1000;
 
 export interface TabOptions {
   /** Whether the tab gets the lock. */
   readonly owner?: boolean;
-  /** What the browser says instead of giving storage. */
+  /** Error that the browser reports instead of opening storage. */
   readonly refuses?: string;
-  /** By how much the clock goes on whenever it is looked at: at the fastest pace nothing else makes time pass. */
+  /** How far the clock advances on each read. At the fastest speed, nothing else advances it. */
   readonly readingMicros?: number;
 }
 
-/** One tab. Mutable. */
+/** A simulated browser tab. Mutable. */
 export class TestTab {
   readonly environment: Environment;
   readonly workers: ThreadWorker[] = [];
@@ -161,12 +161,15 @@ export class TestTab {
     };
   }
 
-  /** Wall µs. */
+  /** Wall time in µs. */
   get wall(): number {
     return this.#wall;
   }
 
-  /** Lets wall time pass in small pieces, with all that comes of it, until `holds`. @returns whether it did */
+  /**
+   * Fires timers one at a time until `holds` returns true or `micros` have passed.
+   * @returns whether the condition holds
+   */
   async passUntil(holds: () => boolean, micros: number): Promise<boolean> {
     const end = this.#wall + micros;
     while (!this.#closed && !holds() && this.#wall < end) {
@@ -182,7 +185,7 @@ export class TestTab {
     return holds();
   }
 
-  /** Lets so much wall time pass, with each timer at its own moment. */
+  /** Advances wall time by exactly `micros`, firing each timer at its due time. */
   async passExactly(micros: number): Promise<void> {
     const end = this.#wall + micros;
     await turnOfLoop();
@@ -193,7 +196,7 @@ export class TestTab {
     this.#wall = Math.max(this.#wall, end);
   }
 
-  /** Ends the tab in its tracks. */
+  /** Closes the tab abruptly. */
   close(): void {
     this.#closed = true;
     for (const worker of this.workers) worker.terminate();

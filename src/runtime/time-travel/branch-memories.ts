@@ -1,6 +1,6 @@
 /**
- * What branches that were left remember of themselves: a run that comes back to one knows again why things went as they
- * did there.
+ * History and trace window of an inactive branch, kept so that explanations still work after
+ * switching back.
  */
 
 import type { HistoryBuilder } from '#runtime/feed/diagram.ts';
@@ -12,18 +12,18 @@ export interface Memory {
   readonly window: TraceWindow;
 }
 
-/** Branches whose memory is kept: those left last. */
+/** Number of most recently left branches whose history is kept. */
 const MEMORIES_MAX = 4;
 
-/** Gives a run that begins anew what was remembered up to where it stands. */
+/** Copies the saved history into a restored run, up to the run's position. */
 export function adoptMemory(run: LiveRun, { history, window }: Memory): void {
   run.history.adopt(history, run.played);
   run.window.adopt(window, run.played);
 }
 
-/** Mutable; for one run. */
+/** Mutable. One per run. */
 export class BranchMemories {
-  /** By branch; the one left last at the end. */
+  /** Keyed by branch ID, with the most recently left branch last. */
   readonly #memories = new Map<number, Memory>();
 
   keep(id: number, memory: Memory): void {
@@ -33,7 +33,7 @@ export class BranchMemories {
     if (this.#memories.size > MEMORIES_MAX && oldest !== undefined) this.#memories.delete(oldest);
   }
 
-  /** What the branch remembered, if that is kept; it is gone from here then. */
+  /** Removes and returns a branch's saved history, if any. */
   take(id: number): Memory | undefined {
     const memory = this.#memories.get(id);
     this.#memories.delete(id);

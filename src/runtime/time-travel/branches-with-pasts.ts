@@ -1,4 +1,4 @@
-/** The branches of the run that is played, with what this tab keeps of each: its checkpoints, and what it remembers. */
+/** The current run's branch tree, with each branch's in-memory checkpoints and history. */
 
 import { BranchMemories, type Memory } from '#runtime/time-travel/branch-memories.ts';
 import { ChunkPool } from '#runtime/time-travel/chunk-pool.ts';
@@ -6,13 +6,13 @@ import { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import { BranchTree, type Branch } from '#runtime/run/branches.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
 
-/** Mutable; for one run. */
+/** Mutable. One per run. */
 export class BranchesWithPasts extends BranchTree {
   readonly pool = new ChunkPool();
   readonly #pasts = new Map<number, CheckpointCache>();
   readonly #memories = new BranchMemories();
 
-  /** Checkpoints of the present branch. */
+  /** Checkpoints of the current branch. */
   get past(): CheckpointCache {
     return this.pastOf(this.current.id);
   }
@@ -27,7 +27,10 @@ export class BranchesWithPasts extends BranchTree {
     return known;
   }
 
-  /** The current branch is left at `at` for a new one. @returns the branch that was left */
+  /**
+   * Forks a new branch from the current one at `at`.
+   * @returns the old branch
+   */
   leave(before: readonly TimedCommand[], at: number, memory: Memory | undefined): Branch {
     const { past } = this;
     const { left, forgotten } = this.fork(before, at);
@@ -37,7 +40,10 @@ export class BranchesWithPasts extends BranchTree {
     return left;
   }
 
-  /** Goes over to another branch. @returns what that one remembers */
+  /**
+   * Switches to another branch.
+   * @returns its saved history, if any
+   */
   goTo(id: number, memory: Memory): Memory | undefined {
     const known = this.#memories.take(id);
     this.#memories.keep(this.current.id, memory);

@@ -1,4 +1,4 @@
-/** What is kept to go back to, and what it costs. */
+/** Tests checkpoint retention and its memory use. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { BRANCHES_MAX, BranchTree, branchesFrom } from '#runtime/run/branches.ts';
@@ -20,8 +20,8 @@ const random = (seed: number, size: number): Bytes => {
   return Uint8Array.from({ length: size }, () => draws.nextBelow(256));
 };
 
-describe('the pool', () => {
-  it('gives back what it was given, and is empty when nothing is kept', () => {
+describe('ChunkPool', () => {
+  it('returns the stored bytes and is empty after they are released', () => {
     fc.assert(
       fc.property(fc.array(fc.uint8Array({ maxLength: 20_000 }), { maxLength: 6 }), (strings) => {
         const pool = new ChunkPool();
@@ -36,7 +36,7 @@ describe('the pool', () => {
     );
   });
 
-  it('keeps what two strings share once, also when it moved', () => {
+  it('stores shared content once, even at a different offset', () => {
     const pool = new ChunkPool();
     const common = random(1, 300_000);
     pool.keep(common);
@@ -46,14 +46,14 @@ describe('the pool', () => {
   });
 });
 
-describe('the past', () => {
+describe('CheckpointCache', () => {
   const checkpoint = (at: number, size: number) => ({
     at,
     view: at,
     checkpoint: { world: random(at, size), members: [] },
   });
 
-  it('gives the newest checkpoint that is not later', () => {
+  it('returns the latest checkpoint at or before a time', () => {
     const past = CheckpointCache.begin(new ChunkPool());
     for (const at of [10, 30, 20]) past.add(checkpoint(at, 10));
     expect(past.times).toEqual([10, 20, 30]);
@@ -61,7 +61,7 @@ describe('the past', () => {
     expect(past.nearest(29)).toEqual(checkpoint(20, 10));
   });
 
-  it('stays under its limit, and is densest where it is newest', () => {
+  it('stays under its size limit and keeps recent checkpoints densest', () => {
     const past = CheckpointCache.begin(new ChunkPool(), 1_000_000);
     for (let i = 1; i <= 200; i++) past.add(checkpoint(i * PAST_INTERVAL_MICROS, 50_000));
     const { times } = past;
@@ -72,7 +72,7 @@ describe('the past', () => {
     expect(gaps.at(-1)).toBeLessThan(gaps[0] ?? 0);
   });
 
-  it('lets the oldest fall away when the gaps would grow too long, and says from where on it reaches', () => {
+  it('evicts the oldest checkpoints and raises the floor when gaps would get too long', () => {
     const past = CheckpointCache.begin(new ChunkPool(), 60_000);
     for (let i = 1; i <= 200; i++) past.add(checkpoint(i * PAST_INTERVAL_MICROS, 5_000));
     const { times, floor } = past;
@@ -83,7 +83,7 @@ describe('the past', () => {
     expect(past.fork(floor + PAST_INTERVAL_MICROS).floor).toBe(floor);
   });
 
-  it('keeps no more than its number of small ones, and forgets none of them before it must', () => {
+  it('caps the number of checkpoints without raising the floor early', () => {
     const past = CheckpointCache.begin(new ChunkPool());
     for (let i = 1; i <= 2 * PAST_COUNT_MAX; i++)
       past.add(checkpoint(i * PAST_INTERVAL_MICROS, 10));
@@ -91,7 +91,7 @@ describe('the past', () => {
     expect(past.floor).toBe(0);
   });
 
-  it('of ten minutes is nowhere more than 5 seconds apart, however near each other its checkpoints were taken', () => {
+  it('keeps gaps within 5 seconds over ten minutes, regardless of checkpoint frequency', () => {
     const past = CheckpointCache.begin(new ChunkPool());
     const draws = createPrng(1, 'distances');
     for (let at = 0; at <= 600_000_000; at += 250_000 + draws.nextBelow(2_750_000))
@@ -103,7 +103,7 @@ describe('the past', () => {
     expect(Math.max(...gaps)).toBeLessThanOrEqual(PAST_APART_MAX);
   });
 
-  it('never loses the checkpoint that everything begins with', () => {
+  it('never evicts the origin checkpoint', () => {
     const past = CheckpointCache.begin(new ChunkPool(), 50_000);
     past.add(checkpoint(7, 5_000));
     past.beginsAt(7);
@@ -112,7 +112,7 @@ describe('the past', () => {
     expect(past.nearest(7)).toEqual(checkpoint(7, 5_000));
   });
 
-  it('keeps the parts of what the page remembers that did not change once', () => {
+  it('stores unchanged parts of the UI state once', () => {
     const pool = new ChunkPool();
     const past = CheckpointCache.begin(pool);
     const feed = random(1, 20_000);
@@ -122,7 +122,7 @@ describe('the past', () => {
     expect(past.nearest(3 * PAST_INTERVAL_MICROS)?.view).toEqual({ feed, safety: 3 });
   });
 
-  it('shares what two branches have in common, and loses nothing of one with the other', () => {
+  it('shares checkpoints with a fork, which survives clearing the original', () => {
     const pool = new ChunkPool();
     const past = CheckpointCache.begin(pool);
     for (const at of [10, 20, 30]) past.add(checkpoint(at, 5000));
@@ -135,8 +135,8 @@ describe('the past', () => {
   });
 });
 
-describe('the tree of branches', () => {
-  it('never forgets the branch that one is on, nor the one that was just left', () => {
+describe('BranchTree', () => {
+  it('never evicts the current branch or the one just left', () => {
     const tree = new BranchTree();
     for (let i = 0; i < 3 * BRANCHES_MAX; i++) {
       const { left } = tree.fork([], i);
@@ -147,7 +147,7 @@ describe('the tree of branches', () => {
     expect(tree.current).toBeDefined();
   });
 
-  it('hangs what grew from a deleted branch on the branch before it', () => {
+  it("moves a deleted branch's children to its parent", () => {
     const tree = new BranchTree();
     tree.fork([], 10);
     tree.fork([], 20);
@@ -156,7 +156,7 @@ describe('the tree of branches', () => {
     expect(tree.delete(3)).toBe(false);
   });
 
-  it('refuses stored branches that make no sense', () => {
+  it('rejects invalid stored branches', () => {
     const spec = newRunSpec(1, defaultRunOptions());
     const tree = new BranchTree();
     tree.fork([], 5);

@@ -1,7 +1,8 @@
 /**
- * Checkpoints of one branch, in memory, to go back to. They share what they have in common ({@link ChunkPool}). Over a
- * limit they are thinned out, the older the sparser: going far back then takes a longer replay. Where that would be too
- * long, the oldest falls away, and nothing before the next can be gone to.
+ * In-memory checkpoints of one branch, for rewinding. They are deduplicated by a {@link ChunkPool}.
+ * Over the limit, they are thinned so that older ones are sparser, which makes long rewinds replay
+ * more. If a gap would get too long, the oldest checkpoint is evicted and times before the next one
+ * become unreachable.
  */
 
 import type { StoredCheckpoint } from '#runtime/run/stored-run.ts';
@@ -11,38 +12,41 @@ import { TraceMarks } from '#runtime/time-travel/trace-marks.ts';
 import { partsOf, viewOf } from '#runtime/time-travel/view-parts.ts';
 import { decodeCheckpoint, encodeCheckpoint } from '#sim/simulator/checkpoint.ts';
 
-/** Virtual µs between two checkpoints, if memory allows. */
+/** Target interval between checkpoints, in virtual µs. */
 export const PAST_INTERVAL_MICROS = 3_000_000;
-/** Virtual µs that two checkpoints lie apart at most, as long as there are not too many of them. */
+/** Maximum interval between checkpoints until they have to be thinned, in virtual µs. */
 export const PAST_APART_MAX = 5_000_000;
-/** Bytes that all checkpoints of a tab may take. */
+/** Memory budget for all of a tab's checkpoints. */
 export const PAST_BYTES_MAX = 96 * 1024 * 1024;
-/** Checkpoints of one branch. */
+/** Maximum number of checkpoints per branch. */
 export const PAST_COUNT_MAX = 360;
-/** Virtual µs between two checkpoints of the same branch at most: what a replay may have to pass. */
+/**
+ * Hard limit on the gap between a branch's checkpoints, in virtual µs. This bounds the length of a
+ * replay.
+ */
 export const PAST_GAP_MAX = 60_000_000;
 
-/** More than any other reason to keep a checkpoint. */
+/** Penalty for creating a wide gap. It outweighs every other cost. */
 const WIDE = 1e6;
 
 interface Kept {
   readonly at: number;
   readonly pooled: Pooled;
-  /** What the page remembers, in parts: most of them were there before. */
+  /** UI state, split into parts because most are unchanged between checkpoints. */
   readonly view: Pooled;
-  /** Blocks of the members, in order: of the state, of the disk. */
+  /** Each member's state blocks followed by its disk blocks, in member order. */
   readonly blocks: readonly Pooled[];
 }
 
-/** Mutable; one for each branch, over one pool for all of them. */
+/** Mutable. One per branch, with all branches sharing a pool. */
 export class CheckpointCache {
   readonly #pool: ChunkPool;
   readonly #limit: number;
   #kept: Kept[];
   #floor: number;
-  /** Times of checkpoints that a replay came to. */
+  /** Times of the checkpoints that have been checked against a replay. */
   readonly #proved = new Set<number>();
-  /** The trace as it was played. */
+  /** Trace hashes recorded as the run played. */
   readonly marks: TraceMarks;
 
   private constructor(
@@ -64,24 +68,24 @@ export class CheckpointCache {
   }
 
   /**
-   * The earliest instant (virtual µs) that can be gone to; 0 as long as nothing has fallen away, and the run can be
-   * replayed from its beginning.
+   * Earliest reachable time, in virtual µs. It is 0 as long as the run can be replayed from the
+   * start.
    */
   get floor(): number {
     return this.#floor;
   }
 
-  /** Nothing before `at` can be replayed: the checkpoint of that instant is where everything begins. */
+  /** Makes the checkpoint at `at` the origin. Nothing before it can be replayed. */
   beginsAt(at: number): void {
     this.#floor = at;
   }
 
-  /** Times (virtual µs) that can be restored at once, ascending. */
+  /** Checkpoint times in virtual µs, ascending. */
   get times(): readonly number[] {
     return this.#kept.map((kept) => kept.at);
   }
 
-  /** The first one (virtual µs) later than `at`; undefined if there is none. */
+  /** Returns the time of the first checkpoint after `at` (virtual µs), if any. */
   next(at: number): number | undefined {
     let [low, high] = [0, this.#kept.length];
     while (low < high) {
@@ -92,14 +96,15 @@ export class CheckpointCache {
     return this.#kept[low]?.at;
   }
 
-  /** Whether there is one of this time. */
+  /** Returns whether there is a checkpoint at exactly this time. */
   has(at: number): boolean {
     return this.next(at - 1) === at;
   }
 
   /**
-   * The checkpoint after `at` that no replay has been held against yet, and the one before it, from which a replay
-   * comes to it (-1: from the beginning of the run); undefined if there is none. It counts as held against from now on.
+   * Returns the checkpoint interval around `at` for verification by replay, and marks it as
+   * verified. `from` is -1 for the start of the run. Returns undefined if there is no such interval
+   * or it is already verified.
    */
   takeUnproved(at: number): { readonly from: number; readonly to: number } | undefined {
     const i = this.#kept.findIndex((kept) => kept.at > at);
@@ -110,7 +115,7 @@ export class CheckpointCache {
     return { from, to };
   }
 
-  /** Keeps one; an earlier one of the same time is replaced. */
+  /** Adds a checkpoint, replacing any with the same time. */
   add({ at, checkpoint, view }: StoredCheckpoint): void {
     const { world, members } = checkpoint;
     const bare = members.map((member) => ({ ...member, stateBlocks: [], diskBlocks: [] }));
@@ -137,7 +142,7 @@ export class CheckpointCache {
       this.#thin();
   }
 
-  /** The newest one not later than `at`. */
+  /** Returns the latest checkpoint at or before `at`. */
   nearest(at: number): StoredCheckpoint | undefined {
     const kept = this.#kept.findLast((each) => each.at <= at);
     if (kept === undefined) return undefined;
@@ -153,7 +158,7 @@ export class CheckpointCache {
     return { at: time, view, checkpoint: { world: bare.world, members } };
   }
 
-  /** Another branch that has what came up to and with `at` in common with this one. */
+  /** Creates a cache for a new branch that shares all checkpoints up to and including `at`. */
   fork(at: number): CheckpointCache {
     const common = this.#kept.filter((kept) => kept.at <= at);
     return new CheckpointCache(
@@ -170,7 +175,10 @@ export class CheckpointCache {
     );
   }
 
-  /** Reaches as far back as another one over the same pool, of the same branch: that one is empty afterwards. */
+  /**
+   * Takes over the earlier checkpoints of another cache for the same branch and pool, leaving that
+   * cache empty.
+   */
   reachBack(earlier: CheckpointCache): void {
     const first = this.#kept[0]?.at ?? Infinity;
     const more = earlier.#kept.filter((kept) => kept.at < first);
@@ -180,14 +188,14 @@ export class CheckpointCache {
     this.#floor = earlier.#floor;
   }
 
-  /** Forgets everything. */
   clear(): void {
     this.#drop(() => true);
   }
 
   /**
-   * Drops the one whose loss costs least: a gap counts by how long ago it is, and one of more than a few seconds is
-   * made only where there is no other. Where it would be too long for a replay, the oldest falls away.
+   * Evicts the checkpoint that costs least to lose. Older gaps cost less, and a gap of more than a
+   * few seconds is a last resort. If the gap would be too long to replay, the oldest checkpoint is
+   * evicted instead.
    */
   #thin(): void {
     const newest = this.#kept.at(-1)?.at ?? 0;
@@ -195,8 +203,8 @@ export class CheckpointCache {
     let victim: number | undefined;
     for (const [i, kept] of this.#kept.entries()) {
       if (i === this.#kept.length - 1) break;
-      // A run of which nothing fell away can be replayed from its beginning; otherwise its first checkpoint is where
-      // everything begins.
+      // With a floor of 0, the run can be replayed from the start. Otherwise its first checkpoint
+      // is the origin and must stay.
       if (i === 0 && this.#floor > 0) continue;
       const gap = (this.#kept[i + 1]?.at ?? newest) - (this.#kept[i - 1]?.at ?? 0);
       const cost =

@@ -1,7 +1,4 @@
-/**
- * No instant of a run is far from a checkpoint, at whatever pace it was played and whatever the cluster had to do
- * (issue: at most 5 virtual seconds apart).
- */
+/** Checkpoints must be at most 5 virtual seconds apart, at any speed and under any load. */
 import { describe, expect, it } from 'vitest';
 import { CheckpointSpacing } from '#runtime/time-travel/checkpoint-spacing.ts';
 import { ChunkPool } from '#runtime/time-travel/chunk-pool.ts';
@@ -23,8 +20,8 @@ interface Played {
 }
 
 /**
- * A tab in which `seconds` of virtual time have gone by.
- * @param readingMicros wall time that a look at the clock takes: the less, the longer a slice
+ * Returns a tab that has played `seconds` of virtual time.
+ * @param readingMicros wall time consumed by each clock read; lower values make slices longer
  */
 async function played(
   seconds: number,
@@ -50,7 +47,7 @@ async function played(
   return { session, tab };
 }
 
-/** How far the checkpoints of a run, its beginning and its present lie apart, virtual µs. */
+/** Returns the gaps between the run's start, its checkpoints and the present, in virtual µs. */
 function gapsOf({ run, travel }: Session): readonly number[] {
   const times = [0, ...travel.past.times, run?.played ?? 0];
   return times.slice(1).map((at, i) => at - (times[i] ?? 0));
@@ -58,7 +55,7 @@ function gapsOf({ run, travel }: Session): readonly number[] {
 
 const FASTEST: PlaybackSpeed = { type: 'fastest' };
 
-describe('another checkpoint', () => {
+describe('a new checkpoint', () => {
   const begun = { played: 5 * SECOND, sim: { traceBytes: 100_000 } };
   const after = (micros: number, bytes: number) => ({
     played: begun.played + micros,
@@ -70,7 +67,7 @@ describe('another checkpoint', () => {
     checkpoint: { world: new Uint8Array(1), members: [] },
   });
 
-  it('is due after the interval, or sooner where much happened and there was time for it, and never at once', () => {
+  it('is due after the interval, or earlier under load if the time budget allows, but never immediately', () => {
     const past = CheckpointCache.begin(new ChunkPool());
     let wall = 0;
     const isDue = (micros: number, bytes: number, waited = 1_000_000) => {
@@ -85,7 +82,7 @@ describe('another checkpoint', () => {
     expect(isDue(1000, 10_000_000)).toBe(false);
   });
 
-  it('is not needed where the branch has one, nor shortly before it', () => {
+  it('is not due at or shortly before an existing one', () => {
     const past = CheckpointCache.begin(new ChunkPool());
     past.add(kept(begun.played));
     past.add(kept(begun.played + 4 * SECOND));
@@ -95,12 +92,12 @@ describe('another checkpoint', () => {
     expect(isDue(3_100_000, 1000)).toBe(false);
     expect(isDue(3_900_000, 100_000)).toBe(false);
     expect(isDue(4 * SECOND, 100_000)).toBe(false);
-    // It was passed: the next one is measured from there.
+    // The interval now counts from the existing checkpoint.
     expect(isDue(6_900_000, 100_100)).toBe(false);
     expect(isDue(7 * SECOND, 100_100)).toBe(true);
   });
 
-  it('is due before one that is too far away', () => {
+  it('is due if the next existing one is too far away', () => {
     const past = CheckpointCache.begin(new ChunkPool());
     past.add(kept(begun.played));
     past.add(kept(begun.played + 5_500_000));
@@ -111,14 +108,14 @@ describe('another checkpoint', () => {
 });
 
 describe('checkpoints are at most 5 virtual seconds apart', () => {
-  it('while an idle cluster of five goes by at the fastest pace, in slices that take longer than that', async () => {
+  it('for an idle five-member cluster at the fastest speed, with slices longer than that', async () => {
     const { session } = await played(90, FASTEST, ['play new --nodes 5 --seed 7']);
     expect(session.run?.sim.core.slots).toHaveLength(5);
     expect(session.travel.past.times.length).toBeGreaterThan(18);
     expect(Math.max(...gapsOf(session))).toBeLessThanOrEqual(PAST_APART_MAX);
   });
 
-  it('under 20 puts a second, and each is the state that a replay comes to', async () => {
+  it('at 20 puts per second, and each matches a replay', async () => {
     const { session, tab } = await played(30, FASTEST, [
       'play new --nodes 5 --seed 7',
       'play traffic start --rate 20',
@@ -126,7 +123,8 @@ describe('checkpoints are at most 5 virtual seconds apart', () => {
     expect(Math.max(...gapsOf(session))).toBeLessThanOrEqual(PAST_APART_MAX);
     const { run, travel } = session;
     if (run === undefined) throw new Error('no run');
-    // Each checkpoint is held against a replay from the one before it, and a difference is told with the run.
+    // Each checkpoint is compared with a replay from the previous one. A mismatch would produce a
+    // notice.
     const told: string[] = [];
     session.updates.onUpdate = (update) =>
       void told.push(...update.notices.map(({ type }) => type));
@@ -139,7 +137,7 @@ describe('checkpoints are at most 5 virtual seconds apart', () => {
     expect(told).toEqual([]);
   });
 
-  it('under a thousand puts a second on seven members', async () => {
+  it('at 1,000 puts per second on seven members', async () => {
     const { session } = await played(
       8,
       FASTEST,
@@ -150,13 +148,14 @@ describe('checkpoints are at most 5 virtual seconds apart', () => {
     expect(Math.max(...gapsOf(session))).toBeLessThanOrEqual(PAST_APART_MAX);
   });
 
-  it('at sixty times the clock, and where time passes step by step', async () => {
+  it('at 60x speed and during manual stepping', async () => {
     const { session } = await played(30, { type: 'fixed', rate: 60 }, [
       'play new --nodes 5 --seed 7',
     ]);
     await session.withRun(async (run) => {
       session.halt(run);
-      await playStep(run, 'term', session.stops); // a calm cluster has no other term: it plays as long as a step may
+      // An idle cluster never changes term, so this runs to the step's time limit.
+      await playStep(run, 'term', session.stops);
     });
     expect(session.run?.played).toBeGreaterThan(80 * SECOND);
     expect(Math.max(...gapsOf(session))).toBeLessThanOrEqual(PAST_APART_MAX);

@@ -1,8 +1,8 @@
 /**
- * Where the checkpoints of a branch lie, whoever plays it: the present run, the same run as it comes by again, a
- * replay. No two neighbours are more than {@link PAST_APART_MAX} apart, at whatever pace that goes by and whatever it
- * costs. Where much happens they are nearer, since what a replay from one to the next costs grows with its trace: as
- * long as that takes a twentieth of the time.
+ * Decides when to take checkpoints on a branch, during both live playback and replays. Consecutive
+ * checkpoints are never more than {@link PAST_APART_MAX} apart, regardless of speed or cost. Replay
+ * cost grows with trace size, so busy periods get more checkpoints, as long as they use at most 5%
+ * of wall time.
  */
 
 import type { LiveRun } from '#runtime/run/live-run.ts';
@@ -14,34 +14,34 @@ import {
 import type { StoredCheckpoint } from '#runtime/run/stored-run.ts';
 
 /**
- * Bytes of trace whose replay takes about 10 ms. An idle cluster of seven members makes as much in
+ * Trace size that takes about 10 ms to replay. An idle seven-member cluster produces this much in
  * {@link PAST_INTERVAL_MICROS}.
  */
 const TRACE_BYTES = 24 * 1024;
-/** Virtual µs that two checkpoints lie apart, however much happens between them. */
+/** Minimum interval between checkpoints under any load, in virtual µs. */
 const LEAST_MICROS = 250_000;
 
 const COST_SHARE = 20;
-/** Wall µs before one that may be taken, and need not. */
+/** Minimum wall time before an optional checkpoint, in µs. */
 const WALL_LEAST = 60_000;
 
-/** A run, as far as it was played. */
+/** A run's progress so far. */
 export interface Playing {
   /** Virtual µs. */
   readonly played: number;
   readonly sim: { readonly traceBytes: number };
 }
 
-/** Mutable; one for each that plays. */
+/** Mutable. One per live run or replay. */
 export class CheckpointSpacing {
   readonly #now: () => number;
-  /** The last checkpoint that was passed. */
+  /** Time of the last checkpoint taken or passed. */
   #at: number;
   #traceBytes: number;
-  /** From this wall µs on one may be taken that need not. */
+  /** Earliest wall time for an optional checkpoint, in µs. */
   #nextWall: number;
 
-  /** @param now wall µs */
+  /** @param now returns the wall time in µs */
   constructor(now: () => number, { played, sim }: Playing, past: CheckpointCache) {
     this.#now = now;
     this.#at = past.times.findLast((at) => at <= played) ?? played;
@@ -49,7 +49,7 @@ export class CheckpointSpacing {
     this.#nextWall = now() + WALL_LEAST;
   }
 
-  /** An instant was played: whether a checkpoint is to be taken here. */
+  /** Returns whether to take a checkpoint after the step that just ran. */
   isDue(run: Playing, past: CheckpointCache): boolean {
     const { played } = run;
     if (past.has(played)) {
@@ -64,7 +64,7 @@ export class CheckpointSpacing {
     return isLong && next - played >= LEAST_MICROS && this.#now() >= this.#nextWall;
   }
 
-  /** Takes one; the world must be between instants. */
+  /** Takes a checkpoint. The simulator must be between steps. */
   async take(run: LiveRun, past: CheckpointCache): Promise<StoredCheckpoint> {
     const before = this.#now();
     const kept = { at: run.played, ...(await run.checkpoint()) };

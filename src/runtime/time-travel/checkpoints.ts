@@ -1,7 +1,8 @@
 /**
- * Checkpoints of the present run, taken as it is played, where they are due ({@link CheckpointSpacing}): at the fastest
- * pace in the middle of a slice. Each is kept in memory, to go back to ({@link CheckpointCache}). Of a run that is kept some go to
- * the tab's storage, to come back to after a reload: all of one is written, so that has a budget of wall time.
+ * Takes checkpoints of the current run when {@link CheckpointSpacing} says they are due, even
+ * mid-slice at the fastest speed. All go into the {@link CheckpointCache} for rewinding. For a
+ * persisted run, some are also stored for reloads. Those are written in full, so storing has a wall
+ * time budget.
  */
 
 import { CheckpointSpacing } from '#runtime/time-travel/checkpoint-spacing.ts';
@@ -10,40 +11,45 @@ import type { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import type { RunStore } from '#runtime/run/store.ts';
 import type { StoredCheckpoint } from '#runtime/run/stored-run.ts';
 
-/** Wall µs between two in the tab's storage. */
+/** Minimum wall time between stored checkpoints, in µs. */
 const STORED_LEAST = 1_000_000;
-/** Storing them takes at most this part of the time. */
+/** Storing takes at most 1/COST_SHARE of wall time. */
 const COST_SHARE = 20;
 
-/** Mutable; owned by the conductor. */
+/** Mutable. Owned by the controller. */
 export class Checkpoints {
   readonly #now: () => number;
   #spacing: CheckpointSpacing | undefined;
-  /** The newest one that is not stored. */
+  /** The latest checkpoint, if it has not been stored yet. */
   #unstored: StoredCheckpoint | undefined;
   #nextStored = 0;
-  /** Where time stood when that was stored last, virtual µs. */
+  /** Time of the last stored pause checkpoint, in virtual µs. */
   #stoodAt = -1;
 
   constructor(now: () => number) {
     this.#now = now;
   }
 
-  /** Another run, or another instant. */
+  /** Resets the state after a seek or for a new run. */
   reset(run: LiveRun, past: CheckpointCache): void {
     this.#spacing = new CheckpointSpacing(this.#now, run, past);
     this.#unstored = undefined;
     this.#stoodAt = -1;
   }
 
-  /** An instant was played: marks the trace, and takes a checkpoint into memory if it is time. */
+  /**
+   * Called after each step. Records a trace mark and takes an in-memory checkpoint if one is due.
+   */
   async played(run: LiveRun, past: CheckpointCache): Promise<void> {
     past.marks.note(run.played, () => run.sim.traceHash().hash);
     if (this.#spacing?.isDue(run, past) === true)
       this.#unstored = await this.#spacing.take(run, past);
   }
 
-  /** Stores the newest one if it is time. @param store undefined for a run that is not kept */
+  /**
+   * Stores the latest checkpoint if the time budget allows.
+   * @param store undefined if the run is not persisted
+   */
   store(store: RunStore | undefined): void {
     const kept = this.#unstored;
     const wall = this.#now();
@@ -54,8 +60,9 @@ export class Checkpoints {
   }
 
   /**
-   * Time stands still: where it does is stored once, for another version of the engine. A reload plays what lies behind
-   * the last stored checkpoint again, and that version may play it otherwise.
+   * Stores a checkpoint at the paused position, once, for use by other engine versions. A reload
+   * replays everything after the last stored checkpoint, and another version may replay it
+   * differently.
    */
   async stand(run: LiveRun, store: RunStore | undefined): Promise<void> {
     const wall = this.#now();

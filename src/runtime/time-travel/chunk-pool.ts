@@ -1,7 +1,7 @@
 /**
- * Long byte strings that have much in common, such as the checkpoints of a run, kept once. A string is cut where its
- * content says so (a gear hash over the last bytes), so a piece that moved is found again; equal pieces are shared and
- * counted. Equality is decided by the bytes, never by a hash.
+ * Deduplicating store for similar byte strings, such as a run's checkpoints. It uses
+ * content-defined chunking with a gear hash, so shifted data is still recognized. Equal chunks are
+ * shared and reference-counted. Equality is decided by comparing bytes, never by hash alone.
  */
 
 import { assertDefined } from '#base/assert.ts';
@@ -9,55 +9,55 @@ import { concatBytes, equalBytes, type Bytes } from '#base/bytes.ts';
 import { crc32c } from '#base/crc32c.ts';
 
 /**
- * Pieces are cut at 1 of 2^10 places on average, at least and at most this many bytes apart. What changes from one
- * checkpoint to the next lies scattered: with pieces of 8 KiB an idle one had twice, one with small snapshots 1.9 times
- * as much that no other shares; with half a KiB, pieces would cost more than they save.
+ * Cuts at 1 in 2^10 positions on average, within the size limits below. Changes between checkpoints
+ * are scattered. With 8 KiB chunks, unshared data was 2 times larger when idle and 1.9 times larger
+ * with small snapshots. At 512 bytes, the overhead exceeds the savings.
  */
 const CUT_MASK = (1 << 10) - 1;
 const PIECE_MIN = 256;
 const PIECE_MAX = 64 * 1024;
-/** About what a piece takes besides its bytes: the objects that name it, its buffer's own. */
+/** Approximate per-chunk overhead in bytes, for its bookkeeping objects and buffer. */
 const PIECE_OVERHEAD = 300;
 
 /**
- * Pieces in a row are cut into groups after 1 of 32 of them on average, which is for the piece to say, and after this
- * many.
+ * A group ends after 1 in 32 chunks on average, based on the chunk's checksum, or at `GROUP_MAX`
+ * chunks.
  */
 const GROUP_MASK = 31;
 const GROUP_MAX = 128;
 
 interface Piece {
   readonly bytes: Bytes;
-  /** Checksum of them. */
+  /** Checksum of `bytes`. */
   readonly key: number;
-  /** Groups that it is in. */
+  /** Number of groups that contain this chunk. */
   uses: number;
-  /** Those that begin with it. */
+  /** Groups that start with this chunk. */
   groups: readonly Group[];
 }
 
 /**
- * Pieces in a row, which many strings name together: a long list of pieces in each of hundreds of strings would take
- * more memory than the pieces.
+ * A run of consecutive chunks shared by many strings. Without groups, the chunk lists of hundreds
+ * of strings would use more memory than the chunks.
  */
 interface Group {
   readonly pieces: readonly Piece[];
   uses: number;
 }
 
-/** A string in the pool: give it back with {@link ChunkPool.release}. */
+/** Handle to a pooled string. Free it with {@link ChunkPool.release}. */
 export interface Pooled {
   readonly groups: readonly Group[];
 }
 
 const piecesOf = ({ groups }: Pooled): readonly Piece[] => groups.flatMap((group) => group.pieces);
 
-/** A fixed random-looking word for each byte value (a multiplicative hash of it). */
+/** Gear hash table: a fixed pseudorandom word for each byte value, from a multiplicative hash. */
 const GEAR = Uint32Array.from({ length: 256 }, (_, byte) =>
   Math.imul(Math.imul(byte + 1, 0x9e3779b1) ^ (byte << 7), 0x85ebca6b),
 );
 
-/** Where the piece that begins at `from` ends. */
+/** Returns the end of the chunk that starts at `from`. */
 function cutAfter(bytes: Bytes, from: number): number {
   const end = Math.min(bytes.length, from + PIECE_MAX);
   let hash = 0;
@@ -68,25 +68,25 @@ function cutAfter(bytes: Bytes, from: number): number {
   return end;
 }
 
-/** Mutable; owned by whoever keeps the strings. */
+/** Mutable. Owned by the holder of the strings. */
 export class ChunkPool {
   readonly #pieces = new Map<number, Piece[]>();
-  /** Pieces by the objects that they were made from or are. */
+  /** Chunks by the identity of their source array or their own bytes. */
   readonly #byObject = new WeakMap<Bytes, Piece>();
   #size = 0;
   #count = 0;
 
-  /** Bytes of all pieces, each counted once. */
+  /** Total size of the unique chunks, in bytes. */
   get size(): number {
     return this.#size;
   }
 
-  /** The same with what it takes to keep them. */
+  /** Total size including bookkeeping overhead. */
   get held(): number {
     return this.#size + this.#count * PIECE_OVERHEAD;
   }
 
-  /** Keeps a copy of `bytes`. */
+  /** Stores a copy of `bytes`. */
   keep(bytes: Bytes): Pooled {
     const pieces: Piece[] = [];
     for (let at = 0; at < bytes.length;) {
@@ -97,15 +97,15 @@ export class ChunkPool {
     return this.#grouped(pieces);
   }
 
-  /**
-   * Keeps short strings whole, each of them one piece. One that was kept before, the same object, costs next to
-   * nothing.
-   */
+  /** Stores each short string as a single chunk. Storing the same object again is nearly free. */
   keepWhole(strings: readonly Bytes[]): Pooled {
     return this.#grouped(strings.map((bytes) => this.#known(bytes) ?? this.#meet(bytes)));
   }
 
-  /** The strings of {@link keepWhole} as the pool has them: not to be changed, and the same objects each time. */
+  /**
+   * Returns the strings stored by {@link keepWhole}. They are the pool's own arrays, identical on
+   * each call, and must not be modified.
+   */
   readWhole(pooled: Pooled): readonly Bytes[] {
     return piecesOf(pooled).map((piece) => piece.bytes);
   }
@@ -153,13 +153,13 @@ export class ChunkPool {
     return group;
   }
 
-  /** One more user of the same string. */
+  /** Adds a reference to a pooled string. */
   share(pooled: Pooled): Pooled {
     for (const group of pooled.groups) group.uses++;
     return pooled;
   }
 
-  /** The string again, as bytes of its own. */
+  /** Returns a copy of the string. */
   read(pooled: Pooled): Bytes {
     return concatBytes(piecesOf(pooled).map((piece) => piece.bytes));
   }
@@ -174,13 +174,13 @@ export class ChunkPool {
     for (const piece of group.pieces) if (--piece.uses === 0) this.#drop(piece);
   }
 
-  /** The piece with these bytes; a new one has no user yet. */
+  /** Finds or creates the chunk with these bytes. A new chunk has no references. */
   #take(bytes: Bytes): Piece {
     const key = crc32c(bytes);
     const same = this.#pieces.get(key) ?? [];
     const known = same.find((piece) => equalBytes(piece.bytes, bytes));
     if (known !== undefined) return known;
-    // A string that is all of its buffer is taken as it is; a part of a longer one would keep that alive.
+    // Copy a subarray, which would otherwise keep its whole buffer alive.
     const own = bytes.byteLength === bytes.buffer.byteLength ? bytes : bytes.slice();
     const piece: Piece = { bytes: own, key, uses: 0, groups: [] };
     this.#pieces.set(key, [...same, piece]);

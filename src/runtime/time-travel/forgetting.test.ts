@@ -1,4 +1,4 @@
-/** What falls away of a long run, and when the page is told. */
+/** Tests checkpoint eviction in long runs and the notice that reports it. */
 import { describe, expect, it } from 'vitest';
 import { PAST_COUNT_MAX, PAST_INTERVAL_MICROS } from '#runtime/time-travel/checkpoint-cache.ts';
 import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
@@ -21,13 +21,13 @@ function longRun(known: Parameters<TimeTravel['begin']>[0], count: number): Time
 }
 
 describe('a long run', () => {
-  it('reaches back to its beginning for a virtual hour, and nothing is said', () => {
+  it('keeps its start reachable for a virtual hour, with no notice', () => {
     const travel = longRun(NOTHING, 3_600_000_000 / PAST_INTERVAL_MICROS);
     expect(travel.past.floor).toBe(0);
     expect(travel.takeForgotten()).toBeUndefined();
   });
 
-  it('says once from where on it can be gone back to, when its beginning has fallen away', () => {
+  it('reports the earliest reachable time once after its start is evicted', () => {
     const travel = longRun(NOTHING, 7_200_000_000 / PAST_INTERVAL_MICROS);
     expect(travel.past.times.length).toBeLessThanOrEqual(PAST_COUNT_MAX);
     expect(travel.past.floor).toBeGreaterThan(0);
@@ -35,7 +35,7 @@ describe('a long run', () => {
     expect(travel.takeForgotten()).toBeUndefined();
   });
 
-  it('says nothing of what never was: a run that began on disks', () => {
+  it('reports nothing if it started from existing disks', () => {
     const travel = longRun({ ...NOTHING, origin: tiny(7) }, 10);
     expect(travel.past.floor).toBe(7);
     expect(travel.takeForgotten()).toBeUndefined();

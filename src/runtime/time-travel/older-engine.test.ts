@@ -9,20 +9,20 @@ const SECOND = 1_000_000;
 beforeEach(() => setEngine('8'));
 afterEach(resetEngine);
 
-/** A page whose run has a past of more than one checkpoint, standing still. */
+/** Returns a paused page whose run has several checkpoints. */
 async function played(): Promise<Page> {
   const page = await new Page(new FakeStorage()).boot();
   await page.until(() => page.leader !== undefined, 20 * SECOND);
   await page.run('etcdctl put early 1');
   await page.run('play run 12s', 60 * SECOND);
-  // Another engine would give the lease another id: what it is cannot be played again.
+  // Another engine would assign a different lease ID, so this command cannot be replayed.
   await page.run('etcdctl put late 1 --lease=$(etcdctl lease grant 3600 | cut -d" " -f2)');
   await page.controller.pause();
   await page.tab.passUntil(() => false, 2 * SECOND);
   return page;
 }
 
-/** What is told of a run that was given away, once its trace has been compared. */
+/** Opens a shared run and returns the notices after its trace has been verified. */
 async function toldOf(file: string): Promise<readonly Notice[]> {
   const page = await new Page(new FakeStorage()).boot();
   await page.controller.openRun(file);
@@ -35,8 +35,8 @@ async function toldOf(file: string): Promise<readonly Notice[]> {
 
 const earliest = (page: Page): number => page.frame.since;
 
-describe('a stored run of another version of the engine', () => {
-  it('goes on at its instant, and its earlier instants are there once a replay has come to the same', async () => {
+describe('a stored run from another engine version', () => {
+  it('resumes at its position and allows rewinding once a replay matches', async () => {
     const before = await played();
     const now = Math.floor(before.frame.now);
     const keys = await before.keys('etcd-1');
@@ -54,14 +54,14 @@ describe('a stored run of another version of the engine', () => {
     await page.controller.play();
     await page.run('etcdctl put later 1');
     expect(await page.keys(page.leader ?? '', 'later')).toHaveLength(1);
-    // From now on it is a run of this engine.
+    // The run now belongs to this engine version.
     const again = await page.reload();
     expect(again.notices).toEqual([{ type: 'restored', now: again.frame.now }]);
     expect(earliest(again)).toBe(0);
     expect(await again.keys('etcd-1', 'l')).toHaveLength(2);
   });
 
-  it('goes on at its instant where this engine plays otherwise, and says that nothing earlier can be gone to', async () => {
+  it('resumes at its position but reports the past as unreachable if the replay differs', async () => {
     const before = await played();
     const now = Math.floor(before.frame.now);
     const keys = await before.keys('etcd-1');
@@ -86,8 +86,8 @@ describe('a stored run of another version of the engine', () => {
   });
 });
 
-describe('a run file of another version of the engine', () => {
-  it('goes on from the state that is in it', async () => {
+describe('a run file from another engine version', () => {
+  it('resumes from its saved state', async () => {
     const before = await played();
     const keys = await before.keys('etcd-1');
     const { file } = await before.controller.share({
@@ -107,7 +107,7 @@ describe('a run file of another version of the engine', () => {
     expect(await page.keys(page.leader ?? '')).toHaveLength(keys.length + 1);
   });
 
-  it('without a state, or with a damaged one, is played from its commands, and whether its trace is still the same is told', async () => {
+  it('is replayed from its commands and verified if its state is missing or corrupt', async () => {
     const shared = await (await played()).controller.share();
     const file = shared.file.replace(/("state": ")[^"]{40}/, '$1');
     setEngine('9');

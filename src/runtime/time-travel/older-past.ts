@@ -1,7 +1,8 @@
 /**
- * What another version of the engine played of a run. The run goes on from a checkpoint of that; earlier instants can
- * be gone to if a replay by this engine comes to the same trace there. That is found out while the conductor has
- * nothing else to do, and what the replay passes is kept as checkpoints.
+ * The part of a run played by another engine version. The run continues from that version's
+ * checkpoint. Earlier times become reachable if a replay with this engine produces the same trace
+ * up to there. The replay runs while the simulation worker is idle and saves checkpoints along the
+ * way.
  */
 
 import type { Branch } from '#runtime/run/branches.ts';
@@ -18,29 +19,29 @@ import { encodePlain, type Serializable } from '#base/serializable.ts';
 import type { RunSpec, TimedCommand } from '#sim/run/spec.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 
-/** Time may be running: the run is played in this thread too. */
+/** Throttled, because the live run may be playing in this thread too. */
 const SPEED = { turnMicros: 8_000, restMillis: 16 };
 
-/** What was found: the earlier instants, or that this engine plays them otherwise. */
+/** Result of the replay: the earlier checkpoints if it matched, or `other` if it diverged. */
 export type Proof =
   | { readonly type: 'same'; readonly past: CheckpointCache }
   | { readonly type: 'other' };
 
 export interface OlderSetup {
-  /** It was found before that this engine plays otherwise. */
+  /** Whether an earlier check found that this engine diverges. */
   readonly isPastLost: boolean;
-  /** Where this engine took over. */
+  /** The checkpoint at which this engine took over. */
   readonly from: StoredCheckpoint;
-  /** The first checkpoint of a run that cannot be replayed from nothing. */
+  /** The first checkpoint of a run that cannot be replayed from empty disks. */
   readonly origin: StoredCheckpoint | undefined;
   readonly spec: RunSpec;
   readonly pool: ChunkPool;
 }
 
-/** Mutable; one for a run. */
+/** Mutable. One per run. */
 export class OlderPast {
   readonly from: StoredCheckpoint;
-  /** Nothing before {@link from} can be gone to. */
+  /** Whether times before {@link from} are unreachable. */
   isLost: boolean;
   readonly #spec: RunSpec;
   readonly #past: CheckpointCache;
@@ -57,12 +58,12 @@ export class OlderPast {
     this.#past.beginsAt(origin.at);
   }
 
-  /** It is not known yet. */
+  /** Whether the result is still unknown. */
   get isOpen(): boolean {
     return !this.isLost && this.#proof === undefined;
   }
 
-  /** What was found, if that has just become known. */
+  /** Returns the result if it has just become available. */
   takeProof(): Proof | undefined {
     const proof = this.#proof;
     if (proof === undefined || this.isLost) return undefined;
@@ -71,8 +72,8 @@ export class OlderPast {
   }
 
   /**
-   * Goes on with the replay, from where the last call got, until it is known or `isStale`. Does nothing while another
-   * call is under way.
+   * Continues the replay until it has a result or `isStale` returns true. Does nothing if a call is
+   * already in progress.
    */
   async prove(environment: ReplayEnvironment, isStale: Replay['isStale']): Promise<void> {
     if (this.#isUnderWay || !this.isOpen) return;
@@ -91,26 +92,31 @@ export class OlderPast {
       const isSame = reached.sim.traceHash().hash === this.#traceHash(environment);
       this.#proof = isSame ? { type: 'same', past: this.#past } : { type: 'other' };
     } catch {
-      this.#proof = { type: 'other' }; // commands that this engine cannot play are no way to what the older one made of them
+      // If this engine cannot run the commands, it cannot reproduce the older engine's state.
+      this.#proof = { type: 'other' };
     } finally {
       this.#isUnderWay = false;
     }
     if (this.#proof?.type === 'other') this.#past.clear();
   }
 
-  /** Of the trace that the run had where it was taken over. */
+  /** Returns the trace hash at the point where this engine took over. */
   #traceHash({ programs }: ReplayEnvironment): string {
     return Simulator.restore({ spec: this.#spec, programs }, this.from.checkpoint.world).traceHash()
       .hash;
   }
 }
 
-/** Whether a branch has all up to and with the instant where a run was taken over in common with that run. */
+/**
+ * Returns whether a branch shares the run's history up to and including the point where this engine
+ * took over.
+ */
 export function leadsThere(
   { head, commands }: Branch,
   { spec, from: { at } }: Pick<OlderSetup, 'spec' | 'from'>,
 ): boolean {
+  // Commands are plain data.
   const until = (all: readonly TimedCommand[]): Bytes =>
-    encodePlain(all.filter((each) => each.at <= at) as unknown as Serializable); // commands are plain data
+    encodePlain(all.filter((each) => each.at <= at) as unknown as Serializable);
   return head >= at && equalBytes(until(commands), until(spec.commands));
 }

@@ -91,7 +91,7 @@ describe.each(RUNS)('a run with $name', ({ lines, requests, broken }) => {
   }, 180_000);
 });
 
-it('a checkpoint without the memory of the checks keeps its verdicts and reports when recording began', async () => {
+it('a checkpoint without checker state keeps its verdicts and reports when recording started', async () => {
   const page = await after('etcdctl put a 1; sleep 12');
   const { records } = page.storage;
   const stored = unsealCheckpoint(

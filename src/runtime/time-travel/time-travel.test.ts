@@ -1,4 +1,4 @@
-/** Going back in time: what is shown, what is kept, and that the past comes out the same. */
+/** Tests rewinding: the displayed state, the retained state, and replay determinism. */
 import { describe, expect, it, vi } from 'vitest';
 import { createController } from '#runtime/controller.ts';
 import { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
@@ -20,7 +20,7 @@ import type { Frame } from '#protocol/frame.ts';
 
 const SECOND = 1_000_000;
 
-/** A tab and what its page would show. */
+/** A tab and the state that its UI would show. */
 class Page {
   readonly tab: TestTab;
   readonly controller: SimController;
@@ -85,7 +85,7 @@ class Page {
   }
 }
 
-/** A cluster with a=1, then a=2, then a dead leader; `between` lies between the puts. */
+/** Puts a=1 and a=2, then kills the leader. `between` is a time between the two puts. */
 async function withHistory(): Promise<{
   readonly page: Page;
   readonly between: number;
@@ -96,7 +96,8 @@ async function withHistory(): Promise<{
   await page.controller.setSpeed({ type: 'fixed', rate: 4 });
   await page.run('etcdctl put a 1');
   await page.run('play run 7s');
-  const between = Math.floor(page.frame.now) - 1000; // before the next command, which is given at once
+  // Before the next command, which is submitted immediately.
+  const between = Math.floor(page.frame.now) - 1000;
   await page.run('etcdctl put a 2');
   await page.run('play kill leader');
   await page.run('play run 6s');
@@ -104,15 +105,15 @@ async function withHistory(): Promise<{
   return { page, between, head: page.frame.now };
 }
 
-/** What must be the same whenever an instant is shown. */
+/** The parts of a frame that must be identical whenever a given time is shown. */
 const pictureOf = ({ members, messages, headline }: Frame): unknown => ({
   members,
   messages,
   headline,
 });
 
-describe('looking at the past', () => {
-  it('shows the instant as it was, and the present as it is when it is left', async () => {
+describe('viewing the past', () => {
+  it('shows the earlier state, then the unchanged present on return', async () => {
     const { page, between, head } = await withHistory();
     const present = pictureOf(page.frame);
     expect(await page.get('a')).toBe('2');
@@ -134,7 +135,7 @@ describe('looking at the past', () => {
     expect(page.branches).toHaveLength(1);
   });
 
-  it('is held against the trace and the checkpoints of the run as it was played, and is the same', async () => {
+  it("matches the original run's trace and checkpoints", async () => {
     const { page, between } = await withHistory();
     for (const at of [0, 2 * SECOND, between, between + SECOND].map(Math.floor)) {
       await page.controller.seek(at);
@@ -147,22 +148,22 @@ describe('looking at the past', () => {
     expect(page.notices.filter(({ type }) => type === 'engine-failed')).toEqual([]);
   });
 
-  it('is replayed before anybody looks: the ways to the first three checkpoints are held against them, each once', async () => {
+  it('verifies the first three checkpoints once each before the user rewinds', async () => {
     const taken = vi.spyOn(CheckpointCache.prototype, 'takeUnproved');
     const { page } = await withHistory();
     await page.tab.passUntil(() => false, 2 * SECOND);
     const gaps = taken.mock.results.map(
       ({ value }) => value as { readonly from: number; readonly to: number },
-    ); // what it gives, where there are checkpoints
+    ); // Always defined, because the checkpoints exist.
     taken.mockRestore();
     expect(gaps.map(({ from }) => from)).toEqual([-1, ...gaps.slice(0, -1).map(({ to }) => to)]);
     expect(gaps).toHaveLength(3);
     expect(page.notices.filter(({ type }) => type === 'engine-failed')).toEqual([]);
   });
 
-  it('is held against it as it is lived again, up to the head: one mark that is another is told of', async () => {
+  it('reports a trace hash mismatch during replay', async () => {
     const real = Object.getOwnPropertyDescriptor(TraceMarks.prototype, 'note')
-      ?.value as TraceMarks['note']; // what it is
+      ?.value as TraceMarks['note']; // The original method.
     let tampered = 0;
     const note = vi.spyOn(TraceMarks.prototype, 'note').mockImplementation(function (
       this: TraceMarks,
@@ -187,7 +188,7 @@ describe('looking at the past', () => {
     expect(page.branches).toHaveLength(1);
   });
 
-  it('gives the same picture however it is come to', async () => {
+  it('shows the same frame regardless of seek order', async () => {
     const { page, between } = await withHistory();
     const pictures = new Map<number, unknown>();
     const times = [
@@ -208,7 +209,7 @@ describe('looking at the past', () => {
     }
   });
 
-  it('steps back by as much as a step forward goes', async () => {
+  it('steps backward by each step size', async () => {
     const { page, between } = await withHistory();
     await page.controller.seek(between);
     for (const size of ['event', 'message', 'term'] as const) {
@@ -223,8 +224,8 @@ describe('looking at the past', () => {
   });
 });
 
-describe('the history of a run', () => {
-  it('tells every message from its sending to its end, and who was what', async () => {
+describe('run history', () => {
+  it('records each message from send to delivery or loss, and every role change', async () => {
     const { page, head } = await withHistory();
     const history = await page.controller.history({ from: 0, to: head, heartbeats: true });
     expect(history.members).toEqual(['etcd-1', 'etcd-2', 'etcd-3']);
@@ -243,7 +244,7 @@ describe('the history of a run', () => {
       expect(kinds).toContain(kind);
     for (const { sentAt, endedAt } of history.flights)
       expect(endedAt ?? Infinity).toBeGreaterThanOrEqual(sentAt);
-    expect(history.flights.some((flight) => flight.lost)).toBe(true); // to the dead leader
+    expect(history.flights.some((flight) => flight.lost)).toBe(true); // Sent to the dead leader.
     expect(
       history.flights.find((flight) => flight.kind === 'append' && flight.label === 'put a 1'),
     ).toBeDefined();
@@ -257,7 +258,7 @@ describe('the history of a run', () => {
     expect(quiet.flights.some((flight) => flight.kind === 'heartbeat')).toBe(false);
   });
 
-  it('stays whole when the past is lived again', async () => {
+  it('is unchanged after replaying the past', async () => {
     const { page, between, head } = await withHistory();
     const before = await page.controller.history({ from: 0, to: head, heartbeats: false });
     await page.controller.seek(between);
@@ -269,8 +270,8 @@ describe('the history of a run', () => {
   });
 });
 
-describe('living the past again', () => {
-  it('comes out as it did, with no branch, though the members were brought back', async () => {
+describe('resuming playback in the past', () => {
+  it('reaches the same state from restored members without branching', async () => {
     const { page, between, head } = await withHistory();
     const present = pictureOf(page.frame);
     await page.controller.seek(between);
@@ -283,7 +284,7 @@ describe('living the past again', () => {
     expect(await page.get('a')).toBe('2');
   });
 
-  it('survives a reload in the middle, with what is still to come', async () => {
+  it('survives a reload midway and keeps its future commands', async () => {
     const { page, between, head } = await withHistory();
     await page.controller.seek(between);
     await page.controller.step('event');
@@ -300,7 +301,7 @@ describe('living the past again', () => {
 });
 
 describe('acting in the past', () => {
-  it('begins a branch, keeps the old one, and goes back and forth between them', async () => {
+  it('starts a new branch, keeps the old one and switches between them', async () => {
     const { page, between, head } = await withHistory();
     const first = pictureOf(page.frame);
     const before = await page.controller.requests();
@@ -317,7 +318,7 @@ describe('acting in the past', () => {
     await page.controller.switchBranch(1);
     expect(page.frame).toMatchObject({ playing: false, looking: false, now: Math.floor(head) });
     expect(pictureOf(page.frame)).toEqual(first);
-    // What a branch remembers of its requests, and why they went as they did, is there again too.
+    // The branch's requests and their explanations are restored too.
     expect(await page.controller.requests()).toEqual(before);
     await page.controller.switchBranch(2);
     expect(await page.controller.requests()).toEqual(asked);
@@ -328,7 +329,7 @@ describe('acting in the past', () => {
     expect(page.branches).toMatchObject([{ id: 2, current: true }]);
   });
 
-  it('is remembered over a reload', async () => {
+  it('keeps its branches after a reload', async () => {
     const { page, between } = await withHistory();
     await page.controller.seek(between);
     await page.run('etcdctl put a other');
@@ -339,7 +340,7 @@ describe('acting in the past', () => {
     expect(await again.get('a')).toBe('2');
   });
 
-  it('keeps a branch also where nothing was done later', async () => {
+  it('keeps the old branch even if it has no later commands', async () => {
     const { page, head } = await withHistory();
     await page.controller.seek(head - 2 * SECOND);
     await page.run('etcdctl put a late');
@@ -348,8 +349,8 @@ describe('acting in the past', () => {
   });
 });
 
-describe('a link whose commands have not all played', () => {
-  it('is kept as a branch when the visitor acts before them', async () => {
+describe('a link with future commands', () => {
+  it('is kept as a branch when the user acts before them', async () => {
     const put: TimedCommand = {
       at: 20 * SECOND,
       command: {
@@ -375,14 +376,14 @@ describe('a link whose commands have not all played', () => {
 });
 
 describe('undo', () => {
-  it('goes back to just before the last command, without it, and keeps the branch that has it', async () => {
+  it('rewinds to just before the last command and keeps the branch that has it', async () => {
     const { page, head } = await withHistory();
     const dead = page.frame.members.find((member) => member.life === 'dead')?.name;
     expect(dead).toBeDefined();
     const asked = await page.controller.requests();
     expect(asked.length).toBeGreaterThan(0);
     await page.controller.undo();
-    // What came before is remembered: each request and why it went as it did.
+    // Earlier requests and their explanations are preserved.
     expect(await page.controller.requests()).toEqual(asked);
     expect(page.frame.members.every((member) => member.life === 'up')).toBe(true);
     expect(page.frame).toMatchObject({ playing: false, looking: false });
@@ -405,7 +406,7 @@ describe('undo', () => {
     expect(page.frame.members.find((member) => member.name === dead)?.life).toBe('dead');
   });
 
-  it('does nothing where there is no command', async () => {
+  it('does nothing if there are no commands', async () => {
     const page = await Page.open();
     await page.until(() => page.frame.headline.type === 'leader');
     await page.controller.undo();
@@ -415,7 +416,7 @@ describe('undo', () => {
 });
 
 describe('bookmarks', () => {
-  it('name an instant, survive a reload, and tell whether the present branch has it', async () => {
+  it('name a time, survive a reload and report whether they are on the current branch', async () => {
     const { page, between, head } = await withHistory();
     await page.controller.bookmark(between, ' before the kill ');
     await page.controller.bookmark(head, 'after');
@@ -434,8 +435,8 @@ describe('bookmarks', () => {
   });
 });
 
-describe('the log further back', () => {
-  it('is read in windows, with what is committed and applied', async () => {
+describe('older log entries', () => {
+  it('are read by index range, with their committed and applied flags', async () => {
     const { page } = await withHistory();
     const { members } = await page.controller.log({ from: 1, to: 1000 });
     expect(members.map(({ name }) => name)).toEqual(['etcd-1', 'etcd-2', 'etcd-3']);
@@ -447,8 +448,8 @@ describe('the log further back', () => {
   });
 });
 
-describe('a step of one state change', () => {
-  it('ends where a member is in another state than before', async () => {
+describe('stepping by state change', () => {
+  it("stops when a member's state changes", async () => {
     const { page, between } = await withHistory();
     await page.controller.seek(between);
     const states = (): unknown =>

@@ -1,7 +1,7 @@
 /**
- * Going back in time. Looking at the past shows a replica; letting time run there, or acting, brings the members to
- * that instant. The run up to its head stays what it was: played on untouched, it comes out the same, and a command
- * before the head begins another branch.
+ * Rewinding. Viewing the past shows a replica. Playing or acting there restores the real members to
+ * that time. Replaying up to the head gives the same result, and a command before the head starts a
+ * new branch.
  */
 
 import { adoptMemory } from '#runtime/time-travel/branch-memories.ts';
@@ -28,17 +28,17 @@ import type { TimedCommand } from '#sim/run/spec.ts';
 import type { BranchView, Notice, StepSize } from '#protocol/controller.ts';
 import type { BranchComparison } from '#protocol/branch-comparison.ts';
 
-/** What is known of a run that came back: everything is undefined for one that begins. */
+/** The past of a restored run. All fields are undefined for a new run. */
 export interface KnownPast {
   readonly branches: BranchState | undefined;
   readonly checkpoint: StoredCheckpoint | undefined;
-  /** The first checkpoint of a run that cannot be replayed from nothing. */
+  /** The first checkpoint of a run that cannot be replayed from empty disks. */
   readonly origin: StoredCheckpoint | undefined;
-  /** Of a run that another version of the engine had played up to an instant that matters. */
+  /** Set if another engine version played a part of the run that this one may not reproduce. */
   readonly takenOver?: Pick<OlderSetup, 'spec' | 'from' | 'isPastLost'> | undefined;
 }
 
-/** A run from which its last command is taken back. */
+/** A run with its last command undone. */
 export interface Undone {
   readonly replica: LiveRun;
   readonly at: number;
@@ -46,39 +46,39 @@ export interface Undone {
   readonly last: TimedCommand;
 }
 
-/** Wall ms that somebody looks at an instant before its replay is held against what was recorded after it. */
+/** Idle wall time, in ms, before a viewed replay is verified against the next checkpoint. */
 const IDLE_MILLIS = 300;
 
-/** Mutable; owned by the conductor, called in turn. */
+/** Mutable. Owned by the controller, which serializes calls. */
 export class TimeTravel {
   readonly #environment: Environment;
   #branches = new BranchesWithPasts();
-  /** The present branch up to its head. */
+  /** The current branch up to its head. */
   readonly whole = new WholeBranch(() => this.looking);
   #replica: LiveRun | undefined;
-  /** The past of a shared run that has been opened but not yet looked at. */
+  /** Checkpoints of a shared run that has been opened but not yet viewed. */
   #unseenPast: CheckpointCache | undefined;
   readonly #askedInstant = new AskedInstant();
   #looking = false;
-  /** Where the run began: nothing before it ever was. */
+  /** Start time of the run. */
   #origin = 0;
-  /** The page knows that something has fallen away. */
+  /** Whether the UI has been notified that early times are unreachable. */
   #isForgettingTold = false;
-  /** Counts the instants that were asked for: a replay for an older one stops. */
+  /** Seek counter, used to cancel the replays of superseded seeks. */
   #lookNumber = 0;
 
-  /** Wall µs at which the newest was asked for. */
+  /** Wall time of the latest seek, in µs. */
   #lookedAt = 0;
 
   readonly #warmUp = new WarmUp();
   readonly #filler = new PastFiller();
-  /** What another version of the engine played of the run, as long as it cannot be gone to. */
+  /** The part of the run played by another engine version, while it is unreachable. */
   #older: OlderPast | undefined;
-  /** A difference between a replay and the run was told: one is enough to know. */
+  /** Whether a replay mismatch has been reported. Only the first is. */
   #isDifferenceTold = false;
   readonly #onDiffers: (detail: string) => void;
 
-  /** @param onDiffers a replay is not what was played, which is a defect: told once a run */
+  /** @param onDiffers called at most once per run if a replay diverges, which indicates a bug */
   constructor(environment: Environment, onDiffers: (detail: string) => void) {
     this.#environment = environment;
     this.#onDiffers = (detail) => {
@@ -87,7 +87,7 @@ export class TimeTravel {
     };
   }
 
-  /** Another run. */
+  /** Resets the state for a different run. */
   begin({ branches, checkpoint, origin, takenOver }: KnownPast): void {
     this.#branches = new BranchesWithPasts(branches);
     this.whole.forget();
@@ -115,14 +115,14 @@ export class TimeTravel {
     if (branches !== undefined) this.whole.reaches(this.branches.current.head);
   }
 
-  /** The earliest instant of the present branch (virtual µs) that can be gone to. */
+  /** Earliest reachable time on the current branch, in virtual µs. */
   get #earliest(): number {
     return this.past.floor;
   }
 
   /**
-   * What came before an instant cannot be gone to and the page is to be told: when that begins, and when somebody asks
-   * for it.
+   * Returns a notice when early times first become unreachable, and again when the user seeks to
+   * one.
    */
   takeForgotten(): Notice | undefined {
     if (this.#isForgettingTold || this.#earliest <= this.#origin) return undefined;
@@ -133,15 +133,16 @@ export class TimeTravel {
   }
 
   /**
-   * Where the present version of the engine took the run over from another, as long as nothing earlier can be gone to.
+   * The checkpoint at which this engine took over from another version, while earlier times are
+   * unreachable.
    */
   get takenOverFrom(): StoredCheckpoint | undefined {
     return this.#older?.from;
   }
 
   /**
-   * Whether a replay comes to what another version of the engine had played, if that has just become known: then
-   * earlier instants are there.
+   * Returns whether a replay matched the other engine version, if that just became known. A match
+   * makes earlier times reachable.
    */
   takeProof(): Proof['type'] | undefined {
     const older = this.#older;
@@ -155,7 +156,7 @@ export class TimeTravel {
     return 'same';
   }
 
-  /** Checkpoints of the present branch. */
+  /** Checkpoints of the current branch. */
   get past(): CheckpointCache {
     return this.branches.past;
   }
@@ -164,15 +165,14 @@ export class TimeTravel {
     return this.#branches;
   }
 
-  /** The instant that is looked at instead of the present, if one is. */
+  /** The replica being viewed instead of the present, if any. */
   get looking(): LiveRun | undefined {
     return this.#looking ? this.#replica : undefined;
   }
 
   /**
-   * Replays a run that was given away up to where it was then, beside what is shown: its whole tape is known from then
-   * on, as of a run that was played here.
-   * @returns the hash of its trace there; undefined if another run took its place meanwhile
+   * Replays a shared run to its head in the background, so that its full timeline is available.
+   * @returns the trace hash at the head, or undefined if the run was replaced in the meantime
    */
   async learnGiven(run: LiveRun, head: number): Promise<string | undefined> {
     const { past, branches } = this;
@@ -188,8 +188,9 @@ export class TimeTravel {
   }
 
   /**
-   * The present run has played an instant, perhaps one that it had played before: then its trace is what it was.
-   * @param before the instant before it
+   * Called after each step of the current run. If the step is a repeat, verifies it against the
+   * trace marks.
+   * @param before time of the previous step
    */
   passes(run: LiveRun, before: number): void {
     const missed = this.past.marks.missed(before, run.played, () => run.sim.traceHash().hash);
@@ -197,7 +198,10 @@ export class TimeTravel {
       this.#onDiffers(`the run played again up to ${missed.at} µs has another trace than it had`);
   }
 
-  /** How a run is replayed: on the present branch, from its checkpoints, to its end, if nothing else is said. */
+  /**
+   * Builds replay options. By default, a replay uses the current branch's checkpoints and is never
+   * canceled.
+   */
   #replay(run: LiveRun, own: Partial<Replay> = {}): Replay {
     return {
       environment: this.#environment,
@@ -210,8 +214,8 @@ export class TimeTravel {
   }
 
   /**
-   * The run as it stood at an instant (virtual µs) that somebody asks about, while another is shown; undefined if it
-   * cannot be gone to.
+   * Returns the run at a time (virtual µs) that is queried while another is displayed, or undefined
+   * if it is unreachable.
    */
   recall(run: LiveRun, at: number): Promise<LiveRun | undefined> | undefined {
     return at < this.#earliest
@@ -219,7 +223,7 @@ export class TimeTravel {
       : this.#askedInstant.at(at, this.#replay(run, { onDiffers: this.#onDiffers }));
   }
 
-  /** A replay that is under way gives up for what is asked for now. */
+  /** Starts a seek, canceling any replay in progress. */
   beginLook(): number {
     this.#lookedAt = this.#environment.now();
     return ++this.#lookNumber;
@@ -229,10 +233,7 @@ export class TimeTravel {
     return () => lookNumber !== this.#lookNumber;
   }
 
-  /**
-   * Called often: after a reload, what lies before the checkpoint that was stored is replayed while nobody wants to go
-   * anywhere.
-   */
+  /** Backfills checkpoints after a reload while the user is not seeking. Called frequently. */
   fillPast(run: LiveRun): void {
     const { past } = this;
     if (this.#environment.now() - this.#lookedAt < IDLE_MILLIS * 1000) return;
@@ -245,9 +246,9 @@ export class TimeTravel {
   }
 
   /**
-   * Looks at an instant of the present branch.
-   * @param at virtual µs; at or after the head it is the present
-   * @param lookNumber of {@link beginLook}, given before the turn began
+   * Views a point in time on the current branch.
+   * @param at time in virtual µs; at or after the head means the present
+   * @param lookNumber the result of {@link beginLook}, obtained before this call was queued
    */
   async look(run: LiveRun, at: number, lookNumber: number): Promise<void> {
     const now = Math.max(this.#earliest, Math.floor(at));
@@ -260,8 +261,9 @@ export class TimeTravel {
       onDiffers: this.#onDiffers,
     });
     const until = Math.min(now, this.whole.headOf(run));
-    // learnGiven adds checkpoints concurrently, and a replay from one of them knows less about earlier events. Start
-    // the first look from the beginning, so that a link shows the same page on fast and slow machines.
+    // `learnGiven` adds checkpoints concurrently, and a replay from one of them knows less about
+    // earlier events. Replay the first seek from the start, so that a link shows the same page on
+    // fast and slow machines.
     const isFirstLook = this.#unseenPast === this.past && this.whole.recordedHead >= 0;
     this.#unseenPast = undefined;
     const found = await replayTo(until, {
@@ -276,8 +278,8 @@ export class TimeTravel {
   }
 
   /**
-   * The present run went on: what is to be replayed before anybody looks, is, and held against the checkpoints, each
-   * once in a tab.
+   * Schedules any due warm-up replay as the run advances. Each runs once per tab and is verified
+   * against the checkpoints.
    */
   warmUp(run: LiveRun): void {
     const { past } = this;
@@ -290,8 +292,8 @@ export class TimeTravel {
   }
 
   /**
-   * When nothing else was asked for a moment, what was replayed is held against the next checkpoint: once for each of
-   * them.
+   * After a short idle period, verifies the replay against the next checkpoint. Each checkpoint is
+   * verified once.
    */
   #proveLater(at: number, replay: Replay): void {
     this.#environment.after(IDLE_MILLIS, () => {
@@ -302,7 +304,7 @@ export class TimeTravel {
     });
   }
 
-  /** Looks at what was before a step of a size. */
+  /** Steps backward by the given size. */
   async lookBack(run: LiveRun, size: StepSize, lookNumber: number): Promise<void> {
     const from = (this.looking ?? run).played;
     const replay = this.#replay(run, { isStale: this.#isOver(lookNumber) });
@@ -323,13 +325,16 @@ export class TimeTravel {
     }
   }
 
-  /** Back to the present run. */
+  /** Returns to the present. */
   leave(): void {
     this.#looking = false;
     this.#replica = undefined;
   }
 
-  /** The present run goes on as `run` from where the replica stood: what it was up to its head is remembered. */
+  /**
+   * Called when `run` replaces the current run at the replica's time. Keeps the old run's history
+   * up to its head.
+   */
   moved(from: LiveRun, run: LiveRun): void {
     adoptMemory(run, this.whole.memoryOf(from));
     this.branches.update(from.sim.spec().commands, this.whole.headOf(from));
@@ -337,14 +342,17 @@ export class TimeTravel {
     this.leave();
   }
 
-  /** A command was accepted at `at`, before the head: the branch is left. @returns the branch that was left */
+  /**
+   * Forks the branch after a command was accepted at `at`, before the head.
+   * @returns the old branch
+   */
   branched(before: readonly TimedCommand[], at: number, memory = this.whole.memory): Branch {
     this.branches.update(before, this.whole.recordedHead);
     this.whole.forget();
     return this.branches.leave(before, at, memory);
   }
 
-  /** A replica at the head of another branch; undefined if there is no such branch. */
+  /** Returns a replica at the head of another branch, or undefined if there is no such branch. */
   async headOfBranch(run: LiveRun, id: number): Promise<LiveRun | undefined> {
     const branch = this.branches.find(id);
     if (branch === undefined || id === this.branches.current.id) return undefined;
@@ -353,12 +361,14 @@ export class TimeTravel {
     return replayTo(branch.head, this.#replay(run, { spec, past: this.branches.pastOf(id) }));
   }
 
-  /** A run that has just begun, at an instant to come (virtual µs). */
+  /** Returns a replica of a newly started run at a future time (virtual µs). */
   ahead(run: LiveRun, at: number): Promise<LiveRun | undefined> {
     return replayTo(at, this.#replay(run));
   }
 
-  /** How two branches differ; undefined if one of them is not there, or if something else was asked for meanwhile. */
+  /**
+   * Compares two branches. Returns undefined if either is missing or the request was superseded.
+   */
   async compare(run: LiveRun, a: number, b: number): Promise<BranchComparison | undefined> {
     this.branches.update(run.sim.spec().commands, this.whole.headOf(run));
     const [left, right] = [a, b].map((id) => {
@@ -375,7 +385,7 @@ export class TimeTravel {
     );
   }
 
-  /** The present run `from` is left for another branch: it goes on as `run`, at the head of that. */
+  /** Called when `run`, at the head of another branch, replaces the current run `from`. */
   switched(id: number, from: LiveRun, run: LiveRun): void {
     const memory = this.branches.goTo(id, this.whole.memoryOf(from));
     if (memory !== undefined) adoptMemory(run, memory);
@@ -384,8 +394,9 @@ export class TimeTravel {
   }
 
   /**
-   * The run as it was just before its last command that was played, without it and what came with it in the same
-   * instant; undefined if there is none. `before` are the commands that it had, `at` is where it stands.
+   * Replays to just before the last executed command, dropping it and any others at the same time.
+   * Returns undefined if there is none. In the result, `before` is the original command list and
+   * `at` is the replica's time.
    */
   async beforeLastCommand(run: LiveRun): Promise<Undone | undefined> {
     const spec = run.sim.spec();
@@ -399,8 +410,8 @@ export class TimeTravel {
   }
 
   /**
-   * The present run goes on as `run`, without the command that was taken back.
-   * @returns the branch that still has it
+   * Called when `run`, without the undone command, replaces the current run.
+   * @returns the branch that still has the command
    */
   undone(from: LiveRun, run: LiveRun, { before, at }: Undone): Branch {
     const memory = this.whole.memoryOf(from);
@@ -411,13 +422,13 @@ export class TimeTravel {
     return left;
   }
 
-  /** What is stored of the branches. */
+  /** Returns the branch state to persist. */
   save(run: LiveRun): BranchState {
     this.branches.update(run.sim.spec().commands, this.whole.headOf(run));
     return this.branches.save();
   }
 
-  /** The branches, for the page. */
+  /** Returns the branches for the UI. */
   view(run: LiveRun): readonly BranchView[] {
     const { current } = this.branches;
     return this.branches.all.map(({ id, name, parent, forkedAt, head }) => ({

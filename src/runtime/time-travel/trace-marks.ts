@@ -1,20 +1,21 @@
 /**
- * The hash of a branch's trace at instants as it was played, so that a replay that passes one of them is known to be
- * the same run up to there. The hash covers all that members and clients did. In memory only, as checkpoints are.
+ * Trace hashes recorded as a branch plays, so that a replay passing one is known to match up to
+ * that point. A hash covers everything that members and clients did. Like checkpoints, marks are
+ * kept only in memory.
  */
 
-/** Virtual µs between two marks. */
+/** Interval between marks, in virtual µs. */
 const MARK_INTERVAL_MICROS = 250_000;
-/** Marks of one branch; over it every second one of the older half goes. */
+/** Maximum marks per branch. When full, every other mark in the older half is dropped. */
 const MARKS_MAX = 4096;
 
 export interface TraceMark {
-  /** The last instant (virtual µs) that the hash covers. */
+  /** Time of the last step covered by the hash, in virtual µs. */
   readonly at: number;
   readonly hash: string;
 }
 
-/** Mutable; one for each branch. */
+/** Mutable. One per branch. */
 export class TraceMarks {
   #marks: TraceMark[];
 
@@ -23,8 +24,8 @@ export class TraceMarks {
   }
 
   /**
-   * Remembers an instant that was just played, if the last mark is an interval ago.
-   * @param hash of the trace up to and with it
+   * Adds a mark for the step that just ran, if the interval has elapsed.
+   * @param hash returns the trace hash up to and including that step
    */
   note(at: number, hash: () => string): void {
     const last = this.#marks.at(-1);
@@ -34,7 +35,7 @@ export class TraceMarks {
     this.#marks.push({ at, hash: hash() });
   }
 
-  /** The first one later than `at`. */
+  /** Returns the first mark after `at`. */
   after(at: number): TraceMark | undefined {
     let [low, high] = [0, this.#marks.length];
     while (low < high) {
@@ -46,9 +47,9 @@ export class TraceMarks {
   }
 
   /**
-   * An instant was played again: the mark that was passed with it, if the trace is not what it was there.
-   * @param before the instant played before it, -1 for none
-   * @param hash of the trace up to and with `at`; asked for only where there is a mark
+   * Checks a replayed step. Returns the mark that it reached or passed if the trace does not match.
+   * @param before time of the previous step, or -1
+   * @param hash returns the trace hash up to and including `at`; called only at a mark
    */
   missed(before: number, at: number, hash: () => string): TraceMark | undefined {
     const mark = this.after(before);
@@ -57,7 +58,7 @@ export class TraceMarks {
       : mark;
   }
 
-  /** Those of a branch that has all up to and with `at` in common with this one. */
+  /** Returns the marks for a new branch that shares history up to and including `at`. */
   fork(at: number): TraceMarks {
     return new TraceMarks(this.#marks.filter((mark) => mark.at <= at));
   }

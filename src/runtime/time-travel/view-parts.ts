@@ -1,6 +1,6 @@
 /**
- * What the page remembers with a checkpoint, in parts: each item of its lists is one, so that facts and marks that a
- * checkpoint has in common with the one before it are encoded once and kept once.
+ * Splits a checkpoint's UI state into parts, one per list item. Feed items and marks shared with
+ * the previous checkpoint are then encoded and stored only once.
  */
 
 import type { Bytes } from '#base/bytes.ts';
@@ -9,7 +9,7 @@ import { decodePlain, encodePlain, isPlainRecord, type Serializable } from '#bas
 
 type PlainRecord = Readonly<Record<string, Serializable>>;
 
-/** Records in lists are never changed once they are there: facts, marks, bands of terms. */
+/** Encoding cache. Safe because list items (feed items, marks, term bands) are immutable. */
 const ENCODED = new WeakMap<PlainRecord, Bytes>();
 
 function encodeItem(item: Serializable): Bytes {
@@ -19,14 +19,17 @@ function encodeItem(item: Serializable): Bytes {
   return bytes;
 }
 
-/** The first part says how the others are put together. */
+/** Splits a value into parts. The first part describes how to reassemble the rest. */
 export function partsOf(view: Serializable): readonly Bytes[] {
   const items: Bytes[] = [];
   const frame = frameOf(view, items);
   return [encodePlain(frame), ...items];
 }
 
-/** What holds the parts together: a list is the number of its items, any other value null; both stand in `items`. */
+/**
+ * Returns a value's skeleton, with lists replaced by their length and other leaves by null. Their
+ * contents are appended to `items`.
+ */
 function frameOf(value: Serializable, items: Bytes[]): Serializable {
   if (isPlainRecord(value))
     return Object.fromEntries(
@@ -37,11 +40,14 @@ function frameOf(value: Serializable, items: Bytes[]): Serializable {
     return null;
   }
   for (const item of value as readonly Serializable[])
-    /* isArray forgets the items' type */ items.push(encodeItem(item));
+    /* Array.isArray narrows to any[]. */ items.push(encodeItem(item));
   return value.length;
 }
 
-/** What {@link partsOf} was given. @throws DecodeError */
+/**
+ * The inverse of {@link partsOf}.
+ * @throws DecodeError
+ */
 export function viewOf([frame, ...items]: readonly Bytes[]): Serializable {
   if (frame === undefined) throw new DecodeError('a view of no parts');
   let at = 0;

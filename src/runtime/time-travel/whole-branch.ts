@@ -1,6 +1,7 @@
 /**
- * All that is known of the present branch, up to its head: what tape and diagrams show, also while the run stands at an
- * earlier instant of it. The run itself knows what it played; the rest was recorded before it came by again.
+ * Everything known about the current branch up to its head, so that the timeline and diagrams are
+ * complete even when the run is at an earlier time. The run covers the steps it has played, and the
+ * rest was recorded before rewinding.
  */
 
 import type { Memory } from '#runtime/time-travel/branch-memories.ts';
@@ -11,10 +12,10 @@ import type { TraceWindow } from '#runtime/explain/trace-window.ts';
 import type { TimelineItem } from '#protocol/feed.ts';
 import type { SpaceTimeData, HistoryQuery } from '#protocol/space-time.ts';
 
-/** Of a branch of which an earlier instant is looked at or played again. */
+/** Recorded data of a branch that has been rewound. */
 interface Recorded {
   readonly head: number;
-  /** Hash of the trace there, where it is known. */
+  /** Trace hash at the head, if known. */
   readonly trace?: string | undefined;
   readonly tape: readonly TimelineItem[];
   readonly history: HistoryBuilder | undefined;
@@ -32,49 +33,51 @@ const NO_HISTORY: SpaceTimeData = {
   applied: [],
 };
 
-/** Mutable; of the branch that the conductor plays. */
+/** Mutable. Tracks the controller's current branch. */
 export class WholeBranch {
   #recorded: Recorded | undefined;
   readonly #looking: () => LiveRun | undefined;
 
-  /** @param looking the replica that is looked at instead of the present run, if one is */
+  /** @param looking returns the replica being viewed instead of the present, if any */
   constructor(looking: () => LiveRun | undefined) {
     this.#looking = looking;
   }
 
-  /** The run itself knows all of it: it is at its head, or another one. */
+  /** Discards the recorded data, because the run has reached its head or been replaced. */
   forget(): void {
     this.#recorded = undefined;
   }
 
-  /** The run was given away when it stood at `head` (virtual µs): all up to there can be gone to. */
+  /** Sets the head (virtual µs) of a shared run, making all times up to it reachable. */
   reaches(head: number): void {
     this.#recorded = { head, tape: [], history: undefined, window: undefined };
   }
 
-  /** Virtual µs up to which the branch was played before the present run came by again; -1 if it is at its head. */
+  /**
+   * How far the branch had run before rewinding, in virtual µs, or -1 if the run is at its head.
+   */
   get recordedHead(): number {
     return this.#recorded?.head ?? -1;
   }
 
-  /** End of the branch (virtual µs). */
+  /** Returns the end of the branch, in virtual µs. */
   headOf(run: LiveRun): number {
     return Math.max(this.recordedHead, run.playhead);
   }
 
-  /** The run that was given away was replayed up to its head. */
+  /** Records the timeline and trace hash of a shared run that was replayed to its head. */
   learn(whole: LiveRun, trace: string): void {
     if (this.#recorded !== undefined)
       this.#recorded = { ...this.#recorded, tape: whole.tape.items, trace };
   }
 
-  /** Keeps what the replica that is looked at knows, too. */
+  /** Records the timeline, including that of the viewed replica. */
   keepTape(run: LiveRun): void {
     if (this.#recorded !== undefined)
       this.#recorded = { ...this.#recorded, tape: this.tapeOf(run) };
   }
 
-  /** The furthest instant of the branch whose trace is known, for whoever is given the run. */
+  /** Returns the latest point on the branch with a known trace hash, for sharing. */
   given(run: LiveRun): RunHead | undefined {
     const { head = -1, trace } = this.#recorded ?? {};
     if (trace !== undefined && head >= run.played) return { at: head, trace };
@@ -86,11 +89,11 @@ export class WholeBranch {
       : { at: Math.max(played, Math.floor(playhead)), trace: sim.traceHash().hash };
   }
 
-  /** The tape of the whole branch. */
+  /** Returns the timeline of the whole branch. */
   tapeOf(run: LiveRun): readonly TimelineItem[] {
     const recorded = this.#recorded;
     if (recorded === undefined) return run.tape.items;
-    // A run that was given away has played nothing yet: what is looked at knows more than it.
+    // A shared run may not have played yet, so the viewed replica can have more items.
     const looked = this.#looking()?.tape.items ?? [];
     return [run.tape.items, recorded.tape, looked].reduce((longest, tape) =>
       tape.length > longest.length ? tape : longest,
@@ -98,8 +101,8 @@ export class WholeBranch {
   }
 
   /**
-   * What happened in a stretch of the branch. Of an instant that is looked at, what its replay passed through is known
-   * too: after a reload the run itself remembers little.
+   * Returns the history for a time range. Also considers the viewed replica, because the run itself
+   * has little history after a reload.
    */
   historyOf(run: LiveRun | undefined, query: HistoryQuery): SpaceTimeData {
     const whole = run === undefined ? undefined : this.#historyOf(run).history(query);
@@ -108,7 +111,7 @@ export class WholeBranch {
     return replayed !== undefined && replayed.since < whole.since ? replayed : whole;
   }
 
-  /** The replica of a run that was given away and has hardly played yet: it knows what the run does not. */
+  /** Returns the viewed replica if it is ahead of the run, as with a newly opened shared run. */
   #deeper(run: LiveRun): LiveRun | undefined {
     const replica = this.#looking();
     return this.#recorded !== undefined && replica !== undefined && replica.played > run.played
@@ -121,8 +124,7 @@ export class WholeBranch {
   }
 
   /**
-   * What is remembered of the trace of the branch, by the run itself or by the replica of the instant that is looked
-   * at: what reaches further back.
+   * Returns the trace window of the run or of the viewed replica, whichever reaches further back.
    */
   windowOf(run: LiveRun): TraceWindow {
     const whole = this.#windowOf(run);
@@ -134,19 +136,22 @@ export class WholeBranch {
     return this.#recorded?.window ?? (this.#deeper(run) ?? run).window;
   }
 
-  /** The present run has come up to the head of its branch. @returns whether it just did */
+  /**
+   * Discards the recorded data once the run reaches the head.
+   * @returns whether it just did
+   */
   arrive(run: LiveRun): boolean {
     if (this.#recorded === undefined || run.played < this.#recorded.head) return false;
     this.#recorded = undefined;
     return true;
   }
 
-  /** What is remembered of the branch that a run is on. */
+  /** Returns the history and trace window of the run's branch. */
   memoryOf(run: LiveRun): Memory {
     return { history: this.#historyOf(run), window: this.#windowOf(run) };
   }
 
-  /** The run `from` is left for one that goes on from an earlier instant: what it was up to its head is remembered. */
+  /** Records the data of `from` up to its head before it is replaced by a rewound run. */
   keep(from: LiveRun): void {
     this.#recorded = {
       head: Math.max(this.recordedHead, from.played),
@@ -156,7 +161,7 @@ export class WholeBranch {
     };
   }
 
-  /** What was remembered before the present run came by again. */
+  /** The history recorded before rewinding. */
   get memory(): Memory | undefined {
     const { history, window } = this.#recorded ?? {};
     return history === undefined || window === undefined ? undefined : { history, window };

@@ -1,6 +1,7 @@
 /**
- * Requests per second: closed-loop clients against a cluster, as fast as possible, with nothing drawn. Every put is
- * durable on a majority before it is answered, every get is linearizable, and the whole trace is hashed.
+ * Throughput benchmark: closed-loop clients run against a cluster at full speed with no rendering.
+ * Every put is durable on a quorum before it is acknowledged, every get is linearizable, and the
+ * whole trace is hashed.
  */
 
 import { endpointOf } from '#base/text/member-urls.ts';
@@ -15,11 +16,13 @@ export interface LoadBenchOptions {
   readonly nodes: number;
   readonly clients: number;
   readonly valueBytes: number;
-  /** Each client reads a key of its own instead. */
+  /** If true, each client reads its own key instead of writing. */
   readonly gets?: boolean;
-  /** Fixed latency (µs) of every network way and of the log's fsync; undefined: the ranges of a run's defaults. */
+  /**
+   * Fixed latency for all network links and WAL fsyncs, in µs. Defaults to the run's usual ranges.
+   */
   readonly latencyMicros: number | undefined;
-  /** Wall ms that are measured, after a tenth of them to warm up. */
+  /** Measurement duration in wall ms. A warm-up of one tenth of this comes first. */
   readonly wallMillis: number;
 }
 
@@ -31,19 +34,19 @@ export interface LoadBench {
   readonly virtualMicros: number;
   readonly traceBytes: number;
   readonly hash: string;
-  /** Share of the wall time spent waiting for the members. */
+  /** Fraction of wall time spent waiting for members. */
   readonly membersShare: number;
 }
 
 const BOOT_MICROS_MAX = 20_000_000;
 
-/** Mutable counters of one measurement. */
+/** Mutable counters for one measurement. */
 interface Meter {
   instants: number;
   waited: number;
 }
 
-/** @param now wall µs */
+/** @param now returns the wall time in µs */
 export async function benchLoad(
   options: LoadBenchOptions,
   newHost: () => Promise<MemberHost>,
@@ -96,7 +99,7 @@ function runOptions({ nodes, latencyMicros }: LoadBenchOptions): RunOptions {
   return { ...defaults, peerLatency: fixed, clientLatency: fixed, walLatency: fixed };
 }
 
-/** What a load has had acknowledged; all of it once it has ended. */
+/** Returns a load generator's number of acknowledged requests, or Infinity once it has exited. */
 function answeredTo(sim: Simulator, load: string): number {
   for (const client of sim.core.clients.values()) {
     const state = client.processes.get(load)?.state;
@@ -105,7 +108,10 @@ function answeredTo(sim: Simulator, load: string): number {
   return Infinity;
 }
 
-/** All clients ask the leader, as etcd's own benchmark does. @param count how often in all; 0: without end */
+/**
+ * Starts clients that all connect to the leader, as in etcd's benchmark.
+ * @param count total number of requests, or 0 for no limit
+ */
 function startClients(
   sim: Simulator,
   options: LoadBenchOptions,

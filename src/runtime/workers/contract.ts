@@ -1,4 +1,4 @@
-/** The contract of hosts (sim/hosts/contract.ts), played on members that answer later. */
+/** Runs the host contract tests (sim/hosts/contract.ts) against an asynchronous host. */
 
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import {
@@ -17,7 +17,7 @@ export interface ContractReport {
   readonly error: string | undefined;
 }
 
-/** A client that writes through all members, some lanes at a time. */
+/** A client that writes through all members on several concurrent lanes. */
 const LOAD: readonly TimedCommand[] = [
   {
     at: 500_000,
@@ -41,7 +41,7 @@ const LOAD: readonly TimedCommand[] = [
   },
 ];
 
-/** Plays every case; none stops the others. */
+/** Runs every case, continuing after failures. */
 export async function playContract(
   newHost: () => Promise<MemberHost>,
 ): Promise<readonly ContractReport[]> {

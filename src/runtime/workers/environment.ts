@@ -1,49 +1,52 @@
-/** What the conductor needs of the browser, as a port: the worker layer makes the real one, tests one in memory. */
+/**
+ * The browser features that the controller depends on. The worker layer provides the real
+ * implementation, and tests use an in-memory one.
+ */
 
 import type { MembersSetup } from '#runtime/workers/members.ts';
 import type { ProgramRegistry } from '#terminal/program.ts';
 import type { Shell } from '#runtime/terminal/terminals.ts';
 import type { Bytes } from '#base/bytes.ts';
 
-/** What a tab keeps: named bytes. */
+/** A tab's persistent storage of named byte records. */
 export interface Records {
-  /** All that there is, by name. */
+  /** Returns all records by name. */
   read(): Promise<ReadonlyMap<string, Bytes>>;
   /**
-   * Makes all of these changes or none; undefined removes. Once this has been called the end of the tab does not stop
-   * it, unless {@link endsWithTab}. Rejects where the browser refuses.
+   * Applies the changes atomically. An undefined value deletes the record. Once called, the write
+   * survives closing the tab unless {@link endsWithTab} is set. Rejects if the browser denies it.
    */
   write(changes: ReadonlyMap<string, Bytes | undefined>): Promise<void>;
-  /** A write that is under way when the tab ends is taken back. */
+  /** Whether closing the tab rolls back a write in progress. */
   readonly endsWithTab?: boolean;
-  /** The files in which the first release kept the run (version-1.ts); empty where there are none. */
+  /** Returns the first release's storage files (see version-1.ts), if any. */
   readFirstForm(): Promise<ReadonlyMap<string, Bytes>>;
   removeFirstForm(): Promise<void>;
 }
 
-/** Where this tab may keep its cluster. */
+/** Result of opening this tab's storage. */
 export type Storage =
   | { readonly type: 'owned'; readonly records: Records }
-  /** Another tab owns it. */
+  /** Another tab owns the storage. */
   | { readonly type: 'second-tab' }
-  /** The browser refuses; `detail` is its word. */
+  /** The browser denied access. `detail` is its error message. */
   | { readonly type: 'refused'; readonly detail: string };
 
 export interface Environment extends MembersSetup {
-  /** Waits while the page draws its first picture: what is loaded after it would take the processors from that. */
+  /**
+   * Waits for the page's first render, so that further loading does not compete with it for CPU.
+   */
   readonly yieldToPage?: () => Promise<void>;
-  /** Wall µs from any start, never falling. */
+  /** Returns monotonic wall time in µs. */
   readonly now: () => number;
   readonly programs: ProgramRegistry;
   readonly shell: () => Shell;
-  /**
-   * Loads what a new cluster does without until somebody acts: until then there are no programs and there is no shell.
-   */
+  /** Loads the programs and the shell, which are not needed until the user acts. */
   readonly loadCommands: () => Promise<void>;
-  /** Opens what is stored under a name. */
+  /** Opens the storage for a scope. */
   readonly openStorage: (scope: string) => Promise<Storage>;
-  /** Removes everything that the site stored in the browser. */
+  /** Deletes everything that the site has stored in the browser. */
   readonly deleteStored: (scope: string) => Promise<void>;
-  /** A seed for a new cluster of which none was asked. */
+  /** Returns a seed for a new cluster that does not specify one. */
   readonly newSeed: () => number;
 }

@@ -38,7 +38,7 @@ function createRig(): Rig {
 
 const rest = (): Promise<void> => Promise.resolve();
 
-/** Something is done between two instants, before the first work of each. */
+/** Wraps a host so that `act` runs between steps, before each step's first work item. */
 function between(host: MemberHost, act: () => Promise<void>): MemberHost {
   let acting: Promise<void> | undefined;
   const perform: MemberHost['perform'] = async (work) => {
@@ -74,15 +74,15 @@ const spec: RunSpec = {
   ],
 };
 
-/** The trace that members in one thread have. */
+/** Returns a reference run with all members in one thread. */
 function expected(): Simulator {
   const sim = Simulator.begin({ spec, programs: PROGRAMS });
   advanceTo(sim, createEtcdHost(), simTime(2_000_000));
   return sim;
 }
 
-describe('members', () => {
-  it('keep the contract of hosts when they move between workers and this thread, and workers die, all the time', async () => {
+describe('WorkerMemberHost', () => {
+  it('satisfies the host contract while members keep moving between threads and workers crash', async () => {
     let [moved, died] = [0, 0];
     const reports = await playContract(async () => {
       const { members, workers } = createRig();
@@ -104,7 +104,7 @@ describe('members', () => {
     expect(died).toBeGreaterThan(10);
   });
 
-  it('begin in this thread, and have a worker each when these are loaded', async () => {
+  it('starts members in this thread and moves each to its worker once it has loaded', async () => {
     const { members, workers } = createRig();
     const sim = Simulator.begin({ spec, programs: PROGRAMS });
     await play(sim, members, 100_000);
@@ -119,7 +119,7 @@ describe('members', () => {
     expect(workers.every(({ isEnded }) => isEnded)).toBe(true);
   });
 
-  it('go on when a worker fails, falls silent, or dies as often as it is made', async () => {
+  it('continues when a worker fails, stops responding or crashes repeatedly', async () => {
     const { members, workers, timers } = createRig();
     const sim = Simulator.begin({ spec, programs: PROGRAMS });
     const host = inWorkers(members, rest);
@@ -137,12 +137,12 @@ describe('members', () => {
       for (const worker of workers) worker.fail('not today');
       await new Promise((resolve) => setTimeout(resolve));
     }
-    expect(workers.length).toBeLessThanOrEqual(9); // it is given up
+    expect(workers.length).toBeLessThanOrEqual(9); // It eventually stops spawning new workers.
     await play(sim, members, 2_000_000);
     expect(sim.traceHash()).toEqual(expected().traceHash());
   });
 
-  it('stay in this thread where there are no workers, and answer nothing before they run', async () => {
+  it('keeps members in this thread without worker support, and returns nothing before they start', async () => {
     const members = new WorkerMemberHost({ memberKind: ETCD_KIND, after: () => () => undefined });
     expect(await members.inspect(1, { type: 'raft' })).toBeUndefined();
     const sim = Simulator.begin({ spec, programs: PROGRAMS });

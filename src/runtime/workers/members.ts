@@ -1,10 +1,9 @@
 /**
- * The members of a run, each in a worker of its own or in this thread. They begin here and go to their workers when
- * these are loaded; while nobody could follow them they are all played here. Neither changes anything: a member is what
- * it was given, and its disk is a part of it.
+ * Hosts a run's members, each in its own worker or in this thread. Members start here and move to
+ * their workers once those have loaded. At the fastest speed, they all run here. Location never
+ * affects behavior, because a member's state, including its disk, depends only on its inputs.
  *
- * So a worker that is lost is a lost place, not a lost member: the member comes again from its last checkpoint and from
- * what it was given since.
+ * If a worker crashes, its member is restored from the last checkpoint and its inputs are replayed.
  */
 
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
@@ -31,41 +30,42 @@ import type { MemoryDisk } from '#etcd/wal/memory-disk.ts';
 
 export interface MembersSetup {
   readonly memberKind: MemberKind<MemberMachine, MemoryDisk>;
-  /** Makes a worker; undefined: all members stay in this thread. */
+  /** Creates a worker. If undefined, all members stay in this thread. */
   readonly spawn?: (() => WorkerPort) | undefined;
   readonly after: After;
 }
 
-/** What leads to a member that is in its worker. */
+/** Data needed to rebuild a member that is running in a worker. */
 interface Known {
   readonly checkpoint: MemberCheckpoint;
   readonly how: RestoreInfo | undefined;
-  /** What it was given after the checkpoint. */
+  /** Inputs since the checkpoint. */
   readonly since: MemberWork[];
-  /** Bytes of messages and requests in that. */
+  /** Total size of the messages and requests in `since`, in bytes. */
   size: number;
 }
 
 interface Place {
   readonly actor: number;
-  /** Has the member unless {@link known} is there. */
+  /** Hosts the member unless {@link known} is set. */
   readonly here: InProcessHost<MemberMachine, MemoryDisk>;
   known: Known | undefined;
-  /** How the member was started last. */
+  /** Parameters of the member's last start. */
   how: RestoreInfo | undefined;
   worker: NodeClient | undefined;
   isLoaded: boolean;
   losses: number;
 }
 
-/** A member whose workers were lost so often gets no other. */
+/** After this many worker crashes, a member stays in this thread. */
 const LOSSES_MAX = 3;
-/** After so much a checkpoint is taken, if nobody else has wanted one. */
+/** A checkpoint is forced when the inputs since the last one exceed either limit. */
 const SINCE_MAX = 4096;
 const SINCE_BYTES_MAX = 8 << 20;
 
 /**
- * Mutable; as long as the run that it carries. What is asked of it is asked in turn, but for the work of one instant.
+ * Mutable. Lives as long as its run. Calls must be serialized, except for the work items of a
+ * single step.
  */
 export class WorkerMemberHost implements MemberHost {
   readonly #setup: MembersSetup;
@@ -76,8 +76,8 @@ export class WorkerMemberHost implements MemberHost {
   }
 
   /**
-   * Members go to their workers where these are loaded; for the others they are being loaded from now on.
-   * @returns whether all are in workers
+   * Moves members to workers that have loaded, and starts loading the others.
+   * @returns whether all members are in workers
    */
   async spread(): Promise<boolean> {
     let isDone = true;
@@ -85,12 +85,12 @@ export class WorkerMemberHost implements MemberHost {
       if (place.known !== undefined) continue;
       if (place.worker === undefined) this.#load(place);
       else if (place.isLoaded) await this.#send(place, place.worker);
-      isDone &&= place.known !== undefined; // as it is now
+      isDone &&= place.known !== undefined; // Re-read, because `#send` may have set it.
     }
     return isDone;
   }
 
-  /** All members come to this thread, and their workers end. */
+  /** Moves all members to this thread and terminates their workers. */
   async gather(): Promise<void> {
     for (const place of this.#places.values()) {
       if (place.known !== undefined) await this.checkpoint(place.actor);
@@ -155,7 +155,10 @@ export class WorkerMemberHost implements MemberHost {
     return Promise.resolve();
   }
 
-  /** Asks the worker that has a member; undefined if none has it, perhaps because it was lost over this. */
+  /**
+   * Sends a request to a member's worker. Returns undefined if the member is in this thread,
+   * including after a crash during the request.
+   */
   async #ask<T extends NodeReply['type']>(
     place: Place,
     request: NodeRequest,
@@ -166,7 +169,7 @@ export class WorkerMemberHost implements MemberHost {
     try {
       const reply = await worker.request(request);
       assert(reply.type === type, () => `a worker answered ${reply.type} instead of ${type}`);
-      return reply as ReplyOf<T>; // asserted just above
+      return reply as ReplyOf<T>; // Asserted above.
     } catch (error) {
       if (!(error instanceof NodeError)) throw error;
       this.#lose(place, worker);
@@ -179,7 +182,7 @@ export class WorkerMemberHost implements MemberHost {
     if (spawn === undefined || place.losses >= LOSSES_MAX) return;
     const worker = new NodeClient(spawn(), after);
     place.worker = worker;
-    // It has nothing to say about a member yet, but says so when it is loaded.
+    // The worker has no member yet, so the reply only signals that it has loaded.
     worker.request({ type: 'inspect', question: { type: 'raft' } }).then(
       () => (place.isLoaded = true),
       () => this.#lose(place, worker),
@@ -206,7 +209,7 @@ export class WorkerMemberHost implements MemberHost {
     this.#end(place);
   }
 
-  /** Ends a place's worker. A member that it has is here then. */
+  /** Terminates a member's worker and restores the member in this thread. */
   #end(place: Place): void {
     const { known, here, worker } = place;
     place.worker = undefined;
@@ -238,7 +241,7 @@ export class WorkerMemberHost implements MemberHost {
 
 type ReplyOf<T extends NodeReply['type']> = Extract<NodeReply, { readonly type: T }>;
 
-/** About how much it is: what messages and requests carry. */
+/** Estimates the size of a work item from its payloads. */
 function sizeOf({ ops }: MemberWork): number {
   let bytes = 0;
   for (const op of ops) {

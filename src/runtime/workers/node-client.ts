@@ -1,6 +1,6 @@
 /**
- * The conductor's end of one member's worker. Every request settles: with the answer, or by rejection when the worker
- * dies, fails to load, or does not answer within a minute.
+ * Client for one member's worker. Every request settles: it is rejected if the worker crashes,
+ * fails to load or does not respond within a minute.
  */
 
 import {
@@ -11,25 +11,25 @@ import {
 } from '#runtime/workers/node-message.ts';
 import type { Bytes } from '#base/bytes.ts';
 
-/** A worker, as far as it is used here; a test puts something in memory in its place. */
+/** The subset of the Worker API used here. Tests substitute an in-memory version. */
 export interface WorkerPort {
   /** Transfers the buffer. */
   post(bytes: Uint8Array<ArrayBuffer>): void;
   onMessage(listener: (bytes: Bytes) => void): void;
-  /** The worker failed to load, or something in it threw outside of a request. */
+  /** Reports that the worker failed to load or threw outside a request. */
   onError(listener: (message: string) => void): void;
   terminate(): void;
 }
 
-/** Runs a callback after some wall time; gives a function that cancels it. */
+/** Runs a callback after a wall time delay. Returns a function that cancels it. */
 export type After = (millis: number, run: () => void) => () => void;
 
-/** The worker is gone, or refused. */
+/** The worker has died or failed a request. */
 export class NodeError extends Error {
   override readonly name = 'NodeError';
 }
 
-/** Wall ms after which a worker that does not answer counts as dead. */
+/** Wall ms after which an unresponsive worker is considered dead. */
 const SILENCE_MILLIS = 60_000;
 
 interface Pending {
@@ -37,7 +37,7 @@ interface Pending {
   readonly reject: (error: NodeError) => void;
 }
 
-/** Mutable; owned by the worker host. */
+/** Mutable. Owned by the worker host. */
 export class NodeClient {
   readonly #port: WorkerPort;
   readonly #after: After;
@@ -53,12 +53,12 @@ export class NodeClient {
     port.onError((message) => this.#die(message));
   }
 
-  /** Why no request can be answered any more; undefined while the worker lives. */
+  /** The reason that the worker died, or undefined while it is alive. */
   get dead(): string | undefined {
     return this.#dead;
   }
 
-  /** @throws NodeError if the worker is dead, dies meanwhile, or answers that it failed */
+  /** @throws NodeError if the worker is dead, dies during the request or reports a failure */
   request(request: NodeRequest): Promise<Exclude<NodeReply, { readonly type: 'failed' }>> {
     if (this.#dead !== undefined) return Promise.reject(new NodeError(this.#dead));
     const number = this.#next++;
@@ -73,7 +73,7 @@ export class NodeClient {
     });
   }
 
-  /** Ends the worker; whoever still waits for it is told. */
+  /** Terminates the worker and rejects pending requests. */
   terminate(): void {
     this.#die('the worker was ended');
   }
@@ -85,7 +85,10 @@ export class NodeClient {
     pending?.resolve(reply);
   }
 
-  /** One timer at a time: when it fires, whatever was already waiting when it was set has waited too long. */
+  /**
+   * Uses a single watchdog timer. When it fires, any request that was already pending when it was
+   * set has timed out.
+   */
   #watch(): void {
     if (this.#cancelWatch !== undefined) return;
     const first = this.#next;

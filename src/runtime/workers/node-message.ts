@@ -1,6 +1,7 @@
 /**
- * What the conductor and a member's worker say to each other: one transferred buffer a message,
- * `varint number, u8 type, body`. A reply carries the number of its request. Both ends are the same build.
+ * Protocol between the simulation worker and a member's worker. Each message is one transferred
+ * buffer: `varint number, u8 type, body`. A reply carries its request's number. Both sides come
+ * from the same build.
  */
 
 import { unreachable } from '#base/assert.ts';
@@ -33,7 +34,7 @@ export type NodeRequest =
   | { readonly type: 'perform'; readonly ops: readonly MemberOp[] }
   | { readonly type: 'inspect'; readonly question: InspectQuery }
   | { readonly type: 'checkpoint' }
-  /** The worker has this member from now on. `how`: undefined for one that was never started. */
+  /** Moves the member into the worker. `how` is undefined if it was never started. */
   | {
       readonly type: 'restore';
       readonly checkpoint: MemberCheckpoint;
@@ -41,8 +42,8 @@ export type NodeRequest =
     };
 
 /**
- * A block of a checkpoint: itself, or its place among the blocks of the reply before (those of the state, then those of
- * the disk).
+ * A checkpoint block, or its index among the previous checkpoint's blocks (state blocks first, then
+ * disk blocks).
  */
 export type SentBlock = Bytes | number;
 export type SentCheckpoint = Omit<MemberCheckpoint, 'stateBlocks' | 'diskBlocks'> & {
@@ -60,7 +61,7 @@ export type NodeReply =
 const REQUEST = { perform: 0, inspect: 1, checkpoint: 2, restore: 3 } as const;
 const REPLY = { done: 0, performed: 1, answer: 2, checkpoint: 3, failed: 4 } as const;
 
-// Inspection and MemberConfig are plain data; interfaces just have no index signature.
+// `InspectQuery` and `MemberConfig` are plain data, but interfaces have no index signature.
 
 const writePlain = (w: Writer, value: Serializable): Writer => w.bytes(encodePlain(value));
 const readPlain = (r: Reader): Serializable => decodePlain(r.bytes());
@@ -97,11 +98,13 @@ function readInfo(r: Reader): StartInfo {
     now,
     ...(wallOffset === 0 ? {} : { wallOffset }),
     cause: eventIdFromNumber(r.varint()),
-    remote: readPlain(r) as unknown as StartInfo['remote'], // written by writeInfo of the same build
+    // Written by `writeInfo` in the same build.
+    remote: readPlain(r) as unknown as StartInfo['remote'],
   };
 }
 
-const readConfig = (r: Reader): MemberConfig => readPlain(r) as unknown as MemberConfig; // written by writeOp of the same build
+// Written by `writeOp` in the same build.
+const readConfig = (r: Reader): MemberConfig => readPlain(r) as unknown as MemberConfig;
 
 function writeOp(w: Writer, op: MemberOp): void {
   switch (op.type) {
@@ -138,7 +141,8 @@ function readOp(r: Reader): MemberOp {
       folder: r.text(),
       files: Array.from({ length: r.varint() }, () => ({ name: r.text(), bytes: r.bytes() })),
     };
-  if (tag === 4) return { type: 'disk', damage: readPlain(r) as unknown as DiskDamage }; // written by writeOp of the same build
+  // Written by `writeOp` in the same build.
+  if (tag === 4) return { type: 'disk', damage: readPlain(r) as unknown as DiskDamage };
   throw new DecodeError(`unknown member operation ${tag}`);
 }
 
@@ -193,8 +197,8 @@ function readSent(r: Reader): SentCheckpoint {
 }
 
 /**
- * Everything is written here first and copied once: growing a buffer for each message costs more garbage than the
- * message.
+ * Shared scratch buffer, copied once per message. Growing a new buffer each time would create more
+ * garbage than the message itself.
  */
 const scratch = new Writer(64 * 1024);
 
@@ -203,7 +207,7 @@ function freshScratch(): Writer {
   return scratch;
 }
 
-/** Encodes a request into a buffer of its own, to be transferred. */
+/** Encodes a request into a new, transferable buffer. */
 export function encodeRequest(number: number, request: NodeRequest): Uint8Array<ArrayBuffer> {
   const w = freshScratch();
   w.varint(number).u8(REQUEST[request.type]);
@@ -229,7 +233,10 @@ export function encodeRequest(number: number, request: NodeRequest): Uint8Array<
   return w.finish();
 }
 
-/** Reads a request; byte fields are views into the buffer. @throws DecodeError */
+/**
+ * Decodes a request. Byte fields are views into the buffer.
+ * @throws DecodeError
+ */
 export function decodeRequest(bytes: Bytes): {
   readonly number: number;
   readonly request: NodeRequest;
@@ -245,7 +252,8 @@ function readRequest(r: Reader): NodeRequest {
     case REQUEST.perform:
       return { type: 'perform', ops: readOps(r) };
     case REQUEST.inspect:
-      return { type: 'inspect', question: readPlain(r) as unknown as InspectQuery }; // as above
+      // Written by `encodeRequest` in the same build.
+      return { type: 'inspect', question: readPlain(r) as unknown as InspectQuery };
     case REQUEST.checkpoint:
       return { type: 'checkpoint' };
     case REQUEST.restore:
@@ -259,7 +267,7 @@ function readRequest(r: Reader): NodeRequest {
   }
 }
 
-/** Encodes a reply into a buffer of its own, to be transferred. */
+/** Encodes a reply into a new, transferable buffer. */
 export function encodeReply(number: number, reply: NodeReply): Uint8Array<ArrayBuffer> {
   const w = freshScratch();
   w.varint(number).u8(REPLY[reply.type]);
@@ -285,7 +293,10 @@ export function encodeReply(number: number, reply: NodeReply): Uint8Array<ArrayB
   return w.finish();
 }
 
-/** Reads a reply; byte fields are views into the buffer. @throws DecodeError */
+/**
+ * Decodes a reply. Byte fields are views into the buffer.
+ * @throws DecodeError
+ */
 export function decodeReply(bytes: Bytes): { readonly number: number; readonly reply: NodeReply } {
   const r = new Reader(bytes);
   const number = r.varint();

@@ -1,4 +1,4 @@
-/** One member inside its worker: takes requests one at a time, in order, and answers each. */
+/** Runs one member inside its worker, handling requests one at a time in order. */
 
 import { unreachable } from '#base/assert.ts';
 import type { Bytes } from '#base/bytes.ts';
@@ -12,11 +12,11 @@ import { InProcessHost, type MemberKind, type MemberMachine } from '#sim/hosts/i
 import { performWork, type MemberCheckpoint } from '#sim/state/member-host.ts';
 import type { MemoryDisk } from '#etcd/wal/memory-disk.ts';
 
-/** Mutable; owned by the worker. */
+/** Mutable. Owned by the worker. */
 export class NodeRuntime {
   readonly #host: InProcessHost<MemberMachine, MemoryDisk>;
   #actor = 0;
-  /** Blocks of the last checkpoint that went either way, with their places in it. */
+  /** Index of each block in the last checkpoint sent or received. */
   #known: ReadonlyMap<Bytes, number> = new Map();
 
   constructor(kind: MemberKind<MemberMachine, MemoryDisk>) {
@@ -63,7 +63,7 @@ export class NodeRuntime {
     this.#known = new Map([...stateBlocks, ...diskBlocks].map((block, i) => [block, i]));
   }
 
-  /** Blocks that the conductor has are not sent again. */
+  /** Replaces blocks that the simulation worker already has with their indexes. */
   #shorten(checkpoint: MemberCheckpoint): SentCheckpoint {
     const before = this.#known;
     this.#know(checkpoint);

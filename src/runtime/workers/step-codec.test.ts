@@ -182,7 +182,7 @@ const output: fc.Arbitrary<StepOutput> = fc
   .map(({ halt, ...rest }) => (halt === undefined ? rest : { ...rest, halt }));
 
 describe('step codec', () => {
-  it('gives back every input', () => {
+  it('round-trips any input', () => {
     fc.assert(
       fc.property(
         fc.record({ now: time, items: fc.array(item, { maxLength: 12 }) }),
@@ -197,7 +197,7 @@ describe('step codec', () => {
     );
   });
 
-  it('gives back every output', () => {
+  it('round-trips any output', () => {
     fc.assert(
       fc.property(output, (out) => {
         const w = new Writer();
@@ -209,7 +209,7 @@ describe('step codec', () => {
     );
   });
 
-  it('refuses a cut-off output with a decode error', () => {
+  it('throws DecodeError for a truncated output', () => {
     fc.assert(
       fc.property(output, fc.nat(), (out, seed) => {
         const w = new Writer();
@@ -221,7 +221,7 @@ describe('step codec', () => {
     );
   });
 
-  it('writes a repeated method once', () => {
+  it('encodes a repeated method name only once', () => {
     const call = (n: number): InboxItem => ({
       type: 'call',
       id: { client: 1, call: n },

@@ -1,9 +1,10 @@
 /**
- * Binary form of a member's step, input and output, for the message between the world and a member's worker: one
- * transferred buffer each way instead of hundreds of cloned objects (a clone of 100 objects costs three times a 4 KB
- * buffer).
+ * Binary encoding of a member's step input and output, for messages between the simulator and the
+ * member's worker. It transfers one buffer each way instead of cloning hundreds of objects. Cloning
+ * 100 objects costs three times as much as a 4 KB buffer.
  *
- * Both ends are the same build, so there is no version in it; what is malformed throws DecodeError.
+ * Both sides come from the same build, so the format has no version. Malformed data throws
+ * DecodeError.
  */
 
 import { unreachable } from '#base/assert.ts';
@@ -55,7 +56,10 @@ const TARGETS = ['wal', 'backend', 'snapshot'] as const;
 const ROLES = ['follower', 'pre-candidate', 'candidate', 'leader'] as const;
 const HALTS = ['assertion', 'disk', 'removed', 'start', 'crash-point', 'terminated'] as const;
 
-/** The value at a place of a fixed list. @throws DecodeError beyond its end */
+/**
+ * Returns the item at `index` of a fixed list.
+ * @throws DecodeError if it is out of range
+ */
 function pick<T>(list: readonly T[], index: number, what: string): T {
   const value = list[index];
   if (value === undefined) throw new DecodeError(`unknown ${what} ${index}`);
@@ -233,7 +237,7 @@ function readItem(r: Reader, texts: TextReader): InboxItem {
         line: r.text() as LogLineName,
         fields: decodePlain(r.bytes()) as Readonly<Record<string, Serializable>>,
         cause,
-      }; // as written above
+      }; // Written by `writeItem`.
     case ITEM.saved:
       return { type: 'saved', op: r.varint(), cause };
     case ITEM['election-timer']:
@@ -249,7 +253,6 @@ function readItem(r: Reader, texts: TextReader): InboxItem {
   }
 }
 
-/** Appends a step's input. */
 export function writeStepInput(w: Writer, input: StepInput): void {
   const texts = new TextWriter(w);
   w.varint(input.now)
@@ -258,7 +261,10 @@ export function writeStepInput(w: Writer, input: StepInput): void {
   for (const item of input.items) writeItem(w, texts, item);
 }
 
-/** Reads {@link writeStepInput}'s bytes; byte fields are views into the source. @throws DecodeError */
+/**
+ * Decodes the output of {@link writeStepInput}. Byte fields are views into the source.
+ * @throws DecodeError
+ */
 export function readStepInput(r: Reader): StepInput {
   const texts = new TextReader(r);
   const now = simTime(r.varint());
@@ -337,7 +343,7 @@ function readStatus(r: Reader): MemberStatus {
     lastIndex: r.varint(),
     lastTerm: r.varint(),
     revision: r.varint(),
-    compactRevision: r.f64(), // etcd's "never compacted" is -1
+    compactRevision: r.f64(), // Signed, because etcd uses -1 for "never compacted".
     electionElapsed: r.varint(),
     electionTimeout: r.varint(),
     nextTickAt: simTime(r.varint()),
@@ -371,7 +377,6 @@ function readHalt(r: Reader): Halt | undefined {
     : { type: pick(HALTS, tag - 1, 'halt'), message: r.text(), event: readEvent(r) };
 }
 
-/** Appends a step's output. */
 export function writeStepOutput(w: Writer, out: StepOutput): void {
   const texts = new TextWriter(w);
   w.varint(out.wakeAt === undefined ? 0 : out.wakeAt + 1);
@@ -385,11 +390,15 @@ export function writeStepOutput(w: Writer, out: StepOutput): void {
   w.bytes(out.trace).varint(out.nextEvent);
   writeStatus(w, out.status);
   w.bool(out.cluster !== undefined);
-  if (out.cluster !== undefined) w.bytes(encodePlain(out.cluster as unknown as Serializable)); // plain data without an index signature
+  // Plain data, but it has no index signature.
+  if (out.cluster !== undefined) w.bytes(encodePlain(out.cluster as unknown as Serializable));
   writeHalt(w, out.halt);
 }
 
-/** Reads {@link writeStepOutput}'s bytes; byte fields are views into the source. @throws DecodeError */
+/**
+ * Decodes the output of {@link writeStepOutput}. Byte fields are views into the source.
+ * @throws DecodeError
+ */
 export function readStepOutput(r: Reader): StepOutput {
   const texts = new TextReader(r);
   const wake = r.varint();
@@ -404,7 +413,8 @@ export function readStepOutput(r: Reader): StepOutput {
   const trace: Bytes = r.bytes();
   const nextEvent = r.varint();
   const status = readStatus(r);
-  const cluster = r.bool() ? (decodePlain(r.bytes()) as unknown as RemoteCluster) : undefined; // written by writeStepOutput of the same build
+  // Written by `writeStepOutput` in the same build.
+  const cluster = r.bool() ? (decodePlain(r.bytes()) as unknown as RemoteCluster) : undefined;
   const halt = readHalt(r);
   return {
     wakeAt: wake === 0 ? undefined : simTime(wake - 1),

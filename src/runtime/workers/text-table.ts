@@ -1,11 +1,12 @@
 /**
- * Repeated texts in one worker message (method names, message kinds, empty tokens): the first occurrence carries the
- * text, later ones its number. Owned by one message; the table is never larger than the message that it belongs to.
+ * String table for one worker message, used for repeated method names, message kinds and empty
+ * tokens. The first occurrence carries the string, and later ones its number. The table is never
+ * larger than its message.
  */
 
 import { DecodeError, type Reader, type Writer } from '#base/codec.ts';
 
-/** Writes texts, each different one once. */
+/** Writes each distinct string only once. */
 export class TextWriter {
   readonly #out: Writer;
   readonly #numberByText = new Map<string, number>();
@@ -25,7 +26,7 @@ export class TextWriter {
   }
 }
 
-/** Reads what {@link TextWriter} wrote. */
+/** Reads strings written by {@link TextWriter}. */
 export class TextReader {
   readonly #in: Reader;
   readonly #texts: string[] = [];
@@ -34,7 +35,7 @@ export class TextReader {
     this.#in = source;
   }
 
-  /** @throws DecodeError for a number that was not given yet */
+  /** @throws DecodeError for a number that has not been defined yet */
   read(): string {
     const number = this.#in.varint();
     if (number === 0) {

@@ -1,4 +1,4 @@
-/** Processes that programs started: their beginning, and signals from the terminal that reach them. */
+/** Starts child processes and forwards terminal signals to them. */
 
 import type { EventId } from '#base/brand.ts';
 import type { SimEvent } from '#sim/state/event-queue.ts';
@@ -6,7 +6,7 @@ import type { ClientActor } from '#sim/state/client.ts';
 import { launchProcess, settleProcesses, stepProcess } from '#sim/clients/process.ts';
 import type { SimState } from '#sim/state/sim-state.ts';
 
-/** The time of a `spawn` has come. */
+/** Handles a scheduled `spawn` event. */
 export function startChild(
   core: SimState,
   client: ClientActor,
@@ -14,7 +14,7 @@ export function startChild(
 ): void {
   const parent = client.processes.get(item.process);
   const child = parent?.children.get(item.child);
-  if (parent === undefined || child?.waiting === undefined) return; // killed before it began
+  if (parent === undefined || child?.waiting === undefined) return; // Killed before it started.
   const { spawn, events } = child.waiting;
   child.waiting = undefined;
   const { argv, env, output, input } = spawn;
@@ -31,8 +31,8 @@ export function startChild(
 }
 
 /**
- * A signal from the terminal reaches the process and all that it started and whose output is its own. Children hear it
- * first.
+ * Sends a terminal signal to a process. SIGINT first goes to the descendants that inherit its
+ * output.
  */
 export function signalGroup(
   core: SimState,

@@ -1,6 +1,6 @@
 /**
- * What programs ask of their children: starting one, input, signals. A child starts a millisecond later, as `fork` and
- * `exec` take their time.
+ * Handles a program's requests to spawn, write to and signal child processes. A child starts after
+ * one millisecond, to model the cost of `fork` and `exec`.
  */
 
 import type { ProgramEffect, ProgramEvent } from '#terminal/program.ts';
@@ -11,17 +11,20 @@ import type { SimState } from '#sim/state/sim-state.ts';
 import { HOME, resolvePath } from '#terminal/file-request.ts';
 
 const SPAWN_MICROS = millis(1);
-/** Children of one process at a time, and generations below a terminal. */
+/** Limits on the concurrent children of a process and on nesting depth. */
 const CHILDREN_MAX = 100;
 const GENERATIONS_MAX = 8;
 const KILLED = 137;
 
 type Effect<T extends ProgramEffect['type']> = Extract<ProgramEffect, { readonly type: T }>;
 
-/** The second child of `main/1` is `main/1.2`. */
+/** Returns a process's nesting depth. The second child of `main/1` is named `main/1.2`. */
 const generation = (name: string): number => name.split('.').length;
 
-/** A path is a script among the machine's files, or a program in one of the usual folders. */
+/**
+ * Resolves a command given as a path, either to a script in the file system or to a program in a
+ * standard bin directory.
+ */
 function wordsOf(core: SimState, parent: Process, argv: readonly string[]): readonly string[] {
   const [program = '', ...args] = argv;
   if (!program.includes('/')) return argv;
@@ -34,7 +37,7 @@ function wordsOf(core: SimState, parent: Process, argv: readonly string[]): read
     : [program.replace(/^(?:\/usr(?:\/local)?)?\/bin\//, ''), ...args];
 }
 
-/** Carries out a program's `spawn`. */
+/** Handles a program's `spawn` effect. */
 export function spawnChild(
   core: SimState,
   client: ClientActor,
@@ -76,7 +79,7 @@ function refuse(core: SimState, parent: Process, { argv }: Effect<'spawn'>): str
 }
 
 /**
- * Input or a signal for a child; nothing happens if it has ended.
+ * Sends input or a signal to a child. Does nothing if it has exited.
  * @returns the name of a running child that must be killed
  */
 export function reachChild(

@@ -1,6 +1,6 @@
 /**
- * Arrival: an entry of the agenda whose time has come becomes an inbox item of a member, an event of a client's
- * program, or a loss.
+ * Delivers due events. Each becomes a member's inbox item, a client program's event or a lost
+ * message.
  */
 
 import { CERTIFICATE_MARK, certificateToken, type InboxItem } from '#etcd/server/contract/step.ts';
@@ -23,11 +23,11 @@ import { probePeers, tellConnections } from '#sim/network/probes.ts';
 import { confirmSnapshot, reportLoss, sendBreak, sendCallItem } from '#sim/network/sending.ts';
 import { clientOf, nowOf, simMemberOf, type SimState } from '#sim/state/sim-state.ts';
 
-/** gRPC codes after which nobody knows whether the request took effect. */
+/** gRPC codes that leave it unknown whether the request took effect. */
 const DEADLINE_EXCEEDED = 4;
 const UNAVAILABLE = 14;
 
-/** The member that an item is for, 0 if it is for a client. */
+/** Returns an event's target member, or 0 if it is for a client. */
 function memberOf(item: SimEvent): number {
   switch (item.type) {
     case 'peer':
@@ -42,7 +42,7 @@ function memberOf(item: SimEvent): number {
   }
 }
 
-/** Delivers one item, now. */
+/** Delivers an event at the current time. */
 export function deliver(core: SimState, item: SimEvent): void {
   if (item.type === 'swallowed') {
     reportLoss(core, item.flight, item.flight.lost?.reason ?? 'cut');
@@ -57,7 +57,10 @@ export function deliver(core: SimState, item: SimEvent): void {
   else deliverToClient(core, item);
 }
 
-/** What a full backlog keeps nevertheless: what is known to come at most a few times, and would be missed for good. */
+/**
+ * Returns whether an event is kept even when the backlog is full. These events are few, and losing
+ * one would be permanent.
+ */
 const isNeverDropped = (item: SimEvent): boolean =>
   item.type === 'saved' ||
   (item.type === 'call' && (item.item.type === 'call-read' || item.item.type === 'call-cancel'));
@@ -80,8 +83,8 @@ function deliverToMember(core: SimState, slot: SimMember, item: SimEvent): void 
 }
 
 /**
- * A connection to a member that does not run: the first piece of a call is refused, later ones find the call broken
- * anyway.
+ * Refuses a new call to a stopped member. Later segments are ignored, because their call is already
+ * broken.
  */
 function refuse(core: SimState, item: CallItem, flight: InFlightMessage): void {
   if (item.type !== 'call' && item.type !== 'http') return;
@@ -123,7 +126,8 @@ function accept(core: SimState, slot: SimMember, item: SimEvent): void {
       slot.inbox.push({ type: 'snapshot-sent', peer: item.peer, ok: item.ok, cause: item.cause });
       return;
     case 'saved': {
-      if (item.incarnation !== slot.incarnation) return; // the process that waited for it is gone
+      // The process that was waiting for this write has exited.
+      if (item.incarnation !== slot.incarnation) return;
       const cause = core.events.emit('disk-completed', nowOf(core), item.cause, {
         member: slot.actor,
         op: item.op,
@@ -143,7 +147,7 @@ function accept(core: SimState, slot: SimMember, item: SimEvent): void {
   }
 }
 
-/** What a client of gRPC says of a port that answers with HTTP/1. */
+/** The error that a gRPC client reports for a port that responds with HTTP/1. */
 const NO_GRPC = { message: 'error reading server preface: http2: frame too large', code: 1 };
 
 function speaksGrpc({ config }: SimMember, endpoint: string): boolean {
@@ -162,7 +166,7 @@ function acceptCall(
   const { client, call: number } = item.id;
   const call = core.clients.get(client)?.calls.get(number);
   if (item.type === 'call' || item.type === 'http') {
-    if (call === undefined) return; // cancelled before it arrived
+    if (call === undefined) return; // Canceled before it arrived.
     if (item.type === 'call' && !speaksGrpc(slot, call.endpoint)) {
       const { from, to, sent } = flight;
       const lost = core.events.emit('message-lost', nowOf(core), sent, {
@@ -190,7 +194,10 @@ function acceptCall(
   slot.inbox.push(withCause(item, cause));
 }
 
-/** The first piece of a program's call: the two ends must come together before the member hears of it. */
+/**
+ * Handles the first segment of a program's call. The handshake must succeed before the member sees
+ * the request.
+ */
 function greetCall(
   core: SimState,
   slot: SimMember,
@@ -226,7 +233,7 @@ function greetCall(
   slot.inbox.push(withCause(named(item, greeting.client), cause));
 }
 
-/** A request in whose name a certificate speaks, unless it has a token. */
+/** Attaches the client certificate's identity to a request, unless it has a token. */
 function named(item: CallItem, client: string): CallItem {
   if (client === '') return item;
   if (item.type === 'http')
@@ -247,7 +254,7 @@ function deliverToClient(core: SimState, item: SimEvent): void {
   }
   if (item.type === 'timer') {
     const process = client.processes.get(item.process);
-    if (process?.timers.get(item.timer) !== item.generation) return; // cancelled or replaced
+    if (process?.timers.get(item.timer) !== item.generation) return; // Canceled or replaced.
     process.timers.delete(item.timer);
     stepProcess(core, client, process.name, { type: 'timer', timer: item.timer }, item.cause);
   } else if (item.type === 'spawn') startChild(core, client, item);
@@ -307,7 +314,7 @@ function acceptReply(
   flight: InFlightMessage,
 ): void {
   const call = client.calls.get(reply.id.call);
-  if (call === undefined) return; // the client gave it up
+  if (call === undefined) return; // The client abandoned the call.
   const cause = core.events.emit('call-delivered', nowOf(core), flight.sent, {
     client: client.actor,
     member: flight.from,
@@ -334,7 +341,10 @@ function acceptReply(
   stepProcess(core, client, call.process, { type: 'call', call: call.programCall, event }, cause);
 }
 
-/** A client that reads a stream tells the member how far it is, so that more can come. */
+/**
+ * Flow control: reports to the member how much of a stream the client has read, so that it can send
+ * more.
+ */
 function takeBytes(
   core: SimState,
   client: ClientActor,
@@ -384,14 +394,14 @@ function callEventOf(reply: Reply): CallEvent {
   }
 }
 
-/** A frozen member runs on: what came meanwhile is delivered now, in order. */
+/** Delivers a thawed member's backlog in order. */
 export function releaseMember(core: SimState, slot: SimMember): void {
   const backlog = slot.backlog;
   slot.backlog = [];
   for (const item of backlog) deliverToMember(core, slot, item);
 }
 
-/** The same for a client. */
+/** Delivers a thawed client's backlog in order. */
 export function releaseClient(core: SimState, client: ClientActor): void {
   const backlog = client.backlog;
   client.backlog = [];

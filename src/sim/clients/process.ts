@@ -1,4 +1,4 @@
-/** Processes of clients: starting a program, giving it events, doing what it asks for. */
+/** Client processes: starts programs, delivers their events and performs their effects. */
 
 import type { ProgramEffect, ProgramEvent, ProgramStep } from '#terminal/program.ts';
 import type { SimCommand } from '#terminal/sim-command.ts';
@@ -26,12 +26,12 @@ import { plainPort, someoneSpeaksTls } from '#sim/network/secure.ts';
 import { sendCallItem } from '#sim/network/sending.ts';
 import { clientNamed, nowOf, rememberExit, routeTo, type SimState } from '#sim/state/sim-state.ts';
 
-/** A port that nobody listens on refuses after this long. */
+/** Delay before a port with no listener refuses a connection. */
 const REFUSE_MICROS = millis(1);
-/** What a process killed by a signal that it cannot catch leaves behind. */
+/** Exit code of a process killed by SIGKILL. */
 const KILLED = 137;
 
-/** Starts a program; its name was checked when the command came in. */
+/** Starts a program. Its name was validated when the command was submitted. */
 export function startProcess(
   core: SimState,
   command: Extract<SimCommand, { readonly type: 'start' }>,
@@ -43,7 +43,7 @@ export function startProcess(
   settleProcesses(core, client);
 }
 
-/** What a process begins with. Without `stdin` its standard input stays open. */
+/** Process launch options. Without `stdin`, standard input stays open. */
 type Beginning = Omit<
   Extract<SimCommand, { readonly type: 'start' }>,
   'type' | 'client' | 'stdin'
@@ -51,7 +51,10 @@ type Beginning = Omit<
   readonly stdin: Bytes | undefined;
 };
 
-/** Begins a process. What it does to others of this client waits for {@link settleProcesses}. */
+/**
+ * Launches a process. Its effects on the client's other processes are deferred until {@link
+ * settleProcesses}.
+ */
 export function launchProcess(
   core: SimState,
   client: ClientActor,
@@ -104,7 +107,7 @@ export function launchProcess(
   stepNow(core, client, process.name, { type: 'stdin-end' }, event);
 }
 
-/** Gives a process an event; nothing happens if it has ended. */
+/** Delivers an event to a process. Does nothing if it has exited. */
 export function stepProcess(
   core: SimState,
   client: ClientActor,
@@ -117,8 +120,8 @@ export function stepProcess(
 }
 
 /**
- * Gives processes what others of their client did to them in this instant, until nothing is left. Starting one takes
- * time, so this ends.
+ * Drains the events that a client's processes sent each other in this step. This terminates because
+ * spawning a process takes time.
  */
 export function settleProcesses(core: SimState, client: ClientActor): void {
   for (let next = client.between.shift(); next !== undefined; next = client.between.shift())
@@ -147,7 +150,7 @@ function stepNow(
   );
 }
 
-/** Ends all processes of a client without asking them. */
+/** Kills all of a client's processes. */
 export function killClient(core: SimState, client: ClientActor, cause: EventId): void {
   for (const process of Array.from(client.processes.values()))
     if (client.processes.has(process.name)) endProcess(core, client, process, KILLED, cause);
@@ -325,7 +328,7 @@ function openCall(
     );
 }
 
-/** The first piece of a call. */
+/** Builds the first segment of a call. */
 function openingOf(
   id: CallId,
   { method, body, token, requireLeader }: Extract<OpenEffect, { readonly type: 'open' }>,
@@ -340,7 +343,10 @@ function openingOf(
   };
 }
 
-/** A program has taken answers of a paced call: its member may send as much again. */
+/**
+ * Flow control: reports the bytes that a program consumed from a paced call, so that the member can
+ * send that many more.
+ */
 function takeAnswers(
   core: SimState,
   client: ClientActor,
@@ -372,7 +378,7 @@ function onCall(
 ): void {
   const number = process.calls.get(effect.call);
   const call = number === undefined ? undefined : client.calls.get(number);
-  if (call === undefined) return; // it ended before the program heard of it
+  if (call === undefined) return; // The call ended before the program was notified.
   if (effect.type === 'cancel') {
     process.doubt = true;
     cancelCall(core, client, call, cause);
@@ -415,7 +421,10 @@ function cancelCall(core: SimState, client: ClientActor, call: Call, cause: Even
     );
 }
 
-/** A child's output: the parent's own, or an event for it. */
+/**
+ * Routes a child's output. It is either printed as the parent's own or delivered to the parent as
+ * an event.
+ */
 function tellParent(
   core: SimState,
   client: ClientActor,
@@ -434,7 +443,7 @@ function tellParent(
   });
 }
 
-/** Ends a process without asking it. */
+/** Kills a process. */
 export function killProcess(
   core: SimState,
   client: ClientActor,

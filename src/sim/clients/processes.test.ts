@@ -74,8 +74,8 @@ const file = (
   base64: false,
 });
 
-describe('children of programs', () => {
-  it('what an inheriting child says is said in its parent’s name, its input and its end reach and come from the parent', () => {
+describe('child processes', () => {
+  it('print as the parent when inheriting, read its input and report their exit to it', () => {
     const { start, until, said } = run();
     start('main/1', 'parent', 'inherit', 'ask', A);
     until(100);
@@ -88,21 +88,21 @@ describe('children of programs', () => {
     ]);
   });
 
-  it('what a piped child says comes as events', () => {
+  it('deliver piped output to the parent as events', () => {
     const { start, until, said } = run();
     start('p', 'parent', 'piped', 'ask', A);
     until(100);
     expect(said).toContain('p: child said answer etcd-1 1');
   });
 
-  it('a program that is not there is told to the parent', () => {
+  it('report a missing program to the parent', () => {
     const { start, until, said } = run();
     start('p', 'parent', 'inherit', 'nonsense');
     until(100);
     expect(said).toEqual(['p: executable file not found in $PATH', 'p exits 1']);
   });
 
-  it('a Ctrl-C reaches the child before its parent, a kill takes both', () => {
+  it('receive Ctrl-C before the parent and are killed with it', () => {
     const first = run();
     first.submit({ type: 'freeze', nodes: ['etcd-1'] });
     first.start('p', 'parent', 'inherit', 'ask', A);
@@ -123,7 +123,7 @@ describe('children of programs', () => {
     expect(second.said.slice(1)).toEqual(['p.1 exits 137', 'p exits 137']);
   });
 
-  it('children nest to a limit and no further', () => {
+  it('cannot nest beyond the limit', () => {
     const { start, until, said } = run();
     start('p', ...Array.from({ length: 12 }, () => ['parent', 'inherit']).flat(), 'ask', A);
     until(100);
@@ -133,7 +133,7 @@ describe('children of programs', () => {
 });
 
 describe('files in a run', () => {
-  it('a command writes what a program reads, and the other way round', () => {
+  it('are shared between commands and programs', () => {
     const { sim, start, submit, until, said } = run();
     submit(file('write', '/home/you/a', 'one'));
     submit(file('append', '/home/you/a', ' two'));
@@ -146,7 +146,7 @@ describe('files in a run', () => {
     });
   });
 
-  it('a missing file and a member’s data directory are refused to programs in the words of the system', () => {
+  it("return system errors for a missing file and for writes to a member's data directory", () => {
     const { start, said } = run();
     start('p', 'filer', 'read', 'none');
     start('q', 'filer', 'write', 'etcd-1.etcd/member/x', 'x');
@@ -154,7 +154,7 @@ describe('files in a run', () => {
     expect(said).toContain('q: read-only file system');
   });
 
-  it('a file command that cannot be done changes nothing and is told', () => {
+  it('are unchanged by an invalid file command, which is reported', () => {
     const { submit, refused } = run();
     submit(file('write', '/no/such/folder/a', 'x'));
     submit(file('mkdir', '/tmp/x/y'));
@@ -167,7 +167,7 @@ describe('files in a run', () => {
     ]);
   });
 
-  it('files and children are part of a checkpoint: at any instant the rest is the same', () => {
+  it('are restored along with child processes from a checkpoint at any step', () => {
     const whole = run();
     whole.submit(file('write', '/home/you/a', 'one'));
     whole.start('p', 'parent', 'inherit', 'ask', A);

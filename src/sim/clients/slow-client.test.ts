@@ -32,7 +32,7 @@ const PUTS = 220;
 const PUTS_BEGIN = 3000;
 const THAW = PUTS_BEGIN + PUTS * 20 + 500;
 
-/** A watcher that stops reading while many large values are put, and reads on later. */
+/** Sets up a watcher that stops reading during many large puts and resumes later. */
 function begin(stop: SimCommand, goOn: SimCommand) {
   const filler = 'x'.repeat(8000);
   const commands = [
@@ -64,14 +64,14 @@ it.each<readonly [string, SimCommand, SimCommand]>([
   ['frozen and thawed', { type: 'freeze', nodes: ['watch'] }, { type: 'thaw', nodes: ['watch'] }],
   ['cut off and reached again', { type: 'isolate', nodes: ['watch'] }, { type: 'heal' }],
 ])(
-  'a client that is %s hears of every event once, in order; meanwhile its member holds back what it cannot take',
+  'a client that is %s receives every event once and in order after the member holds them back',
   (_, stop, goOn) => {
     const { setup, sim, host, out } = begin(stop, goOn);
     advanceTo(sim, host, simTime(THAW * 1000 - 1000));
     expect(heard(out)).toEqual([]);
     const { watchers } = host.inspect(1, { type: 'watchers' }) as {
       readonly watchers: readonly { readonly state: string }[];
-    }; // its answer
+    }; // The result type of a `watchers` query.
     expect(watchers.map(({ state }) => state)).toEqual(['victim']);
 
     const fresh = createEtcdHost();

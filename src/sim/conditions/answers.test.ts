@@ -18,7 +18,7 @@ import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
 import { newRunSpec } from '#sim/run/spec.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 
-/** Answers are plain data of the type that src/etcd/server/contract/inspection.ts gives for the question. */
+/** Result type of each query, as defined in src/etcd/server/contract/inspection.ts. */
 interface AnswerOf {
   readonly raft: RaftAnswer;
   readonly members: MembersAnswer;
@@ -40,7 +40,7 @@ function look(
   }
 }
 
-/** Three members with a leader, and what can be asked of them. */
+/** Creates a three-member cluster with a leader, and helpers for querying it. */
 function cluster(more: Partial<RunOptions> = {}) {
   let printed = '';
   const listener = {
@@ -58,7 +58,7 @@ function cluster(more: Partial<RunOptions> = {}) {
   return {
     sim,
     run,
-    /** Runs etcdctl against the first member; what it printed in `ms`. */
+    /** Runs etcdctl against the first member and returns its output after `ms`. */
     etcdctl: (ms: number, ...words: string[]): string => {
       const process = `p${++processes}`;
       const before = printed.length;
@@ -75,8 +75,8 @@ function cluster(more: Partial<RunOptions> = {}) {
       return printed.slice(before);
     },
     answer: <K extends keyof AnswerOf>(actor: number, type: K): AnswerOf[K] =>
-      host.inspect(actor, { type }) as unknown as AnswerOf[K], // the contract of inspect.ts
-    /** Evaluates as a driver does: asks until nothing is missing. */
+      host.inspect(actor, { type }) as unknown as AnswerOf[K], // The contract of inspect.ts.
+    /** Evaluates a condition like a driver, querying members until it has a value. */
     holds: (text: string): boolean => {
       const parsed = parsePredicate(text);
       if (parsed.type === 'error') throw new Error(parsed.message);
@@ -85,8 +85,8 @@ function cluster(more: Partial<RunOptions> = {}) {
   };
 }
 
-describe('a condition asks members what they really answer', () => {
-  it('lead-changes: how often a leader appeared since the start', () => {
+describe('conditions evaluated against real members', () => {
+  it('lead-changes counts the leaders seen since the start', () => {
     const { sim, run, answer, holds } = cluster();
     expect([1, 2, 3].map((actor) => answer(actor, 'raft').leaderChanges)).toEqual([1, 1, 1]);
     expect(holds('lead-changes = 1 on all')).toBe(true);
@@ -96,7 +96,7 @@ describe('a condition asks members what they really answer', () => {
     expect(holds('lead-changes = 0 on any')).toBe(false);
   });
 
-  it('alarm: what is raised, on the members that know it', () => {
+  it('alarm matches an active alarm on the members that have it', () => {
     const { etcdctl, answer, holds } = cluster({ quotaBackendBytes: 200_000 });
     expect(holds('alarm NOSPACE')).toBe(false);
     for (let i = 0; i < 3; i++) etcdctl(200, 'put', `k${i}`, 'x'.repeat(90_000));
@@ -107,7 +107,7 @@ describe('a condition asks members what they really answer', () => {
     expect(holds('alarm NOSPACE')).toBe(false);
   });
 
-  it('lease and leases: ids as etcdctl prints them', () => {
+  it('lease and leases use IDs as etcdctl prints them', () => {
     const { etcdctl, answer, holds } = cluster();
     expect(holds('leases = 0 on all')).toBe(true);
     const id = /lease ([0-9a-f]+) granted/.exec(etcdctl(200, 'lease', 'grant', '60'))?.[1] ?? '';
@@ -118,7 +118,7 @@ describe('a condition asks members what they really answer', () => {
     expect(holds(`lease ${id}`)).toBe(false);
   });
 
-  it('watchers: those of the member that serves them', () => {
+  it('watchers counts the watchers on the serving member', () => {
     const { etcdctl, answer, holds } = cluster();
     expect(holds('watchers = 0 on all')).toBe(true);
     etcdctl(200, 'watch', 'a', '--endpoints', '127.0.0.1:2479');
@@ -127,7 +127,7 @@ describe('a condition asks members what they really answer', () => {
     expect(holds('watchers >= 1 on etcd-1')).toBe(false);
   });
 
-  it('dbsize: bytes of the backend file', () => {
+  it('dbsize is the backend file size in bytes', () => {
     const { etcdctl, answer, holds } = cluster();
     const before = answer(1, 'disk').dbSize;
     expect(before).toBeGreaterThan(0);

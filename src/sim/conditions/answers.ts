@@ -1,7 +1,8 @@
 /**
- * What a condition may ask, answered from a world. What every member shows of itself is at hand; the rest (keys, log
- * terms, …) must be asked of the members, which may take a message to a worker. So evaluation runs in rounds: a
- * question that has no answer yet is noted, the driver fetches it, and the condition is evaluated again.
+ * Evaluates conditions against a simulator. Member statuses are available directly, but other data,
+ * such as keys and log terms, requires querying a member, possibly in a worker. Evaluation
+ * therefore runs in rounds: it collects missing queries, the driver resolves them, and the
+ * condition is evaluated again.
  */
 
 import {
@@ -20,10 +21,10 @@ import { momentOf, type MomentEvents } from '#sim/conditions/moment-events.ts';
 import { clientOfProcess, type ProcessEnd } from '#sim/state/sim-state.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
-/** Keys under a prefix among which the owner is looked for. */
+/** Maximum number of keys scanned to find a prefix's owner. */
 const OWNER_KEYS_MAX = 1000;
 
-/** A question to a member that a condition cannot do without. */
+/** A member query that a condition needs. */
 export interface Question {
   readonly actor: number;
   readonly inspection: InspectQuery;
@@ -31,7 +32,7 @@ export interface Question {
 
 export type Answers = Pick<ReadonlyMap<string, Serializable>, 'get' | 'has'>;
 
-/** The key of a question in {@link Answers}. */
+/** Returns a query's key in {@link Answers}. */
 export const questionKey = ({ actor, inspection }: Question): string => {
   switch (inspection.type) {
     case 'keys':
@@ -47,21 +48,25 @@ export type Evaluation =
   | { readonly type: 'value'; readonly holds: boolean }
   | { readonly type: 'ask'; readonly questions: readonly Question[] };
 
-/** What a condition knows besides the present: what it saw before, and what checks found. */
+/** Evaluation context beyond the current state: earlier values and checker violations. */
 export interface ConditionMemory {
   /** See {@link PredicateSim.violations}. */
   readonly violations: () => readonly string[];
-  /** Roles at the look before, by member's number. */
+  /** Roles at the previous evaluation, by member number. */
   readonly roles: ReadonlyMap<number, string>;
-  /** What a statement said of somebody at the earlier look; undefined at the first. */
+  /**
+   * Returns a statement's value for a subject at the earlier evaluation, or undefined at the first.
+   */
   readonly earlier: (statement: Predicate, subject: string) => string | undefined;
-  /** What it says now. */
+  /** Records the current value. */
   readonly note: (statement: Predicate, subject: string, value: string) => void;
-  /** Statements about moments and changes are taken as false. */
+  /** If true, statements about events and changes evaluate to false. */
   readonly momentless: boolean;
 }
 
-/** Evaluates with the answers that there are; asks for those that are missing. */
+/**
+ * Evaluates a predicate with the available results, or returns the queries that are still needed.
+ */
 export function evaluateOn(
   sim: Simulator,
   predicate: Predicate,
@@ -75,7 +80,7 @@ export function evaluateOn(
     : { type: 'ask', questions: view.missing };
 }
 
-/** Members that ever started, as conditions see them, with their numbers. */
+/** Returns the members that have ever started, with their actor numbers. */
 function membersOf(sim: Simulator): readonly (PredicateMember & { readonly actor: number })[] {
   return sim.core.slots.flatMap(({ actor, name, life, status, cluster }) => {
     if (status === undefined) return [];
@@ -93,11 +98,11 @@ function membersOf(sim: Simulator): readonly (PredicateMember & { readonly actor
   });
 }
 
-/** Name of the working leader: live, and followed by a majority of the voters in its term. */
+/** Returns the name of the live leader that a quorum of voters follows in its term. */
 export const leaderName = (sim: Simulator): string | undefined =>
   workingLeader(membersOf(sim))?.name;
 
-/** One evaluation's look at a world. */
+/** View of a simulator for one evaluation. */
 class SimView implements PredicateSim {
   readonly #sim: Simulator;
   readonly #answers: Answers;
@@ -121,7 +126,10 @@ class SimView implements PredicateSim {
     return this.#members[member]?.actor ?? 0;
   }
 
-  /** Reads a field of an answer that is a record; undefined while it is not known. */
+  /**
+   * Returns a field of a query's result. If the result is missing, records the query and returns
+   * undefined.
+   */
   #ask(member: number, inspection: InspectQuery, field: string): Serializable {
     const question = { actor: this.#actor(member), inspection };
     const key = questionKey(question);
@@ -138,7 +146,8 @@ class SimView implements PredicateSim {
       { type: 'keys', key: bytesOfText(key), rangeEnd: EMPTY_BYTES, revision: 0, limit: 1 },
       'keys',
     );
-    return Array.isArray(keys) ? (keys as readonly Serializable[])[0] : undefined; // isArray forgets the items' type
+    // Array.isArray narrows to any[].
+    return Array.isArray(keys) ? (keys as readonly Serializable[])[0] : undefined;
   }
 
   keyValue(member: number, key: string): string | undefined {
@@ -163,7 +172,8 @@ class SimView implements PredicateSim {
     } as const;
     const keys = this.#ask(member, inspection, 'keys');
     let first: { readonly key: string; readonly revision: number } | undefined;
-    const list = Array.isArray(keys) ? (keys as readonly Serializable[]) : []; // isArray forgets the items' type
+    // Array.isArray narrows to any[].
+    const list = Array.isArray(keys) ? (keys as readonly Serializable[]) : [];
     for (const found of list) {
       const [key, revision] = [fieldOf(found, 'key'), fieldOf(found, 'createRevision')];
       if (!(key instanceof Uint8Array) || typeof revision !== 'number') continue;
@@ -182,7 +192,7 @@ class SimView implements PredicateSim {
     const cells = this.#ask(member, { type: 'log', from: index, to: index }, 'cells');
     const term = Array.isArray(cells)
       ? fieldOf((cells as readonly Serializable[])[0], 'term')
-      : undefined; // as above
+      : undefined; // Array.isArray narrows to any[].
     return typeof term === 'number' ? term : 0;
   }
 
@@ -274,7 +284,7 @@ class SimView implements PredicateSim {
   }
 
   changed(statement: Predicate, subject: string, value: string): boolean {
-    // While an answer is missing the value may be none.
+    // The value may be a placeholder while a result is missing.
     if (this.missing.length > 0) return false;
     this.#memory.note(statement, subject, value);
     const earlier = this.#memory.earlier(statement, subject);
@@ -282,7 +292,7 @@ class SimView implements PredicateSim {
   }
 }
 
-/** A sample of a page of metrics by its name, with labels if it has any. */
+/** Returns a sample from metrics text. `name` includes the labels, if any. */
 function metricOf(text: string, name: string): number {
   const start = `\n${text}`.indexOf(`\n${name} `);
   if (start === -1) return 0;
@@ -293,7 +303,10 @@ function metricOf(text: string, name: string): number {
 const endOutcome = (end: ProcessEnd): JobStatus =>
   end.code === 0 ? 'ok' : end.doubt ? 'unknown' : 'failed';
 
-/** What became of a process: its effect is unknown if it failed after a request of it may have taken effect. */
+/**
+ * Returns a process's outcome. It is `unknown` if the process failed after a request may have taken
+ * effect.
+ */
 export function outcomeOf(sim: Simulator, process: string): JobStatus | undefined {
   const end = sim.core.exits.get(process);
   if (end !== undefined) return endOutcome(end);
@@ -308,10 +321,11 @@ function fieldOf(value: Serializable | undefined, field: string): Serializable {
     value instanceof Uint8Array
   )
     return undefined;
-  return (value as Readonly<Record<string, Serializable>>)[field]; // what is left of Plain
+  // A record is the only remaining case of `Serializable`.
+  return (value as Readonly<Record<string, Serializable>>)[field];
 }
 
 const textsOf = (value: Serializable): readonly string[] =>
   Array.isArray(value)
     ? (value as readonly Serializable[]).filter((v) => typeof v === 'string')
-    : []; // isArray forgets the items' type
+    : []; // Array.isArray narrows to any[].

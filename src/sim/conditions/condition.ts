@@ -1,6 +1,7 @@
 /**
- * A condition that is looked at again and again while a world is played: by `play until`, by a breakpoint. It remembers
- * what it saw, for statements about change, and asks a member again only when the member has done something since.
+ * A condition that is evaluated repeatedly as the simulator runs, for `play until` or a breakpoint.
+ * It keeps earlier values to detect changes, and queries a member again only after that member has
+ * run.
  */
 
 import { hasMoments } from '#terminal/predicate/predicate-eval.ts';
@@ -11,20 +12,23 @@ import type { Simulator } from '#sim/simulator/simulator.ts';
 
 export interface ConditionSetup {
   readonly predicate: Predicate;
-  /** What `changes` compares with: the first look, or the one before. */
+  /** Baseline for `changes`: the first evaluation or the previous one. */
   readonly since: 'first-look' | 'last-look';
-  /** Names of properties that checks found violated. */
+  /** Returns the names of violated properties. */
   readonly violations?: () => readonly string[];
 }
 
-/** What a look found. `asks`: answer with {@link Condition.answer} and look again. */
+/**
+ * Result of an evaluation. For `asks`, supply the results with {@link Condition.answer} and
+ * evaluate again.
+ */
 export type Look =
   | { readonly type: 'value'; readonly holds: boolean }
   | { readonly type: 'asks'; readonly questions: readonly Question[] };
 
 const NO_VIOLATIONS = (): readonly string[] => [];
 
-/** Mutable; owned by who looks. */
+/** Mutable. Owned by the caller that evaluates it. */
 export class Condition {
   readonly predicate: Predicate;
   readonly #since: ConditionSetup['since'];
@@ -40,14 +44,17 @@ export class Condition {
     this.#since = since;
     this.#violations = violations;
     const answers = this.#answers;
-    // Reads through to the answers with their owners.
+    // A view of `#answers` without the actor numbers.
     this.#plain = {
       has: (key: string) => answers.has(key),
       get: (key: string) => answers.get(key)?.answer,
     };
   }
 
-  /** Members did something, or nobody knows who: what they said is no longer the present. */
+  /**
+   * Invalidates cached results for the members that ran, or for all members if `actors` is
+   * undefined.
+   */
   played(actors: readonly number[] | undefined): void {
     for (const [key, { actor }] of this.#answers)
       if (actors === undefined || actors.includes(actor)) this.#answers.delete(key);
@@ -57,7 +64,9 @@ export class Condition {
     this.#answers.set(questionKey(question), { actor: question.actor, answer });
   }
 
-  /** Looks at the world as it is. Another world than before is seen for the first time. */
+  /**
+   * Evaluates the condition on the current state. Passing a different simulator resets the history.
+   */
   look(sim: Simulator): Look {
     this.#meet(sim);
     const noted = new Map<Predicate, Map<string, string>>();
@@ -78,13 +87,13 @@ export class Condition {
   }
 
   /**
-   * Whether it would hold now if nothing happened in this very instant. To be asked after a {@link look} that gave a
-   * value.
+   * Returns whether the condition holds when this step's events and changes are ignored. Call it
+   * after {@link look} has returned a value.
    */
   holdsWithoutMoment(sim: Simulator): boolean {
     if (!hasMoments(this.predicate)) return true;
     const found = this.#evaluate(sim, true, () => undefined);
-    // A question that only this way of looking has is about something that need not be known.
+    // Queries that only this evaluation needs are not fetched, and the result counts as false.
     return found.type === 'value' && found.holds;
   }
 

@@ -1,7 +1,4 @@
-/**
- * What happened in the latest instant of a world, read from its part of the trace: what conditions ask that hold for a
- * moment only.
- */
+/** Reads the latest step's events from the trace, for conditions that hold only momentarily. */
 
 import { LOG_LINES } from '#etcd/server/contract/log-lines.ts';
 import { eventActor } from '#base/brand.ts';
@@ -10,7 +7,7 @@ import { decodeEvent } from '#etcd/raft/codec/event-codec.ts';
 import { decodeTrace, TRACE_SCHEMA, type TraceEvent } from '#etcd/trace/event.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
-/** Kinds that `event` knows: those of the trace, and those of the Raft core's own events. */
+/** Kinds accepted by `event`: all trace events and Raft core events. */
 export const EVENT_KINDS: readonly string[] = [
   ...new Set([
     ...Object.keys(TRACE_SCHEMA).filter((kind) => kind !== 'raft'),
@@ -23,20 +20,20 @@ const LINES: ReadonlyMap<string, number> = new Map(
 );
 
 export interface MomentEvents {
-  /** @param actor undefined: whoever */
+  /** @param actor undefined matches any actor */
   happened(kind: string, actor: number | undefined): boolean;
-  /** @param line an id, the name of a line, or a part of its message */
+  /** @param line a log line's ID or name, or a substring of its message */
   logged(actor: number, line: number | string): boolean;
 }
 
 interface Happened {
   readonly kind: string;
-  /** Who did it and, of an event of the world, to whom. */
+  /** The event's actor and, for simulator events, its target. */
   readonly actors: readonly number[];
   readonly event: TraceEvent;
 }
 
-/** Reads the latest instant. Right after a restore nothing is known of it. */
+/** Returns the latest step's events. There are none right after a restore. */
 export function momentOf(sim: Simulator): MomentEvents {
   const events: Happened[] = sim.core.trace
     .blocksAt(sim.now)

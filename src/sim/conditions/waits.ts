@@ -1,4 +1,6 @@
-/** What a shell in a terminal or a scenario waits for; whoever plays the world answers when it has come. */
+/**
+ * Something that a shell in a terminal or scenario waits for. The simulator's driver resolves it.
+ */
 
 import type { BreakAction, RunOptionsInput } from '#terminal/sim-command.ts';
 import type { SimTime } from '#base/brand.ts';
@@ -6,39 +8,38 @@ import type { Condition } from '#sim/conditions/condition.ts';
 import type { Question } from '#sim/conditions/answers.ts';
 
 export type JobWait =
-  /**
-   * A command was submitted: until the instant that applies it was played. It takes no virtual time worth speaking of.
-   */
+  /** Waits for the step that applies a submitted command. Takes negligible virtual time. */
   | { readonly type: 'applied' }
-  /** Until a process has said something, or ended: asked after each instant. */
+  /** Waits until a process produces output or exits. Checked after each step. */
   | {
       readonly type: 'process';
       readonly process: string;
       readonly isReady: () => boolean;
-      /** It runs until somebody ends it: nobody has to hurry for it. */
+      /** The process runs until it is stopped, so playback need not speed up for it. */
       readonly endless?: true;
     }
-  /** Until virtual time is `at`, all instants up to and with it played. */
+  /** Waits until virtual time `at`, after all steps up to and including it. */
   | { readonly type: 'time'; readonly at: SimTime }
   /**
-   * Until the condition holds, looked at now and after each instant; answered with whether it does, at `limit` at the
-   * latest.
+   * Waits until the condition holds or `limit` is reached, checking now and after each step.
+   * Resolves to whether it holds.
    */
   | { readonly type: 'condition'; readonly condition: Condition; readonly limit: SimTime }
-  /** One instant. */
+  /** Waits for one step. */
   | { readonly type: 'step' }
-  /** Answered with what a member says. */
+  /** Resolves to a member's query result. */
   | { readonly type: 'ask'; readonly question: Question }
   /**
-   * A scenario file takes the place of this run. Answered with a text if it cannot be played; then nothing has changed.
+   * Replaces the run with a scenario file. If it cannot be loaded, resolves to an error message and
+   * changes nothing.
    */
   | { readonly type: 'load'; readonly file: string; readonly text: string }
-  /** Breakpoints of the page; answered with {@link BreakAnswer}. */
+  /** Manages the UI's breakpoints. Resolves to a {@link BreakAnswer}. */
   | { readonly type: 'break'; readonly action: BreakAction }
-  /** A new run takes the place of this one. */
+  /** Replaces the run with a new one. */
   | { readonly type: 'new'; readonly options: RunOptionsInput };
 
-/** What `play break` says and how it ends. */
+/** Output and status of `play break`. */
 export interface BreakAnswer {
   readonly text: string;
   readonly failed: boolean;

@@ -1,8 +1,8 @@
 /**
- * Programs that run outside of the simulation, as clients of the world. Whoever holds their connections (a server with
- * real ports) says here what comes on them and hears what goes back. A connection becomes a process of a client that is
- * named by the program's user agent: `grpc-go-1`. The next connection of the same kind takes the name when this one has
- * ended, so that one program keeps its name, and the faults that lie on it, when it dials again.
+ * Connects real programs to the simulator as clients. A server with real ports passes in their
+ * traffic and receives the responses. Each connection becomes a process of a client named after its
+ * user agent, such as `grpc-go-1`. After a connection closes, the next one of the same kind reuses
+ * its name, so a program keeps its name and its faults when it reconnects.
  */
 
 import type { CallEvent } from '#terminal/program.ts';
@@ -14,31 +14,34 @@ import type { ClientActor } from '#sim/state/client.ts';
 import { findClient, routeTo, type SimState, type SimListener } from '#sim/state/sim-state.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
-/** What is known of a connection when it says something for the first time. */
+/** Connection details, known once it sends its first request. */
 export interface ExternalConnection {
-  /** As the member tells its clients: `127.0.0.1:2379`. */
+  /** The member's advertised client address, such as `127.0.0.1:2379`. */
   readonly endpoint: string;
-  /** The header `user-agent`. */
+  /** The `user-agent` header. */
   readonly agent: string;
-  /** The other end: `127.0.0.1:51234`. */
+  /** The remote address, such as `127.0.0.1:51234`. */
   readonly address: string;
 }
 
-/** What a connection hears. */
+/** Receives a connection's events. */
 export interface ExternalListener {
   call(call: number, event: CallEvent): void;
-  /** Its process was ended: the connection is gone. @param refusal the limit that ended it, if one did */
+  /**
+   * Called when the connection's process is terminated.
+   * @param refusal the limit that was exceeded, if any
+   */
   ended(refusal?: string): void;
 }
 
 interface Connection extends ExternalConnection {
   readonly listener: ExternalListener;
-  /** Empty until the world has a process for it. */
+  /** Empty until the simulator has a process for it. */
   process: string;
   client: string;
   /** Caches the client of that name. */
   actor?: ClientActor | undefined;
-  /** Lines that the world has not been given. */
+  /** Lines not yet submitted to the simulator. */
   lines: string[];
   /** Their total length. */
   pendingBytes: number;
@@ -50,35 +53,36 @@ interface OpenCall {
   readonly call: number;
 }
 
-/** Input of one connection that may wait while time stands or its client is frozen. */
+/** Maximum input buffered per connection while the run is paused or the client is frozen. */
 const PENDING_MIB_MAX = 128;
-/** What one command says; a longer message comes in several. */
+/** Maximum size of the input in one command. Longer input is split. */
 const DATA_MAX = 1024 * 1024;
 
-/** What is said, in the pieces that a command takes. */
+/** Splits input into command-sized pieces. */
 function piecesOf(lines: readonly string[]): readonly string[] {
   const all = lines.join('');
-  // A line is ASCII but for what a client names in its headers, and those are no characters of two halves.
+  // Lines are ASCII except for header values, which contain no surrogate pairs, so splitting is
+  // safe.
   return Array.from({ length: Math.max(1, Math.ceil(all.length / DATA_MAX)) }, (_, i) =>
     all.slice(i * DATA_MAX, (i + 1) * DATA_MAX),
   );
 }
 
-/** Mutable; one for a world. */
+/** Mutable. One per simulator. */
 export class ExternalClients {
   readonly #connections = new Set<Connection>();
   /** Connections with input to submit, or that have closed. Idle connections cost nothing. */
   readonly #waiting = new Set<Connection>();
   readonly #names = new ClientNames();
-  /** By the processes that stand for them. */
+  /** Connections by process name. */
   readonly #byProcess = new Map<string, Connection>();
-  /** By client and call of the world. */
+  /** Keyed by the simulator's client and call numbers. */
   readonly #calls = new Map<string, OpenCall>();
   #begun = 0;
-  /** Processes that stand for nobody any more. */
+  /** Processes whose connection is gone. */
   #abandoned: readonly string[] = [];
 
-  /** What the world must tell. */
+  /** The listener to attach to the simulator. */
   readonly listener: Pick<Required<SimListener>, 'call' | 'exited'> = {
     call: (client, number, event) => {
       const key = `${client.actor}/${number}`;
@@ -106,23 +110,26 @@ export class ExternalClients {
     },
   };
 
-  /** The world goes on without the programs that its processes stand for, such as after a reload: these are to end. */
+  /**
+   * Schedules processes to be killed because their external programs are gone, for example after a
+   * reload.
+   */
   abandon(processes: readonly string[]): void {
     this.#abandoned = processes;
   }
 
-  /** Whether the world is to be given something. */
+  /** Whether there is anything to submit to the simulator. */
   get isWaiting(): boolean {
     return this.#abandoned.length > 0 || this.#waiting.size > 0;
   }
 
-  /** Whether somebody has said something that the world has not been given. */
+  /** Whether an open connection has input that has not been submitted. */
   get hasAsked(): boolean {
     for (const { lines, isClosed } of this.#waiting) if (lines.length > 0 && !isClosed) return true;
     return false;
   }
 
-  /** A connection that says something for the first time. */
+  /** Registers a connection when it sends its first request. */
   connect(about: ExternalConnection, listener: ExternalListener): ExternalLine {
     const connection: Connection = {
       ...about,
@@ -159,8 +166,9 @@ export class ExternalClients {
   }
 
   /**
-   * Gives the world what was said since: one command for each connection. What a frozen client says waits.
-   * @returns why something was refused
+   * Submits each connection's pending input to the simulator. Input from frozen clients stays
+   * buffered.
+   * @returns the reasons for any rejections
    */
   submit(sim: Simulator): readonly string[] {
     const refusals: string[] = [];
@@ -186,7 +194,7 @@ export class ExternalClients {
       if (connection.isClosed) return void this.#forget(connection);
       const { endpoint, agent, address } = connection;
       connection.client = this.#names.take(sim.core, agent);
-      // Also of a world that had such clients before.
+      // Keeps names unique even if the run already had external clients.
       this.#begun = Math.max(this.#begun + 1, sim.commandCount);
       connection.process = `${connection.client}#${this.#begun}`;
       this.#byProcess.set(connection.process, connection);
@@ -231,11 +239,14 @@ export class ExternalClients {
   }
 }
 
-/** The world's end of a connection. */
+/** The simulator's end of a connection. */
 export interface ExternalLine {
   say(input: ExternalInput): void;
   close(): void;
-  /** Whether nothing comes back to it now: it is frozen, or cut off from its member. */
+  /**
+   * Returns whether responses are blocked because the client is frozen or partitioned from its
+   * member.
+   */
   isSilent(sim: Simulator): boolean;
 }
 

@@ -42,8 +42,8 @@ const INPUTS: readonly ExternalInput[] = [
   { do: 'take', call: 1, bytes: 9 },
 ];
 
-describe('what a program outside says', () => {
-  it.each(INPUTS)('is a line that is read back: $do', (input) => {
+describe('external client input', () => {
+  it.each(INPUTS)('round-trips through a line: $do', (input) => {
     expect(readExternalInput(externalLine(input))).toEqual(input);
   });
 
@@ -54,11 +54,11 @@ describe('what a program outside says', () => {
     '{"do":"call"}',
     '{"do":"message","call":1,"body":"?"}',
     '{"do":"cancel","call":-1}',
-  ])('is passed over where it says nothing: %s', (line) => {
+  ])('is ignored if invalid: %s', (line) => {
     expect(readExternalInput(line)).toBeUndefined();
   });
 
-  it('may come in pieces', () => {
+  it('can arrive in pieces', () => {
     const { state } = externalProgram.start({
       argv: ['outside-client', 'a:1'],
       env: {},
@@ -88,7 +88,7 @@ it.each([
   ['', 'program'],
   ['é', 'program'],
   ['a'.repeat(100), 'a'.repeat(40)],
-])('a client is named by its user agent: %s', (agent, name) => {
+])('names a client after its user agent: %s', (agent, name) => {
   expect(agentName(agent)).toBe(name);
 });
 
@@ -150,7 +150,7 @@ const begin = (
   return { sim, host };
 };
 
-describe('clients outside', () => {
+describe('external clients', () => {
   const about = { endpoint: '127.0.0.1:2379', agent: 'tool/1', address: '127.0.0.1:50000' };
   const health: ExternalInput = {
     do: 'http',
@@ -161,7 +161,7 @@ describe('clients outside', () => {
     body: new Uint8Array(0),
   };
 
-  it('keep their name, and what lies on it, when they dial again', () => {
+  it('keep their name and faults when they reconnect', () => {
     const clients = new ExternalClients();
     const { sim, host } = begin(clients);
     const heard: string[] = [];
@@ -246,7 +246,7 @@ describe('clients outside', () => {
     },
   );
 
-  it('are refused with the reason when too much of their input waits', () => {
+  it('are rejected with a reason when too much input is buffered', () => {
     const refusals: unknown[] = [];
     const line = new ExternalClients().connect(about, {
       call: () => undefined,
@@ -259,7 +259,7 @@ describe('clients outside', () => {
     ]);
   });
 
-  it('may say more than a run records: it goes on, and says that it is not whole', () => {
+  it('can exceed the command limit, after which the run continues but is marked as not recorded', () => {
     const { sim, host } = begin(new ExternalClients());
     const heal = { type: 'heal' } as const;
     let accepted = 0;

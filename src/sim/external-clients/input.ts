@@ -1,6 +1,6 @@
 /**
- * What a program outside of the simulation does on its connection, as lines of text: a run records them as input of the
- * process that stands for it (`program.ts`), so that the run plays again without the program.
+ * An external program's actions on its connection, encoded as lines of text. They are recorded as
+ * stdin of its proxy process (`program.ts`), so the run can be replayed without the program.
  */
 
 import * as v from 'valibot';
@@ -8,9 +8,9 @@ import * as v from 'valibot';
 import { base64, fromBase64 } from '#base/text/base64.ts';
 import type { Bytes } from '#base/bytes.ts';
 
-/** `call` is the number that the connection gives to a call. */
+/** `call` is the call's number within its connection. */
 export type ExternalInput =
-  /** A gRPC call. `open`: more messages follow. */
+  /** A gRPC call. `open` means that more messages follow. */
   | {
       readonly do: 'call';
       readonly call: number;
@@ -30,7 +30,7 @@ export type ExternalInput =
     }
   | { readonly do: 'message'; readonly call: number; readonly body: Bytes }
   | { readonly do: 'half-close' | 'cancel'; readonly call: number }
-  /** So many bytes of a stream's answers have been taken. */
+  /** Flow control: the client has consumed this many response bytes. */
   | { readonly do: 'take'; readonly call: number; readonly bytes: number };
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(1));
@@ -67,11 +67,11 @@ const schema = v.variant('do', [
   v.object({ do: v.literal('take'), call: count, bytes: count }),
 ]) satisfies v.GenericSchema<unknown, ExternalInput>;
 
-/** The line that {@link readExternalInput} reads, with its end. */
+/** Encodes input as a newline-terminated line for {@link readExternalInput}. */
 export const externalLine = (input: ExternalInput): string =>
   `${JSON.stringify('body' in input ? { ...input, body: base64(input.body) } : input)}\n`;
 
-/** Reads a line; undefined if it says nothing that can be done. */
+/** Parses a line. Returns undefined if it is invalid. */
 export function readExternalInput(line: string): ExternalInput | undefined {
   let value: unknown;
   try {

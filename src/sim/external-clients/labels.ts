@@ -1,6 +1,6 @@
 /**
- * What the page calls an outside client and its requests. Other clients are described by their command line, which
- * these do not have.
+ * UI labels for external clients and their requests. Other clients are labeled by their command
+ * line, which these lack.
  */
 
 import { messageFromJson } from '#etcd/api/json/decode.ts';
@@ -20,7 +20,10 @@ const VERBS: ReadonlyMap<string, string> = new Map([
   [KVService.DeleteRange.path, 'del'],
 ]);
 
-/** `:51234 grpc-go/1.26.0`: remote port and user agent. Undefined for other programs. */
+/**
+ * Returns the remote port and user agent, such as `:51234 grpc-go/1.26.0`, or undefined for other
+ * programs.
+ */
 export function externalActivity([program, , agent = '', address = '']: readonly string[]):
   | string
   | undefined {
@@ -29,7 +32,10 @@ export function externalActivity([program, , agent = '', address = '']: readonly
     : undefined;
 }
 
-/** `put foo bar`, as etcdctl would be called, for a command with which an outside client opens exactly one call. */
+/**
+ * Returns an etcdctl-style label, such as `put foo bar`, if the command opens exactly one external
+ * call.
+ */
 export function externalRequestLabel(command: SimCommand): string | undefined {
   if (
     command.type !== 'stdin' ||
@@ -64,7 +70,8 @@ function labelOf(request: Extract<ExternalInput, { do: 'call' | 'http' }>): stri
 }
 
 function withKeyAndValue(verb: string, message: unknown): string {
-  const { key, value } = message as { readonly key?: Uint8Array; readonly value?: Uint8Array }; // a request of `VERBS`
+  // The request of one of the methods in `VERBS`.
+  const { key, value } = message as { readonly key?: Uint8Array; readonly value?: Uint8Array };
   return [
     verb,
     ...[key, value].flatMap((bytes) =>

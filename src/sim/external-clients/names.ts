@@ -1,6 +1,7 @@
 /**
- * Chooses the client that a connection belongs to. A world never forgets a client, because its trace refers to it, so
- * the names of closed connections are reused and only a limited number of names is created.
+ * Chooses the client that a connection belongs to. A world never forgets a client, because its
+ * trace refers to it, so the names of closed connections are reused and only a limited number of
+ * names is created.
  */
 
 import { EXTERNAL_PROGRAM } from '#sim/external-clients/program.ts';
@@ -26,11 +27,15 @@ export function agentName(agent: string): string {
 /** The names that the open connections to one world use. */
 export class ClientNames {
   readonly #inUse = new Set<string>();
-  /** The world's clients by name. A new name has no client until the world starts its first process. */
+  /**
+   * The world's clients by name. A new name has no client until the world starts its first process.
+   */
   readonly #clients = new Map<string, ClientActor | undefined>();
   #indexed = 0;
 
-  /** Returns the lowest free name for a user agent, such as `grpc-go-1`, or {@link SHARED_CLIENT}. */
+  /**
+   * Returns the lowest free name for a user agent, such as `grpc-go-1`, or {@link SHARED_CLIENT}.
+   */
   take(core: SimState, agent: string): string {
     if (this.#indexed < core.clients.size)
       for (const client of core.clients.values()) this.#clients.set(client.name, client);

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { playLines } from '#sim/testing/play-lines.ts';
 
-it('a member that is added to a cluster with other client ports gets the next of them', () => {
+it('assigns an added member the next client port in a custom range', () => {
   const { printed, failure } = playLines(
     'play new --nodes 3 --seed 7 --client-port 12379',
     'play run 7s',

@@ -1,4 +1,4 @@
-/** Where the members of a world listen for clients of this machine. */
+/** A local port on which a member listens for clients. */
 
 import { hostPortOf } from '#base/text/host-ports.ts';
 import { endpointOf } from '#base/text/member-urls.ts';
@@ -19,8 +19,8 @@ export interface MemberAddress {
 const LOCAL_URL = /^http:\/\/(?:127\.0\.0\.1|localhost):(\d{1,5})\/?$/;
 
 /**
- * Maps the client URLs of all members, including stopped ones, to host ports. A URL that several members have used
- * belongs to the one that started last.
+ * Maps the client URLs of all members, including stopped ones, to host ports. A URL that several
+ * members have used belongs to the one that started last.
  * @param first the host port of the first member
  */
 export function addressesOf({ core }: Simulator, first: number): readonly MemberAddress[] {
@@ -33,7 +33,8 @@ export function addressesOf({ core }: Simulator, first: number): readonly Member
 
 /**
  * Returns the host ports of the members that have a process and accept plain HTTP.
- * @param first the host port of the first member; without it, the ports are the ones that the members advertise
+ * @param first the host port of the first member; without it, the ports are the ones that the
+ * members advertise
  */
 export function placesOf(sim: Simulator, first?: number): readonly MemberPlace[] {
   if (first === undefined) return advertisedPlaces(sim);

@@ -1,7 +1,7 @@
 /**
- * `outside-client ENDPOINT AGENT ADDRESS`: stands in the world for one connection of a program that runs outside of it.
- * Its input says what that program does (`input.ts`); whoever carries the connection hears the answers from the world
- * itself (`clients.ts`).
+ * `outside-client ENDPOINT AGENT ADDRESS` is the simulated proxy for one connection of an external
+ * program. Its stdin describes that program's actions (`input.ts`). Responses reach the connection
+ * directly through the simulator's listener (`clients.ts`).
  */
 
 import type { Program, ProgramEffect, ProgramStep } from '#terminal/program.ts';
@@ -10,7 +10,7 @@ import { readExternalInput, type ExternalInput } from '#sim/external-clients/inp
 
 export const EXTERNAL_PROGRAM = 'outside-client';
 
-/** `begun`: a line whose end has not come. */
+/** `begun` holds an incomplete line. */
 interface State {
   readonly endpoint: string;
   readonly begun: string;
@@ -56,12 +56,12 @@ const exit = (state: State, code: number): ProgramStep => ({
 export const externalProgram: Program = {
   start: ({ argv }) => ({ state: { endpoint: argv[1] ?? '', begun: '' }, effects: [] }),
   step: (plain, event) => {
-    const state = plain as unknown as State; // what start and step gave
+    const state = plain as unknown as State; // Produced by `start` and `step`.
     if (event.type === 'stdin-end') return exit(state, 0);
     if (event.type === 'signal') return exit(state, 130);
     if (event.type !== 'stdin') return { state: plain, effects: [] };
     const data = fromUtf8(event.data);
-    // A long line comes in many pieces, and is looked through once.
+    // A long line arrives in many pieces. Scan each piece only once.
     if (!data.includes('\n'))
       return { state: { endpoint: state.endpoint, begun: state.begun + data }, effects: [] };
     const lines = `${state.begun}${data}`.split('\n');

@@ -1,6 +1,6 @@
 /**
- * What a server with real ports and the tab that has the world tell each other, as text. Each message is a list, in
- * order.
+ * Text protocol between the server with real ports and the tab that runs the simulator. Each
+ * message is an ordered list.
  */
 
 import * as v from 'valibot';
@@ -11,13 +11,16 @@ import type { Bytes } from '#base/bytes.ts';
 import type { ExternalConnection } from '#sim/external-clients/clients.ts';
 import type { MemberAddress, MemberPlace } from '#sim/external-clients/places.ts';
 
-/** From the server. `connection` is its number of a connection; `line` is one of `input.ts`. */
+/**
+ * A message from the server. `connection` is the server's connection number, and `line` uses the
+ * format in `input.ts`.
+ */
 export type ToTab =
   | ({ readonly do: 'connect'; readonly connection: number } & ExternalConnection)
   | { readonly do: 'say'; readonly connection: number; readonly line: string }
   | { readonly do: 'close'; readonly connection: number };
 
-/** From the tab. */
+/** A message from the tab. */
 export type FromTab =
   | {
       readonly tell: 'call';
@@ -26,11 +29,16 @@ export type FromTab =
       readonly event: CallEvent;
     }
   | { readonly tell: 'ended'; readonly connection: number; readonly refusal?: string | undefined }
-  /** When something of it has changed. `silent`: connections to which nothing comes back now. */
+  /**
+   * Sent whenever a field changes. `silent` lists the connections that currently get no responses.
+   */
   | {
       readonly tell: 'members';
       readonly places: readonly MemberPlace[];
-      /** Missing if the page is a cached one from an earlier release, whose members use the host's ports. */
+      /**
+       * Missing if the page is a cached one from an earlier release, whose members use the host's
+       * ports.
+       */
       readonly addresses?: readonly MemberAddress[];
       readonly silent: readonly number[];
       readonly requestBytesMax: number;
@@ -103,13 +111,13 @@ function parsed(text: string): unknown {
   }
 }
 
-/** @returns undefined for what is no such message */
+/** @returns undefined if the message is invalid */
 export function readToTab(text: string): readonly ToTab[] | undefined {
   const read = v.safeParse(toTab, parsed(text));
   return read.success ? read.output : undefined;
 }
 
-/** @returns undefined for what is no such message */
+/** @returns undefined if the message is invalid */
 export function readFromTab(text: string): readonly FromTab[] | undefined {
   const read = v.safeParse(fromTab, parsed(text));
   return read.success ? read.output : undefined;

@@ -1,4 +1,4 @@
-/** What is broken on purpose in a world now, one item each: for `play status`, conditions and mending. */
+/** An active injected fault. Used by `play status`, conditions and healing. */
 
 import { timeText } from '#terminal/text/time-text.ts';
 import { rangeText } from '#terminal/sim-command-line.ts';
@@ -7,9 +7,9 @@ import type { MemberClock, SimMember } from '#sim/state/sim-member.ts';
 import { actorName, type SimState } from '#sim/state/sim-state.ts';
 
 export interface FaultInForce {
-  /** A member or client by name, or `network`. */
+  /** A member or client name, or `network`. */
   readonly who: string;
-  /** In the words of the flags that bring it about. */
+  /** Description in terms of the flags that inject it. */
   readonly what: string;
 }
 

@@ -1,4 +1,4 @@
-/** Clocks of members and clients that run fast or slow, or tell another time of day. */
+/** Clock faults for members and clients: rate changes and wall clock jumps. */
 
 import type { EventId } from '#base/brand.ts';
 import type { ClientActor } from '#sim/state/client.ts';
@@ -12,10 +12,7 @@ interface ClockChange {
   readonly jumpMicros?: number;
 }
 
-/**
- * From now on a clock runs at another rate, which all that its owner times feels, or tells a time of day that is off by
- * so much more.
- */
+/** Changes a clock's rate, which affects all of its owner's timers, or shifts its wall time. */
 export function changeClock(
   core: SimState,
   owner: SimMember | ClientActor,
@@ -30,7 +27,7 @@ export function changeClock(
   const { clock } = owner;
   const rate = change.rate ?? clock.rate;
   const offset = clock.offset + (change.jumpMicros ?? 0);
-  // A rate of 1 that was never another stays exact.
+  // Rebase only when the rate changes, so that a clock that always ran at rate 1 stays exact.
   owner.clock =
     rate === clock.rate
       ? { since: clock.since, base: clock.base, rate, offset }
@@ -49,7 +46,7 @@ export function changeClock(
   );
 }
 
-/** The clock tells the right time again and runs at the right rate. */
+/** Resets a clock's rate and offset. */
 export function healClock(core: SimState, owner: SimMember | ClientActor, cause: EventId): void {
   const { rate, offset } = owner.clock;
   if (rate === 1 && offset === 0) return;

@@ -13,10 +13,12 @@ const ALL = '--endpoints=127.0.0.1:2379,127.0.0.1:2479,127.0.0.1:2579';
 const puts = (from: number, to: number): string[] =>
   Array.from({ length: to - from + 1 }, (_, i) => `at leader: etcdctl put k${from + i} v`);
 
-/** A follower that missed more than the log holds: it gets a snapshot. */
+/** Makes a follower fall behind the compacted log, so that it needs a snapshot. */
 const LAGGING = ['play isolate 3', ...puts(1, 40), 'play run 1s'];
 
-/** How each point is reached: on whom it is armed, after which lines, by which lines. */
+/**
+ * How to reach each crash point: the setup commands, the member to arm and the trigger commands.
+ */
 const WAYS: Readonly<
   Record<
     CrashPoint,
@@ -64,7 +66,7 @@ const WAYS: Readonly<
 
 describe('a crash point (etcd: gofail)', () => {
   it.each(CRASH_POINT_NAMES)(
-    '%s: the member dies there, comes back, and nothing acknowledged is lost',
+    '%s: the member crashes and recovers without losing acknowledged writes',
     (point) => {
       const { before = [], on, by } = WAYS[point];
       const lines = [...BOOT, `etcdctl put survives yes`, ...before];
@@ -87,7 +89,7 @@ describe('a crash point (etcd: gofail)', () => {
     },
   );
 
-  it('lets stand what was sent before, and nothing after it happens: a leader that dies between send and flush has its entry on the followers', () => {
+  it('keeps entries sent before the crash when a leader dies between send and fsync', () => {
     const run = playLines(
       ...BOOT,
       'play kill leader --at walBeforeSync --power-loss',
@@ -105,7 +107,7 @@ describe('a crash point (etcd: gofail)', () => {
     ).toEqual([]);
   });
 
-  it('refuses a name that is none, with the names that there are, and a member that does not run', () => {
+  it('is rejected for an unknown name or a stopped member', () => {
     const run = playLines(
       NEW,
       'play kill 1 --at nowhere',
@@ -118,7 +120,7 @@ describe('a crash point (etcd: gofail)', () => {
     expect(run.failure).toBeUndefined();
   });
 
-  it('is told by play status and taken back by play heal --all', () => {
+  it('is listed by play status and cleared by play heal --all', () => {
     const run = playLines(
       ...BOOT,
       'play kill 2 --at beforeCommit --power-loss',

@@ -9,7 +9,7 @@ const BOOT = [
   'play run 2s',
 ];
 const ALL = '--endpoints=127.0.0.1:2379,127.0.0.1:2479,127.0.0.1:2579';
-/** The leader of that run is etcd-1. */
+/** With this seed, the leader is etcd-1. */
 const LEADER = 'play until "leader = etcd-1"';
 
 const logged = (run: PlayedLines, line: keyof typeof LOG_LINES): number =>
@@ -18,7 +18,7 @@ const crashes = (run: PlayedLines): readonly string[] =>
   run.events.flatMap((e) => (e.type === 'member-crashed' ? [e.reason] : []));
 
 describe('a full disk', () => {
-  it('ends the member with the write that finds no space, in the words of etcd; freed and restarted it goes on', () => {
+  it("crashes the member with etcd's error, and it recovers once space is freed", () => {
     const run = playLines(
       ...BOOT,
       'etcdctl put survives yes',
@@ -42,7 +42,7 @@ describe('a full disk', () => {
     expect(logged(run, 'save-failed')).toBeGreaterThan(0);
   });
 
-  it('keeps an installed snapshot and the backend from being written too', () => {
+  it('crashes a single-member cluster too', () => {
     const run = playLines(
       'play new --nodes 1 --seed 1',
       'play until "leader"',
@@ -59,7 +59,7 @@ describe('a full disk', () => {
 });
 
 describe('a failing fsync', () => {
-  it('stops the member before it acknowledges anything: etcd never goes on after one', () => {
+  it('stops the member before it acknowledges anything, as in etcd', () => {
     const run = playLines(
       ...BOOT,
       'play disk followers --fail-fsync',
@@ -81,7 +81,7 @@ describe('a failing fsync', () => {
 });
 
 describe('a torn write', () => {
-  it('leaves as many bytes as were chosen when the power goes, and the log is repaired as etcd does', () => {
+  it('keeps the chosen number of bytes on power loss, and the WAL is repaired as in etcd', () => {
     const run = playLines(
       ...BOOT,
       LEADER,
@@ -102,7 +102,7 @@ describe('a torn write', () => {
     expect(run.sim.core.slots[0]?.disk.tear).toBeUndefined();
   });
 
-  it('every byte at which it may be torn is recovered from', () => {
+  it('is recovered from at any offset', () => {
     for (let bytes = 0; bytes < 140; bytes += 7) {
       const run = playLines(
         ...BOOT,
@@ -123,7 +123,7 @@ describe('a torn write', () => {
 });
 
 describe('a flipped bit', () => {
-  it('is found by the checksum at the next start, which is refused; the member comes back by remove, wipe, add', () => {
+  it('fails the checksum at the next start, and the member recovers by remove, wipe and add', () => {
     const run = playLines(
       ...BOOT,
       'etcdctl put survives yes',
@@ -154,7 +154,7 @@ describe('a flipped bit', () => {
     expect(logged(run, 'start-failed')).toBe(1);
   });
 
-  it('wherever it is drawn, no member starts with changed data', () => {
+  it('prevents the member from starting at any random offset', () => {
     for (let seed = 1; seed <= 12; seed++) {
       const run = playLines(
         `play new --nodes 3 --seed ${seed}`,
@@ -174,7 +174,7 @@ describe('a flipped bit', () => {
   });
 });
 
-describe('a flipped bit elsewhere', () => {
+describe('a flipped bit in a chosen file', () => {
   const FILLED = [
     'play new --nodes 3 --seed 8 --snapshot-count 10 --catch-up-entries 100',
     'play until "leader and voters = 3 on all"',
@@ -183,7 +183,7 @@ describe('a flipped bit elsewhere', () => {
   ];
   const BACK = ['play kill 2', 'play restart 2', 'play run 1s'];
 
-  it('in the newest snapshot: that is set aside, and the member starts from an older one or its whole log', () => {
+  it('in the latest snapshot makes the member fall back to an older snapshot or its WAL', () => {
     const run = playLines(
       ...FILLED,
       'play disk 2 --corrupt --file snap',
@@ -198,7 +198,7 @@ describe('a flipped bit elsewhere', () => {
     expect(crashes(run)).toEqual([]);
   });
 
-  it('in a file by its name', () => {
+  it('can target a file by name', () => {
     const run = playLines(
       ...FILLED,
       'play disk 2 --corrupt=30 --file wal/0000000000000000-0000000000000000.wal',
@@ -212,13 +212,13 @@ describe('a flipped bit elsewhere', () => {
   it.each([
     ['play disk 2 --full --file snap', '--file says where --corrupt flips a bit'],
     ['play disk 2 --corrupt --file ../etc', '--file: wal, snap or a file such as'],
-  ])('%s is refused', (line, why) => {
+  ])('rejects %s', (line, why) => {
     expect(playLines(...BOOT, line, `expect ${why}`, 'expect-exit 2').failure).toBeUndefined();
   });
 });
 
 describe('a slow disk', () => {
-  it('costs the leader its heartbeats and then the leadership, and its log says so as etcd does', () => {
+  it("on the leader delays heartbeats, triggers an election and logs etcd's warning", () => {
     const run = playLines(
       ...BOOT,
       'play disk leader --latency 4s',
@@ -233,7 +233,7 @@ describe('a slow disk', () => {
     expect(logged(run, 'slow-fdatasync')).toBeGreaterThan(0);
   });
 
-  it('makes heartbeats late without costing the leadership when it is only rather slow', () => {
+  it('delays heartbeats without an election when only moderately slow', () => {
     const run = playLines(
       ...BOOT,
       'play disk leader --latency 450ms',
@@ -247,7 +247,7 @@ describe('a slow disk', () => {
     expect(logged(run, 'slow-fdatasync')).toBe(0);
   });
 
-  it('a slow backend makes slow answers and no election', () => {
+  it('slows down responses without an election when only the backend is slow', () => {
     const run = playLines(
       ...BOOT,
       'play disk all --backend-latency 1500ms',
@@ -263,7 +263,7 @@ describe('a slow disk', () => {
     expect(logged(run, 'slow-apply')).toBeGreaterThan(0);
   });
 
-  it('spiky: flushes are mostly quick and seldom slow, and the same in every run', () => {
+  it('with spiky latency is deterministic', () => {
     const lines = [
       ...BOOT,
       'play disk all --latency spiky:1ms..2s',

@@ -1,6 +1,6 @@
 /**
- * The members' disks: how long a write takes, what is wrong with one, and what a loss of power leaves. The files
- * themselves are the member's (src/etcd/wal).
+ * Models members' disks: write latency, faults and the effects of power loss. The files themselves
+ * belong to the member (src/etcd/wal).
  */
 
 import type { DiskSettings } from '#terminal/sim-command.ts';
@@ -13,10 +13,13 @@ import type { SimMember } from '#sim/state/sim-member.ts';
 import { nowOf, type SimState } from '#sim/state/sim-state.ts';
 import type { FlipPlace } from '#etcd/wal/disk-faults.ts';
 
-/** Bytes of an unflushed write that a power loss may leave behind, at most. */
+/** Maximum number of unsynced bytes that survive a power loss. */
 const TORN_BYTES_MAX = 4096;
 
-/** A disk operation begins: it completes after its target's latency, after the ones before it. */
+/**
+ * Schedules a disk operation. It completes after earlier operations on the same target, plus that
+ * target's latency.
+ */
 export function scheduleSave(core: SimState, slot: SimMember, save: SaveRequest): void {
   const latency = drawLatency(slot.latency[save.target], slot.random);
   const at = (slot.busyUntil[save.target] =
@@ -30,7 +33,7 @@ export function scheduleSave(core: SimState, slot: SimMember, save: SaveRequest)
   });
 }
 
-/** Changes what is wrong with a member's disk, or damages what lies there. */
+/** Changes a member's disk faults or corrupts its files. */
 export function changeDisk(
   core: SimState,
   slot: SimMember,
@@ -64,8 +67,8 @@ export function changeDisk(
       corrupt === 'random'
         ? { type: 'drawn', draw: slot.random.nextBelow(2 ** 31) }
         : { type: 'offset', offset: corrupt };
-    // A snapshot may not be there, and a damaged one is only set aside: the member goes on from an older one or its
-    // log.
+    // Only WAL corruption counts as a fault. A snapshot may not exist, and a corrupt one is skipped
+    // in favor of an older one or the WAL.
     if (corruptFile.startsWith('wal')) slot.disk = { ...slot.disk, isCorrupt: true };
     slot.ops.push({
       type: 'disk',
@@ -78,13 +81,18 @@ export function changeDisk(
   });
 }
 
-/** Tells the host of a process that ended by itself, before anything else is done with its disk. */
+/**
+ * Notifies the host that a process exited on its own. Must be called before anything else touches
+ * its disk.
+ */
 export function settleFate(slot: SimMember): void {
   if (slot.fate !== undefined) slot.ops.push({ type: 'kill', disk: slot.fate });
   slot.fate = undefined;
 }
 
-/** What a loss of power leaves of what was not flushed: what was asked for, or chance. */
+/**
+ * Returns how much unsynced data survives a power loss: the configured tear, or a random amount.
+ */
 export function lossOfPower(slot: SimMember): DiskOnExit {
   const { tear } = slot.disk;
   if (tear === undefined)

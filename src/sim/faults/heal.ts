@@ -1,6 +1,6 @@
 /**
- * Mending: the network, or everything that is in force. Who does not run stays so, and what is broken on a disk stays
- * broken.
+ * Heals the network or all active faults. Does not restart stopped members or repair corrupted
+ * data.
  */
 
 import type { EventId } from '#base/brand.ts';
@@ -18,7 +18,9 @@ export function healNetwork(core: SimState, cause: EventId): void {
   settleLinks(core);
 }
 
-/** The network, disks, clocks and armed crash points; whoever is frozen thaws. */
+/**
+ * Heals the network, disks and clocks, disarms crash points, and thaws frozen members and clients.
+ */
 export function healAll(core: SimState, cause: EventId): void {
   healNetwork(core, cause);
   for (const slot of core.slots) {

@@ -8,8 +8,8 @@ const BOOT = [
   'play run 1s',
 ];
 
-describe('bandwidth', () => {
-  it('makes each message wait for the one before it, and off ends it', () => {
+describe('a bandwidth limit', () => {
+  it('queues messages behind each other until it is turned off', () => {
     const run = playLines(
       ...BOOT,
       'play link etcd-1 > etcd-2 --bandwidth 100B/s',
@@ -43,7 +43,7 @@ describe('bandwidth', () => {
 });
 
 describe('clocks', () => {
-  it('a jump moves the time of day that a member tells and nothing that it times', () => {
+  it("a jump changes a member's wall time but not its timers", () => {
     const lines = (jump: string): ReturnType<typeof playLines> =>
       playLines(...BOOT, jump, 'etcdctl put a 1', 'play run 3s');
     const jumped = lines('play clock etcd-2 --jump=-5s');
@@ -62,13 +62,13 @@ describe('clocks', () => {
   ];
   const KEY = 'http://127.0.0.1:2479/v2/keys/a';
 
-  it("what the v2 API is to forget goes by the leader's time of day, what a lease holds by its monotonic clock", () => {
+  it("v2 TTLs follow the leader's wall clock, and leases its monotonic clock", () => {
     const run = playLines(
       ...V2,
       `curl ${KEY} -XPUT -d value=1 -d ttl=3600`,
       'expect "ttl":3600',
       'etcdctl lease grant 3600',
-      // A follower's time of day says how long is left, and ends nothing.
+      // A follower's wall clock affects the reported TTL but does not expire keys.
       'play clock etcd-2 --jump 30m',
       `curl ${KEY}`,
       'expect "ttl":1800',
@@ -86,7 +86,7 @@ describe('clocks', () => {
     expect(run.failure).toBeUndefined();
   });
 
-  it('whoever takes a request of the v2 API says when its key ends; the answers bear the date of whom is asked', () => {
+  it("the member that receives a v2 request sets the key's expiry and the Date header", () => {
     const run = playLines(
       ...V2,
       'play clock etcd-2 --jump=-2h',
@@ -104,7 +104,7 @@ describe('clocks', () => {
     expect(run.failure).toBeUndefined();
   });
 
-  it('a member that starts, or knows a leader, remembers when by its time of day then', () => {
+  it('v2 stats report the wall time at which a member started', () => {
     const run = playLines(
       ...V2,
       'play clock etcd-2 --jump 24h',
@@ -120,7 +120,7 @@ describe('clocks', () => {
     expect(run.failure).toBeUndefined();
   });
 
-  it('refuses a line that says nothing', () => {
+  it('play clock without flags is rejected', () => {
     const run = playLines(
       ...BOOT,
       'play clock etcd-2',
@@ -132,7 +132,7 @@ describe('clocks', () => {
 });
 
 describe('play crash', () => {
-  it('makes an assertion fail: the log ends with it, the end names the command, and a restarted member goes on', () => {
+  it('fails an assertion that is logged and traced to the command, and the member can restart', () => {
     const run = playLines(
       ...BOOT,
       'etcdctl put a 1',
@@ -159,7 +159,7 @@ describe('election timers', () => {
   it.each([
     ['align', [10, 10]],
     ['spread', [10, 19]],
-  ])('%s: those that do not lead begin anew', (mode, ticks) => {
+  ])('%s resets the timers of non-leaders', (mode, ticks) => {
     const run = playLines(...BOOT, `play timers ${mode}`, 'play step');
     expect(run.failure).toBeUndefined();
     expect(run.events.flatMap((e) => (e.type === 'timer-set' ? [e.ticks] : []))).toEqual(ticks);
@@ -167,7 +167,7 @@ describe('election timers', () => {
     expect([second, third]).toEqual(ticks);
   });
 
-  it('a leader has none', () => {
+  it('cannot be set on a leader', () => {
     const run = playLines(
       ...BOOT,
       'play timers align leader',
@@ -178,8 +178,8 @@ describe('election timers', () => {
   });
 });
 
-describe('mending', () => {
-  it('play heal mends the network, play heal --all everything that is in force', () => {
+describe('healing', () => {
+  it('play heal clears network faults, and play heal --all clears every fault', () => {
     const run = playLines(
       ...BOOT,
       'play disk 2 --latency spiky:1ms..9ms --full --tear 4',
@@ -210,7 +210,7 @@ describe('mending', () => {
 });
 
 describe('a client that retries blindly', () => {
-  it('sends again only what it began so, and its program hears one answer', () => {
+  it('resends its request, and the program sees a single response', () => {
     const run = playLines(
       ...BOOT,
       'play client shop --retry blind',
@@ -231,8 +231,8 @@ describe('a client that retries blindly', () => {
   });
 });
 
-describe('a process that is asked to end', () => {
-  it('hands its leadership over first, long before an election timeout', () => {
+describe('graceful termination', () => {
+  it('transfers leadership first, well before an election timeout', () => {
     const run = playLines(
       ...BOOT,
       'play kill etcd-1 --term',
@@ -246,7 +246,7 @@ describe('a process that is asked to end', () => {
     expect(others.filter((slot) => slot.status?.role === 'leader')).toHaveLength(1);
   });
 
-  it('ends at once where nobody can take over, and can be started again', () => {
+  it('exits when no member can take over, and the member can restart', () => {
     const run = playLines(
       ...BOOT,
       'play kill etcd-2,etcd-3',

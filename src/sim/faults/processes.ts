@@ -1,6 +1,6 @@
 /**
- * What commands do to the processes of members and clients: start, kill, freeze, thaw, wipe; and to election timers.
- * Each assumes that it was checked to be possible.
+ * Starts, kills, freezes, thaws and wipes member and client processes, and controls election
+ * timers. Each function assumes that its command has been validated.
  */
 
 import type { Halt, MemberConfig, RemoteCluster } from '#etcd/server/contract/step.ts';
@@ -22,8 +22,8 @@ import { loseInbound, reportLoss, sendBreak } from '#sim/network/sending.ts';
 import { nowOf, routeTo, type SimState } from '#sim/state/sim-state.ts';
 
 /**
- * Starts a member's process on its disk, in this instant.
- * @param config with what holds for this start only
+ * Starts a member's process on its disk in the current step.
+ * @param config configuration for this start only
  */
 export function startMember(
   core: SimState,
@@ -57,8 +57,8 @@ export function startMember(
 }
 
 /**
- * What the first of a member's peers that can be reached says of the cluster; etcd asks them in the order of their
- * URLs.
+ * Returns the cluster information from the first reachable peer. Like etcd, tries peers in URL
+ * order.
  */
 function remoteOf(
   core: SimState,
@@ -83,7 +83,7 @@ function remoteOf(
   return undefined;
 }
 
-/** Ends a member's process; its connections break. */
+/** Kills a member's process and breaks its connections. */
 export function killMember(
   core: SimState,
   slot: SimMember,
@@ -99,7 +99,7 @@ export function killMember(
   endMember(core, slot, 'dead', event);
 }
 
-/** A member's process is to die when it next comes to a point. */
+/** Arms a crash point, so that the member dies the next time it gets there. */
 export function armMember(
   core: SimState,
   slot: SimMember,
@@ -116,7 +116,7 @@ export function armMember(
   slot.inbox.push({ type: 'arm', point, cause: event });
 }
 
-/** Takes that back. */
+/** Disarms a member's crash point. */
 export function disarmMember(core: SimState, slot: SimMember, cause: EventId): void {
   if (slot.armed === undefined) return;
   const event = core.events.emit('crash-point-armed', nowOf(core), cause, {
@@ -128,7 +128,7 @@ export function disarmMember(core: SimState, slot: SimMember, cause: EventId): v
   slot.inbox.push({ type: 'arm', point: '', cause: event });
 }
 
-/** Takes away a member's disk; a running one is ended first. The new one is sound. */
+/** Replaces a member's disk with an empty, healthy one, killing its process first if necessary. */
 export function wipeMember(core: SimState, slot: SimMember, cause: EventId): void {
   const event = core.events.emit('member-wiped', nowOf(core), cause, { member: slot.actor });
   slot.ops.push({ type: 'kill', disk: { type: 'wipe' } });
@@ -141,13 +141,13 @@ export function wipeMember(core: SimState, slot: SimMember, cause: EventId): voi
   slot.cluster = undefined;
 }
 
-/** A member stopped by itself, because something failed, it was removed, or it came to a crash point. */
+/** Handles a member that exited on its own, because of a failure, its removal or a crash point. */
 export function haltMember(core: SimState, slot: SimMember, halt: Halt): void {
   const { type, message: reason, event: from } = halt;
   const at = nowOf(core);
   const { armed } = slot;
   if (type === 'terminated') {
-    // It ended as it was asked to: nothing is wrong with it, and it counts as one that was killed.
+    // A graceful shutdown is not a failure, so treat it as a kill.
     slot.fate = { type: 'keep' };
     endMember(
       core,
@@ -208,13 +208,13 @@ function endMember(
   }
   for (const item of backlog) {
     if (item.type === 'peer') reportLoss(core, item.flight, 'dead');
-    // A call that waited in the frozen process's socket was connected: it breaks.
+    // A call queued in the frozen process's socket was already connected, so it breaks.
     if (item.type === 'call' && (item.item.type === 'call' || item.item.type === 'http'))
       sendBreak(core, slot.actor, item.item.id.client, item.item.id.call, 'broken', cause);
   }
 }
 
-/** Stops a member's process in its tracks (SIGSTOP): its clock runs on, what comes waits. */
+/** Suspends a member's process, like SIGSTOP. Its clock keeps running and its input is queued. */
 export function freezeMember(core: SimState, slot: SimMember, cause: EventId): void {
   core.events.emit('member-frozen', nowOf(core), cause, { member: slot.actor });
   slot.life = 'frozen';
@@ -237,7 +237,10 @@ export function thawClient(core: SimState, client: ClientActor, cause: EventId):
   releaseClient(core, client);
 }
 
-/** The member's election timer fires in this instant; or, to step down, a leader's that has heard from nobody. */
+/**
+ * Fires a member's election timer in the current step. With `stepDown`, a leader acts as if it had
+ * lost contact with its followers.
+ */
 export function forceTimeout(
   core: SimState,
   slot: SimMember,
@@ -249,8 +252,8 @@ export function forceTimeout(
 }
 
 /**
- * Election timers begin anew: to fire together, or as far apart as the timeout allows, in the order of the members'
- * numbers.
+ * Resets election timers, either to fire together or to spread across the timeout range in member
+ * order.
  */
 export function setTimers(
   core: SimState,

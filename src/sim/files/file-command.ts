@@ -1,4 +1,7 @@
-/** The world command `file`: what a shell's redirections, `rm` and `mkdir` do to the machine's files. */
+/**
+ * The `file` command, which implements shell redirections, `rm` and `mkdir` on the simulated file
+ * system.
+ */
 
 import type { Plan } from '#sim/state/plan.ts';
 import { fromBase64 } from '#base/text/base64.ts';
@@ -10,7 +13,9 @@ import { nowOf, type SimState } from '#sim/state/sim-state.ts';
 
 type FileCommand = Extract<SimCommand, { readonly type: 'file' }>;
 
-/** Whether it succeeds is known only when it is applied: who gives the command looks then. */
+/**
+ * Plans a file command. Success is known only when it is applied, so the caller must check then.
+ */
 export function planFile(core: SimState, command: FileCommand): Plan {
   const request = requestOf(command);
   if (typeof request === 'string') return { type: 'error', message: request };
@@ -31,7 +36,7 @@ export function planFile(core: SimState, command: FileCommand): Plan {
   };
 }
 
-/** A text says what is wrong. */
+/** Returns the file request or an error message. */
 function requestOf({ action, path, text, base64 }: FileCommand): PlainFileRequest | string {
   switch (action) {
     case 'write':

@@ -1,7 +1,7 @@
 /**
- * Where the members' disks appear among the machine's files: `/home/you/etcd-1.etcd/member/wal/…`, as etcd lays out its
- * data directory. Read-only: a data directory that lies among the machine's own files (a restored one, a moved one)
- * becomes a member's when a process starts on it.
+ * Maps member disks into the simulated file system with etcd's data directory layout, such as
+ * `/home/you/etcd-1.etcd/member/wal/…`. The mapping is read-only. A restored or moved data
+ * directory consists of ordinary files until a member starts on it.
  */
 
 import { HOME, resolvePath, type FileAnswer } from '#terminal/file-request.ts';
@@ -10,21 +10,24 @@ import type { Files } from '#sim/state/files.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import { isRunning, type SimState } from '#sim/state/sim-state.ts';
 
-/** The folder inside a data directory that holds `wal` and `snap`. */
+/** The subdirectory of a data directory that contains `wal` and `snap`. */
 export const MEMBER_FOLDER = 'member';
 
-/** A data directory by its absolute path; `--data-dir` is relative to where members are started. */
+/**
+ * Returns a data directory's absolute path. `--data-dir` is relative to the members' working
+ * directory.
+ */
 export const dataDirectory = (dataDir: string): string => resolvePath(dataDir, HOME);
 
-/** Where a machine keeps a data directory: in front of the names of its files on the disk. */
+/** Returns the prefix of a data directory's file names on the member's disk. */
 export function folderOf(slot: SimMember, directory: string): string {
   const number = slot.directories.indexOf(directory);
   return number <= 0 ? '' : `dir-${number}/`;
 }
 
 /**
- * The member whose data directory a path lies in, that directory, and the path within it (`''` for the directory
- * itself). What lies beside `member` in it is the machine's.
+ * Resolves a path to its member, data directory and relative path (`''` for the directory itself).
+ * Siblings of `member` are ordinary files.
  */
 export function memberPath(
   core: SimState,
@@ -40,7 +43,7 @@ export function memberPath(
   return undefined;
 }
 
-/** The data directories whose `member` goes where a path goes: it is that folder, or lies above it. */
+/** Returns the data directories whose `member` folder is at or below `path`. */
 export function directoriesUnder(
   core: SimState,
   path: string,
@@ -52,7 +55,10 @@ export function directoriesUnder(
   );
 }
 
-/** The data directory that a path lies in directly, if the machine has no folder for it yet. */
+/**
+ * Returns the parent of `path` if it is a data directory that does not exist in the file system
+ * yet.
+ */
 export function missingFolder(core: SimState, path: string): string | undefined {
   const folder = resolvePath('..', path);
   return memberPath(core, folder)?.within === '' &&
@@ -61,17 +67,21 @@ export function missingFolder(core: SimState, path: string): string | undefined 
     : undefined;
 }
 
-/** Absolute paths of directories that hold data, and of the one that its process has. */
+/**
+ * Returns the absolute paths of a member's directories that hold data or are used by its running
+ * process.
+ */
 export function ownDirectories(slot: SimMember): readonly string[] {
   const present = dataDirectory(slot.config.dataDir);
   return isRunning(slot) && !slot.begun.includes(present) ? [...slot.begun, present] : slot.begun;
 }
 
-/** The one file of a data directory that people copy. */
+/** The backend database, which is the only file that users copy from a data directory. */
 export const DATABASE = `${MEMBER_FOLDER}/snap/db`;
 
 /**
- * Reads a file for a program. A member's database is its own: a shell copies it, a program that looks at it is told so.
+ * Reads a file for a program. A member's live database returns an error and must be copied with the
+ * shell first.
  */
 export function readForProgram(core: SimState, path: string): FileAnswer {
   if (memberPath(core, path)?.within !== DATABASE) return core.files.do({ type: 'read', path });
@@ -85,13 +95,13 @@ export function readForProgram(core: SimState, path: string): FileAnswer {
 export const isMemberPath = (core: SimState, path: string): boolean =>
   memberPath(core, path) !== undefined;
 
-/** One file of a data directory, by its name on a member's disk. */
+/** A data directory file, named as on the member's disk. */
 export interface DirectoryFile {
   readonly name: string;
   readonly bytes: Bytes;
 }
 
-/** Files of a data directory that lies among the machine's files; undefined if there is none. */
+/** Reads a data directory from the ordinary file system. Returns undefined if there is none. */
 export function filesOf(files: Files, directory: string): readonly DirectoryFile[] | undefined {
   const found: DirectoryFile[] = [];
   for (const folder of ['wal', 'snap']) {
@@ -99,7 +109,8 @@ export function filesOf(files: Files, directory: string): readonly DirectoryFile
     const list = files.do({ type: 'list', path });
     if (list.type !== 'names') continue;
     for (const { name } of list.entries) {
-      if (folder === 'snap' && name === 'db') continue; // for programs; a member makes its own
+      // This copy is for programs only. The member builds its own.
+      if (folder === 'snap' && name === 'db') continue;
       const read = files.do({ type: 'read', path: `${path}/${name}` });
       if (read.type === 'data') found.push({ name: `${folder}/${name}`, bytes: read.data });
     }

@@ -1,4 +1,4 @@
-/** What `ls` shows of members' data directories. */
+/** Lists members' data directories for `ls`. */
 
 import {
   fileFailure,
@@ -10,7 +10,7 @@ import type { DiskAnswer } from '#etcd/server/contract/inspection.ts';
 import { MEMBER_FOLDER, ownDirectories } from '#sim/files/member-files.ts';
 import type { SimState } from '#sim/state/sim-state.ts';
 
-/** Data directories that lie directly in a folder. */
+/** Returns the data directories directly inside a folder. */
 export function memberFoldersIn(core: SimState, folder: string): readonly FolderEntry[] {
   return core.slots.flatMap((slot) =>
     ownDirectories(slot)
@@ -19,7 +19,10 @@ export function memberFoldersIn(core: SimState, folder: string): readonly Folder
   );
 }
 
-/** `ls` within a data directory. @param onDisk by their names in `member` */
+/**
+ * Lists a path inside a data directory.
+ * @param onDisk the member's files, with names relative to `member`
+ */
 export function listWithin(within: string, onDisk: DiskAnswer['files']): FileAnswer {
   const files = onDisk.map((f) => ({ path: `${MEMBER_FOLDER}/${f.name}`, bytes: f.bytes }));
   const exact = files.find((f) => f.path === within);

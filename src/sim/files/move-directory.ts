@@ -1,4 +1,4 @@
-/** `mv` of the data directory of a member that does not run: how runbooks put it aside before a restore. */
+/** Implements `mv` for a stopped member's data directory, which runbooks do before a restore. */
 
 import { resolvePath } from '#terminal/file-request.ts';
 import { isMemberPath, memberPath } from '#sim/files/member-files.ts';
@@ -10,7 +10,7 @@ interface Move {
   readonly to: string;
 }
 
-/** Whose directory it is, if it can go there. */
+/** Returns the directory's owner if the move is allowed. */
 export function movableOwner(core: SimState, { path, to }: Move): SimMember | undefined {
   const place = memberPath(core, path);
   if (place?.within !== '' || isRunning(place.slot) || isMemberPath(core, to)) return undefined;
@@ -23,7 +23,10 @@ export function movableOwner(core: SimState, { path, to }: Move): SimMember | un
   return hasFolder && !isTaken ? place.slot : undefined;
 }
 
-/** The files stay in their folder of the member's disk, which gets the other path. @returns whether it was done */
+/**
+ * Moves a data directory by remapping its path. The files stay in place on the member's disk.
+ * @returns whether it was moved
+ */
 export function moveDirectory(core: SimState, { path, to }: Move): boolean {
   const slot = movableOwner(core, { path, to });
   if (slot === undefined) return false;
@@ -31,6 +34,6 @@ export function moveDirectory(core: SimState, { path, to }: Move): boolean {
   slot.directories = slot.directories.map(swapped);
   slot.begun = slot.begun.map(swapped);
   setDatabase(slot, databaseIn(slot, path), to);
-  core.files.do({ type: 'rename', path, to }); // what lies beside `member`, if anything
+  core.files.do({ type: 'rename', path, to }); // Also move any ordinary files next to `member`.
   return true;
 }

@@ -1,4 +1,4 @@
-/** What programs do with the machine's files. */
+/** File system operations for programs. */
 
 import {
   fileFailure,
@@ -25,13 +25,16 @@ import { storageAnswer } from '#sim/files/storage-version.ts';
 import { moveDirectory } from '#sim/files/move-directory.ts';
 import { listWithin } from '#sim/files/member-listing.ts';
 
-/** A request with absolute paths. */
+/** Resolves a request's paths against `cwd`. */
 export const absolute = (request: PlainFileRequest, cwd: string): PlainFileRequest =>
   request.type === 'rename'
     ? { ...request, path: resolvePath(request.path, cwd), to: resolvePath(request.to, cwd) }
     : { ...request, path: resolvePath(request.path, cwd) };
 
-/** Does a request with absolute paths. Members' data directories are theirs alone. */
+/**
+ * Performs a request with absolute paths. Files inside members' data directories cannot be
+ * modified.
+ */
 export function doRequest(core: SimState, request: PlainFileRequest): FileAnswer {
   if (request.type === 'read') return readForProgram(core, request.path);
   if (request.type === 'list') return listForProgram(core, request.path);
@@ -44,7 +47,7 @@ export function doRequest(core: SimState, request: PlainFileRequest): FileAnswer
   return core.files.do(request, core.now);
 }
 
-/** Of a member's files a program sees only that there is a database. */
+/** Lists a path for a program. In a member's data directory, only the database is visible. */
 function listForProgram(core: SimState, path: string): FileAnswer {
   const place = memberPath(core, path);
   return place === undefined
@@ -52,7 +55,7 @@ function listForProgram(core: SimState, path: string): FileAnswer {
     : listWithin(place.within, [{ name: 'snap/db', bytes: 0 }]);
 }
 
-/** Whether a change is one of a member's files. */
+/** Returns whether a request would modify a member's files. */
 export function touchesMember(core: SimState, request: PlainFileRequest): boolean {
   if (request.type === 'mkdir' && request.parents && memberPath(core, request.path)?.within === '')
     return false;
@@ -67,7 +70,7 @@ export function touchesMember(core: SimState, request: PlainFileRequest): boolea
   );
 }
 
-/** Whether it is `rm -r` of whole data directories, of members that do not run. */
+/** Returns whether a request is an `rm -r` of entire data directories of stopped members. */
 export function isRemovable(
   core: SimState,
   request: Extract<PlainFileRequest, { readonly type: 'remove' }>,
@@ -87,13 +90,14 @@ function removeDirectories(core: SimState, path: string): FileAnswer {
       { type: 'files', folder: folderOf(slot, directory), files: [] },
     );
     slot.begun = slot.begun.filter((other) => other !== directory);
-    core.files.do({ type: 'mkdir', path: directory, parents: true }); // it stays if only `member` goes
+    // The directory remains if only `member` is removed.
+    core.files.do({ type: 'mkdir', path: directory, parents: true });
   }
   core.files.do({ type: 'remove', path, recursive: true });
   return { type: 'done' };
 }
 
-/** Carries out a program's `file` effect and queues the answer. */
+/** Performs a program's `file` effect and queues the result. */
 export function doFile(
   core: SimState,
   client: ClientActor,

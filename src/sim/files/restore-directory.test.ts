@@ -45,8 +45,8 @@ const request = (n: number, more: Partial<RestoreRequest> = {}): RestoreRequest 
   ...more,
 });
 
-describe('etcdutl snapshot restore, as the machine does it', () => {
-  it("leaves a data directory among the files, which is the member's as soon as a process starts on it", () => {
+describe('restoreDirectory', () => {
+  it('creates a data directory that a member takes over when it starts on it', () => {
     const { sim, host, core } = begin();
     for (const n of [1, 2, 3])
       expect(restoreDirectory(core, request(n), HOME)).toMatchObject({ type: 'restored' });
@@ -68,13 +68,13 @@ describe('etcdutl snapshot restore, as the machine does it', () => {
     expect(ids.size).toBe(1);
     expect(ids.has('1355fcfe840232f5')).toBe(false);
     expect(core.slots.filter((s) => s.status?.role === 'leader')).toHaveLength(1);
-    // The old directory is there still, and both are a member's own.
+    // The old directory still exists, and the member owns both.
     expect(core.slots[0]?.begun).toEqual([`${HOME}/etcd-1.etcd`, `${HOME}/new-1.etcd`]);
     expect(restoreDirectory(core, request(1), HOME)).toMatchObject({
       type: 'refused',
       message: 'data-dir "new-1.etcd" not empty or could not be read',
     });
-    // And a checkpoint holds all of it.
+    // A checkpoint captures all of this.
     const again = createEtcdHost();
     const copy = restoreCheckpoint(
       { spec: sim.spec(), programs: PROGRAMS },
@@ -86,7 +86,7 @@ describe('etcdutl snapshot restore, as the machine does it', () => {
     expect(copy.traceHash()).toEqual(sim.traceHash());
   });
 
-  it("may take the place of a member's data directory that was removed", () => {
+  it("can replace a member's removed data directory", () => {
     const { sim, host, core } = begin();
     const path = `${HOME}/etcd-1.etcd`;
     expect(doRequest(core, { type: 'remove', path, recursive: true })).toMatchObject({
@@ -124,7 +124,7 @@ describe('etcdutl snapshot restore, as the machine does it', () => {
       'data-dir "etcd-2.etcd" not empty or could not be read',
     ],
     ['a folder as a snapshot', { snapshot: '/tmp' }, 'open /tmp: is a directory'],
-  ] as const)('refuses %s, and changes nothing', (_, more, message) => {
+  ] as const)('rejects %s and changes nothing', (_, more, message) => {
     const { core } = begin();
     const before = core.files.save();
     expect(restoreDirectory(core, request(1, more), HOME)).toMatchObject({

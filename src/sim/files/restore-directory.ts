@@ -1,6 +1,6 @@
 /**
- * Carries out `etcdutl snapshot restore`: a snapshot file of the machine becomes a data directory, as files of the
- * machine, until a member starts on it.
+ * Implements `etcdutl snapshot restore`. The restored data directory consists of ordinary files
+ * until a member starts on it.
  */
 
 import { resolvePath } from '#terminal/file-request.ts';
@@ -18,7 +18,10 @@ const failed = (message: string, isBegun = false): RestoreAnswer => ({
   isBegun,
 });
 
-/** Does a restore, or says why it cannot be done; then nothing has changed. @param cwd where relative paths begin */
+/**
+ * Restores a snapshot, or returns the reason that it failed.
+ * @param cwd base directory for relative paths
+ */
 export function restoreDirectory(
   core: SimState,
   request: RestoreRequest,
@@ -52,7 +55,7 @@ export function restoreDirectory(
   if (snapshot.type !== 'data') return failed(`open ${request.snapshot}: is a directory`, true);
   const restored = restoreSnapshot(snapshot.data, config, request);
   if (restored.type === 'error') {
-    // The real one copies first and looks then: what it copied stays, and is in the way of the next try.
+    // The real etcdutl copies before it validates, so the copy remains and blocks the next attempt.
     writeAll(core, `${folder}/${MEMBER_FOLDER}`, [{ name: 'snap/db', bytes: snapshot.data }]);
     return failed(restored.message, true);
   }

@@ -9,7 +9,7 @@ import { defaultRunOptions } from '#sim/run/options.ts';
 import { newRunSpec } from '#sim/run/spec.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 
-/** One member and a client that types. */
+/** A single-member cluster with a client that runs commands. */
 class Session {
   readonly #host = createEtcdHost();
   readonly #sim: Simulator;
@@ -52,8 +52,8 @@ class Session {
   }
 }
 
-describe('snapshots as files of the machine', () => {
-  it('are saved, looked at and restored; the same keys give the same hash', () => {
+describe('snapshot files', () => {
+  it('can be saved, inspected and restored, and the same keys give the same hash', () => {
     const s = new Session();
     s.run('etcdctl', 'put', 'foo', 'bar');
     expect(s.run('etcdctl', 'snapshot', 'save', 'f.db')).toEqual({
@@ -61,7 +61,7 @@ describe('snapshots as files of the machine', () => {
       stderr: '',
     });
     const status = s.run('etcdctl', 'snapshot', 'status', 'f.db').stdout;
-    // The figures of 3.4.23: one revision, five pairs in all buckets, five pages.
+    // Values from etcd 3.4.23: one revision, five pairs across all buckets, five pages.
     expect(status).toMatch(/^[0-9a-f]{1,8}, 2, 5, 20 kB\n$/);
     s.run('etcdctl', 'snapshot', 'save', 'g.db');
     expect(s.run('etcdutl', 'snapshot', 'status', 'g.db').stdout).toBe(status);
@@ -77,7 +77,7 @@ describe('snapshots as files of the machine', () => {
     expect(s.run('etcdctl', 'snapshot', 'status', 'f.db').stdout).not.toBe(status);
   });
 
-  it('what is none is refused', () => {
+  it('are rejected if missing or invalid', () => {
     const s = new Session();
     s.run('sh', '-c', 'echo hello > bad');
     expect(s.run('etcdctl', 'snapshot', 'status', 'bad').stderr).toBe('Error: invalid database\n');

@@ -1,4 +1,4 @@
-/** What etcdctl and etcdutl do with snapshots among the machine's files: the engine reads them. */
+/** Handles snapshot file requests from etcdctl and etcdutl. The engine parses the files. */
 
 import type { FileAnswer, SnapshotStatusRequest } from '#terminal/file-request.ts';
 import { snapshotStatus } from '#etcd/server/snapshot/status.ts';
@@ -6,7 +6,7 @@ import { readForProgram } from '#sim/files/member-files.ts';
 import { newestRelease } from '#sim/state/releases.ts';
 import type { SimState } from '#sim/state/sim-state.ts';
 
-/** What a snapshot holds. Errors in etcd's words, which lack the file's name. */
+/** Returns a snapshot's status. Errors match etcd's, which omit the file name. */
 export function snapshotAnswer(
   core: SimState,
   { path, at = 0 }: SnapshotStatusRequest,

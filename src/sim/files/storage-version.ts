@@ -1,4 +1,4 @@
-/** The storage version of a data directory, as `etcdutl migrate` reads and sets it. */
+/** Reads and sets a data directory's storage version, for `etcdutl migrate`. */
 
 import { fileFailure, type FileAnswer, type StorageRequest } from '#terminal/file-request.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
@@ -12,7 +12,7 @@ import { isRunning, type SimState } from '#sim/state/sim-state.ts';
 
 const invalid = (message: string): FileAnswer => ({ type: 'error', code: 'EINVAL', message });
 
-/** The path is absolute. */
+/** `path` must be absolute. */
 export function storageAnswer(
   core: SimState,
   { path, set }: Omit<StorageRequest, 'type'>,
@@ -21,7 +21,7 @@ export function storageAnswer(
   if (place === undefined) return ofRestored(core, `${path}/${DATABASE}`, set);
   const { slot, within } = place;
   if (within !== '') return fileFailure('ENOENT');
-  // Deviation: etcdutl waits for the lock of the file.
+  // Deviation: the real etcdutl waits for the file lock.
   if (isRunning(slot) && directoryOf(slot) === path)
     return invalid(`${slot.name} has its database open: play kill ${slot.name} first`);
   const stored = databaseIn(slot, path);
@@ -40,7 +40,10 @@ export function storageAnswer(
   };
 }
 
-/** A directory that no member has started on: its database has the storage version in place of the cluster's. */
+/**
+ * Handles a directory that no member has started on. Its database holds the storage version in the
+ * cluster version field.
+ */
 function ofRestored(core: SimState, path: string, set: string | undefined): FileAnswer {
   const file = core.files.do({ type: 'read', path });
   const config = core.slots[0]?.config;

@@ -14,7 +14,7 @@ const start = (ms: number, process: string, argv: string[]): TimedCommand => ({
   command: { type: 'start', process, client: 'c', argv, env: {}, stdin: undefined, columns: 0 },
 });
 
-describe('the in-process host keeps the contract of hosts with toys', () => {
+describe('in-process host contract with toy members', () => {
   const load = [1, 2, 3].map((n) => start(n * 700, `p${n}`, ['ask', '127.0.0.1:2379']));
   const makeHost = () => new InProcessHost(TOY_KIND);
   it.each(nodeHostContract({ reference: makeHost, programs: TOY_PROGRAMS, load }))(
@@ -25,7 +25,7 @@ describe('the in-process host keeps the contract of hosts with toys', () => {
   );
 });
 
-describe('and with etcd members', () => {
+describe('in-process host contract with etcd members', () => {
   const load = [
     start(900, 'w', [
       'writer',

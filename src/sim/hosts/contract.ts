@@ -1,8 +1,7 @@
 /**
- * What every host of members must keep, as cases that both implementations play: members in this thread and members in
- * workers. A case is a generator of calls to the host, so that it runs with a host that answers at once and with one
- * that answers later; it throws if the contract is broken. `reference` is an in-process host, whose trace the other
- * must match byte for byte.
+ * Contract tests shared by the in-process and worker hosts. Each case is a generator of host calls,
+ * so it works with both synchronous and asynchronous hosts, and it throws on a violation. The host
+ * under test must match the trace of `reference`, an in-process host, byte for byte.
  */
 
 import type { ProgramRegistry } from '#terminal/program.ts';
@@ -25,7 +24,7 @@ import { defaultRunOptions } from '#sim/run/options.ts';
 import { newRunSpec, type RunSpec, type TimedCommand } from '#sim/run/spec.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 
-/** A call to the host under test; `fresh` disposes of it and makes a new one on empty disks. */
+/** A call to the host under test. `fresh` replaces it with a new host with empty disks. */
 export type HostCall =
   | { readonly type: 'fresh' }
   | { readonly type: 'perform'; readonly work: readonly MemberWork[] }
@@ -47,17 +46,17 @@ export interface ContractCase {
 }
 
 export interface ContractSetup {
-  /** A new in-process host of the same kind of members. */
+  /** Creates an in-process host with the same kind of members. */
   readonly reference: () => SyncNodeHost;
   readonly programs: ProgramRegistry;
-  /** Commands of a client that writes, put into the runs of the cases; processes must be named apart. */
+  /** Client write commands added to each case. Process names must be unique. */
   readonly load: readonly TimedCommand[];
 }
 
 const END = simTime(6_000_000);
 const at = (ms: number, command: SimCommand): TimedCommand => ({ at: ms * 1000, command });
 
-/** Kills, a loss of power, a wipe, a freeze and a partition. */
+/** Kills, a power loss, a freeze and a partition. */
 const FAULTS: readonly TimedCommand[] = [
   at(1200, { type: 'freeze', nodes: ['etcd-3'] }),
   at(2200, { type: 'thaw', nodes: ['etcd-3'] }),
@@ -69,7 +68,10 @@ const FAULTS: readonly TimedCommand[] = [
   at(3900, { type: 'restart', nodes: ['etcd-2'] }),
 ];
 
-/** Crash points, torn writes, full and failing disks, flipped bits, clocks, timers, a thin link. */
+/**
+ * Crash points, torn writes, full and failing disks, flipped bits, clocks, timers and a bandwidth
+ * limit.
+ */
 const DISK_FAULTS: readonly TimedCommand[] = [
   at(1300, {
     type: 'disk',
@@ -105,11 +107,11 @@ const alone = {
   clientUrls: ['http://127.0.0.1:2679'],
 };
 
-/** A data directory that lies among the machine's files: not a good one. */
+/** An invalid data directory made of ordinary files. */
 const GIVEN = '/home/you/given.etcd';
 const FIRST_SEGMENT = '0000000000000000-0000000000000000.wal';
 
-/** A machine that was not there at the start, with three data directories, changed flags and a loss of power. */
+/** A member launched mid-run, with three data directories, changed flags and a power loss. */
 const LAUNCHES: readonly TimedCommand[] = [
   at(1500, { type: 'launch', flags: alone }),
   at(2600, { type: 'kill', nodes: ['etcd-4'], powerLoss: true }),
@@ -160,7 +162,7 @@ function expectSame(what: string, here: Simulator, there: Simulator): void {
   );
 }
 
-/** The cases. Each leaves the host under test in any state. */
+/** Returns the contract cases. Each may leave the host in any state. */
 export function nodeHostContract(setup: ContractSetup): readonly ContractCase[] {
   const begin = (commands: readonly TimedCommand[]): Simulator =>
     Simulator.begin({ spec: specOf(commands), programs: setup.programs });

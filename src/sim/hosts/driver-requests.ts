@@ -1,6 +1,6 @@
 /**
- * Playing a world as a generator of demands: the same code runs with members in this thread and with members in
- * workers, and both give the same trace.
+ * Runs a simulator as a generator of driver requests, so the same code produces the same trace with
+ * in-process members and with workers.
  */
 
 import type { SimTime } from '#base/brand.ts';
@@ -10,56 +10,63 @@ import type { Condition } from '#sim/conditions/condition.ts';
 import type { Question } from '#sim/conditions/answers.ts';
 import type { StepBatch, Simulator } from '#sim/simulator/simulator.ts';
 
-/** What the driver has to do. */
+/** An action that the driver must perform. */
 export type DriverRequest =
-  /** A new cluster begins: end all members that there are. */
+  /** A new cluster is starting. Stop all existing members. */
   | { readonly type: 'reset'; readonly sim: Simulator }
   /**
-   * Time is about to pass up to `until`. Who keeps to a clock waits, and may give the world commands meanwhile; then it
-   * says that the time has not come: something is to be played before.
+   * Time is about to advance to `until`. A real-time driver waits and may submit commands
+   * meanwhile. If it does, it responds that the time has not been reached, because a step must run
+   * first.
    */
   | { readonly type: 'pass'; readonly until: SimTime; readonly sim: Simulator }
-  /** Do the work of an instant. */
+  /** Perform a step's work. */
   | { readonly type: 'work'; readonly instant: StepBatch; readonly sim: Simulator }
-  /** Ask members. */
+  /** Query members. */
   | { readonly type: 'ask'; readonly questions: readonly Question[] }
-  /** An instant was played: whoever looks on sees the world as it is now. */
+  /** A step has completed, and observers can inspect the simulator. */
   | { readonly type: 'played'; readonly instant: StepBatch; readonly sim: Simulator }
-  /** A line of the file is about to be read, counted from 1. */
+  /** A script line is about to be read. `line` is 1-based. */
   | { readonly type: 'line'; readonly line: number; readonly sim: Simulator | undefined };
 
 /**
- * The driver's reply: nothing to a reset and an instant that was played, the members' results to work, one answer for
- * each question.
+ * The driver's response. `work` gets the members' results and `ask` one result per query. `reset`
+ * and `played` carry no data.
  */
 export type DriverResponse =
   | { readonly type: 'reset' }
   | { readonly type: 'played' }
   | { readonly type: 'passed'; readonly come: boolean }
-  /** `next`: the line that is read instead; left out, this one. */
+  /** `next` is a line to jump to instead of this one. */
   | { readonly type: 'line'; readonly next?: number }
   | { readonly type: 'results'; readonly results: readonly MemberResult[] }
   | { readonly type: 'answers'; readonly answers: readonly Serializable[] };
 
 export type Steps<T> = Generator<DriverRequest, T, DriverResponse>;
 
-/** Longest virtual time that a command in the foreground may take. */
+/** Maximum virtual time for a foreground command. */
 export const COMMAND_MICROS_MAX = 3600 * 1_000_000;
 
-/** Lets the driver keep time. @returns whether `until` has come; if not, the world may have something to play before */
+/**
+ * Lets the driver wait for `until`.
+ * @returns whether it was reached; if not, there may be an earlier step to run
+ */
 function* passed(sim: Simulator, until: SimTime): Steps<boolean> {
   const supply = yield { type: 'pass', until, sim };
   return supply.type !== 'passed' || supply.come;
 }
 
-/** Lets time pass up to `until`, before which nothing is to be played. @returns false if there is something now */
+/**
+ * Advances time to `until`. No step may be scheduled before it.
+ * @returns false if one was scheduled in the meantime
+ */
 export function* passTo(sim: Simulator, until: SimTime): Steps<boolean> {
   if (!(yield* passed(sim, until))) return false;
   sim.advanceTo(until);
   return true;
 }
 
-/** Plays the next instant, if there is one. */
+/** Runs the next step, if any. */
 export function* playNext(sim: Simulator): Steps<void> {
   const next = sim.nextStepAt();
   if (next === undefined) return;
@@ -71,7 +78,7 @@ export function* playNext(sim: Simulator): Steps<void> {
   yield { type: 'played', instant, sim };
 }
 
-/** Plays what lies before `at`, so that a command given then comes first at that time. */
+/** Runs all steps before `at`, so that a command submitted then is the first event at that time. */
 export function* playBefore(sim: Simulator, at: SimTime): Steps<void> {
   do {
     for (let next = sim.nextStepAt(); next !== undefined && next < at; next = sim.nextStepAt())
@@ -79,7 +86,7 @@ export function* playBefore(sim: Simulator, at: SimTime): Steps<void> {
   } while (!(yield* passTo(sim, at)));
 }
 
-/** Whether a condition holds now. */
+/** Returns whether a condition holds now. */
 export function* holds(sim: Simulator, condition: Condition): Steps<boolean> {
   condition.played(undefined);
   for (;;) {

@@ -33,7 +33,9 @@ const at = (ms: number, command: TimedCommand['command']): TimedCommand => ({
   command,
 });
 
-/** Clients and faults all the time, so that a checkpoint anywhere has something in it. */
+/**
+ * Continuous client activity and faults, so that a checkpoint at any time has interesting state.
+ */
 const COMMANDS: readonly TimedCommand[] = [
   etcdctl(900, 'watch', 'watch', '--prefix', 'k', '--endpoints', '127.0.0.1:2579'),
   ...Array.from({ length: 30 }, (_, i) =>
@@ -71,7 +73,7 @@ function begin(seed: number, storage: 'sync' | 'async') {
 }
 
 describe('a run of etcd members', () => {
-  it('continues from a checkpoint as if it had never stopped, wherever it was taken', () => {
+  it('produces the same trace when resumed from a checkpoint at any time', () => {
     const expected = new Map<string, string>();
     const wholeHash = (seed: number, storage: 'sync' | 'async'): string => {
       const key = `${seed} ${storage}`;
@@ -101,7 +103,7 @@ describe('a run of etcd members', () => {
     );
   });
 
-  it('has the same digest of every member after a seek through a checkpoint', () => {
+  it('has the same member digests after seeking through a checkpoint', () => {
     const { setup, sim, host } = begin(3, 'sync');
     advanceTo(sim, host, simTime(2_000_000));
     const fresh = createEtcdHost();
@@ -119,7 +121,7 @@ describe('a run of etcd members', () => {
     }
   });
 
-  it('shows a member that cannot start on a corrupt log as crashed, with the reason, and the others go on', () => {
+  it('marks a member with a corrupt WAL as crashed, with the reason, while the others continue', () => {
     const sim = Simulator.begin({ spec: newRunSpec(5, defaultRunOptions()), programs: PROGRAMS });
     const host = createEtcdHost();
     advanceTo(sim, host, simTime(2_000_000));
@@ -144,7 +146,7 @@ describe('a run of etcd members', () => {
 
 describe('the trace', () => {
   it.each(['sync', 'async'] as const)(
-    'says of every disk operation that was completed what began it, with %s storage',
+    'links every completed disk operation to its cause, with %s storage',
     (storage) => {
       const { setup } = begin(5, storage);
       const events = new Map<number, TraceEvent>();

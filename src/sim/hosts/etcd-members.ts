@@ -1,4 +1,4 @@
-/** etcd members on memory disks, for the in-process host. */
+/** etcd members with in-memory disks, for the in-process host. */
 
 import type { MemberConfig, StartInfo } from '#etcd/server/contract/step.ts';
 import { Member } from '#etcd/server/member/member.ts';
@@ -29,5 +29,5 @@ export const ETCD_KIND: MemberKind<Member, MemoryDisk> = {
   restore: (config, info, disk, state, blocks) => Member.restore(config, info, disk, state, blocks),
 };
 
-/** A host of etcd members in this thread. */
+/** Creates an in-process host for etcd members. */
 export const createEtcdHost = (): InProcessHost<Member, MemoryDisk> => new InProcessHost(ETCD_KIND);

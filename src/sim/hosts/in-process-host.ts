@@ -1,4 +1,4 @@
-/** Members in the same thread, answering at once: for tests, chaos, headless runs and seeks. */
+/** Runs members synchronously in this thread, for tests, chaos runs, headless runs and seeks. */
 
 import type {
   InspectQuery,
@@ -18,7 +18,7 @@ import type {
   SyncNodeHost,
 } from '#sim/state/member-host.ts';
 
-/** A running member: `Member` of `#etcd/server/member/member.ts`, or a toy of a test. */
+/** A running member: either `Member` from `#etcd/server/member/member.ts` or a test double. */
 export interface MemberMachine {
   step(input: StepInput): StepOutput;
   inspect(question: InspectQuery): Serializable;
@@ -26,33 +26,33 @@ export interface MemberMachine {
   save(blocks: Bytes[]): Bytes;
 }
 
-/** A file that a disk is given. */
+/** A file to write to a disk. */
 export interface NewFile {
   readonly name: string;
   readonly bytes: Bytes;
 }
 
-/** How members of one kind come to be, and what their disks are. */
+/** Creates and restores one kind of member and its disks. */
 export interface MemberKind<Machine extends MemberMachine, Disk> {
   newDisk(): Disk;
-  /** @param blocks see {@link MemberCheckpoint}; undefined: all is in the result */
+  /** @param blocks see {@link MemberCheckpoint}; if undefined, everything is in the result */
   saveDisk(disk: Disk, blocks?: Bytes[]): Bytes;
   restoreDisk(bytes: Bytes, blocks: readonly Bytes[]): Disk;
-  /** Of what was not flushed only the first `keepBytes` bytes stay. */
+  /** Simulates a power loss. Only the first `keepBytes` of unsynced data survive. */
   losePower(disk: Disk, keepBytes: number): void;
-  /** The process ends and the operating system lives: what was written is safe. */
+  /** Simulates a process exit with the OS still running, so all written data survives. */
   closeProcess(disk: Disk): void;
   damage(disk: Disk, damage: DiskDamage): void;
-  /** A folder becomes just these files, durably. */
+  /** Durably replaces a folder's contents with these files. */
   putFiles(disk: Disk, folder: string, files: readonly NewFile[]): void;
-  /** Names and sizes of the files in a folder, or the bytes of the one that is named. */
+  /** Returns the names and sizes of a folder's files, or the contents of the named file. */
   readFiles?(disk: Disk, folder: string, name?: string): Serializable;
   start(
     config: MemberConfig,
     info: StartInfo,
     disk: Disk,
   ): { readonly machine: Machine | undefined; readonly output: StepOutput };
-  /** @param info how it was started last */
+  /** @param info parameters of the last start */
   restore(
     config: MemberConfig,
     info: StartInfo,
@@ -65,11 +65,14 @@ export interface MemberKind<Machine extends MemberMachine, Disk> {
 interface Hosted<Machine, Disk> {
   readonly machine: Machine | undefined;
   readonly disk: Disk;
-  /** The member as it ended, for who copies its database; gone with its files, and not in a checkpoint. */
+  /**
+   * The member's final state, kept so that its database can be copied. Dropped with its files and
+   * not checkpointed.
+   */
   readonly ended?: Machine | undefined;
 }
 
-/** See the head of this file. Mutable; owned by the driver of a world. */
+/** Mutable. Owned by the simulator's driver. */
 export class InProcessHost<Machine extends MemberMachine, Disk> implements SyncNodeHost {
   readonly #kind: MemberKind<Machine, Disk>;
   readonly #byActor = new Map<number, Hosted<Machine, Disk>>();
@@ -78,12 +81,12 @@ export class InProcessHost<Machine extends MemberMachine, Disk> implements SyncN
     this.#kind = kind;
   }
 
-  /** The running member itself, for checkers that look inside. */
+  /** Returns the running member, for checkers that inspect its internals. */
   machine(actor: number): Machine | undefined {
     return this.#byActor.get(actor)?.machine;
   }
 
-  /** The member's disk, made when it is asked for first. */
+  /** Returns a member's disk, creating it on first use. */
   disk(actor: number): Disk {
     return this.#hosted(actor).disk;
   }
@@ -163,7 +166,7 @@ export class InProcessHost<Machine extends MemberMachine, Disk> implements SyncN
     };
   }
 
-  /** @param how undefined for a member that was never started: it has a disk and nothing else */
+  /** @param how undefined for a member that was never started and has only a disk */
   restore(
     { actor, state, disk: image, stateBlocks, diskBlocks }: MemberCheckpoint,
     how: RestoreInfo | undefined,

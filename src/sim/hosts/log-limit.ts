@@ -1,6 +1,6 @@
 /**
- * Limits the logs of a headless cluster by size. etcd keeps up to 100,000 entries and five WAL segments of 64 MB, and
- * here all of that is in memory, once for each member.
+ * Limits the logs of a headless cluster by size. etcd keeps up to 100,000 entries and five WAL
+ * segments of 64 MB, and here all of that is in memory, once for each member.
  */
 
 import type { Simulator } from '#sim/simulator/simulator.ts';
@@ -30,7 +30,8 @@ function isDue(disk: Disk, applied: number, walBytesMax: number): boolean {
   const sizeOf = (name: string): number => disk.size(name) ?? 0;
   const segments = listSegments(disk);
   const walBytes = segments.reduce((sum, { name }) => sum + sizeOf(name), 0);
-  // Trimming starts a new segment. The older ones can be deleted only once an entry of the new one is applied.
+  // Trimming starts a new segment. The older ones can be deleted only once an entry of the new one
+  // is applied.
   if (walBytes <= walBytesMax || applied < (segments.at(-1)?.index ?? 0)) return false;
   // A large database is not copied for every few megabytes of log.
   return disk

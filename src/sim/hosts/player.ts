@@ -1,13 +1,16 @@
-/** Plays a world on members that answer at once. */
+/** Drives a simulator with a synchronous host. */
 
 import type { SimTime } from '#base/brand.ts';
 import { performWork, type MemberResult, type SyncNodeHost } from '#sim/state/member-host.ts';
 import type { StepBatch, Simulator } from '#sim/simulator/simulator.ts';
 
-/** Called after each instant; whatever looks on (checkers, conditions) may not change the world. */
+/**
+ * Called after each step. Observers, such as checkers and conditions, must not modify the
+ * simulator.
+ */
 export type AfterStep = (instant: StepBatch) => void;
 
-/** Plays the next instant, if there is one. */
+/** Runs the next step, if any. */
 export function runNextStep(sim: Simulator, host: SyncNodeHost): StepBatch | undefined {
   if (sim.nextStepAt() === undefined) return undefined;
   const instant = sim.collect();
@@ -17,7 +20,7 @@ export function runNextStep(sim: Simulator, host: SyncNodeHost): StepBatch | und
   return instant;
 }
 
-/** Plays all instants up to and with `until`; virtual time is `until` afterwards. */
+/** Runs all steps up to and including `until`, then advances virtual time to `until`. */
 export function advanceTo(
   sim: Simulator,
   host: SyncNodeHost,
@@ -32,8 +35,8 @@ export function advanceTo(
 }
 
 /**
- * Plays until `holds`, looked at now and after each instant, or `limit` passes.
- * @returns whether it holds; time stands where it first did, or at `limit`
+ * Runs until `holds` returns true or `limit` is reached, checking now and after each step.
+ * @returns whether it holds; time stops at the first step where it did, or at `limit`
  */
 export function playWhileNot(
   sim: Simulator,

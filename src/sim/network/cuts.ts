@@ -1,6 +1,6 @@
 /**
- * Cutting the network and changing its links: `play partition`, `play isolate`, `play link`. What a link then does with
- * messages is in sending.ts.
+ * Implements `play partition`, `play isolate` and `play link`. See sending.ts for how links affect
+ * messages.
  */
 
 import type { SimCommand } from '#terminal/sim-command.ts';
@@ -12,7 +12,10 @@ import { actorName, nowOf, type SimState } from '#sim/state/sim-state.ts';
 
 const actorOf = (t: Target): number => (t.type === 'member' ? t.slot.actor : t.client.actor);
 
-/** Members that no side names form one more; `isolate` takes members out of the sides that there are. */
+/**
+ * Plans a partition. Unlisted members form one more side. `isolate` removes members from the
+ * existing sides.
+ */
 export function planPartition(
   core: SimState,
   command: Extract<SimCommand, { readonly type: 'partition' | 'isolate' }>,

@@ -1,5 +1,5 @@
 /**
- * Faults on a single Raft message in flight, named by the event that sent it, and what its receiver is to do with it.
+ * Faults and manual decisions for a single in-flight Raft message, identified by its send event.
  */
 
 import type { SimCommand } from '#terminal/sim-command.ts';
@@ -13,13 +13,13 @@ type PeerItem = Extract<SimEvent, { readonly type: 'peer' }>;
 const isMessage = (item: SimEvent, event: number): item is PeerItem =>
   item.type === 'peer' && item.flight.sent === event && item.flight.lost === undefined;
 
-/** The message's flight, if it is on its way and not lost. */
+/** Returns the message if it is in flight and not lost. */
 export function flightOf(core: SimState, event: number): InFlightMessage | undefined {
   for (const { item } of core.agenda.entries()) if (isMessage(item, event)) return item.flight;
   return undefined;
 }
 
-/** Drops, doubles, hastens or delays the message. */
+/** Drops, duplicates, immediately delivers or delays a message. */
 export function faultMessage(
   core: SimState,
   command: Extract<SimCommand, { readonly type: 'message' }>,
@@ -63,7 +63,8 @@ export function faultMessage(
 const withFlight = (item: PeerItem, flight: InFlightMessage): PeerItem => ({ ...item, flight });
 
 /**
- * Has the message's receiver do something else with it than its own step. Of two copies it is the one that comes first.
+ * Overrides how the receiver handles a message. If it was duplicated, this applies to the first
+ * copy.
  */
 export function decideMessage(
   core: SimState,

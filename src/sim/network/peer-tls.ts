@@ -1,6 +1,7 @@
 /**
- * TLS between members. Each dials the other, and what either connection carries gets there. They connect when the later
- * of the two starts: a certificate that expires while both run is noticed at the next restart, as in etcd.
+ * Peer TLS. Each member dials the other, and messages get through if either connection succeeds.
+ * They connect when the later of the two starts, so a certificate that expires while both run is
+ * noticed only at the next restart, as in etcd.
  */
 
 import { MICROS_PER_SECOND } from '#base/brand.ts';
@@ -21,37 +22,39 @@ import type { InFlightMessage } from '#sim/state/event-queue.ts';
 import { worldTime, type SimMember } from '#sim/state/sim-member.ts';
 import { simMemberOf, type SimState } from '#sim/state/sim-state.ts';
 
-/** Where all members live. */
+/** The address of every member. */
 const HERE = '127.0.0.1';
-/** How often a member looks after its peers, µs. */
+/** Interval between peer probes, in µs. */
 const PROBE_MICROS = 5_000_000;
 
-/** Why one does not get through to another, as either says it; undefined: it does. */
+/** The error on each side of a failed connection, or undefined if it succeeds. */
 type Refusal = { readonly dialer: string; readonly listener: string } | undefined;
 
 interface Known {
   readonly configs: readonly [SimMember['config'], SimMember['config']];
-  /** When they connected, or last tried to, and how often files had changed by then. */
+  /** When they connected or last tried to, and the file system's change count at that time. */
   readonly begun: number;
   readonly tried: number;
   readonly changes: number;
   readonly refusal: Refusal;
 }
 
-/** Made of the state that it is about, so it is no part of a checkpoint. */
+/** Cache of derived state, so it is not part of checkpoints. */
 const KNOWN = new WeakMap<SimMember, Map<SimMember, Known>>();
 
 const begunAt = (slot: SimMember): number =>
   slot.info === undefined ? 0 : worldTime(slot, slot.info.now);
 
-/** Whether what one member sends another gets through. */
+/**
+ * Returns the TLS errors that block messages between two members, or undefined if they get through.
+ */
 export function refusePeers(core: SimState, from: SimMember, to: SimMember): Refusal {
   if (from.config.settings === undefined && to.config.settings === undefined) return undefined;
   const direct = dial(core, from, to);
   return direct === undefined || dial(core, to, from) === undefined ? undefined : direct;
 }
 
-/** They connected when the later one began, or may do so now. */
+/** Succeeds if the handshake was possible when the later member started, or is possible now. */
 function dial(core: SimState, from: SimMember, to: SimMember): Refusal {
   const begun = Math.max(begunAt(from), begunAt(to));
   const { changes } = core.files;
@@ -72,7 +75,7 @@ function dial(core: SimState, from: SimMember, to: SimMember): Refusal {
   return refusal;
 }
 
-/** @param timeOf Unix seconds by a member's clock */
+/** @param timeOf returns Unix seconds on a member's clock */
 function connect(
   core: SimState,
   from: SimMember,
@@ -107,7 +110,7 @@ function connect(
   return strange === undefined ? undefined : { dialer: 'EOF', listener: strange };
 }
 
-/** A peer's certificate must fit the address that it comes from, if it names any (etcd's checkCertSAN). */
+/** If a peer's certificate has SANs, they must match its source address (etcd's checkCertSAN). */
 function refuseAddress(certificate: Certificate, now: number): string | undefined {
   const { addresses, dnsNames } = certificate;
   if (
@@ -122,13 +125,16 @@ function refuseAddress(certificate: Certificate, now: number): string | undefine
   return problem === undefined ? undefined : goText(problem);
 }
 
-/** Vote requests are seldom; of a leader's messages one in a while is enough. */
+/**
+ * Limits log volume. Vote requests are rare and always logged, but heartbeats only once per probe
+ * interval.
+ */
 const isNoted = ({ kind, sentAt }: InFlightMessage, heartbeatMicros: number): boolean =>
   kind === 'MsgPreVote' ||
   kind === 'MsgVote' ||
   (kind === 'MsgHeartbeat' && sentAt % PROBE_MICROS < heartbeatMicros);
 
-/** What the logs of both ends say of a message that could not be sent. */
+/** Returns each side's log line for a message that could not be sent. */
 export function peerComplaints(
   core: SimState,
   flight: InFlightMessage,

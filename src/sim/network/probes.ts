@@ -1,6 +1,6 @@
 /**
- * Every member of etcd asks its peers now and then how long it takes to them and back, beside Raft's messages. Here it
- * is told, when it hears from a peer anyway: what comes out is the smoothed time, and costs no message.
+ * Models etcd's periodic peer round-trip probes without sending messages. A member is given the
+ * smoothed round-trip time when it receives a peer message anyway.
  */
 
 import type { EventId } from '#base/brand.ts';
@@ -9,19 +9,19 @@ import { worldTime, type SimMember } from '#sim/state/sim-member.ts';
 import { isRunning, type SimState } from '#sim/state/sim-state.ts';
 import type { CallItem } from '#sim/state/event-queue.ts';
 
-/** rafthttp's pause between two looks, µs. */
+/** rafthttp's probe interval, in µs. */
 const PAUSE_MICROS = 30_000_000;
-/** One for the stream of messages, one for snapshots. */
+/** One for the message stream and one for snapshots. */
 const PROBERS = 2;
 
-/** How long a way takes on average. */
+/** Returns a link's mean one-way latency. */
 function meanOf(core: SimState, from: number, to: number): number {
   const link: Readonly<Link> | undefined = core.links.find(from, to);
   const { minMicros, maxMicros } = link?.latency ?? core.options.peerLatency;
   return (minMicros + maxMicros) / 2;
 }
 
-/** Tells a member how far its peers are, if it is time. */
+/** Reports peer round-trip times to a member if a probe is due. */
 export function probePeers(core: SimState, slot: SimMember, cause: EventId): void {
   if (core.now - (slot.probedAt ?? 0) < PAUSE_MICROS || slot.info === undefined) return;
   if (core.now - worldTime(slot, slot.info.now) < PAUSE_MICROS) return;
@@ -41,8 +41,9 @@ export function probePeers(core: SimState, slot: SimMember, cause: EventId): voi
 }
 
 /**
- * etcd's followers keep a connection to each other, and here they exchange nothing. So a member is told whom it could
- * not reach just before a request whose answer depends on that: a change of members, or its metrics.
+ * Reports unreachable peers to a member just before a request that depends on them (membership
+ * changes and metrics). Real etcd followers stay connected to each other, but simulated ones
+ * exchange no messages.
  */
 export function tellConnections(
   core: SimState,

@@ -1,7 +1,7 @@
 /**
- * Clients that retry blindly: a request whose outcome nobody knows (its connection broke, it timed out in the server)
- * is sent again, to the same endpoint, until it is answered or given up. etcd's own client does not: a write that was
- * done the first time is then done twice.
+ * Blind client retries. A request with an unknown outcome (a broken connection or a server timeout)
+ * is resent to the same endpoint until it completes or is abandoned. etcd's own client does not do
+ * this, because a write could be applied twice.
  */
 
 import { KVService, LeaseService } from '#etcd/api/rpc.ts';
@@ -12,9 +12,9 @@ import { toGrid } from '#sim/state/links.ts';
 import { sendCallItem } from '#sim/network/sending.ts';
 import { nowOf, routeTo, type SimState } from '#sim/state/sim-state.ts';
 
-/** How long it waits before it sends again. */
+/** Delay before a retry. */
 const PAUSE_MICROS = millis(100);
-/** How often a request is sent again at most: what the program itself does not give up ends then. */
+/** Maximum number of retries, for programs that never give up. */
 const REPEATS_MAX = 1000;
 
 const REPEATABLE: ReadonlySet<string> = new Set(
@@ -27,13 +27,13 @@ const REPEATABLE: ReadonlySet<string> = new Set(
   ].map(({ path }) => path),
 );
 
-/** Whether a request that the client begins now may be sent again. */
+/** Returns whether a new request from this client may be retried. */
 export const mayRepeat = (client: ClientActor, method: string): boolean =>
   client.retry === 'blind' && REPEATABLE.has(method);
 
 /**
- * The outcome of a call is unknown, or its endpoint refuses it after that.
- * @returns whether the client takes it on itself: the program hears nothing
+ * Schedules a retry after an unknown outcome, or after a retry was refused.
+ * @returns whether a retry was scheduled, in which case the program is not notified
  */
 export function repeatLater(
   core: SimState,
@@ -55,7 +55,7 @@ export function repeatLater(
   return true;
 }
 
-/** Sends it again, unless it was given up meanwhile. */
+/** Resends a call unless it was abandoned in the meantime. */
 export function repeatCall(
   core: SimState,
   client: ClientActor,

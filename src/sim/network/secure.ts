@@ -1,7 +1,7 @@
 /**
- * TLS between the actors of the world: which port of a member speaks it, and what becomes of a connection. Certificates
- * are read from the machine's files each time, as etcd does: a new one is used without a restart. A member that was
- * launched with https and no certificate speaks plainly, as in older runs.
+ * TLS between simulated actors: which member ports use it, and whether connections succeed. As in
+ * etcd, certificates are read from disk for each connection, so new ones apply without a restart. A
+ * member launched with https but no certificate uses plaintext, as in older runs.
  */
 
 import type { Connection } from '#terminal/program.ts';
@@ -27,10 +27,9 @@ import type { Files } from '#sim/state/files.ts';
 import type { MemberClock, SimMember } from '#sim/state/sim-member.ts';
 import { isRunning, type SimState } from '#sim/state/sim-state.ts';
 
-/** Which of its two ports. */
 export type PortKind = 'client' | 'peer';
 
-/** The files and rules of one port. */
+/** TLS files and options for one port. */
 interface PortFiles {
   readonly cert: string | undefined;
   readonly key: string | undefined;
@@ -53,7 +52,7 @@ function portFiles({ settings = {} }: MemberConfig, kind: PortKind): PortFiles {
 const hasFiles = ({ cert, key, isAuto }: PortFiles): boolean =>
   cert !== undefined || key !== undefined || isAuto;
 
-/** Whether a member was started with certificates for one of its ports. */
+/** Returns whether a member was started with certificates for either port. */
 export const speaksTls = (config: MemberConfig): boolean =>
   config.settings !== undefined &&
   (hasFiles(portFiles(config, 'client')) || hasFiles(portFiles(config, 'peer')));
@@ -63,7 +62,10 @@ export const someoneSpeaksTls = (core: SimState): boolean =>
 
 const HALF_YEAR_SECONDS = 183 * 86_400;
 
-/** The certificate that `--auto-tls` makes: its member's own, for a year around its first start. */
+/**
+ * Returns the self-signed certificate from `--auto-tls`, valid for about a year from the run's
+ * start.
+ */
 function autoCertificate(config: MemberConfig, kind: PortKind): Certificate {
   const urls = kind === 'peer' ? config.listenPeerUrls : config.listenClientUrls;
   const begin = Math.floor(config.epochMillis / 1000);
@@ -85,7 +87,7 @@ function textAt(files: Files, path: string): Loaded<string> {
   };
 }
 
-/** A port's certificate. */
+/** Loads a port's certificate. */
 function ownCertificate(files: Files, config: MemberConfig, kind: PortKind): Loaded<Certificate> {
   const { cert, key, isAuto } = portFiles(config, kind);
   if (isAuto && cert === undefined) return { type: 'ok', value: autoCertificate(config, kind) };
@@ -105,7 +107,10 @@ function trusted(files: Files, { authorities }: PortFiles): Loaded<readonly Cert
   return text.type === 'error' ? text : readAuthorities(text.value);
 }
 
-/** Why a port cannot be opened with the files that it was given; undefined where it speaks plainly. */
+/**
+ * Returns the error from loading a port's TLS files, or undefined if they load or the port uses
+ * plaintext.
+ */
 export function refusePort(files: Files, config: MemberConfig, kind: PortKind): string | undefined {
   const urls = kind === 'peer' ? config.listenPeerUrls : config.listenClientUrls;
   const port = portFiles(config, kind);
@@ -116,7 +121,7 @@ export function refusePort(files: Files, config: MemberConfig, kind: PortKind): 
   return others.type === 'error' ? others.message : undefined;
 }
 
-/** Unix seconds at a virtual time, by a clock that is off by so many µs. */
+/** Converts a virtual time to Unix seconds on a clock with the given offset in µs. */
 export const secondsAt = (
   { options: { epochMillis } }: SimState,
   at: number,
@@ -126,7 +131,7 @@ export const secondsAt = (
 export const libraryOf = ({ profile }: MemberConfig): TlsServer['library'] =>
   isFrom(profile, '3.5') ? 'go' : 'go-1.19';
 
-/** What a member brings to its peers. */
+/** Returns a member's peer TLS configuration. */
 export function peerPort(
   files: Files,
   config: MemberConfig,
@@ -150,7 +155,10 @@ export function peerPort(
   };
 }
 
-/** What a port shows and asks for. Whom it trusts is read at the start in etcd, and here each time. */
+/**
+ * Returns a port's server TLS configuration. etcd reads the trusted CAs at startup, but here they
+ * are read each time.
+ */
 export function serverAt(core: SimState, slot: SimMember, kind: PortKind, now: number): TlsServer {
   const { config } = slot;
   const port = portFiles(config, kind);
@@ -169,14 +177,14 @@ export function serverAt(core: SimState, slot: SimMember, kind: PortKind, now: n
   };
 }
 
-/** What a member's log says of a connection. */
+/** A member's log line about a failed connection. */
 export interface Complaint {
   readonly line: LogLineName;
   readonly fields: Readonly<Record<string, Serializable>>;
 }
 
 export type Greeting =
-  /** `client`: the name in the certificate that a member goes by, '' for none. */
+  /** `client` is the certificate name that the member authenticates, or '' if there is none. */
   | { readonly type: 'ok'; readonly client: string }
   | {
       readonly type: 'refused';
@@ -185,11 +193,11 @@ export type Greeting =
     };
 
 const OK: Greeting = { type: 'ok', client: '' };
-/** Ports of clients, as Linux gives them. */
+/** Linux's ephemeral port range. */
 const FIRST_PORT = 32_768;
 const PORTS = 28_232;
 
-/** @param number of the connection, which has a port of its own */
+/** @param number connection number, which determines its source port */
 export function complain(
   kind: PortKind,
   number: number,
@@ -206,11 +214,10 @@ interface Caller {
   readonly clock: MemberClock;
   readonly endpoint: string;
   readonly connection: Connection | undefined;
-  /** Number of the call. */
   readonly call: number;
 }
 
-/** How a member takes the connection of a program. */
+/** Simulates the handshake between a program and a member. */
 export function greet(
   core: SimState,
   slot: SimMember,
@@ -246,7 +253,7 @@ export function greet(
   return { type: 'ok', client: port.asksClients ? (shaken.client?.subject.common ?? '') : '' };
 }
 
-/** Why nobody answers to https where somebody listens: for the one who asks. */
+/** Returns the client's error for an https connection to a plaintext port. */
 export function plainPort(
   core: SimState,
   { endpoint, connection }: { readonly endpoint: string; readonly connection?: Connection },

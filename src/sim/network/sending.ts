@@ -1,7 +1,7 @@
 /**
- * Sending: what leaves an actor gets its time of arrival, or its place of loss, here. Raft messages of a cut or lossy
- * link are gone, as etcd's peers drop what they cannot send. Calls of clients are TCP streams: a cut link holds their
- * segments until it is mended, loss delays them.
+ * Schedules the arrival or loss of everything that actors send. Raft messages on a cut or lossy
+ * link are dropped, as in etcd's peer transport. Client calls are TCP streams: a cut link holds
+ * their segments until it heals, and loss delays them.
  */
 
 import type { OutMessage, Reply } from '#etcd/server/contract/step.ts';
@@ -21,14 +21,14 @@ import type { SimMember } from '#sim/state/sim-member.ts';
 import { isRunning, nowOf, routeTo, simMemberOf, type SimState } from '#sim/state/sim-state.ts';
 
 const CUT_AT = 0.5;
-/** A lost TCP segment is sent again after this long (Linux's least retransmission timeout). */
+/** Retransmission delay for a lost TCP segment (Linux's minimum RTO). */
 const RETRANSMIT_MICROS = millis(200);
-/** How long a sender of a snapshot into a void waits before it gives up. */
+/** Timeout for a snapshot sent to an unreachable peer. */
 const SNAPSHOT_TIMEOUT_MICROS = millis(5000);
 
 const isPeerDead = (slot: SimMember): boolean => slot.life === 'dead' || slot.life === 'crashed';
 
-/** One way of a link, drawn. */
+/** Samples a link's one-way latency. */
 function latencyOf(core: SimState, link: Link): number {
   const range =
     link.latency ??
@@ -38,10 +38,12 @@ function latencyOf(core: SimState, link: Link): number {
   return Math.max(1, drawLatency(range, link.random));
 }
 
-/** When something sent now arrives, at the earliest 1 µs later and on the grid. */
+/**
+ * Returns the arrival time of something sent now: at least 1 µs later and aligned to the time grid.
+ */
 const arrivalAfter = (core: SimState, micros: number): number => toGrid(core.now + micros);
 
-/** A Raft message leaves a member. */
+/** Sends a Raft message from a member. */
 export function sendPeerMessage(core: SimState, from: SimMember, out: OutMessage): void {
   const to = core.slotById.get(out.to) ?? listenerFor(core, from, out.to);
   if (to === undefined) {
@@ -55,8 +57,8 @@ export function sendPeerMessage(core: SimState, from: SimMember, out: OutMessage
   }
   const link = core.links.get(from.actor, to.actor);
   const first = schedulePeer(core, link, to, out);
-  // Raft bears doubled messages, but etcd relies on its streams for forwarded proposals: one that came twice would be
-  // applied twice.
+  // Raft tolerates duplicates, but etcd relies on its streams for forwarded proposals. A duplicate
+  // would be applied twice.
   const mayDouble = link.duplicate > 0 && out.kind !== 'MsgProp';
   if (mayDouble && link.random.nextFloat() < link.duplicate && first === undefined) {
     core.events.emit('message-duplicated', nowOf(core), out.event, {
@@ -68,7 +70,10 @@ export function sendPeerMessage(core: SimState, from: SimMember, out: OutMessage
   }
 }
 
-/** Who listens at the addresses that a member knows of another: it may be somebody else, of another cluster. */
+/**
+ * Returns the member listening at a peer's known address, which may be a different member from
+ * another cluster.
+ */
 function listenerFor(core: SimState, from: SimMember, id: NodeId): SimMember | undefined {
   const hex = id.toString(16);
   const [url] = from.cluster?.members.find((member) => member.id === hex)?.peerUrls ?? [];
@@ -88,7 +93,8 @@ function schedulePeer(
     latencyOf(core, link) + sendMicros(link, core.now, out.message.length, snapshot),
   );
   if (link.reorder > 0 && link.random.nextFloat() < link.reorder) {
-    arrivesAt = toGrid(arrivesAt + 2 * latencyOf(core, link)); // leaves the stream: later messages may overtake it
+    // Bypasses the stream's ordering, so later messages can overtake it.
+    arrivesAt = toGrid(arrivesAt + 2 * latencyOf(core, link));
   } else if (snapshot) {
     arrivesAt = link.lastSnapshotArrival = Math.max(arrivesAt, link.lastSnapshotArrival);
   } else {
@@ -125,7 +131,7 @@ function lossOf(core: SimState, link: Link, to: SimMember): Loss | undefined {
 const lossTime = (flight: InFlightMessage, lost: Loss): number =>
   Math.max(flight.sentAt, Math.round(flight.sentAt + (flight.arrivesAt - flight.sentAt) * lost.at));
 
-/** A message did not get there: the trace, and what the sender notices. */
+/** Traces a lost message and notifies its sender where applicable. */
 export function reportLoss(core: SimState, flight: InFlightMessage, reason: Loss['reason']): void {
   const cause = core.events.emit('message-lost', nowOf(core), flight.sent, {
     from: flight.from,
@@ -151,7 +157,7 @@ export function reportLoss(core: SimState, flight: InFlightMessage, reason: Loss
     core.agenda.add(back, { type: 'unreachable', member: flight.from, peer, cause });
 }
 
-/** Two members whose certificates do not fit say so in their logs. */
+/** Logs a certificate mismatch on both members. */
 function complainOf(core: SimState, flight: InFlightMessage, cause: EventId): void {
   const { from, to } = peerComplaints(core, flight);
   const [sender, receiver] = [simMemberOf(core, flight.from), simMemberOf(core, flight.to)];
@@ -161,7 +167,7 @@ function complainOf(core: SimState, flight: InFlightMessage, cause: EventId): vo
     receiver.inbox.push({ type: 'complaint', ...to, cause });
 }
 
-/** A snapshot got there: its sender hears of it one latency later. */
+/** Notifies a snapshot's sender of its delivery, one latency later. */
 export function confirmSnapshot(core: SimState, flight: InFlightMessage, cause: EventId): void {
   const peer = simMemberOf(core, flight.to).status?.id;
   if (peer === undefined) return;
@@ -184,7 +190,7 @@ const KIND_OF_REPLY = {
   'http-body': 'reply',
 } as const;
 
-/** A piece of a call leaves a client. */
+/** Sends a call segment from a client. */
 export function sendCallItem(
   core: SimState,
   client: number,
@@ -206,7 +212,7 @@ export function sendCallItem(
   );
 }
 
-/** A piece of an answer leaves a member. */
+/** Sends a response segment from a member. */
 export function sendReply(core: SimState, from: SimMember, reply: Reply): void {
   if (!core.clients.has(reply.id.client)) return;
   sendSegment(
@@ -223,7 +229,7 @@ export function sendReply(core: SimState, from: SimMember, reply: Reply): void {
   );
 }
 
-/** Bytes of a call or an answer without what carries it. */
+/** Returns the payload size of a call or response segment. */
 const bytesOf = (item: CallItem | Reply): number => ('body' in item ? item.body.length : 0);
 
 function sendSegment(
@@ -251,9 +257,10 @@ function sendSegment(
 }
 
 /**
- * Keeps a segment until its link is mended. A full link lets go what belongs to calls that are over, then requests that
- * come new; answers stay, bounded by the calls and by the windows of streams: a stream with a gap in it would be a lie.
- * @returns whether it is kept
+ * Buffers a segment until its link heals. A full buffer first drops segments of finished calls,
+ * then rejects new requests. Responses are always kept, because a gap would corrupt a stream. They
+ * are bounded by the open calls and stream windows.
+ * @returns whether the segment was kept
  */
 function keep(core: SimState, link: Link, item: SimEvent): boolean {
   if (link.held.length >= HELD_MAX && link.held.length % HELD_MAX === 0)
@@ -265,12 +272,12 @@ function keep(core: SimState, link: Link, item: SimEvent): boolean {
   return true;
 }
 
-/** An answer to a call that its client has given up. */
+/** Returns whether an event is a response to a call that its client has abandoned. */
 const isOver = (core: SimState, item: SimEvent): boolean =>
   item.type === 'reply' &&
   core.clients.get(item.reply.id.client)?.calls.has(item.reply.id.call) !== true;
 
-/** Keeps a segment for when the link is mended, and lets it be seen to go down. */
+/** Buffers a segment until the link heals, and shows it as lost in the meantime. */
 function hold(core: SimState, link: Link, item: SimEvent, flight: InFlightMessage): void {
   const fits = keep(core, link, item);
   const lost: Loss = { at: CUT_AT, reason: fits ? 'cut' : 'dropped' };
@@ -280,7 +287,10 @@ function hold(core: SimState, link: Link, item: SimEvent, flight: InFlightMessag
   });
 }
 
-/** The connection of a call is gone: its client hears of it one latency later, after what is already on the way. */
+/**
+ * Notifies a client that a call's connection is gone. The notice arrives one latency later, after
+ * segments already in flight.
+ */
 export function sendBreak(
   core: SimState,
   member: number,
@@ -308,7 +318,8 @@ export function sendBreak(
 }
 
 /**
- * After a change of links: what is on a blocked one and not past the middle goes down; what a mended one held goes on.
+ * Applies link changes. Messages on a blocked link are lost unless they are past the midpoint, and
+ * segments buffered on a healed link are resent.
  */
 export function settleLinks(core: SimState): void {
   core.agenda.rewrite((entry) => {
@@ -356,7 +367,7 @@ function resume(core: SimState, link: Link, item: SimEvent): void {
   else core.agenda.add(arrivesAt, item);
 }
 
-/** A member's process is gone: what is on its way to it from its peers will find nobody. */
+/** Marks peer messages in flight to a stopped member as lost. */
 export function loseInbound(core: SimState, member: number): void {
   core.agenda.rewrite((entry) => {
     const { item } = entry;

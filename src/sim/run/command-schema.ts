@@ -1,7 +1,7 @@
 /**
- * Shape, limits and canonical form of world commands. Whatever comes in (typed, from a link, a file, another tab, a
- * test) goes through it before it is recorded, because the bytes of a command are part of the trace: fields in the
- * order that stands here, none that is undefined, no zero below zero.
+ * Schema, limits and canonical form of simulator commands. A command's bytes are part of the trace,
+ * so every command is normalized before it is recorded, whatever its source. Fields appear in the
+ * order declared here, with no undefined values and no negative zero.
  */
 
 import * as v from 'valibot';
@@ -17,18 +17,18 @@ const ref = v.pipe(v.string(), v.regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/, 'not
 const refs = v.pipe(v.array(ref), v.minLength(1), v.maxLength(64));
 const chance = v.pipe(v.number(), v.minValue(0), v.maxValue(1));
 const processName = v.pipe(v.string(), v.minLength(1), v.maxLength(64));
-/** UTF-16 units of one piece of text in a command. */
+/** Maximum length of a string in a command, in UTF-16 code units. */
 const TEXT_MAX = 4 * 1024 * 1024;
 const bytes = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(2 ** 40));
-/** A jump of a clock, at most ten years either way, µs. */
+/** Maximum clock jump in either direction: ten years, in µs. */
 const JUMP_MICROS_MAX = 10 * 366 * 86_400 * 1_000_000;
-/** UTF-16 units of why a member crashed. */
+/** Maximum length of a crash reason, in UTF-16 code units. */
 export const CRASH_REASON_MAX = 300;
 const text = v.pipe(v.string(), v.maxLength(TEXT_MAX));
 const onNodes = <const T extends string>(type: T) =>
   v.object({ type: v.literal(type), nodes: refs });
 
-/** Names of variables that a shell can set. */
+/** Environment variables, limited to names that a shell can set. */
 const env = v.pipe(
   v.record(v.pipe(v.string(), v.regex(/^\w{1,256}$/, 'not a name of a variable')), text),
   v.transform((variables) =>
@@ -113,7 +113,7 @@ const commands = v.variant('type', [
   }),
   v.object({ type: v.literal('timers'), nodes: refs, mode: v.picklist(['align', 'spread']) }),
   v.object({ type: v.literal('client'), client: ref, retry: v.picklist(['none', 'blind']) }),
-  // The one field that is there without a value.
+  // `stdin` is the only field that is kept when undefined.
   v.pipe(
     v.object({
       type: v.literal('start'),
@@ -159,10 +159,10 @@ const commands = v.variant('type', [
   ),
 ]) satisfies v.GenericSchema<unknown, SimCommand>;
 
-/** Deeper than any command goes: what lies there is left as it is, and refused. */
+/** Deeper than any valid command. Values below this depth are left as is and fail validation. */
 const DEPTH_MAX = 8;
 
-/** A copy without undefined fields and without -0, which JSON writes as 0. */
+/** Returns a copy without undefined fields or -0, which JSON writes as 0. */
 function tidied(value: unknown, depth = 0): unknown {
   if (typeof value === 'number') return value + 0;
   if (typeof value !== 'object' || value === null || ArrayBuffer.isView(value) || depth > DEPTH_MAX)
@@ -172,10 +172,13 @@ function tidied(value: unknown, depth = 0): unknown {
   return Object.fromEntries(fields.map(([name, field]) => [name, tidied(field, depth + 1)]));
 }
 
-/** Commands that are known to be in their canonical form: a long run is played from its beginning more than once. */
+/**
+ * Commands already known to be canonical. Cached because a long run is replayed from the start
+ * several times.
+ */
 const canonical = new WeakSet<object>();
 
-/** A world command from outside in its canonical form. Fields that are not known are left out. */
+/** Parses an untrusted command into canonical form, dropping unknown fields. */
 export const simCommandSchema = v.pipe(
   v.unknown(),
   v.transform((command) => tidied(command)),
@@ -186,7 +189,7 @@ export const simCommandSchema = v.pipe(
   }),
 );
 
-/** A command in the form in which it is recorded, or why none can be: which field, and what is wrong with it. */
+/** Returns a command's canonical form, or an error that names the invalid field. */
 export function canonicalCommand(
   command: SimCommand,
 ):

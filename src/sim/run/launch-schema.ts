@@ -1,4 +1,4 @@
-/** Shape and limits of the flags of a launch as they come from a link or a stored run. */
+/** Schema and limits for launch flags from a link or a stored run. */
 
 import * as v from 'valibot';
 
@@ -6,9 +6,9 @@ import type { LaunchFlags, LaunchSettings } from '#terminal/launch.ts';
 import { MICROS_PER_SECOND } from '#base/brand.ts';
 
 const HOUR_MICROS = 3600 * MICROS_PER_SECOND;
-/** Longest history that a compaction keeps, and longest pause between two looks: a hundred years. */
+/** Upper limit for compaction retention and check intervals: 100 years. */
 const LONG_MICROS = 100 * 366 * 24 * HOUR_MICROS;
-/** Longest token, URL or directory, in UTF-16 units. */
+/** Maximum length of a token, URL or directory, in UTF-16 code units. */
 const TEXT_MAX = 256;
 const URLS_MAX = 8;
 const CLUSTER_MAX = 32;
@@ -78,7 +78,7 @@ const settings = {
   settings: optional(serverSettings),
 };
 
-/** Flags of a `launch`. */
+/** Flags of a `launch` command. */
 export const launchFlagsSchema = v.object({
   name,
   dataDir: optional(text),
@@ -99,7 +99,7 @@ export const launchFlagsSchema = v.object({
   ...settings,
 }) satisfies v.GenericSchema<unknown, LaunchFlags>;
 
-/** Changes of a `start-member`. */
+/** Flag changes in a `start-member` command. */
 export const launchChangesSchema = v.object({
   ...settings,
   forceNewCluster: optional(v.boolean()),

@@ -2,7 +2,10 @@ import { timeText } from '#terminal/text/time-text.ts';
 import type { LatencyRange } from '#terminal/sim-command.ts';
 import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
 
-/** The `play new` that begins a run: what differs from the profile's defaults is said. */
+/**
+ * Formats the `play new` command for a run, with flags for options that differ from the profile's
+ * defaults.
+ */
 export function newLine(seed: number, options: RunOptions): string {
   const base = defaultRunOptions(options.profile);
   const flags: string[] = [];

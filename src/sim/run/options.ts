@@ -1,6 +1,6 @@
 /**
- * The options of a run: everything about the cluster, its network and its disks that does not change while it runs. A
- * run is (engine version, seed, options, timed commands), so all of this is plain, validated data with stated limits.
+ * The cluster, network and disk settings that are fixed for a run. A run is (engine version, seed,
+ * options, timed commands), so these are plain, validated data with explicit limits.
  */
 
 import * as v from 'valibot';
@@ -19,44 +19,48 @@ import {
 
 export interface RunOptions {
   readonly profile: EtcdVersion;
-  /** Members at the start, 1 to 9. */
+  /** Initial number of members, from 1 to 9. */
   readonly nodes: number;
   /** Unix milliseconds at virtual time 0. */
   readonly epochMillis: number;
   readonly preVote: boolean;
   readonly checkQuorum: boolean;
-  /** µs, whole milliseconds. */
+  /** In µs. Must be a whole number of milliseconds. */
   readonly heartbeatMicros: number;
-  /** µs, at least five heartbeats, a whole number of them. */
+  /** In µs. A whole number of heartbeat intervals, and at least five. */
   readonly electionMicros: number;
   readonly storage: 'sync' | 'async';
   readonly snapshotCount: number;
   readonly snapshotCatchUpEntries: number;
   readonly maxRequestBytes: number;
   readonly maxTxnOps: number;
-  /** Bytes, 0 is etcd's default of 2 GiB. */
+  /** In bytes. 0 means etcd's default of 2 GiB. */
   readonly quotaBackendBytes: number;
   readonly walSegmentBytes: number;
   /** `--enable-v2` on every member. */
   readonly enableV2: boolean;
-  /** Every member has the JSON gateway of etcd 3.6, as Debian builds 3.5; for recorded sessions. */
+  /**
+   * Uses etcd 3.6's JSON gateway on every member, like Debian's build of 3.5. Needed for recorded
+   * sessions.
+   */
   readonly newerGateway?: true;
   /**
-   * The client port that the first member advertises inside the simulation (2379 by default, which it always listens
-   * on too). Each further member's port is 100 higher. The host's ports are separate: see `sim/external-clients/places.ts`.
+   * The client port that the first member advertises inside the simulation (2379 by default, which
+   * it always listens on too). Each further member's port is 100 higher. The host's ports are
+   * separate: see `sim/external-clients/places.ts`.
    */
   readonly clientPort?: number;
-  /** One way between two members. */
+  /** One-way latency between members. */
   readonly peerLatency: LatencyRange;
-  /** One way between a client and a member. */
+  /** One-way latency between a client and a member. */
   readonly clientLatency: LatencyRange;
-  /** fsync of the write-ahead log. */
+  /** Latency of a WAL fsync. */
   readonly walLatency: LatencyRange;
-  /** Commit of the backend. */
+  /** Latency of a backend commit. */
   readonly backendLatency: LatencyRange;
-  /** Writing of a snapshot file. */
+  /** Latency of writing a snapshot file. */
   readonly snapshotLatency: LatencyRange;
-  /** Rules broken on purpose in every member, to prove that the checkers see it. */
+  /** Rules deliberately broken in every member, to verify that the checkers detect it. */
   readonly broken: readonly BrokenRule[];
 }
 
@@ -67,7 +71,7 @@ const range = (minMs: number, maxMs: number): LatencyRange => ({
   maxMicros: millis(maxMs),
 });
 
-/** The defaults of a profile: 3.5 switched PreVote on, 3.6 takes snapshots more often. */
+/** Returns a profile's defaults. 3.5 enables PreVote, and 3.6 takes snapshots more often. */
 export function defaultRunOptions(profile: EtcdVersion = DEFAULT_PROFILE): RunOptions {
   return {
     profile,
@@ -96,11 +100,11 @@ export function defaultRunOptions(profile: EtcdVersion = DEFAULT_PROFILE): RunOp
 
 const whole = (min: number, max: number) =>
   v.pipe(v.number(), v.safeInteger(), v.minValue(min), v.maxValue(max));
-/** Ports of nine members lie above it. */
+/** Leaves room for the ports of nine members. */
 const CLIENT_PORT_MAX = 64_000;
 const LATENCY_MICROS_MAX = 60 * MICROS_PER_SECOND;
 
-/** A latency from outside: whole µs up to one minute, in order. */
+/** An ordered latency range in whole µs, up to one minute. */
 export const latencySchema = v.pipe(
   v.object({
     minMicros: whole(0, LATENCY_MICROS_MAX),
@@ -110,7 +114,7 @@ export const latencySchema = v.pipe(
   v.check((r) => r.minMicros <= r.maxMicros, 'a latency range must not end before it begins'),
 );
 
-/** Options from outside; what is missing has been filled with defaults before. */
+/** Validates untrusted options. Missing fields must already be filled with defaults. */
 export const runOptionsSchema = v.pipe(
   v.strictObject({
     profile: v.picklist(PROFILES),
@@ -134,7 +138,7 @@ export const runOptionsSchema = v.pipe(
     backendLatency: latencySchema,
     snapshotLatency: latencySchema,
     broken: v.pipe(v.array(v.picklist(BROKEN_RULES)), v.maxLength(BROKEN_RULES.length)),
-    // Where a run adds them: the order of the fields is part of its trace.
+    // These come last, where a run adds them, because field order is part of the trace.
     newerGateway: v.exactOptional(v.literal(true)),
     clientPort: v.exactOptional(whole(1, CLIENT_PORT_MAX)),
   }),
@@ -144,7 +148,10 @@ export const runOptionsSchema = v.pipe(
   ),
 );
 
-/** Fills in what `play new` did not say. Its values were checked when the line was read. */
+/**
+ * Fills in defaults for options that `play new` omitted. The values were validated when the line
+ * was parsed.
+ */
 export function optionsFromInput(input: RunOptionsInput): {
   readonly seed: number;
   readonly options: RunOptions;
@@ -188,7 +195,7 @@ interface Place {
 
 const PORT_STEP = 100;
 
-/** Name and addresses of the member of a number in a cluster of `nodes`. */
+/** Returns the name and URLs of member `number` in a cluster of `nodes` members. */
 export function placeOf(number: number, nodes: number): Place {
   if (nodes === 1)
     return {
@@ -204,13 +211,13 @@ export function placeOf(number: number, nodes: number): Place {
   };
 }
 
-/** What tells one member from another. */
+/** The settings that differ between members. */
 type MemberPlace = Place & { readonly listenClientUrls?: readonly string[] } & Pick<
     MemberConfig,
     'initialCluster' | 'initialClusterToken' | 'initialClusterState'
   >;
 
-/** The settings that a run's options name; nothing where all are etcd's own. */
+/** Returns the server settings from a run's options, or nothing if all are etcd's defaults. */
 function settingsOf({ enableV2, newerGateway }: RunOptions): Pick<MemberConfig, 'settings'> {
   const settings = {
     ...(enableV2 ? { enableV2 } : {}),
@@ -219,7 +226,7 @@ function settingsOf({ enableV2, newerGateway }: RunOptions): Pick<MemberConfig, 
   return Object.keys(settings).length === 0 ? {} : { settings };
 }
 
-/** A member with the run's options, on the usual data directory. */
+/** Builds a member's configuration from the run's options, with the default data directory. */
 export function memberConfig(seed: number, options: RunOptions, place: MemberPlace): MemberConfig {
   return {
     profile: options.profile,
@@ -249,7 +256,7 @@ export function memberConfig(seed: number, options: RunOptions, place: MemberPla
   };
 }
 
-/** The addresses of a member whose clients are told another port than the usual one. */
+/** Returns the client URLs of a member that advertises a custom port. */
 export function otherPort(
   { clientUrls }: Pick<Place, 'clientUrls'>,
   index: number,
@@ -261,8 +268,8 @@ export function otherPort(
 }
 
 /**
- * What each member is started with, in the order of their numbers. One member alone is etcd's own default (`default`,
- * token `etcd-cluster`).
+ * Returns each member's initial configuration, in member order. A single member uses etcd's
+ * defaults (name `default`, token `etcd-cluster`).
  */
 export function memberConfigs(seed: number, options: RunOptions): readonly MemberConfig[] {
   const places = Array.from({ length: options.nodes }, (_, i) => placeOf(i + 1, options.nodes));

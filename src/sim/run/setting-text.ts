@@ -1,5 +1,6 @@
 /**
- * Settings of a fault as they stand in the trace: `name=value`, blanks between, in the order in which they were given.
+ * Formats a fault's settings for the trace, as space-separated `name=value` pairs in the given
+ * order.
  */
 
 import type { LatencyRange } from '#terminal/sim-command.ts';

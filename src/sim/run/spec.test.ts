@@ -42,13 +42,13 @@ const spec: RunSpec = {
   ],
 };
 
-describe('a run as data', () => {
-  it('reads back what it wrote, and is short', () => {
+describe('RunSpec', () => {
+  it('round-trips through a compact encoding', () => {
     expect(decodeRunSpec(encodeRunSpec(spec))).toEqual({ type: 'ok', spec });
     expect(encodeRunSpec(newRunSpec(1, defaultRunOptions())).length).toBeLessThan(40);
   });
 
-  it('keeps the options of a new cluster in their order, which is part of its trace', () => {
+  it('preserves option order, which is part of the trace', () => {
     const { options } = optionsFromInput({
       enableV2: true,
       clientPort: 3000,
@@ -60,7 +60,7 @@ describe('a run as data', () => {
     );
   });
 
-  it('keeps each command as its trace event has it, in bytes and in JSON', () => {
+  it("preserves each command's trace encoding through bytes and JSON", () => {
     const lines = [
       'play kill etcd-1 --at walBeforeSync --power-loss',
       'play link etcd-1 > etcd-2 --bandwidth 2KB/s --reorder 1% --duplicate 2% --loss 3% --latency 1ms..2ms --cut=false',
@@ -79,7 +79,8 @@ describe('a run as data', () => {
       return parsed.command.command;
     });
     const commands = [...spec.commands, ...played.map((command) => ({ at: 9, command }))];
-    const bytes = commands.map(({ command }) => encodePlain(command as unknown as Serializable)); // a command is plain data
+    // Commands are plain data.
+    const bytes = commands.map(({ command }) => encodePlain(command as unknown as Serializable));
     for (const again of [
       decodeRunSpec(encodeRunSpec({ ...spec, commands })),
       validateRunSpec(JSON.parse(JSON.stringify({ ...spec, commands }))),
@@ -90,11 +91,11 @@ describe('a run as data', () => {
         expect([command, encodePlain(command as unknown as Serializable)]).toEqual([
           commands[i]?.command,
           bytes[i],
-        ]); // as above
+        ]); // Commands are plain data.
     }
   });
 
-  it('has the defaults that people recognise', () => {
+  it("uses etcd's usual defaults", () => {
     expect(defaultRunOptions('3.4.23').preVote).toBe(false);
     expect(defaultRunOptions('3.5').preVote).toBe(true);
     const three = memberConfigs(1, defaultRunOptions());
@@ -141,12 +142,12 @@ describe('a run as data', () => {
         ],
       },
     ],
-  ])('says what is wrong at %s', (where, bad) => {
+  ])('reports a validation error at %s', (where, bad) => {
     const result = validateRunSpec(bad);
     expect(result).toMatchObject({ type: 'error', where });
   });
 
-  it('answers any bytes with an error, never with an exception', () => {
+  it('never throws when decoding arbitrary bytes', () => {
     const good = encodeRunSpec(spec);
     fc.assert(
       fc.property(

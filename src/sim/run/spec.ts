@@ -1,7 +1,7 @@
 /**
- * A run as data: (engine version, seed, options, timed commands). This is what a link, a stored run and a bug report
- * hold; equal specs give equal traces, byte for byte. Options that equal the defaults of their profile are left out of
- * the encoding, so that links stay short.
+ * A run as data: (engine version, seed, options, timed commands). Links, stored runs and bug
+ * reports all contain a spec, and equal specs produce byte-identical traces. The encoding omits
+ * options that match the profile's defaults, to keep links short.
  */
 
 import * as v from 'valibot';
@@ -21,7 +21,7 @@ import { simCommandSchema } from '#sim/run/command-schema.ts';
 import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
 import { defaultRunOptions, runOptionsSchema, type RunOptions } from '#sim/run/options.ts';
 
-/** A command and the virtual time (µs) that it is applied at, before the other events of that time. */
+/** A command and its virtual time (µs). It is applied before other events at that time. */
 export interface TimedCommand {
   readonly at: number;
   readonly command: SimCommand;
@@ -29,20 +29,22 @@ export interface TimedCommand {
 
 export interface RunSpec {
   readonly engine: string;
-  /** A whole number in [0, 2^53). */
+  /** An integer in [0, 2^53). */
   readonly seed: number;
   readonly options: RunOptions;
   /**
-   * In the order in which they are applied; times never fall. Each in its canonical form
-   * (src/sim/run/command-schema.ts), which a world sees to itself.
+   * In application order, with non-decreasing times. The simulator ensures that each is in
+   * canonical form (src/sim/run/command-schema.ts).
    */
   readonly commands: readonly TimedCommand[];
 }
 
-/** Longest command list of a run: a world refuses further commands then. */
+/** Maximum number of commands in a run. The simulator rejects further ones. */
 export const COMMANDS_MAX = 100_000;
 
-/** `where` is a path into the data, such as `options.nodes`; empty for the whole. */
+/**
+ * `where` is the path to the invalid field, such as `options.nodes`, or empty for the whole input.
+ */
 export type RunSpecResult =
   | { readonly type: 'ok'; readonly spec: RunSpec }
   | { readonly type: 'error'; readonly where: string; readonly message: string };
@@ -68,7 +70,7 @@ const specSchema = v.strictObject({
   ),
 });
 
-/** A spec of the present engine without commands. */
+/** Creates a spec with no commands for the current engine version. */
 export const newRunSpec = (seed: number, options: RunOptions): RunSpec => ({
   engine: ENGINE_VERSION,
   seed,
@@ -76,7 +78,7 @@ export const newRunSpec = (seed: number, options: RunOptions): RunSpec => ({
   commands: [],
 });
 
-/** Checks a spec that came from outside. */
+/** Validates an untrusted spec. */
 export function validateRunSpec(input: unknown): RunSpecResult {
   const parsed = v.safeParse(specSchema, input);
   if (parsed.success) {
@@ -89,7 +91,7 @@ export function validateRunSpec(input: unknown): RunSpecResult {
   return { type: 'error', where: v.getDotPath(issue) ?? '', message: issue.message };
 }
 
-/** The path to a field with a value that was left out on the way, because the schema has none of that name. */
+/** Returns the path of the first defined field that the schema dropped as unknown. */
 function unknownField(input: unknown, output: unknown): readonly string[] | undefined {
   if (typeof input !== 'object' || input === null || typeof output !== 'object' || output === null)
     return undefined;
@@ -102,16 +104,16 @@ function unknownField(input: unknown, output: unknown): readonly string[] | unde
   return undefined;
 }
 
-// RunOptions and SimCommand consist of plain data only; interfaces just have no index signature.
+// `RunOptions` and `SimCommand` are plain data, but interfaces have no index signature.
 
-/** Compact bytes; the same spec always gives the same. */
+/** Encodes a spec compactly and deterministically. */
 export function encodeRunSpec(spec: RunSpec): Bytes {
   const defaults = new Map(Object.entries(defaultRunOptions(spec.options.profile)));
   const options: Record<string, Serializable> = { profile: spec.options.profile };
   for (const [name, value] of Object.entries(spec.options)) {
-    const plain = value as Serializable; // every option is plain data
+    const plain = value as Serializable; // Every option is plain data.
     if (!equalBytes(encodePlain(plain), encodePlain(defaults.get(name) as Serializable)))
-      options[name] = plain; // as above
+      options[name] = plain; // Every default is plain data.
   }
   return encodePlain([
     FORMAT,
@@ -122,7 +124,7 @@ export function encodeRunSpec(spec: RunSpec): Bytes {
   ]);
 }
 
-/** Reads {@link encodeRunSpec}'s bytes, or says what is wrong where. */
+/** Decodes the output of {@link encodeRunSpec}, or returns an error with its location. */
 export function decodeRunSpec(bytes: Bytes): RunSpecResult {
   const failed = (message: string, where = ''): RunSpecResult => ({
     type: 'error',
@@ -138,7 +140,8 @@ export function decodeRunSpec(bytes: Bytes): RunSpecResult {
     throw error;
   }
   if (!Array.isArray(plain)) return failed('not a run: no list at the top');
-  const [format, engine, seed, options, commands, ...more] = plain as readonly Serializable[]; // isArray forgets the items' type
+  // Array.isArray narrows to any[].
+  const [format, engine, seed, options, commands, ...more] = plain as readonly Serializable[];
   if (format !== FORMAT)
     return failed(
       `format ${typeof format === 'number' ? format : typeof format} is not known, this page reads ${FORMAT}`,
@@ -146,10 +149,10 @@ export function decodeRunSpec(bytes: Bytes): RunSpecResult {
   if (more.length > 0) return failed('more parts than a run has');
   if (!isPlainRecord(options)) return failed('must be an object', 'options');
   if (!Array.isArray(commands)) return failed('must be a list', 'commands');
-  const list = commands as readonly Serializable[]; // isArray forgets the items' type
+  const list = commands as readonly Serializable[]; // Array.isArray narrows to any[].
   const timed = list.map((c): unknown => {
     if (!Array.isArray(c) || c.length !== 2) return c;
-    const [at, command] = c as readonly Serializable[]; // as above
+    const [at, command] = c as readonly Serializable[]; // Array.isArray narrows to any[].
     return { at, command };
   });
   return validateRunSpec({

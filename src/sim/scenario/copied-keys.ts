@@ -1,24 +1,24 @@
 /**
- * Keys of a real cluster as a scenario file: a new cluster begins with them, at revisions of its own and without their
- * leases.
+ * Generates a scenario that seeds a new cluster with a remote cluster's keys. Revisions and leases
+ * are not preserved.
  */
 
 import { base64 } from '#base/text/base64.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { PROFILES } from '#base/etcd-version.ts';
 
-/** Of one transaction: fewer than etcd allows (128), and far below what a request may have. */
+/** Limits per transaction, below etcd's 128 operations and well below its request size limit. */
 const PUTS_MAX = 100;
 const PUTS_BYTES_MAX = 256 * 1024;
 const MEMBERS = [1, 3, 5, 7];
 
 export interface CopiedKeys {
   readonly keys: readonly { readonly key: Bytes; readonly value: Bytes }[];
-  /** Of keys and values together: what comes behind is left out. */
+  /** Maximum total size of keys and values. The remaining keys are omitted. */
   readonly bytesMax: number;
-  /** Of the real cluster; the new one has as many, as near as there can be. */
+  /** Number of voters in the remote cluster. The new cluster matches it as closely as possible. */
   readonly voters: number;
-  /** Of etcd; empty if it is not known. */
+  /** The etcd version, or empty if unknown. */
   readonly version: string;
 }
 

@@ -1,23 +1,23 @@
-/** Plays a scenario on members that answer at once. */
+/** Runs a scenario on a synchronous host. */
 
 import { performWork, type SyncNodeHost } from '#sim/state/member-host.ts';
 import { playScenario, type ScenarioEnd, type ScenarioSetup } from '#sim/scenario/scenario.ts';
 import type { DriverRequest, DriverResponse } from '#sim/hosts/driver-requests.ts';
 import type { StepBatch, Simulator } from '#sim/simulator/simulator.ts';
 
-/** Looks on while a scenario is played. */
+/** Observes a scenario as it runs. */
 export interface ScenarioWatcher {
-  /** A new run begins. */
+  /** Called when a new run starts. */
   begun?(sim: Simulator): void;
-  /** Something is about to be played; commands may be given before. */
+  /** Called before time advances. Commands may be submitted here. */
   due?(sim: Simulator): void;
-  /** The instant's results are about to be taken. */
+  /** Called before a step's results are applied. */
   played?(instant: StepBatch, sim: Simulator): void;
-  /** The instant is over. */
+  /** Called after a step completes. */
   over?(instant: StepBatch, sim: Simulator): void;
 }
 
-/** Plays the whole file; the host is emptied whenever a new run begins. */
+/** Runs a whole scenario. The host is reset whenever a new run starts. */
 export function playScenarioSync(
   setup: ScenarioSetup,
   host: SyncNodeHost,
@@ -30,7 +30,7 @@ export function playScenarioSync(
   }
 }
 
-/** What members that answer at once have to say to a demand. */
+/** Handles a driver request with a synchronous host. */
 export function supplyFor(
   demand: DriverRequest,
   host: SyncNodeHost,

@@ -1,7 +1,4 @@
-/**
- * Scenario files that somebody mistyped: whatever is wrong is a failure that names its line and the cause, never an
- * exception.
- */
+/** A mistyped scenario must fail with a line number and a cause, and never throw. */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
@@ -45,8 +42,8 @@ const change = fc.record({
   ),
 });
 
-describe('a scenario that was mistyped', () => {
-  it('fails at a line of it with a cause, or plays', () => {
+describe('a mistyped scenario', () => {
+  it('either runs or fails with a line number and a cause', () => {
     fc.assert(
       fc.property(
         fc.array(change, { minLength: 1, maxLength: 3 }),
@@ -68,14 +65,14 @@ describe('a scenario that was mistyped', () => {
     );
   });
 
-  it('may begin with a line that makes a world and goes on', () => {
-    // Found by the above with seed -81621796: what came after the pipe had no world to run in.
+  it('may start with `play new` in a pipeline', () => {
+    // Regression for seed -81621796: the command after the pipe had no simulator to run in.
     expect(play('play new --nodes 3 --seed |7')?.message ?? '').not.toBe('');
     expect(play('play new --nodes 3 --seed 7 | cat\nplay status')).toBeUndefined();
     expect(play('play new* --nodes 3 --seed 7\n"play status')?.message ?? '').not.toBe('');
   });
 
-  it('has conditions that are read, or refused at a column of them', () => {
+  it('has conditions that either parse or fail with a valid column', () => {
     const words = [
       'leader',
       'term',

@@ -1,6 +1,6 @@
 /**
- * A scenario file as a run: played to its end beside the present one, so that a file with something wrong in it changes
- * nothing.
+ * Converts a scenario file to a run. It runs to completion in a separate simulator, so an invalid
+ * file changes nothing.
  */
 
 import { AssertionError } from '#base/assert.ts';
@@ -12,19 +12,23 @@ import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import type { RunSpec } from '#sim/run/spec.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
 
-/** `printed`: what its terminal showed. `end`: when its last line was done. */
+/** `printed` is the terminal output, and `end` is the time at which the last line finished. */
 export type LoadedScenario =
   | { readonly type: 'ok'; readonly spec: RunSpec; readonly printed: string; readonly end: SimTime }
   | { readonly type: 'error'; readonly message: string };
 
-/** Instants that a file may take: nobody else has the thread meanwhile. */
+/** Maximum number of steps, because loading blocks the thread. */
 export const STEPS_MAX = 100_000;
-/** Bytes of output that are kept. */
+/** Maximum output kept, in bytes. */
 const PRINTED_MAX = 256 * 1024;
 
 class TooLong extends Error {}
 
-/** Plays a file. @param file its name, for messages @param broken rules that its clusters break on purpose */
+/**
+ * Runs a scenario file.
+ * @param file file name for error messages
+ * @param broken rules to break deliberately in its clusters
+ */
 export function loadScenario(
   file: string,
   text: string,

@@ -1,4 +1,7 @@
-/** Tells whether an unfinished scenario was waiting for something to happen, or only for time to pass. */
+/**
+ * Tells whether an unfinished scenario was waiting for something to happen, or only for time to
+ * pass.
+ */
 
 import type { JobWait } from '#sim/conditions/waits.ts';
 
@@ -6,7 +9,10 @@ import type { JobWait } from '#sim/conditions/waits.ts';
 export interface ScenarioProgress {
   /** The line that has not finished. */
   readonly line: number;
-  /** The first line that may still have been played. It is later than `line` if that is a background command. */
+  /**
+   * The first line that may still have been played. It is later than `line` if that is a background
+   * command.
+   */
   readonly nextLine: number;
   readonly isWaitingForCondition: boolean;
 }

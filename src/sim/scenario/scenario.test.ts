@@ -21,7 +21,7 @@ function play(text: string) {
 }
 
 describe('a scenario file', () => {
-  it('plays line by line: each command ends before the next begins', () => {
+  it('runs line by line, finishing each command before the next starts', () => {
     const { printed, failure } = play(`# a comment
 play new --nodes 3 --seed 7
 ask 127.0.0.1:2379
@@ -38,7 +38,7 @@ expect-exit 2
     );
   });
 
-  it('plays a line at its time, before what else happens then', () => {
+  it('runs a timed line at its time, before other events at that time', () => {
     const { now, failure } = play('@1500ms play kill 2\nplay run 500ms\n@1s play status\n');
     expect(failure).toMatchObject({ line: 3, message: '1000 ms has passed: it is 2000 ms' });
     expect(now).toBe(2_000_000);
@@ -59,14 +59,14 @@ play until "outcome w = unknown"
     expect(failure).toMatchObject({ line: 9, message: 'there is a background command w already' });
   });
 
-  it('gives a command the lines of input that follow it, then the end', () => {
+  it('passes the following input lines to a command, then EOF', () => {
     const { failure } = play(
       'play freeze all\nask 127.0.0.1:2379 100\n< hello\nexpect in hello\nexpect timeout\nexpect-exit 1\n',
     );
     expect(failure).toBeUndefined();
   });
 
-  it('gives a background command its lines at once and the end at wait', () => {
+  it('passes input to a background command immediately, and EOF at wait', () => {
     const { failure, printed } = play(
       'play freeze all\n&w ask 127.0.0.1:2379 9000\n< hello\nplay run 10ms\nexpect-exit 0\nsignal w INT\nwait w\nexpect in hello\nexpect-exit 130\n',
     );
@@ -74,13 +74,13 @@ play until "outcome w = unknown"
     expect(printed).toContain('in hello\n$ play run 10ms');
   });
 
-  it('stops at the first failed expectation and says which', () => {
+  it('stops at the first failed expectation and reports it', () => {
     const { failure } = play('ask 127.0.0.1:2379\nexpect nonsense\nplay run 1s\n');
     expect(failure).toMatchObject({ line: 2, text: 'expect nonsense' });
     expect(failure?.message).toMatch(/^expected "nonsense" in the output:\nanswer etcd-1/);
   });
 
-  it('play until fails when its time is up', () => {
+  it('fails play until when it times out', () => {
     const { printed, now } = play('play until "leader" --within 300ms\nexpect-exit 1\n');
     expect(printed).toContain('play: not within 300 ms of virtual time: leader');
     expect(now).toBe(300_000);
@@ -95,13 +95,13 @@ play until "outcome w = unknown"
     ['ask a b > /none/file', 1, '/none/file: No such file or directory'],
     ['at leader: etcdctl get x', 127, 'etcdctl: command not found'],
     ['test 1 -eq x', 2, 'x: integer expression expected'],
-  ])('says what is wrong with %s', (line, code, text) => {
+  ])('reports an error for %s', (line, code, text) => {
     const { printed, failure } = play(`${line}\nexpect ${text}\nexpect-exit ${code}\n`);
     expect(failure?.message).toBeUndefined();
     expect(printed).toContain(text);
   });
 
-  it('ends when the world does not do what a line says, unless that is expected', () => {
+  it('stops when a play command fails, unless the failure is expected', () => {
     expect(play('play thaw etcd-1\nplay status\n').failure).toMatchObject({
       line: 1,
       message: 'play: etcd-1 is not frozen',
@@ -110,7 +110,7 @@ play until "outcome w = unknown"
     expect(play('play thaw etcd-1\n\n# as expected\nexpect-exit 1\n').failure).toBeUndefined();
   });
 
-  it('runs one program in the background, under a name', () => {
+  it('requires a background command to be a single named program', () => {
     expect(play('ask 127.0.0.1:2379 &\n').failure).toMatchObject({
       message: 'a command in the background needs a name: &NAME LINE (at 1)',
     });
@@ -132,18 +132,18 @@ play until "outcome w = unknown"
     'etcdctl "unclosed',
     '@12 play status',
     '@99ms',
-  ])('refuses %s', (line) => {
+  ])('rejects %s', (line) => {
     expect(play(line).failure).toMatchObject({ line: 1 });
   });
 
-  it('pipes what one command says into the next', () => {
+  it("pipes one command's output into the next", () => {
     const { failure } = play(
       'ask 127.0.0.1:2379 | tr a-z A-Z\nexpect ANSWER ETCD-1\necho hi | ask 127.0.0.1:2479\nexpect in hi\nexpect answer etcd-2\nask 10.0.0.1:1 || ask 127.0.0.1:2379\nexpect answer\nask 10.0.0.1:1 && ask 127.0.0.1:2379\nexpect-exit 2\n',
     );
     expect(failure?.message).toBeUndefined();
   });
 
-  it('gives the same trace twice', () => {
+  it('produces the same trace on every run', () => {
     const text =
       'play new --nodes 5 --seed 3\nask 127.0.0.1:2579\nplay kill 2 --power-loss\nplay run 2s\nplay restart 2\nplay run 1s\n';
     expect(play(text).hash).toBe(play(text).hash);

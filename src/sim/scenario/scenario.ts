@@ -1,6 +1,7 @@
 /**
- * Plays a scenario file line by line, as a generator of demands (sim/hosts/driver-requests.ts). A `play` command that fails ends
- * the run unless an expectation follows it; programs may fail as they like.
+ * Runs a scenario file line by line, as a generator of driver requests
+ * (sim/hosts/driver-requests.ts). A failed `play` command ends the run unless an expectation
+ * follows it. Other programs may fail freely.
  */
 
 import { parseScenarioLine, type ScenarioBody } from '#terminal/scenario-line.ts';
@@ -29,7 +30,7 @@ import type { TraceSink } from '#sim/state/trace-log.ts';
 import type { SimListener } from '#sim/state/sim-state.ts';
 import { Simulator, type Endless } from '#sim/simulator/simulator.ts';
 
-/** Where and why a scenario failed. `line` counts from 1. */
+/** The location and cause of a scenario failure. `line` is 1-based. */
 export interface ScenarioFailure {
   readonly line: number;
   readonly text: string;
@@ -41,47 +42,52 @@ export interface ScenarioEnd {
   readonly failure: ScenarioFailure | undefined;
 }
 
-/** Hears what commands say; `name` is that of `&NAME`, else the client's. */
+/**
+ * Receives command output. `name` is the `&NAME` of a background command, or else the client's
+ * name.
+ */
 export type OutputSink = (name: string, stderr: boolean, data: Bytes) => void;
 
 export interface ScenarioSetup {
   readonly text: string;
   readonly programs: ProgramRegistry;
-  /** Shows what the terminal would. */
+  /** Receives the echoed command lines. */
   readonly print: (text: string) => void;
   readonly output: OutputSink;
   readonly trace?: TraceSink;
-  /** The cluster that the file means if it does not begin with `play new`. */
+  /** Cluster options used if the file does not start with `play new`. */
   readonly defaults?: RunOptionsInput;
-  /** Has the last word about a cluster that the file begins. */
+  /** Overrides the options of each cluster that the file creates. */
   readonly options?: (asked: RunOptionsInput) => RunOptionsInput;
   readonly endless?: Endless;
-  /** Rules that every cluster of the file breaks on purpose. */
+  /** Rules to break deliberately in every cluster. */
   readonly broken?: readonly BrokenRule[];
-  /** Plays another file for `play load`, or says why it cannot be. */
+  /** Loads another file for `play load`, or returns an error. */
   readonly load?: (
     file: string,
     text: string,
   ) =>
     | { readonly type: 'ok'; readonly spec: RunSpec }
     | { readonly type: 'error'; readonly message: string };
-  /** Hears of clients' calls and processes. */
+  /** Receives events about client calls and processes. */
   readonly listener?: Pick<SimListener, 'call' | 'member' | 'exited' | 'submitted'>;
-  /** Properties that checks found violated, for conditions. */
+  /** Returns the violated properties, for use in conditions. */
   readonly violations?: () => readonly string[];
-  /** Answers `play possible`. */
+  /** Handles `play possible`. */
   readonly possible?: (file: Bytes) => PossibleState;
-  /** The client that runs its programs; `client` if it is not said. */
+  /** The client that runs the programs. Defaults to `client`. */
   readonly client?: string;
-  /** Receives a function that reports the progress, for callers that may stop the scenario early. */
+  /**
+   * Receives a function that reports the progress, for callers that may stop the scenario early.
+   */
   readonly onStart?: (progress: () => ScenarioProgress | undefined) => void;
 }
 
-/** The shell's exit code for a command that there is not. */
+/** The shell's exit code for an unknown command. */
 const NOT_FOUND = 127;
 const COLUMNS = 0;
 
-/** Plays the whole file. */
+/** Runs a whole scenario. */
 export function* playScenario(setup: ScenarioSetup): Steps<ScenarioEnd> {
   const scenario = new Scenario(setup);
   setup.onStart?.(() => scenario.progress());
@@ -94,10 +100,10 @@ interface Finished {
   readonly code: number;
 }
 
-/** Bytes of a command's output that expectations see. */
+/** Maximum command output visible to expectations, in bytes. */
 const OUTPUT_BYTES_MAX = 4 * 1024 * 1024;
 
-/** What a command said. */
+/** Collects a command's output. */
 class Said {
   readonly #parts: Bytes[] = [];
   #bytes = 0;
@@ -119,7 +125,7 @@ interface Background {
   readonly line: number;
 }
 
-/** Whether a line makes a world and does nothing else. */
+/** Returns whether a line is a single `play new` command. */
 function isPlayNew(line: string): boolean {
   if (!/^play\s+new\b[^|&;<>()`$\n]*$/.test(line) || parseShell(line).type === 'incomplete')
     return false;
@@ -140,7 +146,7 @@ class Scenario {
   #awaited = '';
   #nextProcess = 1;
   #last: Finished | undefined;
-  /** A line was a command: the file is meant to be played. */
+  /** Whether any line was a valid command, which indicates that the file is a scenario. */
   #isScenario = false;
   /** Commands started with `&NAME`. */
   readonly #background = new Map<string, Background>();
@@ -187,7 +193,7 @@ class Scenario {
     );
   }
 
-  /** The world, begun with the defaults if no line did. */
+  /** Returns the simulator, creating it with the defaults if no line has. */
   *sim(): Steps<Simulator> {
     return this.#sim ?? (yield* this.#begin(this.#setup.defaults ?? {}));
   }
@@ -198,7 +204,7 @@ class Scenario {
     return yield* this.#beginSpec(newRunSpec(seed, { ...options, broken }));
   }
 
-  /** Puts the run of a `play` line in the place of the present one. */
+  /** Replaces the current run with the one requested by a `play` command. */
   *#beginWanted(wanted: NewRun): Steps<string | undefined> {
     if (wanted.type === 'new') {
       yield* this.#begin(wanted.options);
@@ -236,7 +242,7 @@ class Scenario {
     for (const { run } of this.#background.values()) this.#session.drop(run);
     this.#background.clear();
     yield { type: 'reset', sim };
-    // What is to be done at time 0 comes before its instant, as at any other time.
+    // Commands at time 0 come before that step, as at any other time.
     if (this.#nextTime() !== 0) yield* playNext(sim);
     return sim;
   }
@@ -264,7 +270,7 @@ class Scenario {
     return undefined;
   }
 
-  /** Plays one line; a text says why it failed. */
+  /** Runs one line. Returns an error message on failure. */
   *#line(
     text: string,
     atMicros: number | undefined,
@@ -303,8 +309,8 @@ class Scenario {
   }
 
   /**
-   * A line with a time. What it does to the world is done at that time exactly, together with the lines of the same
-   * time that follow; anything else runs as it would without.
+   * Runs a timed line. A simulator command is applied at exactly that time, together with following
+   * lines that have the same time. Other commands run as usual.
    */
   *#timed(text: string, atMicros: number, body: CommandBody): Steps<string | undefined> {
     const words = body.open ? undefined : playWords(body.line);
@@ -320,7 +326,7 @@ class Scenario {
     return result.type === 'error' && !this.#isExpected() ? output : undefined;
   }
 
-  /** The time of the next line that is not blank, if it has one. */
+  /** Returns the time of the next non-blank line, if it has one. */
   #nextTime(): number | undefined {
     for (let at = this.#at + 1; at < this.#lines.length; at++) {
       const parsed = parseScenarioLine(this.#lines[at] ?? '');
@@ -339,7 +345,7 @@ class Scenario {
     const shown = [text.trim(), ...continued].join('\n');
     this.#setup.print(`$ ${shown}\n`);
     const input = this.#takeInput();
-    // Whatever is not `play new` and nothing else runs in a world.
+    // Everything except a lone `play new` needs a simulator.
     if (this.#sim === undefined && !isPlayNew(line)) yield* this.sim();
     if (body.name !== undefined && this.#background.has(body.name))
       return `there is a background command ${body.name} already`;
@@ -358,13 +364,13 @@ class Scenario {
     this.#last = { output: said.text, code: run.task.code };
     const isCommand = run.task.code !== NOT_FOUND && parseShell(line).type !== 'error';
     this.#isScenario ||= isCommand;
-    // A failed etcdctl is an answer; a world that did not do what the file says is a failure, unless the file expects
-    // it. So is a text that begins with no command.
+    // A failed etcdctl is a valid result, but a failed `play` command fails the scenario unless it
+    // is expected. So does a file that does not start with a valid command.
     const isDone = run.task.code === 0 || (this.#isScenario && !/^play\b/.test(line));
     return isDone || this.#isExpected() ? undefined : said.text.trimEnd();
   }
 
-  /** Plays until a command ends. A text says why it cannot. */
+  /** Runs until a command exits. Returns an error message if it cannot. */
   #finish(run: Run): Steps<string | undefined> {
     return driveSession(
       this.#session,
@@ -374,7 +380,7 @@ class Scenario {
     );
   }
 
-  /** Whether the next line that is not blank is an expectation. */
+  /** Returns whether the next non-blank line is an expectation. */
   #isExpected(): boolean {
     for (let at = this.#at + 1; at < this.#lines.length; at++) {
       const parsed = parseScenarioLine(this.#lines[at] ?? '');
@@ -390,7 +396,7 @@ class Scenario {
     return this.#sim;
   }
 
-  /** `< text` lines that follow the present one. */
+  /** Consumes the `< text` lines after the current line. */
   #takeInput(): string | undefined {
     let input: string | undefined;
     for (
@@ -406,7 +412,10 @@ class Scenario {
     return input;
   }
 
-  /** Starts it and plays the instant in which it starts; `wait` sees to the rest. Its input stays open until then. */
+  /**
+   * Starts a background command and runs its first step. Its stdin stays open until `wait` finishes
+   * it.
+   */
   *#startInBackground(
     name: string,
     text: string,
@@ -423,7 +432,7 @@ class Scenario {
     return undefined;
   }
 
-  /** Plays the instant that applies what was submitted, and says so to who waits for it. */
+  /** Runs the step that applies the submitted commands and resolves their waits. */
   *#applied(): Steps<void> {
     yield* playNext(this.#present());
     for (const { ticket, wait } of this.#session.waits())

@@ -1,17 +1,20 @@
-/** The prefix `at NODE:` of an etcdctl command. */
+/** Handles the `at NODE:` prefix of etcdctl commands. */
 
 import { endpointOf } from '#base/text/member-urls.ts';
 import { resolveTargets } from '#sim/state/names.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
-/** Of a command: its words, the member's name if one stands before it, and its environment. */
+/** A command's arguments, target member (if any) and environment. */
 interface PlacedCommand {
   readonly argv: readonly string[];
   readonly node: string | undefined;
   readonly env: Readonly<Record<string, string>>;
 }
 
-/** The words with that member's endpoint first: as a URL for etcdctl for v2, which wants one. A text is an error. */
+/**
+ * Returns argv with the member's endpoints inserted, or an error message. etcdctl v2 requires them
+ * as URLs.
+ */
 export function endpointFirst(
   sim: Simulator,
   { argv, node, env }: PlacedCommand,

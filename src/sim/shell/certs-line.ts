@@ -1,6 +1,6 @@
 /**
- * `play certs`: writes an authority's files and those of certificates that it signs. What it writes is recorded as
- * files are.
+ * Implements `play certs`, which writes a CA and certificates signed by it. The writes are recorded
+ * like any other file changes.
  */
 
 import type { FileAnswer, PlainFileRequest } from '#terminal/file-request.ts';
@@ -13,12 +13,12 @@ import { readPair } from '#base/tls/files.ts';
 import { issueBy, makeAuthority, type Identity } from '#base/tls/issue.ts';
 import { rfc3339 } from '#base/tls/verify.ts';
 
-/** Where it is typed. */
+/** The context in which the command runs. */
 export interface CertsPlace {
-  /** Unix seconds, and what tells this moment of the run from others. */
+  /** `now` is in Unix seconds. `moment` uniquely identifies this point in the run. */
   readonly now: number;
   readonly moment: string;
-  /** A relative path begins at the shell's folder. */
+  /** Relative paths are resolved against the shell's working directory. */
   readonly file: (request: PlainFileRequest) => Task<FileAnswer, JobWait>;
 }
 
@@ -52,7 +52,7 @@ function* save(
   yield* write(place, `${base}-key.pem`, keyText(key));
 }
 
-/** The authority of these files; undefined if there is none. */
+/** Loads the CA from its files. Returns undefined if they do not exist. */
 function* authorityAt(place: CertsPlace, base: string): Task<Identity | undefined, JobWait> {
   const [text, secret] = [yield* read(place, `${base}.pem`), yield* read(place, `${base}-key.pem`)];
   if (text === undefined && secret === undefined) return undefined;

@@ -1,4 +1,7 @@
-/** Plays a world for a shell: looks what it waits for, plays instants until something of it has come, and answers. */
+/**
+ * Drives a simulator for a shell, running steps until one of the shell's waits completes and then
+ * resolving it.
+ */
 
 import { simTime } from '#base/brand.ts';
 import type { Serializable } from '#base/serializable.ts';
@@ -13,17 +16,15 @@ import {
 import type { ShellSession } from '#sim/shell/session.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
-/**
- * What a wait is answered with, or undefined while it has to wait. `played` says that an instant was since it began.
- */
+/** The result of a wait, or undefined while it is pending. */
 type Verdict = { readonly answer: Serializable } | undefined;
 
-/** What asks for another run. */
+/** A wait that requests a different run. */
 export type NewRun = Extract<JobWait, { readonly type: 'new' | 'load' }>;
 
 /**
- * Plays until `isDone`; a text says why that cannot come.
- * @param begin puts another run in the place of the present one, or says why that cannot be
+ * Runs until `isDone` returns true. Returns an error message if that cannot happen.
+ * @param begin replaces the current run, or returns an error message
  */
 export function* driveSession(
   session: ShellSession,
@@ -32,7 +33,7 @@ export function* driveSession(
   begin: (wanted: NewRun) => Steps<string | undefined>,
 ): Steps<string | undefined> {
   const limit = place.now() + COMMAND_MICROS_MAX;
-  /** Waits that an instant was played for. */
+  /** Tickets of the waits for which a step has run. */
   let served = new Set<number>();
   while (!isDone()) {
     let answered = false;
@@ -90,7 +91,7 @@ function* judge(sim: Simulator, wait: JobWait, wasPlayed: boolean): Steps<Verdic
   }
 }
 
-/** One instant, or time up to the next end of a wait. */
+/** Runs one step, or advances time to the next wait deadline. */
 function* goOn(session: ShellSession, sim: Simulator, limit: number): Steps<string | undefined> {
   const waits = session.waits();
   const next = sim.nextStepAt();

@@ -9,8 +9,8 @@ const lab36 = (nodes = 1): ShellFixture => {
   return lab;
 };
 
-/** Texts of the source of etcd 3.6.14. */
-describe('a cluster of etcd 3.6', () => {
+/** Expected output is taken from the etcd 3.6.14 source. */
+describe('an etcd 3.6 cluster', () => {
   const lab = lab36();
   const cases: readonly (readonly [line: string, said: string | RegExp, code?: number])[] = [
     ['etcdctl version', 'etcdctl version: 3.6.14\nAPI version: 3.6\n'],
@@ -111,7 +111,7 @@ describe('a cluster of etcd 3.6', () => {
     },
   );
 
-  it('waits before it deletes a range that nobody vouches for, and Ctrl-C keeps the keys', () => {
+  it('pauses before deleting a range without --range, and Ctrl-C keeps the keys', () => {
     lab.line('etcdctl put b1 1; etcdctl put b2 2');
     const before = lab.sim.now;
     const stopped = lab.begin('etcdctl del b c', undefined);
@@ -128,7 +128,7 @@ describe('a cluster of etcd 3.6', () => {
   });
 });
 
-it('has the metrics of 3.6: gates, peers, alarms', () => {
+it('exposes the 3.6 metrics for feature gates, peers and alarms', () => {
   const lab = lab36(3);
   const of = (name: string): string =>
     lab.line(`curl -s http://127.0.0.1:2379/metrics | grep '^${name}'`).stdout;
@@ -143,7 +143,7 @@ it('has the metrics of 3.6: gates, peers, alarms', () => {
   expect(of('etcd_debugging_server_alarms')).toBe('');
 });
 
-describe('what only another release has', () => {
+describe('notes for features of other etcd releases', () => {
   it.each<readonly [profile: '3.4.23' | '3.5' | '3.6', line: string, note: string]>([
     [
       '3.5',
@@ -162,13 +162,13 @@ describe('what only another release has', () => {
   ])('%s: %s', (profile, line, note) => {
     const lab = new ShellFixture({ ...defaultRunOptions(profile), nodes: 1 }, {}, COLUMNS);
     expect(lab.line(line).stderr).toContain(`note: ${note}`);
-    // Whoever reads what it says by a program gets etcd's own words.
+    // Non-interactive output contains only etcd's own messages.
     const plain = new ShellFixture({ ...defaultRunOptions(profile), nodes: 1 });
     expect(plain.line(line).stderr).not.toContain('note:');
   });
 });
 
-it('once auth is on, every call needs a user, and more of them root', () => {
+it('requires a user for every call, and root for more of them, once auth is enabled', () => {
   const lab = lab36();
   lab.line(
     'etcdctl user add root:r; etcdctl user add u:u; etcdctl role add r; etcdctl role grant-permission r readwrite k',
@@ -190,7 +190,7 @@ it('once auth is on, every call needs a user, and more of them root', () => {
   expect(said('curl -s http://127.0.0.1:2379/readyz')).toBe('ok\n');
 });
 
-it('member list can be answered by one member alone', () => {
+it('serves a serializable member list without quorum', () => {
   const lab = new ShellFixture({ nodes: 3, profile: '3.6' });
   lab.pass(2000);
   lab.line('play kill etcd-2 etcd-3');

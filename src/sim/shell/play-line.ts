@@ -1,4 +1,4 @@
-/** A `play` command of a line: something done to the world, or waited for. */
+/** Runs a `play` command, which acts on the simulator or waits for it. */
 
 import { parsePlay, PLAY_HELP } from '#terminal/play/play-command.ts';
 import type { PlayContext } from '#terminal/play/play-nodes.ts';
@@ -22,11 +22,11 @@ import { loadCommands } from '#sim/traffic/load-commands.ts';
 import { statusText } from '#sim/shell/status-text.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
-/** What is said of a file. */
+/** Result of checking a state sketch file for reachability. */
 export interface PossibleState {
-  /** Of one that could not be read, what is wrong with it. */
+  /** The error, if the file could not be parsed. */
   readonly problem: string | undefined;
-  /** The verdict is the last line. */
+  /** Output lines, ending with the verdict. */
   readonly lines: readonly string[];
   readonly code: number;
 }
@@ -34,19 +34,22 @@ export interface PossibleState {
 const FAILED = 1;
 const SYNTAX = 2;
 
-/** Where a `play` command is given. */
+/** The context in which a `play` command runs. */
 export interface PlayPlace {
   readonly sim: () => Simulator;
   readonly say: (stderr: boolean, text: string) => Task<void, JobWait>;
-  /** Reads a file of the shell's. */
+  /** Reads a file through the shell. */
   readonly read: (path: string) => Task<FileAnswer, JobWait>;
-  /** The same for whatever is done with files. */
+  /** Performs any file operation through the shell. */
   readonly file: (request: PlainFileRequest) => Task<FileAnswer, JobWait>;
-  /** Properties that checks found violated, for conditions. */
+  /** Returns the violated properties, for use in conditions. */
   readonly violations?: (() => readonly string[]) | undefined;
-  /** The run began on disks that were not empty: a script of its commands would not lead to it. */
+  /**
+   * Returns whether the run started from non-empty disks, in which case a script of its commands
+   * cannot reproduce it.
+   */
   readonly isFromDisks?: (() => boolean) | undefined;
-  /** Answers `play possible`, which plays a cluster of its own. */
+  /** Handles `play possible`, which runs its own cluster. */
   readonly possible?: ((file: Bytes) => PossibleState) | undefined;
 }
 
@@ -58,7 +61,10 @@ const contextOf = (sim: Simulator): PlayContext => ({
 
 const wait = (w: JobWait) => ({ type: 'host', wait: w }) as const;
 
-/** Gives the exit code. @param words those after `play` */
+/**
+ * Runs a `play` command and returns its exit code.
+ * @param words the arguments after `play`
+ */
 export function* playLine(words: readonly Word[], place: PlayPlace): Task<number, JobWait> {
   const parsed = parsePlay(words, words[0]?.text === 'new' ? undefined : contextOf(place.sim()));
   if (parsed.type === 'error') {
@@ -183,7 +189,7 @@ function* certs(settings: CertsSettings, place: PlayPlace): Task<number, JobWait
   return result.type === 'ok' ? 0 : FAILED;
 }
 
-/** All at once: the clients of a load start in the same instant. */
+/** Submits all commands together, so that a load's clients start in the same step. */
 function* traffic(load: LoadSettings | undefined, place: PlayPlace): Task<number, JobWait> {
   const commands = loadCommands(place.sim(), load);
   if (commands.length === 0) {
@@ -232,7 +238,8 @@ function* runUntil(
 
 function* breakpoints(action: BreakAction, place: PlayPlace): Task<number, JobWait> {
   const answer = yield wait({ type: 'break', action });
-  const { text, failed } = answer as unknown as BreakAnswer; // whoever plays answers this wait so
+  // The driver always resolves a `break` wait with this type.
+  const { text, failed } = answer as unknown as BreakAnswer;
   yield* place.say(failed, failed ? `play: ${text}\n` : text);
   return failed ? FAILED : 0;
 }

@@ -1,6 +1,7 @@
 /**
- * Scripts that do what runbooks do: backups, health checks, locks, imports. `testdata/runbooks.txt` has each of them
- * with what bash printed with a real etcd 3.5.16 and its etcdctl, and the exit code after `---`.
+ * Runbook-style scripts for backups, health checks, locks and imports. `testdata/runbooks.txt`
+ * holds each script, its exit code after `---`, and its output under bash with real etcd and
+ * etcdctl 3.5.16.
  */
 
 import { readFileSync } from 'node:fs';
@@ -16,7 +17,7 @@ const scripts = readFileSync(new URL('./testdata/runbooks.txt', import.meta.url)
     return { name, script, code: Number(code), stdout };
   });
 
-describe('a script prints what it prints beside a real etcd', () => {
+describe('runbook scripts match the output of real etcd', () => {
   it.each(scripts)('$name', ({ script, code, stdout }) => {
     const lab = new ShellFixture({ newerGateway: true });
     lab.line(`cat > script.sh <<'END OF SCRIPT'\n${script}END OF SCRIPT`);

@@ -1,11 +1,11 @@
-/** Lines of scripts and runbooks as people write them, with what a shell beside a real etcd does. */
+/** Checks typical script and runbook lines against the behavior of a shell with a real etcd. */
 
 import { describe, expect, it } from 'vitest';
 import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 
 const lab = new ShellFixture({ nodes: 3 });
 
-describe('standard input belongs to whoever reads it', () => {
+describe('standard input is consumed only by the command that reads it', () => {
   it.each([
     [
       'for i in 1 2 3; do echo k$i; done | while read k; do etcdctl put $k v; done; etcdctl get k --prefix --keys-only',
@@ -31,7 +31,7 @@ describe('standard input belongs to whoever reads it', () => {
   });
 });
 
-describe('bytes are kept from end to end', () => {
+describe('binary data is preserved end to end', () => {
   it.each([
     [
       "printf '\\x00\\xff' | etcdctl put b; etcdctl get b --print-value-only | xxd -p",
@@ -62,7 +62,7 @@ describe('bytes are kept from end to end', () => {
   });
 });
 
-describe('a file of > is emptied before the command runs', () => {
+describe('> truncates its file before the command runs', () => {
   it.each([
     ["printf 'b\\na\\n' > o; sort o > o; wc -c < o", '0\n'],
     ['etcdctl watch w > w.log & sleep 1; ls w.log; wc -c < w.log; kill %1; wait', 'w.log\n0\n'],
@@ -75,7 +75,7 @@ describe('a file of > is emptied before the command runs', () => {
   });
 });
 
-describe('endpoints as people write them', () => {
+describe('common endpoint formats', () => {
   it.each([
     [
       'etcdctl --endpoints=:2379 put e 1; ETCDCTL_ENDPOINTS=http://:2379 etcdctl get e --print-value-only',
@@ -97,7 +97,7 @@ describe('endpoints as people write them', () => {
   });
 });
 
-describe('what the client logs, when it is asked to', () => {
+describe('client logging with ETCD_CLIENT_DEBUG', () => {
   const error = (line: string): unknown => {
     const [first = ''] = lab.line(line).stderr.split('\n');
     return first.startsWith('{')
@@ -119,17 +119,17 @@ describe('what the client logs, when it is asked to', () => {
     expect(error(line)).toBeUndefined();
   });
 
-  it('says unasked why a port that is open cannot be used', () => {
+  it('logs a handshake failure on an open port even without ETCD_CLIENT_DEBUG', () => {
     expect(error('etcdctl --endpoints=https://127.0.0.1:2379 get a')).toBe(
       'rpc error: code = DeadlineExceeded desc = latest balancer error: last connection error: connection error: desc = "transport: authentication handshake failed: EOF"',
     );
   });
 });
 
-describe('the database file of a member', () => {
+describe("a member's database file", () => {
   const copies = new ShellFixture({ nodes: 1 });
 
-  it('is copied while the member runs, and restored without its hash', () => {
+  it('can be copied while the member runs and restored with --skip-hash-check', () => {
     expect(copies.line('etcdutl snapshot status default.etcd/member/snap/db').stderr).toContain(
       'look at a copy, which cp makes',
     );
@@ -154,7 +154,7 @@ describe('the database file of a member', () => {
     expect(copies.line('etcdctl get a').stdout).toBe('a\n1\n');
   });
 
-  it('is copied from a member that was stopped, with all that it had applied', () => {
+  it('contains all applied writes when copied from a stopped member', () => {
     const stopped = new ShellFixture({ nodes: 3 });
     stopped.line(
       'etcdctl put a 1; etcdctl put a 2; sleep 1; play kill all; cp etcd-2.etcd/member/snap/db old.db',
@@ -173,7 +173,7 @@ describe('the database file of a member', () => {
   });
 });
 
-it('check datascale writes keys, reads the memory of the process, and tidies up', () => {
+it('check datascale writes keys, reports memory usage, and cleans up', () => {
   const scaled = new ShellFixture({ nodes: 1 });
   const { stdout, code } = scaled.line('etcdctl check datascale');
   expect(code).toBe(0);
@@ -190,7 +190,7 @@ it('check datascale writes keys, reads the memory of the process, and tidies up'
   ).toBe('"Count" : 0\n');
 });
 
-it('every member tells how far its peers are, as often as a real one', () => {
+it('every member reports peer round-trip times at the same interval as etcd', () => {
   const probed = new ShellFixture({ nodes: 3 });
   const trips = (port: number): readonly string[] => {
     const name = 'etcd_network_peer_round_trip_time_seconds';
@@ -202,7 +202,7 @@ it('every member tells how far its peers are, as often as a real one', () => {
       .split('\n');
   };
   probed.pass(65_000);
-  // Two probers, each every 30 s; 2 ms to 8 ms one way.
+  // Two probers run every 30 s each. One-way latency is 2 to 8 ms.
   for (const port of [2379, 2479, 2579]) expect(trips(port)).toEqual(['0.04', '4', '0.04', '4']);
   probed.line('play isolate etcd-3');
   probed.pass(60_000);
@@ -212,7 +212,7 @@ it('every member tells how far its peers are, as often as a real one', () => {
 it.each([
   ['3.4.23', '412'],
   ['3.5', '400'],
-] as const)('a failed precondition over HTTP in %s is %s', (profile, status) => {
+] as const)('a failed precondition in %s returns HTTP status %s', (profile, status) => {
   expect(
     new ShellFixture({ profile }).line(
       `curl -s -o /dev/null -w '%{http_code}' 127.0.0.1:2379/v3/auth/enable -d '{}'`,
@@ -226,7 +226,7 @@ it('a member with the v2 API has no /livez', () => {
   );
 });
 
-it('a lock runs a script or a program by its path', () => {
+it('etcdctl lock runs a script or program given by path', () => {
   const lab = new ShellFixture();
   lab.line("cd /tmp; echo 'echo $1 $ETCD_LOCK_REV; exit 3' > job");
   expect(lab.line('etcdctl lock l ./job a')).toMatchObject({

@@ -1,6 +1,6 @@
 /**
- * What a shell over the world does with files: looks at once, changes by world commands, asks members about their data
- * directories.
+ * File access for a shell session. Reads happen directly, changes are submitted as simulator
+ * commands, and data directories are queried from their members.
  */
 
 import { base64 } from '#base/text/base64.ts';
@@ -28,7 +28,7 @@ import { movableOwner } from '#sim/files/move-directory.ts';
 import { isRemovable, touchesMember } from '#sim/files/process-files.ts';
 import { contentOf, listIn, readIn, type Place } from '#sim/shell/server/data-directory.ts';
 
-/** So much of a file fits one command. */
+/** Maximum file data per command. */
 const PIECE_BYTES = 1024 * 1024;
 
 const KEPT: FileAnswer = {
@@ -37,7 +37,7 @@ const KEPT: FileAnswer = {
   message: 'read-only file system (stop the member, then move or remove its whole folder `member`)',
 };
 
-/** Changes and looks; paths are absolute. */
+/** Performs a file request. Paths must be absolute. */
 export function* sessionFile(sim: Simulator, request: PlainFileRequest): Task<FileAnswer, JobWait> {
   const { core } = sim;
   if (request.type !== 'read' && request.type !== 'list') return yield* change(sim, request);
@@ -73,7 +73,10 @@ function* change(sim: Simulator, request: Change): Task<FileAnswer, JobWait> {
   return core.files.wouldRefuse(request) ?? (yield* submit(sim, request));
 }
 
-/** Makes files of the machine of a stopped member's data, as a restored directory is, so that they can go anywhere. */
+/**
+ * Converts a stopped member's data into ordinary files, like a restored directory, so that it can
+ * be moved anywhere.
+ */
 function* release(sim: Simulator, place: Place): Task<FileAnswer, JobWait> {
   const files = yield* contentOf(place);
   if (isRunning(place.slot)) return KEPT;
@@ -101,7 +104,7 @@ function* release(sim: Simulator, place: Place): Task<FileAnswer, JobWait> {
   return yield* submit(sim, ...changes);
 }
 
-/** All in one instant. */
+/** Submits all changes in a single step. */
 function* submit(sim: Simulator, ...changes: readonly Change[]): Task<FileAnswer, JobWait> {
   for (const one of changes) {
     const result = sim.submit(commandOf(one));

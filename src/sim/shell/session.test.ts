@@ -1,10 +1,10 @@
 import { describe, expect, it, test } from 'vitest';
 import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 
-/** One cluster for all lines of a group: each leaves nothing that another would see. */
+/** The tests share one cluster, so they must not leave state that affects each other. */
 const lab = new ShellFixture({ nodes: 3 });
 
-describe('the language of the shell', () => {
+describe('shell language', () => {
   it.each([
     ['echo a | tee >(sed s/a/b/)', 'a\nb\n'],
     ['echo a b  "c  d" \'e $x\' f\\ g $HOME ~/x', 'a b c  d e $x f g /home/you /home/you/x\n'],
@@ -123,14 +123,14 @@ describe('the language of the shell', () => {
     ['seq 1 99999999', 1, 'at most 1000000 numbers'],
     ["printf %0200d 0 | grep -E '(0+)+(0+)+\\1b'", 2, 'could take forever'],
     ['vim x', 1, 'there is no editor here'],
-  ])('says what is wrong: %s', (line, code, text) => {
+  ])('reports an error for: %s', (line, code, text) => {
     const { stderr, code: actual } = lab.line(line);
     expect(stderr).toContain(text);
     expect(actual).toBe(code);
   });
 });
 
-describe('programs of the world in a shell', () => {
+describe('simulated programs in a shell', () => {
   it.each([
     ['etcdctl put a 1; etcdctl get a | grep 1', 'OK\n1\n'],
     ['echo v7 | etcdctl put k7; etcdctl get k7', 'OK\nk7\nv7\n\n'],
@@ -176,7 +176,7 @@ describe('programs of the world in a shell', () => {
     expect(lab.line(line).stdout).toBe(stdout);
   });
 
-  it('a value of several MiB typed on one line reaches etcd, which answers for itself', () => {
+  it('passes a multi-MiB value on to etcd, which rejects it', () => {
     expect(lab.line(`etcdctl put big ${'x'.repeat(1_600_000)}`)).toMatchObject({
       stderr: 'Error: etcdserver: request is too large\n',
       code: 1,
@@ -186,7 +186,7 @@ describe('programs of the world in a shell', () => {
     );
   });
 
-  it('a pipe streams: what a watch says is filtered while it runs', () => {
+  it('a pipe filters watch output while the watch is running', () => {
     const watch = lab.begin('etcdctl watch w | grep PUT', undefined);
     lab.pass(500);
     lab.line('etcdctl put w 1');
@@ -197,7 +197,7 @@ describe('programs of the world in a shell', () => {
     expect(watch.run.task.code).toBe(130);
   });
 
-  it('who reads enough ends who writes', () => {
+  it('the writer is terminated when the reader exits', () => {
     const { run, printed } = lab.begin('etcdctl watch h | head -1', '');
     lab.pass(500);
     lab.line('etcdctl put h 1; etcdctl put h 2');
@@ -205,14 +205,14 @@ describe('programs of the world in a shell', () => {
     expect(printed().stdout).toBe('PUT\n');
   });
 
-  it('a job runs beside the shell, is listed, killed and waited for', () => {
+  it('a background job can be listed, killed and waited for', () => {
     const { stdout } = lab.line(
       'etcdctl watch j > j.out & sleep 1; etcdctl put j 1; sleep 1; jobs; kill %1; wait; cat j.out; rm j.out',
     );
     expect(stdout).toBe('OK\n[1]+  Running                 etcdctl watch j > j.out &\nPUT\nj\n1\n');
   });
 
-  it('a run records the programs and files that came out of a line, never the line', () => {
+  it('a run records the resulting processes and file changes but not the command line', () => {
     const before = lab.sim.spec().commands.length;
     lab.line(
       'for i in 1 2; do etcdctl put r$i $i > out.txt; done; echo $(cat out.txt) | tr O o; rm out.txt',
@@ -238,7 +238,7 @@ describe('programs of the world in a shell', () => {
     ]);
   });
 
-  it('sh is a program of the world too, where another program starts it', () => {
+  it('other programs can start sh as a simulated program', () => {
     expect(lab.line('env | wc -l; timeout 2 sleep 5; echo $?').stdout).toBe('1\n124\n');
   });
 });
@@ -274,12 +274,12 @@ describe('jq', () => {
     ['\'import "a" as $x; .\'', 'import is not supported here'],
     ['.kvs.key', 'Cannot index array with "key"'],
     ["'nonsense(1)'", 'nonsense/1 is not defined'],
-  ])('says what is wrong: %s', (args, text) => {
+  ])('reports an error for: %s', (args, text) => {
     expect(lab.line(`echo '${KV}' | jq ${args}`).stderr).toContain(text);
   });
 });
 
-describe('awk, sed and the rest', () => {
+describe('awk, sed and other utilities', () => {
   it.each([
     ["echo 'a b c' | awk '{print $2}'", 'b\n'],
     ["printf 'a:1\\nb:2\\n' | awk -F: '$2 > 1 {print $1, NR}'", 'b 2\n'],
@@ -321,7 +321,7 @@ describe('Ctrl-C', () => {
     'sleep 50 | cat',
     'watch -n 1 true > /dev/null',
     'etcdctl lock l',
-  ])('gives back the prompt of: %s', (line) => {
+  ])('returns to the prompt from: %s', (line) => {
     const { run, printed } = lab.begin(line, undefined);
     lab.pass(300);
     expect(run.task.done).toBe(false);
@@ -331,7 +331,7 @@ describe('Ctrl-C', () => {
     expect(printed().stdout).not.toContain('no\n');
   });
 
-  it('a second one gets it back from a program that does not heed the first', () => {
+  it('kills the program when pressed a second time', () => {
     const { run } = lab.begin('etcdctl watch x', undefined);
     lab.pass(500);
     lab.session.signal(run, 'INT');
@@ -342,7 +342,7 @@ describe('Ctrl-C', () => {
   });
 });
 
-test('`at NODE:` gives etcdctl for v2 and for v3 the endpoint that it takes', () => {
+test('`at NODE:` passes the right endpoint to both the v2 and v3 etcdctl', () => {
   const v2 = new ShellFixture({ nodes: 3, enableV2: true });
   expect(v2.line('at etcd-2: ETCDCTL_API=2 etcdctl set /a 1')).toMatchObject({
     stdout: '1\n',

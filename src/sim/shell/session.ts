@@ -1,7 +1,7 @@
 /**
- * A shell over the world: lines of a terminal or a scenario run in it side by side. It submits world commands and says
- * what it waits for; whoever plays the world answers. It is no part of the run: what it does to the world is recorded,
- * its lines are not.
+ * A shell session that runs terminal or scenario command lines concurrently. It submits simulator
+ * commands and exposes its pending waits, which the simulator's driver resolves. The session is not
+ * part of the run: its effects are recorded, but its command lines are not.
  */
 
 import type { FileAnswer, PlainFileRequest } from '#terminal/file-request.ts';
@@ -36,61 +36,64 @@ import type { Simulator } from '#sim/simulator/simulator.ts';
 import { FileDates } from '#terminal/shell/file-dates.ts';
 
 const NOT_STARTED = 126;
-/** Lines that `history` remembers. */
+/** Maximum number of lines in `history`. */
 const HISTORY_MAX = 1000;
 
 export interface SessionSetting {
-  /** The world of this moment. Asked for by everything but `play new`. */
+  /** Returns the current simulator. Needed by everything except `play new`. */
   readonly sim: () => Simulator;
-  /** Virtual µs, 0 before the first world. */
+  /** Returns virtual time in µs, or 0 before the first simulator exists. */
   readonly now: () => number;
-  /** The client that runs its processes. */
+  /** The client that runs the session's processes. */
   readonly client: string;
-  /** A name for its next process, unique in the run. */
+  /** Returns a name for the next process, unique within the run. */
   readonly nextProcess: () => string;
-  /** Width of the terminal, 0 if there is none. */
+  /** Terminal width, or 0 without a terminal. */
   readonly columns: number;
   readonly env: Readonly<Record<string, string>>;
-  /** Somebody types: jobs are announced. */
+  /** Whether a user is typing. If so, job status is announced. */
   readonly interactive: boolean;
   /** Names of the programs that clients can start. */
   readonly programs: readonly string[];
-  /** Properties that checks found violated, for conditions. */
+  /** Returns the violated properties, for use in conditions. */
   readonly violations?: () => readonly string[];
-  /** The run began on disks that were not empty: a script of its commands would not lead to it. */
+  /**
+   * Returns whether the run started from non-empty disks, so that a script of its commands cannot
+   * reproduce it.
+   */
   readonly isFromDisks?: () => boolean;
-  /** Answers `play possible`. */
+  /** Handles `play possible`. */
   readonly possible?: (file: Bytes) => PossibleState;
 }
 
-/** One line that runs. */
+/** A running command line. */
 export interface Run {
   readonly group: TaskGroup;
   readonly task: TaskHandle;
   readonly stdin: Pipe;
 }
 
-/** How a line is run. */
+/** Options for running a command line. */
 export interface RunInput {
   readonly text: string;
-  /** Undefined: a terminal that may say more later, with {@link ShellSession.input}. */
+  /** Undefined for a terminal, which may send input later through {@link ShellSession.input}. */
   readonly stdin: string | undefined;
   readonly say: (stderr: boolean, data: Bytes) => void;
   /**
-   * Beside others: what it changes of the shell stays its own. The name is that of its first process, and of a client
-   * of its own that runs that.
+   * Runs the line concurrently in a subshell, which isolates its changes to shell state. The value
+   * names its first process and the dedicated client that runs that process.
    */
   readonly beside?: string;
 }
 
-/** A process that runs for this shell: what it said and nobody took yet. */
+/** A process started by this shell, with its unconsumed output. */
 interface Attached {
   readonly chunks: { readonly stderr: boolean; readonly data: Bytes }[];
-  /** Output that need not go through the shell. */
+  /** Receives output that can bypass the shell. */
   readonly direct: ((stderr: boolean, data: Bytes) => void) | undefined;
 }
 
-/** Mutable; owned by whoever plays the world. */
+/** Mutable; owned by the simulator's driver. */
 export class ShellSession {
   readonly #setting: SessionSetting;
   readonly #scheduler = new Scheduler<JobWait>();
@@ -99,7 +102,7 @@ export class ShellSession {
   readonly #attached = new Map<string, Attached>();
   readonly #servers: ServerJobs;
   readonly #history: string[] = [];
-  /** The name of the first process of a line, and of the client that runs it. */
+  /** Name of each line's first process, which is also the name of its client. */
   readonly #names = new Map<TaskGroup, string>();
 
   constructor(setting: SessionSetting) {
@@ -137,7 +140,7 @@ export class ShellSession {
     this.#state = createState(this.#shared, this.#scheduler.newGroup('shell'), 'sh', env, []);
   }
 
-  /** Begins a line. */
+  /** Starts a command line. */
   run(input: RunInput): Run {
     const group = this.#scheduler.newGroup(input.beside ?? 'line');
     const stdin = input.stdin === undefined ? new Pipe() : Pipe.of(bytesOfText(input.stdin));
@@ -176,35 +179,35 @@ export class ShellSession {
     return code;
   }
 
-  /** What a variable of the shell is now. */
+  /** Returns the current value of a shell variable. */
   variable(name: string): string | undefined {
     return this.#state.variables.get(name)?.value;
   }
 
-  /** The folder that it is in. */
+  /** The working directory. */
   get folder(): string {
     return this.#state.cwd;
   }
 
-  /** What it waits for. */
+  /** Returns the pending waits. */
   waits(): readonly HostWait<JobWait>[] {
     return this.#scheduler.waits();
   }
 
-  /** Answers one of {@link ShellSession.waits}. */
+  /** Resolves one of {@link ShellSession.waits}. */
   answer(ticket: number, answer: Serializable): void {
     this.#scheduler.answer(ticket, answer);
     this.#scheduler.run();
   }
 
-  /** What somebody typed for a line's standard input. */
+  /** Sends typed text to a line's standard input. */
   input(run: Run, text: string, end: boolean): void {
     run.stdin.write(bytesOfText(text));
     if (end) run.stdin.end();
     this.#scheduler.run();
   }
 
-  /** A signal for a line; a second Ctrl-C kills what did not heed the first. */
+  /** Sends a signal to a line. A second Ctrl-C kills processes that ignored the first. */
   signal(run: Run, signal: 'INT' | 'TERM' | 'KILL'): void {
     const again = run.group.interrupted !== undefined;
     this.#scheduler.signal(
@@ -218,21 +221,23 @@ export class ShellSession {
     this.#scheduler.run();
   }
 
-  /** A process that will not end (its client is frozen, time stands still) keeps nobody waiting. */
+  /**
+   * Stops waiting for a process that cannot exit, because its client is frozen or time is paused.
+   */
   #detach(process: string, group: TaskGroup): void {
     group.processes.delete(process);
     this.#attached.delete(process);
     this.#scheduler.signal(group, 'KILL', 130);
   }
 
-  /** Forgets a line: its world is no more. */
+  /** Abandons a line whose simulator is gone. */
   drop(run: Run): void {
     for (const process of Array.from(run.group.processes.keys())) this.#attached.delete(process);
     run.group.processes.clear();
     this.#scheduler.signal(run.group, 'KILL', 130);
   }
 
-  /** Ends everything that runs in it. */
+  /** Terminates everything running in the session. */
   endAll(): void {
     for (const group of this.#scheduler.groups()) {
       for (const process of group.processes.keys()) this.#attached.delete(process);
@@ -241,12 +246,15 @@ export class ShellSession {
     }
   }
 
-  /** Whether a job of it runs in the background. */
+  /** Whether a background job is running. */
   get hasJobs(): boolean {
     return this.#shared.jobs.list().some((job) => !job.task.done);
   }
 
-  /** For the world's listener. @returns whether the process is this shell's */
+  /**
+   * Receives process output from the simulator's listener.
+   * @returns Whether the process belongs to this shell.
+   */
   output(process: string, stderr: boolean, data: Bytes): boolean {
     const attached = this.#attached.get(process);
     if (attached === undefined) return false;
@@ -255,7 +263,7 @@ export class ShellSession {
     return true;
   }
 
-  /** For the world's listener: a member that runs in this shell writes its log. */
+  /** Receives trace output from the simulator's listener, to log members that run in this shell. */
   memberTrace(actor: number, trace: Bytes): void {
     this.#servers.trace(actor, trace);
   }
@@ -311,7 +319,7 @@ export class ShellSession {
       yield* this.#write(streams.stderr, bytesOfText(`${argv}\n`));
       return 1;
     }
-    yield { type: 'idle' }; // what stands before it in a pipe says all that it can say at once
+    yield { type: 'idle' }; // Let earlier pipeline stages write all the output they have ready.
     const name = this.#names.get(group);
     const process = name ?? this.#setting.nextProcess();
     this.#names.delete(group);
@@ -324,7 +332,7 @@ export class ShellSession {
     this.#attached.set(process, { chunks: [], direct: isDirect ? direct : undefined });
     const columns = stdout.type === 'direct' && stdout.terminal ? this.#setting.columns : 0;
     const env = command.node === undefined ? command.env : withoutEndpoints(command.env);
-    // What it does not read is for whoever reads next: `while read k; do etcdctl put $k v; done`.
+    // Unread input is left for the next reader, as in `while read k; do etcdctl put $k v; done`.
     const input = streams.typed ? EMPTY_BYTES : streams.stdin.take();
     const whole =
       streams.stdin.isAtEnd &&
@@ -360,12 +368,12 @@ export class ShellSession {
     }
   }
 
-  /** Passes on what a process says until it ends. */
+  /** Forwards a process's output until it exits. */
   *#follow(process: string, streams: Streams): Task<number, JobWait> {
     const { sim } = this.#setting;
     const attached = this.#attached.get(process);
     let hasSaid = false;
-    /** It would die of its next word: one that goes on for ever is not waited for. */
+    /** The next write would hit a broken pipe, so don't wait for a process that may run forever. */
     const isUnheard = (): boolean =>
       hasSaid && streams.stdout.type === 'pipe' && streams.stdout.pipe.isBroken;
     const isReady = (): boolean =>
@@ -388,7 +396,7 @@ export class ShellSession {
     }
   }
 
-  /** A process whose output nobody reads any more dies of it. */
+  /** Forwards output, and kills the process if its reader is gone. */
   *#passOn(process: string, sink: Sink, data: Bytes): Task<void, JobWait> {
     try {
       yield* this.#write(sink, data);
@@ -400,8 +408,8 @@ export class ShellSession {
   }
 
   /**
-   * Gives a process what comes down its pipe, once it reads: all that is there, or of what is typed a line. The rest is
-   * for whoever reads next.
+   * Feeds piped input to a process once it reads: all available data, or one line of typed input.
+   * The rest is left for the next reader.
    */
   *#feed(process: string, { stdin: pipe, typed }: Streams): Task<number, JobWait> {
     const { sim } = this.#setting;
@@ -419,7 +427,7 @@ export class ShellSession {
   }
 }
 
-/** `at NODE:` says where to, whatever was exported: etcdctl refuses both at once. */
+/** Removes endpoint variables. `at NODE:` overrides them, and etcdctl rejects having both. */
 const withoutEndpoints = (
   env: Readonly<Record<string, string>>,
 ): Readonly<Record<string, string>> =>

@@ -1,11 +1,11 @@
-/** Who reads what is typed: a program that waits for its standard input, or the shell that waits for the program. */
+/** Determines whether input goes to a program that is reading stdin or stays with the shell. */
 
 import { simTime } from '#base/brand.ts';
 import type { ProgramStart } from '#terminal/program.ts';
 import { newestRelease } from '#sim/state/releases.ts';
 import type { SimState } from '#sim/state/sim-state.ts';
 
-/** Whether a process waits for its standard input now. */
+/** Returns whether a process is currently waiting for standard input. */
 export function readsInput(core: SimState, name: string): boolean {
   for (const { processes } of core.clients.values()) {
     const process = processes.get(name);
@@ -16,8 +16,8 @@ export function readsInput(core: SimState, name: string): boolean {
 }
 
 /**
- * Whether a program reads its standard input before it does anything else. It is started for this question only, which
- * changes nothing.
+ * Returns whether a program reads standard input as its first action. Starts a throwaway instance
+ * to find out, which has no side effects.
  */
 export function readsAtOnce(
   core: SimState,

@@ -1,11 +1,13 @@
-/** What `play status` prints: one line a member, the time, and one line for each fault in force. */
+/**
+ * Output of `play status`: one line per member, the current time, and one line per active fault.
+ */
 
 import { activeFaults } from '#sim/faults/active-faults.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import { leaderSimMember } from '#sim/state/names.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
-/** A table with a header, columns aligned, newline at the end. */
+/** Formats the status as an aligned table with a header and a trailing newline. */
 export function statusText(sim: Simulator): string {
   const { slots } = sim.core;
   const nameOf = (id: bigint): string =>

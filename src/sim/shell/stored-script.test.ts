@@ -1,4 +1,4 @@
-/** A shell within the world is stored as the events that it got. */
+/** A shell inside the simulator is stored as the list of events it received. */
 
 import { expect, it } from 'vitest';
 import type { ProgramEvent } from '#terminal/program.ts';
@@ -7,7 +7,10 @@ import { utf8 } from '#base/bytes.ts';
 import { asPlain } from '#base/serializable.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 
-/** What a script does after its sleep, if the first release stored it with one file written. */
+/**
+ * Returns a script's effects after its sleep, given the state that the first release stored after
+ * one file write.
+ */
 function effectsAfter(first: string) {
   const start = {
     argv: ['sh', '-c', `${first}; sleep 1; echo end`],
@@ -25,14 +28,14 @@ function effectsAfter(first: string) {
   ).effects;
 }
 
-it('a script of the first release goes on, though its commands ask more about files by now', () => {
+it('a script stored by the first release resumes although its commands now make more file requests', () => {
   expect(effectsAfter('touch f')).toEqual([
     { type: 'stdout', data: utf8('end\n') },
     { type: 'exit', code: 0 },
   ]);
 });
 
-it('a script whose events do not fit ends, and so frees its lock', () => {
+it('a script with mismatched events exits, which releases its lock', () => {
   expect(effectsAfter('touch f g')).toMatchObject([
     { type: 'stderr' },
     { type: 'exit', code: 125 },

@@ -1,4 +1,7 @@
-/** The shell's own tools and what scripts are made of, held against what bash, GNU's tools and jq print. */
+/**
+ * Compares the shell's built-in tools and scripting features with the output of bash, the GNU tools
+ * and jq.
+ */
 
 import { describe, expect, it } from 'vitest';
 import { SHELL_COMMANDS, TOOLS } from '#terminal/shell/commands/command-table.ts';
@@ -55,7 +58,7 @@ describe('scripts', () => {
     ['t=$(mktemp); echo x > $t; cat $t; rm $t', 'x\n'],
   ])('%s', prints);
 
-  it('a trap runs when Ctrl-C ends the script', () => {
+  it('runs a trap when Ctrl-C interrupts the script', () => {
     lab.line(
       'printf \'trap "echo interrupted >> log" INT\\ntrap "echo end >> log" EXIT\\nsleep 100\\n\' > long.sh',
     );
@@ -147,7 +150,7 @@ describe('awk', () => {
     ["awk 'BEGIN { while (1) {} }'", 'more than 5000000 rounds'],
     ["awk '{print $1'", '} is missing'],
     ["awk 'BEGIN { IGNORECASE = 1 }'", 'IGNORECASE is not supported here'],
-  ])('says what is wrong: %s', (line, text) => {
+  ])('reports an error for: %s', (line, text) => {
     expect(lab.line(line)).toMatchObject({ code: 2, stderr: expect.stringContaining(text) });
   });
 });
@@ -177,7 +180,7 @@ describe('jq', () => {
   ])('%s', prints);
 });
 
-describe('a command in a container is the command itself', () => {
+describe('container exec commands run the wrapped command directly', () => {
   it.each([
     [
       'kubectl -n kube-system exec -it etcd-master -- sh -c "ETCDCTL_API=3 etcdctl put c 1"',
@@ -198,7 +201,7 @@ describe('a command in a container is the command itself', () => {
   ])('%s', prints);
 });
 
-describe('what has no counterpart in the runbooks', () => {
+describe('cases not covered by the runbooks', () => {
   it.each([
     ["etcdctl lock tilde echo 'a=~/x' '~'", 'a=~/x ~\n'],
     ["echo a > u.db; echo b > u.log; du -b --exclude='*.log' u.*", '2\tu.db\n'],
@@ -213,7 +216,7 @@ describe('what has no counterpart in the runbooks', () => {
   ])('%s', prints);
 });
 
-describe('what would give a wrong result is refused, with what to type instead', () => {
+describe('unsupported usage is rejected with a suggested alternative', () => {
   it.each([
     ['echo a | uniq -w1', '-c -d -u -i'],
     ['touch -d soon f', '7 days ago'],
@@ -260,7 +263,7 @@ describe('bytes that are not ASCII', () => {
   ])('%s', (line, hex) => prints(`{ ${line}; } | xxd -p`, `${hex}\n`));
 });
 
-it('every command refuses an option that it does not know, by its name', () => {
+it('every command rejects an unknown option and names it', () => {
   const takeAnyWord = [
     'echo',
     ':',

@@ -1,4 +1,4 @@
-/** World commands: whether one can be done to the world as it is, and doing it. */
+/** Validates and applies simulator commands. */
 
 import { changeDisk } from '#sim/faults/disks.ts';
 import type { NodeRef, SimCommand } from '#terminal/sim-command.ts';
@@ -40,13 +40,15 @@ import {
   type SimState,
 } from '#sim/state/sim-state.ts';
 
-/** Says why a command cannot be done now, or undefined. Changes nothing. */
+/**
+ * Returns the reason a command cannot be applied now, or undefined if it can. Has no side effects.
+ */
 export function checkCommand(core: SimState, command: SimCommand): string | undefined {
   const plan = planCommand(core, command);
   return plan.type === 'error' ? plan.message : undefined;
 }
 
-/** Does a command that {@link checkCommand} has nothing against. `cause` is its trace event. */
+/** Applies a command that passed {@link checkCommand}. `cause` is its trace event. */
 export function applyCommand(core: SimState, command: SimCommand, cause: EventId): void {
   const plan = planCommand(core, command);
   assert(plan.type === 'ok', () => `command ${command.type} was checked`);
@@ -180,7 +182,10 @@ const isFrozen = (t: Target): boolean =>
   t.type === 'client' ? t.client.frozen : t.slot.life === 'frozen';
 const targetName = (t: Target): string => (t.type === 'client' ? t.client.name : t.slot.name);
 
-/** Roles such as `all` pass over targets to which it cannot be done; a name must fit. */
+/**
+ * Plans an action for each target. Roles such as `all` skip ineligible targets, but an explicitly
+ * named target must be eligible.
+ */
 function planEach(
   core: SimState,
   refs: readonly NodeRef[],
@@ -202,7 +207,7 @@ function planEach(
 
 const ownerOf = (t: Target): SimMember | ClientActor => (t.type === 'client' ? t.client : t.slot);
 
-/** Now, or at a named point. */
+/** Plans a kill, either immediately or at a named crash point. */
 function planKill(core: SimState, command: Extract<SimCommand, { readonly type: 'kill' }>): Plan {
   const { nodes, powerLoss, at, term } = command;
   if (at === undefined)
@@ -224,7 +229,7 @@ function planKill(core: SimState, command: Extract<SimCommand, { readonly type: 
   );
 }
 
-/** A leader has no election timer. */
+/** Plans a change to election timers. A leader has no election timer. */
 function planTimers(
   core: SimState,
   { nodes, mode }: Extract<SimCommand, { readonly type: 'timers' }>,
@@ -261,7 +266,7 @@ function planClient(
   });
 }
 
-/** Why there cannot be a client of that name. */
+/** Returns the reason a client cannot have this name, if any. */
 function refuseClient(core: SimState, name: string): string | undefined {
   if (core.slots.some((s) => s.name === name)) return `${name} is a member, not a client`;
   return findClient(core, name) === undefined && core.clients.size >= CLIENTS_MAX

@@ -1,6 +1,6 @@
 /**
- * A whole run at one moment: the world and every member with its disk. From it the run continues as if it had never
- * stopped.
+ * The full state of a run at one point in time: the simulator and every member with its disk. A run
+ * restored from it continues as if it had never stopped.
  */
 
 import type { Bytes } from '#base/bytes.ts';
@@ -9,14 +9,14 @@ import type { MemberCheckpoint, RestoreInfo, SyncNodeHost } from '#sim/state/mem
 import { Simulator, type SimSetup } from '#sim/simulator/simulator.ts';
 
 export interface Checkpoint {
-  /** `Simulator.save()`. */
+  /** The result of `Simulator.save()`. */
   readonly world: Bytes;
-  /** All members, by number. */
+  /** All members, ordered by number. */
   readonly members: readonly MemberCheckpoint[];
 }
 
 export function encodeCheckpoint(checkpoint: Checkpoint): Bytes {
-  // With room for all from the start: growing to megabytes takes as long as writing them.
+  // Preallocate the buffer, because growing it to megabytes takes as long as writing the data.
   const parts = checkpoint.members.flatMap((m) => [
     m.state,
     m.disk,
@@ -37,7 +37,7 @@ export function encodeCheckpoint(checkpoint: Checkpoint): Bytes {
   return w.finish();
 }
 
-/** @throws DecodeError on bytes that are no checkpoint */
+/** @throws DecodeError if the bytes are not a checkpoint. */
 export function decodeCheckpoint(bytes: Bytes): Checkpoint {
   const r = new Reader(bytes);
   const world = r.bytes();
@@ -57,28 +57,31 @@ function readMember(r: Reader): MemberCheckpoint {
   };
 }
 
-/** The blocks of a member's checkpoint. */
+/** Writes the blocks of a member's checkpoint. */
 export function writeBlocks(w: Writer, blocks: readonly Bytes[]): void {
   w.varint(blocks.length);
   for (const block of blocks) w.bytes(block);
 }
 
-/** Each is a copy: blocks live longer than what they came in. */
+/** Reads blocks as copies, because they outlive the source buffer. */
 export const readBlocks = (r: Reader): readonly Bytes[] =>
   Array.from({ length: r.varint() }, () => r.copy());
 
-/** Between two instants. */
+/** Takes a checkpoint. Must be called between steps. */
 export function takeCheckpoint(sim: Simulator, host: SyncNodeHost): Checkpoint {
   return { world: sim.save(), members: sim.core.slots.map((slot) => host.checkpoint(slot.actor)) };
 }
 
-/** What a host needs to put a member back; undefined for one that never started. */
+/** Returns the data a host needs to restore a member, or undefined if the member never started. */
 export function restoreInfo(sim: Simulator, actor: number): RestoreInfo | undefined {
   const slot = sim.core.slots[actor - 1];
   return slot?.info === undefined ? undefined : { config: slot.config, info: slot.info };
 }
 
-/** Continues from a checkpoint with the members in `host`. @throws DecodeError */
+/**
+ * Resumes from a checkpoint, restoring the members into `host`.
+ * @throws DecodeError
+ */
 export function restoreCheckpoint(
   setup: SimSetup,
   checkpoint: Checkpoint,

@@ -12,11 +12,11 @@ import { decodeRunSpec, encodeRunSpec, newRunSpec } from '#sim/run/spec.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 import { decodeTrace } from '#etcd/trace/event.ts';
 
-/** A run that is played step by step. */
+/** A run that the test advances manually. */
 class Run {
   readonly host = createEtcdHost();
   readonly sim: Simulator;
-  /** Lines of the members' logs, in order. */
+  /** Log lines of all members, in order. */
   readonly logs: { readonly actor: number; readonly text: string }[] = [];
 
   constructor(nodes = 3) {
@@ -39,7 +39,7 @@ class Run {
         this.logs.push({ actor: eventActor(event.id), text: event.message });
   }
 
-  /** What becomes of a command: nothing to say, or why it cannot be done. */
+  /** Submits a command and returns the error message, if any. */
   submit(command: SimCommand): string | undefined {
     const result = this.sim.submit(command);
     if (result.type === 'error') return result.message;
@@ -61,8 +61,8 @@ const urls = (n: number): Pick<LaunchFlags, 'peerUrls' | 'clientUrls'> => ({
 const trio = [1, 2, 3].map((n) => ({ name: `etcd-${n}`, peerUrls: urls(n).peerUrls ?? [] }));
 const launch = (flags: LaunchFlags): SimCommand => ({ type: 'launch', flags });
 
-describe('starting a member by flags', () => {
-  it('gives a new name a machine of its own, which goes on like any other', () => {
+describe('launching a member with flags', () => {
+  it('creates a new machine for a new name, which can be killed and restarted', () => {
     const run = new Run();
     expect(run.submit(launch({ name: 'alone', ...urls(4) }))).toBeUndefined();
     run.play(3000);
@@ -74,7 +74,7 @@ describe('starting a member by flags', () => {
     expect(run.slot('alone').status).toMatchObject({ role: 'leader', term: 3 });
   });
 
-  it('keeps the data directories of a machine apart, and finds each again by its name', () => {
+  it("keeps a machine's data directories separate and finds each by name", () => {
     const run = new Run(1);
     const first = run.slot('default').status?.id;
     const again = {
@@ -101,7 +101,7 @@ describe('starting a member by flags', () => {
     expect(run.slot('default').status?.id).toBe(first);
   });
 
-  it('changes flags for the next start, and for the restarts after it', () => {
+  it('applies changed flags to the next start and later restarts', () => {
     const run = new Run();
     run.submit({ type: 'kill', nodes: ['etcd-2'], powerLoss: false });
     expect(
@@ -146,18 +146,18 @@ describe('starting a member by flags', () => {
       { name: 'x', ...urls(4), heartbeatMicros: 300_000 },
       '--election-timeout[1000ms] should be at least as 5 times as --heartbeat-interval[300ms]',
     ],
-  ] as const)('refuses %s', (_, flags, message) => {
+  ] as const)('rejects %s', (_, flags, message) => {
     expect(new Run().submit(launch(flags))).toBe(message);
   });
 
-  it('has room for nine machines', () => {
+  it('allows at most nine machines', () => {
     const run = new Run();
     for (let n = 4; n <= 9; n++)
       expect(run.submit(launch({ name: `m${n}`, ...urls(n) }))).toBeUndefined();
     expect(run.submit(launch({ name: 'm10', ...urls(10) }))).toBe('there are 9 members already');
   });
 
-  it('is part of a run as data, and of a checkpoint', () => {
+  it('survives spec encoding and checkpoint restore', () => {
     const run = new Run();
     const flags: LaunchFlags = {
       name: 'm4',
@@ -184,7 +184,7 @@ describe('starting a member by flags', () => {
   });
 });
 
-/** The reason with which a member refused to start. */
+/** Returns the reason a member refused to start. */
 function refusalOf(
   flags: LaunchFlags,
   prepare: (run: Run) => void = () => undefined,
@@ -262,7 +262,7 @@ describe('a member that starts without data (recorded from etcd 3.4.23)', () => 
       },
       `error validating peerURLs ${remote}: PeerURLs: no match found for existing member (470f778210a711ed, [http://127.0.0.1:2580]), last resolver error (resolved urls: "http://127.0.0.1:2580" != "http://127.0.0.1:2680")`,
     ],
-  ] as const)('refuses if %s', (_, flags, message) => {
+  ] as const)('fails if %s', (_, flags, message) => {
     expect(refusalOf({ ...flags, initialClusterToken: 'etcd-cluster-my' })).toBe(message);
   });
 
@@ -276,11 +276,11 @@ describe('a member that starts without data (recorded from etcd 3.4.23)', () => 
     initialClusterToken: 'etcd-cluster-my',
   };
 
-  it('refuses to begin anew if the cluster knows that it ran before', () => {
+  it('fails to bootstrap again if the cluster knows it already ran', () => {
     expect(refusalOf(two, wiped)).toBe('member 72ab37cc61e2023b has already been bootstrapped');
   });
 
-  it('begins anew if nobody tells it otherwise: the vote that it gave is forgotten, as with etcd', () => {
+  it('bootstraps again when isolated and forgets its vote, as in etcd', () => {
     expect(
       refusalOf(two, (run) => {
         wiped(run);
@@ -291,7 +291,7 @@ describe('a member that starts without data (recorded from etcd 3.4.23)', () => 
 });
 
 describe('play start', () => {
-  it('says so if no added member waits to be started', () => {
+  it('reports an error if the target is not a member waiting to be started', () => {
     expect(new Run().submit({ type: 'start-member', node: 'etcd-4', changes: {} })).toBe(
       'no added member waits to be started as etcd-4: add one with etcdctl member add etcd-4 --peer-urls=URL',
     );
@@ -314,8 +314,8 @@ const etcdctl = (process: string, ...words: readonly string[]): SimCommand => ({
   columns: 0,
 });
 
-describe('a member of another cluster', () => {
-  it('at the address of one that was added is not listened to, nor listens; both logs say so once', () => {
+describe('a member of a different cluster', () => {
+  it("exchanges no messages at an added member's address, and both sides log the mismatch once", () => {
     const run = new Run();
     run.play(6000);
     expect(
@@ -342,7 +342,7 @@ describe('a member of another cluster', () => {
 });
 
 describe('a data directory', () => {
-  it('that a removed member left is of no use: whoever starts on it is told, and ends', () => {
+  it('of a removed member makes the process log an error and exit', () => {
     const run = new Run();
     run.play(6000);
     expect(run.submit(etcdctl('remove', 'member', 'remove', '470f778210a711ed'))).toBeUndefined();
@@ -356,7 +356,7 @@ describe('a data directory', () => {
       run.submit(etcdctl('add', 'member', 'add', 'etcd-3', '--peer-urls=http://127.0.0.1:2580')),
     ).toBeUndefined();
     run.play(1000);
-    // Its directory holds a log: what the flags say of the cluster is not looked at.
+    // The directory already contains a log, so the cluster flags are ignored.
     expect(run.submit({ type: 'start-member', node: 'etcd-3', changes: {} })).toBeUndefined();
     run.play(4000);
     expect(run.slot('etcd-3')).toMatchObject({ life: 'dead', incarnation: 2 });

@@ -1,7 +1,11 @@
 /**
- * Starting members at run time: from etcd's flags (`launch`), or from what the cluster knows of a member that was added
- * (`play start`). A machine belongs to a data directory: a process that names a known directory runs where that lies,
- * one with a known name gets another directory on that member's machine, and a new name a machine of its own.
+ * Starts members during a run, either from etcd flags (`launch`) or from the cluster's record of an
+ * added member (`play start`).
+ *
+ * The machine is chosen as follows:
+ * - A known data directory selects the machine that holds it.
+ * - Otherwise, a known name adds a directory on that member's machine.
+ * - Otherwise, a new machine is created.
  */
 
 import { problem, type Plan } from '#sim/state/plan.ts';
@@ -29,17 +33,17 @@ import { addSimMember, findClient, isRunning, type SimState } from '#sim/state/s
 import { storageAnswer } from '#sim/files/storage-version.ts';
 import { resolvePath } from '#terminal/file-request.ts';
 
-/** Machines in a world. */
+/** Maximum number of machines in a simulation. */
 export const SLOTS_MAX = 9;
-/** Data directories on one machine. */
+/** Maximum number of data directories per machine. */
 export const DIRECTORIES_MAX = 16;
 
 const DEFAULT_PEER_URL = 'http://localhost:2380';
 const DEFAULT_CLIENT_URL = 'http://localhost:2379';
-/** Names that mean more than one member, or none. */
+/** Reserved names that select members by role. */
 const ROLES = new Set(['all', 'leader', 'followers']);
 
-/** Plans a start by etcd's flags. */
+/** Plans starting a member from etcd flags. */
 export function planLaunch(core: SimState, flags: LaunchFlags): Plan {
   const config = configOf(core, flags);
   const refusal = refuseSettings(config) ?? refuseName(core, flags.name);
@@ -70,14 +74,17 @@ function planNewSimMember(core: SimState, config: MemberConfig): Plan {
     value: (cause) => {
       const slot = createSimMember(core.slots.length + 1, config, core.seed, core.options);
       addSimMember(core, slot);
-      // Files of an older run may lie where its disk will be.
+      // The disk location may still hold files from an earlier run.
       slot.ops.push({ type: 'kill', disk: { type: 'wipe' } });
       startIn(core, slot, config, cause);
     },
   };
 }
 
-/** Why a member cannot be started again. One that runs is ended only for another release of its program. */
+/**
+ * Returns the reason a member cannot be restarted, if any. A running member is only restarted to
+ * switch etcd versions.
+ */
 export function refuseRestart(slot: SimMember, etcd: EtcdVersion | undefined): string | undefined {
   if (etcd === undefined)
     return isRunning(slot) ? `${slot.name} is running: kill it first` : undefined;
@@ -89,7 +96,7 @@ export function refuseRestart(slot: SimMember, etcd: EtcdVersion | undefined): s
     : undefined;
 }
 
-/** Starts a member again as it was started last, or with another release of its program. */
+/** Restarts a member with its last configuration, optionally on a different etcd version. */
 export function startAgain(
   core: SimState,
   slot: SimMember,
@@ -105,8 +112,8 @@ export function startAgain(
 }
 
 /**
- * Starts a process in a slot, on the folder of its data directory. One that lies among the machine's files moves to the
- * member's disk.
+ * Starts a member's process on its data directory. A directory in the shell's file system is first
+ * moved to the member's disk.
  */
 function startIn(core: SimState, slot: SimMember, config: MemberConfig, cause: EventId): void {
   const directory = dataDirectory(config.dataDir);
@@ -124,14 +131,15 @@ function startIn(core: SimState, slot: SimMember, config: MemberConfig, cause: E
     core.files.do({ type: 'remove', path: directory, recursive: false });
     settleFate(slot);
     slot.ops.push({ type: 'files', folder, files });
-    if (!slot.begun.includes(directory)) slot.begun.push(directory); // also if the process refuses to start on it
+    // This applies even if the process then refuses to start.
+    if (!slot.begun.includes(directory)) slot.begun.push(directory);
   }
   if (files !== undefined || config.forceNewCluster) slot.restores = (slot.restores ?? 0) + 1;
   slot.config = { ...config, folder, forceNewCluster: false };
   startMember(core, slot, cause, { ...config, folder });
 }
 
-/** A member's configuration from etcd's flags. */
+/** Builds a member configuration from etcd flags. */
 function configOf(core: SimState, flags: LaunchFlags): MemberConfig {
   const peerUrls = flags.peerUrls ?? [DEFAULT_PEER_URL];
   const clientUrls = flags.clientUrls ?? [DEFAULT_CLIENT_URL];
@@ -159,7 +167,7 @@ function configOf(core: SimState, flags: LaunchFlags): MemberConfig {
   );
 }
 
-/** Why the process of a command line could not open one of its ports with the certificates that it names. */
+/** Returns the error, if any, that the given certificates would cause when opening a port. */
 export function portProblem(
   core: SimState,
   flags: LaunchFlags,
@@ -185,7 +193,7 @@ const SETTINGS = [
   'learnersMax',
 ] as const satisfies readonly (keyof LaunchSettings & keyof MemberConfig)[];
 
-/** A configuration with some flags changed. */
+/** Returns `config` with the given flags changed. */
 function withSettings(config: MemberConfig, changes: LaunchSettings): MemberConfig {
   const given = Object.fromEntries(
     SETTINGS.flatMap((name) => (changes[name] === undefined ? [] : [[name, changes[name]]])),
@@ -195,7 +203,7 @@ function withSettings(config: MemberConfig, changes: LaunchSettings): MemberConf
   return { ...config, ...given, ...(settings === undefined ? {} : { settings }) };
 }
 
-/** etcd's own checks of its flags. */
+/** Applies etcd's own flag validation. */
 function refuseSettings({ heartbeatMicros, electionMicros }: MemberConfig): string | undefined {
   const milliseconds = (micros: number): string => `${micros / 1000}ms`;
   if (electionMicros < 5 * heartbeatMicros)
@@ -209,7 +217,7 @@ function refuseName(core: SimState, name: string): string | undefined {
   return findClient(core, name) === undefined ? undefined : `${name} is a client, not a member`;
 }
 
-/** A port that another process listens on. */
+/** Returns an error if another process already listens on one of the ports. */
 function refusePorts(
   core: SimState,
   config: MemberConfig,
@@ -256,11 +264,17 @@ export function planStart(core: SimState, { node, changes }: StartCommand): Plan
     : { type: 'ok', value: (cause) => startIn(core, slot, changed, cause) };
 }
 
-/** Its data directory holds a member, or one lies where it looks for it. */
+/**
+ * Returns whether the member's data directory is initialized, on its disk or in the shell's file
+ * system.
+ */
 const hasData = (core: SimState, slot: SimMember): boolean =>
   isBegun(slot) || filesOf(core.files, directoryOf(slot)) !== undefined;
 
-/** The one member that is meant; undefined if nobody has that name, a text if it cannot be meant. */
+/**
+ * Resolves `node` to a single member. Returns undefined for an unknown name, or an error message
+ * for an invalid selector.
+ */
 function simMemberNamed(core: SimState, node: string): SimMember | string | undefined {
   const known = core.slots.find((s) => s.name === node);
   if (known !== undefined) return known;
@@ -273,7 +287,7 @@ function simMemberNamed(core: SimState, node: string): SimMember | string | unde
     : `play start takes one member, not ${node}`;
 }
 
-/** Who speaks for the cluster: the leader, or whoever runs. */
+/** Returns the member whose view of the cluster to use: the leader, or else any running member. */
 const speaker = (core: SimState): SimMember | undefined => {
   const leader = leaderSimMember(core);
   return leader?.cluster === undefined
@@ -294,7 +308,7 @@ const TLS_SETTINGS = [
   'peerAutoTls',
 ] as const satisfies readonly (keyof NonNullable<MemberConfig['settings']>)[];
 
-/** Who joins shows the certificates that the others show. */
+/** Copies an existing member's TLS settings to a joining member. */
 function withCertificates(
   config: MemberConfig,
   { settings = {} }: Pick<MemberConfig, 'settings'>,
@@ -307,7 +321,10 @@ function withCertificates(
     : { ...config, settings: { ...config.settings, ...Object.fromEntries(given) } };
 }
 
-/** Flags for a member that was added and never started: `--initial-cluster` of all present members, state existing. */
+/**
+ * Builds the configuration for an added member that has never started. `--initial-cluster` lists
+ * all current members, and the state is `existing`.
+ */
 function joiningConfig(
   core: SimState,
   name: string,
@@ -350,10 +367,10 @@ function joiningConfig(
   return withCertificates({ ...config, ...ports }, other.config);
 }
 
-/** Another one that was never started has no name yet; any will do. */
+/** Other unstarted members have no name yet, so any placeholder works. */
 const nameOf = ({ id, name }: RemoteMember): string => (name === '' ? id : name);
 
-/** Clients are served one port below the peers, as usual. */
+/** By convention, the client port is one below the peer port. */
 const clientUrlBeside = (peerUrl: string, scheme: string): string =>
   peerUrl
     .replace(/^\w+/, scheme)

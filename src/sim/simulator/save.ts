@@ -1,4 +1,6 @@
-/** The state of a world as bytes. The trace's hash state is in it, the trace itself is not. */
+/**
+ * Serializes the simulator's state. This includes the trace's hash state but not the trace itself.
+ */
 
 import { assert } from '#base/assert.ts';
 import type { NodeId } from '#base/brand.ts';
@@ -15,7 +17,7 @@ import { simMemberOf, type ProcessEnd, type SimState } from '#sim/state/sim-stat
 
 const FORMAT = 5;
 
-/** Where the command list and the clock of instants stand. */
+/** The position in the command list and the time of the last step. */
 export interface SimPosition {
   readonly applied: number;
   readonly playedAt: number;
@@ -28,9 +30,9 @@ interface SavedSimState {
   readonly nextEvent: number;
   readonly agenda: ReturnType<EventQueue['save']>;
   readonly links: LinksState;
-  /** The slots, under the name that stored checkpoints have. */
+  /** The members. Stored checkpoints use this field name. */
   readonly seats: readonly SimMemberState[];
-  /** Numbers of members by their ids. */
+  /** Member numbers by ID. */
   readonly ids: readonly (readonly [NodeId, number])[];
   readonly starts: number;
   readonly clients: readonly ClientState[];
@@ -60,15 +62,20 @@ export function saveSim(core: SimState, position: SimPosition): Bytes {
     files: core.files.save(),
     trace: core.trace.save(),
   };
-  return encodePlain(state as unknown as Serializable); // all parts are plain data; interfaces have no index signature
+  // All parts are plain data, but interfaces have no index signature.
+  return encodePlain(state as unknown as Serializable);
 }
 
-/** Fills a fresh core. @throws DecodeError if the bytes are no saved world, or of another cluster */
+/**
+ * Loads saved state into a fresh core.
+ * @throws DecodeError if the bytes are not a saved simulator or belong to a different cluster.
+ */
 export function loadSim(core: SimState, bytes: Bytes): SimPosition {
-  const plain = decodePlain(bytes) as unknown as Partial<SavedSimState>; // checked below as far as a damaged file can be told from a whole one
+  // Validated below, as far as corruption can be detected.
+  const plain = decodePlain(bytes) as unknown as Partial<SavedSimState>;
   if (typeof plain !== 'object' || plain.format !== FORMAT)
     throw new DecodeError('not a saved world of this format');
-  const state = plain as SavedSimState; // the format was written by saveSim
+  const state = plain as SavedSimState; // The format number shows that `saveSim` wrote it.
   if (state.seats.length < core.slots.length)
     throw new DecodeError(
       `a world of ${state.seats.length} members, expected at least ${core.slots.length}`,
@@ -79,7 +86,8 @@ export function loadSim(core: SimState, bytes: Bytes): SimPosition {
   core.agenda.restore(state.agenda);
   core.links.restore(state.links);
   for (const [i, saved] of state.seats.entries()) {
-    const name = core.slots[i]?.name ?? saved.name; // members that were launched later come with the state
+    // Members launched during the run exist only in the saved state.
+    const name = core.slots[i]?.name ?? saved.name;
     if (name !== saved.name)
       throw new DecodeError(`member ${i + 1} is ${saved.name}, expected ${name}`);
     core.slots[i] = restoreSimMember(saved, core.slots[i]);

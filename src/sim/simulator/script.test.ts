@@ -20,8 +20,8 @@ const replay = (script: string): Simulator => {
 };
 
 /**
- * What is done in a run: a whole line, a line that goes on while others follow, its input and its end, or time that
- * passes.
+ * Random actions: a complete command line, a line that keeps running while others follow, its input
+ * and end of input, or a wait.
  */
 const line = fc.constantFrom(
   'etcdctl put a 1',
@@ -73,7 +73,7 @@ const action = fc.oneof(
 );
 
 describe('play script', () => {
-  it('prints a scenario that gives the same trace, whatever was done', () => {
+  it('prints a scenario that reproduces the trace for any sequence of actions', () => {
     fc.assert(
       fc.property(
         fc.array(action, { minLength: 1, maxLength: 7 }),
@@ -92,7 +92,7 @@ describe('play script', () => {
     );
   });
 
-  it('is what play load reads, and the loaded run has the same commands', () => {
+  it('prints a scenario that play load turns into the same commands', () => {
     const lab = new ShellFixture({ nodes: 3, snapshotCount: 10 }, {}, 80);
     lab.line('etcdctl put a 1');
     lab.line('play kill leader');
@@ -105,7 +105,7 @@ describe('play script', () => {
     );
   });
 
-  it('leads to members with certificates, a mirror and a cluster that found itself', () => {
+  it('reproduces a run with TLS, make-mirror and discovery', () => {
     const lab = new ShellFixture({ nodes: 1, enableV2: true });
     lab.pass(1000);
     const at = (port: number, scheme: string): string =>
@@ -133,7 +133,7 @@ describe('play script', () => {
     expect(replay(runScript(lab.sim)).traceHash()).toEqual(lab.sim.traceHash());
   });
 
-  it('keeps commands of the same instant together', () => {
+  it('keeps commands with the same timestamp together', () => {
     const sim = replay(
       'play new --seed 3\n@2s play freeze 1\n\n# both at once\n@2s play thaw 1\n@2s play kill 2\n@3s play status\n',
     );
@@ -156,19 +156,19 @@ describe('play load', () => {
     ['Dear reader, this is a letter.\nplay new\n', 'f:1: Dear reader, this is a letter.\n  '],
     ['{:type :invoke, :f :read}\n', 'f:1: {:type :invoke, :f :read}'],
     ['a; b )\n', 'f:1: a; b )'],
-  ])('says line and cause of %j', (text, message) => {
+  ])('reports the line and cause for %j', (text, message) => {
     const loaded = loadScenario('f', text, PROGRAMS);
     expect(loaded).toMatchObject({ type: 'error' });
     expect(loaded.type === 'error' ? loaded.message : '').toContain(message);
   });
 
-  it('goes on after a line whose command there is not, once others were commands', () => {
+  it('continues past an unknown command that follows valid ones', () => {
     expect(
       loadScenario('f', 'play new\nkubectl get pods\nplay run 10ms\n', PROGRAMS),
     ).toMatchObject({ type: 'ok' });
   });
 
-  it('of a file that never ends gives up', () => {
+  it('gives up on a scenario that exceeds the step limit', () => {
     const loaded = loadScenario('f', 'play new\nplay run 1h\n', PROGRAMS, 2000);
     expect(loaded).toMatchObject({
       type: 'error',

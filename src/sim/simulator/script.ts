@@ -1,6 +1,6 @@
 /**
- * A run as a scenario file: `play new` with its options, every recorded command as a line at its time, and the instant
- * where it stands. Played again, the file gives the same trace.
+ * Exports a run as a scenario file: `play new` with its options, each recorded command at its time,
+ * and the current time. Running the file reproduces the trace.
  */
 
 import { timeText } from '#terminal/text/time-text.ts';
@@ -8,7 +8,7 @@ import { scriptLine } from '#terminal/sim-command-line.ts';
 import { newLine } from '#sim/run/new-line.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
-/** The text of the file. Commands that are still to come in a replay are left out. */
+/** Returns the scenario text, omitting commands that a replay has not reached yet. */
 export function runScript(sim: Simulator): string {
   const { engine, seed, options, commands } = sim.spec();
   const done = commands.filter(({ at }) => at <= sim.now);

@@ -63,8 +63,8 @@ function toyRun(nodes = 3, seed = 7, commands: RunSpec['commands'] = []) {
 const A = '127.0.0.1:2379';
 const kill = (...nodes: string[]): SimCommand => ({ type: 'kill', nodes, powerLoss: false });
 
-describe('a run is deterministic', () => {
-  it('gives the same trace twice and another with another seed', () => {
+describe('determinism', () => {
+  it('produces the same trace for the same seed and a different trace for a different seed', () => {
     const hash = (seed: number) => {
       const run = toyRun(3, seed);
       run.start('p', ['ask', A]);
@@ -75,7 +75,7 @@ describe('a run is deterministic', () => {
     expect(hash(1)).not.toBe(hash(2));
   });
 
-  it('does not depend on the order in which members answer', () => {
+  it('does not depend on the order of member results', () => {
     const one = toyRun();
     one.until(1500);
     const other = toyRun();
@@ -86,7 +86,7 @@ describe('a run is deterministic', () => {
     expect(other.sim.traceHash()).toEqual(one.sim.traceHash());
   });
 
-  it('replays from the commands that it recorded', () => {
+  it('reproduces the trace from recorded commands', () => {
     const one = toyRun();
     one.until(300);
     one.submit(kill('etcd-2'));
@@ -100,7 +100,7 @@ describe('a run is deterministic', () => {
     expect(replay.refused).toEqual([]);
   });
 
-  it('continues from a checkpoint as if it had never stopped, wherever it was taken', () => {
+  it('produces the same trace when resumed from any checkpoint', () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 1200 }),
@@ -162,7 +162,7 @@ describe('a run is deterministic', () => {
     );
   });
 
-  it('drops the commands that were still to come when one acts in the past', () => {
+  it('drops future commands when a command is submitted in the past', () => {
     const run = toyRun(3, 7, [{ at: 900_000, command: kill('etcd-1') }]);
     run.until(500);
     run.submit(kill('etcd-2'));
@@ -171,7 +171,7 @@ describe('a run is deterministic', () => {
   });
 });
 
-it('a command given at the time of a recorded one follows it, and what would come later is dropped', () => {
+it('a command submitted at the time of a recorded one runs after it and drops later commands', () => {
   const run = toyRun(3, 7, [
     { at: 500_000, command: kill('etcd-1') },
     { at: 900_000, command: kill('etcd-3') },
@@ -189,7 +189,7 @@ it('a command given at the time of a recorded one follows it, and what would com
 });
 
 describe('the network', () => {
-  it('delivers on the grid, within the latency range, first in first out', () => {
+  it('delivers messages on the time grid, within the latency range, in FIFO order', () => {
     const run = toyRun();
     run.until(3000);
     const sentAt = new Map(
@@ -212,7 +212,7 @@ describe('the network', () => {
     expect(delivered).toBeGreaterThan(150);
   });
 
-  it('loses messages of a partition and nothing within a side', () => {
+  it('drops messages across a partition but not within one side', () => {
     const run = toyRun();
     run.until(250);
     run.submit({ type: 'partition', sides: [['etcd-1', 'etcd-2'], ['etcd-3']] });
@@ -233,7 +233,7 @@ describe('the network', () => {
     );
   });
 
-  it('a one-way cut cuts one way', () => {
+  it('blocks only one direction of a one-way cut', () => {
     const run = toyRun();
     run.submit({
       type: 'link',
@@ -250,7 +250,7 @@ describe('the network', () => {
     expect(pairs.has('2>1')).toBe(true);
   });
 
-  it('loses, doubles and reorders as it is told', () => {
+  it('drops, duplicates and reorders messages as configured', () => {
     const run = toyRun();
     run.submit({
       type: 'link',
@@ -284,7 +284,7 @@ describe('the network', () => {
     expect(order.some((sent, i) => sent < (order[i - 1] ?? 0))).toBe(true);
   });
 
-  it('tells the sender that nobody listens', () => {
+  it('reports an unreachable peer to the sender', () => {
     const run = toyRun();
     run.submit(kill('etcd-2'));
     run.until(300);
@@ -296,7 +296,7 @@ describe('the network', () => {
 });
 
 describe('members', () => {
-  it('a frozen one keeps what comes and gets it at its thaw', () => {
+  it('a frozen member receives its queued messages when thawed', () => {
     const run = toyRun();
     run.until(50);
     run.submit({ type: 'freeze', nodes: ['etcd-2'] });
@@ -312,7 +312,7 @@ describe('members', () => {
     ).toBeGreaterThan(15);
   });
 
-  it('a killed one keeps what was flushed, and only that at a power loss', () => {
+  it('a power loss discards unsynced writes, but a plain kill keeps them', () => {
     for (const [powerLoss, expected] of [
       [false, 1],
       [true, 0],
@@ -332,7 +332,7 @@ describe('members', () => {
     }
   });
 
-  it('a wiped one has an empty disk', () => {
+  it('a wiped member has an empty disk', () => {
     const run = toyRun(1);
     run.start('p', ['ask', A]);
     run.until(100);
@@ -343,7 +343,7 @@ describe('members', () => {
     expect(run.sim.core.slots[0]?.incarnation).toBe(2);
   });
 
-  it('a fast clock makes more ticks', () => {
+  it('a fast clock produces more ticks', () => {
     const run = toyRun();
     run.submit({ type: 'clock', nodes: ['etcd-1'], rate: 2 });
     run.until(5000);
@@ -353,7 +353,7 @@ describe('members', () => {
     expect(woken(1)).toBe(100);
   });
 
-  it('stops with a crash when it says so, and can be restarted', () => {
+  it('a member that fails an assertion crashes and can be restarted', () => {
     const run = toyRun();
     run.until(50);
     const { work } = run.sim.collect();
@@ -377,7 +377,7 @@ describe('members', () => {
 });
 
 describe('clients', () => {
-  it('is answered by the member of its endpoint, whatever the host is called', () => {
+  it('reach the member at their endpoint under any host name', () => {
     const run = toyRun();
     run.start('p', ['ask', 'http://localhost:2479']);
     run.until(100);
@@ -387,7 +387,7 @@ describe('clients', () => {
     ]);
   });
 
-  it('is refused by a dead member and by a port where nobody listens', () => {
+  it('are refused by a dead member and by a closed port', () => {
     const run = toyRun();
     run.submit(kill('etcd-1'));
     run.start('p', ['ask', A]);
@@ -396,7 +396,7 @@ describe('clients', () => {
     expect(run.said.sort()).toEqual(['p exits 2', 'p: refused', 'q exits 2', 'q: refused']);
   });
 
-  it('hears nothing over a cut link, and all of it when the link is mended', () => {
+  it('receive nothing over a cut link and the pending response after it heals', () => {
     const run = toyRun();
     run.start('p', ['ask', A, '3000']);
     run.submit({ type: 'link', from: 'client', to: 'etcd-1', both: true, settings: { cut: true } });
@@ -411,7 +411,7 @@ describe('clients', () => {
     ]);
   });
 
-  it('gets signals and input', () => {
+  it('receive signals and input', () => {
     const run = toyRun();
     run.submit({ type: 'freeze', nodes: ['all'] });
     run.start('p', ['ask', A]);
@@ -420,7 +420,7 @@ describe('clients', () => {
     expect(run.said).toEqual(['p: in hello', 'p: interrupted', 'p exits 130']);
   });
 
-  it('can be frozen and killed like a member', () => {
+  it('can be frozen and killed like members', () => {
     const run = toyRun();
     run.start('p', ['ask', A, '100']);
     run.submit({ type: 'freeze', nodes: ['client'] });
@@ -431,7 +431,7 @@ describe('clients', () => {
   });
 });
 
-describe('commands that cannot be done say why', () => {
+describe('invalid commands are rejected with a reason', () => {
   const cases: [SimCommand, string][] = [
     [kill('etcd-9'), 'no member "etcd-9": there are etcd-1, etcd-2, etcd-3'],
     [kill('leader'), 'there is no leader now'],
@@ -474,14 +474,14 @@ describe('commands that cannot be done say why', () => {
     expect(run.sim.traceHash()).toEqual(before);
   });
 
-  it('a recorded one that does not fit is left out and reported', () => {
+  it('skips and reports an invalid recorded command', () => {
     const run = toyRun(3, 7, [{ at: 1000, command: { type: 'thaw', nodes: ['etcd-1'] } }]);
     run.until(10);
     expect(run.refused).toEqual(['etcd-1 is not frozen']);
   });
 });
 
-it('faults on one message', () => {
+it('a single message can be dropped, duplicated or delayed', () => {
   const run = toyRun();
   run.until(100);
   const flights = run.sim.core.agenda

@@ -1,14 +1,14 @@
 /**
- * The world: a deterministic discrete-event scheduler over members, clients and the network between them.
+ * A deterministic discrete-event scheduler for members, clients and the network between them.
  *
- * It never calls a member. Whoever drives it asks {@link Simulator.nextStepAt}, takes the work of that instant with
- * {@link Simulator.collect}, has a host do it (all members in parallel, if it likes) and returns the results with
- * {@link Simulator.complete}. Results are applied in the order of the members' numbers, whatever order they came in, so the
- * trace does not depend on the host.
+ * The simulator never calls a member. Its driver reads {@link Simulator.nextStepAt}, gets that
+ * step's work from {@link Simulator.collect}, runs it on a host (possibly in parallel), and passes
+ * the results to {@link Simulator.complete}. Results are applied in member order regardless of
+ * arrival order, so the trace does not depend on the host.
  *
- * Within an instant: commands first, in the order they were given; then what arrives, by sequence; then members whose
- * timer is due. The trace holds the world's events, the clients', each member's in order, then what the world decided
- * about what they sent.
+ * A step processes commands in submission order, then deliveries by sequence number, then members
+ * whose timers are due. The trace records the simulator's events, the clients' events, each
+ * member's events in order, and finally the simulator's decisions about the messages they sent.
  */
 
 import type { ProgramRegistry } from '#terminal/program.ts';
@@ -46,14 +46,14 @@ import {
   type SimListener,
 } from '#sim/state/sim-state.ts';
 
-/** The work of one moment of virtual time. */
+/** The work for one virtual timestamp. */
 export interface StepBatch {
   readonly at: SimTime;
-  /** By rising member number; members without work are not in it. */
+  /** Ordered by member number. Idle members are omitted. */
   readonly work: readonly MemberWork[];
 }
 
-/** A command that was accepted, with the virtual time (µs) at which it is applied, or why it cannot be done. */
+/** The virtual time (µs) at which an accepted command is applied, or the reason it was rejected. */
 export type SubmitResult =
   | { readonly type: 'ok'; readonly at: SimTime }
   | { readonly type: 'error'; readonly message: string };
@@ -67,8 +67,9 @@ export interface SimSetup {
 }
 
 /**
- * Lets a run outgrow its recording. Beyond {@link COMMANDS_MAX} commands or `recordedBytesMax` bytes of them, applied
- * commands are discarded and the run cannot be replayed ({@link Simulator.isRecorded}).
+ * Lets a run outgrow its recording. Beyond {@link COMMANDS_MAX} commands or `recordedBytesMax`
+ * bytes of them, applied commands are discarded and the run cannot be replayed ({@link
+ * Simulator.isRecorded}).
  */
 export interface Endless {
   readonly recordedBytesMax: number;
@@ -93,17 +94,17 @@ function inOrderOf(
   return sorted;
 }
 
-/** Mutable; owned by its driver. See the head of this file. */
+/** Mutable; owned by its driver. See the comment at the top of this file. */
 export class Simulator {
   readonly #spec: RunSpec;
   readonly #core: SimState;
-  /** All commands of the run so far and, in a replay, to come. */
+  /** All commands so far, plus the future ones during a replay. */
   readonly #commands: TimedCommand[];
-  /** How many of them have been applied. */
+  /** Number of commands already applied. */
   #applied = 0;
   /** See {@link Simulator.foresee}. */
   #foreseen: readonly TimedCommand[] = [];
-  /** The last instant that was played, -1 before the first. */
+  /** Time of the last step, or -1 before the first. */
   #playedAt = -1;
   #awaiting: readonly MemberWork[] | undefined;
   readonly #endless: Endless | undefined;
@@ -122,8 +123,8 @@ export class Simulator {
   }
 
   /**
-   * A fresh run: its first instant, at time 0, starts all members. Commands of the spec are played at their times, in
-   * their canonical form.
+   * Creates a run whose first step, at time 0, starts all members. The spec's commands are
+   * canonicalized and applied at their scheduled times.
    */
   static begin(given: SimSetup): Simulator {
     const setup = {
@@ -133,7 +134,8 @@ export class Simulator {
     const { engine, seed, options } = setup.spec;
     const core = createCore(seed, options, setup.programs);
     const sim = new Simulator(setup, core);
-    const plain = options as unknown as Serializable; // RunOptions is plain data without an index signature
+    // `RunOptions` is plain data without an index signature.
+    const plain = options as unknown as Serializable;
     const started = core.events.emit('run-started', simTime(0), NO_EVENT, {
       engine,
       seed,
@@ -144,8 +146,9 @@ export class Simulator {
   }
 
   /**
-   * Continues where {@link Simulator.save} was called; members are restored by the host from the same checkpoint.
-   * @throws DecodeError if the bytes are no such state
+   * Resumes from the result of {@link Simulator.save}. The host restores the members from the same
+   * checkpoint.
+   * @throws DecodeError if the bytes are not a saved state.
    */
   static restore(setup: SimSetup, bytes: Bytes): Simulator {
     const core = createCore(setup.spec.seed, setup.spec.options, setup.programs);
@@ -156,7 +159,7 @@ export class Simulator {
     return sim;
   }
 
-  /** The world's own state, between two instants. The members' states come from the host. */
+  /** Serializes the simulator's own state between steps. Member state comes from the host. */
   save(): Bytes {
     assert(this.#awaiting === undefined, 'a world is saved between instants');
     return saveSim(this.#core, { applied: this.#applied, playedAt: this.#playedAt });
@@ -166,7 +169,7 @@ export class Simulator {
     return nowOf(this.#core);
   }
 
-  /** The last instant that was played, -1 before the first. */
+  /** Time of the last step, or -1 before the first. */
   get played(): number {
     return this.#playedAt;
   }
@@ -179,12 +182,12 @@ export class Simulator {
     return this.#spec.seed;
   }
 
-  /** The run as it was so far (in a replay: with what is still to come). */
+  /** Returns the run so far, including future commands during a replay. */
   spec(): RunSpec {
     return { ...this.#spec, commands: [...this.#commands] };
   }
 
-  /** Lets somebody hear from now on too: a world may be played long before clients from outside come to it. */
+  /** Adds a listener. External clients may connect long after the simulation has started. */
   hear(other: Pick<Required<SimListener>, 'call' | 'exited'>): void {
     const { listener } = this.#core;
     this.#core.listener = {
@@ -200,12 +203,12 @@ export class Simulator {
     };
   }
 
-  /** Whether {@link Simulator.spec} has all commands of the run. */
+  /** Whether {@link Simulator.spec} contains every command of the run. */
   get isRecorded(): boolean {
     return this.#recorded;
   }
 
-  /** How many commands {@link Simulator.spec} has. */
+  /** Number of commands in {@link Simulator.spec}. */
   get commandCount(): number {
     return this.#commands.length;
   }
@@ -215,29 +218,31 @@ export class Simulator {
     return this.#discardedStarts.get(program) ?? 0;
   }
 
-  /** Hex SHA-256 of the trace so far, and its length in bytes. */
+  /** Returns the hex SHA-256 of the trace so far and its length in bytes. */
   traceHash(): { readonly hash: string; readonly bytes: number } {
     return { hash: this.#core.trace.digest(), bytes: this.#core.trace.bytes };
   }
 
   /**
-   * How long the trace is so far, in bytes: playing a stretch of the run takes time in proportion to its part of the
-   * trace.
+   * Trace length so far, in bytes. The time to replay part of a run is proportional to its share of
+   * the trace.
    */
   get traceBytes(): number {
     return this.#core.trace.bytes;
   }
 
-  /** Read-only use: what the world is made of, for views and predicates. */
+  /** Read-only access to the simulator's state, for views and predicates. */
   get core(): Readonly<SimState> {
     return this.#core;
   }
 
   /**
-   * Gives the world a command: it is applied in the next instant, which comes at once (now, or 1 µs later if the
-   * present instant has been played). Commands of the spec that were still to come are dropped: acting in the past
-   * begins another branch, and the listener is told. It is recorded and applied in its canonical form; one outside the
-   * limits of the schema is refused.
+   * Submits a command for the next step, which is now, or 1 µs later if the current step has
+   * already run. The command is recorded and applied in canonical form, and rejected if it violates
+   * the schema.
+   *
+   * Submitting in the past starts a new branch: the spec's future commands are dropped and the
+   * listener is notified.
    */
   submit(given: SimCommand): SubmitResult {
     assert(this.#awaiting === undefined, 'commands come between instants');
@@ -254,8 +259,8 @@ export class Simulator {
     if (kept >= COMMANDS_MAX)
       return { type: 'error', message: `a run has at most ${COMMANDS_MAX} commands` };
     if (this.#applied === kept) {
-      // Only then the world is as the command will find it; one that follows an unplayed one is checked when it is
-      // applied.
+      // The current state is only valid for checking if no other command is pending. Otherwise, the
+      // command is checked when it is applied.
       const refusal = checkCommand(this.#core, command);
       if (refusal !== undefined) return { type: 'error', message: refusal };
     }
@@ -271,8 +276,8 @@ export class Simulator {
   }
 
   /**
-   * Commands that will be given at their times if nobody acts before: the first one that is submitted takes the place
-   * of all that are left. They are no part of the run until their time has come.
+   * Schedules tentative commands, which become part of the run only when their time comes.
+   * Submitting any command cancels the remaining ones.
    */
   foresee(commands: readonly TimedCommand[]): void {
     assert(
@@ -283,9 +288,8 @@ export class Simulator {
   }
 
   /**
-   * Lets the run take another course from here on: what chance decides is drawn from another seed, and of the commands
-   * that are still to come those are played that `stays` lets pass. What the running members draw is their host's to
-   * change.
+   * Makes the run diverge from this point by switching to a different seed and keeping only the
+   * future commands that `stays` accepts. The host is responsible for reseeding running members.
    */
   divert(seed: number, stays: (command: TimedCommand) => boolean): void {
     assert(this.#awaiting === undefined, 'a run takes another course between instants');
@@ -298,7 +302,7 @@ export class Simulator {
     return this.#core.now > this.#playedAt ? this.#core.now : this.#playedAt + 1;
   }
 
-  /** Time (µs) of the next instant; undefined if nothing will ever happen again. */
+  /** Returns the time (µs) of the next step, or undefined if nothing is left to happen. */
   nextStepAt(): SimTime | undefined {
     const core = this.#core;
     let next = Math.min(
@@ -313,7 +317,7 @@ export class Simulator {
     return next === Infinity ? undefined : simTime(Math.max(next, core.now));
   }
 
-  /** Lets virtual time pass up to `at`, without playing anything: no instant may lie before it. */
+  /** Advances virtual time to `at` without running anything. No step may be due before `at`. */
   advanceTo(at: SimTime): void {
     const next = this.nextStepAt();
     assert(
@@ -324,8 +328,8 @@ export class Simulator {
   }
 
   /**
-   * Plays the world's part of the next instant and says what the members have to do. {@link Simulator.complete} must
-   * follow.
+   * Runs the simulator's part of the next step and returns the members' work. Must be followed by
+   * {@link Simulator.complete}.
    */
   collect(): StepBatch {
     assert(this.#awaiting === undefined, 'an instant is completed before the next is collected');
@@ -365,7 +369,8 @@ export class Simulator {
     ) {
       this.#applied++;
       const { command } = next;
-      const bytes = encodePlain(command as unknown as Serializable); // SimCommand is plain data without an index signature
+      // `SimCommand` is plain data without an index signature.
+      const bytes = encodePlain(command as unknown as Serializable);
       this.#appliedBytes += bytes.length;
       const event = core.events.emit('command', nowOf(core), NO_EVENT, { command: bytes });
       const refusal = checkCommand(core, command);
@@ -409,7 +414,9 @@ export class Simulator {
     return ops;
   }
 
-  /** Takes the results of {@link Simulator.collect}'s work, one for each member in it, in any order. */
+  /**
+   * Applies the results of the work from {@link Simulator.collect}: one per member, in any order.
+   */
   complete(results: readonly MemberResult[]): void {
     const work = this.#awaiting;
     assert(
@@ -427,10 +434,10 @@ export class Simulator {
       }
     }
     for (const result of sorted) this.#send(result);
-    core.trace.append(core.events.take(), nowOf(core)); // clients hear of it in later instants
+    core.trace.append(core.events.take(), nowOf(core)); // Clients see the effects in later steps.
   }
 
-  /** What everybody may know at once: identity, status, next event. */
+  /** Records the member state that is visible immediately: identity, status and next event. */
   #note(actor: number, output: StepOutput): void {
     const slot = this.#core.slots[actor - 1];
     if (slot === undefined) return;
@@ -438,13 +445,13 @@ export class Simulator {
     const { slotById } = this.#core;
     slot.nextEvent = output.nextEvent;
     if (cluster !== undefined) slot.cluster = cluster;
-    if (status.id === NO_NODE) return; // it could not start: nobody knows what it is
+    if (status.id === NO_NODE) return; // The member failed to start, so its identity is unknown.
     noteBegun(slot);
     if (output.database !== undefined && output.halt?.type !== 'start')
       noteDatabase(slot, output.database);
     const before = slot.status?.id;
     if (before !== undefined && before !== status.id && slotById.get(before) === slot)
-      slotById.delete(before); // it began anew as another
+      slotById.delete(before); // The member restarted with a new identity.
     slot.status = status;
     if (slotById.get(status.id) !== slot) slotById.set(status.id, slot);
   }

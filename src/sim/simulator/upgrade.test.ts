@@ -13,8 +13,8 @@ const OLD = '3.5.16,3.5.0';
 const WAITING = '3.6.14,3.5.0,storage:3.5.0';
 const NEW = '3.6.14,3.6.0,storage:3.6.0';
 
-/** The states of etcd.io's guides for upgrading to 3.6 and going back. */
-it('a cluster goes from 3.5 to 3.6 and back, member by member, and keeps its data', () => {
+/** Follows the states in etcd.io's guides for upgrading to 3.6 and downgrading again. */
+it('a rolling upgrade from 3.5 to 3.6 and back preserves data', () => {
   const lab = new ShellFixture({ nodes: 3 });
   lab.pass(1000);
   lab.line('etcdctl put a 1');
@@ -34,7 +34,7 @@ it('a cluster goes from 3.5 to 3.6 and back, member by member, and keeps its dat
     'OK\netcdctl version: 3.6.14\n',
   );
 
-  // Without a downgrade the old program finds a cluster that is too new for it.
+  // Without an enabled downgrade, the old binary rejects the newer cluster version.
   restart('etcd-3', '3.5');
   expect(lab.line('play status').stdout).toMatch(/etcd-3 +crashed/);
   expect(lab.sim.core.slots[2]?.crash).toBe(
@@ -57,13 +57,13 @@ it('a cluster goes from 3.5 to 3.6 and back, member by member, and keeps its dat
   expect(versions(lab)).toEqual([OLD, OLD, OLD]);
   expect(lab.line('etcdctl get "" --prefix --print-value-only').stdout).toBe('1\n2\n');
 
-  // The job is over: all members of the new version raise it again.
+  // The downgrade has finished, so upgrading all members raises the version again.
   expect(lab.line('play restart all --etcd 3.6').code).toBe(0);
   lab.pass(9000);
   expect(versions(lab)).toEqual([NEW, NEW, NEW]);
 });
 
-it('a downgrade that is taken back lets the version rise again', () => {
+it('canceling a downgrade raises the cluster version again', () => {
   const lab = new ShellFixture({ nodes: 3, profile: '3.6' });
   lab.pass(1000);
   expect(versions(lab)).toEqual([NEW, NEW, NEW]);
@@ -78,7 +78,7 @@ it('a downgrade that is taken back lets the version rise again', () => {
   expect(versions(lab)).toEqual([NEW, NEW, NEW]);
 });
 
-it('a leader that cannot ask every member begins with the lowest version', () => {
+it('a leader that cannot reach every member starts with the lowest cluster version', () => {
   const lab = new ShellFixture({ nodes: 3, profile: '3.6' });
   lab.line('play kill all; play wipe all; play restart etcd-1 etcd-2');
   lab.pass(3000);
@@ -90,7 +90,7 @@ it('a leader that cannot ask every member begins with the lowest version', () =>
   expect(versions(lab)).toEqual([NEW, NEW, NEW]);
 });
 
-it('keys of the v2 API keep a member from going to 3.6', () => {
+it('v2 keys prevent an upgrade to 3.6', () => {
   const lab = new ShellFixture({ nodes: 1, enableV2: true, snapshotCount: 5 });
   lab.line(
     'for i in 1 2 3 4 5 6 7; do curl -s -X PUT http://127.0.0.1:2379/v2/keys/k -d value=$i; done',
@@ -114,6 +114,6 @@ it.each([
   ],
   ['3.5', 'play restart etcd-1 --etcd 3.5', 'play: etcd-1 runs etcd 3.5.16 already\n'],
   ['3.5', 'play restart etcd-1 --etcd 4', 'play: --etcd: 3.4.23, 3.5 or 3.6, not "4"\n'],
-] as const)('%s: %s is refused', (profile, line, said) => {
+] as const)('%s: rejects %s', (profile, line, said) => {
   expect(new ShellFixture({ nodes: 3, profile }).line(line).all).toBe(said);
 });

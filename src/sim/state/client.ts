@@ -1,6 +1,6 @@
 /**
- * A named client of the world: its processes (programs as reducers over plain state), their timers and their open
- * calls.
+ * A named simulated client with its processes, timers and open calls. Programs are reducers over
+ * plain state.
  */
 
 import type { RetryPolicy } from '#terminal/sim-command.ts';
@@ -11,31 +11,33 @@ import type { Serializable } from '#base/serializable.ts';
 import { TraceWriter } from '#etcd/trace/event.ts';
 import type { SimEvent, CallItem } from '#sim/state/event-queue.ts';
 
-/** A call that is not over. `opening` until it reached the member. */
+/** An unfinished call. Its state is `opening` until it reaches the member. */
 export interface Call {
   readonly call: number;
   readonly process: string;
-  /** The number by which the program knows it. */
+  /** The program's own number for the call. */
   readonly programCall: number;
   readonly member: number;
   readonly endpoint: string;
   readonly method: string;
   state: 'opening' | 'open';
-  /** Incarnation of the member that it reached. */
+  /** Incarnation of the member that the call reached. */
   incarnation: number;
-  /** Bytes of its answers that were taken without telling the member. */
+  /** Response bytes consumed but not yet reported to the member. */
   taken: number;
-  /** Its program says how much it has taken. Absent in older checkpoints. */
+  /** Set if the program reports consumed bytes itself. Absent in older checkpoints. */
   readonly paced?: true | undefined;
-  /** How its program connects. Absent in older checkpoints. */
+  /** The program's connection options. Absent in older checkpoints. */
   readonly connection?: Connection | undefined;
-  /** What opened it, while it may be sent again. */
+  /** The opening request, kept while it can still be retried. */
   readonly again: CallItem | undefined;
-  /** How often it was. */
+  /** Number of retries so far. */
   repeats: number;
 }
 
-/** A call whose fields lie in one order in memory, opened or restored. */
+/**
+ * Copies a call with a fixed property order, so that new and restored calls share one object shape.
+ */
 export const callFrom = (from: Call): Call => ({
   call: from.call,
   process: from.process,
@@ -52,7 +54,7 @@ export const callFrom = (from: Call): Call => ({
   repeats: from.repeats,
 });
 
-/** Who started a process, and by which number it knows it. */
+/** The parent of a process and the parent's number for this child. */
 export interface Parent {
   readonly process: string;
   readonly child: number;
@@ -60,8 +62,8 @@ export interface Parent {
 }
 
 /**
- * A process that a program asked for. `waiting` holds what it starts with and what came for it before; it is empty once
- * it runs.
+ * A process spawned by a program. Until it starts, `waiting` holds its spawn request and any early
+ * events.
  */
 export interface Child {
   readonly name: string;
@@ -78,21 +80,27 @@ export interface Process {
   readonly argv: readonly string[];
   readonly env: Readonly<Record<string, string>>;
   readonly parent: Parent | undefined;
-  /** Children that have not ended, by the program's number. */
+  /** Live children, keyed by the program's child number. */
   readonly children: Map<number, Child>;
-  /** Children so far. */
+  /** Number of children spawned so far. */
   spawned: number;
   state: Serializable;
-  /** Generation of each armed timer: an entry of the agenda with another one is stale. */
+  /** Generation of each armed timer. A queued event with a different generation is stale. */
   readonly timers: Map<number, number>;
   nextGeneration: number;
-  /** A request may have taken effect though it failed: its connection broke, it timed out, or it was given up. */
+  /**
+   * Whether a failed request may still have taken effect, because its connection broke, it timed
+   * out, or it was canceled.
+   */
   doubt: boolean;
-  /** World call numbers by the program's. */
+  /** Maps the program's call numbers to the simulator's. */
   readonly calls: Map<number, number>;
 }
 
-/** A process whose fields lie in one order in memory, started or restored. */
+/**
+ * Copies a process with a fixed property order, so that new and restored processes share one object
+ * shape.
+ */
 export const processFrom = (from: Process): Process => ({
   name: from.name,
   argv: from.argv,
@@ -107,7 +115,9 @@ export const processFrom = (from: Process): Process => ({
   calls: from.calls,
 });
 
-/** Bytes that a client takes before it tells the member of it: a quarter of its window, as gRPC-Go does. */
+/**
+ * Bytes a client consumes before sending a window update: a quarter of the window, as in gRPC-Go.
+ */
 export const TAKEN_BYTES = 65_535 >> 2;
 
 export interface ClientActor {
@@ -118,14 +128,14 @@ export interface ClientActor {
   retry: RetryPolicy;
   nextCall: number;
   readonly calls: Map<number, Call>;
-  /** Running processes, in the order of their start. */
+  /** Running processes in start order. */
   readonly processes: Map<string, Process>;
   /**
-   * What came while it was frozen: a timer each, the answers to its open calls, and what the windows of its streams let
-   * through.
+   * Events received while frozen. Bounded by its timers, its open calls and the flow-control
+   * windows of its streams.
    */
   backlog: SimEvent[];
-  /** Events between processes of this instant, in order; empty between instants. */
+  /** Inter-process events of the current step, in order. Empty between steps. */
   readonly between: {
     readonly process: string;
     readonly event: ProgramEvent;
@@ -134,7 +144,10 @@ export interface ClientActor {
   readonly events: TraceWriter;
 }
 
-/** A client whose fields lie in one order in memory, created or restored. */
+/**
+ * Copies a client with a fixed property order, so that new and restored clients share one object
+ * shape.
+ */
 const clientFrom = (from: ClientActor): ClientActor => ({
   actor: from.actor,
   name: from.name,

@@ -1,6 +1,6 @@
 /**
- * Which member a client's endpoint means: client URLs of the members and, for plain HTTP, their peer URLs, with
- * localhost and 127.0.0.1 as one host.
+ * Resolves a client's endpoint to a member by its client URLs or, for plain HTTP, its peer URLs.
+ * localhost and 127.0.0.1 count as the same host.
  */
 
 import type { MemberConfig } from '#etcd/server/contract/step.ts';
@@ -8,7 +8,10 @@ import { metricsUrlsOf } from '#etcd/server/contract/settings.ts';
 
 const LOCAL = new Set(['', 'localhost', '127.0.0.1', '[::1]', '0.0.0.0']);
 
-/** `host:port` in one form, without a host this machine's; undefined if it is neither an address nor an http(s) URL. */
+/**
+ * Normalizes an endpoint to `host:port`, defaulting to the local host. Returns undefined if it is
+ * neither an address nor an HTTP(S) URL.
+ */
 function normalise(endpoint: string): string | undefined {
   const match = /^(?:(?:https?|unix|unixs):\/\/)?(\[[0-9a-fA-F:]+\]|[^/:@\s]*):(\d{1,5})\/*$/.exec(
     endpoint.trim(),
@@ -19,8 +22,8 @@ function normalise(endpoint: string): string | undefined {
 }
 
 /**
- * Whether a member's process answers there: it listens, or has told others so. Nobody answers to https who was not told
- * to speak it.
+ * Returns whether a member listens on or advertises the endpoint. An https endpoint only matches an
+ * https URL.
  */
 export function listensAt(config: MemberConfig, endpoint: string): boolean {
   const wanted = normalise(endpoint);
@@ -38,14 +41,14 @@ export function listensAt(config: MemberConfig, endpoint: string): boolean {
   );
 }
 
-/** Host of an endpoint or URL, without brackets. */
+/** Returns the host of an endpoint or URL, without brackets. */
 export const hostOf = (endpoint: string): string =>
   endpoint
     .replace(/^[a-z]+:\/\//, '')
     .replace(/:\d+\/*$/, '')
     .replace(/^\[(.*)\]$/, '$1');
 
-/** Which of a member's URLs an endpoint means: one where it listens before one that it only tells. */
+/** Finds the member URL that matches an endpoint, preferring listen URLs to advertised ones. */
 export function urlAt(
   {
     listenClientUrls,
@@ -70,7 +73,7 @@ export function urlAt(
   return all.find(({ url }) => normalise(url) === wanted);
 }
 
-/** A place that a member has, and when it was started last: a counter over the world's starts. */
+/** A member's addresses and the simulator's start count at its last start. */
 interface Listener {
   readonly actor: number;
   readonly config: MemberConfig;
@@ -78,8 +81,8 @@ interface Listener {
 }
 
 /**
- * Number of the member that listens there, 0 if nobody does. Of several that had the address the one that was started
- * last has it.
+ * Returns the number of the member at an endpoint, or 0 if there is none. If several match, the
+ * most recently started one wins.
  */
 export function memberAt(listeners: readonly Listener[], endpoint: string): number {
   let best: Listener | undefined;

@@ -1,7 +1,9 @@
 /**
- * What is going to happen, in order of (time, sequence). Everything in it is plain data, so that it is part of a
- * checkpoint. What is lost on the way stands here too, with the place and reason of its loss: that is decided when it
- * is sent or when the link is cut, so a drawing can show where it goes down.
+ * Priority queue of scheduled events, ordered by (time, sequence). Events are plain data so that
+ * they can be checkpointed.
+ *
+ * Lost messages stay in the queue with the position and reason of the loss. A loss is decided at
+ * send time or when the link is cut, so the UI can show where it happens.
  */
 
 import { assert } from '#base/assert.ts';
@@ -12,22 +14,32 @@ import type { InboxItem, Reply } from '#etcd/server/contract/step.ts';
 import type { ConnectionFailure } from '#base/tls/handshake.ts';
 
 /**
- * `cut`: the link was cut. `loss`: lost at random, as the link is set. `dead`: nobody listens there. `dropped`: a limit
- * was reached, or `play message --drop`. `tls`: the two ends could not agree on a connection.
+ * The reason a message was lost:
+ * - `cut`: the link was cut.
+ * - `loss`: random loss configured on the link.
+ * - `dead`: nothing is listening.
+ * - `dropped`: a limit was reached, or `play message --drop`.
+ * - `tls`: the TLS handshake failed.
  */
 export type LossReason = 'cut' | 'loss' | 'dead' | 'dropped' | 'tls';
 
-/** Where on its way something is lost (0 the sender, 1 the receiver) and why. */
+/** The position (0 at the sender, 1 at the receiver) and reason of a loss. */
 export interface Loss {
   readonly at: number;
   readonly reason: LossReason;
 }
 
-/** Something between two actors. Times in µs; `arrivesAt` is when it arrives, or would if it were not lost. */
+/**
+ * A message in flight between two actors. Times are in µs. For a lost message, `arrivesAt` is when
+ * it would have arrived.
+ */
 export interface InFlightMessage {
   readonly from: number;
   readonly to: number;
-  /** Raft message type, or what of a call it is: open, message, window, half-close, cancel, reply, end. */
+  /**
+   * The Raft message type, or the part of a call: open, message, window, half-close, cancel, reply
+   * or end.
+   */
   readonly kind: string;
   /** The trace event that sent it. */
   readonly sent: EventId;
@@ -37,7 +49,7 @@ export interface InFlightMessage {
 }
 
 type Without<T, K extends PropertyKey> = T extends unknown ? Omit<T, K> : never;
-/** An item of a call as it is on its way; the cause is set at its delivery. */
+/** An in-flight part of a call. Its cause is set on delivery. */
 export type CallItem = Without<
   Extract<
     InboxItem,
@@ -55,7 +67,7 @@ export type CallItem = Without<
 >;
 
 export type SimEvent =
-  /** `decision`: what a person has its receiver do with it. */
+  /** `decision` is the action that the user chose for the receiver. */
   | {
       readonly type: 'peer';
       readonly flight: InFlightMessage;
@@ -64,7 +76,10 @@ export type SimEvent =
     }
   | { readonly type: 'call'; readonly flight: InFlightMessage; readonly item: CallItem }
   | { readonly type: 'reply'; readonly flight: InFlightMessage; readonly reply: Reply }
-  /** Only to be seen: a segment of a call that the network swallows; what it carried waits for the link. */
+  /**
+   * For display only: a call segment dropped by the network. Its payload waits for the link to
+   * heal.
+   */
   | { readonly type: 'swallowed'; readonly flight: InFlightMessage }
   | {
       readonly type: 'call-failed';
@@ -72,10 +87,10 @@ export type SimEvent =
       readonly call: number;
       readonly reason: 'refused' | 'broken';
       readonly cause: EventId;
-      /** Somebody listens there, and they did not come together. */
+      /** Set if a member is listening but the connection could not be established. */
       readonly why?: ConnectionFailure;
     }
-  /** A client sends a request again. */
+  /** A client retries a request. */
   | {
       readonly type: 'call-retry';
       readonly client: number;
@@ -105,7 +120,7 @@ export type SimEvent =
   | {
       readonly type: 'spawn';
       readonly client: number;
-      /** The parent. */
+      /** The parent process. */
       readonly process: string;
       readonly child: number;
       readonly cause: EventId;
@@ -125,10 +140,10 @@ export interface ScheduledEvent {
   readonly item: SimEvent;
 }
 
-/** Entries of an agenda at most. */
+/** Maximum number of queued events. */
 const ENTRIES_MAX = 1_000_000;
 
-/** The queue of {@link ScheduledEvent}s. Mutable; owned by the world. */
+/** The queue of {@link ScheduledEvent}s. Mutable; owned by the simulator. */
 export class EventQueue {
   readonly #heap = new Heap<ScheduledEvent>(
     (a, b) => a.at < b.at || (a.at === b.at && a.seq < b.seq),
@@ -139,18 +154,21 @@ export class EventQueue {
     return this.#heap.size;
   }
 
-  /** µs of the next entry. */
+  /** Time of the next event, in µs. */
   get nextAt(): number | undefined {
     return this.#heap.peek()?.at;
   }
 
-  /** Beyond {@link ENTRIES_MAX} the run stops with a failed assertion: some client asks without end. */
+  /**
+   * Schedules an event. Exceeding {@link ENTRIES_MAX} fails an assertion, since it means that a
+   * client is sending requests without bound.
+   */
   add(at: number, item: SimEvent): void {
     assert(this.#heap.size < ENTRIES_MAX, () => `the agenda holds at most ${ENTRIES_MAX} entries`);
     this.#heap.push({ at, seq: this.#next++, item });
   }
 
-  /** Takes the next entry if its time has come. */
+  /** Removes and returns the next event if it is due. */
   take(now: number): SimEvent | undefined {
     const top = this.#heap.peek();
     if (top === undefined || top.at > now) return undefined;
@@ -158,14 +176,16 @@ export class EventQueue {
     return top.item;
   }
 
-  /** Entries in no order. */
+  /** Returns the entries in no particular order. */
   entries(): readonly ScheduledEvent[] {
     return this.#heap.items();
   }
 
   /**
-   * Looks at every entry in order and keeps, changes or removes it; a changed one keeps its sequence number.
-   * @param change gives the entry's new time and item, or undefined to remove it; the same object to keep it
+   * Visits every entry in order to keep, change or remove it. A changed entry keeps its sequence
+   * number.
+   * @param change Returns the new time and item, the same object to keep the entry, or undefined to
+   * remove it.
    */
   rewrite(change: (entry: ScheduledEvent) => Omit<ScheduledEvent, 'seq'> | undefined): void {
     const sorted = this.sorted();
@@ -176,7 +196,7 @@ export class EventQueue {
     }
   }
 
-  /** Entries in the order in which they come up. */
+  /** Returns the entries in firing order. */
   sorted(): ScheduledEvent[] {
     return [...this.#heap.items()].sort((a, b) => a.at - b.at || a.seq - b.seq);
   }

@@ -14,8 +14,8 @@ const textOf = (files: Files, path: string): string => {
       : answer.type;
 };
 
-describe('the machine-wide files', () => {
-  it('a file is written, added to, read, renamed and removed', () => {
+describe('Files', () => {
+  it('writes, appends to, reads, renames and removes a file', () => {
     const files = new Files();
     expect(write(files, '/tmp/a', 'one').type).toBe('done');
     write(files, '/tmp/a', ' two', true);
@@ -33,13 +33,13 @@ describe('the machine-wide files', () => {
     ['a folder itself', '/tmp', 'EISDIR'],
     ['below a file', '/tmp/f/a', 'ENOTDIR'],
     ['a name beyond all measure', `/tmp/${'a'.repeat(2000)}`, 'ENAMETOOLONG'],
-  ])('writing to %s is refused with its code', (_, path, code) => {
+  ])('rejects a write to %s with the matching error code', (_, path, code) => {
     const files = new Files();
     write(files, '/tmp/f', 'f');
     expect(write(files, path, 'x')).toMatchObject({ type: 'error', code });
   });
 
-  it('the disk is full at its limit of bytes and of names, and what was there stays', () => {
+  it('returns ENOSPC at the byte and file limits and keeps existing data', () => {
     const files = new Files();
     expect(
       files.do({
@@ -57,7 +57,7 @@ describe('the machine-wide files', () => {
     expect(textOf(files, '/tmp/big')).toBe('x');
   });
 
-  it('folders: made with their parents, listed by name, removed only when empty or with all that is in them', () => {
+  it('creates parent directories, lists by name, and removes non-empty directories only recursively', () => {
     const files = new Files();
     expect(files.do({ type: 'mkdir', path: '/tmp/a/b', parents: false })).toMatchObject({
       code: 'ENOENT',
@@ -82,7 +82,7 @@ describe('the machine-wide files', () => {
     });
   });
 
-  it('what is restored is what was saved', () => {
+  it('restores the saved state', () => {
     const files = new Files();
     files.do({ type: 'mkdir', path: '/tmp/a', parents: true });
     write(files, '/tmp/a/z', '12');
@@ -101,7 +101,7 @@ describe('the machine-wide files', () => {
     ['~/x', '/home/you/x'],
     ['/tmp//y/', '/tmp/y'],
     ['../../..', '/'],
-  ])('the path %s is %s', (path, full) => {
+  ])('resolves %s to %s', (path, full) => {
     expect(resolvePath(path)).toBe(full);
   });
 });

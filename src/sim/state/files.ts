@@ -1,7 +1,7 @@
 /**
- * The files of the world's one machine: what shells, etcdctl and curl read and write. The members' data directories are
- * not in here; they are the members' disks (member-files.ts). Changed only by world commands and by programs, so that a
- * run gives the same files again.
+ * The file system shared by shells, etcdctl and curl. Member data directories live on the members'
+ * disks instead (see member-files.ts). Only simulator commands and programs modify it, so a replay
+ * produces the same files.
  */
 
 import {
@@ -14,16 +14,19 @@ import {
 } from '#terminal/file-request.ts';
 import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 
-/** All files together. */
+/** Maximum total size of all files. */
 export const DISK_BYTES_MAX = 16 * 1024 * 1024;
-/** Files and folders together. */
+/** Maximum number of files and directories combined. */
 export const FILES_MAX = 1000;
 const PATH_LENGTH_MAX = 1024;
 
-/** Path, content (none of a folder), and when it was written last. */
+/** Path, content (null for a directory) and modification time. */
 export type FilesState = readonly (readonly [string, Bytes | null, number?])[];
 
-/** Folders that are there from the start: runbooks save snapshots below /opt and /var/lib without making them. */
+/**
+ * Directories that exist from the start. Runbooks save snapshots under /opt and /var/lib without
+ * creating them.
+ */
 const FIRST_FOLDERS = [
   '/',
   '/home',
@@ -42,7 +45,7 @@ const FIRST_FOLDERS = [
 interface File {
   buffer: Uint8Array;
   length: number;
-  /** Virtual µs. */
+  /** Virtual time in µs. */
   changedAt: number;
 }
 
@@ -52,17 +55,17 @@ const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) 
 const isWithin = (path: string, folder: string): boolean =>
   path.startsWith(folder === '/' ? '/' : `${folder}/`);
 
-/** Mutable; owned by the world. Paths are absolute and resolved (`resolvePath`). */
+/** Mutable; owned by the simulator. Paths must be absolute and resolved (see `resolvePath`). */
 export class Files {
-  /** Folders have no content. */
+  /** Directories map to undefined. */
   readonly #nodes = new Map<string, File | undefined>(
     FIRST_FOLDERS.map((path) => [path, undefined]),
   );
   #bytes = 0;
-  /** Counts changes, for who remembers what was made of a file. */
+  /** Change counter, used to invalidate caches derived from files. */
   changes = 0;
 
-  /** Does a request, or says why it cannot be done; then nothing has changed. */
+  /** Performs a request. On failure, nothing is changed. */
   do(request: PlainFileRequest, now = 0): FileAnswer {
     if (request.type !== 'read' && request.type !== 'list') this.changes++;
     switch (request.type) {
@@ -81,7 +84,7 @@ export class Files {
     }
   }
 
-  /** Why a change would be refused, without doing it. */
+  /** Returns the error that a request would cause, without performing it. */
   wouldRefuse(request: PlainFileRequest): FileFailure | undefined {
     switch (request.type) {
       case 'read':
@@ -103,7 +106,7 @@ export class Files {
     return this.#nodes.get(path) === undefined ? 'folder' : 'file';
   }
 
-  /** Why nothing can be made at a path. */
+  /** Returns the error, if any, that prevents creating an entry at `path`. */
   #refusal(path: string): FileFailure | undefined {
     if (path.length > PATH_LENGTH_MAX) return fileFailure('ENAMETOOLONG');
     for (let above = parentOf(path); ; above = parentOf(above)) {
@@ -175,7 +178,7 @@ export class Files {
     return { type: 'done' };
   }
 
-  /** Folders that are missing on the way to a path, the topmost first. */
+  /** Returns the missing directories along a path, outermost first. */
   #missing(path: string): readonly string[] {
     const made: string[] = [];
     for (let at = path; this.#has(at) === undefined; at = parentOf(at)) made.unshift(at);
@@ -242,7 +245,7 @@ export class Files {
     return { type: 'names', folder: true, entries: inside.map(entry).toSorted(byName) };
   }
 
-  /** Everything, by path. */
+  /** Returns all files and directories with their paths. */
   save(): FilesState {
     return [...this.#nodes].map(([path, file]) =>
       file === undefined ? [path, null] : [path, file.buffer.slice(0, file.length), file.changedAt],

@@ -1,8 +1,8 @@
 /**
- * The links of the network, one per ordered pair of actors: latency, loss, cuts and the order of arrival. Between
- * members a link is what etcd's peers have, TCP streams: first in, first out, with a stream of its own for snapshots.
- * Each link draws from a stream of its own (`network/<from>-><to>`), so that a fault on one link shifts no draw on
- * another.
+ * Network links, one per ordered pair of actors, with latency, loss, cuts and delivery order. Like
+ * etcd's peer TCP streams, links between members are FIFO, with a separate stream for snapshots.
+ * Each link has its own PRNG stream (`network/<from>-><to>`), so a fault on one link does not shift
+ * the random numbers of another.
  */
 
 import type { LatencyRange, LinkSettings } from '#terminal/sim-command.ts';
@@ -10,14 +10,14 @@ import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { createPrng, restorePrng, type Prng } from '#base/prng.ts';
 import type { SimEvent } from '#sim/state/event-queue.ts';
 
-/** Actors from here on are clients; members are numbered from 1. */
+/** The first client actor number. Members are numbered from 1. */
 export const FIRST_CLIENT = 1000;
 const STRIDE = 8192;
 export const isClient = (actor: number): boolean => actor >= FIRST_CLIENT;
 
-/** The network and ticks move on a grid of 1 ms. */
+/** Network deliveries and ticks are aligned to a 1 ms grid. */
 const GRID_MICROS = 1000;
-/** The first point of the grid at or after a time. */
+/** Rounds a time up to the grid. */
 export const toGrid = (at: number): number => Math.ceil(at / GRID_MICROS) * GRID_MICROS;
 
 export interface Link {
@@ -28,21 +28,26 @@ export interface Link {
   loss: number;
   duplicate: number;
   reorder: number;
-  /** Bytes a second; 0 is no limit. */
+  /** Bytes per second, or 0 for unlimited. */
   bandwidth: number;
-  /** When (µs) what was sent last has left, and the same for snapshots, which have a connection of their own. */
+  /**
+   * Time (µs) at which the last message finishes sending. Snapshots use a separate connection with
+   * its own time.
+   */
   freeAt: number;
   snapshotFreeAt: number;
-  /** Arrival (µs) of the last thing on the stream; nothing overtakes it. */
+  /** Arrival time (µs) of the last message on the stream. Later messages cannot overtake it. */
   lastArrival: number;
-  /** The same for the stream of snapshots. */
+  /** Arrival time of the last message on the snapshot stream. */
   lastSnapshotArrival: number;
-  /** Segments of calls that wait for the link to be mended, as TCP keeps them. See {@link HELD_MAX}. */
+  /** Call segments buffered until the link heals, as TCP would do. See {@link HELD_MAX}. */
   held: SimEvent[];
   readonly random: Prng;
 }
 
-/** A link whose fields lie in one order in memory, made or restored. */
+/**
+ * Copies a link with a fixed property order, so that new and restored links share one object shape.
+ */
 const linkFrom = (from: Link): Link => ({
   from: from.from,
   to: from.to,
@@ -60,7 +65,7 @@ const linkFrom = (from: Link): Link => ({
   random: from.random,
 });
 
-/** Segments that a cut link between a client and a member keeps; requests that come then are dropped. */
+/** Maximum number of segments buffered on a cut client link. Further requests are dropped. */
 export const HELD_MAX = 4096;
 
 type LinkState = Omit<Link, 'random'> & {
@@ -72,7 +77,7 @@ export interface LinksState {
   readonly sides: readonly (readonly number[])[];
 }
 
-/** All links, and the partition. Mutable; owned by the world. */
+/** All links and the current partition. Mutable; owned by the simulator. */
 export class Links {
   #seed: number;
   readonly #nameOf: (actor: number) => string;
@@ -113,29 +118,29 @@ export class Links {
     return createPrng(this.#seed, `network/${this.#nameOf(from)}->${this.#nameOf(to)}`);
   }
 
-  /** All links draw from the streams of another seed. */
+  /** Switches every link's PRNG stream to a different seed. */
   reseed(seed: number): void {
     this.#seed = seed;
     for (const { from, to, random } of this.#links.values())
       random.load(this.#streamOf(from, to).save());
   }
 
-  /** Links that were used so far, in the order of their first use. */
+  /** Returns the links used so far, in order of first use. */
   all(): readonly Link[] {
     return [...this.#links.values()];
   }
 
-  /** Sides of the partition by actor numbers; empty if there is none. */
+  /** Actor numbers on each side of the partition. Empty if there is no partition. */
   get sides(): readonly (readonly number[])[] {
     return this.#sides;
   }
 
-  /** Members that stand on no side must have been put on one by the caller; a client on no side reaches everybody. */
+  /** The caller must assign every member to a side. A client on no side can reach all members. */
   set sides(sides: readonly (readonly number[])[]) {
     this.#sides = sides;
   }
 
-  /** Whether nothing gets through. */
+  /** Returns whether the link is cut or crosses the partition. */
   isBlocked(link: Pick<Link, 'from' | 'to' | 'cut'>): boolean {
     if (link.cut) return true;
     if (this.#sides.length === 0) return false;
@@ -144,12 +149,12 @@ export class Links {
     return from !== -1 && to !== -1 && from !== to;
   }
 
-  /** The same of a way that may never have been used, for who only looks. */
+  /** Like `isBlocked`, but takes actor numbers and does not create the link. */
   isCut(from: number, to: number): boolean {
     return this.isBlocked(this.find(from, to) ?? { from, to, cut: false });
   }
 
-  /** A way, if it was ever used. */
+  /** Returns the link if it has been used. */
   find(from: number, to: number): Readonly<Link> | undefined {
     return this.#links.get(from * STRIDE + to);
   }
@@ -158,7 +163,7 @@ export class Links {
     return this.#sides.findIndex((side) => side.includes(actor));
   }
 
-  /** Changes what is given and leaves the rest. */
+  /** Applies the given settings and keeps the others. */
   change(link: Link, settings: LinkSettings): void {
     link.cut = settings.cut ?? link.cut;
     link.latency = settings.latency ?? link.latency;
@@ -168,7 +173,7 @@ export class Links {
     link.bandwidth = settings.bandwidth ?? link.bandwidth;
   }
 
-  /** Every link as it was made, no partition. */
+  /** Resets every link and removes the partition. */
   heal(): void {
     this.#sides = [];
     for (const link of this.#links.values()) {
@@ -199,10 +204,16 @@ export class Links {
   }
 }
 
-/** Halvings of a heavy-tailed range: one draw in so many powers of two is uniform over all of it. */
+/**
+ * Maximum number of times a heavy-tailed range is halved. One sample in 2^SPIKE_HALVINGS is uniform
+ * over the full range.
+ */
 const SPIKE_HALVINGS = 8;
 
-/** How long after now a message of so many bytes has left: behind what was sent before it on the same connection. */
+/**
+ * Returns the time from now until a message of this size is fully sent, after earlier messages on
+ * the same connection.
+ */
 export function sendMicros(link: Link, now: number, bytes: number, snapshot: boolean): number {
   if (link.bandwidth === 0) return 0;
   const start = Math.max(now, snapshot ? link.snapshotFreeAt : link.freeAt);
@@ -212,11 +223,11 @@ export function sendMicros(link: Link, now: number, bytes: number, snapshot: boo
   return end - now;
 }
 
-/** Whether two ranges are drawn from alike. */
+/** Returns whether two ranges have the same distribution. */
 export const sameLatency = (a: LatencyRange, b: LatencyRange): boolean =>
   a.minMicros === b.minMicros && a.maxMicros === b.maxMicros && a.spiky === b.spiky;
 
-/** Whether a link is as it was made. */
+/** Returns whether a link has its default settings. */
 export const isPlain = ({ cut, latency, loss, duplicate, reorder, bandwidth }: Link): boolean =>
   !cut &&
   latency === undefined &&
@@ -226,8 +237,8 @@ export const isPlain = ({ cut, latency, loss, duplicate, reorder, bandwidth }: L
   bandwidth === 0;
 
 /**
- * Draws a whole number of µs from a range, both ends included. Whole numbers only, so that every platform draws the
- * same.
+ * Samples a latency in µs from an inclusive range. Uses only integers so that all platforms get the
+ * same result.
  */
 export function drawLatency(range: LatencyRange, random: Prng): number {
   let width = range.maxMicros - range.minMicros;

@@ -1,7 +1,8 @@
 /**
- * The port between the world and whatever runs the members: in-process for tests, chaos and headless runs, workers in
- * the page. The world never calls a host; it hands out the work of one instant and takes the results, so it does not
- * know whether they came at once or later. One contract suite (hosts/contract.ts) holds for both.
+ * The interface between the simulator and the host that runs the members: in-process for tests,
+ * chaos and headless runs, or workers in the browser. The simulator never calls a host. It hands
+ * out one step's work and takes the results, so hosts can be synchronous or asynchronous. Both
+ * kinds must pass the same contract suite (hosts/contract.ts).
  */
 
 import type {
@@ -16,93 +17,99 @@ import type { Serializable } from '#base/serializable.ts';
 import type { DiskDamage } from '#etcd/wal/disk-faults.ts';
 
 /**
- * What becomes of a member's disk when its process ends. `keep`: the operating system goes on, every written byte
- * stays. `power-loss`: of what was not flushed only the first `keepBytes` bytes stay (a torn tail). `wipe`: all files
- * are gone.
+ * The effect on a member's disk when its process exits:
+ * - `keep`: the OS keeps running, so every written byte survives.
+ * - `power-loss`: only the first `keepBytes` bytes of unsynced data survive (a torn tail).
+ * - `wipe`: all files are deleted.
  */
 export type DiskOnExit =
   | { readonly type: 'keep' }
   | { readonly type: 'power-loss'; readonly keepBytes: number }
   | { readonly type: 'wipe' };
 
-/** One thing to do with a member. `kill` holds for a member that does not run too (its disk may be wiped). */
+/** An operation on a member. `kill` also applies to a stopped member, whose disk may be wiped. */
 export type MemberOp =
   | { readonly type: 'kill'; readonly disk: DiskOnExit }
-  /** A data directory becomes just these files, durably; the member must not run. */
+  /** Durably replaces a data directory's contents. The member must be stopped. */
   | {
       readonly type: 'files';
       readonly folder: string;
       readonly files: readonly { readonly name: string; readonly bytes: Bytes }[];
     }
-  /** Its disk fails or heals, or is damaged; the member may run. */
+  /** Fails, heals or corrupts the disk. The member may be running. */
   | { readonly type: 'disk'; readonly damage: DiskDamage }
   | { readonly type: 'start'; readonly config: MemberConfig; readonly info: StartInfo }
   | { readonly type: 'step'; readonly input: StepInput };
 
-/** All work of one member in one instant, to be done in order. */
+/** One member's operations for one step, in execution order. */
 export interface MemberWork {
-  /** The member's number, from 1. */
+  /** The member's number, starting at 1. */
   readonly actor: number;
   readonly ops: readonly MemberOp[];
 }
 
-/** One output for each `start` and `step` of the work, in order; fewer if one of them halted the member. */
+/**
+ * One output for each `start` and `step` operation, in order. There are fewer if the member halted.
+ */
 export interface MemberResult {
   readonly actor: number;
   readonly outputs: readonly StepOutput[];
 }
 
-/** A member in a checkpoint. `state` is undefined for one that does not run. */
+/** A member's part of a checkpoint. `state` is undefined if the member is not running. */
 export interface MemberCheckpoint {
   readonly actor: number;
   readonly state: Bytes | undefined;
-  /** The disk's image, with what is flushed and what is not. */
+  /** The disk image, including both synced and unsynced data. */
   readonly disk: Bytes;
   /**
-   * What state and disk left to blocks: most of the log, the store and the files. A host gives the same objects again
-   * in its later checkpoints.
+   * Parts of the state and disk stored as separate blocks: most of the log, the store and the
+   * files. A host reuses the same objects in later checkpoints.
    */
   readonly stateBlocks: readonly Bytes[];
   readonly diskBlocks: readonly Bytes[];
 }
 
-/** What a member is brought back with: its configuration and how it was started last. */
+/** The configuration and last start info needed to restore a member. */
 export interface RestoreInfo {
   readonly config: MemberConfig;
   readonly info: StartInfo;
 }
 
-/** Members that answer at once. */
+/** A host that runs members synchronously. */
 export interface SyncNodeHost {
-  /** Starts a member on its disk. The member must not run. */
+  /** Starts a member on its disk. The member must be stopped. */
   start(actor: number, config: MemberConfig, info: StartInfo): StepOutput;
   step(actor: number, input: StepInput): StepOutput;
-  /** Ends the member, if it runs, between two steps. */
+  /** Stops the member, if it is running, between two steps. */
   kill(actor: number, disk: DiskOnExit): void;
-  /** Makes a data directory hold just these files. The member must not run. */
+  /** Replaces a data directory's contents. The member must be stopped. */
   putFiles(
     actor: number,
     folder: string,
     files: readonly { readonly name: string; readonly bytes: Bytes }[],
   ): void;
-  /** Changes what is wrong with the member's disk. */
+  /** Changes the faults of the member's disk. */
   damage(actor: number, damage: DiskDamage): void;
   /**
-   * Answers a question without changing anything; undefined if the member does not run, unless its database is asked
-   * for and known.
+   * Runs a read-only query. Returns undefined for a stopped member, except for a database query
+   * whose result is available.
    */
   inspect(actor: number, question: InspectQuery): Serializable;
-  /** The member as it is, to be restored in this or another host. */
+  /** Captures the member's state for restoring in this or another host. */
   checkpoint(actor: number): MemberCheckpoint;
-  /** Puts a member and its disk where a checkpoint was; without `state` only the disk. */
+  /** Restores a member and its disk from a checkpoint. Without `state`, restores only the disk. */
   restore(checkpoint: MemberCheckpoint, how: RestoreInfo): void;
-  /** Ends everything and lets go of all resources. */
+  /** Stops all members and releases all resources. */
   dispose(): void;
 }
 
-/** Members that answer later. Every call settles; one that rejects says that the engine is broken. */
+/**
+ * A host that runs members asynchronously. Every call settles, and a rejection indicates an engine
+ * bug.
+ */
 export interface MemberHost {
-  /** The work of one instant for one member, in one message. */
+  /** Performs one member's work for one step, in a single message. */
   perform(work: MemberWork): Promise<MemberResult>;
   inspect(actor: number, question: InspectQuery): Promise<Serializable>;
   checkpoint(actor: number): Promise<MemberCheckpoint>;
@@ -110,7 +117,7 @@ export interface MemberHost {
   dispose(): Promise<void>;
 }
 
-/** Does the work of one instant for one member at once. */
+/** Performs one member's work for one step synchronously. */
 export function performWork(host: SyncNodeHost, work: MemberWork): MemberResult {
   const outputs: StepOutput[] = [];
   for (const op of work.ops) {

@@ -1,6 +1,6 @@
 /**
- * Who a command means: members by name, number or role, and clients by name; unknown ones are answered with the list of
- * those that exist.
+ * Resolves command targets: members by name, number or role, and clients by name. The error for an
+ * unknown name lists the existing ones.
  */
 
 import type { NodeRef } from '#terminal/sim-command.ts';
@@ -13,7 +13,8 @@ export type Target =
   | { readonly type: 'client'; readonly client: ClientActor };
 
 /**
- * `explicit`: named one by one, so that one to which the command cannot be done is an error rather than passed over.
+ * `explicit` marks a target that was named individually. If such a target is ineligible, the
+ * command fails instead of skipping it.
  */
 export type TargetsResult =
   | {
@@ -22,7 +23,7 @@ export type TargetsResult =
     }
   | { readonly type: 'error'; readonly message: string };
 
-/** The running member that leads in the highest term. */
+/** Returns the running leader with the highest term. */
 export function leaderSimMember(core: SimState): SimMember | undefined {
   let best: SimMember | undefined;
   for (const slot of core.slots) {
@@ -32,14 +33,14 @@ export function leaderSimMember(core: SimState): SimMember | undefined {
   return best;
 }
 
-/** Names that exist, for messages. */
+/** Lists member and client names for error messages. */
 export function knownNames(core: SimState): string {
   return [...core.slots.map((s) => s.name), ...[...core.clients.values()].map((c) => c.name)].join(
     ', ',
   );
 }
 
-/** Resolves references in order, each target once. */
+/** Resolves references in order, without duplicates. */
 export function resolveTargets(core: SimState, refs: readonly NodeRef[]): TargetsResult {
   const targets: { readonly target: Target; readonly explicit: boolean }[] = [];
   const seen = new Set<unknown>();

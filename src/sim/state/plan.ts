@@ -1,4 +1,7 @@
-/** What a world command will do when it is applied, or why it cannot be done: finding that out changes nothing. */
+/**
+ * The deferred effect of a simulator command, or the reason it cannot be applied. Planning has no
+ * side effects.
+ */
 
 import type { EventId } from '#base/brand.ts';
 

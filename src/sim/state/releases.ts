@@ -1,4 +1,6 @@
-/** Which releases of etcd a cluster's members run: all one, but while it is upgraded or taken back. */
+/**
+ * The etcd versions that a cluster's members run. They differ only during an upgrade or downgrade.
+ */
 
 import { PROFILES, type EtcdVersion } from '#base/etcd-version.ts';
 import type { RunOptions } from '#sim/run/options.ts';
@@ -9,12 +11,12 @@ interface Members {
   readonly slots: readonly SimMember[];
 }
 
-/** Oldest first. */
+/** Returns the versions in use, oldest first. */
 export const releasesOf = ({ options, slots }: Members): readonly EtcdVersion[] =>
   slots.length === 0
     ? [options.profile]
     : PROFILES.filter((profile) => slots.some(({ config }) => config.profile === profile));
 
-/** What the programs of the machine and new members are of. */
+/** Returns the version used for shell programs and new members. */
 export const newestRelease = (members: Members): EtcdVersion =>
   releasesOf(members).at(-1) ?? members.options.profile;

@@ -1,6 +1,6 @@
 /**
- * A member's place in the world: whether it runs, its clock, its disk's latency, what waits for it. The member itself
- * lives in a host.
+ * The simulator's record of a member: lifecycle state, clock, disk latency and pending input. The
+ * member itself runs in a host.
  */
 
 import type { CrashPoint } from '#etcd/server/contract/crash-points.ts';
@@ -24,32 +24,35 @@ import type { DiskOnExit, MemberOp } from '#sim/state/member-host.ts';
 import type { RunOptions } from '#sim/run/options.ts';
 
 /**
- * `crashed`: stopped by a failed assertion, its disk or a refused start. `dead`: killed, not started yet, or ended
- * because it was removed.
+ * `crashed` means stopped by a failed assertion, a disk error or a failed start. `dead` means
+ * killed, not started yet, or removed from the cluster.
  */
 export type MemberLife = 'up' | 'frozen' | 'dead' | 'crashed';
 
 type SaveTarget = 'wal' | 'backend' | 'snapshot';
 
-/** A clock that ran at `rate` since world time `since`, when it showed `base` (all µs). */
+/**
+ * A clock that showed `base` at simulator time `since` and has run at `rate` ever since. Times are
+ * in µs.
+ */
 export interface MemberClock {
   readonly since: number;
   readonly base: number;
   readonly rate: number;
   /**
-   * By how much the time of day that it tells is off, µs. Ticks, leases and timeouts are of a monotonic clock and do
-   * not feel it (`#etcd/server/contract/time-of-day.ts`).
+   * Wall-clock error in µs. Ticks, leases and timeouts use a monotonic clock and are unaffected
+   * (see `#etcd/server/contract/time-of-day.ts`).
    */
   readonly offset: number;
 }
 
-/** What is wrong with a member's disk besides its latency. */
+/** A member's disk faults, other than latency. */
 export interface SimMemberDisk {
   readonly full: boolean;
   readonly failFsync: boolean;
-  /** Bytes of unflushed writes that the next loss of power leaves; undefined leaves that to chance. */
+  /** Bytes of unsynced writes that survive the next power loss. Random if undefined. */
   readonly tear: number | undefined;
-  /** A bit of the log was flipped since the disk was new. */
+  /** Whether a bit of the log has been flipped since the disk was new. */
   readonly isCorrupt: boolean;
 }
 
@@ -61,73 +64,78 @@ export const SOUND_DISK: SimMemberDisk = {
 };
 
 /**
- * What a frozen member keeps for its thaw; beyond it messages are dropped and senders told, as by a full stream buffer
- * of etcd's peers.
+ * Maximum number of messages queued for a frozen member. Further messages are dropped and their
+ * senders notified, as with a full peer stream buffer in etcd.
  */
 export const FROZEN_INBOX_MAX = 4096;
 
-/** What is known of the database in a data directory. */
+/** Known facts about the database in a data directory. */
 export interface StoredDatabase extends Pick<StartInfo, 'database' | 'migratedTo'> {
-  /** The applied index at which the cluster's version became what it is. */
+  /** The applied index at which the current cluster version was set. */
   readonly versionAt?: number;
 }
 
 export interface SimMember {
   readonly actor: number;
   readonly name: string;
-  /** What its process was started with last, or will be. */
+  /** Configuration of the last start, or of the next one. */
   config: MemberConfig;
-  /** Absolute paths of the data directories on its disk, in the order of their folders. */
+  /** Absolute paths of the data directories on its disk, in folder order. */
   directories: string[];
-  /** Those of them that hold a log: a member was begun or restored there, and the disk not wiped since. */
+  /** The directories that contain a log: bootstrapped or restored, and not wiped since. */
   begun: string[];
-  /** By data directory. Absent in older checkpoints. */
+  /** Keyed by data directory. Absent in older checkpoints. */
   databases?: Readonly<Record<string, StoredDatabase>>;
-  /** How often it was started on a restored directory, or with `--force-new-cluster`. Absent in older checkpoints. */
+  /**
+   * Number of starts on a restored directory or with `--force-new-cluster`. Absent in older
+   * checkpoints.
+   */
   restores?: number;
-  /** The world's count of starts when it was started last; 0 if never. */
+  /** The simulator's start count at this member's last start, or 0 if it never started. */
   startedAs: number;
-  /** The cluster as its process told it last. */
+  /** The cluster membership last reported by the process. */
   cluster: RemoteCluster | undefined;
   life: MemberLife;
-  /** Why it crashed or stopped by itself. */
+  /** The reason it crashed or stopped on its own. */
   crash: string | undefined;
-  /** What kind of end that was. */
+  /** The kind of halt. */
   ended: Exclude<Halt['type'], 'terminated'> | undefined;
-  /** Its process ended by itself and its host has not been told yet what becomes of the disk. */
+  /**
+   * Set if the process exited on its own and the host has not yet applied the effect on its disk.
+   */
   fate: DiskOnExit | undefined;
-  /** Where its process is to die. */
+  /** The armed crash point. */
   armed: { readonly point: CrashPoint; readonly powerLoss: boolean } | undefined;
   disk: SimMemberDisk;
   incarnation: number;
   /** Number of its next trace event. */
   nextEvent: number;
-  /** How it was started last. */
+  /** Parameters of the last start. */
   info: StartInfo | undefined;
   status: MemberStatus | undefined;
-  /** World time (µs) at which it was told last how far its peers are. Absent in older checkpoints. */
+  /** Simulator time (µs) of the last peer round-trip report. Absent in older checkpoints. */
   probedAt?: number | undefined;
-  /** World time (µs) at which it is stepped without an item. */
+  /** Simulator time (µs) at which it is stepped even without input. */
   wakeAt: number | undefined;
   clock: MemberClock;
   latency: Record<SaveTarget, LatencyRange>;
   /**
-   * World time (µs) at which the last operation on a target is done; operations on one target do not overtake each
-   * other.
+   * Simulator time (µs) at which the last operation on each target completes. Operations on one
+   * target complete in order.
    */
   busyUntil: Record<SaveTarget, number>;
-  /** Stream `disk/<name>`. */
+  /** PRNG stream `disk/<name>`. */
   readonly random: Prng;
-  /** What came while it was frozen, in order. */
+  /** Events received while frozen, in order. */
   backlog: SimEvent[];
-  /** Work of the instant that is being collected. */
+  /** Work collected for the current step. */
   ops: MemberOp[];
   inbox: InboxItem[];
 }
 
 /**
- * A slot whose fields lie in one order in memory, created or restored: compiled code that meets another order is thrown
- * away.
+ * Copies a member with a fixed property order, so that new and restored members share one object
+ * shape. A different shape would deoptimize compiled code.
  */
 const slotFrom = (from: SimMember): SimMember => ({
   actor: from.actor,
@@ -200,26 +208,32 @@ export function createSimMember(
   });
 }
 
-/** What its disk and its later processes draw comes from another seed. */
+/** Switches the member's disk and future processes to a different seed. */
 export function reseedSimMember(slot: SimMember, seed: number): void {
   slot.random.load(createPrng(seed, `disk/${slot.name}`).save());
   slot.config = { ...slot.config, seed };
 }
 
-/** The data directory that its process was started on last, or will be. */
+/** Returns the data directory of the last start, or of the next one. */
 export function directoryOf({ config }: SimMember): string {
   let known = DIRECTORIES.get(config);
   if (known === undefined) DIRECTORIES.set(config, (known = resolvePath(config.dataDir, HOME)));
   return known;
 }
 
-/** Asked for with every delivery: resolving a path anew cost a twentieth of an idle cluster's time. */
+/**
+ * Cached because every delivery needs it. Resolving the path each time took 5% of an idle cluster's
+ * run time.
+ */
 const DIRECTORIES = new WeakMap<MemberConfig, string>();
 
-/** Whether a member was begun there. */
+/** Returns whether the current data directory is initialized. */
 export const isBegun = (slot: SimMember): boolean => slot.begun.includes(directoryOf(slot));
 
-/** Started again, it reads its disk and goes on: that is there and sound, and it was not removed. */
+/**
+ * Returns whether a restart would succeed: the data exists, the disk is healthy, and the member was
+ * not removed.
+ */
 export const canComeBack = (slot: SimMember): boolean =>
   isBegun(slot) &&
   !slot.disk.isCorrupt &&
@@ -227,7 +241,7 @@ export const canComeBack = (slot: SimMember): boolean =>
   !slot.disk.failFsync &&
   slot.ended !== 'removed';
 
-/** Its process has begun or taken up its data directory. */
+/** Marks the current data directory as initialized. */
 export function noteBegun(slot: SimMember): void {
   if (!isBegun(slot)) slot.begun.push(directoryOf(slot));
 }
@@ -243,7 +257,10 @@ export function setDatabase(
   slot.databases = { ...slot.databases, [directory]: stored };
 }
 
-/** Its process tells of its database. While it applies its log again, it knows less than the one before it. */
+/**
+ * Records the database facts reported by the process. Ignores reports made during log replay, which
+ * lag behind those of the previous process.
+ */
 export function noteDatabase(slot: SimMember, database: DatabaseFacts): void {
   const { database: before, versionAt = 0 } = databaseIn(slot);
   if (database.applied >= (before?.applied ?? 0))
@@ -253,29 +270,33 @@ export function noteDatabase(slot: SimMember, database: DatabaseFacts): void {
     });
 }
 
-/** What the member's clock shows at a world time. */
+/** Converts simulator time to the member's clock. */
 export function memberTime(slot: { readonly clock: MemberClock }, at: number): SimTime {
   const { since, base, rate } = slot.clock;
   return simTime(rate === 1 ? base + (at - since) : base + Math.floor((at - since) * rate));
 }
 
-/** For a step of the member; nothing for a clock that tells the right time. */
+/** Returns the wall-clock offset for a step input, or an empty object if the clock is correct. */
 export const wallOffset = ({ clock: { offset } }: SimMember): { readonly wallOffset?: number } =>
   offset === 0 ? {} : { wallOffset: offset };
 
-/** The first world time (µs, not rounded to the grid) at which the member's clock shows `time`. */
+/**
+ * Returns the first simulator time (µs, not rounded to the grid) at which the member's clock shows
+ * `time`.
+ */
 export function worldTime(slot: { readonly clock: MemberClock }, time: number): number {
   const { since, base, rate } = slot.clock;
   return rate === 1 ? since + (time - base) : since + Math.ceil((time - base) / rate);
 }
 
-const plainConfig = (config: MemberConfig): Bytes => encodePlain(config as unknown as Serializable); // plain data; interfaces have no index signature
+// Plain data, but interfaces have no index signature.
+const plainConfig = (config: MemberConfig): Bytes => encodePlain(config as unknown as Serializable);
 
 export type SimMemberState = Omit<SimMember, 'random' | 'ops' | 'inbox'> & {
   readonly random: readonly [number, number, number, number];
 };
 
-/** Between instants a slot has no work. */
+/** Saves a member between steps, when it has no pending work. */
 export function saveSimMember(slot: SimMember): SimMemberState {
   const { random, ops: _ops, inbox: _inbox, ...rest } = slot;
   return {
@@ -289,7 +310,10 @@ export function saveSimMember(slot: SimMember): SimMemberState {
   };
 }
 
-/** @param fresh the slot as the run begins with it: the same configuration is the same object, of the same shape */
+/**
+ * @param fresh The member as created at the start of the run. Its configuration object is reused if
+ * equal, which preserves identity and shape.
+ */
 export function restoreSimMember(state: SimMemberState, fresh: SimMember | undefined): SimMember {
   const isSame =
     fresh !== undefined && equalBytes(plainConfig(fresh.config), plainConfig(state.config));

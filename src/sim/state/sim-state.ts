@@ -1,6 +1,6 @@
 /**
- * The state of a world: one mutable value that its parts (transport, delivery, processes, commands) work on. Only
- * `Simulator` makes one.
+ * The simulator's mutable state, shared by transport, delivery, processes and commands. Only
+ * `Simulator` creates it.
  */
 
 import type { CallEvent, ProgramRegistry } from '#terminal/program.ts';
@@ -19,14 +19,14 @@ import { memberConfigs, type RunOptions } from '#sim/run/options.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
 import { TraceLog } from '#sim/state/trace-log.ts';
 
-/** What a client did on a call, or heard on it. A call that is cancelled hears no more. */
+/** Something a client sent or received on a call. A canceled call receives nothing further. */
 export type ClientCallEvent =
   | {
       readonly type: 'open';
       readonly process: string;
       readonly member: number;
       readonly method: string;
-      /** Of an HTTP request. */
+      /** Set for HTTP requests. */
       readonly target?: string;
       readonly body: Bytes;
     }
@@ -34,32 +34,35 @@ export type ClientCallEvent =
   | { readonly type: 'cancel' }
   | CallEvent;
 
-/** Hears what processes say and what could not be done; never changes the world. */
+/** Observes process output and rejected commands. Must not modify the simulator. */
 export interface SimListener {
   output?(process: string, stderr: boolean, data: Bytes): void;
-  /** What a member wrote into the trace in an instant that is being completed. The bytes are not written again. */
+  /** Called with a member's trace output as a step completes. The bytes are never overwritten. */
   member?(actor: number, trace: Bytes): void;
   exited?(process: string, code: number): void;
-  /** Something happened on a client's call; `number` is the client's own of the call. */
+  /** Called for each event on a client's call. `number` is the client's own call number. */
   call?(client: ClientActor, number: number, event: ClientCallEvent, at: SimTime): void;
   /** A command was accepted. */
   submitted?(command: SimCommand): void;
-  /** A recorded command did not fit the world when its time came (a made-up link): it was left out. */
+  /**
+   * Called when a recorded command is skipped because it is invalid at its scheduled time, as can
+   * happen with a handcrafted URL.
+   */
   refused?(at: SimTime, message: string): void;
   /**
-   * A command was accepted before others that were still to come: only the first `kept` of `before` are left of the
-   * run.
+   * Called when a new command replaces future ones. Only the first `kept` commands of `before`
+   * remain in the run.
    */
   branched?(before: readonly TimedCommand[], kept: number): void;
 }
 
-/** Exit codes that are remembered; the oldest is forgotten first. */
+/** Maximum number of exit codes kept. The oldest is evicted first. */
 const EXITS_MAX = 4096;
 const ROUTES_MAX = 1000;
-/** Named clients in a run. */
+/** Maximum number of named clients in a run. */
 export const CLIENTS_MAX = 1000;
 
-/** `doubt`: one of its requests may or may not have taken effect. */
+/** `doubt` is set if one of the process's requests may or may not have taken effect. */
 export interface ProcessEnd {
   readonly code: number;
   readonly doubt: boolean;
@@ -74,15 +77,17 @@ export interface SimState {
   readonly slots: SimMember[];
   readonly clients: Map<number, ClientActor>;
   readonly slotById: Map<NodeId, SimMember>;
-  /** Numbers of members by the endpoints that clients named, 0 for none; at most {@link ROUTES_MAX} are remembered. */
+  /**
+   * Cache of member numbers by endpoint, with 0 for none. Holds at most {@link ROUTES_MAX} entries.
+   */
   readonly routes: Map<string, number>;
-  /** How often a member was started. */
+  /** Total number of member starts. */
   starts: number;
-  /** How processes ended, by name. */
+  /** Process exits by name. */
   readonly exits: Map<string, ProcessEnd>;
   readonly files: Files;
   readonly trace: TraceLog;
-  /** The world's own events. */
+  /** The simulator's own events. */
   events: TraceWriter;
   /** µs. */
   now: number;
@@ -121,14 +126,14 @@ export function simMemberOf(core: SimState, actor: number): SimMember {
   return assertDefined(core.slots[actor - 1], () => `member ${actor}`);
 }
 
-/** Gives a world one more machine. In a partition it stands on the first side. */
+/** Adds a machine. During a partition, it joins the first side. */
 export function addSimMember(core: SimState, slot: SimMember): void {
   core.slots.push(slot);
   const [first, ...others] = core.links.sides;
   if (first !== undefined) core.links.sides = [[...first, slot.actor], ...others];
 }
 
-/** Whether a member has a process. */
+/** Returns whether a member has a process, even a frozen one. */
 export const isRunning = (slot: SimMember): boolean => slot.life === 'up' || slot.life === 'frozen';
 
 export function clientOf(core: SimState, actor: number): ClientActor {
@@ -139,7 +144,7 @@ export function actorName(core: SimState, actor: number): string {
   return isClient(actor) ? clientOf(core, actor).name : simMemberOf(core, actor).name;
 }
 
-/** Number of the member that listens at an endpoint, 0 if nobody does. */
+/** Returns the number of the member at an endpoint, or 0 if there is none. */
 export function routeTo(core: SimState, endpoint: string): number {
   const known = core.routes.get(endpoint);
   if (known !== undefined) return known;
@@ -148,7 +153,7 @@ export function routeTo(core: SimState, endpoint: string): number {
   return member;
 }
 
-/** The client of a name, made when it is named first. */
+/** Returns the named client, creating it on first use. */
 export function clientNamed(core: SimState, name: string): ClientActor {
   const known = findClient(core, name);
   if (known !== undefined) return known;
@@ -162,7 +167,7 @@ export function findClient(core: SimState, name: string): ClientActor | undefine
   return undefined;
 }
 
-/** The client that a running process belongs to. */
+/** Returns the client that owns a running process. */
 export function clientOfProcess(core: SimState, process: string): ClientActor | undefined {
   for (const client of core.clients.values()) if (client.processes.has(process)) return client;
   return undefined;
@@ -177,7 +182,7 @@ export function rememberExit(core: SimState, process: string, end: ProcessEnd): 
   }
 }
 
-/** Hands the world's and the clients' events of this moment to the trace, in the order of their actors. */
+/** Appends the simulator's and the clients' pending events to the trace, in actor order. */
 export function flushEvents(core: SimState): void {
   const at = nowOf(core);
   if (core.events.hasEvents) core.trace.append(core.events.take(), at);

@@ -1,6 +1,6 @@
 /**
- * The run's trace as a stream: a SHA-256 over all bytes in order, and a sink for whoever keeps or shows a part. The
- * hash does not depend on how much is kept, and its state is part of a checkpoint.
+ * Streams a run's trace into a SHA-256 hash and an optional sink that stores or displays parts of
+ * it. The hash does not depend on how much is stored, and its state is included in checkpoints.
  */
 
 import { _SHA256 as NobleSha256 } from '@noble/hashes/sha2.js';
@@ -10,10 +10,13 @@ import { toHex, type Bytes } from '#base/bytes.ts';
 import { DecodeError, Reader, Writer } from '#base/codec.ts';
 
 const WORDS = 8;
-/** Blocks are hashed when so many bytes have come together: a call of the hash costs more than a short block. */
+/**
+ * Blocks are hashed in batches of this size, because the per-call overhead exceeds the cost of a
+ * short block.
+ */
 const BATCH_BYTES = 16 * 1024;
 
-/** SHA-256 whose running state can be saved; the library's class keeps it to its subclasses. */
+/** SHA-256 with savable state. The library exposes that state only to subclasses. */
 class ResumableSha256 extends NobleSha256 {
   save(): Bytes {
     const w = new Writer();
@@ -37,13 +40,13 @@ class ResumableSha256 extends NobleSha256 {
   }
 }
 
-/** Sees the blocks of a trace as they come. */
+/** Receives trace blocks as they are written. */
 export interface TraceSink {
-  /** Whole records of one actor of one instant. The bytes are not written again. */
+  /** Receives complete records of one actor from one step. The bytes are never overwritten. */
   block(bytes: Bytes, at: SimTime): void;
 }
 
-/** Mutable; owned by the world. */
+/** Mutable; owned by the simulator. */
 export class TraceLog {
   #hash = new ResumableSha256();
   readonly #unhashed = new Writer();
@@ -69,7 +72,10 @@ export class TraceLog {
     return this.#hash;
   }
 
-  /** What was written in an instant, in blocks, if it is the latest that wrote; empty after a restore. */
+  /**
+   * Returns the blocks written at `at` if that was the last step to write any. Empty after a
+   * restore.
+   */
   blocksAt(at: number): readonly Bytes[] {
     return at === this.#latestAt ? this.#latest : [];
   }
@@ -79,7 +85,7 @@ export class TraceLog {
     return this.#bytes;
   }
 
-  /** Hex SHA-256 of all bytes so far. */
+  /** Returns the hex SHA-256 of all bytes so far. */
   digest(): string {
     return toHex(this.#hashOfAll().clone().digest());
   }

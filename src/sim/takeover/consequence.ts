@@ -1,4 +1,7 @@
-/** What a wrong decision can lead to: the guarantee that it puts at risk, by its name in docs/checkers.md, or none. */
+/**
+ * Maps a wrong decision to the guarantee it puts at risk, if any, using the names in
+ * docs/checkers.md.
+ */
 
 import type { ManualAction, Guarantee, OwnReason, QuestionKind } from '#base/manual-action.ts';
 import type { Message } from '#etcd/raft/message.ts';
@@ -6,12 +9,12 @@ import type { OwnStep } from '#sim/takeover/own-step.ts';
 import type { PropertyStatus } from '#sim/takeover/question.ts';
 
 /**
- * Reasons against a vote that keep a term from having two leaders. That it has one already is none: a majority has
- * voted for that one, so that the votes which are left elect nobody.
+ * Vote rejection reasons that prevent two leaders in one term. Already following a leader is not
+ * among them: a quorum voted for that leader, so the remaining votes cannot elect another.
  */
 const ONE_VOTE: ReadonlySet<OwnReason> = new Set(['voted-for-other', 'lower-term']);
 
-/** @returns undefined if it costs time at most: nothing that was promised can break by it */
+/** @returns Undefined if the decision can only cost time and cannot violate a guarantee. */
 export function guaranteeAtRisk(
   kind: QuestionKind,
   { does, index = 0 }: ManualAction,
@@ -28,7 +31,7 @@ export function guaranteeAtRisk(
         ? 'leader-completeness'
         : undefined;
     case 'votes':
-      // Before the election itself nothing is given or taken.
+      // A pre-vote has no binding effect.
       return does === 'lead' && message.type === 'MsgVoteResp' ? 'election-safety' : undefined;
     case 'append':
       if (does === 'append') return 'log-matching';
@@ -55,7 +58,7 @@ export function guaranteeAtRisk(
   }
 }
 
-/** Whether a candidate's log is older than the own one (paper §5.4.1). */
+/** Returns whether a candidate's log is less up-to-date than the member's own (paper §5.4.1). */
 const isBehind = (
   candidate: { readonly logTerm: number; readonly index: number },
   own: PropertyStatus['status'],

@@ -1,6 +1,6 @@
 /**
- * Finds what a member is about to be asked. The instant that comes next is played on a copy of the world and of the
- * member, so that its own step is known, and the run itself does not change.
+ * Finds a member's next decision. The next step runs on copies of the simulator and the member,
+ * which reveals the default action without changing the run.
  */
 
 import type { ProgramRegistry } from '#terminal/program.ts';
@@ -22,33 +22,33 @@ import { restoreInfo } from '#sim/simulator/checkpoint.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 import { decodeTrace } from '#etcd/trace/event.ts';
 
-/** A decision that a member is about to take. */
+/** A decision that a member is about to make. */
 export interface PendingDecision {
   /** The event that sent the message. */
   readonly event: number;
-  /** Virtual µs at which the message arrives. */
+  /** Virtual time (µs) at which the message arrives. */
   readonly at: number;
   readonly kind: QuestionKind;
   readonly message: Message;
-  /** What the member is like when the message comes. */
+  /** The member's state when the message arrives. */
   readonly standing: PropertyStatus;
   readonly choices: readonly ManualAction[];
-  /** What it does if nobody decides otherwise. */
+  /** The member's action unless the user overrides it. */
   readonly own: OwnStep;
 }
 
 interface Due {
   readonly flight: InFlightMessage;
   readonly message: Message | undefined;
-  /** Somebody has decided otherwise already. */
+  /** Whether the user has already overridden it. */
   readonly isDecided: boolean;
 }
 
-/** What reaches a member from its peers in the next instant, in order. */
+/** Returns the peer messages that reach a member in the next step, in order. */
 function dueFor(sim: Simulator, actor: number): readonly Due[] {
   const next = sim.nextStepAt();
   if (next === undefined || sim.core.slots[actor - 1]?.life !== 'up') return [];
-  // Looked at before each instant, with many messages on their way: sorting is for those that are due.
+  // This runs before every step with many messages in flight, so sort only the due ones.
   const entries = sim.core.agenda.entries().filter(({ at, item }) => {
     return (
       at <= next &&
@@ -72,7 +72,7 @@ function dueFor(sim: Simulator, actor: number): readonly Due[] {
   );
 }
 
-/** Messages of members about other things than their log are not the core's. */
+/** Decodes a Raft message. Returns undefined for other peer messages. */
 function read(bytes: Uint8Array): Message | undefined {
   try {
     return decodeMessage(openEnvelope(bytes).message);
@@ -82,15 +82,18 @@ function read(bytes: Uint8Array): Message | undefined {
   }
 }
 
-/** Messages that a member never has to decide about, whatever it is: most of those in a calm cluster. */
+/**
+ * Returns whether a message needs no decision in any role. Most messages in a stable cluster do
+ * not.
+ */
 const isRoutine = (message: Message | undefined, term: number): boolean =>
   message === undefined ||
   ((message.type === 'MsgHeartbeat' || message.type === 'MsgHeartbeatResp') &&
     message.term === term);
 
 /**
- * Whether {@link nextQuestion} has to be asked before the next instant is played.
- * @param isAnswered whether somebody has said already what becomes of a message, by its event
+ * Returns whether {@link nextQuestion} must be called before the next step.
+ * @param isAnswered Whether the message with this event ID has already been decided.
  */
 export function mayBeAsked(
   sim: Simulator,
@@ -105,8 +108,8 @@ export function mayBeAsked(
 }
 
 /**
- * The first decision of a member in the next instant that is not answered yet.
- * @param checkpoint the member as it is
+ * Returns the member's first open decision in the next step.
+ * @param checkpoint The member's current state.
  */
 export function nextQuestion(
   sim: Simulator,
@@ -122,7 +125,7 @@ export function nextQuestion(
   const { at, work } = copy.collect();
   const ops = work.find((each) => each.actor === actor)?.ops ?? [];
   const [op] = ops;
-  // It is killed or started at this very instant: nobody decides anything then.
+  // A member that is killed or started in this step decides nothing.
   if (op?.type !== 'step' || ops.length > 1) return undefined;
   const member = new MemberCopy(checkpoint, how, op.input, sim.core.slots[actor - 1]?.status);
   for (const item of op.input.items) {
@@ -137,13 +140,13 @@ export function nextQuestion(
   return undefined;
 }
 
-/** A copy of a member, which takes the items of an instant one by one. */
+/** A copy of a member that processes a step's items one at a time. */
 class MemberCopy {
   readonly #actor: number;
   readonly #input: StepInput;
   readonly #host = createEtcdHost();
   #status: MemberStatus | undefined;
-  /** Messages of peers that it has taken. */
+  /** Number of peer messages processed. */
   heard = 0;
   hasEnded = false;
 
@@ -159,7 +162,7 @@ class MemberCopy {
     this.#host.restore(checkpoint, how);
   }
 
-  /** @returns what its Raft core tells of it */
+  /** @returns The Raft events that the item caused. */
   take(item: InboxItem): readonly RaftEvent[] {
     const { halt, status, trace } = this.#host.step(this.#actor, { ...this.#input, items: [item] });
     this.hasEnded = halt !== undefined;
@@ -170,9 +173,10 @@ class MemberCopy {
     );
   }
 
-  /** Takes a message, and says what was to be decided about it; undefined for nothing. */
+  /** Processes a message and returns the decision it required, if any. */
   ask(item: InboxItem, message: Message): Omit<PendingDecision, 'event' | 'at'> | undefined {
-    const raft = this.#host.inspect(this.#actor, { type: 'raft' }) as unknown as RaftAnswer; // the answer to that question
+    // A `raft` query returns this type.
+    const raft = this.#host.inspect(this.#actor, { type: 'raft' }) as unknown as RaftAnswer;
     const standing = this.#status && { status: this.#status, raft };
     const events = this.take(item);
     const kind = standing && questionOf(message, standing);

@@ -1,4 +1,7 @@
-/** What a member does with a message by itself, and why: read from the events of its Raft core, which took the step. */
+/**
+ * Derives a member's default action for a message, and the reason for it, from the Raft events that
+ * the message caused.
+ */
 
 import type { ManualAction, OwnReason, QuestionKind } from '#base/manual-action.ts';
 import type { RaftEvent, RaftEventType } from '#etcd/raft/event.ts';
@@ -12,7 +15,7 @@ export interface OwnStep {
 
 type EventOf<K extends RaftEventType> = Extract<RaftEvent, { readonly type: K }>;
 
-/** The first event of a type. */
+/** Returns the first event of the given type. */
 const eventOf = <K extends RaftEventType>(
   events: readonly RaftEvent[],
   type: K,
@@ -24,7 +27,7 @@ const own = (does: ManualAction['does'], reason: OwnReason): OwnStep => ({
   reason,
 });
 
-/** @returns undefined if the message asked for nothing after all */
+/** @returns Undefined if the message turned out to need no decision. */
 export function ownStep(
   kind: QuestionKind,
   message: Message,
@@ -97,7 +100,7 @@ function ofCommit(message: Message, before: PropertyStatus, events: readonly Raf
   };
 }
 
-/** Up to where a majority of the voters has the log, once an acknowledgement is counted. */
+/** Returns the highest index stored on a quorum of voters, counting this acknowledgment. */
 function majorityEnd(message: Message, { status, raft }: PropertyStatus): number {
   const acknowledged = message.type === 'MsgAppResp' ? message.index : 0;
   const ends = status.voters.map((voter) => {

@@ -1,4 +1,4 @@
-/** Which messages ask a member to decide something, and what it can do with them. */
+/** Tests which messages require a decision and which choices they offer. */
 
 import { describe, expect, it } from 'vitest';
 import type { QuestionKind } from '#base/manual-action.ts';
@@ -7,7 +7,10 @@ import type { MemberStatus } from '#etcd/server/contract/step.ts';
 import type { Message, MessageType } from '#etcd/raft/message.ts';
 import { choicesFor, questionOf, type PropertyStatus } from '#sim/takeover/question.ts';
 
-/** etcd-1 of three in term 3, with a log up to entry 9 of term 3, committed up to 8. */
+/**
+ * Returns the state of etcd-1 in a three-member cluster at term 3, with last entry 9 (term 3) and
+ * commit index 8.
+ */
 function standing(
   role: MemberStatus['role'],
   matches: readonly [number, number] = [8, 8],
@@ -28,10 +31,10 @@ function standing(
   } as unknown as {
     readonly status: MemberStatus;
     readonly raft: RaftAnswer;
-  }; // no more of it is read
+  }; // No other fields are read.
 }
 
-/** A message of member 2. */
+/** Builds a message from member 2. */
 const message = (type: MessageType, fields: Readonly<Record<string, unknown>> = {}): Message =>
   ({
     type,
@@ -44,9 +47,9 @@ const message = (type: MessageType, fields: Readonly<Record<string, unknown>> = 
     commit: 8,
     reject: false,
     ...fields,
-  }) as unknown as Message; // as it would be decoded
+  }) as unknown as Message; // Matches the shape of a decoded message.
 
-describe('a message', () => {
+describe('decision kinds', () => {
   it.each<readonly [string, MemberStatus['role'], Message, QuestionKind | undefined]>([
     ['a request for a vote', 'follower', message('MsgVote'), 'vote'],
     ['the question before it', 'leader', message('MsgPreVote', { term: 4 }), 'pre-vote'],
@@ -105,13 +108,13 @@ describe('a message', () => {
     ['a proposal', 'leader', message('MsgProp', { term: 0 }), 'proposal'],
     ['a proposal to pass on', 'follower', message('MsgProp', { term: 0 }), undefined],
     ['a handover', 'follower', message('MsgTimeoutNow'), 'timeout-now'],
-  ])('%s, to a %s', (_, role, received, kind) => {
+  ])('classifies %s sent to a %s', (_, role, received, kind) => {
     expect(questionOf(received, standing(role))).toBe(kind);
   });
 });
 
-describe('the choices', () => {
-  it('of a commit are where it is and wherever a log is known to end', () => {
+describe('choices', () => {
+  it('for a commit are the current commit index and each known log end', () => {
     const indexes = (answer: Message, at: PropertyStatus): readonly (number | undefined)[] =>
       choicesFor('commit', answer, at).map(({ index }) => index);
     expect(indexes(message('MsgAppResp', { index: 9 }), standing('leader'))).toEqual([8, 9]);
@@ -122,7 +125,7 @@ describe('the choices', () => {
     ]);
   });
 
-  it('of entries leave out what has no place', () => {
+  it('omit append when it would leave a gap in the log', () => {
     const names = (index: number): readonly string[] =>
       choicesFor(
         'append',

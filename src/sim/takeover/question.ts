@@ -1,6 +1,6 @@
 /**
- * Which decision a message asks a member for, and what it can do with it. Most messages ask for none: a heartbeat of
- * the leader that it follows, an acknowledgement that is known already.
+ * Determines which decision a message requires of a member and which choices it has. Most messages
+ * require none, such as a heartbeat from the current leader or a duplicate acknowledgment.
  */
 
 import type { ManualAction, QuestionKind } from '#base/manual-action.ts';
@@ -15,13 +15,13 @@ import type {
   MsgVoteResp,
 } from '#etcd/raft/message.ts';
 
-/** What a member knows of itself when the message comes. */
+/** A member's own state when a message arrives. */
 export interface PropertyStatus {
   readonly status: MemberStatus;
   readonly raft: RaftAnswer;
 }
 
-/** The question, or undefined if there is none to decide. */
+/** Returns the kind of decision a message requires, or undefined if there is none. */
 export function questionOf(message: Message, standing: PropertyStatus): QuestionKind | undefined {
   const { term, role, voters } = standing.status;
   switch (message.type) {
@@ -52,7 +52,7 @@ export function questionOf(message: Message, standing: PropertyStatus): Question
   }
 }
 
-/** Whoever leads or is being elected has something to give up. */
+/** Returns whether the role is one that a member can step down from. */
 const deposes = (role: MemberStatus['role']): boolean => role === 'leader' || role === 'candidate';
 
 function ofVotes(message: MsgVoteResp, { role, term }: MemberStatus): QuestionKind | undefined {
@@ -74,7 +74,7 @@ function ofLeader(
   if (role === 'leader' || message.type === 'MsgHeartbeat') return undefined;
   if (message.type === 'MsgSnap') return message.snapshot.index > commit ? 'snapshot' : undefined;
   const atEnd = message.index === lastIndex && message.logTerm === lastTerm;
-  // Without entries it only tells how far the log is committed, or asks whether it goes on here.
+  // An empty append only carries the commit index or probes the follower's log.
   return message.entries.length === 0 && (atEnd || message.index <= commit) ? undefined : 'append';
 }
 
@@ -85,13 +85,10 @@ function ofAnswer(message: MsgAppResp, { status, raft }: PropertyStatus): Questi
   return message.index > status.commit && message.index > peer.match ? 'commit' : undefined;
 }
 
-/** Indexes that are offered at most: as far as it is committed, and the furthest that others have. */
+/** Maximum number of indexes offered: the commit index plus the highest known log ends. */
 const INDEXES_MAX = 4;
 
-/**
- * Up to where somebody may think that the log is committed: where it is, and wherever some member's log is known to
- * reach.
- */
+/** Returns plausible commit indexes: the current one and each known end of a member's log. */
 function commitsFor(
   message: MsgAppResp,
   { status, raft }: PropertyStatus,
@@ -109,8 +106,8 @@ function commitsFor(
 }
 
 /**
- * What a member can do with the message, in the order in which it is offered. The right one is among them, wherever
- * that is.
+ * Returns a member's choices for a message, in display order. The correct choice is always
+ * included, at any position.
  */
 export function choicesFor(
   kind: QuestionKind,
@@ -127,7 +124,7 @@ export function choicesFor(
     case 'votes':
       return plain('lead', 'wait', 'step-down');
     case 'append': {
-      // An entry without the one before it has no place.
+      // An entry cannot be appended without its predecessor.
       const hasPlace = message.type !== 'MsgApp' || message.index <= lastIndex;
       return hasPlace
         ? plain('append', 'refuse', 'acknowledge', 'ignore')

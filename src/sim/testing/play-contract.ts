@@ -1,9 +1,9 @@
-/** Plays a case of the hosts' contract on a host that answers at once. */
+/** Runs a host contract case against a synchronous host. */
 
 import type { HostAnswer, HostCall } from '#sim/hosts/contract.ts';
 import { performWork, type SyncNodeHost } from '#sim/state/member-host.ts';
 
-/** @throws AssertionError if the contract is broken */
+/** @throws AssertionError if the host violates the contract. */
 export function playContract(
   play: () => Generator<HostCall, void, HostAnswer>,
   makeHost: () => SyncNodeHost,

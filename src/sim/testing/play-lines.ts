@@ -1,4 +1,4 @@
-/** Plays lines of a scenario with etcd members in this thread, and gives what came of them. */
+/** Runs scenario lines with in-process etcd members and returns the results. */
 
 import { fromUtf8, type Bytes } from '#base/bytes.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
@@ -10,10 +10,10 @@ import { decodeTrace, type TraceEvent } from '#etcd/trace/event.ts';
 export interface PlayedLines {
   readonly sim: Simulator;
   readonly printed: string;
-  /** The line that failed and why. */
+  /** The failed line and the reason. */
   readonly failure: string | undefined;
   readonly events: readonly TraceEvent[];
-  /** The same as it was written. */
+  /** The same events in encoded form. */
   readonly blocks: readonly Bytes[];
   readonly hash: string;
 }

@@ -1,10 +1,10 @@
 /**
- * The kinds of lines that real etcd wrote: `level | logger | message | names of its fields in their order`, with ids as
- * ID and numbers as N. Recorded from members that were started, elected, lost their leader, got and lost members, took
- * snapshots, compacted, were stopped and started again.
+ * Kinds of log lines recorded from real etcd, as `level | logger | message | field names in order`.
+ * IDs are replaced with ID and numbers with N. The recording covers startup, elections, leader
+ * loss, membership changes, snapshots, compaction, shutdown and restart.
  */
 
-/** etcd 3.5.16: two members of a cluster of three. */
+/** etcd 3.5.16: two members of a three-member cluster. */
 export const REFERENCE_3_5: readonly string[] = [
   'warn |  | Running http and grpc server on single port. This is not recommended for production. | ',
   'info |  | Running:  | args',

@@ -1,4 +1,4 @@
-/** A shell over a cluster that plays as fast as it can: for tests of what lines print. */
+/** Test fixture for shell output: a shell on a cluster that runs as fast as possible. */
 
 import type { Program } from '#terminal/program.ts';
 import { concatBytes, fromUtf8, type Bytes } from '#base/bytes.ts';
@@ -15,12 +15,12 @@ import { Simulator } from '#sim/simulator/simulator.ts';
 export interface Printed {
   readonly stdout: string;
   readonly stderr: string;
-  /** Both, as they came. */
+  /** stdout and stderr, interleaved in order. */
   readonly all: string;
   readonly code: number;
 }
 
-/** Mutable; one for each test. */
+/** Mutable; create one per test. */
 export class ShellFixture {
   readonly #host = createEtcdHost();
   readonly sim: Simulator;
@@ -55,19 +55,21 @@ export class ShellFixture {
     this.line('play until leader');
   }
 
-  /** Runs a line to its end. */
+  /** Runs a line to completion. */
   line(text: string, stdin = ''): Printed {
     const { run, printed } = this.begin(text, stdin);
     this.finish(run);
     return printed();
   }
 
-  /** Runs a line, and interrupts it if it has not ended after some virtual time. */
+  /** Runs a line and interrupts it after `millis` of virtual time. */
   lineWithin(text: string, millis: number): void {
     this.#endWithin(this.begin(text, '').run, millis);
   }
 
-  /** A line at a terminal, what is typed for it then, and Ctrl-C after some virtual time. */
+  /**
+   * Runs a line at a terminal, types `input`, and presses Ctrl-C after `millis` of virtual time.
+   */
   typed(text: string, input: string, end: boolean, millis: number): void {
     const { run } = this.begin(text, undefined);
     this.pass(50);
@@ -83,7 +85,7 @@ export class ShellFixture {
     }
   }
 
-  /** Begins a line. */
+  /** Starts a line without waiting for it. */
   begin(
     text: string,
     stdin: string | undefined,
@@ -105,12 +107,15 @@ export class ShellFixture {
     return { run, printed };
   }
 
-  /** Plays until a line has ended. @throws Error if it cannot end */
+  /**
+   * Runs the simulation until a line finishes.
+   * @throws Error if the line can never finish.
+   */
   finish(run: Run): void {
     this.#drive(() => run.task.done);
   }
 
-  /** Plays for virtual milliseconds. */
+  /** Runs the simulation for `millis` of virtual time. */
   pass(millis: number): void {
     const run = this.session.run({
       text: `sleep ${millis / 1000}`,

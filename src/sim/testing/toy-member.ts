@@ -1,6 +1,7 @@
 /**
- * A member that is no etcd: it counts what it hears, writes each count to its disk and answers calls once that is
- * flushed. Small enough to see at a glance what the world does to it.
+ * A minimal stand-in for an etcd member. It counts its inputs, writes each count to disk, and
+ * responds to calls once the write is synced. It is small enough to make the simulator's behavior
+ * easy to follow.
  */
 
 import type {
@@ -20,7 +21,7 @@ import { decodePlain, encodePlain, type Serializable } from '#base/serializable.
 import { TraceWriter } from '#etcd/trace/event.ts';
 import type { MemberKind, MemberMachine } from '#sim/hosts/in-process-host.ts';
 
-/** What was written, and how much of it a power loss leaves. */
+/** The written counts and how many of them survive a power loss. */
 export interface ToyDisk {
   counts: number[];
   flushed: number;
@@ -159,11 +160,11 @@ export class ToyMember implements MemberMachine {
   }
 }
 
-/** Toys with their disks. */
+/** The member kind for toy members and their disks. */
 export const TOY_KIND: MemberKind<ToyMember, ToyDisk> = {
   newDisk: () => ({ counts: [], flushed: 0 }),
   saveDisk: (disk) => encodePlain({ counts: disk.counts, flushed: disk.flushed }),
-  restoreDisk: (bytes) => decodePlain(bytes) as unknown as ToyDisk, // written by saveDisk
+  restoreDisk: (bytes) => decodePlain(bytes) as unknown as ToyDisk, // Written by `saveDisk`.
   losePower: (disk) => {
     disk.counts.length = disk.flushed;
   },
@@ -186,6 +187,7 @@ export const TOY_KIND: MemberKind<ToyMember, ToyDisk> = {
     });
     return { machine, output: machine.begin(info.now) };
   },
+  // Written by `save`.
   restore: (config, info, disk, state) =>
-    new ToyMember(config, info.actor, disk, decodePlain(state) as unknown as ToyState), // written by save
+    new ToyMember(config, info.actor, disk, decodePlain(state) as unknown as ToyState),
 };

@@ -1,6 +1,6 @@
 /**
- * Programs for tests of files and children: `parent MODE -- CHILD…` runs a child and tells of it, `filer` does what its
- * arguments say with files.
+ * Test programs for child processes and files. `parent MODE -- CHILD…` runs a child and reports its
+ * events, and `filer` performs the file operation in its arguments.
  */
 
 import type { FileRequest } from '#terminal/file-request.ts';

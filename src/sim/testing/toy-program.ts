@@ -1,6 +1,6 @@
 /**
- * A client program for tests: `ask ENDPOINT [TIMEOUT-MS]` makes one call, prints what came of it and of its input, and
- * ends; `listen ENDPOINT` waits for a signal.
+ * A test client. `ask ENDPOINT [TIMEOUT-MS]` makes one call, prints the result and any input, and
+ * exits.
  */
 
 import type { Program, ProgramEffect, ProgramRegistry, ProgramStep } from '#terminal/program.ts';

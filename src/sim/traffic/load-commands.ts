@@ -1,4 +1,4 @@
-/** What `play traffic` does to the world, as the commands that a run records: programs that start, and signals. */
+/** Translates `play traffic` into recorded simulator commands: process starts and signals. */
 
 import { endpointOf } from '#base/text/member-urls.ts';
 import { LOAD_CLIENT, LOAD_PROGRAM, loadArgv, type LoadSettings } from '#terminal/load-settings.ts';
@@ -8,7 +8,7 @@ import type { LoadState } from '#sim/traffic/load-program.ts';
 import { findClient, type SimState } from '#sim/state/sim-state.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
-/** The load's processes, in the order of their start. */
+/** Returns the load generator's processes in start order. */
 export function loadProcesses(core: SimState): readonly Process[] {
   const client = findClient(core, LOAD_CLIENT);
   return client === undefined
@@ -16,10 +16,14 @@ export function loadProcesses(core: SimState): readonly Process[] {
     : [...client.processes.values()].filter((process) => process.argv[0] === LOAD_PROGRAM);
 }
 
-/** What a process of the load has measured. */
-export const loadStateOf = (process: Process): LoadState => process.state as unknown as LoadState; // the program's own state
+/** Returns a load process's state, which holds its measurements. */
+// The load program's state has this type.
+export const loadStateOf = (process: Process): LoadState => process.state as unknown as LoadState;
 
-/** The commands in order. @param load undefined: the load is to stop */
+/**
+ * Returns the commands that apply `load`, in order.
+ * @param load Undefined to stop the load.
+ */
 export function loadCommands(
   sim: Simulator,
   load: LoadSettings | undefined,
@@ -56,7 +60,7 @@ export function loadCommands(
   ];
 }
 
-/** Requests a second that the load sends now, 0 if it does not. */
+/** Returns the current request rate per second, or 0 if the load is stopped. */
 export function loadRate(core: SimState): number {
   return loadProcesses(core).reduce((sum, process) => {
     const { sending, settings } = loadStateOf(process);

@@ -1,8 +1,8 @@
 /**
- * A client of the load generator (`play traffic start`): sends requests at its share of the rate whether or not the
- * earlier ones are answered, as real load does, and measures in virtual time. Its measurements are its state, so they
- * are part of a checkpoint. A signal makes it stop sending; it stays, with what it measured, until the next load takes
- * its place.
+ * A client of the load generator (`play traffic start`). Like real load, it sends its share of the
+ * rate without waiting for earlier responses. It measures in virtual time and keeps the
+ * measurements in its state, so checkpoints include them. After a signal it stops sending but keeps
+ * its measurements until the next load replaces it.
  */
 
 import {
@@ -46,7 +46,7 @@ import {
 interface Settings {
   readonly endpoints: readonly string[];
   readonly client: number;
-  /** µs between two requests of this client, on average. */
+  /** Average time between this client's requests, in µs. */
   readonly intervalMicros: number;
   readonly mix: LoadMix;
   readonly keys: number;
@@ -61,7 +61,7 @@ interface UnderWay {
   readonly since: number;
 }
 
-/** Plain data. */
+/** The program's state, as plain data. */
 export interface LoadState {
   readonly settings: Settings;
   readonly random: readonly [number, number, number, number];
@@ -72,14 +72,14 @@ export interface LoadState {
   readonly stats: LoadStats;
 }
 
-/** Requests of one client that may be under way; what is due beyond is skipped, and counted. */
+/** Maximum in-flight requests per client. Further requests are skipped and counted. */
 const UNDER_WAY_MAX = 128;
-/** etcdctl's --command-timeout. */
+/** Matches etcdctl's `--command-timeout`. */
 const TIMEOUT_MICROS = 5_000_000;
 const LIST_MAX = 20n;
 const LEASE_TTL = 60n;
 const SEND_TIMER = 1;
-/** Timers of calls are numbered from here. */
+/** First timer number for call timeouts. */
 const TIMEOUTS_FROM = 10;
 const WRITES: ReadonlySet<LoadKind> = new Set(['put', 'del', 'txn', 'lease']);
 
@@ -182,8 +182,8 @@ function request(
 }
 
 /**
- * The next request, and when the one after it is due: early or late by up to half of the time between, so that clients
- * do not march in step.
+ * Sends a request and schedules the next one with up to half an interval of jitter, so that clients
+ * don't synchronize.
  */
 function send(state: LoadState, now: number): ProgramStep {
   const random = restorePrng(state.random);
@@ -228,7 +228,10 @@ function send(state: LoadState, now: number): ProgramStep {
   };
 }
 
-/** A request is over. @param isMoving the next one goes to the next endpoint */
+/**
+ * Records a finished request.
+ * @param isMoving Whether to switch to the next endpoint.
+ */
 function finish(
   state: LoadState,
   call: UnderWay,
@@ -249,7 +252,7 @@ function finish(
   };
 }
 
-/** Whether a failed request may have taken effect all the same: a write that was sent and whose answer is lost. */
+/** Returns the status of a request whose response was lost. A write may still have taken effect. */
 const doubted = (kind: LoadKind): LoadRequestStatus => (WRITES.has(kind) ? 'unknown' : 'failed');
 const UNAVAILABLE = 14;
 
@@ -261,7 +264,7 @@ function onCall(state: LoadState, call: UnderWay, event: CallEvent, now: number)
         : { state: asPlain(state), effects: [] };
     case 'end':
       if (event.code === 0) return finish(state, call, 'ok', now, false);
-      // Unavailable: a proposal may be in the log for all that.
+      // After Unavailable, the proposal may still be in the log.
       return finish(
         state,
         call,
@@ -285,7 +288,8 @@ export const loadProgram: Program = {
   },
 
   step(plain, event, now) {
-    const state = plain as unknown as LoadState; // what start and this function returned before
+    // This is the state that `start` or `step` returned.
+    const state = plain as unknown as LoadState;
     switch (event.type) {
       case 'call': {
         const call = state.underWay.find((one) => one.call === event.call);

@@ -1,4 +1,3 @@
-/** What a load client measures. */
 import { describe, expect, it } from 'vitest';
 import {
   BUCKET_MICROS,
@@ -12,14 +11,14 @@ import {
 } from '#sim/traffic/load-stats.ts';
 
 describe('latencies', () => {
-  it('are told within an eighth of what they are', () => {
+  it('are accurate to within one eighth', () => {
     for (const micros of [8, 100, 999, 1000, 12_345, 5_000_000]) {
       const shown = percentile({ [latencySlot(micros)]: 1 }, 0.5);
       expect(Math.abs(shown - micros) / micros).toBeLessThanOrEqual(1 / 8);
     }
   });
 
-  it('have percentiles of their counts', () => {
+  it('yield percentiles from their counts', () => {
     const latencies = {
       [latencySlot(1000)]: 90,
       [latencySlot(50_000)]: 9,
@@ -31,7 +30,7 @@ describe('latencies', () => {
     expect(percentile({}, 0.5)).toBe(0);
   });
 
-  it('of several clients add up', () => {
+  it('can be merged across clients', () => {
     const one = ended(freshStats(0), 'put', 'ok', 1000, 10).now;
     const two = ended(freshStats(0), 'put', 'unknown', 1000, 10).now;
     expect(mergeBuckets(0, [one, two])).toMatchObject({
@@ -42,8 +41,8 @@ describe('latencies', () => {
   });
 });
 
-describe('stretches of time', () => {
-  it('begin anew, keep a minute, and the total keeps all', () => {
+describe('time buckets', () => {
+  it('roll over and cover one minute, while the total covers everything', () => {
     let stats = freshStats(0);
     for (let i = 0; i < 300; i++) stats = ended(stats, 'get', 'ok', 500, i * BUCKET_MICROS);
     expect(stats.past.length).toBeLessThanOrEqual(120);
@@ -52,7 +51,7 @@ describe('stretches of time', () => {
     expect(stats.kinds).toEqual({ get: { ok: 300, failed: 0, unknown: 0 } });
   });
 
-  it('know the most that was under way', () => {
+  it('track the peak number of in-flight requests', () => {
     const stats = underWay(underWay(freshStats(0), 5, 1), 3, 2);
     expect(stats.now.inFlight).toBe(5);
     expect(rolled(stats, 2 * BUCKET_MICROS).now.inFlight).toBe(0);

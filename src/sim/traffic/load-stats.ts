@@ -1,32 +1,32 @@
 /**
- * What a load client measured, as plain data of bounded size: outcomes and latencies of the newest stretches of time,
- * and of all. Latencies are kept in buckets of an eighth of a power of two, so that those of many clients add up;
- * nothing here is a float that engines could round apart.
+ * A load client's measurements as bounded plain data: outcomes and latencies for recent time
+ * buckets and in total. Latencies go into a histogram with eight bins per power of two, so they can
+ * be merged across clients. No floats are stored, since JS engines could round them differently.
  */
 
-/** µs of one stretch. */
+/** Length of a time bucket, in µs. */
 export const BUCKET_MICROS = 500_000;
-/** Stretches kept: a minute. */
+/** Number of buckets kept (one minute). */
 const BUCKETS_MAX = 120;
 
 export type LoadRequestStatus = 'ok' | 'failed' | 'unknown';
 
-/** Counts of latencies by {@link latencySlot}. */
+/** Latency counts keyed by {@link latencySlot}. */
 export type Latencies = Readonly<Record<string, number>>;
 
-/** Requests that ended in [at, at + BUCKET_MICROS). */
+/** Requests that finished in [at, at + BUCKET_MICROS). */
 export interface LoadBucket {
   readonly at: number;
   readonly ok: number;
   readonly failed: number;
   readonly unknown: number;
-  /** Most that were under way at once. */
+  /** Peak number of in-flight requests. */
   readonly inFlight: number;
   readonly latencies: Latencies;
 }
 
 export interface LoadStats {
-  /** Oldest first, without the present one. */
+  /** Earlier buckets, oldest first. */
   readonly past: readonly LoadBucket[];
   readonly now: LoadBucket;
   readonly total: LoadBucket;
@@ -55,7 +55,7 @@ export const freshStats = (now: number): LoadStats => ({
   kinds: {},
 });
 
-/** Goes over to the stretch that `now` lies in. */
+/** Advances to the bucket that contains `now`. */
 export function rolled(stats: LoadStats, now: number): LoadStats {
   const at = startOf(now);
   if (at === stats.now.at) return stats;
@@ -80,7 +80,7 @@ const withOutcome = (
   latencies: slot === undefined ? bucket.latencies : counted(bucket.latencies, slot),
 });
 
-/** A request has ended. Only answered ones say how long an answer takes. */
+/** Records a finished request. Only successful requests contribute to latency. */
 export function ended(
   stats: LoadStats,
   kind: string,
@@ -99,7 +99,7 @@ export function ended(
   };
 }
 
-/** So many are under way now. */
+/** Records the current number of in-flight requests. */
 export function underWay(stats: LoadStats, count: number, now: number): LoadStats {
   const at = rolled(stats, now);
   if (count <= at.now.inFlight) return at;
@@ -110,18 +110,21 @@ export function underWay(stats: LoadStats, count: number, now: number): LoadStat
   };
 }
 
-/** The bucket of a latency (µs, below 2^31): power of two and the three bits after its first. */
+/**
+ * Returns the histogram bin for a latency (µs, below 2^31), from its power of two and the next
+ * three bits.
+ */
 export function latencySlot(micros: number): number {
   const value = Math.max(8, Math.min(0x7fff_ffff, Math.round(micros)));
   const power = 31 - Math.clz32(value);
   return power * 8 + ((value >> (power - 3)) & 7);
 }
 
-/** The middle of a bucket, µs. */
+/** Returns the midpoint of a bin, in µs. */
 const slotMicros = (slot: number): number =>
   2 ** Math.floor(slot / 8) * (1 + ((slot % 8) + 0.5) / 8);
 
-/** The latency (µs) that `share` of the requests did not exceed; 0 if there are none. */
+/** Returns the latency (µs) that `share` of the requests did not exceed, or 0 if there are none. */
 export function percentile(latencies: Latencies, share: number): number {
   const slots = Object.entries(latencies)
     .map(([slot, count]) => [Number(slot), count] as const)
@@ -135,7 +138,7 @@ export function percentile(latencies: Latencies, share: number): number {
   return 0;
 }
 
-/** Several clients' stretches of the same time as one. */
+/** Merges several clients' buckets for the same time. */
 export function mergeBuckets(at: number, buckets: readonly LoadBucket[]): LoadBucket {
   const latencies: Record<string, number> = {};
   for (const bucket of buckets)

@@ -1,4 +1,4 @@
-/** The programs that clients of a run can start. */
+/** The programs that simulated clients can start. */
 
 import type { ProgramRegistry } from '#terminal/program.ts';
 import { PROGRAMS as CONTROL_PROGRAMS } from '#terminal/programs.ts';
@@ -10,14 +10,14 @@ import { v2TrafficProgram } from '#sim/traffic/v2-traffic-program.ts';
 import { watcherProgram } from '#sim/traffic/watcher-program.ts';
 import { writerProgram } from '#sim/traffic/writer-program.ts';
 
-/** With the load generator's client, and what stands for clients outside. */
+/** The control programs, plus the load generator and the proxy for external clients. */
 export const PROGRAMS: ProgramRegistry = {
   ...CONTROL_PROGRAMS,
   [LOAD_PROGRAM]: loadProgram,
   [EXTERNAL_PROGRAM]: externalProgram,
 };
 
-/** With the load of chaos and benchmarks, which no terminal offers. */
+/** Adds the chaos and benchmark workloads, which are not available in a terminal. */
 export const LOAD_PROGRAMS: ProgramRegistry = {
   ...PROGRAMS,
   writer: writerProgram,

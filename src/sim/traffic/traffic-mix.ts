@@ -1,7 +1,8 @@
 /**
- * What a client of the traffic asks for next: the mixes of etcd's own robustness tests (EtcdPutDeleteLease, EtcdPut,
- * EtcdDelete, Kubernetes), over few hot keys. Weights are theirs but for reads of past revisions and signs of life of
- * leases, which they do elsewhere. Every value is put once in a run.
+ * Chooses a traffic client's next request over a few hot keys. The mixes and weights come from
+ * etcd's robustness tests (EtcdPutDeleteLease, EtcdPut, EtcdDelete, Kubernetes), except for
+ * past-revision reads and lease keep-alives, which etcd tests elsewhere. Every value written in a
+ * run is unique.
  */
 
 import {
@@ -21,7 +22,7 @@ import { KVService, LeaseService } from '#etcd/api/rpc.ts';
 import { EMPTY_BYTES, utf8, type Bytes } from '#base/bytes.ts';
 import type { Prng } from '#base/prng.ts';
 
-/** What can be asked for. */
+/** The kinds of requests. */
 export type TrafficKind =
   | 'get'
   | 'list'
@@ -72,25 +73,25 @@ export const TRAFFIC_MIXES: Readonly<Record<string, Weights>> = {
   delete: { put: 50, delete: 50 },
   large: { 'large-put': 1 },
   kubernetes: { list: 10, 'guarded-update': 90, 'guarded-delete': 5, 'guarded-create': 5 },
-  // It looks now and then how far the store has got: a refusal does not tell.
+  // Occasional reads track the current revision, which a rejected compaction does not report.
   compact: { compact: 2, 'stale-get': 1 },
   'compact-newest': { 'compact-newest': 1, 'stale-get': 1 },
 };
 
-/** What a client remembers between two requests. Plain data. */
+/** A client's state between requests, as plain data. */
 export interface TrafficMemory {
   readonly client: string;
   /** Number of its next request. */
   readonly next: number;
-  /** Newest revision that it heard of. */
+  /** Highest revision seen. */
   readonly revision: number;
-  /** Modification revision of each hot key as last seen, 0 for an absent one. */
+  /** Last seen mod revision of each hot key, or 0 if the key is absent. */
   readonly seen: Readonly<Record<string, number>>;
-  /** Its lease; 0n for none. */
+  /** The client's lease, or 0n for none. */
   readonly lease: bigint;
 }
 
-/** One request of a client. */
+/** A client request. */
 export interface TrafficCall {
   readonly kind: TrafficKind;
   readonly method: string;
@@ -100,11 +101,11 @@ export interface TrafficCall {
 const PREFIX = 'key/';
 const PREFIX_END = utf8('key0');
 const LARGE_BYTES = 32 * 1024;
-/** Seconds; the shortest that an election timeout of a second allows is 2. */
+/** In seconds. This is the minimum TTL with a one-second election timeout. */
 const LEASE_TTL = 2n;
 
 const pickKind = (weights: Weights, random: Prng): TrafficKind => {
-  const kinds = Object.keys(weights) as readonly TrafficKind[]; // the record's own keys
+  const kinds = Object.keys(weights) as readonly TrafficKind[]; // These are the record's own keys.
   let left = random.nextFloat() * kinds.reduce((sum, kind) => sum + (weights[kind] ?? 0), 0);
   for (const kind of kinds) {
     left -= weights[kind] ?? 0;
@@ -127,7 +128,7 @@ const remove = (key: string): RequestOp => ({
   request: { type: 'requestDeleteRange', value: DeleteRangeRequest.create({ key: utf8(key) }) },
 });
 
-/** A lease's id is the client's own choice, so that it is known also where the grant's answer is lost. */
+/** Derives a lease ID on the client, so that it is known even if the grant response is lost. */
 const leaseIdOf = ({ client, next }: TrafficMemory): bigint => {
   let hash = 7n;
   for (const letter of `${client} ${next}`)
@@ -135,7 +136,10 @@ const leaseIdOf = ({ client, next }: TrafficMemory): bigint => {
   return hash;
 };
 
-/** Draws the next request. @param keys number of hot keys */
+/**
+ * Picks the next request at random.
+ * @param keys Number of hot keys.
+ */
 export function drawCall(
   mix: string,
   keys: number,
@@ -195,7 +199,7 @@ function buildCall(
     case 'put-with-lease':
     case 'renew-lease':
     case 'revoke-lease':
-      // Now and then a lease is left to end by itself.
+      // Occasionally abandon a lease so that it expires.
       return leaseCall(
         kind,
         key,
@@ -225,7 +229,7 @@ const putCall = (key: string, value: string, lease = 0n): Built => ({
   ).finish(),
 });
 
-/** Four operations on different keys. */
+/** Builds up to four operations on distinct keys. */
 function multiOps(keys: number, memory: TrafficMemory, random: Prng): readonly RequestOp[] {
   const first = random.nextBelow(keys);
   const keyAt = (i: number): string => `${PREFIX}${(first + i) % keys}`;
@@ -240,7 +244,7 @@ function multiOps(keys: number, memory: TrafficMemory, random: Prng): readonly R
   });
 }
 
-/** @param guard a key and the modification revision that it must have */
+/** @param guard A key and its required mod revision. */
 function txn(
   guard: readonly [string, number] | undefined,
   success: readonly RequestOp[],
@@ -264,7 +268,7 @@ function txn(
   };
 }
 
-/** Without a lease the client gets itself one first. */
+/** Builds a lease request, or a grant if the client has no lease yet. */
 function leaseCall(
   kind: 'put-with-lease' | 'renew-lease' | 'revoke-lease',
   key: string,

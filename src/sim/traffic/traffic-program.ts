@@ -1,8 +1,8 @@
 /**
- * A client of the traffic that chaos runs see: `traffic --endpoints A,B --name c1 --seed 7 --mix put-delete-lease
- * --keys 10 --pause-ms 100 --timeout-ms 1000 --report`. One request at a time; a failed one is not repeated, the next
- * goes to the next endpoint. With `--report` each acknowledged put says `ack` as the writer's do. It runs until a
- * signal.
+ * The traffic client for chaos runs: `traffic --endpoints A,B --name c1 --seed 7 --mix
+ * put-delete-lease --keys 10 --pause-ms 100 --timeout-ms 1000`. It sends one request at a time
+ * until it receives a signal. A failed request is not retried, and the next one goes to the next
+ * endpoint.
  */
 
 import {
@@ -35,7 +35,7 @@ interface Settings {
   readonly timeoutMicros: number;
 }
 
-/** Plain data. `call` is 0 while it pauses. */
+/** The program's state, as plain data. `call` is 0 during a pause. */
 interface TrafficState {
   readonly settings: Settings;
   readonly random: readonly [number, number, number, number];
@@ -95,7 +95,10 @@ function ask(state: TrafficState): {
   };
 }
 
-/** The next request after a pause. @param moves to the next endpoint */
+/**
+ * Pauses before the next request.
+ * @param isMoving Whether to switch to the next endpoint.
+ */
 function rest(
   state: TrafficState,
   isMoving: boolean,
@@ -136,7 +139,7 @@ function onCall(state: TrafficState, event: CallEvent): ProgramStep {
       return rest(next, false, [{ type: 'cancel', call: state.call }]);
     }
     case 'end':
-      // A lease that is gone is not asked for again.
+      // Forget a lease that no longer exists.
       if (event.code === 5)
         return rest({ ...state, memory: { ...state.memory, lease: 0n } }, false);
       return rest(state, event.code !== 0 && event.code !== 11);
@@ -149,7 +152,7 @@ function onCall(state: TrafficState, event: CallEvent): ProgramStep {
   }
 }
 
-/** What an answer tells. */
+/** Updates the client's memory from a response. */
 function learn(memory: TrafficMemory, method: string, body: Bytes): TrafficMemory {
   const heard = (
     revision: bigint | undefined,
@@ -207,7 +210,8 @@ export const trafficProgram: Program = {
   },
 
   step(plain, event) {
-    const state = plain as unknown as TrafficState; // what start and this function returned before
+    // This is the state that `start` or `step` returned.
+    const state = plain as unknown as TrafficState;
     switch (event.type) {
       case 'call':
         return event.call === state.call

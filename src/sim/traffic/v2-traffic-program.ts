@@ -1,7 +1,8 @@
 /**
- * A client of the v2 API for chaos runs: `v2-traffic --endpoints A,B --name v0 --seed 7 --keys 5 --pause-ms 150
- * --timeout-ms 1000`. It sets, swaps, reads (locally and by quorum) and deletes few keys, one request at a time; a
- * failed one is not repeated, the next goes to the next endpoint.
+ * A v2 API client for chaos runs: `v2-traffic --endpoints A,B --name v0 --seed 7 --keys 5
+ * --pause-ms 150 --timeout-ms 1000`. It sets, swaps, reads (locally and with quorum) and deletes a
+ * few keys, one request at a time. A failed request is not retried, and the next one goes to the
+ * next endpoint.
  */
 
 import type { CallEvent, Program, ProgramStart, ProgramStep } from '#terminal/program.ts';
@@ -11,7 +12,7 @@ import { asPlain } from '#base/serializable.ts';
 import { createPrng, restorePrng, type Prng } from '#base/prng.ts';
 import { programFlag } from '#sim/traffic/traffic-program.ts';
 
-/** Plain data. `call` is 0 while it pauses. */
+/** The program's state, as plain data. `call` is 0 during a pause. */
 interface V2State {
   readonly name: string;
   readonly endpoints: readonly string[];
@@ -81,7 +82,7 @@ function ask(state: V2State): ProgramStep {
   };
 }
 
-/** The next request after a pause. */
+/** Pauses before the next request. */
 const rest = (state: V2State, isMoving: boolean, cancels = false): ProgramStep => ({
   state: asPlain({ ...state, call: 0, endpoint: state.endpoint + (isMoving ? 1 : 0) }),
   effects: [
@@ -108,7 +109,7 @@ export const v2TrafficProgram: Program = {
   start: (start) => ask(begin(start)),
 
   step(plain, event) {
-    const state = plain as unknown as V2State; // what start and this function returned before
+    const state = plain as unknown as V2State; // This is the state that `start` or `step` returned.
     switch (event.type) {
       case 'call':
         return event.call === state.call

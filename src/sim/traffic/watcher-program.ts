@@ -1,9 +1,11 @@
 /**
- * A client that watches: `watcher --endpoints A,B --name w1 --pause-ms 100 [--require-leader yes]`. One stream with
- * several watchers: all hot keys with their previous values, one key, and deletions left out. When the stream breaks,
- * or a watcher ends, it opens a new one at the next endpoint, each watcher from the revision after the last that it
- * heard of (as etcd's clients resume), or from the compacted one on. It asks for progress now and then, and runs until
- * a signal.
+ * A watch client: `watcher --endpoints A,B --name w1 --pause-ms 100 [--require-leader yes]`. It
+ * opens one stream with three watchers: all hot keys with previous values, a single key, and all
+ * hot keys without deletions.
+ *
+ * If the stream breaks or a watcher is canceled, it reconnects to the next endpoint. Like etcd's
+ * clients, each watcher resumes after the last revision it saw, or at the compacted revision. The
+ * client requests progress periodically and runs until it receives a signal.
  */
 
 import {
@@ -20,18 +22,18 @@ import { EMPTY_BYTES, utf8, type Bytes } from '#base/bytes.ts';
 import { asPlain } from '#base/serializable.ts';
 import { programFlag } from '#sim/traffic/traffic-program.ts';
 
-/** Plain data. */
+/** The program's state, as plain data. */
 interface WatcherState {
   readonly endpoints: readonly string[];
-  /** Before a broken stream is opened again, µs. */
+  /** Delay before reopening a broken stream, in µs. */
   readonly pauseMicros: number;
   readonly endpoint: number;
-  /** A member without a leader is to end the stream. */
+  /** Whether a member without a leader must close the stream. */
   readonly requireLeader: boolean;
-  /** 0 while it pauses. */
+  /** 0 during a pause. */
   readonly call: number;
   readonly nextCall: number;
-  /** For each watcher the revision that it asks for next; 0: from now on. */
+  /** The next start revision of each watcher. 0 means the current revision. */
   readonly from: readonly number[];
 }
 
@@ -47,7 +49,7 @@ const WATCHES: readonly Partial<WatchCreateRequest>[] = [
 
 const createBody = (index: number, startRevision: number): Bytes =>
   WatchRequest.encode({
-    // A wanted id of 0 means any; the stream counts from 0 of itself.
+    // A watch ID of 0 requests automatic assignment, which also starts at 0.
     requestUnion: {
       type: 'createRequest',
       value: WatchCreateRequest.create({
@@ -108,7 +110,7 @@ function onCall(state: WatcherState, event: CallEvent): ProgramStep {
     if (id !== i && id !== -1) return revision;
     if (canceled) return Math.max(revision, Number(compactRevision));
     const newest = Number(header?.revision ?? 0n);
-    // From now on means from the revision after the one at which it was made.
+    // A watch without a start revision starts after the revision at which it was created.
     if (created) return revision === 0 ? newest + 1 : revision;
     const last = events.at(-1)?.kv?.modRevision;
     return Math.max(revision, Number(last ?? header?.revision ?? 0n) + 1);
@@ -145,7 +147,8 @@ export const watcherProgram: Program = {
   },
 
   step(plain, event) {
-    const state = plain as unknown as WatcherState; // what start and this function returned before
+    // This is the state that `start` or `step` returned.
+    const state = plain as unknown as WatcherState;
     switch (event.type) {
       case 'call':
         return event.call === state.call

@@ -33,7 +33,7 @@ const answer = PutResponse.encode(
   PutResponse.create({ header: ResponseHeader.create({ revision: 5n }) }),
 ).finish();
 
-it('keeps one put in flight in each lane, reports what is acknowledged and goes to another endpoint after a failure', () => {
+it('keeps one put in flight per lane and reports acknowledged and failed puts', () => {
   const writer = run(
     '--endpoints',
     'a:1,b:2',

@@ -1,9 +1,11 @@
 /**
- * A client that writes as fast as it is answered: `writer --endpoints A,B --lanes 100 --count 0 --bytes 256 --prefix k
- * --report`. Every lane keeps one put in flight, each of a key of its own. With `--report` each acknowledged put is a
- * line `ack KEY REVISION`, each failed one `fail KEY WHY`; a failed lane waits a little and goes on with the next
- * endpoint. It ends after `--count` puts (0: never) or at a signal. `--get` reads keys instead, linearizably. For chaos
- * and benchmarks.
+ * A closed-loop write client for chaos runs and benchmarks: `writer --endpoints A,B --lanes 100
+ * --count 0 --bytes 256 --prefix k --report`.
+ *
+ * Each lane keeps one put in flight, and every put has its own key. After a failure, a lane pauses
+ * and moves to the next endpoint. `--report` prints `ack KEY REVISION` or `fail KEY WHY` for each
+ * put, and `--get` issues linearizable reads instead. The client exits after `--count` puts (0 for
+ * no limit) or on a signal.
  */
 
 import { PutRequest, PutResponse, RangeRequest } from '#etcd/api/gen/rpc.ts';
@@ -25,14 +27,14 @@ interface Settings {
   readonly count: number;
   readonly prefix: string;
   readonly report: boolean;
-  /** Absent where it writes: states of older runs have no such field. */
+  /** Absent when writing, because states saved by older runs lack this field. */
   readonly gets?: true;
   readonly timeoutMicros: number;
   readonly pauseMicros: number;
   readonly value: Bytes;
 }
 
-/** `call` is 0 while a lane pauses. */
+/** A sequence of requests, one at a time. `call` is 0 during a pause. */
 interface Lane {
   readonly call: number;
   readonly key: number;
@@ -40,7 +42,10 @@ interface Lane {
   readonly revision: number;
 }
 
-/** Plain data; replaced as a whole by each step but for the lanes' array, which one step owns. */
+/**
+ * The program's state, as plain data. Each step makes a new state and mutates its own copy of
+ * `lanes`.
+ */
 interface WriterState {
   readonly settings: Settings;
   readonly lanes: Lane[];
@@ -49,7 +54,7 @@ interface WriterState {
   acked: number;
 }
 
-/** Calls and timers of a lane are congruent to its number, so that an event finds its lane. */
+/** Returns the lane of a call or timer, whose number is congruent to the lane's index. */
 const laneOf = (state: WriterState, number: number): number => number % state.settings.lanes;
 
 function flag(argv: readonly string[], name: string, fallback: string): string {
@@ -75,7 +80,7 @@ function readSettings({ argv }: ProgramStart): Settings {
 const line = (text: string): ProgramEffect => ({ type: 'stdout', data: utf8(`${text}\n`) });
 const keyOf = (state: WriterState, lane: Lane): string => `${state.settings.prefix}${lane.key}`;
 
-/** The lane's next put or get, if there is one left. */
+/** Sends the lane's next put or get, if any remain. */
 function put(state: WriterState, at: number, effects: ProgramEffect[]): void {
   const { settings } = state;
   const before = state.lanes[at];
@@ -124,10 +129,10 @@ function onCall(
 ): void {
   const at = laneOf(state, call);
   const lane = state.lanes[at];
-  if (lane?.call !== call) return; // of a put that was given up
+  if (lane?.call !== call) return; // The event belongs to an abandoned put.
   switch (event.type) {
     case 'message':
-      // A get's answer begins with the same header.
+      // A range response starts with the same header.
       state.lanes[at] = {
         ...lane,
         revision: Number(PutResponse.decode(event.body).header?.revision ?? 0n),
@@ -168,7 +173,7 @@ export const writerProgram: Program = {
       endpoint,
       revision: 0,
     }));
-    // Call numbers begin above 0, which stands for "no call".
+    // Call numbers start above 0, which means "no call".
     const state: WriterState = { settings, lanes, nextKey: 0, nextCall: 1, acked: 0 };
     const effects: ProgramEffect[] = [];
     for (let at = 0; at < settings.lanes; at++) put(state, at, effects);
@@ -176,7 +181,8 @@ export const writerProgram: Program = {
   },
 
   step(plain, event) {
-    const old = plain as unknown as WriterState; // what start and this function returned before
+    // This is the state that `start` or `step` returned.
+    const old = plain as unknown as WriterState;
     const state: WriterState = {
       settings: old.settings,
       lanes: [...old.lanes],

@@ -1,4 +1,4 @@
-/** etcd's configuration file: YAML (or JSON) whose keys are the names of the flags. */
+/** Reads etcd's configuration file: YAML (or JSON) keyed by flag name. */
 
 import { parse, YAMLParseError } from 'yaml';
 
@@ -14,24 +14,25 @@ import { TLS_KEYS, TLS_SECTIONS } from '#terminal/etcd-flags/tls-flags.ts';
 import { isFrom } from '#base/etcd-version.ts';
 import { goQuote } from '#base/text/go-quote.ts';
 
-/** Longest file, characters. */
+/** Maximum file length, in characters. */
 const FILE_MAX = 64 * 1024;
-/** References that a file may hold: a sane one holds none. */
+/** Maximum number of YAML aliases. A normal file has none. */
 const ALIASES_MAX = 10;
 
 export interface ConfigFile {
   readonly values: FlagValues;
-  /** Keys that mean nothing to etcd; it passes over them without a word. */
+  /** Unknown keys, which etcd silently ignores. */
   readonly unknown: readonly string[];
-  /** Errors of etcd that do not keep a member from starting here. */
+  /** Errors that would stop real etcd but not a simulated member. */
   readonly tolerated: readonly string[];
-  /** Keys about TLS outside their section: etcd passes over them, and here they count. */
+  /** TLS keys outside their section. etcd ignores them, but the playground applies them. */
   readonly misplaced: readonly string[];
 }
 
 /**
- * Reads a file. An empty text or null leaves a flag at its default, as in etcd's sample file.
- * @throws ServerProblem in etcd's words, where the text is no YAML or a value has the wrong type
+ * Parses a configuration file. An empty string or null keeps a flag's default, as in etcd's sample
+ * file.
+ * @throws ServerProblem with etcd's message if the YAML is invalid or a value has the wrong type.
  */
 export function readConfigFile(file: Bytes, profile: string): ConfigFile {
   const text = textOfFile(file);
@@ -62,7 +63,7 @@ export function readConfigFile(file: Bytes, profile: string): ConfigFile {
         tolerated.push(mismatch(typeOf(value), goField(field)));
     }
   }
-  // Only a command line has to give both.
+  // Only the command line requires both flags.
   if (values.has('listen-client-urls') && !values.has('advertise-client-urls'))
     values.set('advertise-client-urls', '');
   const misplaced = pairs
@@ -71,7 +72,7 @@ export function readConfigFile(file: Bytes, profile: string): ConfigFile {
   return { values, unknown, tolerated, misplaced };
 }
 
-/** The keys about TLS stand in sections of their own, by the same names in each. */
+/** Reads a TLS section. The client and peer sections use the same key names. */
 function readSection(
   section: string,
   content: unknown,
@@ -90,7 +91,10 @@ function readSection(
   }
 }
 
-/** etcd reads UTF-8 and UTF-16 too, and refuses what is compressed or in another code page. */
+/**
+ * Decodes the file. Like etcd, accepts UTF-8 and UTF-16 and rejects compressed data and other
+ * encodings.
+ */
 function textOfFile(file: Bytes): string {
   const read = decodeText(file);
   if (read.type === 'ok') return read.text;
@@ -109,7 +113,7 @@ function parsed(text: string): unknown {
       maxAliasCount: ALIASES_MAX,
       logLevel: 'error',
       uniqueKeys: false,
-    }) as unknown; // the library says any
+    }) as unknown; // The library returns `any`.
   } catch (error) {
     if (error instanceof YAMLParseError) {
       const [first = ''] = error.message.split('\n');
@@ -141,7 +145,7 @@ const GO_TYPES: Readonly<Record<FlagKind, string>> = {
   duration: 'time.Duration',
 };
 
-/** Keys whose type is not the usual one of their kind. */
+/** Keys whose Go type differs from the default for their kind. */
 const OWN_TYPES: Readonly<Record<string, string>> = {
   'snapshot-count': 'uint64',
   'backend-batch-limit': 'int',
@@ -155,7 +159,9 @@ interface Field {
   readonly section?: string;
 }
 
-/** How Go names a key and its type: from 1.24 on with the embedded struct that has it. */
+/**
+ * Formats a field and its type as Go does. Since Go 1.24, the path includes the embedded struct.
+ */
 function goField({ key, kind, profile, section }: Field): string {
   const isApart =
     section !== undefined || /(?:peer|client|http)-urls$|^cors$|^host-whitelist$/.test(key);
@@ -184,11 +190,14 @@ function textOf(field: Field, value: unknown): string {
   );
 }
 
-/** A value as a flag would carry it; undefined if it has another type. A span of time may be nanoseconds. */
+/**
+ * Converts a value to its flag text, or returns undefined if it has the wrong type. A duration may
+ * be a number of nanoseconds.
+ */
 function plainText(kind: FlagKind, value: unknown): string | undefined {
   switch (kind) {
     case 'bool':
-      // etcd reads YAML 1.1, which has more words for them.
+      // etcd parses YAML 1.1, which has more boolean spellings.
       if (typeof value === 'string' && /^(?:y|yes|on|n|no|off)$/i.test(value))
         return String(/^(?:y|on)/i.test(value));
       return typeof value === 'boolean' ? String(value) : undefined;

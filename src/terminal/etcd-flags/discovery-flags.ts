@@ -1,10 +1,13 @@
-/** The flags by which a member finds the others of a new cluster, and which of them do not go together. */
+/** Parses the cluster discovery flags and rejects conflicting combinations. */
 
 import { ServerProblem } from '#terminal/etcd-flags/failure.ts';
 import type { FlagValues } from '#terminal/etcd-flags/flag-values.ts';
 import { isFrom } from '#base/etcd-version.ts';
 
-/** Another cluster in which the members register: by its v2 API, where the token is a URL, or by v3 at `endpoints`. */
+/**
+ * Another cluster where members register, through either its v2 API (the token is a URL) or its v3
+ * `endpoints`.
+ */
 export interface Registry {
   readonly type: 'registry';
   readonly token: string;
@@ -12,7 +15,7 @@ export interface Registry {
   readonly fallback: string;
 }
 
-/** How a member finds the others, besides `--initial-cluster`. */
+/** A discovery method other than `--initial-cluster`. */
 export type Discovery =
   | Registry
   | { readonly type: 'srv'; readonly domain: string; readonly service: string };

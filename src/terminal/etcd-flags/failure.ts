@@ -1,12 +1,15 @@
-/** Why the `etcd` command starts nothing. */
+/** Startup errors of the `etcd` command. */
 
 import { goQuote } from '#base/text/go-quote.ts';
 
 /**
- * `usage`: the command line cannot be read; text and usage on stderr, exit code 2.
- * `verify`: a value that etcd's own check refuses; logged, exit code 1.
- * `fatal`: the member could not be set up; logged as fatal, exit code 1.
- * `conflict`: a flag and the variable for it are both given; the message is the variable's name.
+ * A startup error, with one of these kinds:
+ * - `usage`: the command line cannot be parsed. Prints the message and usage to stderr and exits
+ *   with 2.
+ * - `verify`: etcd's validation rejects a value. Logs the error and exits with 1.
+ * - `fatal`: member setup failed. Logs at fatal level and exits with 1.
+ * - `conflict`: a flag and its environment variable are both set. The message is the variable's
+ *   name.
  */
 export class ServerProblem extends Error {
   override readonly name = 'ServerProblem';
@@ -18,8 +21,8 @@ export class ServerProblem extends Error {
 }
 
 /**
- * What etcd and etcdctl say of a variable and a flag for the same setting. 3.5 names the variable in a field, and 3.4
- * in the text.
+ * Formats the etcd and etcdctl error for a variable that conflicts with a flag. 3.4 names the
+ * variable in the message, and 3.5 in a field.
  */
 export const conflictText = (variable?: string): string =>
   `conflicting environment variable ${variable === undefined ? '' : `${goQuote(variable)} `}is shadowed by corresponding command-line flag (either unset environment variable or disable flag)`;

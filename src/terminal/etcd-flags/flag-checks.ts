@@ -1,4 +1,4 @@
-/** What etcd refuses or warns of among flags whose values are well formed one by one (embed.Config.Validate). */
+/** etcd's validation of individually well-formed flags (embed.Config.Validate). */
 
 import { ServerProblem } from '#terminal/etcd-flags/failure.ts';
 import { isTrue, type FlagValues } from '#terminal/etcd-flags/flag-values.ts';
@@ -37,7 +37,7 @@ function checkListeners(values: FlagValues, isNewer: boolean): void {
     .get('listen-client-http-urls')
     ?.split(',')
     .find((url) => clients.includes(url));
-  // 3.5 names flags that it does not have.
+  // The 3.5 message names flags that don't exist.
   const flag = isNewer ? '--listen-client' : '--client-listen';
   if (shared !== undefined)
     throw new ServerProblem(
@@ -47,8 +47,8 @@ function checkListeners(values: FlagValues, isNewer: boolean): void {
 }
 
 /**
- * @param values by the names of 3.5
- * @returns warnings
+ * @param values Flag values under their 3.5 names.
+ * @returns Warnings.
  * @throws ServerProblem
  */
 export function checkFlags(values: FlagValues, profile: string): readonly string[] {

@@ -1,11 +1,11 @@
 /**
- * The flags of the `etcd` command by name: what their values look like, and which of them mean nothing to a simulated
+ * The flags of the `etcd` command, their value types, and which ones have no effect on a simulated
  * member.
  */
 
 import { isFrom } from '#base/etcd-version.ts';
 
-/** How Go's flag package and etcd's own flag types read a value. */
+/** A flag's value type, as parsed by Go's flag package or etcd's custom flag types. */
 export type FlagKind =
   | 'string'
   | 'bool'
@@ -19,7 +19,7 @@ export type FlagKind =
 const kinds = (kind: FlagKind, names: string): readonly (readonly [string, FlagKind])[] =>
   names.split(' ').map((name) => [name, kind]);
 
-/** Flags that do here what they do in etcd. */
+/** Flags that have the same effect as in etcd. */
 const MEANT: ReadonlyMap<string, FlagKind> = new Map([
   ...kinds(
     'string',
@@ -67,7 +67,7 @@ const MEANT: ReadonlyMap<string, FlagKind> = new Map([
   ...kinds('urls', 'listen-metrics-urls'),
 ]);
 
-/** Flags that change nothing here: there are no revoked certificates, no proxies and no rotation of logs. */
+/** Flags with no effect. Certificate revocation, proxies and log rotation are not simulated. */
 const IDLE: ReadonlyMap<string, FlagKind> = new Map([
   ...kinds('string', 'wal-dir cors host-whitelist cipher-suites auth-token discovery-proxy'),
   ...kinds('string', 'proxy logger log-package-levels log-rotation-config-json metrics'),
@@ -112,7 +112,7 @@ const IDLE: ReadonlyMap<string, FlagKind> = new Map([
   ),
   ...kinds('duration', 'raft-read-timeout raft-write-timeout'),
   ...kinds('string', 'log-output experimental-backend-bbolt-freelist-type'),
-  // Of etcd 0.4: still taken, and without reading a value from the next word.
+  // Flags from etcd 0.4. They are still accepted and don't consume the next argument.
   ...kinds(
     'ignored',
     'cluster-active-size cluster-remove-delay cluster-sync-interval config force max-result-buffer max-retry-attempts',
@@ -120,7 +120,7 @@ const IDLE: ReadonlyMap<string, FlagKind> = new Map([
   ...kinds('ignored', 'peer-heartbeat-interval peer-election-timeout retry-interval snapshot v vv'),
 ]);
 
-/** Flags that only lost their `experimental-` in 3.6. */
+/** Flags that only dropped the `experimental-` prefix in 3.6. */
 export const RENAMED: readonly string[] = [
   'corrupt-check-time',
   'compaction-batch-limit',
@@ -140,7 +140,7 @@ export const RENAMED: readonly string[] = [
   'peer-skip-client-san-verification',
 ];
 
-/** Idle flags that not every release has. */
+/** No-op flags that exist only in some releases. */
 const ONLY_34 = [
   'debug',
   'log-output',
@@ -161,13 +161,16 @@ const FROM_36 = [
   'warning-unary-request-duration',
 ];
 
-/** Deviation: a flag with an effect is taken by both 3.4 and 3.5, so that scripts that depend on it go on working. */
+/**
+ * Deviation: both 3.4 and 3.5 accept every flag that has an effect, so that scripts relying on them
+ * keep working.
+ */
 const without = (names: readonly string[]): ReadonlyMap<string, FlagKind> =>
   new Map([...MEANT, ...IDLE].filter(([name]) => !names.includes(name)));
 const OF_34 = without([...FROM_35, ...FROM_36]);
 const OF_35 = without([...ONLY_34, ...FROM_36]);
 
-/** Flags that 3.6 took away. */
+/** Flags removed in 3.6. */
 const REMOVED: ReadonlySet<string> = new Set(
   (
     'enable-v2 experimental-enable-v2v3 proxy proxy-failure-wait proxy-refresh-interval proxy-dial-timeout proxy-write-timeout proxy-read-timeout ' +
@@ -175,12 +178,12 @@ const REMOVED: ReadonlySet<string> = new Set(
   ).split(' '),
 );
 
-/** Flags of 3.6 that do something here. */
+/** Flags added in 3.6 that have an effect. */
 const NEWER: ReadonlyMap<string, FlagKind> = new Map([
   ...kinds('string', 'feature-gates discovery-endpoints discovery-token'),
   ...kinds('int', 'max-learners'),
 ]);
-/** Flags of 3.6 that do not. */
+/** Flags added in 3.6 that have no effect. */
 const NEWER_IDLE: ReadonlyMap<string, FlagKind> = new Map([
   ...kinds(
     'string',
@@ -206,13 +209,13 @@ const LATEST: ReadonlyMap<string, FlagKind> = new Map([
 const flagsOf = (profile: string): ReadonlyMap<string, FlagKind> =>
   isFrom(profile, '3.6') ? LATEST : isFrom(profile, '3.5') ? OF_35 : OF_34;
 
-/** What a flag's value looks like; undefined for a name that this release of etcd does not know. */
+/** Returns a flag's value type, or undefined if this etcd release lacks the flag. */
 export const kindOf = (name: string, profile: string): FlagKind | undefined =>
   flagsOf(profile).get(name);
 
-/** Whether a flag is accepted and changes nothing. */
+/** Returns whether a flag is accepted but has no effect. */
 export const isIdle = (name: string): boolean =>
   IDLE.has(name) || NEWER_IDLE.has(name) || IDLE.has(`experimental-${name}`);
 
-/** All that a release knows, meant ones first. */
+/** Returns all flag names of a release, supported ones first. */
 export const flagNames = (profile: string): readonly string[] => [...flagsOf(profile).keys()];

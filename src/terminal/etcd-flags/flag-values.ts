@@ -1,6 +1,6 @@
 /**
- * The values of etcd's flags from a command line, the environment or a configuration file, as texts that were checked
- * one by one.
+ * Reads etcd flag values from the command line, the environment or a configuration file, as
+ * individually validated strings.
  */
 
 import { goQuote } from '#base/text/go-quote.ts';
@@ -11,19 +11,19 @@ import { flagNames, kindOf } from '#terminal/etcd-flags/flag-table.ts';
 import { isFrom } from '#base/etcd-version.ts';
 import { parseBool } from '#base/text/go-bool.ts';
 
-/** Values by flag name, and the names in the order that they were given. */
+/** Values by flag name, in the order given. */
 export type FlagValues = ReadonlyMap<string, string>;
 
-/** What was asked for. */
+/** The action requested by a command line. */
 export type Asked =
   | { readonly type: 'help' }
   | { readonly type: 'version' }
   | { readonly type: 'start'; readonly values: FlagValues };
 
-/** A bool as Go reads it; the text was checked. */
+/** Parses an already validated boolean as Go does. */
 export const isTrue = (text: string): boolean => parseBool(text) === true;
 
-/** Of the flags that take one of a few words. */
+/** Validates flags that take one of a fixed set of values. */
 function choiceProblem(name: string, text: string, profile: string): string | undefined {
   if (name === 'discovery-fallback' && text !== 'exit' && text !== 'proxy') return 'invalid value';
   if (name !== 'v2-deprecation') return undefined;
@@ -36,7 +36,7 @@ function choiceProblem(name: string, text: string, profile: string): string | un
   return stages.includes(text) ? undefined : `invalid value ${goQuote(text)}`;
 }
 
-/** What is wrong with a flag's value, in Go's words; undefined if nothing. */
+/** Returns Go's error message for an invalid flag value, or undefined if it is valid. */
 export function valueProblem(name: string, text: string, profile: string): string | undefined {
   switch (kindOf(name, profile)) {
     case undefined:
@@ -62,9 +62,9 @@ export function valueProblem(name: string, text: string, profile: string): strin
 }
 
 /**
- * Reads a command line as Go's flag package does: one dash or two, a value glued with `=` or as the next word, a bool
- * only glued.
- * @param args words after `etcd`
+ * Parses a command line like Go's flag package. Flags take one or two dashes, and a value follows
+ * `=` or is the next argument. Booleans only accept the `=` form.
+ * @param args The arguments after `etcd`.
  * @throws ServerProblem
  */
 export function readCommandLine(args: readonly string[], profile: string): Asked {
@@ -97,19 +97,19 @@ export function readCommandLine(args: readonly string[], profile: string): Asked
   return isTrue(values.get('version') ?? '') ? { type: 'version' } : { type: 'start', values };
 }
 
-/** The environment variable of a flag: `ETCD_INITIAL_CLUSTER`. */
+/** Returns a flag's environment variable, such as `ETCD_INITIAL_CLUSTER`. */
 export const variableOf = (name: string): string =>
   `ETCD_${name.toUpperCase().replaceAll('-', '_')}`;
 
-/** What the environment adds to a command line, and variables that no flag has. */
+/** Flag values merged with the environment, plus any variables that match no flag. */
 export interface FromEnvironment {
   readonly values: FlagValues;
   readonly unknown: readonly string[];
 }
 
 /**
- * Adds `ETCD_…` variables for flags that the command line leaves out; an empty one counts as none. One for a flag that
- * is given too is refused, as etcd does not choose between them.
+ * Fills in unset flags from `ETCD_…` variables, ignoring empty ones. As in etcd, setting both a
+ * flag and its variable is an error.
  * @throws ServerProblem
  */
 export function withEnvironment(

@@ -1,6 +1,7 @@
 /**
- * What etcd 3.6 did to the flags: `--experimental-X` became `--X` or a feature gate, both spellings work until 3.7.
- * Here they come to the names of 3.5, from which a member is launched, with the warnings and refusals of 3.6.
+ * In etcd 3.6, `--experimental-X` became `--X` or a feature gate, and both spellings work until
+ * 3.7. This module maps them to the 3.5 names used to launch a member, and produces 3.6's warnings
+ * and errors.
  */
 
 import { goQuote } from '#base/text/go-quote.ts';
@@ -9,16 +10,16 @@ import { RENAMED } from '#terminal/etcd-flags/flag-table.ts';
 import { isTrue, type FlagValues } from '#terminal/etcd-flags/flag-values.ts';
 import { parseBool } from '#base/text/go-bool.ts';
 
-/** Without the warnings of the others. */
+/** Renamed flags that log no deprecation warning. */
 const SILENT = new Set(['peer-skip-client-san-verification']);
 
 interface Gate {
   readonly stage: 'alpha' | 'beta';
-  /** The flag that it was; for a new one, the name under which its value is kept. */
+  /** The flag that the gate replaces. For a new gate, the key under which its value is stored. */
   readonly flag: string;
 }
 
-/** Feature gates by name; only those of stage beta are on by default. */
+/** Feature gates by name. Only beta gates are enabled by default. */
 const GATES: ReadonlyMap<string, Gate> = new Map<string, Gate>([
   ['CompactHashCheck', { stage: 'alpha', flag: 'experimental-compact-hash-check-enabled' }],
   ['InitialCorruptCheck', { stage: 'alpha', flag: 'experimental-initial-corrupt-check' }],
@@ -41,7 +42,7 @@ const STAGES: ReadonlyMap<string, Gate['stage']> = new Map([
 
 const UNARY = 'warning-unary-request-duration';
 
-/** etcd words these a little differently from flag to flag. */
+/** Formats a deprecation warning. etcd's wording varies slightly between flags. */
 function deprecation(old: string, name: string): string {
   const v = /hash-check|tracing/.test(old) ? '' : 'v';
   const instead = name.includes('tracing')
@@ -52,7 +53,10 @@ function deprecation(old: string, name: string): string {
   return `--${old} is deprecated in ${v}3.6 and will be decommissioned in ${v}3.7. Use ${instead} instead.`;
 }
 
-/** Values by the names of 3.5, and what etcd warns of. @throws ServerProblem */
+/**
+ * Returns the values under their 3.5 names, along with etcd's warnings.
+ * @throws ServerProblem
+ */
 export function fromNewer(given: FlagValues): {
   readonly values: FlagValues;
   readonly warnings: readonly string[];
@@ -119,7 +123,10 @@ function openGates(values: Map<string, string>, warnings: string[]): void {
     );
 }
 
-/** `A=true,B=false`; a whole stage sets those that are not named. @throws ServerProblem */
+/**
+ * Parses `A=true,B=false`. `AllAlpha` and `AllBeta` apply to gates that are not set individually.
+ * @throws ServerProblem
+ */
 function readGates(text: string): ReadonlyMap<string, boolean> {
   const refuse = (why: string): never => {
     throw new ServerProblem(

@@ -1,9 +1,9 @@
-/** What `etcd --help` says. */
+/** Output of `etcd --help`. */
 
 import { isFrom } from '#base/etcd-version.ts';
 import { flagNames, isIdle, kindOf, type FlagKind } from '#terminal/etcd-flags/flag-table.ts';
 
-/** Shown after a command line that cannot be read, on stderr. */
+/** Printed to stderr when the command line cannot be parsed. */
 export const USAGE = `Usage:
 
   etcd [flags]
@@ -30,7 +30,7 @@ const PLACES: Readonly<Record<FlagKind, string>> = {
   'cluster-state': 'new|existing',
 };
 
-/** What a flag does, for those that do something here. */
+/** Descriptions of flags that have an effect. */
 const SAID: Readonly<Record<string, string>> = {
   name: "the member's name, default 'default'",
   'data-dir': "where its data lies, default 'NAME.etcd'",
@@ -61,7 +61,7 @@ const SAID: Readonly<Record<string, string>> = {
   'auth-token-ttl': 'seconds that a token of a user holds, default 300',
 };
 
-/** The list of flags, on stdout. */
+/** Formats the flag list for stdout. */
 export function flagList(profile: string): string {
   const line = (name: string): string => {
     const kind = kindOf(name, profile) ?? 'string';

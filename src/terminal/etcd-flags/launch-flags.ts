@@ -1,4 +1,4 @@
-/** What a member is launched with, from the values of etcd's flags, and etcd's own checks of them. */
+/** Converts etcd flag values to launch options, applying etcd's validation. */
 
 import { goQuote } from '#base/text/go-quote.ts';
 import { parseDuration } from '#terminal/text/duration.ts';
@@ -16,14 +16,14 @@ import { refuseBareHttps, tlsSettings } from '#terminal/etcd-flags/tls-flags.ts'
 
 const PEER_URLS = ['http://localhost:2380'];
 const CLIENT_URLS = ['http://localhost:2379'];
-/** Longest election timeout that etcd allows, ms. */
+/** Maximum election timeout that etcd allows, in ms. */
 const ELECTION_MILLIS_MAX = 50_000;
 const HOUR_MICROS = 3_600_000_000;
 
 /**
- * The member that a command line asks for.
- * @param values flags that are given; each value has the form of its kind
- * @param cwd where a relative `--data-dir` begins
+ * Builds a member's launch options from its flags.
+ * @param values The given flags, already validated for their type.
+ * @param cwd Base directory for a relative `--data-dir`.
  * @throws ServerProblem
  */
 export function launchFlags(values: FlagValues, cwd: string): LaunchFlags {
@@ -40,7 +40,8 @@ export function launchFlags(values: FlagValues, cwd: string): LaunchFlags {
   const token = given(values, 'initial-cluster-token');
   const state = given(values, 'initial-cluster-state');
   const tls = tlsSettings(values, (file) => directory(file, cwd));
-  const settings = launchSettings(values, tls); // etcd checks times before it sets up the cluster
+  // Etcd validates timeouts before it sets up the cluster.
+  const settings = launchSettings(values, tls);
   refuseBareHttps(tls, listenPeerUrls, listenClientUrls);
   return {
     name,
@@ -57,7 +58,7 @@ export function launchFlags(values: FlagValues, cwd: string): LaunchFlags {
   };
 }
 
-/** An empty value is the default. */
+/** Returns a flag's value, treating an empty one as unset. */
 const given = (values: FlagValues, name: string): string | undefined =>
   values.get(name) || undefined;
 
@@ -66,11 +67,14 @@ const urlsOf = (values: FlagValues, name: string): readonly string[] | undefined
     ?.split(',')
     .map((url) => url.trim());
 
-/** Members are started at home: a name there stays as it was written. */
+/**
+ * Resolves a path against `cwd`. Members start in the home directory, so paths relative to it are
+ * kept as written.
+ */
 const directory = (dir: string, cwd: string): string =>
   cwd === HOME ? dir : resolvePath(dir, cwd);
 
-/** etcd listens on addresses, not on names. */
+/** Rejects host names, because etcd only binds to IP addresses. */
 function checkBinding(url: string): void {
   const match = /^https?:\/\/(\[[0-9a-fA-F:]+\]|[^:/]*):\d+$/.exec(url);
   const host = match?.[1];
@@ -85,7 +89,7 @@ function checkBinding(url: string): void {
   throw new ServerProblem('verify', `expected IP in URL for binding (${url})`);
 }
 
-/** `a=http://…,b=http://…`; a name may come more than once. */
+/** Parses `a=http://…,b=http://…`. A name may appear more than once. */
 function initialCluster(text: string): readonly LaunchMember[] {
   const urls = new Map<string, string[]>();
   for (const pair of text.split(',').filter((part) => part !== '')) {
@@ -98,7 +102,10 @@ function initialCluster(text: string): readonly LaunchMember[] {
   return Array.from(urls, ([name, peerUrls]) => ({ name, peerUrls }));
 }
 
-/** Flags that change how a member works. @throws ServerProblem */
+/**
+ * Reads the flags that tune a member's behavior.
+ * @throws ServerProblem
+ */
 function launchSettings(values: FlagValues, tls: ReturnType<typeof tlsSettings>): LaunchSettings {
   const heartbeat = number(values, 'heartbeat-interval');
   const election = number(values, 'election-timeout');
@@ -121,7 +128,7 @@ function launchSettings(values: FlagValues, tls: ReturnType<typeof tlsSettings>)
     heartbeatMicros: heartbeat === undefined ? undefined : heartbeat * 1000,
     electionMicros: election === undefined ? undefined : election * 1000,
     preVote: bool(values, 'pre-vote'),
-    snapshotCount: number(values, 'snapshot-count') || undefined, // etcd takes 0 for its default
+    snapshotCount: number(values, 'snapshot-count') || undefined, // etcd treats 0 as the default.
     snapshotCatchUpEntries: number(values, 'experimental-snapshot-catchup-entries'),
     maxRequestBytes: number(values, 'max-request-bytes'),
     maxTxnOps: number(values, 'max-txn-ops'),
@@ -158,7 +165,10 @@ function serverSettings(values: FlagValues): LaunchServerSettings {
   });
 }
 
-/** The periodic mode takes hours without a unit, or a span of time; the other one revisions. */
+/**
+ * Reads the auto-compaction flags. Periodic mode takes hours or a duration, and revision mode takes
+ * a revision count.
+ */
 function autoCompaction(values: FlagValues): LaunchServerSettings['autoCompaction'] {
   const mode = given(values, 'auto-compaction-mode') ?? 'periodic';
   const text = given(values, 'auto-compaction-retention');
@@ -174,7 +184,8 @@ function autoCompaction(values: FlagValues): LaunchServerSettings['autoCompactio
     throw new ServerProblem('fatal', `error parsing CompactionRetention: ${span.message}`);
   if (span.nanos <= 0) return { mode: 'off' };
   return mode === 'revision'
-    ? { mode, retentionRevisions: span.nanos } // etcd takes the span's nanoseconds for revisions
+    ? // Etcd interprets the duration's nanoseconds as a revision count.
+      { mode, retentionRevisions: span.nanos }
     : { mode: 'periodic', retentionMicros: Math.ceil(span.nanos / 1000) };
 }
 
@@ -188,7 +199,7 @@ function number(values: FlagValues, name: string): number | undefined {
   return text === undefined ? undefined : Number(text);
 }
 
-/** Whole microseconds: a shorter span rounds up. */
+/** Reads a duration flag, rounded up to whole microseconds. */
 function micros(values: FlagValues, name: string): number | undefined {
   const span = parseDuration(given(values, name) ?? '');
   return span.type === 'ok' ? Math.ceil(span.nanos / 1000) : undefined;
@@ -196,7 +207,8 @@ function micros(values: FlagValues, name: string): number | undefined {
 
 type Defined<T> = { [K in keyof T]?: Exclude<T[K], undefined> };
 
-/** Without what is undefined. */
+/** Omits undefined properties. */
 function present<T extends object>(value: T): Defined<T> {
-  return Object.fromEntries(Object.entries(value).filter(([, v]) => v !== undefined)) as Defined<T>; // exactly what was filtered
+  // The filter removed exactly the undefined values.
+  return Object.fromEntries(Object.entries(value).filter(([, v]) => v !== undefined)) as Defined<T>;
 }

@@ -1,4 +1,7 @@
-/** What the `etcd` command does before there is a member: finds its values, and what is to be said on the way. */
+/**
+ * Prepares an `etcd` command before the member starts: resolves its flag values and collects the
+ * messages to print.
+ */
 
 import type { LaunchFlags } from '#terminal/launch.ts';
 import { readConfigFile } from '#terminal/etcd-flags/config-file.ts';
@@ -20,7 +23,7 @@ import { checkFlags } from '#terminal/etcd-flags/flag-checks.ts';
 import { forwardedNotes, toleratedErrors, toleratedNote } from '#terminal/etcd-flags/tolerated.ts';
 import { resolvePath } from '#terminal/file-request.ts';
 
-/** A line of the server's log that no member wrote. */
+/** A server log line that does not come from a member's trace. */
 export interface ServerLine {
   readonly level: 'info' | 'warn' | 'error' | 'fatal';
   readonly message: string;
@@ -51,13 +54,13 @@ function styleOf(values: FlagValues, cwd: string): LogStyle {
   };
 }
 
-/** What a host is asked to run: a member, or the end of an attempt. */
+/** A request to the host: either a member to launch or a startup error to report. */
 export interface ServerStart {
   readonly lines: readonly ServerLine[];
   readonly style?: LogStyle;
-  /** Names of the flags that were given, in whatever way. */
+  /** Names of the flags that were set, from any source. */
   readonly given?: readonly string[];
-  /** The playground's own remarks, for stderr. */
+  /** The playground's own notes, printed to stderr. */
   readonly notes: readonly string[];
   readonly outcome:
     | {
@@ -68,20 +71,23 @@ export interface ServerStart {
     | { readonly type: 'problem'; readonly problem: ServerProblem };
 }
 
-/** The steps that need somebody else: a file. */
+/** The result of parsing a command. For `file`, the caller must read the configuration file. */
 export type Preparation =
   | { readonly type: 'help' }
   | { readonly type: 'version' }
   | { readonly type: 'file'; readonly path: string }
   | { readonly type: 'ready'; readonly start: ServerStart };
 
-/** Where the command is typed, and of which release it is. */
+/** The command's working directory and etcd version. */
 interface Place {
   readonly cwd: string;
   readonly profile: string;
 }
 
-/** Values by the names that a launch knows. @throws ServerProblem */
+/**
+ * Validates the values and maps them to the names used for launching.
+ * @throws ServerProblem
+ */
 function knownValues(
   given: FlagValues,
   profile: string,
@@ -99,7 +105,10 @@ function knownValues(
   };
 }
 
-/** Reads a command line and the environment. @throws ServerProblem */
+/**
+ * Parses the command line and the environment.
+ * @throws ServerProblem
+ */
 export function prepare(
   args: readonly string[],
   env: Readonly<Record<string, string>>,
@@ -149,7 +158,7 @@ function startWith(
   };
 }
 
-/** Says that a configuration file takes the place of everything else. */
+/** Returns the log line stating that a configuration file overrides all other settings. */
 export const loadingLine = (path: string): ServerLine => ({
   level: 'info',
   message:
@@ -157,7 +166,10 @@ export const loadingLine = (path: string): ServerLine => ({
   fields: { path },
 });
 
-/** Goes on with a configuration file. @throws ServerProblem */
+/**
+ * Prepares a start from a configuration file.
+ * @throws ServerProblem
+ */
 export function startFromFile(path: string, file: Bytes, { cwd, profile }: Place): ServerStart {
   const { values, unknown, tolerated, misplaced } = readConfigFile(file, profile);
   const notes = tolerated.map(toleratedNote);
@@ -174,7 +186,7 @@ export function startFromFile(path: string, file: Bytes, { cwd, profile }: Place
   return startWith(values, { cwd, profile }, [loadingLine(path)], notes);
 }
 
-/** Flags that are accepted and change nothing. */
+/** Returns a note listing the given flags that have no effect. */
 function idleNotes(values: FlagValues): string[] {
   const idle = Array.from(values.keys()).filter(
     (name) => isIdle(name) && values.get(name) !== 'write-only-skip-check',

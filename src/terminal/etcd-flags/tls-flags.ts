@@ -1,5 +1,5 @@
 /**
- * The flags of the `etcd` command about TLS: what a member is launched with, and what etcd refuses before it looks at
+ * Reads the TLS flags of the `etcd` command and applies the checks that etcd makes before opening
  * any file.
  */
 
@@ -7,7 +7,7 @@ import type { LaunchServerSettings } from '#terminal/launch.ts';
 import { ServerProblem } from '#terminal/etcd-flags/failure.ts';
 import { isTrue, type FlagValues } from '#terminal/etcd-flags/flag-values.ts';
 
-/** Sections of a configuration file, and what their keys are as flags. */
+/** Configuration file sections and the flag prefix for their keys. */
 export const TLS_SECTIONS: ReadonlyMap<string, string> = new Map([
   ['client-transport-security', ''],
   ['peer-transport-security', 'peer-'],
@@ -36,7 +36,7 @@ type TlsSettings = Pick<
 
 type Unset<T> = { readonly [K in keyof T]: T[K] | undefined };
 
-/** @param path how a file is named by whoever starts members from another folder */
+/** @param path Resolves a file name, since members are started from a different directory. */
 export function tlsSettings(
   values: FlagValues,
   path: (file: string) => string,
@@ -61,7 +61,10 @@ export function tlsSettings(
   };
 }
 
-/** A port can only speak TLS with a certificate. @throws ServerProblem */
+/**
+ * Rejects an https listener that has no certificate.
+ * @throws ServerProblem
+ */
 export function refuseBareHttps(
   settings: Unset<TlsSettings>,
   peerUrls: readonly string[],

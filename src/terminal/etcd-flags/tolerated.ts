@@ -1,6 +1,6 @@
 /**
- * Flags with which etcd does not start, and a member here does: scenarios that were written with them go on working,
- * and a remark gives etcd's error.
+ * Flags that real etcd rejects but a simulated member accepts, so that existing scenarios keep
+ * working. A note shows etcd's error.
  */
 
 import type { LaunchFlags } from '#terminal/launch.ts';
@@ -14,10 +14,12 @@ const LEVELS = /^(?:|debug|info|warn|warning|error|dpanic|panic|fatal)$/i;
 export const toleratedNote = (error: string): string =>
   `etcd itself would not start (${error}); this member does\n`;
 
-/** Host and port as a listener tells them. */
+/** Returns a URL's host and port as a listener reports them. */
 export const addressOf = (url: string): string => endpointOf(url).replace('localhost', '127.0.0.1');
 
-/** Ports of clients, peers and metrics cannot be the same. */
+/**
+ * Finds an address shared between client, peer and metrics listeners, which etcd does not allow.
+ */
 function sharedAddress({
   listenPeerUrls = [],
   listenClientUrls = [],
@@ -28,7 +30,7 @@ function sharedAddress({
   return addresses.find((address, i) => addresses.indexOf(address) < i);
 }
 
-/** etcd's errors for them. */
+/** Returns the errors that real etcd would report for these flags. */
 export function toleratedErrors(
   values: FlagValues,
   flags: LaunchFlags,
@@ -68,7 +70,10 @@ export function toleratedErrors(
   return checks.flatMap(([isWrong, error]) => (isWrong ? [error] : []));
 }
 
-/** At a first start, `--initial-cluster` follows the advertised URLs only if the member has a name of its own. */
+/**
+ * Returns etcd's error for a mismatched default `--initial-cluster`. On first start, the default
+ * only follows the advertised URLs if the member has a custom name.
+ */
 export function defaultClusterError({
   name,
   initialCluster,
@@ -83,7 +88,10 @@ export function defaultClusterError({
   return `--initial-cluster has default=http://localhost:2380 but missing from --initial-advertise-peer-urls=${peerUrls.join(',')}`;
 }
 
-/** Here a member is reached at what it advertises, as if a port were forwarded. */
+/**
+ * Returns notes for advertised URLs that have no listener. A simulated member is reachable there
+ * anyway, as if the port were forwarded.
+ */
 export function forwardedNotes({
   peerUrls = [],
   listenPeerUrls = [],

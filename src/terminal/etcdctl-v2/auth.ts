@@ -1,4 +1,7 @@
-/** user, role and auth of etcdctl for v2: the users of the v2 store, which have nothing to do with those of v3. */
+/**
+ * The user, role and auth commands of the v2 etcdctl. Users of the v2 store are separate from v3
+ * users.
+ */
 
 import { goJsonString } from '#etcd/api/json/encode.ts';
 import { fromUtf8 } from '#base/bytes.ts';
@@ -36,7 +39,10 @@ import {
   type JsonValue,
 } from '#terminal/etcdctl-v2/json.ts';
 
-/** A client for `/v2/auth`; with --debug the endpoints are told twice, as the real one does. */
+/**
+ * Creates a client for `/v2/auth`. With --debug, the endpoints are printed twice, as in the real
+ * etcdctl.
+ */
 function* authClient(ctx: ScriptContext): Generator<IoRequest, Client, IoResult> {
   const client = yield* newClient(ctx);
   if (flagBool(ctx, 'debug')) ctx.stderr(endpointsLine(client));
@@ -52,7 +58,10 @@ type Asked =
     }
   | { readonly ok: false; readonly text: string; readonly client: Client };
 
-/** Asks `/v2/auth/…`. An answer other than 200 and 201 is an error in the member's words. */
+/**
+ * Sends a request to `/v2/auth/…`. Any status other than 200 or 201 is returned as an error with
+ * the member's message.
+ */
 function* tryAsk(
   ctx: ScriptContext,
   client: Client,
@@ -72,7 +81,7 @@ function* tryAsk(
   };
 }
 
-/** The same; an error ends the command. */
+/** Like `tryAsk`, but exits the command on an error. */
 function* ask(
   ctx: ScriptContext,
   client: Client,

@@ -1,7 +1,7 @@
 /**
- * Flags as etcdctl for v2 reads them: Go's `flag` package (`-name` and `--name` are the same, flags end at the first
- * argument), and before it the reordering that its command line library does, oddities included: a boolean flag takes
- * the word after it along.
+ * Parses flags like the v2 etcdctl. It uses Go's `flag` package, where `-name` equals `--name` and
+ * flags end at the first argument. Its CLI library first reorders the arguments, and that is
+ * reproduced with its quirks: a boolean flag moves together with the next word.
  */
 
 import { goQuote } from '#base/text/go-quote.ts';
@@ -11,7 +11,7 @@ import { parseBool } from '#base/text/go-bool.ts';
 
 export type V2FlagType = 'bool' | 'string' | 'strings' | 'int' | 'duration';
 
-/** A flag of etcdctl for v2. */
+/** A flag of the v2 etcdctl. */
 export interface V2Flag {
   /** All names, the long one first. */
   readonly names: readonly string[];
@@ -37,7 +37,10 @@ type ValueResult =
   | { readonly type: 'ok'; readonly value: FlagValue }
   | { readonly type: 'error'; readonly why: 'parse error' | 'value out of range' };
 
-/** An integer in Go's notation: the base comes from the prefix, `010` is octal, `_` may stand between digits. */
+/**
+ * Parses a Go integer literal. The prefix selects the base, `010` is octal, and `_` may separate
+ * digits.
+ */
 function goInteger(text: string): ValueResult {
   const match =
     /^([+-]?)(0[xX](?:_?[0-9a-fA-F])+|0[bB](?:_?[01])+|0[oO](?:_?[0-7])+|0(?:_?[0-7])*|[1-9](?:_?[0-9])*)$/.exec(
@@ -84,7 +87,7 @@ function isFlag(flags: readonly V2Flag[], word: string): boolean {
   return named(flags, name) !== undefined || HELP_NAMES.includes(name);
 }
 
-/** Moves a command's flags, each with the word after it, before its arguments. */
+/** Moves a command's flags, each with its following word, ahead of the arguments. */
 export function reorder(words: readonly string[], flags: readonly V2Flag[]): readonly string[] {
   const first: string[] = [];
   const rest: string[] = [];
@@ -102,7 +105,7 @@ export function reorder(words: readonly string[], flags: readonly V2Flag[]): rea
   return [...first, ...rest];
 }
 
-/** The values before a line is read: defaults, then what the environment says. */
+/** Returns the default values with environment overrides applied. */
 function initialValues(
   flags: readonly V2Flag[],
   env: Readonly<Record<string, string>>,
@@ -121,7 +124,7 @@ function initialValues(
   return values;
 }
 
-/** Reads flags up to the first argument. Error texts are those of Go's `flag`. */
+/** Parses flags up to the first argument. Error messages match Go's `flag` package. */
 export function parseV2Flags(
   words: readonly string[],
   flags: readonly V2Flag[],

@@ -1,7 +1,4 @@
-/**
- * The command line of etcdctl for v2: how words find their command, and the help in the shape of the real one, in our
- * own words.
- */
+/** Command lookup and help for the v2 etcdctl. The help has the real layout but our own wording. */
 
 import { goQuote } from '#base/text/go-quote.ts';
 import type { Phase } from '#terminal/etcdctl/command.ts';
@@ -16,7 +13,7 @@ export interface V2Command {
   readonly short: string;
   readonly description?: string;
   readonly flags: readonly V2Flag[];
-  /** Its phase is named `v2` and its path. */
+  /** The phase that runs the command, named `v2` followed by the command path. */
   readonly run?: Phase;
   readonly children?: readonly V2Command[];
 }
@@ -35,7 +32,7 @@ export type V2Invocation =
       readonly flags: Readonly<Record<string, FlagValue>>;
       readonly globals: Readonly<Record<string, FlagValue>>;
     }
-  /** Print and end. */
+  /** Print the output and exit. */
   | {
       readonly type: 'say';
       readonly stdout: string;
@@ -122,7 +119,10 @@ function commandHelp(path: readonly string[], command: V2Command): string {
 const child = (commands: readonly V2Command[], name: string): V2Command | undefined =>
   commands.find((c) => c.name === name);
 
-/** Walks down from the application. @param words without the program's name */
+/**
+ * Resolves a command line to an invocation.
+ * @param words The arguments, without the program name.
+ */
 export function resolveV2(
   app: V2App,
   words: readonly string[],

@@ -1,7 +1,7 @@
 /**
- * The client of etcdctl for v2: asks one endpoint after the other until one answers, knows the endpoints from the
- * command line or, after a look at the members, theirs. The real one shuffles its endpoints; here they stay in their
- * order, which a learner can follow.
+ * The HTTP client of the v2 etcdctl. It tries each endpoint until one responds, using either the
+ * endpoints from the command line or those synced from the member list. The real client shuffles
+ * its endpoints, but this one keeps their order so that learners can follow along.
  */
 
 import { base64 } from '#base/text/base64.ts';
@@ -23,41 +23,41 @@ import { readHidden } from '#terminal/etcdctl/connection/hidden-input.ts';
 import { parseEndpoint, type Endpoint } from '#terminal/etcdctl-v2/url.ts';
 import { parseJson, textOf, itemsOf, fieldOf } from '#terminal/etcdctl-v2/json.ts';
 
-/** A client; plain data. */
+/** Client state, as plain data. */
 export type Client = {
   readonly endpoints: readonly Endpoint[];
-  /** Index of the endpoint that answered last. */
+  /** Index of the endpoint that responded last. */
   readonly pinned: number;
-  /** `Basic …`, '' for none. */
+  /** `Basic …`, or '' for none. */
   readonly authorization: string;
-  /** How it goes to https endpoints; undefined where nobody speaks TLS. */
+  /** TLS settings for https endpoints. Undefined if TLS is not in use. */
   readonly offer?: Offer | undefined;
 };
 
-/** A request for whichever endpoint answers. */
+/** A request that can be sent to any endpoint. */
 export interface V2Request {
   readonly method: string;
   /** Path and query. */
   readonly target: string;
   readonly contentType?: string;
-  /** Undefined: none at all. */
+  /** Undefined for no body. */
   readonly body?: string;
-  /** Not to be asked of another endpoint after a failure, because it may have had its effect. */
+  /** Don't retry on another endpoint, because a failed attempt may have taken effect. */
   readonly oneShot?: boolean;
-  /** A watch: no limit on the whole. */
+  /** Set for watches, which have no total timeout. */
   readonly endless?: boolean;
 }
 
-/** Failures of a request. */
+/** A request failure. */
 export type V2Failure =
-  /** Every endpoint failed, each in its own way. */
+  /** Every endpoint failed, each with its own error. */
   | { readonly type: 'cluster'; readonly errors: readonly EndpointError[] }
-  /** A single one, or the time is up. */
+  /** A single endpoint failed, or the deadline passed. */
   | { readonly type: 'one'; readonly error: EndpointError };
 
 export interface EndpointError {
   readonly message: string;
-  /** Whether it is about the connection itself. */
+  /** Whether this is a connection error. */
   readonly connection: boolean;
 }
 
@@ -74,7 +74,7 @@ export type V2Result =
 const MICROS = 1000;
 const UNAVAILABLE = 'client: etcd cluster is unavailable or misconfigured';
 
-/** What a failure is called: `client: etcd cluster is unavailable …; error #0: …`. */
+/** Formats a failure, such as `client: etcd cluster is unavailable …; error #0: …`. */
 export function failureText(failure: V2Failure): string {
   if (failure.type === 'one') return failure.error.message;
   const [first, ...rest] = failure.errors;
@@ -82,23 +82,23 @@ export function failureText(failure: V2Failure): string {
   return `${UNAVAILABLE}; error #0: ${first.message}\n${rest.map((e, i) => `; error #${i + 1}: ${e.message}\n`).join('')}`;
 }
 
-/** The same, an error a line, as etcdctl adds it. */
+/** Formats the details that etcdctl appends, one error per line. */
 export const failureDetail = (failure: V2Failure): string =>
   failure.type === 'one'
     ? ''
     : `${failure.errors.map((e, i) => `error #${i}: ${e.message}\n`).join('')}\n`;
 
-/** Ends the command as v2's own commands of keys do. */
+/** Exits with an error in the format of the v2 key commands. */
 export const failKeys = (code: number, failure: V2Failure): never =>
   stop(code, `Error:  ${failureText(failure)}\n${failureDetail(failure)}`);
 
 const goAddress = (address: string): string => address.replace(/^localhost:/, '127.0.0.1:');
 
-/** What became of a request at one endpoint, as an error; undefined if it answered. */
+/** Converts one endpoint's outcome to an error. Returns undefined on success. */
 export function endpointError(endpoint: Endpoint, outcome: HttpOutcome): EndpointError | undefined {
   switch (outcome.type) {
     case 'refused':
-      // What the libraries of gRPC and HTTP say alike, without what gRPC's puts before it.
+      // The gRPC and HTTP libraries share this message, apart from gRPC's prefix.
       if (outcome.why !== undefined)
         return {
           message: outcome.why.message.replace(
@@ -131,14 +131,19 @@ export function endpointError(endpoint: Endpoint, outcome: HttpOutcome): Endpoin
   }
 }
 
-/** What happens while a request is out that is not its end: by default a signal ends the command. */
+/**
+ * Handles other events that arrive while a request is in flight. By default, a signal exits the
+ * command.
+ */
 export type OnOther = (answer: IoResult) => void;
 
 export const endOnSignal: OnOther = (answer) => {
   if (answer.type === 'signal') stop(answer.signal === 'INT' ? 130 : 143, '');
 };
 
-/** Sends one request to one endpoint and waits for its end. @param totalMicros 0: for ever */
+/**
+ * Sends a request to one endpoint and waits for the outcome. A `totalMicros` of 0 means no timeout.
+ */
 export function* exchange(
   ctx: ScriptContext,
   endpoint: Endpoint,
@@ -180,7 +185,7 @@ export function* exchange(
   }
 }
 
-/** Asks one endpoint after the other, beginning with the one that answered last. */
+/** Tries each endpoint in turn, starting with the one that responded last. */
 export function* send(
   ctx: ScriptContext,
   client: Client,
@@ -227,7 +232,7 @@ const expired = (client: Client): V2Result => ({
   failure: { type: 'one', error: { message: 'context deadline exceeded', connection: true } },
 });
 
-/** Who shows no certificate and knows no authority. */
+/** Returns TLS settings with no client certificate and no trusted CAs. */
 const nobody = ({ start }: ScriptContext): Offer => ({
   library: start.profile === '3.4.23' ? 'go-1.19' : 'go',
   authorities: [],
@@ -235,14 +240,16 @@ const nobody = ({ start }: ScriptContext): Offer => ({
   isTrusting: false,
 });
 
-/** Where nobody speaks TLS, a plain port ends the connection. */
+/**
+ * Returns an error for an unusable scheme. Without TLS, the plain port closes an https connection.
+ */
 function unsupportedScheme(endpoint: Endpoint, hasTls: boolean): EndpointError | undefined {
   if (endpoint.scheme === 'http' || (endpoint.scheme === 'https' && hasTls)) return undefined;
   if (endpoint.scheme === 'https') return { message: 'EOF', connection: false };
   return { message: `unsupported protocol scheme "${endpoint.scheme}"`, connection: false };
 }
 
-/** Endpoints from the flags or the environment. */
+/** Returns the endpoints from the flags or the environment. */
 function givenEndpoints(ctx: ScriptContext): readonly Endpoint[] {
   const text =
     ['endpoints', 'endpoint', 'peers'].map((name) => flagString(ctx, name)).find((t) => t !== '') ??
@@ -260,7 +267,7 @@ function* authorization(ctx: ScriptContext): Generator<IoRequest, string, IoResu
   return `Basic ${base64(bytesOfText(full))}`;
 }
 
-/** What the flags about certificates come to; a name service is not there. */
+/** Builds TLS settings from the certificate flags. SRV discovery always fails here. */
 function* offerOf(ctx: ScriptContext): Generator<IoRequest, Offer | undefined, IoResult> {
   const [cert = '', key = '', ca = ''] = ['cert-file', 'key-file', 'ca-file'].map((name) =>
     flagString(ctx, name),
@@ -295,18 +302,21 @@ function* offerOf(ctx: ScriptContext): Generator<IoRequest, Offer | undefined, I
   };
 }
 
-/** A client of the endpoints as given. */
+/** Creates a client that uses the given endpoints without syncing. */
 export function* plainClient(ctx: ScriptContext): Generator<IoRequest, Client, IoResult> {
   const offer = yield* offerOf(ctx);
   const endpoints = givenEndpoints(ctx);
   return { offer, endpoints, pinned: 0, authorization: yield* authorization(ctx) };
 }
 
-/** What --debug says of a client. */
+/** Formats the endpoint list that --debug prints. */
 export const endpointsLine = (client: Client): string =>
   `Cluster-Endpoints: ${client.endpoints.map((e) => e.base).join(', ')}\n`;
 
-/** A client of what the members say their endpoints are, unless --no-sync. Nobody there at all ends the command. */
+/**
+ * Creates a client and syncs its endpoints from the member list, unless --no-sync is set. Exits if
+ * no endpoint is reachable.
+ */
 export function* newClient(ctx: ScriptContext): Generator<IoRequest, Client, IoResult> {
   const client = yield* plainClient(ctx);
   const debug = flagBool(ctx, 'debug');
@@ -336,7 +346,7 @@ function* sync(
   return found;
 }
 
-/** The client URLs of all members; the endpoint that answered stays the first to be asked. */
+/** Switches to the client URLs of all members, keeping the endpoint that responded pinned. */
 function publishedEndpoints(client: Client, body: Bytes): Client {
   const members = itemsOf(fieldOf(parseJson(textOfBytes(body)), 'members'));
   const urls = members.flatMap((m) => itemsOf(fieldOf(m, 'clientURLs')).map(textOf));

@@ -6,11 +6,12 @@ import { etcdctl } from '#terminal/etcdctl-program.ts';
 import { ScriptedHttpRun, type HttpReply, type OpenHttp } from '#terminal/testing/scripted-http.ts';
 
 /**
- * One command of the real etcdctl 3.4.23 against a real member: what it asked, what it was answered, what it printed.
+ * A command recorded from etcdctl 3.4.23 and a real member, with its requests, responses and
+ * output.
  */
 const Recorded = v.object({
   argv: v.array(v.string()),
-  /** endpoint, method, target, body, status (0: refused), X-Etcd-Index, body of the answer */
+  /** Endpoint, method, target, body, status (0 if refused), X-Etcd-Index and response body. */
   http: v.array(
     v.tuple([v.string(), v.string(), v.string(), v.string(), v.number(), v.string(), v.string()]),
   ),
@@ -32,7 +33,7 @@ const asked = (r: OpenHttp): readonly string[] => [
   fromUtf8(r.body),
 ];
 
-describe('as recorded from the real etcdctl', () => {
+describe('recordings from the real etcdctl', () => {
   test.each(recorded.map((c) => [c.argv.slice(2).join(' '), c] as const))('%s', (_, c) => {
     let at = 0;
     const run = new ScriptedHttpRun(
@@ -69,7 +70,7 @@ const event = (
     node: { key, value, ...(dir ? { dir } : {}), modifiedIndex: index, createdIndex: index },
   }),
 });
-/** Answers a watch with events one by one, then with silence. */
+/** Responds to a watch with each event in turn, then stops responding. */
 const events = (...replies: readonly HttpReply[]) => {
   const left = [...replies];
   return (): HttpReply => left.shift() ?? { type: 'silence' };
@@ -86,7 +87,7 @@ const run = (line: string, reply: (r: OpenHttp) => HttpReply, stdin?: string): S
   );
 
 describe('watch', () => {
-  test('one event ends it; --forever goes on from the index after the last, directories are passed over', () => {
+  test('exits after one event, or with --forever resumes at the next index and skips directories', () => {
     const one = run('watch foo', events(event('set', '/foo', '1', 7)));
     expect([one.code, one.stdout]).toEqual([0, '1\n']);
     const all = run(
@@ -106,11 +107,11 @@ describe('watch', () => {
     ]);
     expect(all.code).toBeUndefined();
   });
-  test('Ctrl-C ends it well, another signal does not', () => {
+  test('exits with 0 on Ctrl-C and 143 on SIGTERM', () => {
     expect(run('watch -f foo', events()).event({ type: 'signal', signal: 'INT' }).code).toBe(0);
     expect(run('watch -f foo', events()).event({ type: 'signal', signal: 'TERM' }).code).toBe(143);
   });
-  test('it has no time limit, and an empty answer is asked again', () => {
+  test('has no timeout and polls again after an empty response', () => {
     const w = run(
       'watch foo',
       events({ type: 'response', status: 200, body: '' }, event('set', '/foo', '1', 7)),
@@ -127,7 +128,7 @@ describe('watch', () => {
         .pass(60e6).code,
     ).toBeUndefined();
   });
-  test('a connection that breaks ends it with the reason', () => {
+  test('exits with an error when the connection breaks', () => {
     const w = run('watch foo', events());
     const call = w.requests[0]?.call ?? 0;
     w.event({ type: 'call', call, event: { type: 'http-head', status: 200, headers: [] } });
@@ -140,7 +141,7 @@ describe('watch', () => {
 });
 
 describe('exec-watch', () => {
-  test('runs the command at each event with what happened in its environment', () => {
+  test('runs the command for each event with the event in its environment', () => {
     const w = run(
       'exec-watch -r d -- sh -c env',
       events(event('set', '/d/a', '1', 7), event('create', '/d/e', '', 8, true)),
@@ -156,7 +157,7 @@ describe('exec-watch', () => {
     ).toEqual([[['sh', '-c', 'env'], 'set', '/d/a', '1', '7']]);
     expect(w.stderr).toBe('Ignored dir /d/e change\n');
   });
-  // Seen with 3.4.23: `exec-watch foo -- cmd` watches the last word when no flag stands before the key.
+  // Observed in 3.4.23: `exec-watch foo -- cmd` watches the last word if no flag precedes the key.
   test.each([
     ['exec-watch xx -- sh -c CMD', 'CMD'],
     ['exec-watch -r xx -- sh -c CMD', 'xx'],
@@ -165,7 +166,7 @@ describe('exec-watch', () => {
   ])('%s watches %s', (line, key) => {
     expect(run(line, events()).requests[0]?.target).toMatch(new RegExp(`^/v2/keys/${key}\\?`));
   });
-  test('a command that is not there ends it', () => {
+  test('exits if the command is not found', () => {
     const w = run('exec-watch -r d -- nosuch', events(event('set', '/d/a', '1', 7)));
     w.event({
       type: 'child',
@@ -176,7 +177,7 @@ describe('exec-watch', () => {
   });
 });
 
-describe('when members do not answer', () => {
+describe('when members do not respond', () => {
   const text = (errors: readonly string[]): string =>
     `Error:  client: etcd cluster is unavailable or misconfigured; ${errors.map((e, i) => `error #${i}: ${e}\n`).join('; ')}\n${errors.map((e, i) => `error #${i}: ${e}\n`).join('')}\n`;
   const several = (line: string, reply: (r: OpenHttp) => HttpReply): ScriptedHttpRun =>
@@ -186,13 +187,13 @@ describe('when members do not answer', () => {
       reply,
       { env },
     );
-  test('the next endpoint is asked', () => {
+  test('tries the next endpoint', () => {
     const w = several('--no-sync get foo', (r) =>
       r.endpoint === 'a:1' ? { type: 'refused' } : event('get', '/foo', '1', 7),
     );
     expect([w.code, w.stdout]).toEqual([0, '1\n']);
   });
-  test('a head that takes longer than --timeout is given up', () => {
+  test('gives up on response headers that take longer than --timeout', () => {
     const w = several('--no-sync get foo', (r) =>
       r.endpoint === 'a:1' ? { type: 'silence' } : { type: 'refused' },
     ).pass(2_000_000);
@@ -204,7 +205,7 @@ describe('when members do not answer', () => {
       ]),
     ]);
   });
-  test('what might have happened already is asked once: mk and rm, not mk --in-order', () => {
+  test('does not retry mk and rm, but retries mk --in-order', () => {
     const refuse = (): HttpReply => ({ type: 'refused' });
     expect(several('--no-sync mk a b', refuse).stderr).toBe(
       'Error:  dial tcp a:1: connect: connection refused\n',
@@ -214,7 +215,7 @@ describe('when members do not answer', () => {
     );
     expect(several('--no-sync mk --in-order a b', refuse).requests).toHaveLength(2);
   });
-  test('5xx is no leader; the time for all of it is --total-timeout', () => {
+  test('reports 503 as no leader and limits the command to --total-timeout', () => {
     const down = (): HttpReply => ({ type: 'response', status: 503, body: '{}' });
     expect(several('--no-sync ls', down).stderr).toBe(
       text([
@@ -227,12 +228,12 @@ describe('when members do not answer', () => {
     );
     expect([slow.code, slow.stderr]).toEqual([4, 'Error:  context deadline exceeded\n']);
   });
-  test('nobody there at the look at the members: exit 2; a member that is only slow is asked on', () => {
+  test('exits with 2 if the sync is refused everywhere, but continues if it only times out', () => {
     const gone = several('get a', () => ({ type: 'refused' }));
     expect([gone.code, gone.requests.length]).toEqual([2, 2]);
     expect(several('get a', () => ({ type: 'silence' })).pass(20_000_000).code).toBe(4);
   });
-  test('after the look at the members their client URLs are asked', () => {
+  test("uses the members' client URLs after syncing", () => {
     const members = JSON.stringify({
       members: [{ id: '1', name: 'x', peerURLs: [], clientURLs: ['http://c:3'] }],
     });
@@ -265,7 +266,7 @@ describe('cluster-health', () => {
         : (health[r.endpoint] ?? { type: 'refused' });
   const well: HttpReply = { type: 'response', status: 200, body: '{"health":"true"}' };
   const ill: HttpReply = { type: 'response', status: 503, body: '{"health":"false"}' };
-  test('degraded, unavailable', () => {
+  test('reports degraded and unavailable clusters', () => {
     const degraded = run(
       'cluster-health',
       cluster({ 'a:1': well, 'b:2': { type: 'refused' }, '': well }),
@@ -288,7 +289,7 @@ describe('cluster-health', () => {
 });
 
 describe('passwords', () => {
-  test('of --username, asked for', () => {
+  test('prompts for the password of --username', () => {
     const w = run(
       '-u root user list',
       () => ({ type: 'response', status: 200, body: '{"users":[{"user":"root"}]}' }),
@@ -297,7 +298,7 @@ describe('passwords', () => {
     expect(w.stdout).toBe('Password: \nroot\n');
     expect(w.requests[0]?.headers).toContainEqual(['Authorization', 'Basic cm9vdDpwdw==']);
   });
-  test('of a new user', () => {
+  test("prompts for a new user's password", () => {
     const w = run(
       'user add u',
       () => ({ type: 'response', status: 201, body: '{"user":"u","roles":null}' }),
@@ -310,7 +311,7 @@ describe('passwords', () => {
   });
 });
 
-test('the value of set comes from standard input when it is not there', () => {
+test('set reads the value from standard input if the argument is missing', () => {
   const w = run(
     'set foo',
     (r) => event('set', '/foo', decodeURIComponent(fromUtf8(r.body).replace('value=', '')), 4),

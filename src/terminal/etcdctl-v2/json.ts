@@ -1,4 +1,4 @@
-/** Reading JSON answers without trusting them, and writing what Go's encoding/json writes. */
+/** Helpers to read untrusted JSON responses and to write JSON like Go's encoding/json. */
 
 import { goJsonString } from '#etcd/api/json/encode.ts';
 
@@ -14,10 +14,10 @@ export interface JsonObject {
   readonly [name: string]: JsonValue;
 }
 
-/** Undefined if the text is no JSON. */
+/** Parses JSON, returning undefined if it is invalid. */
 export function parseJson(text: string): JsonValue {
   try {
-    return JSON.parse(text) as JsonValue; // what JSON.parse returns, by its definition
+    return JSON.parse(text) as JsonValue; // `JSON.parse` only returns JSON values.
   } catch {
     return undefined;
   }
@@ -33,7 +33,7 @@ export const itemsOf = (value: JsonValue): readonly JsonValue[] => (isList(value
 export const textOf = (value: JsonValue): string => (typeof value === 'string' ? value : '');
 export const numberOf = (value: JsonValue): number => (typeof value === 'number' ? value : 0);
 
-/** Go's error for a text that is no JSON, for the two cases that a member's plain text answers lead to. */
+/** Returns Go's JSON parse error for the cases that a member's plain-text responses can cause. */
 export function jsonError(text: string): string {
   if (text === '') return 'unexpected end of JSON input';
   const number = /^\s*-?\d+(?:\.\d+)?\s*(\S)/.exec(text)?.[1];
@@ -41,6 +41,6 @@ export function jsonError(text: string): string {
   return `invalid character '${text.trimStart()[0] ?? ''}' looking for beginning of value`;
 }
 
-/** A list of strings as Go writes a slice; an empty one that was never made is null. */
+/** Encodes a string list like a Go slice. An empty list is a nil slice, encoded as null. */
 export const goStrings = (items: readonly string[]): string =>
   items.length === 0 ? 'null' : `[${items.map(goJsonString).join(',')}]`;

@@ -1,4 +1,4 @@
-/** The commands of keys and directories of etcdctl for v2. */
+/** The key and directory commands of the v2 etcdctl. */
 
 import { textOfBytes } from '#base/bytes.ts';
 import {
@@ -26,7 +26,7 @@ import { encodeValues, escapePath, keyPath } from '#terminal/etcdctl-v2/url.ts';
 
 const SERVER_ERROR = 4;
 
-/** Query parameters that are there; undefined ones are left out. */
+/** Query parameters. Undefined values are omitted. */
 type Query = Readonly<Record<string, string | undefined>>;
 
 function target(key: string, query: Query): string {
@@ -37,7 +37,7 @@ function target(key: string, query: Query): string {
   return `${escapePath(keyPath(key))}${encoded === '' ? '' : `?${encoded}`}`;
 }
 
-/** Asks the cluster about a key; a failure ends the command. */
+/** Sends a request for the key argument. Exits the command on failure. */
 function* ask(
   ctx: ScriptContext,
   make: (key: string) => V2Request | Generator<IoRequest, V2Request, IoResult>,
@@ -60,7 +60,7 @@ interface Change {
   readonly oneShot?: boolean;
 }
 
-/** A request that changes a key; a TTL of 0 or less means none. */
+/** Builds a request that modifies a key. A TTL of 0 or less means no TTL. */
 function change(
   ctx: ScriptContext,
   key: string,
@@ -74,7 +74,9 @@ function change(
   return { method, target: target(key, query), contentType: FORM, body, oneShot };
 }
 
-/** The value: the second argument, or all of standard input, which must hold something. */
+/**
+ * Reads the value from the second argument, or else from standard input, which must not be empty.
+ */
 function* valueOf(ctx: ScriptContext): Generator<IoRequest, string, IoResult> {
   const [, argument] = ctx.args;
   if (argument !== undefined) return argument;
@@ -83,7 +85,7 @@ function* valueOf(ctx: ScriptContext): Generator<IoRequest, string, IoResult> {
   return text === '' ? stop(badArguments(ctx), 'Error:  value required\n') : text;
 }
 
-/** A command that changes a value and prints the answer. */
+/** Creates a command that writes a value and prints the response. */
 const valueCommand = (detail: (ctx: ScriptContext) => Change) =>
   function* run(ctx: ScriptContext): Script {
     const response = yield* ask(ctx, function* make(key) {
@@ -111,7 +113,7 @@ const set = valueCommand((ctx) => {
 
 const isSimple = (ctx: ScriptContext): boolean => flagString(ctx, 'output') === 'simple';
 
-/** A command that makes or changes a directory. */
+/** Creates a command that creates or updates a directory. */
 const dirCommand = (prevExist: string | undefined) =>
   function* run(ctx: ScriptContext): Script {
     const response = yield* ask(ctx, (key) =>
@@ -157,7 +159,7 @@ function* ls(ctx: ScriptContext): Script {
   return exit();
 }
 
-/** A command that deletes a key; a directory that is gone is not worth a line. */
+/** Creates a delete command. In simple format, deleting a directory prints nothing. */
 const deletion = (query: (ctx: ScriptContext) => Query) =>
   function* run(ctx: ScriptContext): Script {
     const response = yield* ask(ctx, (key) => ({

@@ -1,4 +1,4 @@
-/** cluster-health and the member commands of etcdctl for v2. */
+/** The cluster-health and member commands of the v2 etcdctl. */
 
 import { fromUtf8 } from '#base/bytes.ts';
 import { encodeUriBytes } from '#base/text/byte-escapes.ts';
@@ -54,7 +54,8 @@ const readMember = (value: JsonValue): Member => ({
 const bodyJson = (r: V2Response): JsonValue => parseJson(fromUtf8(r.body));
 
 /**
- * How an answer of `/v2/members` is refused: the member's own words for the statuses that carry them, else the status.
+ * Returns the error in a `/v2/members` response: the member's message for statuses that carry one,
+ * or else the unexpected status code.
  */
 function refusal(
   r: V2Response,
@@ -69,7 +70,7 @@ type Asked =
   | { readonly ok: true; readonly client: Client; readonly response: V2Response }
   | { readonly ok: false; readonly text: string };
 
-/** Asks the cluster; the text says why there is no answer. */
+/** Sends a request and returns the response or an error message. */
 function* ask(
   ctx: ScriptContext,
   client: Client,
@@ -111,7 +112,7 @@ function* list(ctx: ScriptContext): Script {
   return exit();
 }
 
-/** The body that names peer URLs, or the end of the command because one is none. */
+/** Builds a request body with peer URLs. Exits the command if a URL is invalid. */
 function urlsBody(urls: readonly string[]): string {
   const problem = urlProblem(urls);
   return problem === undefined
@@ -190,7 +191,7 @@ function* update(ctx: ScriptContext): Script {
   return exit();
 }
 
-/** Seconds between two checks of --forever. */
+/** Timer for the interval between --forever checks. */
 const CHECK_TIMER = 1;
 const CHECK_MICROS = 10_000_000;
 
@@ -214,7 +215,7 @@ const onOther =
       );
   };
 
-/** Asks a member for its health, one of its URLs after the other. */
+/** Checks a member's health, trying each of its URLs in turn. */
 function* memberHealth(
   ctx: ScriptContext,
   member: Member,
@@ -228,7 +229,7 @@ function* memberHealth(
     const parsed = parseEndpoint(url);
     if (parsed.type === 'error') continue;
     const request: V2Request = { method: 'GET', target: '/health' };
-    // No limit: a member that is frozen holds the whole check up, as the real one does.
+    // No timeout: a frozen member blocks the whole check, as with the real etcdctl.
     const options = {
       offer,
       authorization: '',
@@ -263,7 +264,8 @@ function* memberHealth(
 }
 
 function* healthCheck(ctx: ScriptContext, data: Serializable): Script {
-  const result = yield* send(ctx, data as Client, MEMBERS, onOther(ctx)); // only health and this phase enter it
+  // Only `health` and this phase enter it.
+  const result = yield* send(ctx, data as Client, MEMBERS, onOther(ctx));
   if (!result.ok) {
     ctx.stdout('cluster may be unhealthy: failed to list members\n');
     return failKeys(4, result.failure);

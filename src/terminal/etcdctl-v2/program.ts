@@ -1,4 +1,7 @@
-/** etcdctl for v2 (`ETCDCTL_API=2`): its commands and how one is started. The runner is that of etcdctl for v3. */
+/**
+ * The commands and entry point of the v2 etcdctl (`ETCDCTL_API=2`). It shares its runner with the
+ * v3 etcdctl.
+ */
 
 import type { ProgramStart } from '#terminal/program.ts';
 import type { Phase } from '#terminal/etcdctl/command.ts';
@@ -67,7 +70,10 @@ const GLOBALS: readonly V2Flag[] = [
   },
 ];
 
-/** Copies a member's files; members' disks are not the machine's, so there is nothing that it could read. */
+/**
+ * Always fails. The real command copies a member's files, but member disks are not part of this
+ * file system.
+ */
 function* backup(ctx: ScriptContext): Script {
   yield* [];
   const dir = ctx.flags['data-dir'];
@@ -111,14 +117,14 @@ function phases(
   ]);
 }
 
-/** All phases of etcdctl for v2 by their names, which begin with `v2`. */
+/** All phases of the v2 etcdctl by name. Names start with `v2`. */
 export const V2_PHASES: ReadonlyMap<string, Phase> = new Map<string, Phase>([
   ...phases(COMMANDS, 'v2'),
   ...Object.entries(watchPhases),
   ...Object.entries(healthPhases),
 ]);
 
-/** What a command line of etcdctl for v2 comes to: a command to launch, or something to say. */
+/** The result of parsing a v2 command line: a command to launch or output to print. */
 export type V2Start =
   | { readonly type: 'launch'; readonly launch: Launch }
   | {
@@ -128,7 +134,7 @@ export type V2Start =
       readonly code: number;
     };
 
-/** @param version the release, such as 3.4.23 */
+/** @param version The release, such as 3.4.23. */
 export function startV2(start: ProgramStart, version: string): V2Start {
   const app: V2App = { commands: COMMANDS, globals: GLOBALS, version };
   const found = resolveV2(app, start.argv.slice(1), start.env);

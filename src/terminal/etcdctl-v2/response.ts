@@ -1,4 +1,4 @@
-/** Answers of `/v2/keys` and how etcdctl prints them. */
+/** Parses `/v2/keys` responses and prints them like etcdctl. */
 
 import { goJsonString } from '#etcd/api/json/encode.ts';
 import { fromUtf8 } from '#base/bytes.ts';
@@ -13,7 +13,7 @@ import {
   type JsonValue,
 } from '#terminal/etcdctl-v2/json.ts';
 
-/** The exit status where an argument is missing: 3.5's numbers are those of its other commands. */
+/** Returns the exit code for a missing argument. 3.5 uses the same code as its other commands. */
 export const badArguments = (ctx: ScriptContext): number =>
   ctx.start.profile === '3.4.23' ? 1 : 128;
 
@@ -24,7 +24,7 @@ export interface Node {
   readonly nodes: readonly Node[];
   readonly createdIndex: number;
   readonly modifiedIndex: number;
-  /** '' without a TTL. */
+  /** Empty if there is no TTL. */
   readonly expiration: string;
   readonly ttl: number;
 }
@@ -33,7 +33,7 @@ export interface KeysResponse {
   readonly action: string;
   readonly node: Node;
   readonly prevNode: Node | undefined;
-  /** The store's index, from the header. */
+  /** The store index from the response header. */
   readonly index: string;
 }
 
@@ -53,7 +53,7 @@ function readNode(value: JsonValue): Node {
 const INVALID_JSON =
   'client: response is invalid json. The endpoint is probably not valid etcd cluster endpoint';
 
-/** Reads an answer; etcd's error, or something that is no answer of etcd's, ends the command. */
+/** Parses a response. Exits the command on an etcd error or an invalid response. */
 export function readKeysResponse(r: V2Response): KeysResponse {
   const json = parseJson(fromUtf8(r.body));
   if (json === undefined) return stop(4, `Error:  ${INVALID_JSON}\n`);
@@ -86,7 +86,7 @@ function nodeJson(node: Node): string {
   return `{${parts.join(',')}}`;
 }
 
-/** Prints an answer in the format of --output. */
+/** Prints a response in the --output format. */
 export function printResponse(ctx: ScriptContext, r: KeysResponse): void {
   const { node, prevNode } = r;
   const format = flagString(ctx, 'output');

@@ -1,14 +1,14 @@
-/** Addresses as Go's net/url reads and writes them, as far as the v2 client needs them. */
+/** The parts of Go's net/url that the v2 client needs. */
 
 import { goQuote } from '#base/text/go-quote.ts';
 import { bytesOfText } from '#base/bytes.ts';
 
 /** An endpoint of the v2 client. */
 export type Endpoint = {
-  /** As it was given, without a trailing slash; what messages and requests begin with. */
+  /** The URL as given, without a trailing slash. Used as the prefix in messages and requests. */
   readonly base: string;
   readonly scheme: string;
-  /** `host:port`, where the connection goes. */
+  /** The `host:port` to connect to. */
   readonly address: string;
 };
 
@@ -17,7 +17,8 @@ export type EndpointResult =
   | { readonly type: 'error'; readonly message: string };
 
 /**
- * Reads an endpoint. A bare `host:port` is a URL without a scheme for a name, and none at all for a number, as in Go.
+ * Parses an endpoint. As in Go, a bare `host:port` parses as a URL if the host is a name, but is an
+ * error if it is numeric.
  */
 export function parseEndpoint(text: string): EndpointResult {
   const error = (why: string): EndpointResult => ({
@@ -55,19 +56,19 @@ const escapeBytes = (text: string, keep: RegExp): string => {
   return out;
 };
 
-/** A path as Go writes it in a URL. */
+/** Escapes a URL path as Go does. */
 export const escapePath = (path: string): string => escapeBytes(path, /[A-Za-z0-9\-_.~$&+,/:;=@]/);
 const escapeQuery = (text: string): string =>
   escapeBytes(text, /[A-Za-z0-9\-_.~ ]/).replaceAll(' ', '+');
 
-/** Go's url.Values.Encode: sorted by name. */
+/** Encodes a query sorted by name, like Go's url.Values.Encode. */
 export const encodeValues = (values: Readonly<Record<string, string>>): string =>
   Object.keys(values)
     .toSorted()
     .map((k) => `${escapeQuery(k)}=${escapeQuery(values[k] ?? '')}`)
     .join('&');
 
-/** The path of a key under `/v2/keys`: cleaned, with its trailing slash kept. */
+/** Returns the cleaned path of a key under `/v2/keys`, keeping any trailing slash. */
 export function keyPath(key: string): string {
   const path = `/v2/keys${key === '' || key.startsWith('/') ? key : `/${key}`}`;
   const parts: string[] = [];

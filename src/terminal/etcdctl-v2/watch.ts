@@ -1,4 +1,7 @@
-/** watch and exec-watch of etcdctl for v2. One long poll at a time, each from the index after the last event. */
+/**
+ * The watch and exec-watch commands of the v2 etcdctl. They send one long poll at a time, each
+ * starting at the index after the last event.
+ */
 
 import { childError } from '#terminal/etcdctl/connection/child-end.ts';
 import type { Serializable } from '#base/serializable.ts';
@@ -30,7 +33,7 @@ import {
 } from '#terminal/etcdctl-v2/response.ts';
 import { encodeValues, escapePath, keyPath } from '#terminal/etcdctl-v2/url.ts';
 
-/** A watch under way; plain data. `command` is empty for a plain watch. */
+/** State of a running watch, as plain data. `command` is empty for a plain watch. */
 type Watching = {
   readonly client: Client;
   readonly key: string;
@@ -41,17 +44,22 @@ type Watching = {
 
 const SERVER_ERROR = 4;
 
-/** What happens meanwhile: Ctrl-C ends a watch well, a command that could not be started ends it badly. */
+/**
+ * Handles events during a poll. Ctrl-C exits successfully, and a command that fails to start exits
+ * with an error.
+ */
 const onOther =
   (command: readonly string[]): OnOther =>
   (answer) => {
     if (answer.type === 'signal') stop(answer.signal === 'INT' ? 0 : 143, '');
-    // How the command ends is no matter, only that it began.
+    // The command's exit status is ignored. Only a failure to start matters.
     if (answer.type === 'child' && answer.event.type === 'failed')
       stop(1, childError(command[0] ?? '', answer.event) ?? '');
   };
 
-/** The next event, after as many polls as it takes: a member that goes away in peace answers with nothing. */
+/**
+ * Polls until the next event arrives. A member that shuts down gracefully sends an empty response.
+ */
 function* nextEvent(
   ctx: ScriptContext,
   w: Watching,
@@ -77,7 +85,10 @@ function* nextEvent(
   }
 }
 
-/** `--after-index N` waits from N + 1 on; 0 is from now on. */
+/**
+ * Returns the first index to wait for. `--after-index N` starts at N + 1, and 0 starts at the
+ * current index.
+ */
 function firstIndex(ctx: ScriptContext): string {
   const after = flagInt(ctx, 'after-index');
   return String(after === 0n ? 0n : BigInt.asUintN(64, after + 1n));
@@ -97,7 +108,7 @@ function* watch(ctx: ScriptContext): Script {
 }
 
 function* watchNext(ctx: ScriptContext, data: Serializable): Script {
-  const w = data as Watching; // only watch and this phase enter it
+  const w = data as Watching; // Only `watch` and this phase enter it.
   const { client, response } = yield* nextEvent(ctx, w);
   const again = enterPhase('v2 watch next', {
     ...w,
@@ -111,8 +122,8 @@ function* watchNext(ctx: ScriptContext, data: Serializable): Script {
 }
 
 /**
- * The key is before `--`; without one (and it is lost when no flag stands before it) the last word is the key, as in
- * the real one.
+ * Splits the arguments into key and command. The key precedes `--`. Without `--` (which is dropped
+ * if no flag precedes it), the last word is the key, as in the real etcdctl.
  */
 function keyAndCommand(args: readonly string[]): readonly [string, readonly string[]] {
   if (args.indexOf('--') > 0) return [args[0] ?? '', args.slice(2)];
@@ -134,7 +145,7 @@ function* execWatch(ctx: ScriptContext): Script {
 }
 
 function* execWatchNext(ctx: ScriptContext, data: Serializable): Script {
-  const w = data as Watching; // only execWatch and this phase enter it
+  const w = data as Watching; // Only `execWatch` and this phase enter it.
   const { client, response } = yield* nextEvent(ctx, w);
   const { node, action } = response;
   const next = { ...w, client, index: String(node.modifiedIndex + 1) };

@@ -1,4 +1,4 @@
-/** Commands that run other programs (lock, watch) and that write files (snapshot). */
+/** Tests commands that run other programs (lock, watch) or write files (snapshot). */
 
 import { describe, expect, test } from 'vitest';
 import { fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
@@ -39,7 +39,7 @@ describe('watch with a command', () => {
     ],
   });
 
-  test('it runs once for each event, one after the other, with the event in its environment', () => {
+  test('runs the command once per event, in sequence, with the event in its environment', () => {
     const w = run('watch --prefix x -- sh -c env', handler).push(path, two);
     expect(w.stdout).toBe('PUT\na\n1\nDELETE\nb\n\n');
     expect(w.children).toHaveLength(1);
@@ -57,14 +57,14 @@ describe('watch with a command', () => {
       [['sh', '-c', 'env'], '5', '"DELETE"', '"b"', '""'],
     ]);
   });
-  test('events that come while it runs wait', () => {
+  test('queues events that arrive while the command runs', () => {
     const later = response({ events: [{ type: 0, kv: kv('c', '2', 7n), prevKv: undefined }] });
     const w = run('watch --prefix x -- echo', handler).push(path, two).push(path, later);
     expect(w.stdout).not.toContain('c\n2');
     w.child(1, { type: 'exit', code: 0 }).child(2, { type: 'exit', code: 0 });
     expect(w.stdout).toContain('PUT\nc\n2\n');
   });
-  test('one that fails or is not there ends the watch', () => {
+  test('exits if the command fails or is not found', () => {
     const failed = run('watch x -- sh -c exit', handler)
       .push(path, two)
       .child(1, { type: 'exit', code: 4 });
@@ -79,7 +79,7 @@ describe('watch with a command', () => {
       'command ["nosuch"] error (exec: "nosuch": executable file not found in $PATH)\n',
     ]);
   });
-  // Texts of 3.4.23.
+  // Expected messages come from 3.4.23.
   test.each([
     ['watch foo --', {}, 'Error: bad number of arguments (found separator --, but no commands)\n'],
     ['watch -- echo', {}, 'Error: bad number of arguments\n'],
@@ -88,7 +88,7 @@ describe('watch with a command', () => {
       { ETCDCTL_WATCH_KEY: 'foo' },
       'Error: bad number of arguments (found conflicting environment key)\n',
     ],
-  ])('%s is refused', (line, env, stderr) => {
+  ])('rejects %s', (line, env, stderr) => {
     const w = run(line, handler, { env, profile: '3.4.23' });
     expect([w.code, w.stderr]).toEqual([128, stderr]);
   });
@@ -97,14 +97,14 @@ describe('watch with a command', () => {
     ['watch\n', 'Invalid command watch (command type or key is not provided)\n'],
     ['watch -- echo\n', 'Invalid command watch -- echo (bad number of arguments)\n'],
     ['foo\n', 'Invalid command foo (only support watch)\n'],
-  ])('interactive: %j is complained of, and the end of the input ends it', (line, stderr) => {
+  ])('reports %j as invalid in interactive mode and exits at end of input', (line, stderr) => {
     const w = run('watch -i', handler).input(line).end();
     expect([w.code, w.stderr]).toEqual([
       3,
       `${stderr}Error: Error reading watch request line: EOF\n`,
     ]);
   });
-  test('interactive: each watch has a command of its own', () => {
+  test('gives each interactive watch its own command', () => {
     const w = run('watch -i', handler).input('watch x -- echo hi\n').push(path, two);
     expect(w.children[0]?.argv).toEqual(['echo', 'hi']);
     const refused = run('watch -i', handler).input('watch foo --\n');
@@ -134,7 +134,7 @@ describe('lock with a command', () => {
     if (method !== KVService.Range.path) return { type: 'silence' };
     return ok(KVService.Range, RangeResponse.create({ header, kvs: [] }));
   };
-  /** The first look finds nobody older, the second finds the own key. */
+  /** The first range finds no older waiter, and the second finds the client's own key. */
   const holding = (): Handler => {
     let looks = 0;
     return (endpoint, method, body) =>
@@ -143,7 +143,7 @@ describe('lock with a command', () => {
         : handler(endpoint, method, body);
   };
 
-  test('it runs while the lock is held, knows its key, and the lock is given up when it ends', () => {
+  test('runs the command with the lock key in its environment and releases the lock afterward', () => {
     const l = run('lock L -- sh -c x', holding());
     expect(l.children.map((c) => [c.argv, c.env['ETCD_LOCK_KEY'], c.env['ETCD_LOCK_REV']])).toEqual(
       [[['sh', '-c', 'x'], 'L/abc', '5']],
@@ -152,7 +152,7 @@ describe('lock with a command', () => {
     l.child(1, { type: 'exit', code: 0 });
     expect([l.code, l.stderr, l.calls.at(-1)]).toEqual([0, '', '127.0.0.1:2379 DeleteRange']);
   });
-  test('its failure is told; since 3.5 its exit code is passed on', () => {
+  test('reports a failed command and, since 3.5, propagates its exit code', () => {
     const old = run('lock L -- sh', holding()).child(1, { type: 'exit', code: 7 });
     expect([old.code, old.stderr]).toEqual([1, 'Error: exit status 7\n']);
     const newer = run('lock L -- sh', holding(), { profile: '3.5' }).child(1, {
@@ -169,7 +169,7 @@ describe('lock with a command', () => {
       'Error: exec: "nosuch": executable file not found in $PATH\n',
     ]);
   });
-  test('Ctrl-C reaches the command; the lock is given up after it', () => {
+  test('forwards Ctrl-C to the command and then releases the lock', () => {
     const l = run('lock L sleep', holding()).signal('INT');
     expect(l.code).toBeUndefined();
     l.child(1, { type: 'exit', code: 130 });
@@ -189,7 +189,7 @@ describe('snapshot', () => {
     ).finish();
   const silent: Handler = () => ({ type: 'silence' });
 
-  test('save writes the pieces beside the file and renames at the end', () => {
+  test('save writes to a .part file and renames it when done', () => {
     const s = run('snapshot save f.db', silent).push(path, piece('abc', 3n));
     expect([...s.files].map(([name, data]) => [name, fromUtf8(data)])).toEqual([
       ['f.db.part', 'abc'],
@@ -201,7 +201,7 @@ describe('snapshot', () => {
       [['f.db', 'abcdef']],
     ]);
   });
-  test('what goes wrong leaves no part behind, exit 5', () => {
+  test('a failed save removes the .part file and exits with 5', () => {
     const denied = run('snapshot save f.db', silent).close(path, 2, 'auth: permission denied');
     expect([denied.code, denied.stderr, denied.files.size]).toEqual([
       5,
@@ -239,11 +239,11 @@ describe('snapshot', () => {
     ['snapshot status', 128, 'Error: snapshot status requires exactly one argument\n'],
     ['snapshot status nope.db', 1, 'Error: stat nope.db: no such file or directory\n'],
     ['snapshot status nope.db -w protobuf', 4, 'Error: protobuf not supported as output format\n'],
-  ])('%s is refused', (line, code, stderr) => {
+  ])('rejects %s', (line, code, stderr) => {
     const s = run(line, silent);
     expect([s.code, s.stderr]).toEqual([code, stderr]);
   });
-  // Figures of 3.4.23 after one put.
+  // Values from 3.4.23 after one put.
   test.each([
     ['simple', '9920e556, 2, 5, 20 kB\n'],
     ['json', '{"hash":2569069910,"revision":2,"totalKey":5,"totalSize":20480}\n'],

@@ -1,7 +1,4 @@
-/**
- * The tree of commands and how a command line finds its way in it: prefix matching, suggestions, help, as cobra does
- * it.
- */
+/** The command tree and cobra-style command lookup, with prefix matching, suggestions and help. */
 
 import type { Serializable } from '#base/serializable.ts';
 import { parseFlags, type FlagSpec, type FlagValue } from '#terminal/etcdctl/flags.ts';
@@ -16,21 +13,21 @@ export interface Command {
   readonly use: string;
   readonly short: string;
   readonly flags: readonly FlagSpec[];
-  /** The first phase of a command. Its further phases stand in `phases`, by full name. */
+  /** The command's first phase. Later phases are in `phases`, keyed by full name. */
   readonly run?: Phase;
   readonly phases?: Readonly<Record<string, Phase>>;
   readonly children?: readonly Command[];
   /** Flags end at the first argument (`watch … -- cmd`, `lock name cmd -x`). */
   readonly flagsFirst?: boolean;
-  /** Modelled releases that have it; undefined: all. */
+  /** The first release that has the command. Undefined for all releases. */
   readonly since?: '3.5';
-  /** An argument is taken for a command that there is not. */
+  /** Any argument is reported as an unknown command. */
   readonly takesNone?: true;
-  /** No help lists it. */
+  /** Omitted from help. */
   readonly isHidden?: true;
 }
 
-/** What a command line comes to. */
+/** The result of resolving a command line. */
 export type Invocation =
   | {
       readonly type: 'run';
@@ -40,7 +37,7 @@ export type Invocation =
       readonly changed: readonly string[];
       readonly dash: number;
     }
-  /** Print the help of a command; `stderr` follows it. */
+  /** Print a command's help, followed by `stderr`. */
   | {
       readonly type: 'help';
       readonly path: readonly string[];
@@ -54,7 +51,7 @@ const isBoolean = (name: string, flags: readonly FlagSpec[]): boolean =>
   name === 'help' ||
   name === 'h';
 
-/** Index of the first word that is neither a flag nor the value of one; -1 if there is none. */
+/** Returns the index of the first word that is neither a flag nor a flag value, or -1. */
 function firstArgument(words: readonly string[], flags: readonly FlagSpec[]): number {
   for (let i = 0; i < words.length; i++) {
     const word = words[i] ?? '';
@@ -68,7 +65,7 @@ function firstArgument(words: readonly string[], flags: readonly FlagSpec[]): nu
   return -1;
 }
 
-/** A child by its name or an unambiguous beginning of it. */
+/** Finds a child by its name or an unambiguous prefix. */
 function findChild(command: Command, name: string): Command | undefined {
   const children = command.children ?? [];
   const exact = children.find((c) => c.name === name);
@@ -77,7 +74,7 @@ function findChild(command: Command, name: string): Command | undefined {
   return starting.length === 1 ? starting[0] : undefined;
 }
 
-/** Walks down from the root. */
+/** Resolves a command line against the command tree. */
 export function resolve(
   root: Command,
   words: readonly string[],
@@ -89,7 +86,7 @@ export function resolve(
   while (command.children !== undefined) {
     const at = firstArgument(rest, globals);
     const name = at < 0 ? undefined : rest[at];
-    // `help` is a command like others: `h` is enough for it, as no other begins so.
+    // `help` matches by prefix like any command. No other command starts with `h`.
     const isHelp =
       name !== undefined &&
       name !== '' &&
@@ -97,7 +94,7 @@ export function resolve(
       findChild(command, name) === undefined;
     if (isHelp && path.length === 0) return helpOn(root, rest.slice(at + 1), globals);
     if (name === '' && rest.length > 1) {
-      rest = rest.filter((_, i) => i !== at); // passed over, as cobra does
+      rest = rest.filter((_, i) => i !== at); // Skip the empty word, as cobra does.
       continue;
     }
     const child = name === undefined ? undefined : findChild(command, name);
@@ -135,7 +132,7 @@ export function resolve(
   };
 }
 
-/** What cobra says of flags, before the usage and again behind it. */
+/** Builds cobra's flag error, which is printed both before and after the usage. */
 const problemWithFlags = (path: readonly string[], message: string): Invocation => ({
   type: 'help',
   path,
@@ -184,7 +181,7 @@ function unknownCommand(root: Command, name: string): Invocation {
   };
 }
 
-/** Levenshtein distance. */
+/** Returns the Levenshtein distance. */
 function editDistance(a: string, b: string): number {
   let row = Array.from({ length: b.length + 1 }, (_, i) => i);
   for (let i = 1; i <= a.length; i++) {
@@ -202,14 +199,13 @@ function editDistance(a: string, b: string): number {
   return row[b.length] ?? 0;
 }
 
-/** The command at a path. */
 export function commandAt(root: Command, path: readonly string[]): Command | undefined {
   let command: Command | undefined = root;
   for (const name of path) command = command?.children?.find((c) => c.name === name);
   return command;
 }
 
-/** Every phase by its name: a command's first phase has the name of its path. */
+/** Collects all phases by name. A command's first phase is named after its path. */
 export function collectPhases(
   root: Command,
   prefix: readonly string[] = [],

@@ -1,6 +1,5 @@
 /**
- * Defragments the files of a member that does not run: `etcdutl defrag --data-dir`, and up to 3.5
- * `etcdctl defrag --data-dir` too.
+ * Offline defragmentation: `etcdutl defrag --data-dir` and, up to 3.5, `etcdctl defrag --data-dir`.
  */
 
 import { file } from '#terminal/etcdctl/file-ask.ts';
@@ -23,7 +22,10 @@ export const DATA_DIR: FlagSpec = {
   usage: 'the data directory of a member that does not run',
 };
 
-/** The file of a stopped member has no holes here that could be closed: a member writes it anew at every snapshot. */
+/**
+ * Only checks that the directory exists. A stopped member's file has no free pages here, because it
+ * is rewritten at every snapshot.
+ */
 export function* defragDirectory(ctx: ScriptContext): Script {
   const dir = flagString(ctx, 'data-dir');
   const found = yield* file({ type: 'list', path: `${dir}/member/snap` });

@@ -73,7 +73,7 @@ const range = only(KVService.Range.path, (body) => {
 });
 
 describe('formats', () => {
-  test('get', () => {
+  test('prints get results in each format', () => {
     expect(outcome(run('get foo', range))).toEqual([0, 'foo\nbar\n', '']);
     expect(outcome(run('get foo --print-value-only', range))).toEqual([0, 'bar\n', '']);
     expect(outcome(run('get foo --keys-only', range))).toEqual([0, 'foo\n\n', '']);
@@ -108,7 +108,7 @@ describe('formats', () => {
       'Error: --count-only is only for `--write-out=fields`\n',
     ]);
   });
-  test('put and del with what was there', () => {
+  test('prints previous values for put and del with --prev-kv', () => {
     const put = only(KVService.Put.path, () =>
       ok(KVService.Put, PutResponse.create({ header, prevKv: kv('k', 'old') })),
     );
@@ -125,7 +125,7 @@ describe('formats', () => {
     );
     expect(run('del a c', del, { profile: '3.4.23' }).stderr).toBe('');
   });
-  test('member list as a table and in hex', () => {
+  test('prints member list as a table and in hex', () => {
     const members = [
       {
         ID: 0x47a42fb96a975854n,
@@ -153,7 +153,7 @@ describe('formats', () => {
     );
     expect(run('member list -w json --hex', list).stdout).toContain('"ID":"47a42fb96a975854"');
   });
-  test('endpoint status shows sizes as people read them', () => {
+  test('prints human-readable sizes in endpoint status', () => {
     const status = only(MaintenanceService.Status.path, () =>
       ok(
         MaintenanceService.Status,
@@ -172,7 +172,7 @@ describe('formats', () => {
       '127.0.0.1:2379, 8e9e05c52164694d, 3.5.16, 20 kB, true, false, 2, 9, 9, \n',
     );
   });
-  test('leases', () => {
+  test('prints a lease grant as text and JSON', () => {
     const grant = only(LeaseService.LeaseGrant.path, () =>
       ok(LeaseService.LeaseGrant, LeaseGrantResponse.create({ header, ID: 0x1234n, TTL: 60n })),
     );
@@ -197,7 +197,7 @@ describe('requests', () => {
     );
     return seen;
   };
-  test('ranges', () => {
+  test('derives key ranges from arguments and flags', () => {
     const of = (line: string): unknown => {
       const r = requestOf(line);
       return [[...r.key], [...r.rangeEnd]];
@@ -207,7 +207,7 @@ describe('requests', () => {
     expect(of('get  --prefix')).toEqual([[0], [0]]);
     expect(of('get a c')).toEqual([[97], [99]]);
   });
-  test('options', () => {
+  test('maps get options to request fields', () => {
     expect(
       requestOf(
         'get a --prefix --limit=3 --rev 7 --sort-by=modify --order descend --consistency=s --keys-only',
@@ -225,7 +225,7 @@ describe('requests', () => {
       sortTarget: 0,
     });
   });
-  test('a value from standard input, and none', () => {
+  test('reads a put value from standard input and rejects empty input', () => {
     let value = '';
     const put = only(KVService.Put.path, (body) => {
       value = new TextDecoder().decode(PutRequest.decode(body).value);
@@ -239,7 +239,7 @@ describe('requests', () => {
       'Error: put command needs 1 argument and input from stdin or 2 arguments\n',
     ]);
   });
-  test('a transaction line by line', () => {
+  test('reads a transaction line by line', () => {
     let txn = TxnRequest.create();
     const handler = only(KVService.Txn.path, (body) => {
       txn = TxnRequest.decode(body);
@@ -282,7 +282,7 @@ describe('requests', () => {
     ['size("k") = "1"', 'malformed comparison: size("k") = "1" (unknown target size)'],
     ['version("k") = "abc"', 'invalid txn compare request: version("k") = "abc"'],
     ['nonsense', 'malformed comparison: nonsense'],
-  ])('a comparison %s is refused', (line, message) => {
+  ])('rejects the comparison %s', (line, message) => {
     expect(outcome(run('txn').input(`${line}\n\n`))).toEqual([3, '', `Error: ${message}\n`]);
   });
 });
@@ -343,12 +343,12 @@ describe('command lines', () => {
       'get k --command-timeout=abc',
       'invalid argument "abc" for "--command-timeout" flag: time: invalid duration "abc"',
     ],
-  ])('%s prints the help and twice why', (line, message) => {
+  ])('%s prints the help and repeats the error', (line, message) => {
     const r = run(line);
     expect([r.code, r.stderr]).toEqual([1, `Error: ${message}\n\nError: ${message}\n`]);
     expect(r.stdout).toContain('USAGE:\n\tetcdctl ');
   });
-  test('flags anywhere, -- ends them, commands by their beginning', () => {
+  test('accepts flags anywhere, stops at --, and matches commands by prefix', () => {
     expect(run('--endpoints 10.0.0.1:2379 get -w json foo', range).calls).toEqual([
       '10.0.0.1:2379 Range',
     ]);
@@ -357,7 +357,7 @@ describe('command lines', () => {
     expect(run('compact 5').calls).toEqual(['127.0.0.1:2379 Compact']);
     expect(run('le bogus').stdout).toContain('keep-alive');
   });
-  test('the environment sets flags, and a flag beside its variable ends the command', () => {
+  test('reads flags from the environment and fails if a flag and its variable are both set', () => {
     expect(run('get k', range, { env: { ETCDCTL_ENDPOINTS: '10.0.0.2:2379' } }).calls).toEqual([
       '10.0.0.2:2379 Range',
     ]);
@@ -378,7 +378,7 @@ describe('command lines', () => {
       'unsupported API version: 4\n',
     ]);
   });
-  test('releases differ where the real ones do', () => {
+  test('differs between releases like the real etcdctl', () => {
     expect(run('version').stdout).toBe('etcdctl version: 3.5.16\nAPI version: 3.5\n');
     expect(run('version', range, { profile: '3.4.23' }).stdout).toBe(
       'etcdctl version: 3.4.23\nAPI version: 3.4\n',
@@ -387,7 +387,7 @@ describe('command lines', () => {
       'unknown flag: --count-only',
     );
   });
-  test('every command has a help of its own', () => {
+  test('every command has its own help', () => {
     const all = run('--help').stdout;
     const names = [...all.matchAll(/^\t([a-z][a-z -]*?) {2,}/gm)].map((m) => m[1] ?? '');
     expect(names.length).toBeGreaterThan(40);
@@ -395,13 +395,13 @@ describe('command lines', () => {
   });
 });
 
-describe('a client that meets trouble', () => {
-  test('a refused endpoint is passed over', () => {
+describe('client failure handling', () => {
+  test('skips an endpoint that refuses the connection', () => {
     const handler: Handler = (endpoint, method, body) =>
       endpoint.endsWith(':1') ? { type: 'refuse' } : range(endpoint, method, body);
     expect(outcome(run('get foo --endpoints=h:1,h:2', handler))).toEqual([0, 'foo\nbar\n', '']);
   });
-  test('nobody answers: the deadline', () => {
+  test('fails at the deadline if no member responds', () => {
     const r = run('get foo', () => ({ type: 'refuse' })).pass(4_999_999);
     expect(r.code).toBeUndefined();
     expect(outcome(r.pass(1))).toEqual([1, '', 'Error: context deadline exceeded\n']);
@@ -411,7 +411,7 @@ describe('a client that meets trouble', () => {
       'Error: context deadline exceeded\n',
     ]);
   });
-  test('a member that comes back within the deadline is found', () => {
+  test('reconnects to a member that recovers before the deadline', () => {
     let up = false;
     const r = run('get foo', (e, m, b) => (up ? range(e, m, b) : { type: 'refuse' })).pass(
       2_000_000,
@@ -419,7 +419,7 @@ describe('a client that meets trouble', () => {
     up = true;
     expect(r.pass(1_100_000).code).toBe(0);
   });
-  test('reads are repeated when nobody leads, writes are not', () => {
+  test('retries reads but not writes on Unavailable', () => {
     let left = 3;
     const flaky: Handler = (e, m, b) =>
       left-- > 0
@@ -436,7 +436,7 @@ describe('a client that meets trouble', () => {
       ),
     ).toEqual([1, '', 'Error: etcdserver: request timed out\n']);
   });
-  test('endpoint health asks all at once and reports each', () => {
+  test('endpoint health checks all endpoints concurrently and reports each', () => {
     const handler: Handler = (endpoint, method, body) =>
       endpoint === 'h:2'
         ? { type: 'refuse' }
@@ -450,7 +450,7 @@ describe('a client that meets trouble', () => {
       'h:2 is unhealthy: failed to commit proposal: context deadline exceeded\nError: unhealthy cluster\n',
     ]);
   });
-  test('a member that answers is not healthy while there is an alarm, as 3.5 sees it', () => {
+  test('3.5 reports a responsive member as unhealthy while an alarm is active', () => {
     const raised = alarms([{ memberID: 1n, alarm: AlarmType.NOSPACE }]);
     const handler: Handler = (endpoint, method, body) =>
       method === MaintenanceService.Alarm.path ? raised : range(endpoint, method, body);
@@ -461,10 +461,10 @@ describe('a client that meets trouble', () => {
     ]);
     expect(run('endpoint health --endpoints=h:1', handler, { profile: '3.4.23' }).code).toBe(0);
   });
-  test('a signal ends a waiting command', () => {
+  test('a signal interrupts a waiting command', () => {
     expect(run('get foo').signal('INT').code).toBe(130);
   });
-  test('a login comes first, and its token goes with the call', () => {
+  test('authenticates first and sends the token with the call', () => {
     const handler: Handler = (e, method, body) =>
       method === AuthService.Authenticate.path
         ? ok(AuthService.Authenticate, { header, token: 'abc.1' })
@@ -513,7 +513,7 @@ describe('watch', () => {
     ).toBeUndefined();
     expect(outcome(r.signal('INT'))).toEqual([130, 'PUT\nfoo\na\nDELETE\nfoo\n\n', '']);
   });
-  test('after a broken connection it goes on where it was, without repeating', () => {
+  test('resumes after a broken connection without repeating events', () => {
     const starts: bigint[] = [];
     const handler: Handler = only(path, (body) => {
       const request = WatchRequest.decode(body).requestUnion;
@@ -529,7 +529,7 @@ describe('watch', () => {
     expect(starts).toEqual([3n, 7n]);
     expect(r.stdout).toBe('PUT\nfoo\na\nPUT\nfoo\nb\n');
   });
-  test('a compacted start ends it', () => {
+  test('exits if the start revision is compacted', () => {
     const r = run('watch foo --rev=1', created).push(
       path,
       response({ canceled: true, compactRevision: 3n }),
@@ -540,7 +540,7 @@ describe('watch', () => {
       'watch was canceled (etcdserver: mvcc: required revision has been compacted)\nError: watch is canceled by the server\n',
     ]);
   });
-  test('no leader ends it', () => {
+  test('exits if there is no leader', () => {
     expect(
       outcome(
         run('watch foo', () => ({ type: 'error', code: 14, message: 'etcdserver: no leader' })),
@@ -551,7 +551,7 @@ describe('watch', () => {
       'watch was canceled (etcdserver: no leader)\nError: watch is canceled by the server\n',
     ]);
   });
-  test('several, read from standard input', () => {
+  test('reads several watches from standard input', () => {
     let next = 0n;
     const handler: Handler = only(path, () => ({
       type: 'ok',
@@ -573,14 +573,14 @@ describe('watch', () => {
       'Invalid command nonsense (only support watch)\n',
     ]);
   });
-  test('a long watch keeps its state small', () => {
+  test('keeps its state small over many events', () => {
     const r = run('watch foo', created);
     for (let i = 0; i < 2000; i++) r.push(path, put(BigInt(6 + i), `v${i}`));
     expect(r.stdout.split('\n')).toHaveLength(6001);
   });
 });
 
-test('keep-alive renews each third of the TTL until the lease is gone', () => {
+test('keep-alive renews every third of the TTL until the lease is gone', () => {
   let left = 3;
   const handler = only(LeaseService.LeaseKeepAlive.path, () => ({
     type: 'ok',

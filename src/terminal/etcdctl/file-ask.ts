@@ -1,9 +1,9 @@
-/** Asking for something to be done with the machine's files. */
+/** File system access for scripts. */
 
 import type { FileAnswer, FileRequest } from '#terminal/file-request.ts';
 import { Exit, fail, type IoResult, type IoRequest } from '#terminal/etcdctl/script.ts';
 
-/** Does something with a file and waits for how it went. */
+/** Performs a file operation and waits for the result. */
 export function* file(request: FileRequest): Generator<IoRequest, FileAnswer, IoResult> {
   const answer = yield { type: 'file', request };
   return answer.type === 'file'

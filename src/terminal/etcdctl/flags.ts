@@ -1,6 +1,6 @@
 /**
- * Flags as pflag reads them: `--name=value`, `--name value`, booleans alone, shorthands (`-w json`, `-wjson`), flags
- * anywhere among the arguments, `--` ends them. Error texts are pflag's.
+ * Parses flags like pflag: `--name=value`, `--name value`, bare booleans and shorthands (`-w json`,
+ * `-wjson`). Flags may appear anywhere before `--`. Error messages match pflag's.
  */
 
 import { formatDuration } from '#base/text/go-duration.ts';
@@ -10,22 +10,24 @@ import { parseBool } from '#base/text/go-bool.ts';
 
 export type FlagType = 'bool' | 'string' | 'strings' | 'int' | 'int64' | 'duration';
 
-/** A flag that a command knows. */
+/** The definition of a command's flag. */
 export interface FlagSpec {
   readonly name: string;
   readonly shorthand?: string;
   readonly type: FlagType;
-  /** As one would type it; a list is comma-separated. */
+  /** The default, as it would be typed. Lists are comma-separated. */
   readonly fallback: string;
   readonly usage: string;
-  /** The command does not run without it. */
   readonly isRequired?: true;
 }
 
-/** Values by flag name: bool → boolean, int64 → bigint, int → number, duration → nanoseconds, strings → list. */
+/**
+ * A parsed flag value: bool → boolean, int64 → bigint, int → number, duration → nanoseconds,
+ * strings → list.
+ */
 export type FlagValue = boolean | string | bigint | number | readonly string[];
 
-/** Whether a value is that of a list flag: Array.isArray alone widens to any. */
+/** Narrows a flag value to a list. `Array.isArray` alone would widen it to `any`. */
 export const isList = (value: FlagValue | undefined): value is readonly string[] =>
   Array.isArray(value);
 
@@ -33,14 +35,14 @@ export interface ParsedFlags {
   readonly type: 'ok';
   readonly args: readonly string[];
   readonly values: Readonly<Record<string, FlagValue>>;
-  /** Names that stood on the command line. */
+  /** Names of the flags set on the command line. */
   readonly changed: readonly string[];
   readonly help: boolean;
-  /** How many arguments stood before `--`; -1 without one. */
+  /** Number of arguments before `--`, or -1 if there is none. */
   readonly dash: number;
 }
 
-/** The variable of the environment that stands for a flag. */
+/** Returns a flag's environment variable. */
 export const variableOf = (flag: string): string =>
   `ETCDCTL_${flag.toUpperCase().replaceAll('-', '_')}`;
 
@@ -53,9 +55,9 @@ export type NumberResult =
   | { readonly type: 'error'; readonly message: string };
 
 /**
- * Go's strconv.ParseInt / ParseUint.
- * @param base 10 or 16; 0 takes the base from the prefix (`0x`, `0o`, `0b`, `0`) and allows `_` between digits, as
- * pflag does
+ * Parses an integer like Go's strconv.ParseInt or ParseUint.
+ * @param base 10, 16, or 0 to infer the base from the prefix (`0x`, `0o`, `0b`, `0`) and allow `_`
+ * between digits, as pflag does.
  */
 export function parseGoInt(
   text: string,
@@ -81,7 +83,7 @@ const plainDigits = (digits: string, base: 10 | 16): bigint | undefined =>
     ? BigInt(base === 16 ? `0x${digits}` : digits)
     : undefined;
 
-/** A number as Go's source writes it. */
+/** Parses a Go integer literal. */
 function literal(text: string): bigint | undefined {
   const known =
     /^(?:0[xX](?:_?[0-9a-fA-F])+|0[bB](?:_?[01])+|0[oO]?(?:_?[0-7])+|0|[1-9](?:_?[0-9])*)$/.test(
@@ -96,7 +98,7 @@ type ValueResult =
   | { readonly type: 'ok'; readonly value: FlagValue }
   | { readonly type: 'error'; readonly message: string };
 
-/** Converts a flag's text. */
+/** Parses a flag's text as the given type. */
 export function flagValue(type: FlagType, text: string): ValueResult {
   switch (type) {
     case 'bool': {
@@ -110,7 +112,7 @@ export function flagValue(type: FlagType, text: string): ValueResult {
     case 'string':
       return { type: 'ok', value: text };
     case 'strings':
-      // A line of CSV: scripts pass on the quoted URLs of `-w fields` and of jq.
+      // Parsed as CSV, because scripts pass quoted URLs from `-w fields` and jq.
       return {
         type: 'ok',
         value: text === '' ? [] : text.split(',').map((item) => item.replace(/^"([^"]*)"$/, '$1')),
@@ -128,7 +130,7 @@ export function flagValue(type: FlagType, text: string): ValueResult {
   }
 }
 
-/** Writes a default as etcdctl's help does. */
+/** Formats a default value as in etcdctl's help. */
 export function showDefault(spec: FlagSpec): string {
   switch (spec.type) {
     case 'string':
@@ -149,16 +151,16 @@ export function showDefault(spec: FlagSpec): string {
 interface Taken {
   readonly spec: FlagSpec;
   readonly text: string | undefined;
-  /** How the flag stood there, for messages. */
+  /** The flag as it was written, for error messages. */
   readonly shown: string;
 }
 
-/** What every command knows besides its own flags. */
+/** The flag that every command accepts. */
 const HELP: FlagSpec = { name: 'help', shorthand: 'h', type: 'bool', fallback: 'false', usage: '' };
 
 /**
- * Reads arguments.
- * @param interspersed whether flags may follow positional arguments (pflag's default)
+ * Parses flags and positional arguments.
+ * @param interspersed Whether flags may follow positional arguments (pflag's default).
  */
 export function parseFlags(
   words: readonly string[],

@@ -1,6 +1,7 @@
 /**
- * Text as Go reads it where etcdctl takes lines of its own: quoted words by `fmt.Sscanf`'s `%q` and `strconv.Unquote`,
- * and the way `txn` and `watch -i` cut a line into words (with etcdctl's oddities, recorded from 3.4.23).
+ * Go-compatible parsing of etcdctl's input lines: quoted words as read by `fmt.Sscanf`'s `%q` and
+ * `strconv.Unquote`, and the word splitting of `txn` and `watch -i`, including quirks recorded from
+ * 3.4.23.
  */
 
 import { bytesOfText, concatBytes, textOfBytes, type Bytes } from '#base/bytes.ts';
@@ -20,7 +21,10 @@ const PLAIN_ESCAPES: ReadonlyMap<string, string> = new Map([
 const NUMBER_ESCAPE = /^(?:x([0-9a-fA-F]{2})|([0-7]{3})|u([0-9a-fA-F]{4})|U([0-9a-fA-F]{8}))/;
 const RUNE_MAX = 0x10ffff;
 
-/** One escape after its backslash: its bytes and how many characters it takes; undefined if Go knows none such. */
+/**
+ * Parses the escape sequence after a backslash. Returns its bytes and length, or undefined if it is
+ * invalid in Go.
+ */
 function readEscape(text: string): { readonly bytes: Bytes; readonly length: number } | undefined {
   const plain = PLAIN_ESCAPES.get(text.slice(0, 1));
   if (plain !== undefined) return { bytes: bytesOfText(plain), length: 1 };
@@ -41,8 +45,8 @@ function readEscape(text: string): { readonly bytes: Bytes; readonly length: num
 }
 
 /**
- * The inside of a Go string in double quotes.
- * @returns its bytes, for escapes may stand for any; undefined if an escape is none of Go's
+ * Decodes the contents of a double-quoted Go string.
+ * @returns Bytes, since escapes can encode any byte, or undefined for an invalid escape.
  */
 function unquote(inside: string): Bytes | undefined {
   const pieces: Bytes[] = [];
@@ -59,15 +63,15 @@ function unquote(inside: string): Bytes | undefined {
   return concatBytes(pieces);
 }
 
-/** A quoted word, and what follows it. */
+/** A quoted word and the text after it. */
 export interface Quoted {
   readonly value: Bytes;
   readonly rest: string;
 }
 
 /**
- * Reads a word in double or back quotes, after blanks, as `%q` does; undefined if there is none, or one that Go cannot
- * read.
+ * Reads a double- or back-quoted word after optional whitespace, like `%q`. Returns undefined if it
+ * is missing or invalid.
  */
 export function scanQuoted(text: string): Quoted | undefined {
   const match = /^[\t\v\f\r ]*(?:"((?:[^"\\]|\\.)*)"|`([^`]*)`)/su.exec(text);
@@ -78,9 +82,9 @@ export function scanQuoted(text: string): Quoted | undefined {
 }
 
 /**
- * The words of a line of `txn` or of `watch -i`. A quote that is not closed is passed over. Of a word in single quotes
- * etcdctl keeps as many bytes as the line has words less two, counted from the quote on; where it would fall over for
- * that (more than there are), the word is taken as it was meant.
+ * Splits a line of `txn` or `watch -i` into words, skipping unclosed quotes. etcdctl truncates a
+ * single-quoted word to n - 2 bytes, where n is the number of words in the line. Where that is out
+ * of range and etcdctl would crash, the whole word is used.
  */
 export function lineWords(line: string): readonly string[] {
   const words =

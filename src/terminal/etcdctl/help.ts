@@ -1,4 +1,4 @@
-/** Help texts, in our own words, in the shape of etcdctl's. */
+/** Help output with etcdctl's layout and our own wording. */
 
 import { commandAt, type Command } from '#terminal/etcdctl/command.ts';
 import { showDefault, type FlagSpec } from '#terminal/etcdctl/flags.ts';
@@ -8,13 +8,13 @@ const flagLine = (f: FlagSpec): readonly [string, string] => [
   f.usage,
 ];
 
-/** Rows of two columns. */
+/** Formats rows as two aligned columns. */
 export function alignedRows(rows: readonly (readonly [string, string])[], gap = 4): string {
   const width = Math.max(0, ...rows.map(([left]) => left.length));
   return rows.map(([left, right]) => `${left.padEnd(width + gap)}${right}\n`).join('');
 }
 
-/** All commands below a group, with their full names. */
+/** Lists all commands under a group by full name. */
 function listed(command: Command, path: readonly string[]): readonly (readonly [string, string])[] {
   return (command.children ?? [])
     .toSorted((a, b) => (a.name < b.name ? -1 : 1))
@@ -32,7 +32,7 @@ const HELP_FLAG: FlagSpec = {
   usage: 'print this help',
 };
 
-/** A flag as 3.5's lists show it: its type, and a default that is not nothing. */
+/** Formats a flag as 3.5 does, with its type and any non-zero default. */
 export function typedFlagLine(f: FlagSpec): readonly [string, string] {
   const left = `${f.shorthand === undefined ? '      ' : `  -${f.shorthand}, `}--${f.name}${f.type === 'bool' ? '' : ` ${f.type === 'int64' ? 'int' : f.type}`}`;
   const isNothing =
@@ -45,7 +45,7 @@ export function typedFlagLine(f: FlagSpec): readonly [string, string] {
   ];
 }
 
-/** What a request inside a transaction takes: shown where one of its flags is wrong. */
+/** Formats the usage of a request inside a transaction, shown when one of its flags is invalid. */
 export function usageText(use: string, flags: readonly FlagSpec[], isNewer: boolean): string {
   const all = [
     ...flags,
@@ -57,7 +57,7 @@ export function usageText(use: string, flags: readonly FlagSpec[], isNewer: bool
   return `Usage:\n   ${use} [flags]\n\nFlags:\n${alignedRows(rows, isNewer ? 3 : 4)}\n`;
 }
 
-/** @param path the command, [] for all of etcdctl */
+/** @param path The command path, or [] for etcdctl itself. */
 export function helpText(
   root: Command,
   path: readonly string[],

@@ -1,5 +1,6 @@
 /**
- * Requests from the arguments and flags of get, put and del; used by the commands and by the lines of a transaction.
+ * Builds get, put and del requests from arguments and flags, for both the commands and transaction
+ * lines.
  */
 
 import { bytesOfText, type Bytes } from '#base/bytes.ts';
@@ -56,9 +57,9 @@ const GET_FLAGS: readonly FlagSpec[] = [
   bool('keys-only', 'no values'),
   bool('print-value-only', 'only values, with the simple format'),
 ];
-/** Since 3.5. */
+/** Added in 3.5. */
 const COUNT_ONLY_FLAG: FlagSpec = bool('count-only', 'only the count, with the fields format');
-/** Since 3.6. */
+/** Added in 3.6. */
 const REVISION_FLAGS: readonly FlagSpec[] = [
   'min-create-rev',
   'max-create-rev',
@@ -71,7 +72,7 @@ const REVISION_FLAGS: readonly FlagSpec[] = [
   usage: `only keys ${name.includes('create') ? 'created' : 'changed last'} at this revision or ${name.startsWith('min') ? 'after' : 'before'}`,
 }));
 
-/** The flags of get in a release. */
+/** Returns the flags of get for a release. */
 export const getFlags = (profile: string): readonly FlagSpec[] => [
   ...GET_FLAGS,
   ...(isFrom(profile, '3.5') ? [COUNT_ONLY_FLAG] : []),
@@ -83,12 +84,12 @@ export const DEL_FLAGS: readonly FlagSpec[] = [
   bool('prev-kv', 'print what was deleted'),
   bool('from-key', 'all keys from the key on, in byte order'),
 ];
-/** Since 3.5. */
+/** Added in 3.5. */
 export const DEL_RANGE_FLAG: FlagSpec = bool('range', 'delete a range even without an end');
 
 const NO_LIMIT_KEY: Bytes = Uint8Array.of(0);
 
-/** The end of the range of all keys with a prefix: its last byte that can grow, grown. */
+/** Returns the range end for a prefix by incrementing its last byte below 0xff. */
 export function prefixEnd(prefix: Bytes): Bytes {
   for (let i = prefix.length - 1; i >= 0; i--) {
     const byte = prefix[i] ?? 0;
@@ -101,7 +102,7 @@ export function prefixEnd(prefix: Bytes): Bytes {
   return NO_LIMIT_KEY;
 }
 
-/** Key and end of the range that --prefix and --from-key make of a key; an empty key means everything. */
+/** Applies --prefix and --from-key to a key. An empty key selects all keys. */
 export function keyRange(
   key: Bytes,
   end: Bytes,
@@ -127,7 +128,7 @@ function checkRangeFlags(args: readonly string[], flags: Flags): void {
 const BOTH_RANGES = '`--prefix` and `--from-key` cannot be set at the same time, choose one';
 export const PUT_NEEDS = 'put command needs 1 argument and input from stdin or 2 arguments';
 
-/** @param input the value from standard input when the second argument is missing */
+/** @param input The value from standard input, used if the second argument is missing. */
 export function putRequest(
   args: readonly string[],
   flags: Flags,
@@ -226,7 +227,7 @@ function sortTarget(by: string, order: string): Pick<RangeRequest, 'sortOrder' |
   const sortOrder =
     orders.get(order.toUpperCase()) ?? fail(Exit.BadFeature, `bad sort order ${order}`);
   const target = targets.get(by.toUpperCase()) ?? fail(Exit.BadFeature, `bad sort target ${by}`);
-  // Keys come in ascending order anyway: the client does not ask for a sort.
+  // Keys are already returned in ascending order, so the client requests no sort.
   const natural =
     target === RangeRequest_SortTarget.KEY && sortOrder === RangeRequest_SortOrder.ASCEND;
   return { sortOrder: natural ? RangeRequest_SortOrder.NONE : sortOrder, sortTarget: target };

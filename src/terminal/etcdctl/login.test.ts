@@ -27,25 +27,25 @@ const run = (line: string, columns = 80): ScriptedRun => {
 };
 
 describe('--user', () => {
-  test('without a password asks for it; what is typed is not shown', () => {
+  test('prompts for a missing password without echoing it', () => {
     const r = run('--user root get a').input('pw\n');
     expect([r.stdout, logins]).toEqual(['Password: \na\n1\n', ['root:pw']]);
     expect(run('--user root get a', 0).input('pw\n').stderr).toBe(
       "stty: 'standard input': Inappropriate ioctl for device\n".repeat(2),
     );
   });
-  // As seen with 3.4.23: no login is tried, and the request goes without a token.
-  test('an empty password is none', () => {
+  // Observed in 3.4.23: the client skips authentication and sends no token.
+  test('skips authentication with an empty password', () => {
     expect([run('--user root: get a').stdout, logins]).toEqual(['a\n1\n', []]);
     expect([run('--user root get a').end().stdout, logins]).toEqual(['Password: \na\n1\n', []]);
   });
-  test('--password wins, and then the name is all of --user', () => {
+  test('treats all of --user as the name when --password is set', () => {
     run('--user root:x --password pw get a');
     expect(logins).toEqual(['root:x:pw']);
   });
 });
 
-test('flags that need certificates or a name service do nothing and say so', () => {
+test('ignores certificate flags and prints a note when members have no TLS', () => {
   const r = run('--cacert ca.pem --cert c.pem --key k.pem get a');
   expect([r.code, r.stdout, r.stderr]).toEqual([
     0,

@@ -1,6 +1,6 @@
 /**
- * What etcdctl says of a deletion with an end that `--range` does not vouch for. 3.6 also waits, so that one can still
- * stop it.
+ * etcdctl's warning for a range deletion without `--range`. 3.6 also pauses so that the user can
+ * cancel.
  */
 
 import { isFrom } from '#base/etcd-version.ts';

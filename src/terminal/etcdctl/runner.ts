@@ -1,6 +1,6 @@
 /**
- * Runs a command as a program: plain state in, effects out. See script.ts for how a phase is resumed. Owns standard
- * input and the queue of what has happened; transport.ts has the calls.
+ * Runs a command as a program that takes plain state and returns effects. The runner owns standard
+ * input and the event queue. See script.ts for how phases resume and transport.ts for calls.
  */
 
 import { assert } from '#base/assert.ts';
@@ -57,21 +57,23 @@ export function resume(
   event: ProgramEvent,
   now: SimTime,
 ): ProgramStep {
-  const runner = new Runner(phases, { ...(state as unknown as RunnerState) }, now); // what `launch` and this function returned before
+  // This is the state that `launch` or `resume` returned.
+  const runner = new Runner(phases, { ...(state as unknown as RunnerState) }, now);
   runner.handle(event);
   return runner.result();
 }
 
-/** Whether the command waits for its standard input. */
+/** Returns whether the command is waiting for standard input. */
 export function readsInput(state: Serializable): boolean {
-  const { ask } = state as unknown as RunnerState; // as above
+  // This is the state that `launch` or `resume` returned.
+  const { ask } = state as unknown as RunnerState;
   return (
     ask !== undefined &&
     (ask.type === 'input' || ask.type === 'line' || (ask.type === 'next' && ask.lines))
   );
 }
 
-/** One step of a program; lives no longer than the step. */
+/** Executes a single program step and must not outlive it. */
 class Runner {
   readonly #phases: ReadonlyMap<string, Phase>;
   readonly #state: RunnerState;
@@ -91,7 +93,8 @@ class Runner {
   }
 
   result(): ProgramStep {
-    return { state: this.#state as unknown as Serializable, effects: this.#effects }; // made of plain values only
+    // Contains only plain values.
+    return { state: this.#state as unknown as Serializable, effects: this.#effects };
   }
 
   #emit(effect: ProgramEffect): void {
@@ -141,7 +144,7 @@ class Runner {
     this.#state.pending = [...this.#state.pending, answer];
   }
 
-  /** Runs the script as far as it can go with what is there. */
+  /** Runs the script until it blocks or exits. */
   proceed(): void {
     const s = this.#state;
     while (!this.#exited) {
@@ -160,7 +163,10 @@ class Runner {
     }
   }
 
-  /** Replays the phase over its answers, then goes on live. Undefined: it waits for something that is not there yet. */
+  /**
+   * Replays the phase with its recorded results, then continues live. Returns undefined if it
+   * blocks.
+   */
   #runPhase(): PhaseResult | undefined {
     const s = this.#state;
     const phase = this.#phases.get(s.phase);
@@ -255,7 +261,7 @@ class Runner {
     }
   }
 
-  /** Starts what an ask needs. */
+  /** Starts an I/O request. */
   #begin(ask: IoRequest): void {
     if (ask.type === 'file') this.#emit({ type: 'file', file: 1, request: ask.request });
     else this.#transport.begin(ask);

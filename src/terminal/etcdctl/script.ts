@@ -1,8 +1,11 @@
 /**
- * How the commands are written: straight-line generator code that asks for calls, input and time, and is resumed with
- * answers. A generator cannot be stored, so a running command is (phase, data, answers so far): to resume, the phase is
- * run again from its start over the recorded answers, and only what it does after the last one counts. A phase must
- * therefore be deterministic, and a long-running command goes from phase to phase so that its answers do not pile up.
+ * Commands are written as straight-line generators that request calls, input and timers and are
+ * resumed with the results.
+ *
+ * A generator cannot be serialized, so a running command is stored as (phase, data, results so
+ * far). To resume, the phase is replayed from its start with the recorded results, and only the
+ * effects after the last result count. Phases must therefore be deterministic, and a long-running
+ * command must keep entering new phases so that results don't accumulate.
  */
 
 import type { Bytes } from '#base/bytes.ts';
@@ -14,7 +17,7 @@ import type { ChildEvent, ProgramStart } from '#terminal/program.ts';
 import type { HttpOutcome, HttpRequest } from '#terminal/etcdctl/connection/http-call.ts';
 import { isList, type FlagValue } from '#terminal/etcdctl/flags.ts';
 
-/** What a running command waits for. */
+/** An operation that a running command waits for. */
 export type IoRequest =
   /** One unary call. Without an endpoint the client's balancer chooses and fails over. */
   | {
@@ -23,31 +26,33 @@ export type IoRequest =
       readonly body: Bytes;
       readonly endpoint: string | undefined;
     }
-  /** The same call to several endpoints at once; the answers come in the order of their arrival. */
+  /** The same call to several endpoints concurrently. Responses are in arrival order. */
   | {
       readonly type: 'calls';
       readonly method: string;
       readonly body: Bytes;
       readonly endpoints: readonly string[];
     }
-  /** Everything on standard input, up to its end. */
+  /** All of standard input. */
   | { readonly type: 'input' }
   /** The next line of standard input. */
   | { readonly type: 'line' }
-  /** Something done with the machine's files. */
+  /** A file operation. */
   | { readonly type: 'file'; readonly request: FileRequest }
-  /** The end of a call that was started with `call`, or a timer; what else happens waits. */
+  /** The result of a call started with `call`, or a timer. Other events stay queued. */
   | { readonly type: 'called'; readonly lane: number }
-  /** The end of a child; what else happens waits. */
+  /** A child's exit. Other events stay queued. */
   | { readonly type: 'child'; readonly child: number }
-  /** The next thing to happen: on streams, HTTP requests, timers, children, signals; on input too if `lines`. */
+  /**
+   * The next stream, HTTP, timer, child or signal event. Includes input lines if `lines` is set.
+   */
   | { readonly type: 'next'; readonly lines: boolean };
 
-/** How a unary call ended. */
+/** The result of a unary call. */
 export interface CallAnswer {
   readonly type: 'call';
   readonly endpoint: string;
-  /** The response if it succeeded. */
+  /** The response, on success. */
   readonly body: Bytes;
   /** Undefined on success. */
   readonly error: ApiError | undefined;
@@ -58,72 +63,81 @@ export type IoResult =
   | CallAnswer
   | { readonly type: 'calls'; readonly answers: readonly CallAnswer[] }
   | { readonly type: 'input'; readonly data: Bytes }
-  /** `data` lacks its newline; `end` says that the input ended before a newline. */
+  /** `data` excludes the newline. `end` is set if the input ended before a newline. */
   | { readonly type: 'line'; readonly data: Bytes; readonly end: boolean }
   | { readonly type: 'signal'; readonly signal: 'INT' | 'TERM' }
   | { readonly type: 'timer'; readonly timer: number }
   | { readonly type: 'file'; readonly answer: FileAnswer }
   | { readonly type: 'http'; readonly request: number; readonly outcome: HttpOutcome }
   | { readonly type: 'child'; readonly child: number; readonly event: ChildEvent }
-  /** The end of a call that was started with `call`. */
+  /** The result of a call started with `call`. */
   | { readonly type: 'called'; readonly lane: number; readonly answer: CallAnswer }
   | { readonly type: 'stream'; readonly stream: number; readonly body: Bytes }
-  /** A stream ended; `error` undefined is a clean end. */
+  /** The end of a stream. `error` is undefined if it ended cleanly. */
   | { readonly type: 'stream-end'; readonly stream: number; readonly error: ApiError | undefined };
 
-/** How a phase ends: the program's exit, or the next phase. */
+/** The result of a phase: an exit or the next phase. */
 export type PhaseResult =
   | { readonly type: 'exit'; readonly code: number }
   | { readonly type: 'become'; readonly phase: string; readonly data: Serializable };
 
 export type Script = Generator<IoRequest, PhaseResult, IoResult>;
 
-/** What a command was started with. */
+/** A command's parsed command line. */
 export interface CommandLine {
   readonly start: ProgramStart;
   readonly args: readonly string[];
   readonly flags: Readonly<Record<string, FlagValue>>;
   /** Names of the flags that were given. */
   readonly changed: readonly string[];
-  /** How many arguments stood before `--`; -1 without one. */
+  /** Number of arguments before `--`, or -1 if there is none. */
   readonly dash: number;
   readonly endpoints: readonly string[];
-  /** `--command-timeout`, µs. */
+  /** `--command-timeout`, in µs. */
   readonly timeoutMicros: number;
 }
 
-/** How a call is made. */
+/** Options for a call. */
 export interface CallManner {
-  /** The cluster that make-mirror copies to; left out: the command's own. */
+  /** `destination` selects make-mirror's target cluster. Defaults to the command's own cluster. */
   readonly side?: 'source' | 'destination';
-  /** It has no deadline. */
+  /** Disables the deadline. */
   readonly patient?: true;
 }
 
-/** Names a program's streams and timers by small numbers of its own choice. */
+/**
+ * The API available to a script. Streams and timers are identified by small numbers that the script
+ * chooses.
+ */
 export interface ScriptContext extends CommandLine {
-  /** The phase that runs: at first the command's full name. */
+  /** The current phase, initially the command's full name. */
   readonly phase: string;
   stdout(text: string | Bytes): void;
   stderr(text: string): void;
-  /** Opens a streaming call with its first message; its answers come through `next`. */
+  /** Opens a streaming call with its first message. Responses arrive through `next`. */
   open(stream: number, method: string, body: Bytes, endpoint?: string): void;
   send(stream: number, body: Bytes): void;
   close(stream: number): void;
-  /** Starts a unary call without waiting for it; its end comes through `next`. @param lane from 1 */
+  /**
+   * Starts a unary call without waiting. The result arrives through `next`.
+   * @param lane Starts at 1.
+   */
   call(lane: number, method: string, body: Bytes, manner?: CallManner): void;
-  /** Sends an HTTP request; its outcome comes through `next`. One of the same number that is still open is given up. */
+  /**
+   * Sends an HTTP request, canceling any open one with the same number. The outcome arrives through
+   * `next`.
+   */
   request(request: number, of: HttpRequest): void;
-  /** Runs a program that says what it says in this one's name, with no input; how it ended comes through `next`. */
+  /** Runs a child program with inherited output and no input. Its exit arrives through `next`. */
   spawn(child: number, argv: readonly string[], env: Readonly<Record<string, string>>): void;
-  /** @param timer from 1 */
+  /** @param timer Starts at 1. */
   timer(timer: number, afterMicros: number): void;
   cancelTimer(timer: number): void;
 }
 
 /**
- * Ends the command: its message goes to stderr as it is, and it exits. Thrown within a script only, caught by the
- * runner.
+ * Exits the command and prints the message to stderr unchanged. Only scripts throw it, and the
+ * runner catches it.
  */
 export class CommandFailure extends Error {
   override readonly name = 'CommandFailure';
@@ -146,11 +160,11 @@ export const Exit = {
   BadArgs: 128,
 } as const;
 
-/** Ends the command with a text on stderr, '' for none. */
+/** Exits the command, printing `stderr` unless it is empty. */
 export const stop = (code: number, stderr: string): never => {
   throw new CommandFailure(code, stderr);
 };
-/** Ends the command with `Error: message`. */
+/** Exits the command with `Error: message`. */
 export const fail = (code: number, message: string): never => stop(code, `Error: ${message}\n`);
 
 export const exit = (code: number = Exit.Success): PhaseResult => ({ type: 'exit', code });
@@ -170,7 +184,7 @@ export type Result<T> =
       readonly endpoint: string;
     };
 
-/** Turns an answer into a typed result. */
+/** Decodes a call's response into a typed result. */
 export function decodeAnswer<Response>(
   method: Pick<Method<unknown, Response>, 'response'>,
   answer: CallAnswer,
@@ -180,7 +194,7 @@ export function decodeAnswer<Response>(
   return { ok: true, value: method.response.decode(answer.body), tookMicros, endpoint };
 }
 
-/** Makes a unary call and waits for its end. */
+/** Makes a unary call and waits for the result. */
 export function* call<Request, Response>(
   method: Method<Request, Response>,
   request: Request,
@@ -197,7 +211,7 @@ export function* call<Request, Response>(
   return decodeAnswer(method, answer);
 }
 
-/** Makes a unary call; its failure ends the command as etcdctl does. */
+/** Makes a unary call and exits the command on failure, as etcdctl does. */
 export function* must<Request, Response>(
   method: Method<Request, Response>,
   request: Request,
@@ -208,7 +222,8 @@ export function* must<Request, Response>(
 }
 
 /**
- * How etcdctl prints an error of a call: etcd's own texts and Go's context errors bare, all others in gRPC's wrapper.
+ * Formats a call error like etcdctl. etcd errors and Go context errors are printed bare, and all
+ * others in gRPC's format.
  */
 export function errorText(error: ApiError): string {
   if (

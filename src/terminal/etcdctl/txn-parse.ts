@@ -1,4 +1,7 @@
-/** The lines of a transaction: comparisons such as `version("k") > "3"`, and get, put and del with their flags. */
+/**
+ * Parses transaction lines: comparisons such as `version("k") > "3"`, and get, put and del with
+ * their flags.
+ */
 
 import { fromUtf8, type Bytes } from '#base/bytes.ts';
 import { isFrom } from '#base/etcd-version.ts';
@@ -53,9 +56,9 @@ const RESULTS: ReadonlyMap<string, Compare['result']> = new Map([
 ]);
 
 /**
- * Reads a comparison as Go's `Sscanf` reads `%q) %s %q` after the bracket: blanks must stand around the sign, and what
- * follows the value is not looked at. A malformed one ends the command with etcdctl's text, which shows how far its
- * scanner came.
+ * Parses a comparison like Go's `Sscanf` with `%q) %s %q` after the parenthesis. The operator must
+ * be surrounded by spaces, and text after the value is ignored. A malformed line exits with
+ * etcdctl's message, which shows how far the scan got.
  */
 export function parseCompare(line: string): Compare {
   const bracket = line.indexOf('(');
@@ -64,7 +67,7 @@ export function parseCompare(line: string): Compare {
   const { key, sign, value } = scanCompare(line.slice(bracket + 1));
   const result = RESULTS.get(sign);
   const known = TARGETS.get(name);
-  // A sign that is none makes etcdctl panic: it is refused in the words of the others.
+  // An unknown operator makes etcdctl panic. Report it like other malformed comparisons instead.
   if (value === undefined || (known !== undefined && result === undefined)) {
     const got = `${name}(${goQuoteBytes(key)}) ${sign} ${goQuoteBytes(value ?? new Uint8Array(0))}`;
     return fail(Exit.InvalidInput, `malformed comparison: ${line}; got ${got}`);
@@ -80,7 +83,7 @@ export function parseCompare(line: string): Compare {
   return Compare.create({ ...base, targetUnion: { type: known.type, value: number.value } });
 }
 
-/** What stands after the bracket, as far as it can be read. */
+/** Scans as much as possible of the text after the parenthesis. */
 function scanCompare(text: string): {
   readonly key: Bytes;
   readonly sign: string;
@@ -112,7 +115,10 @@ const OPERATIONS: ReadonlyMap<
   ],
 ]);
 
-/** Reads a get, put or del line; one with a wrong flag ends the command, with the usage of its kind. */
+/**
+ * Parses a get, put or del line. An invalid flag prints the operation's usage and exits the
+ * command.
+ */
 export function* parseOperation(
   ctx: ScriptContext,
   line: string,

@@ -1,6 +1,6 @@
 /**
- * Words that etcdctl cannot take, against what the real etcdctl 3.4.23 said with nobody at its endpoint. Help is in our
- * own words.
+ * Compares invalid command lines with the output of the real etcdctl 3.4.23 on an unreachable
+ * endpoint. Help text is excluded because it uses our own wording.
  */
 
 import { readFileSync } from 'node:fs';

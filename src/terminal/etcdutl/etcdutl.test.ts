@@ -16,7 +16,7 @@ const ctl = (line: string, profile = '3.4.23'): ScriptedRun =>
   }).settle();
 
 describe('snapshot restore', () => {
-  test('its defaults are those of a member alone', () => {
+  test('defaults to a single-member cluster', () => {
     const r = ctl('snapshot restore f.db');
     expect([r.code, r.stdout, r.restores]).toEqual([
       0,
@@ -37,7 +37,7 @@ describe('snapshot restore', () => {
       ],
     ]);
   });
-  test('members with several URLs, a directory of its own, more revisions', () => {
+  test('accepts multiple URLs per member, a data directory and a revision bump', () => {
     const r = util(
       'snapshot restore f.db --name b --data-dir d/b --initial-cluster a=http://h:1,b=http://h:4,b=http://h:3 --initial-advertise-peer-urls http://h:4,http://h:3 --initial-cluster-token t --skip-hash-check --bump-revision 1000 --mark-compacted',
     );
@@ -54,7 +54,7 @@ describe('snapshot restore', () => {
       markCompacted: true,
     });
   });
-  // Texts and exit codes of 3.4.23.
+  // Messages and exit codes come from 3.4.23.
   test.each([
     ['snapshot restore', 128, 'Error: snapshot restore requires exactly one argument\n'],
     ['snapshot restore nope.db', 1, 'Error: open nope.db: no such file or directory\n'],
@@ -73,7 +73,7 @@ describe('snapshot restore', () => {
       1,
       'Error: URL scheme must be http, https, unix, or unixs: bad\n',
     ],
-  ])('%s is refused', (line, code, stderr) => {
+  ])('rejects %s', (line, code, stderr) => {
     const r = ctl(line);
     expect([r.code, r.stderr, r.restores.length]).toEqual([
       code,
@@ -81,13 +81,13 @@ describe('snapshot restore', () => {
       line.includes('nope') ? 1 : 0,
     ]);
   });
-  test('a revision that no number holds is refused', () => {
+  test('rejects an out-of-range revision bump', () => {
     expect(util('snapshot restore f.db --data-dir d --bump-revision -1').stderr).toBe(
       'Error: --bump-revision must be from 0 to 4503599627370496\n',
     );
   });
-  test('etcdutl has no directory of its own', () => {
-    // What is wrong, the usage, and what is wrong again: so does the real one.
+  test('requires --data-dir in etcdutl', () => {
+    // Like the real etcdutl, it prints the error, the usage, and the error again.
     const problem = 'Error: required flag(s) "data-dir" not set\n';
     const { stderr, code } = util('snapshot restore f.db');
     expect([
@@ -96,7 +96,7 @@ describe('snapshot restore', () => {
       stderr.endsWith(`\n\n${problem}`),
     ]).toEqual([1, true, true]);
   });
-  test('in 3.5 etcdctl says where the commands are now', () => {
+  test('prints a deprecation notice in etcdctl 3.5', () => {
     expect(ctl('snapshot restore f.db', '3.5').stderr).toMatch(
       /^Deprecated: Use `etcdutl snapshot restore` instead\.\n\n2024-01-01T00:00:00Z\tinfo\t/,
     );
@@ -107,14 +107,14 @@ describe('snapshot restore', () => {
 });
 
 describe('etcdutl', () => {
-  test('version and status', () => {
+  test('prints its version and snapshot status', () => {
     expect(util('version').stdout).toBe('etcdutl version: 3.5.16\nAPI version: 3.5\n');
     expect(util('snapshot status f.db').stdout).toBe('9920e556, 2, 5, 10 B\n');
     expect(util('snapshot status f.db -w json').stdout).toBe(
       '{"hash":2569069910,"revision":2,"totalKey":5,"totalSize":10}\n',
     );
   });
-  test('defrag wants a data directory that is there', () => {
+  test('defrag requires an existing data directory', () => {
     expect(util('defrag')).toMatchObject({ code: 1, stdout: '' });
     expect(util('defrag').stderr).toMatch(
       /^Error: required flag\(s\) "data-dir" not set\nUsage:\n {2}etcdutl defrag \[flags\]\n/,
@@ -123,23 +123,23 @@ describe('etcdutl', () => {
       'Failed to defragment etcd data[x] (open x/member/snap/db: no such file or directory)\n',
     );
   });
-  test('until 3.5 etcdctl defrag takes a data directory too', () => {
+  test('etcdctl defrag also accepts --data-dir up to 3.5', () => {
     expect([ctl('defrag --data-dir x').code, ctl('defrag --data-dir x').stderr]).toEqual([
       1,
       'Failed to defragment etcd data[x] (open x/member/snap/db: no such file or directory)\n',
     ]);
   });
-  test('what cannot be here says why', () => {
+  test('explains unsupported commands', () => {
     const r = util('backup --data-dir x --backup-dir y');
     expect([r.code, r.stderr]).toEqual([1, expect.stringContaining('etcdctl snapshot save FILE')]);
     expect(util('backup').stderr).toContain(
       'Error: required flag(s) "backup-dir", "data-dir" not set\n',
     );
-    // What came with 3.6 is no command of 3.5; at a terminal a note says so.
+    // 3.6 commands are unknown in 3.5. At a terminal, a note explains this.
     expect(util('hashkv f.db').stderr).toContain('Error: unknown command "hashkv" for "etcdutl"\n');
     expect(util('snapshot save f.db')).toMatchObject({ code: 128, stdout: '' });
   });
-  test('migrate, from 3.6 on, looks at the form of a directory', () => {
+  test('migrate checks and updates the storage version in 3.6', () => {
     const migrate = (line: string): readonly [number | undefined, string] => {
       const words = ['etcdutl', 'migrate', ...line.split(' ')];
       const r = new ScriptedRun(etcdutl, words, () => ({ type: 'silence' }), {
@@ -168,7 +168,7 @@ describe('etcdutl', () => {
     );
     expect(migrate('--data-dir none --target-version 3.6')[0]).toBe(1);
   });
-  test('commands and flags that it does not know', () => {
+  test('rejects unknown commands and flags', () => {
     expect(util('bogus').stderr).toBe(
       'Error: unknown command "bogus" for "etcdutl"\nRun \'etcdutl --help\' for usage.\nError: unknown command "bogus" for "etcdutl"\n',
     );

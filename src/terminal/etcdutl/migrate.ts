@@ -1,4 +1,4 @@
-/** `etcdutl migrate`, from 3.6 on: which release the form of a data directory belongs to. */
+/** `etcdutl migrate` (3.6 and later), which changes a data directory's storage version. */
 
 import type { Command } from '#terminal/etcdctl/command.ts';
 import { file } from '#terminal/etcdctl/file-ask.ts';
@@ -25,7 +25,7 @@ const isBelow = (a: string, b: string): boolean => {
   return majorA < majorB || (majorA === majorB && minorA < minorB);
 };
 
-/** Why a directory cannot go from one version to another without force. */
+/** Returns the reason a migration needs `--force`, if any. */
 function obstacle(from: string, to: string, logVersion: string): string | undefined {
   const unknown = [from, to].find((version) => isBelow(NEWEST, version));
   if (unknown !== undefined)

@@ -1,4 +1,6 @@
-/** etcdutl as a program of the world: what is done to a stopped member's files. It came with etcd 3.5. */
+/**
+ * etcdutl as a simulated program. Introduced in etcd 3.5, it operates on a stopped member's files.
+ */
 
 import { bytesOfText } from '#base/bytes.ts';
 import {
@@ -41,7 +43,7 @@ const GLOBAL_FLAGS: readonly FlagSpec[] = [
   },
 ];
 
-/** A cluster of 3.4 has the first etcdutl that there was. */
+/** Returns the etcdutl release for a profile. A 3.4 cluster uses the earliest one, 3.5. */
 const utilityOf = (profile: string): Release => releaseOf(isFrom(profile, '3.5') ? profile : '3.5');
 
 function* version(ctx: ScriptContext): Script {
@@ -52,7 +54,7 @@ function* version(ctx: ScriptContext): Script {
 
 const REQUIRED_DIR: FlagSpec = { ...DATA_DIR, isRequired: true };
 
-/** A command that cannot be here, with the reason. */
+/** Creates an unsupported command that prints the reason. */
 const explained = (why: string): Phase =>
   function* explain(ctx: ScriptContext): Script {
     ctx.stderr(`${why}\n`);
@@ -72,7 +74,7 @@ const BACKUP: Command = {
   ),
 };
 
-/** What came with 3.6. */
+/** Commands added in 3.6. */
 const LATEST: readonly Command[] = [
   {
     name: 'hashkv',
@@ -84,7 +86,7 @@ const LATEST: readonly Command[] = [
   migrateCommand(REQUIRED_DIR),
 ];
 
-/** `snapshot save` has moved to etcdctl; no help lists it. */
+/** A hidden stub that points to `etcdctl snapshot save`. */
 const SAVE: Command = {
   name: 'save',
   use: '<filename>',
@@ -161,7 +163,7 @@ function say(start: ProgramStart, stdout: string, stderr: string, code: number):
   };
 }
 
-/** The program `etcdutl`. */
+/** The `etcdutl` program. */
 export const etcdutl: Program = {
   start: (start) => {
     const profile = profileOf(start.profile) ?? DEFAULT_PROFILE;
@@ -175,7 +177,7 @@ export const etcdutl: Program = {
     if (found.type === 'help') {
       const usage = usageOf(tree, found.path, GLOBAL_FLAGS);
       const [problem = ''] = found.stderr.split('\n');
-      // What is wrong stands before the usage and behind it; 3.6 says it once.
+      // The error is printed before and after the usage, but only once in 3.6.
       const again = isFrom(profile, '3.6') ? '' : `${problem}\n`;
       return problem.startsWith('Error: ')
         ? say(start, '', `${problem}\n${usage}\n${again}${note}`, found.code)

@@ -1,5 +1,5 @@
 /**
- * Usage texts of etcdutl, in our own words and in cobra's shape; those of etcdctl have another
+ * etcdutl's usage text, with cobra's layout and our own wording. etcdctl uses a different layout
  * (`src/terminal/etcdctl/help.ts`).
  */
 
@@ -10,7 +10,7 @@ import { alignedRows, typedFlagLine } from '#terminal/etcdctl/help.ts';
 const flagList = (flags: readonly FlagSpec[]): string =>
   alignedRows(flags.toSorted((a, b) => (a.name < b.name ? -1 : 1)).map(typedFlagLine), 3);
 
-/** @param path the command, [] for all of etcdutl */
+/** @param path The command path, or [] for etcdutl itself. */
 export function usageOf(
   root: Command,
   path: readonly string[],

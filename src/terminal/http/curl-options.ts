@@ -1,31 +1,31 @@
-/** The options of curl that people use against etcd; the others are refused by name. */
+/** Parses the curl options commonly used with etcd. Other options are rejected by name. */
 
 import { percentEncode } from '#terminal/http/url.ts';
 
-/** An address, maybe one that stands for several, and what is done with its answers; plain data. */
+/** A URL, possibly with globs, and the destination of its responses, as plain data. */
 export type CurlTarget = {
   readonly url: string;
-  /** Answers are thrown away. */
+  /** Whether responses are discarded. */
   readonly discard: boolean;
-  /** File that an answer goes to. `#1` stands for what the first glob of the address stands for. */
+  /** The output file. `#1` expands to the value of the URL's first glob. */
   readonly output: string | undefined;
-  /** `-O`: the file is named as the address ends. */
+  /** `-O`: names the file after the last part of the URL. */
   readonly remoteName: boolean;
 };
 
-/** Plain data. */
+/** Parsed curl options, as plain data. */
 export type CurlOptions = {
   readonly targets: readonly CurlTarget[];
-  /** `-g`: `[1-9]` and `{a,b}` in addresses are nothing special. */
+  /** `-g`: treats `[1-9]` and `{a,b}` in URLs literally. */
   readonly globOff: boolean;
   readonly method: string | undefined;
   readonly headers: readonly string[];
-  /** Pieces of `-d`, joined by `&`; undefined without one. `@-` is standard input. */
+  /** The `-d` values joined with `&`, or undefined if there are none. `@-` means standard input. */
   readonly data: string | undefined;
   readonly dataFromInput: boolean;
-  /** File of `-d @file`. */
+  /** The file from `-d @file`. */
   readonly dataFile: string | undefined;
-  /** `--data-binary`: line ends of a file or of standard input are kept. */
+  /** `--data-binary`: keeps line endings from a file or standard input. */
   readonly dataBinary: boolean;
   readonly include: boolean;
   readonly head: boolean;
@@ -35,31 +35,31 @@ export type CurlOptions = {
   readonly showError: boolean;
   readonly fail: boolean;
   readonly verbose: boolean;
-  /** `-N`: output is not collected. */
+  /** `-N`: disables output buffering. */
   readonly noBuffer: boolean;
   readonly user: string | undefined;
-  /** Files of `--cacert`, `--cert` and `--key`. */
+  /** The files from `--cacert`, `--cert` and `--key`. */
   readonly cacert: string | undefined;
   readonly cert: string | undefined;
   readonly key: string | undefined;
-  /** `-k`: every server is believed. */
+  /** `-k`: skips server certificate verification. */
   readonly insecure: boolean;
   readonly writeOut: string;
-  /** Seconds, 0 for none. */
+  /** Timeout in seconds, or 0 for none. */
   readonly maxTime: number;
-  /** `-D`: a file for the response's headers, `-` for standard output. */
+  /** `-D`: the file for response headers, or `-` for standard output. */
   readonly dumpHeader?: string | undefined;
-  /** `--fail-with-body`: an HTTP error is one, and what came with it is printed. */
+  /** `--fail-with-body`: fails on an HTTP error but still prints the body. */
   readonly failWithBody?: boolean;
   readonly retry?: CurlRetry | undefined;
 };
 
-/** `--retry` and its neighbours; plain data. */
+/** `--retry` and related options, as plain data. */
 export type CurlRetry = {
   readonly times: number;
-  /** 0: one second, then twice as long each time. */
+  /** 0 means exponential backoff starting at one second. */
   readonly delaySeconds: number;
-  /** 0: no limit. */
+  /** 0 means no limit. */
   readonly maxSeconds: number;
   readonly isRefusedToo: boolean;
   readonly isAlways: boolean;
@@ -76,7 +76,7 @@ export type CurlParse =
 
 const HINT = "curl: try 'curl --help' or 'curl --manual' for more information\n";
 
-/** Long names by letter. */
+/** Long option names by short option. */
 const SHORT: Readonly<Record<string, string>> = {
   s: 'silent',
   S: 'show-error',
@@ -168,7 +168,7 @@ const SWITCHES = new Set([
   'tcp-nodelay',
   'http2-prior-knowledge',
   'path-as-is',
-  // Of sockets, handshakes and looks, which are not simulated; or what holds anyway.
+  // Socket, handshake and display options that are not simulated or already match the default.
   ...'keepalive no-keepalive tcp-fastopen no-tcp-nodelay no-sessionid no-alpn no-npn false-start tlsv1 tlsv1.0 tlsv1.1'.split(
     ' ',
   ),
@@ -206,7 +206,7 @@ const HELP = `Usage: curl [options...] <url>
 
 interface Draft {
   urls: string[];
-  /** Of `-o`; undefined for `-O`. */
+  /** The `-o` paths, with undefined for `-O`. */
   outputs: (string | undefined)[];
   data: string[];
   file: string | undefined;
@@ -263,7 +263,7 @@ const needsValue = (word: string): CurlParse => ({
   code: 2,
 });
 
-/** Reads the words after `curl`. */
+/** Parses the arguments after `curl`. */
 export function parseCurl(words: readonly string[]): CurlParse {
   const draft: Draft = {
     urls: [],
@@ -308,7 +308,7 @@ export function parseCurl(words: readonly string[]): CurlParse {
   return finish(draft);
 }
 
-/** The n-th `-o` or `-O` is for the n-th address. */
+/** Pairs the nth URL with the nth `-o` or `-O`. */
 function targetOf(url: string, index: number, { outputs }: Draft): CurlTarget {
   const output = outputs[index];
   return {
@@ -319,7 +319,7 @@ function targetOf(url: string, index: number, { outputs }: Draft): CurlTarget {
   };
 }
 
-/** Nothing at all was given. */
+/** Returns whether no options were given. */
 const isEmpty = ({ outputs, data, file, headers, values, switches }: Draft): boolean =>
   outputs.length + data.length + headers.length + values.size + switches.size === 0 &&
   file === undefined;

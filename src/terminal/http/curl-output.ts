@@ -1,15 +1,15 @@
-/** Where the answers of curl go: into a file, or held back for a pipe. */
+/** Redirects curl's output to a file or buffers it for a pipe. */
 
 import { concatBytes, EMPTY_BYTES } from '#base/bytes.ts';
 import type { ProgramEffect, ProgramEvent, ProgramStep } from '#terminal/program.ts';
 import { OUTPUT_FILE, out, step, type CurlState } from '#terminal/http/curl-state.ts';
 
-/** stdio's buffer of a pipe. */
+/** Size of stdio's buffer for a pipe. */
 const HELD_BYTES_MAX = 4096;
 
-/** With `-o` what would be printed is kept, and written before curl ends. */
+/** With `-o`, collects the output and writes it to the file before curl exits. */
 export function save(next: ProgramStep, event: ProgramEvent): ProgramStep {
-  const state = next.state as CurlState | null; // what onEvent returned
+  const state = next.state as CurlState | null; // This is the state that `onEvent` returned.
   const path = state?.place.output;
   if (state === null || path === undefined || event.type === 'file') return next;
   let { saved, ending } = state;
@@ -28,9 +28,11 @@ export function save(next: ProgramStep, event: ProgramEvent): ProgramStep {
   return step({ ...state, saved, ending }, effects);
 }
 
-/** Keeps output for a pipe back until curl ends or the buffer is full; what a signal finds there is lost. */
+/**
+ * Buffers output to a pipe until curl exits or the buffer is full. A signal discards the buffer.
+ */
 export function hold(next: ProgramStep, event: ProgramEvent): ProgramStep {
-  const state = next.state as CurlState | null; // what onEvent returned
+  const state = next.state as CurlState | null; // This is the state that `onEvent` returned.
   if (state?.held === undefined) return next;
   let held = state.held;
   const effects: ProgramEffect[] = [];

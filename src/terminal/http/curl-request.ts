@@ -1,4 +1,4 @@
-/** The request that curl sends, and what `-v` says of it. */
+/** Builds curl's request and its `-v` output. */
 
 import { base64 } from '#base/text/base64.ts';
 import { bytesOfText, EMPTY_BYTES, textOfBytes, type Bytes } from '#base/bytes.ts';
@@ -9,11 +9,16 @@ import { handshakeLines } from '#terminal/http/curl-tls.ts';
 import { withQuery, type Url } from '#terminal/http/url.ts';
 
 const VERSION = 'curl/7.88.1';
-/** A member that has not refused by then has a connection, as far as `-v` says. */
+/**
+ * For `-v`, a connection counts as established if it has not been refused when this timer fires.
+ */
 export const CONNECTED_TIMER = 2;
 const CONNECTED_MICROS = 100_000;
 
-/** Sends the request. @param connection how, by the address's scheme */
+/**
+ * Sends the request.
+ * @param connection The connection type for the URL's scheme.
+ */
 export function open(
   state: CurlState,
   url: Url,
@@ -81,7 +86,7 @@ export function open(
   };
 }
 
-/** What `-v` says of bytes that do not go over the terminal. */
+/** Returns the `-v` line for data that is not shown on the terminal. */
 export const bytesLine = (
   { terminal, place, options }: CurlState,
   mark: string,
@@ -127,7 +132,7 @@ function requestHeaders(
   ];
 }
 
-/** Without its line ends, unless they are to be kept. */
+/** Returns the input with line endings removed, except with `--data-binary`. */
 const inputText = (state: CurlState): string => {
   const text = textOfBytes(state.input);
   return state.options.dataBinary ? text : text.replace(/[\r\n]/g, '');

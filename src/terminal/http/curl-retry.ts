@@ -1,4 +1,4 @@
-/** `--retry` of curl: what is tried again, when, and what it says of that. */
+/** curl's `--retry`: which failures are retried, the delays, and the warnings. */
 
 import { err, step, type CurlState } from '#terminal/http/curl-state.ts';
 import type { ProgramEffect, ProgramStep } from '#terminal/program.ts';
@@ -7,15 +7,15 @@ export const RETRY_TIMER = 3;
 
 const REFUSED = 7;
 const TIMED_OUT = 28;
-/** Answers that may be better a little later. */
+/** Status codes of transient errors. */
 const PASSING = [408, 429, 500, 502, 503, 504];
-/** The first wait, which doubles, and the longest. */
+/** The initial delay, which doubles on each retry, and its maximum. */
 const FIRST_SECONDS = 1;
 const SECONDS_MAX = 600;
-/** Warnings are broken to lines of the terminal's width. */
+/** Warnings wrap at the terminal width. */
 const COLUMNS = 79;
 
-/** Why a transfer that ended is worth another try; undefined if it is not. */
+/** Returns the reason to retry a finished transfer, or undefined if there is none. */
 function passing({ options, status }: CurlState, code: number): string | undefined {
   if (code === TIMED_OUT) return 'timeout';
   if (code === REFUSED && options.retry?.isRefusedToo === true) return 'connection refused';
@@ -39,9 +39,9 @@ function warning(text: string): string {
 }
 
 /**
- * Waits for another try in the place of an end.
- * @param before what was said of this one
- * @returns undefined if there is none
+ * Schedules a retry instead of exiting.
+ * @param before The output of the failed attempt.
+ * @returns Undefined if the transfer is not retried.
  */
 export function waitToRetry(
   state: CurlState,

@@ -1,4 +1,4 @@
-/** What curl knows while it runs, and the steps that it makes. */
+/** curl's runtime state and helpers for building its steps. */
 
 import { bytesOfText, type Bytes } from '#base/bytes.ts';
 import type { ProgramEffect, ProgramStep } from '#terminal/program.ts';
@@ -7,26 +7,26 @@ import type { CurlFiles } from '#terminal/http/curl-tls.ts';
 
 export type Header = readonly [string, string];
 
-/** What a transfer fetches, and where to; plain data. */
+/** A transfer's URL and output destination, as plain data. */
 export type Place = {
   readonly url: string;
   readonly discard: boolean;
   readonly output: string | undefined;
 };
 
-/** A transfer under way; plain data. */
+/** The state of a transfer in progress, as plain data. */
 export type CurlState = {
   readonly options: CurlOptions;
-  /** Index into the addresses of the command line, and of what that address stands for. */
+  /** Indexes of the current command-line URL and of its current glob expansion. */
   readonly turn: { readonly target: number; readonly item: number };
   readonly place: Place;
-  /** Number of the connection, and whom it reaches; undefined if it was closed. */
+  /** The connection's number and endpoint. The endpoint is undefined once it is closed. */
   readonly connection: { readonly number: number; readonly endpoint: string | undefined };
-  /** A redirect made a GET of it. */
+  /** Whether a redirect changed the method to GET. */
   readonly asGet: boolean;
-  /** Answers go to a terminal. */
+  /** Whether output goes to a terminal. */
   readonly terminal: boolean;
-  /** Certificates and keys that it was given, and how many files it still waits for. */
+  /** The loaded certificates and keys, and the number of files still being read. */
   readonly files: CurlFiles;
   readonly awaited: number;
   readonly inputEnded: boolean;
@@ -40,26 +40,26 @@ export type CurlState = {
   readonly redirects: number;
   readonly status: number;
   readonly headers: readonly Header[];
-  /** What `-v` says once the connection stands. */
+  /** `-v` output deferred until the connection is established. */
   readonly unsaid: string;
-  /** Why it failed, as curl says it. */
+  /** curl's error message. */
   readonly failure: string;
   readonly received: number;
-  /** Bytes of the request's body. */
+  /** Size of the request body, in bytes. */
   readonly uploaded?: number;
   readonly startedMicros: number;
-  /** What `--retry` has used up for this address, and since when it tries. */
+  /** The number of retries for this URL and the time of the first attempt. */
   readonly tries?: { readonly count: number; readonly since: number } | undefined;
-  /** Output that waits, as in stdio's buffer, because it goes into a pipe; undefined on a terminal or with -N. */
+  /** Output buffered for a pipe, as stdio does. Undefined on a terminal or with -N. */
   readonly held: Bytes | undefined;
-  /** What goes into the file of `-o`, and the exit code that waits for its writing. */
+  /** The content for the `-o` file, and the exit code to use once it is written. */
   readonly saved: Bytes;
   readonly ending: number | undefined;
 };
 
-/** Number of the question that writes the file of `-o`. */
+/** ID of the file request that writes the `-o` file. */
 export const OUTPUT_FILE = 2;
-/** Number of the question that writes the file of `-D`. */
+/** ID of the file request that writes the `-D` file. */
 export const HEADERS_FILE = 3;
 
 export const out = (data: string | Bytes): ProgramEffect => ({

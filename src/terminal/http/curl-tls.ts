@@ -1,4 +1,4 @@
-/** curl's certificates: the files that it is given, and what it says of a server that it does not believe. */
+/** curl's TLS support: certificate files and messages about untrusted servers. */
 
 import { fromUtf8 } from '#base/bytes.ts';
 import type { FileAnswer } from '#terminal/file-request.ts';
@@ -8,22 +8,22 @@ import { readAuthorities, readPair } from '#base/tls/files.ts';
 
 type Offer = Exclude<Connection, 'plain'>;
 
-/** Numbers of the questions for these files, by option. */
+/** File request IDs by option. */
 const FILES = { cacert: 10, cert: 11, key: 12 } as const;
 type Role = keyof typeof FILES;
 const ROLES: readonly Role[] = ['cacert', 'cert', 'key'];
 
-/** What was found in them; undefined: no such file. Plain data. */
+/** The files' contents as plain data, with undefined for a missing file. */
 export type CurlFiles = { readonly [role in Role]?: string | undefined };
 
-/** What of the options is about certificates. */
+/** The certificate-related options. */
 export type CertificateOptions = Pick<CurlOptions, Role | 'insecure'>;
 
-/** `-E FILE:PASSWORD`. */
+/** Returns an option's file path, without the password in `-E FILE:PASSWORD`. */
 const pathOf = (options: CertificateOptions, role: Role): string | undefined =>
   role === 'cert' ? options.cert?.replace(/^(.*\/[^/:]*|[^/][^/:]*):[^/]*$/, '$1') : options[role];
 
-/** Asks for the files that the options name. */
+/** Returns read requests for the files that the options name. */
 export const fileQuestions = (options: CertificateOptions): readonly ProgramEffect[] =>
   ROLES.flatMap((role) => {
     const path = pathOf(options, role);
@@ -32,7 +32,7 @@ export const fileQuestions = (options: CertificateOptions): readonly ProgramEffe
       : [{ type: 'file', file: FILES[role], request: { type: 'read', path } } as const];
   });
 
-/** Whose question an answer is for. */
+/** Returns the option that a file request ID belongs to. */
 export const roleOf = (file: number): Role | undefined =>
   ROLES.find((role) => FILES[role] === file);
 export const contentOf = (answer: FileAnswer): string | undefined =>
@@ -42,7 +42,7 @@ export type OfferResult =
   | { readonly type: 'ok'; readonly offer: Offer }
   | { readonly type: 'error'; readonly code: number; readonly message: string };
 
-/** What curl goes to an https server with. */
+/** Builds curl's TLS settings for an https server. */
 export function curlOffer(options: CertificateOptions, files: CurlFiles): OfferResult {
   const { insecure: isTrusting } = options;
   const [cacert, cert, key = cert] = ROLES.map((role) => pathOf(options, role));
@@ -67,7 +67,7 @@ export function curlOffer(options: CertificateOptions, files: CurlFiles): OfferR
     : error(58, `unable to set private key file: '${key ?? ''}' type PEM`);
 }
 
-/** What curl says after the error about a server's certificate. */
+/** Printed after a server certificate error. */
 export const MORE_DETAILS = `More details here: https://curl.se/docs/sslcerts.html
 
 curl failed to verify the legitimacy of the server and therefore could not
@@ -75,7 +75,7 @@ establish a secure connection to it. To learn more about this situation and
 how to fix it, please visit the web page mentioned above.
 `;
 
-/** What `-v` says of a connection that stands. */
+/** Returns the `-v` output for a completed TLS handshake. */
 export const handshakeLines = (cacert: string | undefined): string =>
   `* ALPN: offers h2,http/1.1\n*  CAfile: ${cacert ?? '/etc/ssl/certs/ca-certificates.crt'}\n*  CApath: /etc/ssl/certs\n` +
   '* SSL connection using TLSv1.3 / TLS_AES_128_GCM_SHA256\n* ALPN: server accepted h2\n* using HTTP/2\n';

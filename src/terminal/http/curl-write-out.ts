@@ -1,10 +1,13 @@
-/** `-w` of curl. */
+/** curl's `-w` option. */
 
 import { headerOf, type CurlState } from '#terminal/http/curl-state.ts';
 
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r' };
 
-/** @param time virtual µs since the transfer began @param code what curl ends with */
+/**
+ * @param time Virtual µs since the transfer started.
+ * @param code curl's exit code.
+ */
 function valuesOf(state: CurlState, time: number, code: number): Readonly<Record<string, string>> {
   const seconds = (time / 1e6).toFixed(6);
   const status = String(state.status).padStart(3, '0');
@@ -51,7 +54,7 @@ function valuesOf(state: CurlState, time: number, code: number): Readonly<Record
   };
 }
 
-/** The text after a transfer, and curl's complaints about variables that it does not have. */
+/** Returns the text to print after a transfer, plus errors for unknown variables. */
 export function writeOut(
   state: CurlState,
   time: number,

@@ -1,4 +1,4 @@
-/** curl, as far as etcd's documentation and tutorials use it. */
+/** The subset of curl used in etcd's documentation and tutorials. */
 
 import { bytesOfText, concatBytes, EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
@@ -54,7 +54,7 @@ const NO_TLS = 35;
 const EMPTY_REPLY = 52;
 const REDIRECTS_MAX = 50;
 
-/** curl's last line, unless it is to be silent. */
+/** Returns curl's final error line, unless it is silenced. */
 const complaint = (
   { silent, showError }: CurlOptions,
   code: number,
@@ -64,7 +64,7 @@ const complaint = (
     ? []
     : [err(`curl: (${code}) ${message}\n${code === UNTRUSTED ? MORE_DETAILS : ''}`)];
 
-/** A transfer ends with an error. */
+/** Ends a transfer with an error. */
 function fail(
   state: CurlState,
   code: number,
@@ -120,7 +120,7 @@ function start(s: ProgramStart): ProgramStep {
   return questions.length > 0 ? step(state, questions) : proceed(ready(state, s.now), s.now);
 }
 
-/** Its certificates are there: it goes on to what it is to send. */
+/** Continues with the request body once the certificates are loaded. */
 function ready(state: CurlState, now: number): ProgramStep {
   const { options } = state;
   if (options.dataFromInput && !state.inputEnded) return step(state, []);
@@ -131,7 +131,7 @@ function ready(state: CurlState, now: number): ProgramStep {
   return begin(state, now);
 }
 
-/** One of its certificates was read. */
+/** Handles a certificate file that has been read. */
 function loaded(
   state: CurlState,
   role: NonNullable<ReturnType<typeof roleOf>>,
@@ -146,7 +146,7 @@ function loaded(
   return next.awaited > 0 ? step(next, []) : ready(next, now);
 }
 
-/** What is not known of a transfer before it begins. */
+/** Per-transfer state, reset before each transfer. */
 const FRESH = {
   asGet: false,
   endpoint: '',
@@ -164,7 +164,7 @@ const FRESH = {
   ending: undefined,
 } as const;
 
-/** Begins the transfer whose turn it is. */
+/** Starts the current transfer. */
 function begin(before: CurlState, now: number): ProgramStep {
   const { options, turn } = before;
   const state: CurlState = { ...before, ...FRESH, startedMicros: now };
@@ -211,7 +211,10 @@ const globOf = ({ targets, globOff }: CurlOptions, index: number): UrlGlobResult
   return globOff ? { type: 'ok', glob: { parts: [url], count: 1 } } : parseUrlGlob(url);
 };
 
-/** Whose turn is next; undefined after the last. What never got as far as a request ends its whole address. */
+/**
+ * Returns the next transfer, or undefined after the last. A failure before the request is sent
+ * skips the rest of that URL's glob.
+ */
 function turnAfter({ options, turn, endpoint }: CurlState): CurlState['turn'] | undefined {
   const glob = globOf(options, turn.target);
   if (endpoint !== '' && glob.type === 'ok' && turn.item + 1 < glob.glob.count)
@@ -222,13 +225,13 @@ function turnAfter({ options, turn, endpoint }: CurlState): CurlState['turn'] | 
 }
 
 /**
- * After a transfer comes what `-w` says and the next transfer; curl ends with the code of the last. Signals end it at
- * once.
+ * After a transfer, prints the `-w` output and starts the next one. curl exits with the last
+ * transfer's code, or immediately on a signal.
  */
 function proceed(next: ProgramStep, now: number): ProgramStep {
   let { state, effects } = next;
   for (;;) {
-    const current = state as CurlState | null; // what this program returned before
+    const current = state as CurlState | null; // This is the state that this program returned.
     const end = effects.find((effect) => effect.type === 'exit');
     if (current === null || end === undefined || end.code >= SIGNAL_CODES)
       return { state, effects };
@@ -254,14 +257,14 @@ function proceed(next: ProgramStep, now: number): ProgramStep {
 }
 const SIGNAL_CODES = 128;
 
-/** `-O`: the last part of the path. */
+/** Returns the `-O` file name, which is the last path segment. */
 function remoteName(url: string): string {
   const name = url.replace(/[?#].*/, '').replace(/^.*\//s, '');
   return name === '' ? 'curl_response' : name;
 }
 
 function onEvent(plain: Serializable, event: ProgramEvent, now: number): ProgramStep {
-  const state = plain as CurlState | null; // what this program returned before
+  const state = plain as CurlState | null; // This is the state that this program returned.
   if (state === null) return step(null, []);
   switch (event.type) {
     case 'stdin':
@@ -300,7 +303,7 @@ function onEvent(plain: Serializable, event: ProgramEvent, now: number): Program
   }
 }
 
-/** What needs no name service. Names that members have answer by themselves. */
+/** Returns whether a host needs no DNS lookup. Member host names resolve implicitly. */
 const isAddress = (host: string): boolean =>
   host === 'localhost' || /^[\d.]+$/.test(host) || host.startsWith('[');
 
@@ -340,7 +343,7 @@ function onCall(state: CurlState, event: CallEvent): ProgramStep {
   }
 }
 
-/** Somebody listens there, and they do not come together. */
+/** Handles a failed connection to an endpoint that is listening. */
 function unconnected(state: CurlState, { code, message }: ConnectionFailure): ProgramStep {
   const hint = `# this port speaks plain http: use http://${state.place.url.replace(/^https:\/\//, '')}\n`;
   const failed = fail(state, code, code === EMPTY_REPLY ? 'Empty reply from server' : message);
@@ -362,7 +365,7 @@ function onHead(before: CurlState): ProgramStep {
   const { options } = before;
   const { unsaid } = before;
   const state = { ...before, unsaid: '' };
-  // Over TLS a member speaks HTTP/2, which has no words for a status and small letters.
+  // Over TLS, members use HTTP/2, which has no reason phrase and uses lowercase header names.
   const first = state.isSecure ? `HTTP/2 ${state.status} ` : statusLine(state.status);
   const head = `${first}\r\n${state.headers.map(([k, v]) => `${state.isSecure ? k.toLowerCase() : k}: ${v}\r\n`).join('')}`;
   const isRefused = options.fail && state.status >= 400;
@@ -381,7 +384,7 @@ function onHead(before: CurlState): ProgramStep {
   return step(state, effects);
 }
 
-/** `-D`. A redirect's headers come before those of where it leads. */
+/** Writes headers for `-D`. A redirect's headers precede those of its target. */
 function dumped({ options, redirects }: CurlState, head: string): ProgramEffect[] {
   const path = options.dumpHeader;
   if (path === undefined) return [];
@@ -411,7 +414,7 @@ function onBody(state: CurlState, body: Bytes, last: boolean): ProgramStep {
       ),
     );
   if (isRedirect(state)) return follow(next, effects);
-  // The only trailer that etcd sends: after a failed call of the gateway.
+  // This is the only trailer that etcd sends, after a failed gateway call.
   if (options.include && !discard && headerOf(state, 'trailer') === 'Grpc-Trailer-Content-Type')
     effects.push(out('Grpc-Trailer-Content-Type: application/grpc\r\n'));
   if (options.failWithBody === true && state.status >= 400)
@@ -430,7 +433,7 @@ function follow(state: CurlState, before: readonly ProgramEffect[]): ProgramStep
   const url = redirectTarget(state, headerOf(state, 'location') ?? '');
   if (url.type === 'error')
     return fail(state, 3, 'URL using bad/illegal format or missing URL', before);
-  // After 301 and 302 a POST becomes a GET without a body, unless -X names the method.
+  // After 301 and 302, a POST becomes a GET without a body, unless -X sets the method.
   const asGet =
     state.status !== 307 &&
     state.status !== 308 &&
@@ -448,7 +451,7 @@ function follow(state: CurlState, before: readonly ProgramEffect[]): ProgramStep
   return step(opened.state, [...before, ...shown, ...opened.effects]);
 }
 
-/** The file of `-d @file` was read; without it the request goes out empty. */
+/** Continues after reading the `-d @file` file. If it is missing, the request has an empty body. */
 function withData(state: CurlState, answer: FileAnswer, now: number): ProgramStep {
   const isThere = answer.type === 'data';
   const warning = `Warning: Couldn't read data from file "${state.options.dataFile ?? ''}", this makes an empty POST.\n`;
@@ -468,12 +471,12 @@ function written(state: CurlState, answer: FileAnswer): ProgramStep {
   ]);
 }
 
-/** The program `curl`. */
+/** The `curl` program. */
 export const curl: Program = {
   start,
   step: (state, event, now) => hold(proceed(save(onEvent(state, event, now), event), now), event),
   reads: (plain) => {
-    const state = plain as CurlState | null; // what this program returned before
+    const state = plain as CurlState | null; // This is the state that this program returned.
     return state !== null && state.options.dataFromInput && state.call === 0;
   },
 };

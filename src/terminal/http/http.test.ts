@@ -18,7 +18,9 @@ const reply = (
   { type: 'http-body', body: utf8(body), last: true },
 ];
 
-/** Runs a program to its end against a scripted server; timers fire when nothing else is left. */
+/**
+ * Runs a program to completion against a scripted server. Timers fire when no other events remain.
+ */
 function run(
   argv: readonly string[],
   answer: (request: Opened) => Reply = () => 'silence',
@@ -76,7 +78,7 @@ const requestOf = (argv: readonly string[], stdin?: string): Opened | undefined 
   run(argv, () => reply(200, ''), stdin === undefined ? {} : { stdin }).requests[0];
 
 describe('curl', () => {
-  test('--retry waits and tries again after what may pass, -D shows the headers, --fail-with-body prints both', () => {
+  test('supports --retry for transient errors, -D and --fail-with-body', () => {
     let count = 0;
     const answer = (): Reply => (++count < 3 ? reply(503, `${count}\n`) : reply(200, 'ok\n'));
     expect(run(words('curl --retry 3 localhost:2379/x'), answer)).toMatchObject({
@@ -107,7 +109,7 @@ describe('curl', () => {
     });
   });
 
-  test('methods and bodies', () => {
+  test('builds the method, headers and body from its options', () => {
     expect(requestOf(words('curl -L http://127.0.0.1:2379/version'))).toMatchObject({
       endpoint: '127.0.0.1:2379',
       method: 'GET',
@@ -168,7 +170,7 @@ describe('curl', () => {
       ['Content-Type', 'application/json'],
     ]);
   });
-  test('what it prints', () => {
+  test('prints the body, headers and -w output as requested', () => {
     const answer = (): Reply =>
       reply(201, '{"a":1}\n', [
         ['Content-Type', 'application/json'],
@@ -194,7 +196,7 @@ describe('curl', () => {
       '{"code":3}Grpc-Trailer-Content-Type: application/grpc\r\n',
     );
   });
-  test('redirects', () => {
+  test('follows redirects only with -L, up to a limit', () => {
     const answer = (r: Opened): Reply =>
       r.target === '//a' ? reply(301, 'moved', [['Location', '/a']]) : reply(200, 'here');
     expect(run(words('curl -L h:1//a'), answer)).toMatchObject({ stdout: 'here', code: 0 });
@@ -272,8 +274,8 @@ describe('curl', () => {
   });
 });
 
-describe('curl with several addresses', () => {
-  test('asks for them one after the other, and ends with the code of the last', () => {
+describe('curl with multiple URLs', () => {
+  test("requests them in sequence and exits with the last one's code", () => {
     const answer = (request: Opened): Reply =>
       request.target === '/1' ? 'refused' : reply(200, request.target);
     const ran = run(words('curl -s h:1/[1-3] h:1/{a,b}'), answer);
@@ -284,7 +286,7 @@ describe('curl with several addresses', () => {
       { target: '/[1-3]' },
     ]);
   });
-  test('-o belongs to the addresses in order; -w comes after each', () => {
+  test('matches -o to URLs in order and prints -w after each', () => {
     const ran = run(
       [
         'curl',
@@ -310,12 +312,12 @@ describe('curl with several addresses', () => {
       code: 7,
     });
   });
-  test('a range of a bad address ends at once; Ctrl-C would end all', () => {
+  test('stops at the first item of a range with an invalid URL', () => {
     expect(run(words('curl -sS ftp://h/[1-1000000000]'))).toMatchObject({ code: 1, requests: [] });
   });
 });
 
-test('curl -v tells as curl 7.88.1 does', () => {
+test('curl -v matches the output of curl 7.88.1', () => {
   const answer = (): Reply => reply(200, 'ok\n', [['Content-Length', '3']]);
   const request = '> Host: h:1\r\n> User-Agent: curl/7.88.1\r\n> Accept: */*\r\n';
   const head = '< HTTP/1.1 200 OK\r\n< Content-Length: 3\r\n< \r\n';
@@ -332,7 +334,7 @@ test('curl -v tells as curl 7.88.1 does', () => {
   );
 });
 
-test('curl into a pipe prints at its end, and not when it is interrupted before', () => {
+test('curl buffers piped output until it exits, unless -N is set', () => {
   const answer = (): Reply => [
     { type: 'http-head', status: 200, headers: [] },
     { type: 'http-body', body: utf8('part'), last: false },
@@ -350,7 +352,7 @@ test('curl into a pipe prints at its end, and not when it is interrupted before'
 });
 
 describe('http', () => {
-  test('queries, bodies, headers', () => {
+  test('builds queries, bodies and headers from request items', () => {
     expect(
       requestOf([
         'http',
@@ -388,7 +390,7 @@ describe('http', () => {
     });
     expect(requestOf(words('http -f POST h:1/ value=a'))).toMatchObject({ body: utf8('value=a') });
   });
-  test('sorted headers and keys on a terminal, the bare body in a pipe', () => {
+  test('prints sorted headers and keys on a terminal and the raw body to a pipe', () => {
     const answer = (): Reply =>
       reply(200, '{"b":{"y":1,"x":[]},"a":"z"}', [
         ['X-Etcd-Index', '4'],
@@ -421,7 +423,7 @@ describe('small programs', () => {
   });
 });
 
-test('addresses', () => {
+test('parses and percent-encodes URLs', () => {
   expect(parseUrl('127.0.0.1:2379')).toMatchObject({ url: { target: '/' } });
   expect(parseUrl('http://h')).toMatchObject({ url: { endpoint: 'h:80', host: 'h' } });
   expect(parseUrl('h:1/a/../b/./c//d/..?x=/../y')).toMatchObject({

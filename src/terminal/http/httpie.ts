@@ -1,4 +1,7 @@
-/** `http`: HTTPie's way of writing requests (`http PUT url name==value`), as the tutorials use it. */
+/**
+ * The `http` command, with HTTPie's request syntax (`http PUT url name==value`) as used in
+ * tutorials.
+ */
 
 import { base64 } from '#base/text/base64.ts';
 import { scanJson, type JsonNode } from '#etcd/api/json/scan.ts';
@@ -31,7 +34,7 @@ type HttpieState = {
   readonly status: number;
   readonly received: Bytes;
   readonly stream: boolean;
-  /** The request, while the files of its certificates are read. */
+  /** The pending request while its certificate files are being read. */
   readonly waiting?: Waiting | undefined;
 };
 type Waiting = {
@@ -55,12 +58,12 @@ const err = (text: string): ProgramEffect => ({ type: 'stderr', data: utf8(text)
 interface Items {
   readonly query: string[];
   readonly headers: Header[];
-  /** Names and JSON texts. */
+  /** Field names and their JSON values. */
   readonly body: (readonly [string, string])[];
   readonly form: string[];
 }
 
-/** Sorts an item into its place; false if it is none. */
+/** Adds a request item to the query, headers or body. Returns false if it is invalid. */
 function addItem(items: Items, text: string): boolean {
   const match = /^([^:=]+)(==|:=|=|:)([\s\S]*)$/.exec(text);
   if (match === null) return false;
@@ -83,7 +86,7 @@ const LONG: Readonly<Record<string, string>> = {
   '--auth': '-a',
 };
 
-/** Takes `-a USER:PASSWORD` out of the words. */
+/** Extracts `-a USER:PASSWORD` from the arguments. */
 function withoutAuth(all: readonly string[]): {
   readonly words: readonly string[];
   readonly auth: string | undefined;
@@ -97,7 +100,7 @@ function withoutAuth(all: readonly string[]): {
   };
 }
 
-/** Takes `--verify`, `--cert` and `--cert-key` out of the words. */
+/** Extracts `--verify`, `--cert` and `--cert-key` from the arguments. */
 function withoutCertificates(all: readonly string[]): {
   readonly words: readonly string[];
   readonly options: CertificateOptions;
@@ -222,7 +225,7 @@ function start(s: ProgramStart): ProgramStep {
   return { state: next.state, effects: [...shown, ...next.effects] };
 }
 
-/** With all certificates there it goes to the server. */
+/** Sends the request once all certificates are loaded. */
 function dial(state: HttpieState, { request, options, files }: Waiting): ProgramStep {
   const way = curlOffer(options, files);
   if (way.type === 'error')
@@ -242,7 +245,7 @@ function onFile(state: HttpieState, file: number, answer: FileAnswer): ProgramSt
   return next.left === 0 ? dial(state, next) : step({ ...state, waiting: next }, []);
 }
 
-/** JSON with sorted keys and four blanks a level, as HTTPie formats it. */
+/** Formats JSON like HTTPie, with sorted keys and four-space indentation. */
 function pretty(node: JsonNode, indent: string): string {
   const inner = `${indent}    `;
   switch (node.type) {
@@ -275,7 +278,7 @@ function shownBody(state: HttpieState): string {
 }
 
 function onEvent(plain: Serializable, event: ProgramEvent): ProgramStep {
-  const state = plain as HttpieState | null; // what this program returned before
+  const state = plain as HttpieState | null; // This is the state that this program returned.
   if (state === null) return step(plain, []);
   if (event.type === 'signal')
     return step(state, [{ type: 'exit', code: event.signal === 'INT' ? 130 : 143 }]);
@@ -321,5 +324,5 @@ function onEvent(plain: Serializable, event: ProgramEvent): ProgramStep {
   }
 }
 
-/** The program `http`. */
+/** The `http` program. */
 export const httpie: Program = { start, step: (state, event) => onEvent(state, event) };

@@ -7,8 +7,8 @@ function all(url: string): readonly string[] {
   return Array.from({ length: parsed.glob.count }, (_, i) => urlAt(parsed.glob, i).url);
 }
 
-// What curl 7.88.1 asks for, and says, of the same addresses.
-describe('curl takes one address for several', () => {
+// Expected URLs and errors come from curl 7.88.1.
+describe('curl URL globbing', () => {
   test.each([
     ['h:1/a', ['h:1/a']],
     ['h:1/[1-3]', ['h:1/1', 'h:1/2', 'h:1/3']],
@@ -45,7 +45,7 @@ describe('curl takes one address for several', () => {
     });
   });
 
-  test('a range of millions costs nothing before it is asked for; one beyond counting is refused', () => {
+  test('expands huge ranges lazily and rejects globs beyond its limits', () => {
     const parsed = parseUrlGlob('h:1/[0-999999999]');
     expect(parsed).toMatchObject({ type: 'ok', glob: { count: 1_000_000_000 } });
     expect(parseUrlGlob('h:1/[0-999999999][0-999999999]')).toMatchObject({

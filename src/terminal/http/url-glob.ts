@@ -1,11 +1,14 @@
 /**
- * URL globbing, as curl does it: `{a,b}` and `[1-9]`, `[01-10:2]`, `[a-z]` stand for several addresses; the last one
- * varies fastest.
+ * curl-style URL globbing. `{a,b}`, `[1-9]`, `[01-10:2]` and `[a-z]` expand to multiple URLs, and
+ * the last glob varies fastest.
  */
 
 type Glob =
   | { readonly type: 'set'; readonly values: readonly string[] }
-  /** `from`, `from + step`, …: numbers with at least `width` digits, or the codes of letters. */
+  /**
+   * The sequence `from`, `from + step`, …: numbers padded to `width` digits, or character codes for
+   * letters.
+   */
   | {
       readonly type: 'range';
       readonly from: number;
@@ -15,19 +18,19 @@ type Glob =
       readonly letters: boolean;
     };
 
-/** An address with its globs. */
+/** A parsed URL with globs. */
 export interface UrlGlob {
   readonly parts: readonly (string | Glob)[];
-  /** How many addresses it stands for, at least 1. */
+  /** Number of URLs it expands to, at least 1. */
   readonly count: number;
 }
 
-/** `position` counts from 1. */
+/** The result of parsing. `position` is 1-based. */
 export type UrlGlobResult =
   | { readonly type: 'ok'; readonly glob: UrlGlob }
   | { readonly type: 'error'; readonly message: string; readonly position: number };
 
-/** curl has the same limit. */
+/** Matches curl's limit. */
 const GLOBS_MAX = 100;
 
 const problem = (message: string, position: number): UrlGlobResult => ({
@@ -36,7 +39,7 @@ const problem = (message: string, position: number): UrlGlobResult => ({
   position,
 });
 
-/** Reads an address. */
+/** Parses the globs in a URL. */
 export function parseUrlGlob(url: string): UrlGlobResult {
   const parts: (string | Glob)[] = [];
   let text = '';
@@ -61,7 +64,7 @@ export function parseUrlGlob(url: string): UrlGlobResult {
   return { type: 'ok', glob: { parts: [...parts, text], count } };
 }
 
-/** The address of that index, from 0, and what each glob stands for in it. */
+/** Returns the URL at a zero-based index and the value of each glob in it. */
 export function urlAt(
   glob: UrlGlob,
   index: number,
@@ -90,7 +93,7 @@ function globValue(glob: Glob, index: number): string {
   return glob.letters ? String.fromCharCode(value) : String(value).padStart(glob.width, '0');
 }
 
-/** What begins no glob: other characters, `\[`, `[]`, an IPv6 address. */
+/** Matches text that does not start a glob: ordinary characters, `\[`, `[]` or an IPv6 address. */
 function literalAt(
   url: string,
   at: number,
@@ -136,7 +139,7 @@ function readSet(url: string, start: number): GlobRead {
   return failed('unmatched brace', start + 1);
 }
 
-/** Where curl sees a bad range: after it, or after the part that it could read. */
+/** Parses a range. Like curl, reports an error after the range or after its valid prefix. */
 function readRange(url: string, start: number): GlobRead {
   const bad = (position: number): GlobRead => ({ type: 'error', message: 'bad range', position });
   const rest = url.slice(start);

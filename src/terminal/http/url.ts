@@ -1,16 +1,16 @@
-/** Addresses of HTTP requests: cut apart, joined for a redirect, percent-encoded. */
+/** URL helpers for HTTP requests: parsing, redirect resolution and percent-encoding. */
 
 import { statusTextOf } from '#etcd/api/json/gateway.ts';
 import { utf8 } from '#base/bytes.ts';
 
 export interface Url {
-  /** `host:port`, the port always there. */
+  /** `host:port`, always including the port. */
   readonly endpoint: string;
-  /** As the Host header names it. */
+  /** The value of the Host header. */
   readonly host: string;
-  /** Path and query, beginning with `/`. */
+  /** Path and query, starting with `/`. */
   readonly target: string;
-  /** It begins with https. */
+  /** Whether the scheme is https. */
   readonly isSecure: boolean;
 }
 
@@ -20,7 +20,7 @@ export type UrlResult =
 
 const SCHEMES = ['http', 'https'];
 
-/** Reads an address; `http://` may be left out. */
+/** Parses a URL. `http://` is optional. */
 export function parseUrl(text: string): UrlResult {
   const scheme = /^([a-z][a-z0-9+.-]*):\/\//i.exec(text)?.[1]?.toLowerCase();
   if (scheme !== undefined && !SCHEMES.includes(scheme))
@@ -43,7 +43,7 @@ export function parseUrl(text: string): UrlResult {
   };
 }
 
-/** Resolves `.` and `..` in the path, as curl does before it sends one. */
+/** Resolves `.` and `..` in the path, as curl does before sending it. */
 function withoutDots(target: string): string {
   const cut = target.indexOf('?');
   const path = cut < 0 ? target : target.slice(0, cut);
@@ -65,7 +65,7 @@ const placeOf = ({ endpoint, host, isSecure }: Url): Omit<Url, 'target'> => ({
   isSecure,
 });
 
-/** Where a Location header leads. */
+/** Resolves a Location header. */
 export function redirectTarget(from: Url, location: string): UrlResult {
   if (/^[a-z][a-z0-9+.-]*:\/\//i.test(location)) return parseUrl(location);
   const base = from.target.replace(/[?#].*/, '').replace(/(?<![^/])[^/]*$/, '');
@@ -89,6 +89,6 @@ export function percentEncode(text: string): string {
 export const withQuery = (target: string, query: string): string =>
   query === '' ? target : `${target}${target.includes('?') ? '&' : '?'}${query}`;
 
-/** The first line of a response as Go's server writes it. */
+/** Formats a status line like Go's HTTP server. */
 export const statusLine = (status: number): string =>
   `HTTP/1.1 ${status} ${statusTextOf(status) || `status code ${status}`}`;

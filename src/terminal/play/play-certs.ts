@@ -1,4 +1,4 @@
-/** Reads `play certs …`: an authority, and certificates of it. */
+/** Parses `play certs`, which creates a CA and certificates signed by it. */
 
 import { goQuote } from '#base/text/go-quote.ts';
 import type { Word } from '#terminal/text/lexer.ts';

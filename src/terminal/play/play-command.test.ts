@@ -12,7 +12,7 @@ const play = (line: string): unknown => {
 };
 
 describe('play', () => {
-  test('commands on members', () => {
+  test('parses member commands', () => {
     expect(play('kill leader')).toEqual({ type: 'kill', nodes: ['leader'], powerLoss: false });
     expect(play('kill etcd-1 --power-loss 2')).toEqual({
       type: 'kill',
@@ -37,7 +37,7 @@ describe('play', () => {
       settings: { walLatency: { minMicros: 20000, maxMicros: 20000 }, full: true, tear: false },
     });
   });
-  test('the network', () => {
+  test('parses network commands', () => {
     expect(play('partition etcd-1,etcd-2 / etcd-3')).toEqual({
       type: 'partition',
       sides: [['etcd-1', 'etcd-2'], ['etcd-3']],
@@ -71,7 +71,7 @@ describe('play', () => {
       delayMicros: 5000,
     });
   });
-  test('the session', () => {
+  test('parses session commands', () => {
     expect(play('new --nodes 5 --seed 7 --prevote=false --latency 2ms..8ms')).toEqual({
       type: 'new',
       options: { nodes: 5, seed: 7, preVote: false, latency: { minMicros: 2000, maxMicros: 8000 } },
@@ -121,10 +121,10 @@ describe('play', () => {
     ['heal all', /takes no "all"/],
     ['message 1', /one of/],
     ['message 1 --drop --deliver', /one of/],
-  ])('refuses %s', (line, message) => {
+  ])('rejects %s', (line, message) => {
     expect(play(line)).toMatch(message);
   });
-  test('the help names every command', () => {
+  test('lists every command in the help', () => {
     for (const name of PLAY_COMMANDS.filter((c) => c !== 'help')) expect(PLAY_HELP).toContain(name);
   });
 });

@@ -1,4 +1,4 @@
-/** Reads the `play …` commands: what is done to the world, or to the session that plays it. */
+/** Parses `play` commands, which act on the simulator or on the session that drives it. */
 
 import { goQuote } from '#base/text/go-quote.ts';
 import { DEFAULT_PROFILE, isFrom, PROFILE_CHOICE, profileOf } from '#base/etcd-version.ts';
@@ -28,10 +28,10 @@ import type { BreakAction, PlayCommand, RunOptionsInput } from '#terminal/sim-co
 
 export type PlayResult = { readonly type: 'ok'; readonly command: PlayCommand } | SyntaxProblem;
 
-/** Longest wait of `play until` without `--within`, µs. */
+/** Default timeout of `play until` without `--within`, in µs. */
 export const UNTIL_WITHIN_MICROS = 60_000_000;
 const NODES_MAX = 9;
-/** The highest `--client-port`: the ports of the other members lie above it. */
+/** Maximum `--client-port`, which leaves room for the other members' ports above it. */
 const CLIENT_PORT_MAX = 64_000;
 
 type Reader = (split: PlayWords, head: Word, context: PlayContext | undefined) => PlayResult;
@@ -101,13 +101,13 @@ const COMMANDS: Readonly<Record<string, CommandEntry>> = {
   help: { flags: {}, read: () => ({ type: 'ok', command: { type: 'help' } }) },
 };
 
-/** Names of the commands, for completion. */
+/** Command names, for completion. */
 export const PLAY_COMMANDS: readonly string[] = Object.keys(COMMANDS);
 export { PLAY_HELP };
 
 /**
- * Reads the words after `play`.
- * @param words as {@link parseCommandLine} gives them
+ * Parses the arguments after `play`.
+ * @param words The words returned by {@link parseCommandLine}.
  */
 export function parsePlay(words: readonly Word[], context?: PlayContext): PlayResult {
   const [head, ...rest] = words;
@@ -124,7 +124,7 @@ export function parsePlay(words: readonly Word[], context?: PlayContext): PlayRe
   return split.type === 'error' ? split : entry.read(split, head, context);
 }
 
-/** Rules to break on purpose, separated by commas; undefined without the flag. */
+/** Parses the comma-separated rules of `--break`. Returns undefined if the flag is absent. */
 function readBroken(
   flags: PlayWords['flags'],
   head: Word,
@@ -254,7 +254,7 @@ function readCondition(
   return { type: 'ok', condition };
 }
 
-/** `play break "COND"`, `list`, `delete N|all`, `enable N`, `disable N`. */
+/** Parses `play break "COND"`, `list`, `delete N|all`, `enable N` and `disable N`. */
 function readBreak(split: PlayWords, head: Word, context: PlayContext | undefined): PlayResult {
   const [first, number, extra] = split.words;
   const action = (command: BreakAction): PlayResult => ({
@@ -288,8 +288,8 @@ function readBreak(split: PlayWords, head: Word, context: PlayContext | undefine
 }
 
 /**
- * A condition without quotes around the whole (`play until term >= 3`): words again as one text, `>` and `=` together
- * where they stood so.
+ * Joins the words of an unquoted condition (`play until term >= 3`), keeping `>` and `=` together
+ * if they were adjacent.
  */
 function joinWords(words: readonly Word[]): string {
   let text = '';

@@ -1,6 +1,6 @@
 /**
- * Reads the `play` commands that break and mend things: members, clients, links, disks, clocks, timers, single
- * messages, and what a member does with one.
+ * Parses the `play` commands that inject and heal faults in members, clients, links, disks, clocks,
+ * timers and individual messages, or override a member's handling of a message.
  */
 
 import { DECISIONS, takesIndex } from '#base/manual-action.ts';
@@ -53,7 +53,7 @@ const onNodes =
     return nodes.type === 'error' ? nodes : sim(make(nodes.nodes, split.flags));
   };
 
-/** With `--etcd`, another release of the program is started. */
+/** Parses `play restart`. `--etcd` selects a different etcd version. */
 const readRestart: Reader = (split, head, context) => {
   const nodes = readNodes(split.words, head, context);
   if (nodes.type === 'error') return nodes;
@@ -65,7 +65,7 @@ const readRestart: Reader = (split, head, context) => {
   return sim({ type: 'restart', nodes: nodes.nodes, etcd });
 };
 
-/** What can be done to clients too. */
+/** Creates a parser for a command that also accepts clients. */
 const onActors =
   (make: MakeCommand): Reader =>
   (split, head, context) => {
@@ -73,7 +73,7 @@ const onActors =
     return nodes.type === 'error' ? nodes : sim(make(nodes.nodes, split.flags));
   };
 
-/** The file of a data directory in which a bit is flipped: the newest of the log or of the snapshots, or a name. */
+/** The file to corrupt in a data directory: the newest WAL or snapshot file, or a specific name. */
 export const DATA_FILE = /^(?:wal|snap)(?:\/[0-9a-f]{16}-[0-9a-f]{16}\.(?:wal|snap))?$/;
 
 export const FAULT_COMMANDS: Readonly<Record<string, FaultEntry>> = {
@@ -211,7 +211,7 @@ function readLink(split: PlayWords, head: Word, context: PlayContext | undefined
     const checked = checkNode(end.text, end.column, context, context?.clients);
     if (checked !== undefined) return checked;
   }
-  // `leader <> followers` and `all <> all` stand for every two different ones.
+  // `leader <> followers` and `all <> all` expand to every pair of distinct members.
   if (from.text === to.text && !ROLES.has(from.text))
     return problem('a link has two different ends', to.column);
   const { flags } = split;
@@ -346,7 +346,7 @@ function readMessage(split: PlayWords, head: Word): FaultResult {
   });
 }
 
-/** A decision for a member, by hand. */
+/** Parses a manual decision for a member. */
 function readDecide({ words }: PlayWords, head: Word): FaultResult {
   const [event, what, index, extra] = words;
   if (event === undefined || !/^\d{1,16}$/.test(event.text))

@@ -1,4 +1,7 @@
-/** Words of a `play` command, cut into positional words and flags; values of flags checked and converted. */
+/**
+ * Splits a `play` command into positional arguments and flags, and validates and converts the flag
+ * values.
+ */
 
 import { parseJump, parseLatency, parseMicros } from '#terminal/text/duration.ts';
 import type { Word } from '#terminal/text/lexer.ts';
@@ -6,8 +9,8 @@ import type { SyntaxProblem } from '#terminal/text/syntax-problem.ts';
 import type { LatencyRange } from '#terminal/sim-command.ts';
 
 /**
- * How the value of a flag reads. `switch` may stand alone (true) or as `--flag=false`, `place` alone (`random`) or as
- * `--flag=OFFSET`.
+ * The type of a flag's value. A `switch` is either bare (true) or `--flag=false`. A `place` is
+ * either bare (`random`) or `--flag=OFFSET`.
  */
 export type FlagKind =
   | 'switch'
@@ -31,8 +34,8 @@ export interface PlayWords {
 }
 
 /**
- * Separates flags from words; flags may stand anywhere before a `--`.
- * @param kinds the flags that the command knows
+ * Separates flags from positional arguments. Flags may appear anywhere before `--`.
+ * @param kinds The flags that the command accepts.
  */
 export function splitFlags(
   command: string,
@@ -148,7 +151,10 @@ const BYTE_UNITS: Readonly<Record<string, number>> = {
   GiB: 2 ** 30,
 };
 
-/** Bytes a second: `64KiB/s`, `1.5MB`; `off` is 0, no limit. */
+/**
+ * Parses a bandwidth such as `64KiB/s` or `1.5MB` into bytes per second. `off` is 0, meaning
+ * unlimited.
+ */
 function readBandwidth(text: string): ValueResult {
   if (text === 'off') return { type: 'ok', value: 0 };
   const match = /^(\d{1,12}(?:\.\d{1,3})?)([KMG]i?B|B)(?:\/s)?$/.exec(text);
@@ -183,10 +189,11 @@ export function defined<T extends Readonly<Record<string, unknown>>>(
   fields: T,
 ): { [K in keyof T]?: Exclude<T[K], undefined> } {
   const out: { [K in keyof T]?: Exclude<T[K], undefined> } = {};
-  // The keys of fields are keyof T.
+  // The keys of `fields` are `keyof T`.
   for (const key of Object.keys(fields) as (keyof T)[]) {
     const value = fields[key];
-    if (value !== undefined) out[key] = value as Exclude<T[typeof key], undefined>; // checked on this line
+    // The condition excludes undefined.
+    if (value !== undefined) out[key] = value as Exclude<T[typeof key], undefined>;
   }
   return out;
 }

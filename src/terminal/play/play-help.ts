@@ -1,4 +1,4 @@
-/** What `play help` prints. */
+/** Output of `play help`. */
 export const PLAY_HELP = `play new [--nodes 3] [--seed 7] [--profile 3.5|3.6|3.4.23] [--prevote=false] [--check-quorum=false]
          [--election-timeout 1000ms] [--heartbeat 100ms] [--latency 2ms..8ms] [--disk-latency 1ms..3ms]
          [--snapshot-count N] [--catch-up-entries N] [--storage sync|async] [--enable-v2] [--client-port N]     a new cluster

@@ -1,17 +1,20 @@
-/** Who a `play` command is about: members by name, number or role, and clients where the command takes them. */
+/**
+ * Parses the targets of a `play` command: members by name, number or role, and clients where
+ * allowed.
+ */
 
 import { goQuote } from '#base/text/go-quote.ts';
 import type { Word } from '#terminal/text/lexer.ts';
 import type { SyntaxProblem } from '#terminal/text/syntax-problem.ts';
 import type { NodeRef } from '#terminal/sim-command.ts';
 
-/** What is known of the run when the line is read. Without it, names are not checked. */
+/** Names known in the run when a line is parsed. Without a context, names are not validated. */
 export interface PlayContext {
-  /** Members by name, in the order of their numbers. */
+  /** Member names in member order. */
   readonly members: readonly string[];
-  /** Named clients, to which what can be done to a process, a link or a clock can be done too. */
+  /** Named clients, which can also be targets of process, link and clock faults. */
   readonly clients?: readonly string[];
-  /** Kinds of trace events, which conditions may name. */
+  /** Trace event kinds that conditions may refer to. */
   readonly events?: readonly string[];
 }
 
@@ -22,10 +25,10 @@ const problem = (message: string, column: number): SyntaxProblem => ({
 });
 
 type NodesResult = { readonly type: 'ok'; readonly nodes: readonly NodeRef[] } | SyntaxProblem;
-/** References that mean whoever fits. */
+/** References that select members by role. */
 export const ROLES: ReadonlySet<string> = new Set(['leader', 'followers', 'all']);
 
-/** Names, numbers and roles, separated by blanks or commas. */
+/** Parses names, numbers and roles separated by spaces or commas. */
 export function readNodes(
   words: readonly Word[],
   head: Word,

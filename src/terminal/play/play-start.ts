@@ -1,5 +1,6 @@
 /**
- * Reads `play start NODE`: a member that was added, or one that does not run, with flags of etcd's that are to change.
+ * Parses `play start NODE`, which starts an added or stopped member, optionally with changed etcd
+ * flags.
  */
 
 import { goQuote } from '#base/text/go-quote.ts';
@@ -33,7 +34,7 @@ const problem = (message: string, column: number): SyntaxProblem => ({
   column,
 });
 
-/** The member may be one that the run does not know yet. */
+/** Parses the command. The member does not have to exist in the run yet. */
 export function readStart(
   { words, flags }: PlayWords,
   head: Word,

@@ -1,4 +1,4 @@
-/** Reads `play traffic start …` and `play traffic stop`: the load generator. */
+/** Parses `play traffic start …` and `play traffic stop`, which control the load generator. */
 
 import { goQuote } from '#base/text/go-quote.ts';
 import type { Word } from '#terminal/text/lexer.ts';
@@ -23,7 +23,7 @@ const problem = (message: string, column: number): SyntaxProblem => ({
   column,
 });
 
-/** @param members the names that `--through` may have; undefined: not checked */
+/** @param members Valid names for `--through`, or undefined to skip validation. */
 export function readTraffic(
   { words, flags }: PlayWords,
   head: Word,
@@ -55,7 +55,7 @@ export function readTraffic(
     size: flagNumber(flags, 'size') ?? LOAD_DEFAULTS.size,
   };
   for (const [name, max] of Object.entries(LOAD_LIMITS)) {
-    const value = load[name as keyof typeof LOAD_LIMITS]; // its own keys
+    const value = load[name as keyof typeof LOAD_LIMITS]; // `name` is a key of `LOAD_LIMITS`.
     const min = name === 'size' ? 0 : 1;
     if (value < min || value > max)
       return problem(`--${name}: from ${min} to ${max}, not ${value}`, head.column);

@@ -1,32 +1,32 @@
 /**
- * Where the reading of a condition stands: takes words, numbers, texts, comparisons and members, or says what was
- * expected.
+ * A cursor over a condition's tokens. Its methods consume words, numbers, strings, comparisons and
+ * members, or return a syntax error.
  */
 
 import type { Comparison, Scope } from '#terminal/predicate/predicate.ts';
 import type { PredicateProblem, PredicateToken } from '#terminal/predicate/predicate-tokens.ts';
 
-/** Names that a condition may use; what is left out is not checked. */
+/** Names that a condition may use. Omitted lists are not validated. */
 export interface PredicateNames {
   readonly members?: readonly string[];
-  /** Kinds of trace events. */
+  /** Trace event kinds. */
   readonly events?: readonly string[];
 }
 
-/** A value, or what was expected where. */
+/** A parsed value or a syntax error with its position. */
 export type Read<T> = { readonly type: 'ok'; readonly value: T } | PredicateProblem;
 
 const SCOPE_NODES = new Set(['leader', 'followers', 'any', 'all', 'majority']);
 const COMPARISONS = ['=', '!=', '<', '<=', '>', '>='] as const;
 
-/** Owns the position in the tokens. */
+/** Tracks the position in the token list. */
 export class PredicateCursor {
   readonly names: PredicateNames;
   readonly #tokens: readonly PredicateToken[];
   readonly #end: number;
   #at = 0;
 
-  /** @param end column after the last character */
+  /** @param end The column after the last character. */
   constructor(tokens: readonly PredicateToken[], end: number, names: PredicateNames) {
     this.#tokens = tokens;
     this.#end = end;
@@ -45,7 +45,7 @@ export class PredicateCursor {
     return { type: 'error', message, column: token?.column ?? this.#end };
   }
 
-  /** Takes the next token if it is this unquoted word or sign. */
+  /** Consumes the next token if it is the given unquoted word or operator. */
   accept(text: string): boolean {
     const token = this.peek();
     if (token === undefined || token.type === 'text' || token.text !== text) return false;
@@ -53,7 +53,7 @@ export class PredicateCursor {
     return true;
   }
 
-  /** Takes one of these words. */
+  /** Consumes one of the given words. */
   oneOf<T extends string>(words: readonly T[], message: string): Read<T> {
     const token = this.peek();
     const word = token?.type === 'word' ? words.find((each) => each === token.text) : undefined;
@@ -62,13 +62,13 @@ export class PredicateCursor {
     return { type: 'ok', value: word };
   }
 
-  /** Takes `=` or `!=`; undefined when neither comes next. */
+  /** Consumes `=` or `!=`. Returns undefined if neither is next. */
   equality(): boolean | undefined {
     if (this.accept('=') || this.accept('==')) return true;
     return this.accept('!=') ? false : undefined;
   }
 
-  /** Whether a comparison comes next. */
+  /** Whether the next token is a comparison operator. */
   get atComparison(): boolean {
     return this.peek()?.type === 'sign' && this.#comparison() !== undefined;
   }
@@ -78,12 +78,15 @@ export class PredicateCursor {
     return COMPARISONS.find((c) => c === (text === '==' ? '=' : text));
   }
 
-  /** A comparison with a whole number. @param what names the quantity in the error */
+  /**
+   * Parses a comparison with an integer.
+   * @param what The quantity's name, for error messages.
+   */
   compared(what: string): Read<{ readonly comparison: Comparison; readonly value: number }> {
     return this.#compared(what, /^\d{1,15}$/, 'a whole number');
   }
 
-  /** A comparison with a number that may have a fraction. */
+  /** Parses a comparison with a decimal number. */
   comparedDecimal(what: string): Read<{ readonly comparison: Comparison; readonly value: number }> {
     return this.#compared(what, /^\d{1,15}(?:\.\d{1,9})?$/, 'a number');
   }
@@ -115,7 +118,7 @@ export class PredicateCursor {
     return { type: 'ok', value: Number(token.text) };
   }
 
-  /** A word or a quoted text. */
+  /** Parses a word or a quoted string. */
   text(message: string): Read<string> {
     const token = this.peek();
     if (token === undefined || token.type === 'sign') return this.problem(message);
@@ -123,7 +126,7 @@ export class PredicateCursor {
     return { type: 'ok', value: token.text };
   }
 
-  /** `on MEMBER`, or any. */
+  /** Parses `on MEMBER`. Defaults to any member. */
   scope(): Read<Scope> {
     if (!this.accept('on')) return { type: 'ok', value: { type: 'any' } };
     const node = this.node();

@@ -1,4 +1,4 @@
-/** What a condition means over a world: who implements {@link PredicateSim} can evaluate every predicate. */
+/** Evaluates conditions against any implementation of {@link PredicateSim}. */
 
 import { unreachable } from '#base/assert.ts';
 import { NO_NODE, type NodeId } from '#base/brand.ts';
@@ -11,13 +11,13 @@ import type {
   Scope,
 } from '#terminal/predicate/predicate.ts';
 
-/** What a member shows of itself at any time; the member's own status fits. */
+/** The member status fields that conditions use. A member's own status satisfies this type. */
 export interface PredicateStatus {
   readonly id: NodeId;
   readonly role: 'follower' | 'pre-candidate' | 'candidate' | 'leader';
   readonly learner: boolean;
   readonly term: number;
-  /** 0n if it has not voted in its term. */
+  /** 0n if it has not voted in its current term. */
   readonly vote: NodeId;
   readonly lead: NodeId;
   readonly commit: number;
@@ -27,71 +27,91 @@ export interface PredicateStatus {
   readonly revision: number;
   readonly compactRevision: number;
   readonly voters: readonly NodeId[];
-  /** Ticks, as they were drawn for this round. */
+  /** The current randomized election timeout, in ticks. */
   readonly electionTimeout: number;
 }
 
 export interface PredicateMember {
   readonly name: string;
-  /** Its process runs (a frozen one does too). */
+  /** Whether its process is running, including while frozen. */
   readonly alive: boolean;
   readonly frozen: boolean;
-  /** Members of the cluster as it knows it, unstarted ones too. */
+  /** Cluster size as this member knows it, including unstarted members. */
   readonly clusterSize: number;
-  /** Of the running process, or the last known one. */
+  /** The running process's status, or the last known one. */
   readonly status: PredicateStatus;
 }
 
-/** The questions that a condition may ask. `member` is an index into `members()`. Asking must not change the world. */
+/**
+ * The queries available to conditions. `member` is an index into `members()`. Queries must not
+ * modify the simulator.
+ */
 export interface PredicateSim {
-  /** In the order of their numbers: member 1 is the first. */
+  /** Returns the members in order, starting with member 1. */
   members(): readonly PredicateMember[];
-  /** The newest value of a key in the store of a member, as text; undefined if it is not there. */
+  /** Returns a key's latest value in a member's store as text, or undefined if it is absent. */
   keyValue(member: number, key: string): string | undefined;
-  /** Term of the entry at an index of a member's log; 0 if it has none there. */
+  /** Returns the term of the entry at an index in a member's log, or 0 if there is none. */
   entryTerm(member: number, index: number): number;
-  /** Messages of a type on their way between members; `from`, `to`: indices, undefined for any. */
+  /**
+   * Counts in-flight peer messages of a type. `from` and `to` are member indexes, or undefined for
+   * any.
+   */
   messagesInFlight(
     kind: string,
     from: readonly number[] | undefined,
     to: readonly number[] | undefined,
   ): number;
-  /** Faults in force, of a member or client or of the whole world. */
+  /** Counts the active faults of a member or client, or of the whole simulation. */
   faultsInForce(node: string | undefined): number;
-  /** Raised alarms as a member knows them. */
+  /** Returns the active alarms known to a member. */
   alarms(member: number): readonly string[];
-  /** Ids of leases in a member's store, lower-case hex without leading zeros. */
+  /** Returns the lease IDs in a member's store, as lowercase hex without leading zeros. */
   leases(member: number): readonly string[];
-  /** Bytes of the backend file; watchers now; changes of leader that the member has seen. */
+  /**
+   * Returns a member's backend size in bytes, current watcher count, or number of observed leader
+   * changes.
+   */
   measure(member: number, quantity: 'dbsize' | 'watchers' | 'lead-changes'): number;
   /**
-   * What became of a named process: running, exit 0, failed with a definite error, or of unknown effect. Undefined: no
-   * such process.
+   * Returns a named process's status: running, succeeded, definitely failed, or of unknown effect.
+   * Returns undefined if there is no such process.
    */
   outcome(process: string): JobStatus | undefined;
-  /** How many processes ended so, as far as they are remembered, or run. */
+  /** Counts the processes with this status, among those still remembered. */
   outcomes(outcome: JobStatus): number;
-  /** The lease of a key as a member knows it, lower-case hex; `none` without one. */
+  /** Returns a key's lease on a member as lowercase hex, or `none`. */
   leaseOf(member: number, key: string): string;
-  /** The key under a prefix that was made first; `none` if there is none. */
+  /** Returns the oldest key under a prefix, or `none`. */
   owner(member: number, prefix: string): string;
-  /** A sample of `/metrics` of a member, 0 if it has none of that name. */
+  /** Returns a sample from a member's `/metrics`, or 0 if it has none with that name. */
   metric(member: number, name: string): number;
-  /** Properties of which a check found a violation. */
+  /** Returns the properties that a check found violated. */
   violations(): readonly string[];
-  /** Whether a member that runs led at the look before and does not now. */
+  /**
+   * Returns whether a running member was the leader at the previous evaluation and no longer is.
+   */
   steppedDown(member: number): boolean;
-  /** Whether a trace event of a kind happened in this instant at a member; undefined: anywhere. */
+  /**
+   * Returns whether a trace event of this kind occurred in the current step, at the given member or
+   * anywhere if undefined.
+   */
   happened(kind: string, member: number | undefined): boolean;
-  /** Whether a member wrote a log line in this instant: by id, or by a part of its message. */
+  /**
+   * Returns whether a member logged a line in the current step, matched by ID or by a message
+   * substring.
+   */
   logged(member: number, line: number | string): boolean;
-  /** Whether what a statement says of somebody is another than at the earlier look; the first look gives false. */
+  /**
+   * Returns whether a statement's value for `subject` differs from the previous evaluation. The
+   * first evaluation returns false.
+   */
   changed(statement: Predicate, subject: string, value: string): boolean;
 }
 
 const live = (m: PredicateMember): boolean => m.alive && !m.frozen;
 
-/** A live member that leads and that a majority of its voters follow in its term; undefined if there is none. */
+/** Returns a live leader that a quorum of its voters follows in its term, if any. */
 export function workingLeader(members: readonly PredicateMember[]): PredicateMember | undefined {
   return members.find((leader) => {
     const { id, term, role, voters } = leader.status;
@@ -105,8 +125,8 @@ export function workingLeader(members: readonly PredicateMember[]): PredicateMem
 }
 
 /**
- * Members that a reference names: a name, a number from 1, `leader`, `followers` (live, not leading), `all`. Indices,
- * ascending.
+ * Resolves a reference to ascending member indexes. A reference is a name, a number starting at 1,
+ * `leader`, `followers` (running non-leaders) or `all`.
  */
 export function resolveNodes(members: readonly PredicateMember[], node: string): readonly number[] {
   const indices = [...members.keys()];
@@ -138,7 +158,7 @@ function compare(a: number, comparison: Comparison, b: number): boolean {
   }
 }
 
-/** Whether a statement holds in a scope; over no live member nothing holds. */
+/** Returns whether a test holds in a scope. It never holds if the scope has no live members. */
 function holds(
   sim: PredicateSim,
   scope: Scope,
@@ -160,12 +180,16 @@ function holds(
       return isMajority(members, passing);
     case 'all':
     case 'node':
-      // A dead member is asked by name for nothing that could hold; `followers` must all hold.
+      // Nothing holds for a named member that is dead. For `followers`, it must hold for all of
+      // them.
       return living.length > 0 && passing.length === living.length;
   }
 }
 
-/** Whether members are a majority of the voters, by the leader's configuration; without one, of all members. */
+/**
+ * Returns whether `some` is a quorum of the leader's voters or, without a leader, a majority of all
+ * members.
+ */
 function isMajority(
   members: readonly PredicateMember[],
   some: readonly PredicateMember[],
@@ -212,7 +236,7 @@ function quantity(
   }
 }
 
-/** @param node `none` for a member that has not voted in its term */
+/** @param node `none` matches a member that has not voted in its term. */
 function isVoteFor(
   members: readonly PredicateMember[],
   { status }: PredicateMember,
@@ -237,7 +261,7 @@ function liveness(sim: PredicateSim, what: 'alive' | 'frozen' | 'dead', node: st
   );
 }
 
-/** Whether a statement has to be looked at each time, so that it can tell what changed. */
+/** Returns whether a predicate tracks changes and so must be evaluated every time. */
 function remembers(p: Predicate): boolean {
   switch (p.type) {
     case 'and':
@@ -250,7 +274,7 @@ function remembers(p: Predicate): boolean {
   }
 }
 
-/** Whether a condition has a part that holds only in the instant in which something happens. */
+/** Returns whether part of a condition holds only during the step in which an event occurs. */
 export function hasMoments(p: Predicate): boolean {
   switch (p.type) {
     case 'and':
@@ -265,7 +289,7 @@ export function hasMoments(p: Predicate): boolean {
   }
 }
 
-/** What `changes` compares, as text. */
+/** Returns the value that `changes` compares, as text. */
 function valueOf(
   sim: PredicateSim,
   of: Exclude<Changing, { type: 'leader' | 'leaders' | 'outcomes' }>,
@@ -298,7 +322,7 @@ function changes(p: Extract<Predicate, { readonly type: 'changes' }>, sim: Predi
   const { of, scope } = p;
   switch (of.type) {
     case 'leader': {
-      // While nobody leads nothing has changed hands.
+      // A period without a leader does not count as a change.
       const name = workingLeader(sim.members())?.name;
       return name !== undefined && sim.changed(p, '', name);
     }
@@ -307,7 +331,7 @@ function changes(p: Extract<Predicate, { readonly type: 'changes' }>, sim: Predi
     case 'outcomes':
       return sim.changed(p, '', `${sim.outcomes(of.outcome)}`);
     default: {
-      // Every member is looked at, so that all of them are remembered.
+      // Evaluate every member so that all their values are recorded.
       return holds(sim, scope, (member, i) =>
         sim.changed(p, member.name, valueOf(sim, of, member, i)),
       );
@@ -318,7 +342,7 @@ function changes(p: Extract<Predicate, { readonly type: 'changes' }>, sim: Predi
 const leadersOf = (sim: PredicateSim): number =>
   sim.members().filter((m) => live(m) && m.status.role === 'leader').length;
 
-/** Whether a condition holds now. */
+/** Returns whether a condition currently holds. */
 export function evaluate(p: Predicate, sim: PredicateSim): boolean {
   switch (p.type) {
     case 'and': {
@@ -420,7 +444,10 @@ function evaluateStatement(
   }
 }
 
-/** Events happen to members that are not live too: one that crashed in this instant is not. */
+/**
+ * Checks for an event in a scope. Includes members that are not live, such as one that crashed in
+ * this step.
+ */
 function happened(sim: PredicateSim, kind: string, scope: Scope): boolean {
   if (scope.type === 'any') return sim.happened(kind, undefined);
   const members = sim.members();

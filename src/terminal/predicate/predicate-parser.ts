@@ -1,6 +1,6 @@
 /**
- * Text → checked condition (predicate.ts), or what was expected where. Recursive descent; statements by their first
- * word are in predicate-statements.ts.
+ * A recursive descent parser from text to a validated condition (predicate.ts) or a syntax error.
+ * Individual statements are parsed in predicate-statements.ts.
  */
 
 import type { Predicate } from '#terminal/predicate/predicate.ts';
@@ -13,12 +13,12 @@ export type PredicateResult =
   | PredicateProblem;
 
 const DEPTH_MAX = 64;
-/** Statements in one condition. */
+/** Maximum number of statements in one condition. */
 const STATEMENTS_MAX = 200;
 
 /**
- * Reads and checks a condition.
- * @param names names to hold those of the text against; not checked when left out
+ * Parses and validates a condition.
+ * @param names Known names to validate against. Omitted lists are not checked.
  */
 export function parsePredicate(text: string, names: PredicateNames = {}): PredicateResult {
   const tokens = tokenize(text);
@@ -36,7 +36,7 @@ export function parsePredicate(text: string, names: PredicateNames = {}): Predic
   return result;
 }
 
-/** Joins and brackets. */
+/** Parses boolean operators and parentheses. */
 class Parser {
   readonly #cursor: PredicateCursor;
   #statements = 0;

@@ -1,4 +1,4 @@
-/** The statements of a condition, each read by its first word. */
+/** Parsers for a condition's statements, selected by the first word. */
 
 import {
   NUMBER_QUANTITIES,
@@ -53,10 +53,10 @@ const READERS: Readonly<Record<string, Reader>> = {
   log: readLog,
 };
 
-/** First words of statements, for errors and completion. */
+/** Statement keywords, for errors and completion. */
 export const STATEMENTS: readonly string[] = [...Object.keys(READERS), ...NUMBER_QUANTITIES];
 
-/** Reads one statement. */
+/** Parses one statement. */
 export function readStatement(cursor: PredicateCursor): StatementResult {
   const head = cursor.take();
   if (head === undefined) return cursor.problem('a condition is missing');
@@ -71,13 +71,13 @@ export function readStatement(cursor: PredicateCursor): StatementResult {
   );
 }
 
-/** Ends a statement with its scope. */
+/** Parses the trailing scope and builds the statement. */
 function scoped(cursor: PredicateCursor, make: (scope: Scope) => Predicate): StatementResult {
   const scope = cursor.scope();
   return scope.type === 'error' ? scope : ok(make(scope.value));
 }
 
-/** `changes [on M]`, if it comes next. */
+/** Parses `changes [on M]` if it is next. */
 function changes(cursor: PredicateCursor, of: Changing): StatementResult | undefined {
   return cursor.accept('changes')
     ? scoped(cursor, (scope) => ({ type: 'changes', of, scope }))
@@ -133,7 +133,7 @@ function readRole(cursor: PredicateCursor): StatementResult {
   return scoped(cursor, (scope) => ({ type: 'role', role: role.value, equal, scope }));
 }
 
-/** `vote = etcd-1 [on M]`, `vote = none`. */
+/** Parses `vote = etcd-1 [on M]` or `vote = none`. */
 function readVote(cursor: PredicateCursor): StatementResult {
   const changing = changes(cursor, { type: 'vote' });
   if (changing !== undefined) return changing;
@@ -178,7 +178,7 @@ function readEntry(cursor: PredicateCursor): StatementResult {
   }));
 }
 
-/** `messages TYPE [from A] [to B] [> N]`; without a comparison: there is one. */
+/** Parses `messages TYPE [from A] [to B] [> N]`. The comparison defaults to `> 0`. */
 function readMessages(cursor: PredicateCursor): StatementResult {
   const kind = cursor.text('messages needs a type: messages MsgApp > 0');
   if (kind.type === 'error') return kind;
@@ -194,7 +194,7 @@ function readMessages(cursor: PredicateCursor): StatementResult {
   return ok({ type: 'messages', kind: kind.value, ...ends, ...compared.value });
 }
 
-/** `faults > 0 [on NAME]`: NAME may be a member that does not run, or a client. */
+/** Parses `faults > 0 [on NAME]`. NAME may also be a stopped member or a client. */
 function readFaults(cursor: PredicateCursor): StatementResult {
   const compared = cursor.compared('faults');
   if (compared.type === 'error') return compared;

@@ -1,17 +1,17 @@
-/** Words, quoted texts and signs of a condition. */
+/** Tokenizes a condition into words, quoted strings and operators. */
 
 export interface PredicateProblem {
   readonly type: 'error';
   readonly message: string;
-  /** From 1, in the text of the condition. */
+  /** 1-based column in the condition. */
   readonly column: number;
 }
 
 export interface PredicateToken {
   readonly type: 'word' | 'text' | 'sign';
-  /** Without quotes. */
+  /** The token's value, without quotes. */
   readonly text: string;
-  /** As it stands in the condition. */
+  /** The token as written in the condition. */
   readonly shown: string;
   readonly column: number;
 }

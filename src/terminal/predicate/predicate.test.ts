@@ -166,7 +166,7 @@ describe('predicates', () => {
     expect(holds(`not (${text})`)).toBe(false);
   });
 
-  test('leader needs a live member and a majority that follows it in its term', () => {
+  test('leader requires a live leader that a quorum follows in its term', () => {
     const lead = member(1, { role: 'leader' });
     expect(holds('leader', sim([lead, member(2), member(3, {}, { alive: false })]))).toBe(true);
     expect(
@@ -181,7 +181,7 @@ describe('predicates', () => {
       ),
     ).toBe(false);
   });
-  test('only live members count, and none is not all', () => {
+  test('counts only live members and treats all as false if there are none', () => {
     const one = sim([
       member(1, { role: 'leader' }),
       member(2, { commit: 0 }, { alive: false }),
@@ -192,7 +192,7 @@ describe('predicates', () => {
     expect(holds('commit >= 0 on all', sim([member(1, {}, { alive: false })]))).toBe(false);
     expect(holds('dead etcd-2 and not alive all', one)).toBe(true);
   });
-  test('references', () => {
+  test('resolves member references', () => {
     const members = HEALTHY.members();
     expect(
       ['etcd-2', '3', 'leader', 'followers', 'all', 'etcd-9', '0'].map((n) =>
@@ -234,7 +234,7 @@ describe('predicates', () => {
     ['violated and', 13, /missing/],
     [Array.from({ length: 201 }, () => 'leader').join(' or '), 2001, /more than 200/],
     [`${'('.repeat(70)}leader`, 66, /deeper/],
-  ])('refuses %s', (text, column, message) => {
+  ])('rejects %s', (text, column, message) => {
     const r = parsePredicate(text, NAMES);
     expect(r.type === 'error' ? [r.column, r.message] : r).toEqual([
       column,
@@ -243,7 +243,7 @@ describe('predicates', () => {
   });
 });
 
-test('a majority is one of the voters: who was removed, or never votes, does not count', () => {
+test('majority counts only voters, not removed members or learners', () => {
   const two = [nodeId(1n), nodeId(2n)];
   const shrunk = sim([
     member(1, { role: 'leader', voters: two, applied: 20 }),

@@ -1,31 +1,31 @@
 /**
- * The predicate language: one typed condition for `play until`, breakpoints and expectations. Its tree is here, text →
- * tree in predicate-parser.ts, its meaning over a world in predicate-eval.ts.
+ * Syntax tree of the predicate language, used by `play until`, breakpoints and expectations. See
+ * predicate-parser.ts for parsing and predicate-eval.ts for evaluation.
  *
  *     leader                         leader = etcd-2            alive etcd-2        frozen leader
  *     term > 3                       commit >= 10 on all        role = candidate on etcd-1
  *     key "foo" = "bar"              key "foo" exists           revision >= 5 on etcd-1
- *     entry 12 = 3 on all            messages MsgVote > 0       alarm NOSPACE       lease 694d71ddacfda227
- *     watchers >= 1                  outcome w1 = ok            not (leader or term < 2) and dbsize > 20480
+ *     entry 12 = 3 on all messages MsgVote > 0 alarm NOSPACE lease 694d71ddacfda227
+ *     watchers >= 1 outcome w1 = ok not (leader or term < 2) and dbsize > 20480
  *     members = 4 on leader          voters = 3 on all          role = learner on etcd-4
- *     leaders >= 2                   messages MsgApp from 1 to 2    outcome any = unknown    outcomes failed > 3
- *     lease-of "k" = none            owner "lock" = "lock/a"    metric etcd_server_proposals_failed_total > 0
- *     steps-down                     event watch-cancelled      log 12      violated         violated election-safety
- *     leader changes                 term changes on etcd-1     key "foo" changes            lease-of "k" changes
- *     faults = 0                     faults >= 1 on etcd-1      vote = etcd-1 on etcd-3     vote = none
+ *     leaders >= 2 messages MsgApp from 1 to 2 outcome any = unknown outcomes failed > 3
+ *     lease-of "k" = none owner "lock" = "lock/a" metric etcd_server_proposals_failed_total > 0
+ *     steps-down event watch-cancelled log 12 violated violated election-safety
+ *     leader changes term changes on etcd-1 key "foo" changes lease-of "k" changes
+ *     faults = 0 faults >= 1 on etcd-1 vote = etcd-1 on etcd-3 vote = none
  *     timeout > 12 on etcd-1         vote changes on etcd-3
  *
- * `on` names a member, `any` (the default), `all`, `followers`, `leader` or `majority`; only live members count.
+ * `on` takes a member, `any` (the default), `all`, `followers`, `leader` or `majority`. Only live
+ * members count.
  *
- * `steps-down`, `event` and `log` are **moments**: they hold in the instant in which the thing happens. `changes`
- * compares with an earlier look: `play until` with its first one, a breakpoint with the instant before.
+ * `steps-down`, `event` and `log` are true only during the step in which the event occurs.
+ * `changes` compares with an earlier evaluation: the first one for `play until`, and the previous
+ * step's for a breakpoint.
  */
 
 export type Comparison = '=' | '!=' | '<' | '<=' | '>' | '>=';
 
-/**
- * Whole numbers that each member has. `timeout`: ticks without a leader after which it asks for votes, as it drew them.
- */
+/** Per-member integer values. `timeout` is the randomized election timeout, in ticks. */
 export const NUMBER_QUANTITIES = [
   'term',
   'commit',
@@ -48,16 +48,16 @@ export type RoleName = (typeof ROLES)[number];
 export const OUTCOMES = ['running', 'ok', 'failed', 'unknown'] as const;
 export type JobStatus = (typeof OUTCOMES)[number];
 
-/** Which live members a statement is about; a name or number of a member otherwise. */
+/** The live members that a predicate applies to. `node` is a member name or number. */
 export type Scope =
   | { readonly type: 'any' | 'all' | 'majority' }
   | { readonly type: 'node'; readonly node: string };
 
-/** A checked condition, plain data. */
+/** A validated predicate, as plain data. */
 export type Predicate =
   | { readonly type: 'and' | 'or'; readonly left: Predicate; readonly right: Predicate }
   | { readonly type: 'not'; readonly operand: Predicate }
-  /** A live member leads and a majority of the voters follow it in its term. */
+  /** A live member is the leader, and a majority of voters follow it in its term. */
   | { readonly type: 'has-leader' }
   | { readonly type: 'leader-is'; readonly node: string; readonly equal: boolean }
   | { readonly type: 'liveness'; readonly what: 'alive' | 'frozen' | 'dead'; readonly node: string }
@@ -74,9 +74,9 @@ export type Predicate =
       readonly equal: boolean;
       readonly scope: Scope;
     }
-  /** For whom it voted in its term; `none`: for nobody yet. */
+  /** The member's vote in its current term, or `none` if it has not voted. */
   | { readonly type: 'vote'; readonly node: string; readonly equal: boolean; readonly scope: Scope }
-  /** `value` undefined asks whether the key is there. */
+  /** If `value` is undefined, tests whether the key exists. */
   | {
       readonly type: 'key';
       readonly key: string;
@@ -92,7 +92,7 @@ export type Predicate =
       readonly value: number;
       readonly scope: Scope;
     }
-  /** On their way between members; `from`, `to` undefined: any. */
+  /** Number of peer messages in flight. An undefined `from` or `to` matches any member. */
   | {
       readonly type: 'messages';
       readonly kind: string;
@@ -101,7 +101,10 @@ export type Predicate =
       readonly comparison: Comparison;
       readonly value: number;
     }
-  /** Faults in force: of a member (also one that does not run) or client, or of all and the network. */
+  /**
+   * Number of active faults on one member (running or not) or client. Without `node`, counts all
+   * faults, including network faults.
+   */
   | {
       readonly type: 'faults';
       readonly comparison: Comparison;
@@ -109,25 +112,25 @@ export type Predicate =
       readonly node: string | undefined;
     }
   | { readonly type: 'alarm'; readonly alarm: 'NOSPACE' | 'CORRUPT' | 'any'; readonly scope: Scope }
-  /** `id` in lower-case hex. */
+  /** `id` is lowercase hex. */
   | { readonly type: 'lease'; readonly id: string; readonly scope: Scope }
-  /** `process` is a name, or `any`. */
+  /** `process` is a process name or `any`. */
   | {
       readonly type: 'outcome';
       readonly process: string;
       readonly outcome: JobStatus;
       readonly equal: boolean;
     }
-  /** How many ended so (or run). */
+  /** Number of processes with this status. */
   | {
       readonly type: 'outcomes';
       readonly outcome: JobStatus;
       readonly comparison: Comparison;
       readonly value: number;
     }
-  /** Live members in the role of a leader, whether anybody follows them or not. */
+  /** Number of live members in the leader role, with or without followers. */
   | { readonly type: 'leaders'; readonly comparison: Comparison; readonly value: number }
-  /** The lease of a key, lower-case hex; `none`: it has none, or there is no such key. */
+  /** The key's lease ID in lowercase hex, or `none` if the key is missing or has no lease. */
   | {
       readonly type: 'lease-of';
       readonly key: string;
@@ -136,7 +139,8 @@ export type Predicate =
       readonly scope: Scope;
     }
   /**
-   * The key under a prefix that was made first: who holds etcd's lock or leads its election. `none`: there is no key.
+   * The oldest key under a prefix, which identifies the holder of an etcd lock or the leader of an
+   * election. `none` if there is no key.
    */
   | {
       readonly type: 'owner';
@@ -145,7 +149,7 @@ export type Predicate =
       readonly equal: boolean;
       readonly scope: Scope;
     }
-  /** A sample of `/metrics`, with its labels as they stand there; one that is not there is 0. */
+  /** A `/metrics` sample, with labels written as in that output. A missing sample counts as 0. */
   | {
       readonly type: 'metric';
       readonly name: string;
@@ -153,17 +157,22 @@ export type Predicate =
       readonly value: number;
       readonly scope: Scope;
     }
-  /** A check found what may not be; `property` undefined: any. */
+  /** A checker reported a violation. An undefined `property` matches any. */
   | { readonly type: 'violated'; readonly property: string | undefined }
-  /** In this instant a member stopped leading while it runs. */
+  /** A running member stepped down as leader in this step. */
   | { readonly type: 'steps-down'; readonly scope: Scope }
-  /** In this instant a trace event of this kind happened at, or to, a member. `scope` any: to anybody. */
+  /**
+   * A trace event of this kind occurred at, or targeted, a member in this step. The `any` scope
+   * matches all such events.
+   */
   | { readonly type: 'event'; readonly kind: string; readonly scope: Scope }
-  /** In this instant a member wrote a line of etcd's log: by its id, or by a part of its message. */
+  /**
+   * A member wrote an etcd log line in this step, matched by ID or by a substring of its message.
+   */
   | { readonly type: 'log'; readonly line: number | string; readonly scope: Scope }
   | { readonly type: 'changes'; readonly of: Changing; readonly scope: Scope };
 
-/** What `changes` can be said of. */
+/** The values that `changes` can track. */
 export type Changing =
   | { readonly type: 'leader' }
   | { readonly type: 'leaders' }

@@ -1,4 +1,4 @@
-/** A command cannot go on: what it says, and its exit code. The shell goes on with the next. */
+/** A command failure, with its message and exit code. The shell continues with the next command. */
 export class CommandError extends Error {
   override readonly name = 'CommandProblem';
   readonly code: number;
@@ -8,5 +8,5 @@ export class CommandError extends Error {
   }
 }
 
-/** The shell itself cannot go on: the rest of the script is not run. */
+/** A fatal error that aborts the rest of the script. */
 export class EndingProblem extends CommandError {}

@@ -1,4 +1,7 @@
-/** Where a piece of a script runs: the shell's memory, its streams, and the text that nodes refer to. */
+/**
+ * Execution context for part of a script: the shell state, its streams, and the source text that
+ * AST nodes refer to.
+ */
 
 import type { ParsedScript } from 'unbash';
 import type { ShellState } from '#terminal/shell/state.ts';
@@ -10,17 +13,17 @@ export interface ExecContext<W> {
   readonly state: ShellState<W>;
   readonly streams: Streams;
   readonly source: string;
-  /** Runs the script of a `$(…)` in a subshell and gives what it printed. */
+  /** Runs `$(…)` in a subshell and returns its output. */
   readonly substitute: (script: ParsedScript, frame: ExecContext<W>) => Task<string, W>;
-  /** Begins the script of a `<(…)` or, where it reads, of a `>(…)`; the name of the file in which the other end is. */
+  /** Starts `<(…)`, or `>(…)` if `reads` is set, and returns the path of the pipe's other end. */
   readonly stream: (script: ParsedScript, frame: ExecContext<W>, reads: boolean) => string;
-  /** Runs words as a command: for `xargs`, `env`, `sudo`, `time`, `watch`. */
+  /** Runs an argument list as a command. Used by `xargs`, `env`, `sudo`, `time` and `watch`. */
   readonly command: (
     argv: readonly string[],
     frame: ExecContext<W>,
     env?: Readonly<Record<string, string>>,
   ) => Task<number, W>;
-  /** Runs a text as a script in this shell. */
+  /** Runs a script in the current shell. */
   readonly script: (text: string, frame: ExecContext<W>, name: string) => Task<number, W>;
 }
 

@@ -1,10 +1,16 @@
-/** Times that `touch -d` gave to files. The run's files know only when they were written, so the shell keeps these. */
+/**
+ * Timestamps set by `touch -d`. The simulated file system records only write times, so the shell
+ * stores these overrides.
+ */
 
 import type { FileAnswer, FolderEntry, PlainFileRequest } from '#terminal/file-request.ts';
 import type { Task } from '#terminal/shell/task.ts';
 
 export class FileDates {
-  /** By path, in virtual µs. `writtenAt` tells whether a program has written the file since. */
+  /**
+   * Keyed by path, in virtual microseconds. `writtenAt` detects whether a program has written the
+   * file since.
+   */
   readonly #given = new Map<
     string,
     { readonly at: number; readonly writtenAt: number | undefined }
@@ -14,7 +20,10 @@ export class FileDates {
     this.#given.set(path, { at, writtenAt });
   }
 
-  /** The answer to a request, with these times in it. They move with a file, and end when it is written or removed. */
+  /**
+   * Applies the overrides to a file response. An override follows a renamed file and is dropped
+   * when the file is written or removed.
+   */
   *over<W>(request: PlainFileRequest, task: Task<FileAnswer, W>): Task<FileAnswer, W> {
     const answer = yield* task;
     const { path } = request;

@@ -1,4 +1,6 @@
-/** What a shell needs from where it lives: a terminal over the world, or a program within it. */
+/**
+ * The interface between a shell and its host, which is either the terminal or a simulated program.
+ */
 
 import type { FileAnswer, PlainFileRequest } from '#terminal/file-request.ts';
 import type { ServerStart } from '#terminal/etcd-flags/start.ts';
@@ -6,24 +8,24 @@ import type { Streams } from '#terminal/shell/streams.ts';
 import type { Task, TaskGroup } from '#terminal/shell/task.ts';
 import type { Word } from '#terminal/text/lexer.ts';
 
-/** A program that is no part of the shell. */
+/** A program that the shell does not implement. */
 export interface ExternalCommand {
   readonly argv: readonly string[];
   readonly env: Readonly<Record<string, string>>;
   readonly streams: Streams;
-  /** Member of an `at NODE:` prefix. */
+  /** The member named by an `at NODE:` prefix. */
   readonly node: string | undefined;
 }
 
-/** An `etcd` command line that was read. */
+/** A parsed `etcd` command line. */
 export interface ServerCommand {
   readonly start: ServerStart;
-  /** Words after `etcd`, for its log. */
+  /** The arguments after `etcd`, for its log. */
   readonly args: readonly string[];
   readonly streams: Streams;
 }
 
-/** The process of a member that runs. */
+/** The process of a running member. */
 export interface MemberProcess {
   readonly pid: string;
   readonly name: string;
@@ -31,25 +33,27 @@ export interface MemberProcess {
 }
 
 export interface ShellHost<W> {
-  /** Virtual µs, and Unix milliseconds at virtual time 0. */
+  /** Virtual time in microseconds, and Unix time in milliseconds at virtual time 0. */
   readonly now: () => number;
   readonly epochMillis: () => number;
-  /** Of which release of etcd the programs are. */
+  /** The etcd release that the programs model. */
   readonly profile: () => string;
-  /** Width of the terminal, 0 without one. */
+  /** Terminal width, or 0 if there is no terminal. */
   readonly columns: number;
-  /** Names of the programs that {@link ShellHost.run} knows. */
+  /** Programs that {@link ShellHost.run} can start. */
   readonly programs: readonly string[];
-  /** Runs a program to its end and gives its exit code. */
+  /** Runs a program to completion and returns its exit code. */
   readonly run: (command: ExternalCommand, group: TaskGroup) => Task<number, W>;
   /** Paths are absolute. */
   readonly file: (request: PlainFileRequest) => Task<FileAnswer, W>;
-  /** Lets virtual µs pass. */
+  /** Sleeps for a duration of virtual time. */
   readonly sleep: (micros: number) => Task<void, W>;
-  /** A `play` line: its words without `play`. Undefined where nobody plays: in a program of the world. */
+  /** Runs a `play` command, given the words after `play`. Undefined inside a simulated program. */
   readonly play: ((words: readonly Word[], streams: Streams) => Task<number, W>) | undefined;
-  /** Absent in a program of the world. */
+  /** Undefined inside a simulated program. */
   readonly members?: () => readonly MemberProcess[];
-  /** Runs a member until it ends and gives the exit code of its process. Undefined in a program of the world. */
+  /**
+   * Runs a member until it exits and returns its exit code. Undefined inside a simulated program.
+   */
   readonly serve: ((command: ServerCommand, group: TaskGroup) => Task<number, W>) | undefined;
 }

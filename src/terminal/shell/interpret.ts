@@ -1,6 +1,6 @@
 /**
- * Runs a parsed script: lists, pipelines, loops, functions, jobs. Each construct as POSIX 2.9 has it; what bash adds
- * beyond is added where tutorials use it.
+ * The shell interpreter: lists, pipelines, loops, functions and jobs. Follows POSIX section 2.9,
+ * plus the bash extensions that tutorials use.
  */
 
 import { CommandError, EndingProblem } from '#terminal/shell/command-error.ts';
@@ -49,12 +49,12 @@ import { linesBefore, parseShell } from '#terminal/shell/parse.ts';
 import { concatBytes, EMPTY_BYTES, textOfBytes, type Bytes } from '#base/bytes.ts';
 import { testExpression } from '#terminal/shell/words/test-expression.ts';
 
-/** Exit code of a script that cannot be read. */
+/** Exit code for a syntax error. */
 const SYNTAX = 2;
-/** What a `$(…)` may print. */
+/** Output limit for `$(…)`. */
 const CAPTURE_BYTES_MAX = 16 * 1024 * 1024;
 
-/** Runs a whole text in a shell; gives its exit code. What leaves the shell (`exit`) ends only the text. */
+/** Runs a script and returns its exit code. `exit` ends only the script, not the shell. */
 export function* runText<W>(
   text: string,
   state: ExecContext<W>['state'],
@@ -110,7 +110,7 @@ function* playDirectly<W>(
   return yield* play(words, frame.streams);
 }
 
-/** One level deeper, so that what calls itself ends. */
+/** Tracks call depth to stop infinite recursion. */
 function* deeper<T, W>(frame: ExecContext<W>, run: () => Task<T, W>): Task<T, W> {
   const { state } = frame;
   if (state.depth >= DEPTH_MAX)
@@ -123,7 +123,7 @@ function* deeper<T, W>(frame: ExecContext<W>, run: () => Task<T, W>): Task<T, W>
   }
 }
 
-/** `$(< file)`: what is in the file. */
+/** Returns the redirects if the script has the form `$(< file)`. */
 function inputOnly({ commands }: ParsedScript): Command['redirects'] | undefined {
   const [only, ...more] = commands;
   if (only?.command.type !== 'Command' || more.length > 0) return undefined;
@@ -168,7 +168,7 @@ function* substitute<W>(script: ParsedScript, frame: ExecContext<W>): Task<strin
   return textOfBytes(concatBytes(parts)).replace(/(?<!\n)\n+$/, '');
 }
 
-/** The greatest number of a file descriptor, as bash counts them down. */
+/** Highest descriptor for process substitutions. Like bash, we count down from here. */
 const DESCRIPTOR_MAX = 63;
 
 function stream<W>(script: ParsedScript, frame: ExecContext<W>, reads: boolean): string {
@@ -217,7 +217,7 @@ function* runStatements<W>(
   return code;
 }
 
-/** Those within which what fails has been seen already. */
+/** Compound commands whose inner failures have already been handled. */
 const LISTS: ReadonlySet<string> = new Set([
   'If',
   'For',
@@ -230,7 +230,10 @@ const LISTS: ReadonlySet<string> = new Set([
 const innerType = (node: PipelineNode): string =>
   node.type === 'Redirected' ? node.command.type : node.type;
 
-/** What failed, and was no condition, runs the trap for it and ends a script with `set -e`. */
+/**
+ * Runs a pipeline. A failure outside a condition triggers the ERR trap and, with `set -e`, exits
+ * the script.
+ */
 function* watched<W>(node: PipelineNode, frame: ExecContext<W>): Task<number, W> {
   const { state } = frame;
   const at = { source: frame.source, pos: node.pos, end: node.end };
@@ -240,7 +243,7 @@ function* watched<W>(node: PipelineNode, frame: ExecContext<W>): Task<number, W>
   if (isNegated) return yield* asCondition(frame, () => runPipeline(node, frame));
   const code = yield* runPipeline(node, frame);
   if (code === 0 || state.conditions > 0) return code;
-  state.at = at; // a function has moved it
+  state.at = at; // a function call may have changed it
   const onError =
     state.locals.length === 0 || state.options.has('E') ? state.traps.get('ERR') : undefined;
   state.status = code;
@@ -251,7 +254,7 @@ function* watched<W>(node: PipelineNode, frame: ExecContext<W>): Task<number, W>
   return code;
 }
 
-/** `set -e` has nothing against what fails here. */
+/** Runs a condition, in which failures do not trigger `set -e`. */
 function* asCondition<W>({ state }: ExecContext<W>, run: () => Task<number, W>): Task<number, W> {
   state.conditions++;
   try {
@@ -264,7 +267,10 @@ function* asCondition<W>({ state }: ExecContext<W>, run: () => Task<number, W>):
 const runList = <W>(list: CompoundList, frame: ExecContext<W>): Task<number, W> =>
   runStatements(list.commands, frame);
 
-/** A program in the background is a process of its own: it may end as it likes when it gets a signal. */
+/**
+ * Runs a background command. A program is its own process, so it chooses its exit code when
+ * signaled.
+ */
 function* asProcess<W>({ command }: Statement, frame: ExecContext<W>): Task<number, W> {
   try {
     return yield* runNode(command, frame);
@@ -287,7 +293,8 @@ function* inBackground<W>(statement: Statement, frame: ExecContext<W>): Task<num
     .replace(/&$/, '')
     .trimEnd();
   const state = fork(frame.state, group);
-  if (statement.command.type === 'Command') state.traps.clear(); // a program is no subshell, which would inherit ERR
+  // Unlike a subshell, a program does not inherit ERR.
+  if (statement.command.type === 'Command') state.traps.clear();
   const inner: ExecContext<W> = {
     ...frame,
     state,
@@ -344,7 +351,10 @@ function* runPipeline<W>(node: PipelineNode, frame: ExecContext<W>): Task<number
     : code;
 }
 
-/** With `lastpipe` the last stage is the shell itself, whose traps wait for its own end. */
+/**
+ * Runs a pipeline stage. With `lastpipe`, the last stage runs in the shell itself, whose traps run
+ * only when it exits.
+ */
 function runStage<W>(
   command: CommandNode,
   stage: ExecContext<W>,
@@ -354,7 +364,7 @@ function runStage<W>(
   return guarded(stage, stage.state === state ? run : () => subshellWithTrap(stage, run));
 }
 
-/** With the streams that an `exec` before has left. */
+/** Applies the redirections made by earlier `exec` commands. */
 function withLasting<W>(frame: ExecContext<W>): ExecContext<W> {
   const { lasting } = frame.state;
   let { streams } = frame;
@@ -363,7 +373,7 @@ function withLasting<W>(frame: ExecContext<W>): ExecContext<W> {
   return streams === frame.streams ? frame : { ...frame, streams };
 }
 
-/** A command that is a pipeline by itself. */
+/** Runs a single-command pipeline. */
 function* runAlone<W>(node: CommandNode, frame: ExecContext<W>): Task<number, W> {
   const code = yield* runCommand(node, frame);
   frame.state.pipeStatus = undefined;
@@ -447,7 +457,7 @@ function* callFunction<W>(
   state.args = args;
   state.calls = [name, ...state.calls];
   state.locals.push(new Map());
-  // A function does not inherit this trap: it runs for the one that sets it.
+  // Functions do not inherit the RETURN trap. It runs only for the function that sets it.
   const outerTrap = state.traps.get('RETURN');
   state.traps.delete('RETURN');
   try {
@@ -562,7 +572,7 @@ function* runCase<W>(
   return code;
 }
 
-/** Says which jobs ended since it was said last. */
+/** Prints the jobs that have finished since the last report. */
 export function* announceJobs<W>(frame: Pick<ExecContext<W>, 'state' | 'streams'>): Task<void, W> {
   const full: ExecContext<W> = {
     ...frame,

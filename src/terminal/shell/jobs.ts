@@ -1,28 +1,28 @@
-/** The jobs of a shell: lines that run in the background. */
+/** A background job of a shell. */
 
 import type { TaskGroup, TaskHandle } from '#terminal/shell/task.ts';
 
 export interface Job {
-  /** As `%1`. */
+  /** The job number, as in `%1`. */
   readonly number: number;
-  /** As `$!` and `kill` know it. */
+  /** The process ID used by `$!` and `kill`. */
   readonly pid: string;
   readonly text: string;
   /** The shell or subshell that started it. */
   readonly parent: { readonly script: unknown };
   readonly group: TaskGroup;
   readonly task: TaskHandle;
-  /** Its end was announced, or waited for. */
+  /** Whether the job's completion was reported or waited for. */
   told: boolean;
-  /** `wait` does not wait for it. */
+  /** Whether `wait` ignores the job. */
   isDisowned?: boolean;
 }
 
-/** Jobs that may run at a time. */
+/** Maximum number of concurrent jobs. */
 export const JOBS_MAX = 100;
 const FIRST_PID = 1000;
 
-/** Mutable; owned by a shell. */
+/** A shell's job table. */
 export class Jobs {
   #jobs: Job[] = [];
   #nextPid = FIRST_PID;
@@ -31,7 +31,7 @@ export class Jobs {
     return this.#jobs.filter((j) => !j.task.done).length >= JOBS_MAX;
   }
 
-  /** All that are not forgotten, by number. */
+  /** Returns all tracked jobs in order of job number. */
   list(): readonly Job[] {
     return this.#jobs;
   }
@@ -51,7 +51,7 @@ export class Jobs {
     return job;
   }
 
-  /** By `%1`, `%%`, `%+`, `%name`, a pid, or the newest. */
+  /** Finds a job by `%1`, `%%`, `%+`, `%name` or PID. Defaults to the most recent job. */
   find(name: string | undefined): Job | undefined {
     if (name === undefined || name === '%%' || name === '%+' || name === '%')
       return this.#jobs.at(-1);
@@ -69,7 +69,7 @@ export class Jobs {
     this.#jobs = this.#jobs.filter((j) => j !== job);
   }
 
-  /** Jobs that have ended and of which nobody was told; they are forgotten. */
+  /** Removes all finished jobs and returns those that have not been reported. */
   takeEnded(): readonly Job[] {
     const ended = this.#jobs.filter((j) => j.task.done);
     this.#jobs = this.#jobs.filter((j) => !j.task.done);
@@ -77,7 +77,7 @@ export class Jobs {
   }
 }
 
-/** As bash lists a job. */
+/** Formats a job the way bash lists it. */
 export function jobLine(job: Job, latest: boolean): string {
   const { task } = job;
   const state = !task.done

@@ -1,10 +1,10 @@
-/** How a script leaves loops, functions and the shell. Thrown within the interpreter, caught where each belongs. */
+/** Control-flow exceptions that the interpreter uses to exit loops, functions and the shell. */
 
-/** `break` and `continue`. */
+/** Thrown by `break` and `continue`. */
 export class BreakLoop extends Error {
   override readonly name = 'BreakLoop';
   readonly levels: number;
-  /** `continue`. */
+  /** True for `continue`. */
   readonly goesOn: boolean;
   constructor(levels: number, goesOn: boolean) {
     super(goesOn ? 'continue' : 'break');
@@ -13,7 +13,7 @@ export class BreakLoop extends Error {
   }
 }
 
-/** `return`. */
+/** Thrown by `return`. */
 export class ReturnFunction extends Error {
   override readonly name = 'ReturnFunction';
   readonly code: number;
@@ -23,7 +23,7 @@ export class ReturnFunction extends Error {
   }
 }
 
-/** `exit`. */
+/** Thrown by `exit`. */
 export class ExitShell extends Error {
   override readonly name = 'ExitShell';
   readonly code: number;

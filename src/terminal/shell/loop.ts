@@ -1,4 +1,7 @@
-/** `for`, `while`, `until` and `select`: rounds, `break` and `continue`, and what a round costs. */
+/**
+ * Iteration for `for`, `while`, `until` and `select`, including `break`, `continue` and the
+ * iteration budget.
+ */
 
 import { printError, print, type ExecContext } from '#terminal/shell/exec-context.ts';
 import { BreakLoop } from '#terminal/shell/leave.ts';
@@ -6,7 +9,10 @@ import { setVariable, variable } from '#terminal/shell/state.ts';
 import { readLine } from '#terminal/shell/streams.ts';
 import { Interrupted, type Task } from '#terminal/shell/task.ts';
 
-/** Rounds of a loop. @param next whether there is another round */
+/**
+ * Runs a loop.
+ * @param next Returns whether to run another iteration.
+ */
 export function* loop<W>(
   frame: ExecContext<W>,
   body: () => Task<number, W>,
@@ -32,7 +38,7 @@ export function* loop<W>(
   }
 }
 
-/** A round for each answer to a menu, which an empty answer shows again. */
+/** Runs the body once per menu choice. An empty reply shows the menu again. */
 export function* select<W>(
   frame: ExecContext<W>,
   name: string,
@@ -60,11 +66,14 @@ export function* select<W>(
   return 1;
 }
 
-/** Rounds of loops in one instant before a millisecond passes: a loop without an end lets time and Ctrl-C through. */
+/**
+ * Iterations allowed before the shell sleeps for a millisecond, so that an infinite loop cannot
+ * block virtual time or Ctrl-C.
+ */
 const ROUNDS_MAX = 100;
 const ROUND_MICROS = 1000;
 
-/** One round of something that may have no end. */
+/** Charges one iteration of a potentially infinite operation against the budget. */
 export function* spend<W>(frame: ExecContext<W>): Task<void, W> {
   const { shared, group } = frame.state;
   if (group.interrupted !== undefined) throw new Interrupted(group.interrupted);

@@ -1,23 +1,26 @@
 /**
- * Reads what is typed as a shell script. The grammar is bash's, read by the library unbash; what is not a command here
- * says so when it runs.
+ * Parses shell input as bash, using the unbash library. Unsupported commands are reported at run
+ * time.
  */
 
 import { parse, type ParsedScript } from 'unbash';
 
-/** UTF-16 units of one line or script: above etcd's own limit of a request, so that etcd answers for itself. */
+/**
+ * Maximum script length in UTF-16 code units. It exceeds etcd's request size limit so that users
+ * see etcd's own error.
+ */
 export const SCRIPT_LENGTH_MAX = 4 * 1024 * 1024;
 
 export type ParsedShell =
   | { readonly type: 'ok'; readonly script: ParsedScript; readonly source: string }
   /**
-   * More lines must follow: an open quote, a loop without `done`, a here-document without its end, a `\` or `|` at the
-   * end.
+   * More input is needed, because of an open quote, a loop without `done`, an unterminated
+   * here-document, or a trailing `\` or `|`.
    */
   | { readonly type: 'incomplete'; readonly message: string; readonly column: number }
   | { readonly type: 'error'; readonly message: string; readonly column: number };
 
-/** Columns count from 1 in the whole text. */
+/** Parses a script. Columns are 1-based offsets into the whole text. */
 export function parseShell(source: string): ParsedShell {
   if (source.length > SCRIPT_LENGTH_MAX)
     return {
@@ -45,7 +48,10 @@ export function parseShell(source: string): ParsedShell {
       };
 }
 
-/** Characters parsed while looking for the end of one command. Each attempt starts over, so this bounds the time. */
+/**
+ * Characters parsed while looking for the end of one command. Each attempt starts over, so this
+ * bounds the time.
+ */
 const REPARSED_MAX = 64 * 1024 * 1024;
 
 /** Returns text that a line must contain to close the construct that `message` reports as open. */
@@ -81,7 +87,10 @@ export function lastLineOfCommand(
   return 'more lines must follow: something is not closed';
 }
 
-/** The lines before the command in which an error lies: bash runs them before it reads further. */
+/**
+ * Returns the lines before the command with a syntax error. Bash runs those before it reaches the
+ * error.
+ */
 export function linesBefore(source: string, column: number): string {
   if (source.length > SCRIPT_LENGTH_MAX) return '';
   const places = [
@@ -95,7 +104,7 @@ export function linesBefore(source: string, column: number): string {
   );
 }
 
-/** Each try reads the whole text again. */
+/** Bounded because each attempt reparses the whole text. */
 const CUTS_TRIED = 20;
 
 function isOpenEnd(message: string, rest: string): boolean {
@@ -106,7 +115,7 @@ function isOpenEnd(message: string, rest: string): boolean {
   );
 }
 
-/** The delimiter of a here-document that has no end. */
+/** Returns the delimiter of an unterminated here-document, if any. */
 function openHereDocument(script: ParsedScript, source: string): string | undefined {
   if (!source.includes('<<')) return undefined;
   const stack: unknown[] = [script];

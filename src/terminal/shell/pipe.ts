@@ -1,22 +1,22 @@
-/** Bytes on their way from one task to another. */
+/** A byte pipe between tasks. */
 
 import { concatBytes, EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 
-/** What lies in a pipe before its writer has to wait. */
+/** Buffer size at which the writer blocks. */
 const PIPE_BYTES_FULL = 64 * 1024;
-/** What a pipe holds at all: a process of the world does not wait for its reader. */
+/** Hard limit on the buffer, needed because simulated processes do not block on their reader. */
 const PIPE_BYTES_MAX = 16 * 1024 * 1024;
 
-/** Mutable; shared by its writers and its reader. */
+/** Shared by its writers and its reader. */
 export class Pipe {
   #chunks: Bytes[] = [];
   #bytes = 0;
   #ended = false;
   #broken = false;
-  /** Something was lost because nobody read for too long. */
+  /** Whether data was dropped because the reader fell too far behind. */
   overflowed = false;
 
-  /** A pipe with all that will ever be in it. */
+  /** Creates an ended pipe that contains `data`. */
   static of(data: Bytes): Pipe {
     const pipe = new Pipe();
     pipe.write(data);
@@ -32,12 +32,12 @@ export class Pipe {
     return this.#bytes < PIPE_BYTES_FULL || this.#broken;
   }
 
-  /** Nobody reads any more. */
+  /** Whether the reader has closed the pipe. */
   get isBroken(): boolean {
     return this.#broken;
   }
 
-  /** All was read and nothing will come. */
+  /** Whether the pipe has ended and been drained. */
   get isAtEnd(): boolean {
     return this.#ended && this.#bytes === 0;
   }
@@ -56,19 +56,19 @@ export class Pipe {
     this.#bytes += data.length;
   }
 
-  /** The last writer has gone. */
+  /** Closes the write end. */
   end(): void {
     this.#ended = true;
   }
 
-  /** The reader has gone: what is in it and what comes is lost. */
+  /** Closes the read end, discarding buffered and future data. */
   close(): void {
     this.#broken = true;
     this.#chunks = [];
     this.#bytes = 0;
   }
 
-  /** Takes all that is there, perhaps nothing. */
+  /** Takes all buffered data, which may be empty. */
   take(): Bytes {
     const [first = EMPTY_BYTES] = this.#chunks;
     const data = this.#chunks.length < 2 ? first : concatBytes(this.#chunks);
@@ -77,7 +77,7 @@ export class Pipe {
     return data;
   }
 
-  /** Takes the next line, with its end; all that is there if no line has one. */
+  /** Takes the next line, including its newline, or all buffered data if there is no newline. */
   takeLine(): Bytes {
     const data = this.take();
     const end = data.indexOf(10) + 1;
@@ -85,7 +85,7 @@ export class Pipe {
     return end > 0 ? data.slice(0, end) : data;
   }
 
-  /** Puts back what was read too much. */
+  /** Pushes data back to the front of the pipe. */
   unread(data: Bytes): void {
     if (data.length === 0) return;
     this.#chunks.unshift(data);

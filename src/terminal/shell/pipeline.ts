@@ -11,8 +11,8 @@ import { Interrupted, type Task } from '#terminal/shell/task.ts';
 const COMMANDS_MAX = 5000;
 
 /**
- * Commands joined by pipes, all at once.
- * @param run one of them, in a subshell of its own. Gives the last one's exit code
+ * Runs the commands of a pipeline concurrently and returns the last one's exit code.
+ * @param run Runs one command in its own subshell.
  */
 export function* runPiped<W>(
   commands: readonly CommandNode[],
@@ -66,7 +66,7 @@ export function* runPiped<W>(
   return (failed ?? tasks.at(-1))?.code ?? 0;
 }
 
-/** A command between two pipes: its end closes both. */
+/** Runs a pipeline stage and closes both of its pipes when it exits. */
 export function* pipeStage<W>(
   task: Task<number, W>,
   input: Pipe | undefined,

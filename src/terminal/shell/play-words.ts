@@ -1,6 +1,6 @@
 /**
- * Lines that are one `play` command and nothing else: their words are read by the command language's own lexer, so that
- * `>` and `(` mean themselves.
+ * Handles lines that consist of a single `play` command. They use the command language's lexer, so
+ * `>` and `(` are literal.
  */
 
 import { lex, type VariableLookup, type Word } from '#terminal/text/lexer.ts';
@@ -8,13 +8,19 @@ import type { SyntaxProblem } from '#terminal/text/syntax-problem.ts';
 
 const SEPARATORS = new Set([';', '&&', '||', '|', '&']);
 
-/** In a link and in a condition, `>` and `<` are words, unless a device such as /dev/null follows. */
+/**
+ * In links and conditions, `>` and `<` are ordinary words unless followed by a device such as
+ * /dev/null.
+ */
 export const isRedirection = (command: string, operator: string, target: string): boolean =>
   !['link', 'until', 'run', 'break'].includes(command) ||
   !['>', '<', '<>'].includes(operator) ||
   target.startsWith('/dev/');
 
-/** Words after `play`, or what is wrong with them; undefined for a line that is something else, or more than that. */
+/**
+ * Returns the words after `play` or a syntax error, or undefined if the line is not a single `play`
+ * command.
+ */
 export function playWords(
   line: string,
   lookup?: VariableLookup,

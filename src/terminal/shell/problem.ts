@@ -1,4 +1,4 @@
-/** How a command ends that cannot go on: what is said of it, and its exit code. */
+/** Converts command failures into error messages and exit codes. */
 
 import { CommandError } from '#terminal/shell/command-error.ts';
 import { withTraps } from '#terminal/shell/commands/traps.ts';
@@ -7,7 +7,7 @@ import { BreakLoop, ExitShell, ReturnFunction } from '#terminal/shell/leave.ts';
 import { WriteFailed } from '#terminal/shell/streams.ts';
 import type { Task } from '#terminal/shell/task.ts';
 
-/** What leaves a subshell ends it and no more. */
+/** Runs a subshell, keeping `exit`, `return` and `break` from propagating to the parent. */
 function* subshell<W>(
   frame: ExecContext<W>,
   run: (frame: ExecContext<W>) => Task<number, W>,
@@ -21,13 +21,13 @@ function* subshell<W>(
   }
 }
 
-/** At its end runs what it has trapped for that. */
+/** Runs a subshell, followed by its EXIT trap. */
 export const subshellWithTrap = <W>(
   frame: ExecContext<W>,
   run: (frame: ExecContext<W>) => Task<number, W>,
 ): Task<number, W> => subshell(frame, () => withTraps(frame, () => subshell(frame, run)));
 
-/** A task of its own: what goes wrong in it is said and becomes its exit code. */
+/** Runs a subshell, printing any error and converting it to an exit code. */
 export function* guarded<W>(
   frame: ExecContext<W>,
   run: (frame: ExecContext<W>) => Task<number, W>,
@@ -39,7 +39,7 @@ export function* guarded<W>(
   }
 }
 
-/** What a command that cannot go on says; anything else goes up. */
+/** Prints a command or write error and returns its exit code. Rethrows other errors. */
 export function* afterProblem<W>(error: unknown, frame: ExecContext<W>): Task<number, W> {
   if (error instanceof WriteFailed) {
     yield* printError(frame, `sh: ${error.message}\n`);

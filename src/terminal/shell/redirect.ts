@@ -16,17 +16,17 @@ import { setVariable, variable } from '#terminal/shell/state.ts';
 
 export interface Opened<W> {
   readonly streams: Streams;
-  /** Makes the files that nothing was written to. */
+  /** Closes the redirections, creating any files that were never written to. */
   readonly close: () => Task<void, W>;
 }
 
-/** Commands that say all they have to say before anything else can look at the file. */
+/** Commands that write all their output before anything else can observe the file. */
 const SAYS_AT_ONCE: ReadonlySet<string> = new Set(['echo', 'printf']);
 
 /**
- * Streams with redirections, in their order. A file of `>` is emptied before the command runs, as everywhere:
- * `sort f > f` finds nothing in it.
- * @param command its name, if there is one
+ * Applies redirections in order. As in any shell, `>` truncates before the command runs, so `sort f
+ * > f` reads an empty file.
+ * @param command The command name, if any.
  * @throws CommandError
  */
 export function* openRedirects<W>(
@@ -60,7 +60,7 @@ export function* openRedirects<W>(
       const isOwn =
         streams.stdin !== frame.streams.stdin &&
         ![...(frame.streams.more?.values() ?? [])].includes(streams.stdin);
-      if (isOwn) streams.stdin.close(); // who still writes into it is told
+      if (isOwn) streams.stdin.close(); // remaining writers get a broken pipe
       yield* endFed(streams, frame);
       for (const file of files) {
         if (file.fresh) yield* writeTo({ type: 'file', file }, EMPTY_BYTES, write);
@@ -70,7 +70,7 @@ export function* openRedirects<W>(
   };
 }
 
-/** Nobody writes to a `>(…)` any more: it says what it has to say. */
+/** Ends the input of each `>(…)` substitution and waits for it to finish. */
 export function* endFed<W>(
   { stdout, stderr }: Streams,
   { state, streams }: Pick<ExecContext<W>, 'state' | 'streams'>,
@@ -169,7 +169,10 @@ function* openOne<W>(
   return put(streams, number ?? 1, sink);
 }
 
-/** `{name}>`: a free number from 10 on goes into the variable; to close, it is taken from there. */
+/**
+ * Resolves `{name}>`: stores a free descriptor (10 or higher) in the variable, or reads it from the
+ * variable when closing.
+ */
 function namedNumber<W>(
   name: string,
   closes: boolean,
@@ -186,7 +189,7 @@ function put(streams: Streams, number: number, sink: Sink): Streams {
   return withMore(streams, number, sink);
 }
 
-/** @param to undefined: it is closed */
+/** @param to Undefined closes the descriptor. */
 function withMore(streams: Streams, number: number, to: Sink | Pipe | undefined): Streams {
   const more = new Map(streams.more);
   if (to === undefined) more.delete(number);
@@ -219,7 +222,7 @@ function* openOutput<W>(name: string, append: boolean, frame: ExecContext<W>): T
   return { type: 'file', file: yield* openFile(name, append, frame) };
 }
 
-/** Where a tool writes to a name, as `>` or `>>` would. */
+/** Opens a path for a tool to write to, as `>` or `>>` would. */
 export function* openSink<W>(name: string, append: boolean, frame: ExecContext<W>): Task<Sink, W> {
   if (frame.state.shared.isOfFirstRelease === true && !name.startsWith('/dev/')) {
     const isThere = yield* exists(frame, name);
@@ -238,7 +241,10 @@ export function* openSink<W>(name: string, append: boolean, frame: ExecContext<W
   return sink;
 }
 
-/** A file to be written; nothing is changed yet. @throws CommandError */
+/**
+ * Opens a file for writing without modifying it yet.
+ * @throws CommandError
+ */
 export function* openFile<W>(
   name: string,
   append: boolean,
@@ -261,7 +267,10 @@ export function* openFile<W>(
   return { path, name, exists: isThere, fresh: !(isThere && (append || isEmpty)) };
 }
 
-/** Makes the file, or takes away what is in it. @throws CommandError */
+/**
+ * Creates or truncates the file.
+ * @throws CommandError
+ */
 export function* empty<W>(file: OpenFile, frame: ExecContext<W>): Task<void, W> {
   if (!file.fresh) return;
   file.fresh = false;

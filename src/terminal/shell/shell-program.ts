@@ -1,7 +1,8 @@
 /**
- * The shell as a program of the world: what `lock NAME sh -c '…'`, `watch … -- echo` and `exec-watch` start. Its
- * running state cannot be stored, but everything that it does follows from the events that it got; so its plain state
- * is those events, and after a checkpoint it is run over them again.
+ * Runs the shell as a simulated program, as started by `lock NAME sh -c '…'`, `watch … -- echo` and
+ * `exec-watch`. A running shell cannot be serialized, but it is fully determined by the events it
+ * has received. Its stored state is therefore the event list, which is replayed after restoring a
+ * checkpoint.
  */
 
 import type { FileAnswer } from '#terminal/file-request.ts';
@@ -25,19 +26,19 @@ import { bytesOfText, EMPTY_BYTES, utf8, type Bytes } from '#base/bytes.ts';
 import { asPlain } from '#base/serializable.ts';
 import { FileDates } from '#terminal/shell/file-dates.ts';
 
-/** Events that one shell may get in its life. */
+/** Maximum number of events over a shell's lifetime. */
 const EVENTS_MAX = 20_000;
 const GIVEN_UP = 125;
 
-/** Until the program's own side says so; the answer is what was waited for. */
+/** A wait that ends when `isReady` returns true. */
 interface ProgramWait {
   readonly isReady: () => boolean;
 }
 
-/** What was put together from a start and all events since. Plain. */
+/** The serializable state: the start parameters and all events since. */
 interface ShellProgramState {
   readonly start: ProgramStart;
-  /** Only the first release stored this. */
+  /** Stored only by the first release. */
   readonly programs?: readonly string[];
   /** `[time, event]`. */
   readonly events: readonly (readonly [number, ProgramEvent])[];
@@ -49,7 +50,7 @@ interface ChildState {
   failure: string | undefined;
 }
 
-/** A running shell. Mutable. */
+/** A running shell. */
 class ShellRun {
   readonly #start: ProgramStart;
   readonly #programs: ProgramRegistry;
@@ -62,7 +63,7 @@ class ShellRun {
   readonly #timers = new Set<number>();
   #effects: ProgramEffect[] = [];
   #now: number;
-  /** What was asked for under each number, from 1 on. */
+  /** The type of each request made so far. Request numbers start at 1. */
   readonly #asked: ProgramEvent['type'][] = [];
   #ended = false;
 
@@ -116,7 +117,7 @@ class ShellRun {
     this.#scheduler.run();
   }
 
-  /** Takes what it did since the last call. */
+  /** Returns the effects produced since the last call. */
   take(): readonly ProgramEffect[] {
     if (this.#task.done && !this.#ended) {
       this.#ended = true;
@@ -127,7 +128,10 @@ class ShellRun {
     return effects;
   }
 
-  /** False for an answer to something that it never asked: another version of the shell did. */
+  /**
+   * Returns false for a response to a request that this shell never made, which means a different
+   * version made it.
+   */
   expects(event: ProgramEvent): boolean {
     const number =
       'timer' in event
@@ -244,8 +248,8 @@ class ShellRun {
   }
 
   /**
-   * Whether a program takes what lies in the pipe: the rest is for whoever reads next. Those of the v2 API ask the
-   * cluster first.
+   * Returns whether a program reads stdin. If not, the input is left for the next reader. v2 API
+   * commands count as readers because they contact the cluster first.
    */
   #readsInput(argv: readonly string[], env: Readonly<Record<string, string>>): boolean {
     if (env['ETCDCTL_API'] === '2') return true;
@@ -290,10 +294,10 @@ class ShellRun {
   }
 }
 
-/** Running shells by their plain state: only to save running them again. */
+/** Cache of running shells by stored state, which avoids replaying them. */
 const LIVE = new WeakMap<object, ShellRun>();
 
-/** @param programs those that it can start */
+/** @param programs The programs that the shell can start. */
 export function shellProgram(programs: ProgramRegistry): Program {
   return {
     start(start) {
@@ -303,7 +307,7 @@ export function shellProgram(programs: ProgramRegistry): Program {
       return { state: asPlain(state), effects: run.take() };
     },
     step(plain, event, now) {
-      const old = plain as unknown as ShellProgramState; // what this program returned before
+      const old = plain as unknown as ShellProgramState; // this program produced the state
       if (old.events.length >= EVENTS_MAX)
         return { state: plain, effects: givingUp('has run for too long') };
       const run = LIVE.get(old) ?? replay(old, programs);
@@ -326,7 +330,7 @@ const givingUp = (why: string): readonly ProgramEffect[] => [
   { type: 'exit', code: GIVEN_UP },
 ];
 
-/** Undefined if the events do not fit. */
+/** Rebuilds a shell from its events. Returns undefined if they do not match its requests. */
 function replay(state: ShellProgramState, programs: ProgramRegistry): ShellRun | undefined {
   const run = new ShellRun(state, programs);
   run.take();
@@ -338,7 +342,7 @@ function replay(state: ShellProgramState, programs: ProgramRegistry): ShellRun |
   return run;
 }
 
-/** Names under which the shell's own commands can be started as programs. */
+/** Shell commands that can also be started as programs. */
 export const SHELL_PROGRAM_NAMES: readonly string[] = [
   ...Object.keys(TOOLS),
   'true',

@@ -1,5 +1,6 @@
 /**
- * One simple command: its variables, words, redirections, and who runs it: a function, the shell itself, or a program.
+ * Runs a simple command: handles its assignments, words and redirections, then dispatches to a
+ * function, builtin or program.
  */
 
 import { CommandError } from '#terminal/shell/command-error.ts';
@@ -30,7 +31,7 @@ import { textOfBytes } from '#base/bytes.ts';
 
 const NOT_FOUND = 127;
 
-/** Words that are expanded already. */
+/** A command whose words are already expanded. */
 export interface Ready {
   readonly argv: readonly string[];
   readonly env: Readonly<Record<string, string>>;
@@ -56,7 +57,7 @@ export function* runSimple<W>(
   const { substitutions } = frame.state;
   const argv = command.name === undefined ? [] : yield* expandWords(frame, [command.name]);
   for (const argument of args) {
-    // `local a=$(…)` is one word, as any assignment.
+    // Like any assignment, `local a=$(…)` is not word-split.
     if (argument.type === 'Assignment' && DECLARING.has(argv[0] ?? ''))
       argv.push(
         `${argument.name}=${argument.append === true ? (variable(frame.state, argument.name) ?? '') : ''}${yield* assignedText(argument, frame)}`,
@@ -92,7 +93,7 @@ export function* runSimple<W>(
   }
 }
 
-/** `a=b` after the command's name is a word like others. */
+/** Treats `a=b` after the command name as an ordinary word. */
 const wordOfArgument = (argument: Word | Assignment): Word =>
   argument.type === 'Word'
     ? argument
@@ -131,8 +132,8 @@ function assignmentParts(argument: Assignment): Word['parts'] {
 }
 
 /**
- * `play link etcd-1 > etcd-2`: what follows is read by the command language's own lexer, so that `>` is a word where it
- * is one.
+ * Runs a `play` command using the command language's lexer, so that `>` in `play link etcd-1 >
+ * etcd-2` is a word.
  */
 function* runPlay<W>(command: Command, frame: ExecContext<W>): Task<number, W> {
   const { play } = frame.state.shared.host;
@@ -165,7 +166,7 @@ function* runPlay<W>(command: Command, frame: ExecContext<W>): Task<number, W> {
   }
 }
 
-/** Commands of `play` whose words the shell expands. */
+/** `play` subcommands whose arguments the shell expands. */
 const takesFiles = (name: string): boolean => ['script', 'load', 'status', 'help'].includes(name);
 
 function* dispatch<W>(
@@ -179,7 +180,7 @@ function* dispatch<W>(
   if (!frame.state.functions.has(word)) yield* takeExported(word, frame);
   if (frame.state.functions.has(word))
     return yield* withVariables(frame, env, () => callFunction(word, args, frame));
-  // `command NAME` passes over a function of that name, which may be the one that says so.
+  // `command NAME` bypasses a function with that name, which may be the caller.
   const isDirect = (word === 'command' || word === 'builtin') && /^[^-]/.test(args[0] ?? '');
   return yield* runCommand(isDirect ? args : argv, env, frame);
 }
@@ -197,14 +198,15 @@ function* runCommand<W>(
   return yield* runProgram(name, args, env, frame);
 }
 
-/** A function that a shell above has handed down by `export -f`. */
+/** Imports a function that a parent shell exported with `export -f`. */
 function* takeExported<W>(name: string, frame: ExecContext<W>): Task<void, W> {
   const text = frame.state.variables.get(exportedFunction(name))?.value;
   if (text !== undefined) yield* frame.script(text, frame, name);
 }
 
 /**
- * What goes wrong in a command is said where its errors go; a tool that is no part of a real shell speaks for itself.
+ * Runs a command that the shell implements and reports errors on its stderr. Tools that are
+ * separate programs on a real system omit the `sh:` prefix.
  */
 function* ownCommand<W>(
   own: ShellCommand,
@@ -230,7 +232,7 @@ function* ownCommand<W>(
   }
 }
 
-/** A program's name without its folder; undefined for a script in a file. */
+/** Returns a program's base name, or undefined if the word is the path of a script. */
 function* nameOf<W>(word: string, frame: ExecContext<W>): Task<string | undefined, W> {
   const bare = word.replace(/\.exe$/, '');
   if (!word.includes('/')) return bare;
@@ -242,7 +244,7 @@ function* nameOf<W>(word: string, frame: ExecContext<W>): Task<string | undefine
   return bare.slice(bare.lastIndexOf('/') + 1);
 }
 
-/** `./start.sh`. */
+/** Runs a script file, such as `./start.sh`. */
 function* runFile<W>(
   word: string,
   args: readonly string[],

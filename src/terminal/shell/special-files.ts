@@ -1,4 +1,4 @@
-/** Files that are none of the machine's: devices, standard input by its name, and what a process substitution says. */
+/** Special files: devices, named stdin and process substitutions. */
 
 import { isDevice, openDevice } from '#terminal/shell/words/chance.ts';
 import type { ExecContext } from '#terminal/shell/exec-context.ts';
@@ -7,7 +7,10 @@ import { CommandError } from '#terminal/shell/command-error.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { EMPTY_BYTES } from '#base/bytes.ts';
 
-/** What is read there; undefined for a path of the machine's files. A substitution can be read once. */
+/**
+ * Opens a special file for reading, or returns undefined for a regular path. A process substitution
+ * can be read only once.
+ */
 export function specialFile<W>(
   name: string,
   { state, streams }: Pick<ExecContext<W>, 'state' | 'streams'>,
@@ -20,7 +23,7 @@ export function specialFile<W>(
   return pipe;
 }
 
-/** Whether somebody listens at a port: whatever it answers to a request will do. */
+/** Returns whether a port is open. Any response to a request counts. */
 export function* isListening<W>(
   frame: ExecContext<W>,
   host: string,
@@ -39,12 +42,12 @@ export function* isListening<W>(
   return ![REFUSED, UNKNOWN_HOST, SILENT].includes(code);
 }
 
-/** What curl ends with. */
+/** curl exit codes. */
 const [REFUSED, UNKNOWN_HOST, SILENT] = [7, 6, 28];
 
 /**
- * `/dev/tcp/HOST/PORT` is there if somebody listens: scripts open it to find that out.
- * @returns whether the name is such a one
+ * Handles `/dev/tcp/HOST/PORT`, which scripts open to test whether a port is listening.
+ * @returns Whether the name has that form.
  */
 export function* connects<W>(frame: ExecContext<W>, name: string): Task<boolean, W> {
   const [, host, port] = /^\/dev\/tcp\/([^/]+)\/(\d+)$/.exec(name) ?? [];

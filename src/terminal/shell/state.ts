@@ -1,4 +1,4 @@
-/** What a shell remembers from one command to the next. */
+/** Shell state that persists between commands. */
 
 import type { Function as FunctionNode } from 'unbash';
 import { CommandError } from '#terminal/shell/command-error.ts';
@@ -12,84 +12,83 @@ import type { Jobs } from '#terminal/shell/jobs.ts';
 import type { Scheduler, TaskGroup, TaskHandle } from '#terminal/shell/task.ts';
 
 interface Variable {
-  /** Undefined after `export NAME` and its like. */
+  /** Undefined if declared without a value, as in `export NAME`. */
   readonly value: string | undefined;
   readonly exported: boolean;
-  /** Of `readonly`. */
+  /** Set by `readonly`. */
   readonly fixed?: boolean;
-  /** Of `declare -i`. */
+  /** Set by `declare -i`. */
   readonly isInteger?: boolean;
-  /** Of `declare -l` and `-u`. */
+  /** Case conversion set by `declare -l` or `-u`. */
   readonly letters?: string | undefined;
-  /** Of `declare -n`: the value is the name of the variable that is meant. */
+  /** Set by `declare -n`. The value is the name of the target variable. */
   readonly isReference?: boolean;
 }
 
-/** A shell function: its node and the text that the node's places refer to. */
+/** A shell function's AST node and the source text that its positions refer to. */
 export interface ShellFunction {
   readonly node: FunctionNode;
   readonly source: string;
 }
 
-/** What a name meant outside of the function that took it. */
+/** The outer binding of a name that `local` shadows. */
 interface Hidden {
   readonly variable: Variable | undefined;
   readonly array: ShellArray | undefined;
 }
 
-/** What all subshells of one shell share. */
+/** State shared by a shell and all its subshells. */
 export interface Shared<W> {
   readonly host: ShellHost<W>;
   readonly scheduler: Scheduler<W>;
   readonly jobs: Jobs;
   readonly dates: FileDates;
-  /** Files that `flock` holds, by their paths. */
+  /** Files locked by `flock`, by path. */
   readonly locks: Map<string, OpenFile>;
-  /** What is written to a `>(…)`, and who reads it. */
+  /** The reader task of each `>(…)` pipe. */
   readonly fed: Map<Pipe, TaskHandle>;
-  /** Lines typed so far. */
   readonly history: string[];
-  /** Somebody types: jobs are announced. */
+  /** Whether the shell is interactive and prints job notifications. */
   readonly interactive: boolean;
   /**
-   * A program that the first release stored. It goes on from the answers that it got then, so it has to ask about
-   * files as that release did: no request more, and none earlier.
+   * Set for a program saved by the first release. It replays the responses recorded then, so it
+   * must make exactly the same file requests in the same order.
    */
   readonly isOfFirstRelease?: boolean;
-  /** Simple commands run since time moved last. */
+  /** Iterations used since virtual time last advanced. */
   budget: { at: number; used: number };
 }
 
 /** Shared by a script and its subshells, which may send it signals. */
 interface RunningScript<W> {
   readonly state: ShellState<W>;
-  /** Names of signals whose traps run when the present command has ended. */
+  /** Signals whose traps run after the current command. */
   readonly pending: Set<string>;
   hasEnded: boolean;
 }
 
-/** `$$`, of every shell. */
+/** The value of `$$` in every shell. */
 export const SHELL_PID = '1000';
 
-/** Calls of functions, `eval`, `source` and substitutions within each other. */
+/** Maximum nesting depth of functions, `eval`, `source` and substitutions. */
 export const DEPTH_MAX = 60;
 
-/** Mutable; one for each shell and subshell. */
+/** The state of one shell or subshell. */
 export interface ShellState<W> {
   readonly shared: Shared<W>;
   readonly variables: Map<string, Variable>;
-  /** Arrays: a name is that of an array or of a variable. */
+  /** A name is either an array or a scalar variable, never both. */
   readonly arrays: Map<string, ShellArray>;
   readonly functions: Map<string, ShellFunction>;
   cwd: string;
-  /** Where `popd` goes, the next first. */
+  /** The directory stack for `popd`, top first. */
   folders: readonly string[];
-  /** The functions that run and the files that `source` reads, the innermost first. */
+  /** Running functions and sourced files, innermost first. */
   calls: readonly string[];
   sourced: readonly string[];
-  /** Virtual µs at which `SECONDS` was 0. */
+  /** Virtual time in microseconds at which `SECONDS` was 0. */
   startedAt: number;
-  /** `$0`, then `$1` … */
+  /** `$0`, followed by the positional parameters. */
   name: string;
   args: readonly string[];
   status: number;
@@ -99,42 +98,45 @@ export interface ShellState<W> {
   lastJob: string;
   group: TaskGroup;
   depth: number;
-  /** How many `$(…)` were run: an assignment without one went well. */
+  /** Number of `$(…)` substitutions run so far. An assignment without one always succeeds. */
   substitutions: number;
-  /** Codes of the commands of the last pipeline, where there were several. */
+  /** Exit codes of the last pipeline, if it had multiple commands. */
   pipeStatus: readonly number[] | undefined;
-  /** What `exec > log` made of the streams, for the rest of the script. */
+  /** Redirections made by `exec > log`, which last for the rest of the script. */
   readonly lasting: Map<Streams, Streams>;
-  /** What the names of `local` were before, for each function that runs. */
+  /** Bindings shadowed by `local`, one map per running function. */
   readonly locals: Map<string, Hidden>[];
-  /** The jobs that this runs in, from outside: `wait` does not wait for them. */
+  /** Enclosing jobs, outermost first. `wait` ignores them. */
   readonly within: readonly TaskGroup[];
-  /** By name; none while the alias itself runs. */
+  /** An alias is removed from this map while it runs. */
   readonly aliases: Map<string, string>;
-  /** Of `trap`: texts by the name of the signal. */
+  /** Trap commands by signal name. */
   readonly traps: Map<string, string>;
-  /** What stands behind `/dev/fd/N`, shared with subshells. */
+  /** Pipes behind `/dev/fd/N`, shared with subshells. */
   readonly open: Map<string, Pipe>;
-  /** How often something that looks like chance was drawn, shared with subshells. */
+  /** Number of pseudorandom draws so far, shared with subshells. */
   readonly drawn: { count: number };
-  /** Of `umask` and `ulimit`. */
+  /** Values set by `umask` and `ulimit`. */
   limits: Readonly<Record<string, string>>;
-  /** The script that `$$` means; undefined at a terminal. */
+  /** The script that `$$` refers to. Undefined in an interactive shell. */
   script: RunningScript<W> | undefined;
-  /** Letters of `set`, and `pipefail`. */
+  /** Enabled `set` letters and named options such as `pipefail`. */
   readonly options: Set<string>;
   /**
-   * Conditions and left sides of `&&` and `||` that run, within each other: what fails in them neither ends the script
-   * nor runs its trap.
+   * Nesting depth of conditions and left operands of `&&` and `||`. Failures in them do not exit
+   * the script or trigger the ERR trap.
    */
   conditions: number;
-  /** Loops that run within each other. */
+  /** Loop nesting depth. */
   loops: number;
-  /** What runs, for `LINENO` and `BASH_COMMAND`; a trap sees what it was called for. */
+  /**
+   * The current command, for `LINENO` and `BASH_COMMAND`. A trap sees the command that triggered
+   * it.
+   */
   at: { readonly source: string; readonly pos: number; readonly end: number };
-  /** It runs a file of commands, and is no subshell of that. */
+  /** Whether this shell runs a script file. False in its subshells. */
   isFile: boolean;
-  /** Standard input is a terminal of the page. */
+  /** The member named by an enclosing `at NODE:` prefix. */
   node: string | undefined;
 }
 
@@ -201,7 +203,7 @@ export function createState<W>(
   };
 }
 
-/** Another shell: it knows what was exported. */
+/** Creates a child shell, which inherits only exported variables. */
 export const childShell = <W>(state: ShellState<W>): ShellState<W> => ({
   ...createState(state.shared, state.group, state.name, environment(state, {}), []),
   cwd: state.cwd,
@@ -214,10 +216,10 @@ export const childShell = <W>(state: ShellState<W>): ShellState<W> => ({
   node: state.node,
 });
 
-/** The variable in which a function goes down to other shells, much as bash names it. */
+/** Returns the environment variable that carries an exported function, named much as in bash. */
 export const exportedFunction = (name: string): string => `BASH_FUNC_${name}`;
 
-/** A subshell: it sees everything and changes nothing of its parent. */
+/** Creates a subshell, which sees all of its parent's state but cannot modify it. */
 export function fork<W>(state: ShellState<W>, group: TaskGroup = state.group): ShellState<W> {
   for (const array of state.arrays.values()) array.share();
   return {
@@ -236,7 +238,7 @@ export function fork<W>(state: ShellState<W>, group: TaskGroup = state.group): S
   };
 }
 
-/** The items of a variable that the shell keeps itself. */
+/** Returns the elements of a special variable that the shell computes. */
 function computed<W>(state: ShellState<W>, name: string): readonly (string | number)[] | undefined {
   const { at, shared } = state;
   switch (name) {
@@ -268,7 +270,7 @@ function computed<W>(state: ShellState<W>, name: string): readonly (string | num
   }
 }
 
-/** The name that a reference stands for; any other stands for itself. */
+/** Resolves a nameref to its target. Other names are returned unchanged. */
 export function meant<W>(state: ShellState<W>, name: string): string {
   const found = state.variables.get(name);
   return found?.isReference === true ? (found.value ?? name) : name;
@@ -283,7 +285,7 @@ export function variable<W>(state: ShellState<W>, given: string): string | undef
   );
 }
 
-/** The variables whose names begin so. */
+/** Returns the names of set variables that start with a prefix. */
 export const namesWith = <W>(
   { variables, arrays }: ShellState<W>,
   prefix: string,
@@ -295,7 +297,7 @@ export const namesWith = <W>(
     )
     .sort();
 
-/** `local`: the name is the function's own until that returns, and has no value yet. */
+/** Implements `local`: shadows the name with an unset variable until the function returns. */
 export function makeLocal<W>({ locals, variables, arrays }: ShellState<W>, name: string): void {
   const hidden = locals.at(-1);
   if (hidden === undefined || hidden.has(name)) return;
@@ -308,7 +310,7 @@ export function makeLocal<W>({ locals, variables, arrays }: ShellState<W>, name:
   arrays.delete(name);
 }
 
-/** The function has returned: its names mean again what they did. */
+/** Restores the shadowed bindings when a function returns. */
 export function restoreLocals<W>({ locals, variables, arrays }: ShellState<W>): void {
   for (const [name, { variable: plain, array }] of locals.pop() ?? []) {
     variables.delete(name);
@@ -318,7 +320,7 @@ export function restoreLocals<W>({ locals, variables, arrays }: ShellState<W>): 
   }
 }
 
-/** An array; a plain variable is one of one item. */
+/** Looks up an array. A scalar is treated as a one-element array. */
 export function arrayNamed<W>(state: ShellState<W>, given: string): ShellArray | undefined {
   const name = meant(state, given);
   const own = computed(state, name);
@@ -335,7 +337,7 @@ export function arrayNamed<W>(state: ShellState<W>, given: string): ShellArray |
 }
 
 /**
- * The array of a name, to be changed: what is not there yet is made, and what was a plain variable is its first item.
+ * Returns a writable array, creating it if needed. An existing scalar becomes its first element.
  */
 export function ownArray<W>(state: ShellState<W>, name: string, named = false): ShellArray {
   const array = arrayNamed(state, name)?.owned() ?? new ShellArray(named);
@@ -343,7 +345,7 @@ export function ownArray<W>(state: ShellState<W>, name: string, named = false): 
   return array;
 }
 
-/** The name is that of an array from now on. */
+/** Binds a name to an array, replacing any scalar. */
 export function putArray<W>(state: ShellState<W>, given: string, array: ShellArray): void {
   const name = meant(state, given);
   if (state.arrays.get(name)?.fixed === true) throw new CommandError(`${name}: readonly variable`);
@@ -351,7 +353,7 @@ export function putArray<W>(state: ShellState<W>, given: string, array: ShellArr
   state.arrays.set(name, array);
 }
 
-/** Of an array it is the first item. */
+/** Sets a variable, or element 0 if the name is an array. */
 export function setVariable<W>(
   state: ShellState<W>,
   given: string,
@@ -375,7 +377,7 @@ export function setVariable<W>(
   });
 }
 
-/** The environment of a program; `PWD` only where it is not the usual one. */
+/** Returns a program's environment. `PWD` is included only if it is not the home directory. */
 export function environment<W>(
   state: ShellState<W>,
   more: Readonly<Record<string, string>>,
@@ -388,7 +390,10 @@ export function environment<W>(
   return { ...env, ...more };
 }
 
-/** The same with what a login exports, for tools that let a script look into it. */
+/**
+ * Returns the environment plus the variables that a login shell exports, for tools that expose it
+ * to scripts.
+ */
 export const loginEnvironment = <W>(state: ShellState<W>): Readonly<Record<string, string>> =>
   environment(
     state,
@@ -397,5 +402,5 @@ export const loginEnvironment = <W>(state: ShellState<W>): Readonly<Record<strin
     ),
   );
 
-/** How a shell ends that meets a name without a value: `sh -c` has a code of its own for it. */
+/** Returns the exit code for an unset variable error, which is different under `sh -c`. */
 export const endingCode = <W>({ options }: ShellState<W>): number => (options.has('c') ? 127 : 1);

@@ -1,48 +1,52 @@
-/** Standard input, output and error of what runs in a shell. */
+/** Standard input, output and error for shell commands. */
 
 import { bytesOfText, concatBytes, EMPTY_BYTES, textOfBytes, type Bytes } from '#base/bytes.ts';
 import { Interrupted, type Task } from '#terminal/shell/task.ts';
 import type { Pipe } from '#terminal/shell/pipe.ts';
 import type { FileAnswer } from '#terminal/file-request.ts';
 
-/** Where output goes. */
+/** An output destination. */
 export type Sink =
-  /** A terminal, a scenario's record, a `$(…)`: takes everything at once. */
+  /** A terminal, scenario transcript or `$(…)`. Never blocks. */
   | { readonly type: 'direct'; readonly write: (data: Bytes) => void; readonly terminal: boolean }
   | { readonly type: 'pipe'; readonly pipe: Pipe }
   | { readonly type: 'file'; readonly file: OpenFile }
   /** `/dev/null`. */
   | { readonly type: 'nothing' };
 
-/** A file that output goes to. */
+/** A file opened for output. */
 export interface OpenFile {
   readonly path: string;
-  /** As it was written, for messages. */
+  /** The name as typed, for error messages. */
   readonly name: string;
-  /** It was there when it was opened. */
+  /** Whether the file existed when it was opened. */
   readonly exists: boolean;
   /**
-   * It has to be made or emptied yet: the next write does that too, so that `echo a > f` is one change of the world.
+   * Whether the file still needs to be created or truncated. The next write does so, which makes
+   * `echo a > f` a single simulator change.
    */
   fresh: boolean;
 }
 
 export interface Streams {
   readonly stdin: Pipe;
-  /** Somebody types. */
+  /** Whether stdin is interactive. */
   readonly typed: boolean;
   readonly stdout: Sink;
   readonly stderr: Sink;
-  /** By numbers from 3 on: `exec 3> log`, `done 3< file`. */
+  /** Descriptors 3 and above, as in `exec 3> log` or `done 3< file`. */
   readonly more?: ReadonlyMap<number, Sink | Pipe>;
 }
 
-/** Writes to files; given by the host. */
+/** Writes to a file. Provided by the host. */
 export type FileWriter<W> = (path: string, data: Bytes, append: boolean) => Task<FileAnswer, W>;
 
 export const BROKEN_PIPE = 141;
 
-/** Writes, waiting for room in a pipe. @throws Interrupted if nobody reads any more, as SIGPIPE ends a program */
+/**
+ * Writes to a sink, blocking while a pipe is full.
+ * @throws Interrupted if the reader has closed the pipe, like SIGPIPE.
+ */
 export function* writeTo<W>(sink: Sink, data: Bytes | string, write: FileWriter<W>): Task<void, W> {
   const bytes = typeof data === 'string' ? bytesOfText(data) : data;
   switch (sink.type) {
@@ -76,7 +80,7 @@ export class WriteFailed extends Error {
   }
 }
 
-/** Everything up to the end of the input. */
+/** Reads until the end of input. */
 export function* readAll<W>(pipe: Pipe): Task<Bytes, W> {
   const parts: Bytes[] = [];
   while (!pipe.isAtEnd) {
@@ -86,7 +90,7 @@ export function* readAll<W>(pipe: Pipe): Task<Bytes, W> {
   return concatBytes(parts);
 }
 
-/** What there is, at least one byte, or nothing at the end. */
+/** Reads at least one byte, or returns an empty array at the end of input. */
 export function* readSome<W>(pipe: Pipe): Task<Bytes, W> {
   if (!pipe.isReadable) yield { type: 'readable', pipe };
   return pipe.take();
@@ -95,8 +99,8 @@ export function* readSome<W>(pipe: Pipe): Task<Bytes, W> {
 const NEWLINE = 10;
 
 /**
- * The next line without its newline, or what another byte ends; undefined at the end. What comes after it stays in the
- * pipe.
+ * Reads the next line without its terminator, leaving the rest in the pipe. Returns undefined at
+ * the end of input.
  */
 export function* readLine<W>(
   pipe: Pipe,

@@ -1,33 +1,39 @@
 /**
- * Cooperative tasks: what runs in a shell at the same time. A task is a generator that yields what it waits for;
- * nothing runs while all wait. Tasks live outside the world or inside one program of it; either way they see only what
- * they are given, so they are as deterministic as their inputs.
+ * Cooperative tasks for concurrency within a shell. A task is a generator that yields the condition
+ * it is waiting for. Tasks run either outside the simulator or inside a simulated program. In both
+ * cases they see only their inputs, so they are as deterministic as those inputs.
  */
 
 import type { Serializable } from '#base/serializable.ts';
 import type { Pipe } from '#terminal/shell/pipe.ts';
 
-/** What a task waits for. `W` is what the host can answer: a world outside, effects of a program inside. */
+/**
+ * A condition that a task waits for. `W` is the host's wait type: simulator requests in the
+ * terminal, or effects inside a program.
+ */
 export type Wait<W> =
-  /** Until there is something to read, or nothing will come any more. */
+  /** Waits until the pipe has data or has ended. */
   | { readonly type: 'readable'; readonly pipe: Pipe }
-  /** Until there is room to write, or nobody reads any more. */
+  /** Waits until the pipe has space or its reader has closed it. */
   | { readonly type: 'writable'; readonly pipe: Pipe }
-  /** Until those tasks have ended. */
+  /** Waits until all the tasks have finished. */
   | { readonly type: 'ended'; readonly tasks: readonly TaskHandle[] }
-  /** Until every other task waits for something. */
+  /** Waits until every other task is blocked. */
   | { readonly type: 'idle' }
-  /** Resumed with the host's answer. */
+  /** Resumes with the host's response. */
   | { readonly type: 'host'; readonly wait: W };
 
-/** Resumed with the answer to a host's wait, undefined otherwise. */
+/** Resumed with the host's response after a host wait, and with undefined otherwise. */
 export type Task<T, W = unknown> = Generator<Wait<W>, T, Serializable>;
 
-/** Thrown into tasks that a signal ends. `code` is the exit code: 130 for Ctrl-C, 143 for TERM, 137 for KILL. */
+/**
+ * Thrown into a task to terminate it on a signal. `code` is 130 for Ctrl-C, 143 for TERM and 137
+ * for KILL.
+ */
 export class Interrupted extends Error {
   override readonly name = 'Interrupted';
   readonly code: number;
-  /** The exit code that the program itself gave. */
+  /** The program's own exit code. */
   readonly own: number | undefined;
   constructor(code: number, own?: number) {
     super(`interrupted: ${code}`);
@@ -36,12 +42,14 @@ export class Interrupted extends Error {
   }
 }
 
-/** Tasks and processes that a signal reaches together: a line in the foreground, or a job in the background. */
+/**
+ * Tasks and processes that receive signals together: a foreground command line or a background job.
+ */
 export interface TaskGroup {
   readonly name: string;
-  /** Exit code of the signal that ended it. */
+  /** Exit code of the signal that terminated the group. */
   interrupted: number | undefined;
-  /** Processes of the host that run now: how to signal each. */
+  /** A signal-sending function for each running host process. */
   readonly processes: Map<string, (signal: 'INT' | 'TERM' | 'KILL') => void>;
 }
 
@@ -56,22 +64,22 @@ interface Running<W> extends TaskHandle {
   readonly task: Task<number, W>;
   wait: Wait<W> | undefined;
   answer: Serializable;
-  /** Number of the host's wait that it is in. */
+  /** ID of the current host wait. */
   ticket: number;
-  /** It is on the stack: it cannot be resumed within itself. */
+  /** Whether the task is on the call stack, where it cannot be resumed. */
   isActive: boolean;
 }
 
-/** A wait that the host has to answer. */
+/** A wait that the host must resolve. */
 export interface HostWait<W> {
   readonly ticket: number;
   readonly wait: W;
 }
 
-/** Tasks at a time: more are refused, as `fork` refuses. */
+/** Maximum number of concurrent tasks. More are rejected, like a failing `fork`. */
 export const TASKS_MAX = 500;
 
-/** Runs tasks until all of them wait. Mutable; owned by a shell. */
+/** Runs a shell's tasks until all of them are blocked. */
 export class Scheduler<W> {
   #running: Running<W>[] = [];
   #nextTicket = 1;
@@ -84,7 +92,7 @@ export class Scheduler<W> {
     return this.#running.length >= TASKS_MAX;
   }
 
-  /** Adds a task; it begins to run with the next {@link Scheduler.run}, or in the one under way. */
+  /** Adds a task, which starts in the current or next {@link Scheduler.run}. */
   spawn(task: Task<number, W>, group: TaskGroup): TaskHandle {
     const handle: Running<W> = {
       task,
@@ -100,7 +108,7 @@ export class Scheduler<W> {
     return handle;
   }
 
-  /** What the host has to answer. */
+  /** Returns the pending host waits. */
   waits(): readonly HostWait<W>[] {
     return this.#running.flatMap((r) =>
       r.wait?.type === 'host' ? [{ ticket: r.ticket, wait: r.wait.wait }] : [],
@@ -108,7 +116,8 @@ export class Scheduler<W> {
   }
 
   /**
-   * Answers one of {@link Scheduler.waits}; nothing happens if it is no more. Call {@link Scheduler.run} afterwards.
+   * Resolves one of {@link Scheduler.waits}, if it is still pending. Call {@link Scheduler.run}
+   * afterward.
    */
   answer(ticket: number, answer: Serializable): void {
     const waiting = this.#running.find((r) => r.ticket === ticket && r.wait?.type === 'host');
@@ -117,7 +126,7 @@ export class Scheduler<W> {
     waiting.answer = answer;
   }
 
-  /** Groups that tasks run in. */
+  /** Returns the groups that have running tasks. */
   groups(): readonly TaskGroup[] {
     return [...new Set(this.#running.map((r) => r.group))];
   }
@@ -135,7 +144,7 @@ export class Scheduler<W> {
     }
   }
 
-  /** @returns whether it ran */
+  /** Resumes a task if it is ready, and returns whether it ran. */
   #advance(r: Running<W>): boolean {
     if (r.done || r.isActive || (r.wait !== undefined && !isOver(r.wait))) return false;
     const { answer } = r;
@@ -165,7 +174,7 @@ export class Scheduler<W> {
     this.#running = this.#running.filter((other) => other !== r);
   }
 
-  /** Ends a task where it waits; what it must tidy up happens in its `finally`. */
+  /** Cancels a blocked task. Its `finally` blocks handle cleanup. */
   cancel(handle: TaskHandle, code = 130): void {
     const r = this.#running.find((other) => other === handle);
     if (r === undefined || r.isActive) return;
@@ -174,9 +183,9 @@ export class Scheduler<W> {
   }
 
   /**
-   * A signal for all of a group: its processes get it, its other tasks end at once. A task that waits for a process
-   * ends when that has ended.
-   * @param code what the shell's own tasks end with
+   * Signals a group. Its processes receive the signal, and its other tasks end immediately. A task
+   * that is waiting for a process ends when the process exits.
+   * @param code Exit code for the shell's own tasks.
    */
   signal(group: TaskGroup, signal: 'INT' | 'TERM' | 'KILL', code: number): void {
     group.interrupted ??= code;

@@ -1,4 +1,4 @@
-/** World commands of every type, drawn at random. */
+/** fast-check arbitraries for every type of simulator command. */
 
 import fc from 'fast-check';
 
@@ -101,8 +101,8 @@ const onNodes = (
 ) => nodes.map((list): SimCommand => ({ type, nodes: list }));
 
 /**
- * Any world command within the limits of the schema; members and clients of some have the names and roles of those of a
- * run.
+ * Any simulator command that the schema allows. Some use the member, role and client names of a
+ * real run.
  */
 export const anySimCommand: fc.Arbitrary<SimCommand> = fc.oneof(
   fc
@@ -176,7 +176,7 @@ export const anySimCommand: fc.Arbitrary<SimCommand> = fc.oneof(
       to,
       both,
       settings: link as object,
-    })), // only fields with a value
+    })), // only defined fields are generated
   fc
     .tuple(
       nodes,
@@ -194,7 +194,8 @@ export const anySimCommand: fc.Arbitrary<SimCommand> = fc.oneof(
         )
         .filter((s) => Object.keys(s).length > 0),
     )
-    .map(([list, disk]): SimCommand => ({ type: 'disk', nodes: list, settings: disk as object })), // only fields with a value
+    // Only defined fields are generated.
+    .map(([list, disk]): SimCommand => ({ type: 'disk', nodes: list, settings: disk as object })),
   fc
     .tuple(nodes, fc.integer({ min: 1, max: 9999 }))
     .map(([list, rate]): SimCommand => ({ type: 'clock', nodes: list, rate: rate / 100 })),

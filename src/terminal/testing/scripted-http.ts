@@ -1,6 +1,6 @@
 /**
- * Runs a program against scripted HTTP answers and children: what it asks for is kept, what comes back is told by a
- * function.
+ * Runs a program against scripted HTTP responses and child processes. Requests are recorded, and a
+ * callback supplies the responses.
  */
 
 import { fromUtf8, utf8 } from '#base/bytes.ts';
@@ -22,7 +22,7 @@ export type HttpReply =
   | { readonly type: 'broken' }
   | { readonly type: 'silence' };
 
-/** A run that answers at once; timers fire when told. */
+/** A program run with immediate responses and manually advanced timers. */
 export class ScriptedHttpRun {
   readonly #program: Program;
   readonly #reply: (request: OpenHttp) => HttpReply;
@@ -91,7 +91,7 @@ export class ScriptedHttpRun {
     });
   }
 
-  /** Delivers what is on its way. */
+  /** Delivers all queued events. */
   settle(): this {
     for (
       let next = this.#queue.shift();
@@ -109,7 +109,7 @@ export class ScriptedHttpRun {
     return this.settle();
   }
 
-  /** Lets time pass, timers firing in order. */
+  /** Advances time, firing timers in order. */
   pass(micros: number): this {
     const until = this.#now + micros;
     for (;;) {

@@ -1,4 +1,7 @@
-/** Runs a program against answers written in a test: no world, no member; time passes only when the test says so. */
+/**
+ * Runs a program against scripted responses, without a simulator or members. Time advances only
+ * under the test's control.
+ */
 
 import { concatBytes, fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
 import { simTime } from '#base/brand.ts';
@@ -7,14 +10,14 @@ import type { Method } from '#etcd/api/rpc.ts';
 import { fileFailure, type FileAnswer, type FileRequest } from '#terminal/file-request.ts';
 import type { ChildEvent, Program, ProgramEffect, ProgramEvent } from '#terminal/program.ts';
 
-/** What a scripted endpoint does with a call. */
+/** A scripted endpoint's response to a call. */
 export type Answer =
   | { readonly type: 'ok'; readonly body: Bytes }
   | { readonly type: 'error'; readonly code: number; readonly message: string }
   | { readonly type: 'refuse' }
   | { readonly type: 'silence' };
 
-/** Gets the endpoint, the method's path and the request; streams get each of their messages. */
+/** Receives the endpoint, method path and request body. Called once per message on streams. */
 export type Handler = (endpoint: string, method: string, body: Bytes) => Answer;
 
 export const ok = <T>(method: Pick<Method<unknown, T>, 'response'>, value: T): Answer => ({
@@ -37,14 +40,14 @@ export class ScriptedRun {
   stdout = '';
   stderr = '';
   code: number | undefined;
-  /** Every call that was opened: `endpoint method`. */
+  /** All opened calls, as `endpoint method`. */
   readonly calls: string[] = [];
   readonly files = new Map<string, Bytes>();
   readonly restores: Extract<FileRequest, { readonly type: 'restore' }>[] = [];
-  /** Whether the machine's disk is full. */
+  /** Whether the disk is full. */
   full = false;
   readonly children: Extract<ProgramEffect, { readonly type: 'spawn' }>[] = [];
-  /** Effects as they came, for what the texts do not show. */
+  /** All effects in order, for assertions that the output cannot cover. */
   readonly effects: ProgramEffect[] = [];
 
   constructor(
@@ -76,7 +79,8 @@ export class ScriptedRun {
 
   #steps = 0;
   /**
-   * The state goes through its encoding each time, by default: a checkpoint may fall anywhere. Long runs ask for less.
+   * By default, round-trips the state through its encoding at every step, since a checkpoint can
+   * occur at any time. Long runs do so less often.
    */
   #take(state: Serializable, effects: readonly ProgramEffect[]): void {
     this.#state = this.#steps++ % this.#encodeEvery === 0 ? decodePlain(encodePlain(state)) : state;
@@ -127,7 +131,9 @@ export class ScriptedRun {
 
   readonly #queue: ProgramEvent[] = [];
 
-  /** Files in one folder; `full` refuses every write, a snapshot's status is its length. */
+  /**
+   * Fakes a single directory. `full` rejects writes, and a snapshot's status reports its length.
+   */
   #onFile(request: FileRequest): FileAnswer {
     if (request.type === 'restore') {
       this.restores.push(request);
@@ -201,14 +207,14 @@ export class ScriptedRun {
     this.#take(step.state, step.effects);
   }
 
-  /** Delivers what is on its way. */
+  /** Delivers all queued events. */
   settle(): this {
     for (let next = this.#queue.shift(); next !== undefined; next = this.#queue.shift())
       this.#step(next);
     return this;
   }
 
-  /** Lets time pass, timers firing in order. */
+  /** Advances time, firing timers in order. */
   pass(micros: number): this {
     this.settle();
     const until = this.#now + micros;
@@ -236,7 +242,7 @@ export class ScriptedRun {
     return this.settle();
   }
 
-  /** A child ends, or never began. */
+  /** Delivers a child event, such as an exit or a failure to start. */
   child(child: number, event: ChildEvent): this {
     this.#step({ type: 'child', child, event });
     return this.settle();
@@ -247,14 +253,14 @@ export class ScriptedRun {
     return this.settle();
   }
 
-  /** A message on the newest stream of a method. */
+  /** Sends a message on the method's most recent stream. */
   push(method: string, body: Bytes): this {
     const call = [...this.#endpoints].findLast(([, to]) => to.method === method)?.[0];
     if (call !== undefined) this.#step({ type: 'call', call, event: { type: 'message', body } });
     return this.settle();
   }
 
-  /** The newest stream of a method ends with a status. */
+  /** Ends the method's most recent stream with a status. */
   close(method: string, code = 0, message = ''): this {
     const call = [...this.#endpoints].findLast(([, to]) => to.method === method)?.[0];
     if (call !== undefined)
@@ -262,7 +268,7 @@ export class ScriptedRun {
     return this.settle();
   }
 
-  /** The connection of the newest stream of a method breaks. */
+  /** Breaks the connection of the method's most recent stream. */
   break(method: string): this {
     const call = [...this.#endpoints].findLast(([, to]) => to.method === method)?.[0];
     if (call !== undefined) this.#step({ type: 'call', call, event: { type: 'broken' } });

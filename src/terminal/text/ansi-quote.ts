@@ -3,7 +3,7 @@
 import type { SyntaxProblem } from '#terminal/text/syntax-problem.ts';
 import { textOfBytes } from '#base/bytes.ts';
 
-/** What a quoted piece of a word stands for; `end` is the place after it. */
+/** The value of a quoted part of a word. `end` is the index after it. */
 export type Piece =
   | { readonly type: 'piece'; readonly text: string; readonly end: number }
   | SyntaxProblem;

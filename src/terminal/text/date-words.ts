@@ -1,4 +1,4 @@
-/** Dates as `date -d` reads them. */
+/** Parses dates the way `date -d` does. */
 
 import { daysUntil, MONTHS } from '#terminal/text/dates.ts';
 import { civilDate } from '#base/calendar.ts';
@@ -13,7 +13,9 @@ const SPANS: Readonly<Record<string, number>> = {
   week: 604_800,
 };
 
-/** The same day and time of another month; a day that it lacks is one of the next. */
+/**
+ * Adds months, keeping the day and time. A day that does not exist rolls over into the next month.
+ */
 function monthsLater(millis: number, months: number): number {
   const DAY = 86_400_000;
   const { year, month, day } = civilDate(Math.floor(millis / DAY));
@@ -22,9 +24,12 @@ function monthsLater(millis: number, months: number): number {
   return (first + day - 1) * DAY + (((millis % DAY) + DAY) % DAY);
 }
 
-/** `@SECONDS`, `2024-01-31 12:00`, `now`, `yesterday`, `7 days ago`, `-1 hour`: Unix milliseconds. */
+/**
+ * Parses `@SECONDS`, `2024-01-31 12:00`, `now`, `yesterday`, `7 days ago` or `-1 hour` into Unix
+ * milliseconds.
+ */
 export function dateOf(given: string, now: number): number | undefined {
-  // As openssl and date write it: `Jan  5 10:00:00 2025 GMT`.
+  // Normalize the format printed by openssl and date: `Jan  5 10:00:00 2025 GMT`.
   const text = given.replace(
     /^(?:\w{3} )?(\w{3}) +(\d+) ([\d:]+) (?:UTC )?(\d{4})(?: GMT)?/,
     (all, name: string, day: string, time: string, year: string) => {

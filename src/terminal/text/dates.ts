@@ -1,4 +1,4 @@
-/** Dates from Unix milliseconds, in UTC, without the platform's clock. */
+/** Converts Unix milliseconds to UTC dates without using the platform's clock. */
 
 export interface Calendar {
   readonly year: number;
@@ -34,7 +34,7 @@ export const MONTHS = [
 
 const two = (n: number): string => String(n).padStart(2, '0');
 
-/** Days since 1970 as a date of the proleptic Gregorian calendar. */
+/** Converts days since 1970 to a proleptic Gregorian date. */
 function civil(days: number): readonly [number, number, number] {
   const z = days + 719_468;
   const era = Math.floor(z / 146_097);
@@ -48,7 +48,7 @@ function civil(days: number): readonly [number, number, number] {
   return [yoe + era * 400 + (month <= 2 ? 1 : 0), month, doy - Math.floor((153 * mp + 2) / 5) + 1];
 }
 
-/** Days from 1970 to a date. */
+/** Returns the number of days from 1970 to a date. */
 export function daysUntil(year: number, month: number, day: number): number {
   const y = month <= 2 ? year - 1 : year;
   const era = Math.floor(y / 400);
@@ -78,7 +78,7 @@ export function calendar(millis: number): Calendar {
   };
 }
 
-/** `date +FORMAT`. */
+/** Formats a time like `date +FORMAT`. */
 export function formatDate(millis: number, micros: number, format: string): string {
   const c = calendar(millis);
   const values: Readonly<Record<string, () => string>> = {
@@ -106,7 +106,8 @@ export function formatDate(millis: number, micros: number, format: string): stri
     I: () => two(Number(c.hour) % 12 === 0 ? 12 : Number(c.hour) % 12),
     p: () => (Number(c.hour) < 12 ? 'AM' : 'PM'),
     ':z': () => '+00:00',
-    V: () => two(Math.ceil(calendar(millis + (4 - (c.weekday || 7)) * 86_400_000).dayOfYear / 7)), // by the week's Thursday
+    // An ISO week is numbered by its Thursday.
+    V: () => two(Math.ceil(calendar(millis + (4 - (c.weekday || 7)) * 86_400_000).dayOfYear / 7)),
     Z: () => 'UTC',
     h: () => c.monthName,
     k: () => String(Number(c.hour)).padStart(2),

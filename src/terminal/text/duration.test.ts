@@ -4,7 +4,7 @@ import { formatDuration } from '#base/text/go-duration.ts';
 import { goQuote } from '#base/text/go-quote.ts';
 import { parseDuration, parseLatency, parseMicros } from '#terminal/text/duration.ts';
 
-test('durations print as Go prints them', () => {
+test('formats durations like Go', () => {
   expect([0, 5, 1500, 2_345_678, 1e9, 61.5e9, 3_600e9, 9e12 + 1].map(formatDuration)).toEqual([
     '0s',
     '5ns',
@@ -16,14 +16,14 @@ test('durations print as Go prints them', () => {
     '2h30m0.000000001s',
   ]);
 });
-test('what is printed is read back', () => {
+test('parses formatted durations back to the same value', () => {
   fc.assert(
     fc.property(fc.integer({ min: -(2 ** 50), max: 2 ** 50 }), (n) => {
       expect(parseDuration(formatDuration(n))).toEqual({ type: 'ok', nanos: n });
     }),
   );
 });
-test("errors are Go's", () => {
+test("reports Go's error messages for invalid durations", () => {
   expect(parseDuration('abc')).toEqual({ type: 'error', message: 'time: invalid duration "abc"' });
   expect(parseDuration('5')).toEqual({
     type: 'error',
@@ -37,7 +37,7 @@ test("errors are Go's", () => {
   expect(parseDuration('1.5h.5s')).toEqual({ type: 'ok', nanos: 5400.5e9 });
   expect(parseDuration('0')).toEqual({ type: 'ok', nanos: 0 });
 });
-test('times of the world have units and are whole microseconds', () => {
+test('requires a unit and whole microseconds for virtual times', () => {
   expect(parseMicros('1500ms')).toEqual({ type: 'ok', micros: 1_500_000 });
   expect(parseMicros('15')).toMatchObject({
     message: 'bad time "15": a time needs a unit, such as 15ms or 15s',
@@ -52,6 +52,6 @@ test('times of the world have units and are whole microseconds', () => {
   expect(parseLatency('8ms..2ms').type).toBe('error');
   expect(parseLatency('1ms..2ms..3ms').type).toBe('error');
 });
-test('quoting as Go quotes', () => {
+test('quotes strings like Go', () => {
   expect(goQuote('a"b\\c\n\u0001é')).toBe('"a\\"b\\\\c\\n\\x01é"');
 });

@@ -1,12 +1,12 @@
 /**
- * Spans of time as Go writes and reads them (`1h2m3.5s`, `300ms`), and ranges of latency (`2ms..8ms`). A number without
- * a unit is refused, except a bare 0, as in Go's time.ParseDuration; error texts are Go's.
+ * Parses Go durations (`1h2m3.5s`, `300ms`) and latency ranges (`2ms..8ms`). As in Go's
+ * time.ParseDuration, every number except 0 needs a unit. Error messages match Go's.
  */
 
 import { goQuote } from '#base/text/go-quote.ts';
 import type { LatencyRange } from '#terminal/sim-command.ts';
 
-/** Nanoseconds by unit. */
+/** Nanoseconds per unit. */
 const UNITS: Readonly<Record<string, number>> = {
   ns: 1,
   us: 1e3,
@@ -24,8 +24,8 @@ export type DurationResult =
   | { readonly type: 'error'; readonly message: string };
 
 /**
- * Reads a Go duration.
- * @returns whole nanoseconds, exact up to 2^53 (104 days); Go's own error text otherwise
+ * Parses a Go duration.
+ * @returns Whole nanoseconds, exact up to 2^53 (104 days), or Go's error message.
  */
 export function parseDuration(text: string): DurationResult {
   const invalid: DurationResult = {
@@ -66,7 +66,7 @@ export type MicrosResult =
   | { readonly type: 'ok'; readonly micros: number }
   | { readonly type: 'error'; readonly message: string };
 
-/** A span of virtual time for the world: not negative, in whole microseconds. */
+/** Parses a nonnegative virtual duration in whole microseconds. */
 export function parseMicros(text: string): MicrosResult {
   const parsed = parseDuration(text);
   if (parsed.type === 'error') {
@@ -86,7 +86,7 @@ export type RangeResult =
   | { readonly type: 'ok'; readonly range: LatencyRange }
   | { readonly type: 'error'; readonly message: string };
 
-/** A span of time that may go back (`-5s`), in whole microseconds. */
+/** Parses a possibly negative duration (`-5s`) in whole microseconds. */
 export function parseJump(text: string): MicrosResult {
   const isBack = text.startsWith('-');
   const parsed = parseMicros(isBack ? text.slice(1) : text);
@@ -97,7 +97,7 @@ export function parseJump(text: string): MicrosResult {
 
 const SPIKY = 'spiky:';
 
-/** `5ms` (always that), `2ms..8ms` (uniform between both) or `spiky:2ms..800ms` (mostly little, seldom much). */
+/** Parses `5ms` (constant), `2ms..8ms` (uniform) or `spiky:2ms..800ms` (heavy-tailed). */
 export function parseLatency(text: string): RangeResult {
   if (!text.startsWith(SPIKY)) return parseRange(text);
   const parsed = parseRange(text.slice(SPIKY.length));

@@ -12,7 +12,7 @@ const texts = (line: string, env?: Record<string, string>): unknown => {
 };
 
 describe('lexer', () => {
-  test('what is quoted is read back', () => {
+  test('round-trips quoted words', () => {
     fc.assert(
       fc.property(fc.array(fc.string({ unit: 'binary' })), (words) => {
         expect(texts(quoteWords(words))).toEqual(words);
@@ -35,7 +35,7 @@ describe('lexer', () => {
   test('reads the escapes that earlier releases wrote to scenario files', () => {
     expect(texts(String.raw`$'a\udcff\u0000\u0080'`)).toEqual(['a\udcff\0\u0080']);
   });
-  test('quotes, escapes, empty words and comments', () => {
+  test('handles quotes, escapes, empty words and comments', () => {
     expect(texts(`put "key with space" 'a"b' c\\ d "" x"y"z "q\\"\\n" # comment`)).toEqual([
       'put',
       'key with space',
@@ -47,7 +47,7 @@ describe('lexer', () => {
     ]);
     expect(texts('get a#b #c')).toEqual(['get', 'a#b']);
   });
-  test('operators are tokens without blanks too', () => {
+  test('recognizes operators without surrounding spaces', () => {
     expect(texts('a|b>>c;d&&e<>f&')).toEqual([
       'a',
       { op: '|' },
@@ -64,7 +64,7 @@ describe('lexer', () => {
     ]);
     expect(texts(`get "a|b" 'c>d'`)).toEqual(['get', 'a|b', 'c>d']);
   });
-  test('variables expand outside single quotes, unset ones to nothing', () => {
+  test('expands variables outside single quotes and treats unset ones as empty', () => {
     expect(texts('--endpoints=$E "$E/${E}x" \'$E\' $NONE $', { E: 'h:1' })).toEqual([
       '--endpoints=h:1',
       'h:1/h:1x',
@@ -74,7 +74,7 @@ describe('lexer', () => {
     ]);
     expect(texts('$E')).toEqual(['$E']);
   });
-  test('errors carry a column', () => {
+  test('reports the column of an error', () => {
     expect(texts('put "abc')).toEqual({ type: 'error', message: 'missing closing "', column: 5 });
     expect(texts("  'x")).toMatchObject({ column: 3 });
     expect(texts('put a\\')).toMatchObject({ column: 6 });
@@ -87,7 +87,7 @@ describe('scenario lines', () => {
     const r = parseScenarioLine(line);
     return r.type === 'error' ? r : r.body;
   };
-  test('times, names and the rest', () => {
+  test('parses times, job names, expectations and input', () => {
     expect(parseScenarioLine('@1500ms &w1 at etcd-2: etcdctl watch k')).toMatchObject({
       atMicros: 1_500_000,
       body: { type: 'command', name: 'w1', line: 'at etcd-2: etcdctl watch k' },

@@ -1,19 +1,24 @@
 /**
- * The one lexer of the command language: lines of the terminal, of scenarios and of etcdctl's own interactive input.
- * Quoting is a shell's: '..' takes everything as it is, ".." knows the escapes \" \\ \$ \` and expands variables, a
- * backslash elsewhere takes the next character, $'..' knows \n, \t, \xHH, \uHHHH and the like. `#` at the beginning of
- * a word starts a comment. Not there: globs, command substitution, here-documents, splitting of expanded variables.
+ * Lexer for the command language, shared by the terminal, scenarios and etcdctl's interactive
+ * input.
+ *
+ * Quoting follows the shell. Single quotes are literal. Double quotes expand variables and allow
+ * escaping a double quote, backslash, dollar sign or backtick. Elsewhere, a backslash escapes the
+ * next character. `$'..'` supports C escapes such as \t, \xHH and \uHHHH. A `#` at the start of a
+ * word starts a comment.
+ *
+ * Globs, command substitution, here-documents and field splitting are not supported.
  */
 
 import { readAnsiQuoted, type Piece } from '#terminal/text/ansi-quote.ts';
 import type { SyntaxProblem } from '#terminal/text/syntax-problem.ts';
 
-/** A column counts from 1, in UTF-16 units of the line. */
+/** A word. Columns are 1-based and counted in UTF-16 code units. */
 export interface Word {
   readonly type: 'word';
   readonly text: string;
   readonly column: number;
-  /** Part of it was quoted or escaped, so that `"at"` is no keyword. */
+  /** Whether any part was quoted or escaped, so that `"at"` is not a keyword. */
   readonly quoted: boolean;
 }
 
@@ -27,14 +32,20 @@ export type Token = Word | Operator;
 
 export type LexResult = { readonly type: 'ok'; readonly tokens: readonly Token[] } | SyntaxProblem;
 
-/** Value of `$NAME`; undefined expands to nothing. Without a lookup a `$` is an ordinary character. */
+/**
+ * Returns the value of `$NAME`, where undefined expands to an empty string. Without a lookup, `$`
+ * is an ordinary character.
+ */
 export type VariableLookup = (name: string) => string | undefined;
 
 const OPERATORS = ['||', '&&', '>>', '<>', '|', '&', ';', '<', '>'] as const;
-/** A recorded command may carry a file of some MiB. */
+/** A recorded command can contain a file of several MiB. */
 export const LINE_LENGTH_MAX = 1 << 25;
 
-/** Cuts a line into words and operators. @param lookup variables, when `$NAME` and `${NAME}` are to be expanded */
+/**
+ * Splits a line into words and operators.
+ * @param lookup Enables expansion of `$NAME` and `${NAME}`.
+ */
 export function lex(line: string, lookup?: VariableLookup): LexResult {
   if (line.length > LINE_LENGTH_MAX)
     return {

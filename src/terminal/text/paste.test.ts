@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { cleanPaste } from '#terminal/text/paste.ts';
 
-describe('what is pasted from a tutorial', () => {
+describe('cleanPaste', () => {
   it.each([
     ['$ etcdctl put foo bar', 'etcdctl put foo bar'],
     ['# etcdctl put foo bar', 'etcdctl put foo bar'],

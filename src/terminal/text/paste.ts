@@ -1,23 +1,23 @@
-/**
- * What is pasted from a tutorial, as it was meant: without prompts, line numbers, output between commands and
- * typographic quotes.
- */
+/** Cleans up text pasted from tutorials: prompts, line numbers, command output and curly quotes. */
 
-/** A prompt: `$ `, `% `, `user@host:~$ `, `[root@host dir]# `, `PS C:\> `, after an arrow `→ client `. */
+/**
+ * Matches prompts such as `$ `, `% `, `user@host:~$ `, `[root@host dir]# `, `PS C:\> ` and `→
+ * client `.
+ */
 const PROMPT =
   /^\s*(?:>\s+)?(?:(?:\[[^\]\n]{1,60}\]|[\w.-]+@[\w.-]+:[^\s$#]{0,80})[$#]\s?|PS [^>\n]{0,80}>\s?|[$%❯➜]\s+|→\s+\S+\s+)/;
-/** `# etcdctl …`: a root prompt before a command, not a comment. */
+/** Matches the `#` in `# etcdctl …`, which is a root prompt rather than a comment. */
 const ROOT =
   /^\s*#\s+(?=(?:sudo\s+)?(?:\.?\/\S*\/?)?(?:etcd|etcdctl|etcdutl|curl|http|docker|export|systemctl|nohup|wget|tar)(?:\s|$))/;
-/** What follows a single number for it to be a line's: `2  git clone …`. */
+/** A lone leading number counts as a line number only if this follows, as in `2  git clone …`. */
 const COMMAND = new RegExp(
   `${PROMPT.source}|^(?:sudo |\\.?/)?(?:etcd|etcdctl|etcdutl|curl|http|docker|export|nohup|wget|tar|git|cd|chmod|mkdir|echo|cat|\\./\\S+)(?:\\s|$)`,
 );
 const NUMBERED = /^\s*(\d{1,3})[.:)]?(?:\s+|$)/;
 
 /**
- * Lines of a pasted text as they should run; `text` unchanged but for its quotes if nothing of it looks like a
- * tutorial.
+ * Returns pasted text as runnable lines. Text that does not look like a tutorial only has its
+ * quotes normalized.
  */
 export function cleanPaste(text: string): string {
   const lines = straighten(text).split('\n');
@@ -28,7 +28,7 @@ export function cleanPaste(text: string): string {
   return cleaned.map(cleanLine).join('\n');
 }
 
-/** Line ends, blanks and quotes as a keyboard has them. */
+/** Normalizes line endings, spaces and quotes to ASCII. */
 function straighten(text: string): string {
   return text
     .replace(/\r\n?/g, '\n')
@@ -42,7 +42,7 @@ function straighten(text: string): string {
 const withoutFences = (lines: readonly string[]): readonly string[] =>
   lines.filter((line) => !/^\s*```\w*\s*$/.test(line));
 
-/** Numbers in front of every line, one more each time; a line without one goes on with the one before it. */
+/** Strips consecutive line numbers. An unnumbered line continues the previous one. */
 function withoutNumbers(lines: readonly string[]): readonly string[] {
   let expected: number | undefined;
   let counted = 0;
@@ -63,7 +63,7 @@ function withoutNumbers(lines: readonly string[]): readonly string[] {
   return lines.map((line) => line.replace(NUMBERED, ''));
 }
 
-/** Of a transcript only what stands behind a prompt, with the lines that it goes on in. */
+/** Extracts the commands from a transcript: the text after each prompt, plus continuation lines. */
 function commandsOf(lines: readonly string[]): readonly string[] {
   const out: string[] = [];
   let isOpen = false;
@@ -77,7 +77,7 @@ function commandsOf(lines: readonly string[]): readonly string[] {
   return out.filter((line) => line.trim() !== '');
 }
 
-/** Whether another line must follow: a `\` at the end, or a quote that is open. */
+/** Returns whether a line continues because of a trailing `\` or an open quote. */
 function goesOn(line: string, wasOpen: boolean): boolean {
   if (line.endsWith('\\')) return true;
   const quotes = line.replace(/\\./g, '').replace(/"[^"]*"|'[^']*'/g, '');

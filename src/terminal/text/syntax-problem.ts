@@ -1,4 +1,4 @@
-/** What is wrong with a line and where. */
+/** A syntax error and its position. */
 export interface SyntaxProblem {
   readonly type: 'error';
   readonly message: string;

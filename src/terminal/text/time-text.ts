@@ -1,5 +1,5 @@
-/** A span of virtual time as lines of the command language say it. */
+/** Formats virtual durations for the command language. */
 
-/** Whole milliseconds as such, else microseconds. */
+/** Uses milliseconds if the value is a whole number of them, and microseconds otherwise. */
 export const timeText = (micros: number): string =>
   micros % 1000 === 0 ? `${micros / 1000}ms` : `${micros}us`;

@@ -1,4 +1,4 @@
-/** Asks a real cluster's gateway from the browser, which keeps to what the cluster allows this site. */
+/** Queries a remote cluster's gateway from the browser, subject to the cluster's CORS policy. */
 
 import { ResponseBuffer, type AskGateway } from '#runtime/remote/gateway.ts';
 

@@ -1,11 +1,11 @@
 /**
- * "Show a real cluster" on the page that `etcd-playground` serves: that server asks the cluster, and gives a page for
- * it.
+ * Implements "Show a real cluster" for the page served by `etcd-playground`. The server queries the
+ * cluster and serves a page for it.
  */
 
 import { ATTACH_PATH, type AttachAnswer, type AttachQuery } from '#protocol/remote.ts';
 
-/** @param secret of the printed address */
+/** @param secret The secret from the URL that the server printed. */
 export async function attachCluster(secret: string, query: AttachQuery): Promise<AttachAnswer> {
   try {
     const response = await fetch(`.${ATTACH_PATH}?secret=${encodeURIComponent(secret)}`, {
@@ -13,7 +13,7 @@ export async function attachCluster(secret: string, query: AttachQuery): Promise
       body: JSON.stringify(query),
     });
     if (!response.ok) return { type: 'error', problem: 'lost', detail: await response.text() };
-    const answer = (await response.json()) as AttachAnswer; // the server is of the same build
+    const answer = (await response.json()) as AttachAnswer; // the server is from the same build
     if (answer.type === 'ok') location.assign(`${location.search}&attached=${answer.secret}`);
     return answer;
   } catch (error) {

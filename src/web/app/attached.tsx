@@ -1,4 +1,7 @@
-/** The page of a real cluster; no engine runs. Whoever opens it says who answers its questions. */
+/**
+ * The page for a remote cluster, which runs no engine. The caller supplies the function that
+ * handles its queries.
+ */
 
 import { StrictMode, type JSX } from 'react';
 import { createRoot } from 'react-dom/client';
@@ -48,13 +51,16 @@ const updateOf = (frame: Frame, terminal: readonly TerminalEvent[] = []): Update
   takeover: undefined,
 });
 
-/** Asks for what the page wants to know. */
+/** Sends a query to the remote cluster. */
 export type AskCluster = (query: LookQuery | CopyQuery | LineQuery | DataQuery) => Promise<unknown>;
 
-/** A page for real clusters. */
+/** A page for remote clusters. */
 export interface RealPage {
   readonly render: (content: JSX.Element) => void;
-  /** Shows a cluster. @param home where the playground is */
+  /**
+   * Shows a cluster.
+   * @param home URL of the playground.
+   */
   readonly show: (ask: AskCluster, home: string) => void;
 }
 
@@ -66,7 +72,7 @@ export function openRealPage(element: HTMLElement): RealPage {
     interrupt: async () => undefined,
   };
   const playground = createPlayground({
-    controller: controller as SimController, // nothing else on this page asks for a simulated cluster
+    controller: controller as SimController, // this page uses no other controller methods
     storage: localPreferences(),
     languages: navigator.languages,
     prefersDark: DARK_SYSTEM.matches,
@@ -111,10 +117,10 @@ export function openRealPage(element: HTMLElement): RealPage {
   };
 }
 
-/** What the page of one cluster is made with. */
+/** Creates the data sources for one cluster's page. */
 function pageOf(playground: Playground, ask: AskCluster) {
   const lines = new RealLines(
-    async (query) => (await ask(query)) as LineAnswer, // the server is of the same build; so below
+    async (query) => (await ask(query)) as LineAnswer, // the server is from the same build
     (events) => {
       const { frame } = playground.store.getState();
       if (frame !== undefined)
@@ -123,21 +129,24 @@ function pageOf(playground: Playground, ask: AskCluster) {
   );
   let seen: RealCluster | undefined;
   const look = async (): Promise<RealCluster> => {
-    const cluster = (await ask({ type: 'look' })) as RealCluster; // as above
+    // The server is from the same build.
+    const cluster = (await ask({ type: 'look' })) as RealCluster;
     playground.actions.receive(updateOf(realFrame(cluster, now())));
     seen = cluster;
     return cluster;
   };
-  const copy = async (query: CopyQuery): Promise<CopyAnswer> => (await ask(query)) as CopyAnswer; // as above
-  const askData = async (query: DataQuery): Promise<DataAnswer> => (await ask(query)) as DataAnswer; // as above
+  // The server is from the same build.
+  const copy = async (query: CopyQuery): Promise<CopyAnswer> => (await ask(query)) as CopyAnswer;
+  // The server is from the same build.
+  const askData = async (query: DataQuery): Promise<DataAnswer> => (await ask(query)) as DataAnswer;
   const sourceOf = (mayWrite: boolean): DataSource =>
     realSource(askData, mayWrite, () => seen, now);
   return { lines, look, copy, sourceOf };
 }
 
-/** The page that `etcd-playground` gives for a cluster: it asks that server alone. */
+/** Shows the remote cluster page served by `etcd-playground`, which queries only that server. */
 export function showAttached(element: HTMLElement, secret: string): void {
-  // The rest of the address gives a copy its client ports.
+  // Keep the rest of the URL, which sets the client ports for a copy of the cluster.
   const home = new URL(location.href);
   home.searchParams.delete('attached');
   openRealPage(element).show(async (query) => {

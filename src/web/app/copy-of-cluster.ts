@@ -1,14 +1,16 @@
 /**
- * A copy of a real cluster's keys on its way from the page that shows that cluster to the playground, in the same tab.
+ * Passes a copy of a remote cluster's keys from its page to the playground, within the same tab.
  */
 
 import type { Playground } from '#web/store/playground.ts';
 
 const KEPT = 'etcd-playground.copy-of-cluster';
-/** Of the file, where something is said about it. */
+/** File name used in messages. */
 const NAME = 'copy.play';
 
-/** Leaves for the playground, at this address. @returns false if the browser does not keep so much */
+/**
+ * Stores the copy and navigates to the playground. Returns false if the browser cannot store it.
+ */
 export function openCopy(home: string, text: string): boolean {
   try {
     sessionStorage.setItem(KEPT, text);
@@ -19,14 +21,14 @@ export function openCopy(home: string, text: string): boolean {
   return true;
 }
 
-/** Begins a cluster with the copy, if one was brought, as soon as there is an engine. */
+/** Starts a cluster from the stored copy, if there is one, once the engine is ready. */
 export function beginWithCopy({ store, actions }: Playground): void {
   let text: string | null = null;
   try {
     text = sessionStorage.getItem(KEPT);
     sessionStorage.removeItem(KEPT);
   } catch {
-    // A browser that keeps nothing has brought nothing.
+    // Without session storage, there is no copy to load.
   }
   if (text === null) return;
   const leave = store.subscribe(({ phase }) => {

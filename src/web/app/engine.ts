@@ -1,6 +1,6 @@
 /**
- * The engine of this page. It starts as soon as this file is there, which is before the page's own code is
- * (tools/vite/early.ts).
+ * The page's engine. It starts as soon as this module loads, ahead of the rest of the app (see
+ * tools/vite/early.ts).
  */
 
 import { startEngine } from '#runtime/browser/start-engine.ts';

@@ -1,15 +1,15 @@
 /**
- * A page that `etcd-playground` serves has the secret of its client ports in the address: programs on this machine talk
- * to the page's cluster through the server then. Without it nothing is asked of anybody.
+ * Connects external clients to the page's cluster through the `etcd-playground` server, using the
+ * secret in the page URL. Without a secret, no connection is attempted.
  */
 
 import type { ExternalControls } from '#protocol/controller.ts';
 
-/** As `src/node/server/page/page-connection.ts` says it. */
+/** Must match the close code in `src/node/server/page/page-connection.ts`. */
 const REPLACED = 4001;
 const AGAIN_MILLIS = 2000;
 
-/** @returns whether a server is connected just now */
+/** @returns A function that reports whether the server is currently connected. */
 export function carryClients(
   controller: ExternalControls,
   secret: string,

@@ -3,7 +3,10 @@ import { wordsOf } from '#web/shared/hooks/playground-context.ts';
 
 export const DARK_SYSTEM = window.matchMedia('(prefers-color-scheme: dark)');
 
-/** Applies the language, title and theme to the document, and follows the system's theme and other tabs. */
+/**
+ * Applies the language, title and theme to the document, and follows the system's theme and other
+ * tabs.
+ */
 export function followPage(
   { store, actions, readStorage }: Playground,
   listening: AddEventListenerOptions = {},

@@ -1,12 +1,12 @@
 /**
- * The address names the lesson and its beat (`?lesson=03-first-election&beat=2`): a reload comes back to it, and it can
- * be given to others.
+ * Keeps the lesson and step in the URL (`?lesson=03-first-election&beat=2`), so that they survive a
+ * reload and can be shared.
  */
 
 import type { Playground } from '#web/store/playground.ts';
 import { numberParameter } from '#web/app/link-parameters.ts';
 
-/** Opens what the address names, and keeps it up to date from then on. */
+/** Opens the lesson in the URL and keeps the URL in sync afterward. */
 export function followLessonAddress({ store, actions }: Playground): void {
   const parameters = new URLSearchParams(location.search);
   const name = parameters.get('lesson');
@@ -23,7 +23,7 @@ export function followLessonAddress({ store, actions }: Playground): void {
     const address = new URL(location.href);
     address.searchParams.delete('lesson');
     address.searchParams.delete('beat');
-    if (lesson !== undefined) address.hash = ''; // its run is another one
+    if (lesson !== undefined) address.hash = ''; // a lesson has its own run
     if (lesson !== undefined && lesson.name !== '') {
       address.searchParams.set('lesson', lesson.name);
       address.searchParams.set('beat', `${lesson.beat + 1}`);

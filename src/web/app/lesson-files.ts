@@ -1,4 +1,4 @@
-/** The lessons of the course and their short siblings, each in a file of the site that is loaded when it is wanted. */
+/** The course's lessons and their short variants, each loaded on demand. */
 
 import type { LessonFiles } from '#web/store/actions/action-context.ts';
 import { isOfCourse } from '#protocol/lesson.ts';

@@ -1,4 +1,7 @@
-/** Checks the parameters of the page's address, so that a mistyped link does not silently open something else. */
+/**
+ * Checks the parameters of the page's address, so that a mistyped link does not silently open
+ * something else.
+ */
 
 import type { BadParameter } from '#web/store/state.ts';
 
@@ -22,7 +25,10 @@ export function numberParameter(
 export const clientPortOf = (parameters: URLSearchParams): number | undefined =>
   numberParameter(parameters, 'client-port', CLIENT_PORT_MAX);
 
-/** Returns the first parameter that cannot be used. A lesson and its step are checked when it is loaded. */
+/**
+ * Returns the first parameter that cannot be used. A lesson and its step are checked when it is
+ * loaded.
+ */
 export function findBadParameter({
   search,
   hash,

@@ -1,6 +1,6 @@
 import type { PreferenceStorage } from '#web/store/saved/preferences.ts';
 
-/** The browser's localStorage, or undefined where the browser refuses it. */
+/** Returns localStorage, or undefined if the browser blocks it. */
 export function localPreferences(): PreferenceStorage | undefined {
   try {
     return window.localStorage;

@@ -1,4 +1,4 @@
-/** The page's entry: shows what the address asks for. */
+/** Entry point. Shows the page that the URL selects. */
 
 import { createRoot } from 'react-dom/client';
 import { languageFor, readPreferences } from '#web/store/saved/preferences.ts';
@@ -11,8 +11,8 @@ import { showPlayground } from '#web/app/show-playground.tsx';
 import '#web/app/styles.ts';
 
 /**
- * A page that the browser keeps for the way back holds its cluster's files and lock, which the same site in the same
- * tab needs next. So its engine ends as it is left, and whoever comes back finds what a reload finds.
+ * Stops the engine when the page enters the back/forward cache, where it would hold the files and
+ * lock that the next page in this tab needs. Returning to the page reloads it.
  */
 function endWhileKept(end: () => void): void {
   window.addEventListener('pagehide', ({ persisted }) => {
@@ -33,7 +33,7 @@ function showLoadFailure(root: HTMLElement): void {
 }
 
 function main(): void {
-  // An older browser has been told what it would take (public/old-browser.js).
+  // public/old-browser.js has already shown the unsupported browser notice.
   if (document.getElementById('old-browser')?.hidden === false) return;
   const root = document.getElementById('root');
   if (root === null) throw new Error('index.html has no #root');
@@ -51,7 +51,7 @@ function main(): void {
   showPlayground(root);
 }
 
-/** The drawings alone, for who works on them: only in development. */
+/** Shows the drawing gallery. Development only. */
 async function showGallery(): Promise<void> {
   const { Gallery } = await import('#web/app/gallery/Gallery.tsx');
   const root = document.getElementById('root');

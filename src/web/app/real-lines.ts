@@ -1,13 +1,13 @@
 /**
- * Lines of etcdctl that clicks on the page of a real cluster stand for. One that changes the cluster waits until
- * somebody has seen it and agrees.
+ * Runs the etcdctl commands behind the remote cluster page's controls. Commands that modify the
+ * cluster wait for the user's confirmation.
  */
 
 import type { LineAnswer, LineQuery } from '#protocol/remote.ts';
 import type { TerminalEvent } from '#protocol/controller.ts';
 import type { PendingConfirmations } from '#web/features/remote/ConfirmLine.tsx';
 
-/** As after Ctrl-C. */
+/** The same exit code as Ctrl-C. */
 const NOT_SENT = 130;
 
 interface Waiting {
@@ -15,14 +15,14 @@ interface Waiting {
   readonly answer: (agreed: boolean) => void;
 }
 
-/** Mutable: the lines that wait. */
+/** Queue of commands awaiting confirmation. */
 export class RealLines implements PendingConfirmations {
   readonly #ask: (query: LineQuery) => Promise<LineAnswer>;
   readonly #tell: (events: readonly TerminalEvent[]) => void;
   readonly #heard = new Set<() => void>();
   #waiting: readonly Waiting[] = [];
 
-  /** @param tell hears what a line prints, and how it ends */
+  /** @param tell Receives each command's output and exit code. */
   constructor(
     ask: (query: LineQuery) => Promise<LineAnswer>,
     tell: (events: readonly TerminalEvent[]) => void,

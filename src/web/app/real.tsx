@@ -1,6 +1,6 @@
 /**
- * Entry of real.html: a real cluster that the browser asks by itself, reading only. Its content policy is wider than
- * that of the playground.
+ * Entry point of real.html, where the browser queries a remote cluster directly and read-only. Its
+ * Content Security Policy is looser than the playground's.
  */
 
 import { readEndpoints } from '#runtime/remote/endpoints.ts';
@@ -25,7 +25,8 @@ const attach = async ({ endpoints, user, password }: AttachQuery): Promise<Attac
       askDirectly,
       user === '' ? undefined : { name: user, password },
     );
-    page.show((query) => answerAbout(reader, query as Question), HOME); // of the views, only those are open whose questions are answered
+    // Only views with supported queries are enabled.
+    page.show((query) => answerAbout(reader, query as Question), HOME);
     return { type: 'ok', secret: '' };
   } catch (error) {
     return {

@@ -1,14 +1,14 @@
 /**
- * A run from a link, a file or a scenario lives in memory: the stored cluster of the visitor is not touched. So its tab
- * keeps it, with its bookmarks and the instant that is shown, in the entry of the tab's history, where a reload finds
- * it.
+ * A run opened from a link, file or scenario stays in memory, so the user's stored cluster is
+ * untouched. To survive a reload, it is saved in the tab's history entry along with its bookmarks
+ * and the time shown.
  */
 
 import type { Playground } from '#web/store/playground.ts';
 
 /**
- * Wall ms between two writings at least; a long run takes its time to be written, and gets this many times as much of
- * rest.
+ * Minimum wall-clock delay between saves. Long runs are slow to save, so the delay is also at least
+ * `REST_TIMES` times the last save's duration.
  */
 const REST_MILLIS = 400;
 const REST_TIMES = 20;
@@ -16,7 +16,7 @@ const REST_TIMES = 20;
 const sleep = (millis: number): Promise<void> =>
   new Promise((resolve) => setTimeout(resolve, millis));
 
-/** What was kept here; undefined if this entry has nothing. */
+/** Returns the run saved in this history entry, if any. */
 export function runOfTab(): string | undefined {
   const kept: unknown = history.state;
   return typeof kept === 'object' && kept !== null && 'run' in kept && typeof kept.run === 'string'
@@ -28,20 +28,20 @@ function write(run: string | undefined): void {
   try {
     history.replaceState(run === undefined ? null : { run }, '');
   } catch {
-    // Too large for this browser: a reload opens the link as it was.
+    // Too large for this browser. A reload opens the original link.
   }
 }
 
-/** Keeps what changes from now on, until the entry of the history is another one's. */
+/** Saves the run on every change until the history entry belongs to another run. */
 export function keepRunInTab({ store, actions }: Playground, ended: AbortSignal): void {
   let isStale = false;
   let isWriting = false;
-  /** Ends the rest between two writings. */
+  /** Ends the delay between saves early. */
   let wake = (): void => undefined;
   const keep = async (): Promise<void> => {
     const { given, frame } = store.getState();
     if (!given) return write(undefined);
-    // A run that cannot be given away cannot be kept so either.
+    // A run that cannot be exported cannot be saved here either.
     await actions.sharedRun(frame?.playing ?? false).then(
       ({ file }) => write(file),
       () => undefined,
@@ -70,7 +70,7 @@ export function keepRunInTab({ store, actions }: Playground, ended: AbortSignal)
     )
       return;
     isStale = true;
-    // Whoever stops time and reloads finds it stopped.
+    // Save immediately, so that a paused run is still paused after a reload.
     if (state.frame?.playing !== before.frame?.playing || state.bookmarks !== before.bookmarks)
       wake();
     if (!isWriting) void follow();

@@ -1,7 +1,7 @@
 /**
- * Samples of real clusters in the browser's database, by the addresses that were asked: the tape of their page outlives
- * a reload. A sample holds what members tell anybody who may read; names, passwords and certificates of users are never
- * in it.
+ * Stores remote cluster samples in IndexedDB, keyed by endpoints, so that the timeline survives a
+ * reload. Samples contain only data that members show to any reader, and never user names,
+ * passwords or certificates.
  */
 
 import { deleteDB, openDB, type DBSchema, type IDBPDatabase } from 'idb';
@@ -10,15 +10,15 @@ import type { RealCluster } from '#protocol/remote.ts';
 import { SAMPLES_MAX, type SampleStore, type Sample } from '#web/features/remote/sample-history.ts';
 
 /**
- * Of what is stored: a change of {@link RealCluster} that a reader would stumble over takes a new number, and forgets
- * the older samples.
+ * Schema version. Increment it when {@link RealCluster} changes incompatibly, which discards older
+ * samples.
  */
 const FORM = 1;
 const NAME = 'etcd-playground/real-clusters';
 /** Used by earlier releases. Another site on the same origin could have a database of this name. */
 const OLD_NAME = 'real-clusters';
 const STORE = 'samples';
-/** What was seen of a cluster that nobody looks at any more goes after a week. */
+/** Samples expire after a week. */
 const OLD_MILLIS = 7 * 86_400_000;
 
 interface Stored extends Sample {
@@ -33,7 +33,10 @@ interface Samples extends DBSchema {
   };
 }
 
-/** Returns the samples of an earlier release; undefined if there is no such database or it belongs to another site. */
+/**
+ * Returns the samples of an earlier release; undefined if there is no such database or it belongs
+ * to another site.
+ */
 async function readOldSamples(): Promise<readonly Stored[] | undefined> {
   // Opening a database would create it.
   if (!(await indexedDB.databases()).some(({ name }) => name === OLD_NAME)) return undefined;
@@ -67,7 +70,7 @@ async function open(): Promise<IDBPDatabase<Samples>> {
       for (const name of Array.from(made.objectStoreNames)) made.deleteObjectStore(name);
       made.createObjectStore(STORE, { keyPath: ['addresses', 'at'] }).createIndex('at', 'at');
     },
-    blocking: () => database.close(), // a newer page wants another form
+    blocking: () => database.close(), // a newer page needs to upgrade the schema
   });
   // If this fails, the old samples stay where they are until the next visit.
   await moveOldSamples(database).catch(() => undefined);
@@ -83,7 +86,7 @@ const addressesOf = ({ endpoints }: RealCluster): string =>
 const samplesOf = (addresses: string): IDBKeyRange =>
   IDBKeyRange.bound([addresses, 0], [addresses, Infinity]);
 
-/** Where the browser refuses, there is nothing from before, and nothing is kept. */
+/** Creates the sample store. If the browser blocks IndexedDB, it loads and saves nothing. */
 export function keptSamples(): SampleStore {
   let database: Promise<IDBPDatabase<Samples>> | undefined;
   const inDatabase = async <T>(

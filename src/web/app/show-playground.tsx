@@ -1,4 +1,4 @@
-/** Makes the playground of the page's address over a conductor, and draws it. */
+/** Creates the playground for the current URL on top of a controller, and renders it. */
 
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
@@ -26,7 +26,10 @@ import { localPreferences } from '#web/app/local-preferences.ts';
 import { keepRunInTab, runOfTab } from '#web/app/run-of-tab.ts';
 import { deleteSiteData } from '#web/app/site-data.ts';
 
-/** One for all: a reaction of each playground to the pending promise would keep them in memory. */
+/**
+ * One shared handler, because a `then` per playground on the pending promise would keep them all in
+ * memory.
+ */
 let tellLoss = (_reason: string): void => undefined;
 void engine.lost.then((reason) => tellLoss(reason));
 
@@ -39,7 +42,7 @@ async function copyText(text: string): Promise<boolean> {
   }
 }
 
-/** The tab is opened while the click still counts: later a browser would take it for an advertisement. */
+/** Opens the tab during the click, since a popup blocker would reject it later. */
 function openTab(address: Promise<string>): void {
   const tab = window.open('about:blank', '_blank');
   void address.then(
@@ -48,7 +51,7 @@ function openTab(address: Promise<string>): void {
   );
 }
 
-/** The worker of a question ends with the playground that asked it. */
+/** Ties a query worker's lifetime to the playground that started it. */
 function until<A extends readonly unknown[], T extends { readonly end: () => void }>(
   ended: AbortSignal,
   ask: (...args: A) => T,
@@ -60,7 +63,10 @@ function until<A extends readonly unknown[], T extends { readonly end: () => voi
   };
 }
 
-/** Another link in the address ends it and shows another, in the same engine: its code is compiled already. */
+/**
+ * Shows the playground. When the URL fragment changes, replaces it with a new one on the same,
+ * already compiled engine.
+ */
 export function showPlayground(place: HTMLElement): void {
   const shown = new AbortController();
   const { signal } = shown;
@@ -117,17 +123,18 @@ export function showPlayground(place: HTMLElement): void {
   followLessonAddress(playground);
   const hasClients = secret === null ? () => false : carryClients(controller, secret, clientPort);
   const update = (): void => playground.actions.setUpdateReady(true);
-  // The script that keeps the site may have found it before this one ran.
+  // The service worker may have found an update before this script ran.
   if (document.documentElement.dataset['update'] === 'ready') update();
   window.addEventListener('site-update', update, { signal });
-  // Programs outside talk to the cluster from another window.
+  // External clients use the cluster from another window.
   const tellVisible = (): void =>
     playground.actions.setVisible(document.visibilityState === 'visible' || hasClients());
   document.addEventListener('visibilitychange', tellVisible, { signal });
   const openLink = (): void => {
     const { phase, updateReady, loadFailed } = playground.store.getState();
     shown.abort();
-    // The engine may be lost, still opening its storage, outdated, incomplete, or connected to client ports.
+    // The engine may be lost, still opening its storage, outdated, incomplete, or connected to
+    // client ports.
     if (phase !== 'ready' || updateReady || loadFailed || secret !== null) return location.reload();
     root.unmount();
     showPlayground(place);

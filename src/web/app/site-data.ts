@@ -1,6 +1,6 @@
 /**
- * Deletes the data that the playground keeps besides the run. Other sites may share the origin, as all of an owner's
- * GitHub Pages do, and so may another deployment of the playground.
+ * Deletes the data that the playground keeps besides the run. Other sites may share the origin, as
+ * all of an owner's GitHub Pages do, and so may another deployment of the playground.
  */
 
 import { deleteSamples } from '#web/app/seen-samples.ts';

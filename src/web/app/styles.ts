@@ -1,4 +1,4 @@
-/** The styles that all pages begin with; what is loaded later brings its own. */
+/** Base styles for all pages. Lazily loaded modules import their own. */
 
 import '#web/shared/styles/tokens.css';
 import '#web/shared/styles/base.css';

@@ -1,29 +1,32 @@
 /**
- * What the headline and the hints are about: the headline's facts and who is not well. Derived from a frame, without
- * deciding anything.
+ * Summarizes a frame for the headline and hints, including which members are unhealthy. Only reads
+ * the frame and computes no protocol facts.
  */
 
 import type { Frame, Headline, MemberView } from '#protocol/frame.ts';
 import type { SafetyProperty } from '#protocol/safety.ts';
 
-/** A frame in the few facts that the sentence above the stage needs. */
+/** The facts needed for the headline above the cluster view. */
 export interface ClusterSummary {
   readonly headline: Headline;
-  /** What must hold and was broken first, and when (virtual µs); how many other properties were broken since. */
+  /**
+   * The first violated property, its time (virtual µs), and the number of other properties violated
+   * since.
+   */
   readonly broken:
     | { readonly property: SafetyProperty; readonly at: number; readonly others: number }
     | undefined;
   /**
-   * Without a leader that a majority follows: the member of the newest term that leads all the same, just elected or
-   * left alone.
+   * The highest-term member that considers itself leader. Used when no leader has a quorum, such as
+   * a newly elected or isolated one.
    */
   readonly claims: { readonly name: string; readonly term: number } | undefined;
   readonly dead: readonly string[];
   readonly crashed: readonly string[];
   readonly frozen: readonly string[];
   /**
-   * Members that run outside the side that can go on: the one with a majority, whoever leads; where none has, the
-   * leader's, or else the largest.
+   * Running members outside the main partition. The main partition is the one with a majority, or
+   * else the leader's, or else the largest.
    */
   readonly cutOff: readonly string[];
 }
@@ -32,7 +35,6 @@ type Seen = Pick<Frame, 'headline' | 'partition' | 'safety'> & {
   readonly members: readonly Pick<MemberView, 'name' | 'life' | 'role' | 'term'>[];
 };
 
-/** Reads the situation off a frame. */
 export function situationOf(frame: Seen): ClusterSummary {
   const having = (life: string): readonly string[] =>
     frame.members.filter((member) => member.life === life).map((member) => member.name);

@@ -1,14 +1,15 @@
-/** Both languages say everything of the data views, and no two tabs have the same name. */
+/** Checks that both languages cover the data views and that tab names are unique. */
 import { describe, expect, it } from 'vitest';
 import { DATA_VIEWS } from '#protocol/data/data-view.ts';
 import { chineseData } from '#web/i18n/zh-CN/cluster/data.ts';
 import { englishData } from '#web/i18n/en/cluster/data.ts';
 
-/** Every sentence of a catalogue; functions are called with examples. */
+/** Returns every string in a catalog, calling functions with sample arguments. */
 function sentences(value: unknown, path: string): readonly (readonly [string, string])[] {
   if (typeof value === 'string') return [[path, value]];
   if (typeof value === 'function') {
-    const say = value as (...args: readonly unknown[]) => unknown; // a catalogue holds functions of numbers, words and lists alone
+    // Catalog functions only take numbers, strings and lists.
+    const say = value as (...args: readonly unknown[]) => unknown;
     const said = /roles/i.test(path.split('.').at(-1) ?? '') ? say(['r']) : say(3, 2, 1);
     return [[path, String(said)]];
   }
@@ -17,8 +18,8 @@ function sentences(value: unknown, path: string): readonly (readonly [string, st
   return [];
 }
 
-describe('the data views in words', () => {
-  it('say something everywhere, in both languages', () => {
+describe('data view messages', () => {
+  it('are nonempty and have the same keys in both languages', () => {
     for (const catalog of [englishData, chineseData])
       for (const [path, text] of sentences(catalog, '')) expect(text, path).not.toBe('');
     expect(sentences(chineseData, '').map(([path]) => path)).toEqual(
@@ -26,12 +27,12 @@ describe('the data views in words', () => {
     );
   });
 
-  it('name each tab once', () => {
+  it('give each tab a unique name', () => {
     for (const { views } of [englishData, chineseData])
       expect(new Set(DATA_VIEWS.map((view) => views[view])).size).toBe(DATA_VIEWS.length);
   });
 
-  it('count in English with a plural, and say “1” without', () => {
+  it('pluralize English counts other than 1', () => {
     expect(englishData.keys.count(1, 5)).toBe('1 key at revision 5');
     expect(englishData.keys.count(2, 5)).toBe('2 keys at revision 5');
     expect(englishData.watchers.position(3, 2)).toBe('next: revision 3');

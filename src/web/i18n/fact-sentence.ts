@@ -1,13 +1,16 @@
-/** What a sentence about a fact consists of. */
+/** Structure of the sentences that describe events. */
 
-/** Someone (`actor`) did something and why (`text`); `rule` is where the rule is written, such as `Raft §5.2`. */
+/**
+ * A sentence about an event. `actor` is the subject, `text` gives the action and its reason, and
+ * `rule` cites a source such as `Raft §5.2`.
+ */
 export interface FactSentence {
   readonly actor: string;
   readonly text: string;
   readonly rule?: string;
 }
 
-/** Where the rules that the sentences cite are written. */
+/** Sources cited by event sentences. */
 export const RULE = {
   terms: 'Raft §5.1',
   election: 'Raft §5.2',
@@ -25,7 +28,7 @@ export const RULE = {
   publish: 'etcd, server/etcdserver: publish',
 } as const;
 
-/** The same places for a Chinese sentence. */
+/** The same citations in Chinese. */
 export const CHINESE_RULE: Readonly<Record<keyof typeof RULE, string>> = {
   ...RULE,
   commit: 'Raft §5.3，§5.4.2',
@@ -39,7 +42,7 @@ export const CHINESE_RULE: Readonly<Record<keyof typeof RULE, string>> = {
 const CHINESE_END = /\p{Script=Han}$/u;
 const CHINESE_START = /^\p{Script=Han}/u;
 
-/** Between two Chinese characters there is no space, beside a Latin name there is one. */
+/** Returns no separator between two Chinese characters, and a space next to a Latin name. */
 export const chineseSpace = (actor: string, text: string): string =>
   CHINESE_END.test(actor) && CHINESE_START.test(text) ? '' : ' ';
 

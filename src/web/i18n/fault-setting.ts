@@ -1,12 +1,17 @@
-/** Settings of a fault as the trace has them (`walLatency=2000..8000us full=true`), taken apart for sentences. */
+/**
+ * Parses fault settings in trace format (`walLatency=2000..8000us full=true`) for use in sentences.
+ */
 
 import { durationText } from '#web/i18n/measure.ts';
 
 export interface FaultSetting {
   readonly name: string;
-  /** As it stands there. */
+  /** Raw value from the trace. */
   readonly value: string;
-  /** The same for a person: a latency as a range, a share as a percentage, other values as they are. */
+  /**
+   * Display value. Latencies become ranges and fractions become percentages. Other values are
+   * unchanged.
+   */
   readonly text: string;
 }
 

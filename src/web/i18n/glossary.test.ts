@@ -1,4 +1,4 @@
-/** Words are found where they stand, once each, in both languages. */
+/** Tests glossary term matching in both languages. */
 import { describe, expect, it } from 'vitest';
 import { chinese } from '#web/i18n/zh-CN/messages.ts';
 import { english } from '#web/i18n/en/messages.ts';
@@ -9,8 +9,8 @@ const found = (text: string, glossary: Glossary): readonly string[] =>
     id === undefined ? [] : [`${id}: ${word}`],
   );
 
-describe('the glossary', () => {
-  it('is found in a text, each word where it first stands, and no text is lost', () => {
+describe('glossary', () => {
+  it('marks the first occurrence of each term without losing text', () => {
     const text = 'etcd-2 leads term 3. A majority has term 3 in its log.';
     expect(found(text, english.glossary.of)).toEqual([
       'leader: leads',
@@ -30,13 +30,13 @@ describe('the glossary', () => {
     ]);
   });
 
-  it('does not take other words for its own', () => {
+  it('does not match unrelated words', () => {
     expect(found('Determine the next terminal; watch the catalogue.', english.glossary.of)).toEqual(
       [],
     );
   });
 
-  it.each([english, chinese])('explains what the log shows ($languageName)', (words) => {
+  it.each([english, chinese])('covers the terms in the log legend ($languageName)', (words) => {
     const text = `${words.log.explained} · ${words.log.leaderKnows('etcd-1')}`;
     expect(found(text, words.glossary.of).map((each) => each.split(':')[0])).toEqual([
       'committed',

@@ -1,4 +1,4 @@
-/** The words that somebody who never heard of Raft meets on the page, and where they stand in a text. */
+/** Glossary of the Raft and etcd terms used on the page, and matching of those terms in text. */
 
 export const GLOSSARY_IDS = [
   'leader',
@@ -24,16 +24,16 @@ export type GlossaryId = (typeof GLOSSARY_IDS)[number];
 
 export interface GlossaryEntry {
   readonly name: string;
-  /** One sentence. */
+  /** One-sentence definition. */
   readonly means: string;
-  /** How it stands in a text, as the source of a regular expression. */
+  /** Source of a regular expression that matches the term. */
   readonly found: string;
 }
 export type Glossary = Readonly<Record<GlossaryId, GlossaryEntry>>;
 
 export interface GlossaryPart {
   readonly text: string;
-  /** Undefined: text between the words. */
+  /** Undefined for plain text between terms. */
   readonly id: GlossaryId | undefined;
 }
 
@@ -42,7 +42,8 @@ const patterns = new WeakMap<Glossary, RegExp>();
 function patternOf(glossary: Glossary): RegExp {
   const known = patterns.get(glossary);
   if (known !== undefined) return known;
-  // The first alternative wins: a pre-candidate is no candidate.
+  // The first alternative wins, so put longer IDs first to keep "pre-candidate" from matching as
+  // "candidate".
   const ids = [...GLOSSARY_IDS].sort((a, b) => b.length - a.length);
   const made = new RegExp(
     ids.map((id) => `(?<${id.replace('-', '_')}>${glossary[id].found})`).join('|'),
@@ -52,7 +53,7 @@ function patternOf(glossary: Glossary): RegExp {
   return made;
 }
 
-/** A text cut at the words of the glossary, each where it first stands. */
+/** Splits text at the first occurrence of each glossary term. */
 export function glossaryParts(text: string, glossary: Glossary): readonly GlossaryPart[] {
   const parts: GlossaryPart[] = [];
   const seen = new Set<GlossaryId>();

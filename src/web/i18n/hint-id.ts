@@ -1,4 +1,4 @@
-/** The hints, by what they propose. One is shown at a time. */
+/** Hint IDs, named after the suggested action. One hint is shown at a time. */
 export const HINT_IDS = [
   'wait-election',
   'put',
@@ -22,8 +22,8 @@ export const HINT_IDS = [
 export type HintId = (typeof HINT_IDS)[number];
 
 /**
- * A hint: a sentence, and what its button says if it has one. `who` is the member that it is about, `others` who is
- * needed besides.
+ * A hint's text and optional button label. `who` is the member the hint is about, and `others`
+ * lists any additional members needed.
  */
 export interface HintMessages {
   readonly text: (who: string, others: readonly string[]) => string;

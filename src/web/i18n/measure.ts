@@ -1,11 +1,11 @@
-/** Numbers with their units, the same in both languages. */
+/** Formats numbers with units, identically in both languages. */
 
-/** A virtual instant (µs) as seconds with three decimals, without its unit: `4.811`. */
+/** Formats a virtual time (µs) as seconds with three decimals and no unit: `4.811`. */
 export function formatTime(micros: number): string {
   return (micros / 1_000_000).toFixed(3);
 }
 
-/** A length of time (µs) with the unit that reads best: `1.31 s`, `150 ms`, `2.4 ms`, `800 µs`. */
+/** Formats a duration (µs) in the most readable unit: `1.31 s`, `150 ms`, `2.4 ms`, `800 µs`. */
 export function durationText(micros: number): string {
   const millis = micros / 1000;
   if (millis >= 1000) return `${Number((millis / 1000).toFixed(2))} s`;
@@ -14,12 +14,12 @@ export function durationText(micros: number): string {
   return `${Math.round(micros)} µs`;
 }
 
-/** A rate of time as a person reads it: `1×`, `1/50×`. */
+/** Formats a playback speed: `1×`, `1/50×`. */
 export function rateText(rate: number): string {
   if (rate <= 0) return '0×';
   if (rate >= 1) return `${Number(rate.toFixed(rate < 10 ? 1 : 0))}×`;
   return `1/${Math.round(1 / rate)}×`;
 }
 
-/** A share (0 to 1). */
+/** Formats a fraction (0 to 1) as a percentage. */
 export const percentText = (share: number): string => `${Math.round(share * 100)}%`;

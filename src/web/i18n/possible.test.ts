@@ -1,4 +1,7 @@
-/** "Can this happen?" in both languages: what is forbidden is named with the member, the entry and the term. */
+/**
+ * Checks that "Can this happen?" explains each violated rule with the member, entry and term, in
+ * both languages.
+ */
 import { describe, expect, it } from 'vitest';
 
 import { drawn } from '#analysis/reachability/examples.ts';
@@ -18,7 +21,7 @@ const STATES = {
   'majority-elects': 'S1: 1\nS2: 2\nS3: 3',
 } as const;
 
-describe('a state that cannot happen', () => {
+describe('explanation of an unreachable state', () => {
   it.each(Object.entries(STATES))('%s', (rule, text) => {
     const answer = checkReachability(drawn(text));
     if (answer.type !== 'impossible') throw new Error(`${text}: ${answer.type}`);

@@ -1,9 +1,9 @@
 /**
- * A phrase is text with emphasis: what it interpolates (a member, a term, an index) stands out, the words around it do
- * not.
+ * Text with emphasis. Interpolated values (a member, term or index) are emphasized, and the
+ * surrounding words are not.
  */
 
-/** One stretch of a phrase. */
+/** One segment of rich text. */
 export interface PhrasePart {
   readonly text: string;
   readonly strong: boolean;
@@ -11,7 +11,7 @@ export interface PhrasePart {
 
 export type RichText = readonly PhrasePart[];
 
-/** Template tag: the words are plain, the values are strong. */
+/** Template tag that emphasizes the interpolated values. */
 export function say(
   words: TemplateStringsArray,
   ...values: readonly (string | number)[]
@@ -25,14 +25,14 @@ export function say(
   return parts;
 }
 
-/** One phrase after another; `between` stands between two that are not empty. */
+/** Joins the nonempty phrases with `between`. */
 export function joinPhrases(phrases: readonly RichText[], between: string): RichText {
   return phrases
     .filter((phrase) => phrase.length > 0)
     .flatMap((phrase, at) => (at === 0 ? phrase : [{ text: between, strong: false }, ...phrase]));
 }
 
-/** The phrase without emphasis, as it is read aloud. */
+/** Returns the phrase as plain text. */
 export function phraseText(phrase: RichText): string {
   return phrase.map((part) => part.text).join('');
 }

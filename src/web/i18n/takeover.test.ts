@@ -1,7 +1,4 @@
-/**
- * What a member is asked, what can be done with it and what comes of it is said in both languages, whatever the
- * question.
- */
+/** Checks that both languages cover every takeover prompt, choice and consequence. */
 import { describe, expect, it } from 'vitest';
 
 import type {
@@ -15,7 +12,7 @@ import type { DecisionPrompt, VerdictView } from '#protocol/takeover.ts';
 import { chineseTakeover } from '#web/i18n/zh-CN/learning/takeover.ts';
 import { englishTakeover } from '#web/i18n/en/learning/takeover.ts';
 
-/** What can be done with each question; the compiler refuses a kind that is missing here. */
+/** Choices for each prompt kind. A missing kind is a compile error. */
 const CHOICES: Readonly<Record<QuestionKind, readonly DecisionName[]>> = {
   vote: ['grant', 'refuse', 'ignore'],
   'pre-vote': ['grant', 'refuse', 'ignore'],
@@ -91,9 +88,9 @@ const decision = (does: DecisionName): ManualAction =>
 describe.each([
   ['English', englishTakeover, /^[A-Z“\d]|^etcd/],
   ['Chinese', chineseTakeover, /[\u4e00-\u9fff]/],
-] as const)('in %s', (_, words, isSaid) => {
+] as const)('takeover messages in %s', (_, words, isSaid) => {
   it.each(Object.entries(CHOICES))('%s', (name, choices) => {
-    const kind = name as QuestionKind; // a key of the table above
+    const kind = name as QuestionKind; // a key of `CHOICES`
     for (const question of [asked(kind), asked(kind, [{ index: 9, term: 3 }])]) {
       expect(words.question(question)).toMatch(isSaid);
       for (const own of choices.map(decision)) {
@@ -119,7 +116,7 @@ describe.each([
     }
   });
 
-  it('says why', () => {
+  it('explains every reason', () => {
     for (const reason of Object.keys(REASONS) as OwnReason[]) {
       const verdict: VerdictView = {
         asked: asked('vote'),

@@ -2,14 +2,14 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { english } from '#web/i18n/en/messages.ts';
 
-/** Names of sentences, and of groups of them. */
+/** Returns all keys in a catalog, including group keys. */
 const namesOf = (words: object): readonly string[] =>
   Object.entries(words).flatMap(([name, value]) => [
     name,
     ...(typeof value === 'object' && value !== null ? namesOf(value) : []),
   ]);
 
-it('no sentence is kept that nothing names', () => {
+it('every message key is referenced in the source', () => {
   const files = readdirSync('src', { recursive: true, encoding: 'utf8' }).filter(
     (file) => /\.tsx?$/.test(file) && !/\b(?:en|zh-CN)\b|unused\.test\.ts$/.test(file),
   );

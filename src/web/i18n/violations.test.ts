@@ -1,12 +1,12 @@
-/** Every sentence with which a check of the page tells what it found has its Chinese. */
+/** Checks that every violation message from the in-page checkers has a Chinese translation. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { violationInChinese } from '#web/i18n/zh-CN/cluster/violations.ts';
 
-/** The checks that look at a run that is played in the page. */
+/** Checkers that run in the page. */
 const LIVE_CHECKS = ['raft/trace-checks', 'live/watch', 'live/v2', 'live/cluster-checks'];
 
-/** What stands in a sentence of a check for what it fills in. */
+/** Sample values for the placeholders in checker messages. */
 const FILLED: readonly (readonly [name: RegExp, text: string])[] = [
   [/^text$/, 'put "a/b" of revision 7'],
   [/^what$/, 'an acknowledgement of entry 7 in term 2'],
@@ -21,7 +21,7 @@ const fill = (template: string): string =>
     (_, name: string) => FILLED.find(([pattern]) => pattern.test(name))?.[1] ?? '7',
   );
 
-/** The sentences in the calls that report: the first text of each that has words. */
+/** Extracts the first multiword string literal from each `report` call. */
 function sentencesOf(source: string): readonly string[] {
   return source
     .split(/report\(/)
@@ -33,8 +33,8 @@ function sentencesOf(source: string): readonly string[] {
     });
 }
 
-describe('what a check found, in Chinese', () => {
-  it.each(LIVE_CHECKS)('is told for every sentence of %s', (name) => {
+describe('violationInChinese', () => {
+  it.each(LIVE_CHECKS)('translates every message in %s', (name) => {
     const sentences = sentencesOf(
       readFileSync(new URL(`../../analysis/checker/${name}.ts`, import.meta.url), 'utf8'),
     );
@@ -42,7 +42,7 @@ describe('what a check found, in Chinese', () => {
     expect(sentences.filter((sentence) => violationInChinese(sentence) === sentence)).toEqual([]);
   });
 
-  it('keeps what the sentence is about', () => {
+  it('preserves the values in a message', () => {
     expect(violationInChinese('both led in term 2')).toBe('两者都在任期 2 中当过领导者');
     expect(
       violationInChinese('in term 2 it voted for ee287c4d42f6becf, then for 72ab37cc61e2023b'),
@@ -58,7 +58,7 @@ describe('what a check found, in Chinese', () => {
     );
   });
 
-  it('leaves a sentence that it does not know as it is', () => {
+  it('returns an unknown message unchanged', () => {
     expect(violationInChinese('something else was found')).toBe('something else was found');
   });
 });

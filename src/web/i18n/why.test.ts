@@ -1,4 +1,4 @@
-/** Both languages have a sentence for every question and every reason. */
+/** Checks that both languages have a sentence for every question and reason. */
 import { describe, expect, it } from 'vitest';
 import type { FeedItem } from '#protocol/feed.ts';
 import type { WhyFact, WhyQuestion } from '#protocol/explain/why.ts';
@@ -16,7 +16,7 @@ const item: FeedItem = {
 };
 const [a, b] = ['etcd-1', 'etcd-2'];
 
-/** One of each; the compiler refuses a type that is missing here. */
+/** One sample per type. A missing type is a compile error. */
 const FACTS: { readonly [T in WhyFact['type']]: Extract<WhyFact, { readonly type: T }> } = {
   happened: { type: 'happened', item },
   message: {
@@ -179,21 +179,24 @@ const QUESTIONS: readonly WhyQuestion[] = [
 describe.each([
   ['English', englishWhy],
   ['Chinese', chineseWhy],
-] as const)('the why words in %s', (_, words) => {
-  it.each(Object.values(FACTS).map((fact) => [fact.type, fact] as const))('say %s', (__, fact) => {
-    const { text } = words.reason(fact);
-    expect(text.trim()).not.toBe('');
-    expect(text).not.toMatch(/undefined|NaN|\[object/);
-  });
+] as const)('Why panel messages in %s', (_, words) => {
+  it.each(Object.values(FACTS).map((fact) => [fact.type, fact] as const))(
+    'explain %s',
+    (__, fact) => {
+      const { text } = words.reason(fact);
+      expect(text.trim()).not.toBe('');
+      expect(text).not.toMatch(/undefined|NaN|\[object/);
+    },
+  );
 
-  it('ask every question', () => {
+  it('cover every question', () => {
     for (const question of QUESTIONS)
       expect(words.question(question)).not.toMatch(/^$|undefined|NaN|\[object/);
   });
 });
 
-describe('the English sentences', () => {
-  it('have the article that the word wants, and say “itself”', () => {
+describe('English explanations', () => {
+  it('use the correct article, and “itself” for a self-vote', () => {
     expect(
       englishWhy.reason({
         type: 'message',
@@ -208,7 +211,7 @@ describe('the English sentences', () => {
     expect(englishWhy.reason(FACTS.ballot).text).toBe('etcd-1 voted for itself.');
   });
 
-  it('cite the paper', () => {
+  it('cite the Raft paper', () => {
     expect(englishWhy.reason(FACTS['own-term-rule']).rule).toBe('Raft §5.4.2');
     expect(englishWhy.reason(FACTS['compared-logs']).rule).toBe('Raft §5.4.1');
   });

@@ -1,4 +1,4 @@
-/** English sentences that were once hard to read keep their plain wording. */
+/** Regression tests for English messages that used to be hard to read. */
 import { describe, expect, it } from 'vitest';
 import { englishInspect } from '#web/i18n/en/cluster/inspect.ts';
 import { englishWhy } from '#web/i18n/en/cluster/why.ts';
@@ -16,12 +16,12 @@ const CALM: ClusterSummary = {
   cutOff: [],
 };
 
-describe('the English page', () => {
-  it('says that no command matches a search', () => {
+describe('English catalog', () => {
+  it('reports when no command matches a search', () => {
     expect(english.controls.palette.none).toBe('No matching command.');
   });
 
-  it('counts checks as one says it', () => {
+  it('formats check counts as once, twice or N times', () => {
     expect([1, 2, 3].map(englishInspect.safety.times)).toEqual([
       'checked once',
       'checked twice',
@@ -29,7 +29,7 @@ describe('the English page', () => {
     ]);
   });
 
-  it('sets the name of a broken guarantee apart from the count of the others', () => {
+  it("separates the violated guarantee's name from the count of others", () => {
     const headline = (others: number): string =>
       phraseText(
         english.headline({ ...CALM, broken: { property: 'monotone-vote', at: 330_000, others } }),
@@ -38,14 +38,14 @@ describe('the English page', () => {
     expect(headline(2)).toContain('“One vote per term”, and 2 more guarantees.');
   });
 
-  it('says what choosing members for a cut does to them', () => {
+  it('explains that the selected members will be cut off', () => {
     expect([english.actions.chooseSides, english.actions.chosen([])]).toEqual([
       'Choose the members to cut off from the rest.',
       'Choose the members to cut off from the rest.',
     ]);
   });
 
-  it('says why the first election timeout is short, in an event and in a reason', () => {
+  it('explains the short first election timeout in both the event and the reason', () => {
     const fact = {
       type: 'election-timeout',
       afterMicros: 300_000,
@@ -68,7 +68,7 @@ describe('the English page', () => {
     [[], 'Restarting a would restore a majority.'],
     [['b'], 'Restarting both a and b would restore a majority.'],
     [['b', 'c'], 'Restarting all of a, b and c would restore a majority.'],
-  ])('says that a majority needs every member that the hint names: a and %j', (others, advice) => {
+  ])('lists every member needed to restore quorum in the hint: a and %j', (others, advice) => {
     expect(english.hints['no-quorum'].text('a', others)).toContain(advice);
   });
 });

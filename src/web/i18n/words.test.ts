@@ -1,4 +1,4 @@
-/** Both languages say everything, and say something. */
+/** Checks that both catalogs are complete and contain no empty messages. */
 import { describe, expect, it } from 'vitest';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import type { Notice } from '#protocol/controller.ts';
@@ -12,7 +12,7 @@ import { joinPhrases, phraseText, say } from '#web/i18n/rich-text.ts';
 import type { SafetyProperty, SafetyView } from '#protocol/safety.ts';
 import { situationOf } from '#web/i18n/cluster-summary.ts';
 
-/** One of each fact; the compiler refuses a type that is missing here. */
+/** One sample per event type. A missing type is a compile error. */
 const FACTS: { readonly [T in FeedEvent['type']]: Extract<FeedEvent, { readonly type: T }> } = {
   'election-timeout': {
     type: 'election-timeout',
@@ -150,7 +150,7 @@ const HEADLINES: readonly Headline[] = [
   { type: 'leader', leader: 'etcd-1', term: 2, commit: 9, stale: ['etcd-3'] },
 ];
 
-/** Every path of a catalogue, with its kind. */
+/** Lists every key path in a catalog with its value's type. */
 function paths(value: unknown, at = ''): readonly string[] {
   if (Array.isArray(value)) return [`${at}[${value.length}]`];
   if (typeof value !== 'object' || value === null) return [`${at}: ${typeof value}`];
@@ -167,8 +167,8 @@ const strings = (value: unknown): readonly string[] =>
 describe.each<readonly [string, LocaleMessages]>([
   ['English', english],
   ['Chinese', chinese],
-])('the %s catalogue', (_, words) => {
-  it('has no empty text', () => {
+])('%s catalog', (_, words) => {
+  it('has no empty messages', () => {
     for (const text of strings(words)) expect(text.trim()).not.toBe('');
   });
 
@@ -206,13 +206,14 @@ describe.each<readonly [string, LocaleMessages]>([
   });
 });
 
-describe('the two catalogues', () => {
+describe('English and Chinese catalogs', () => {
   it('have the same keys', () => {
     expect(paths(chinese)).toEqual(paths(english));
   });
 
-  it('keep the English word for what Raft calls by it', () => {
-    const text = [...strings(chinese), ...strings(chineseData)].join(' '); // the data views have a catalogue of their own
+  it('keep the English Raft terms alongside the Chinese ones', () => {
+    // The data views have a separate catalog.
+    const text = [...strings(chinese), ...strings(chineseData)].join(' ');
     for (const term of [
       'term',
       'log',
@@ -228,16 +229,19 @@ describe('the two catalogues', () => {
   });
 });
 
-describe('sentences', () => {
-  it.each([english, chinese])('tell every fact in one short sentence ($languageName)', (words) => {
-    for (const fact of Object.values(FACTS)) {
-      const text = words.told.fact(item(fact));
-      expect(text).toMatch(/^\S[^\n]*[^.。][.。]$/u);
-      expect(text).not.toMatch(/undefined| {2}|\p{Script=Han} \p{Script=Han}/u);
-    }
-  });
+describe('event and headline sentences', () => {
+  it.each([english, chinese])(
+    'caption every event in one short sentence ($languageName)',
+    (words) => {
+      for (const fact of Object.values(FACTS)) {
+        const text = words.told.fact(item(fact));
+        expect(text).toMatch(/^\S[^\n]*[^.。][.。]$/u);
+        expect(text).not.toMatch(/undefined| {2}|\p{Script=Han} \p{Script=Han}/u);
+      }
+    },
+  );
 
-  it('say who did what, why, and where that is written', () => {
+  it('include the actor, action, reason and citation', () => {
     expect(english.fact(item(FACTS['became-leader']))).toEqual({
       actor: 'etcd-1',
       text: 'won term 3 with 2 of 3 votes',
@@ -252,7 +256,7 @@ describe('sentences', () => {
     expect(english.fact(item(FACTS['election-timeout'])).text).toContain('13 ticks, about 1.31 s');
   });
 
-  it('do not blame a whole network for what a member missed while it was down', () => {
+  it('do not blame the network for messages missed by a stopped member', () => {
     const missed = item({
       ...FACTS['message-lost'],
       kind: 'MsgApp',
@@ -266,7 +270,7 @@ describe('sentences', () => {
     expect(chinese.fact(missed).actor).toBe('etcd-2');
   });
 
-  it('name a broken promise before who leads, however long ago it broke', () => {
+  it('report a violated guarantee before the leader, however old the violation', () => {
     const view = (property: SafetyProperty, since: number): SafetyView => ({
       property,
       group: 'raft',
@@ -284,7 +288,7 @@ describe('sentences', () => {
     expect(phraseText(chinese.headline(situation))).toContain('0.330 s 时保证被破坏：“选举安全');
   });
 
-  it('put the headline as a person would', () => {
+  it('emphasize member names and numbers in the headline', () => {
     const headline: Headline = { type: 'leader', leader: 'etcd-4', term: 3, commit: 18, stale: [] };
     const phrase = english.headline({
       headline,
@@ -306,7 +310,7 @@ describe('sentences', () => {
     ]);
   });
 
-  it('do not deny a leader that nobody follows yet', () => {
+  it('mention a leader that does not have a quorum yet', () => {
     const headline: Headline = {
       type: 'no-leader',
       electing: [],
@@ -359,7 +363,7 @@ describe('sentences', () => {
       'd',
       ['a', 'b', 'c'],
     ],
-  ])('call cut off %s', (_what, partition, leader, cutOff) => {
+  ])('report as cut off: %s', (_what, partition, leader, cutOff) => {
     const headline: Headline =
       leader === undefined
         ? { type: 'booting' }
@@ -367,7 +371,7 @@ describe('sentences', () => {
     expect(situationOf({ headline, members: [], partition, safety: [] }).cutOff).toEqual(cutOff);
   });
 
-  it('say of a member that is down that alone', () => {
+  it('report a stopped member as down but not as cut off', () => {
     const members = ['a', 'b', 'c'].map(
       (name) => ({ name, life: name === 'a' ? 'dead' : 'up', role: 'follower', term: 2 }) as const,
     );
@@ -381,8 +385,8 @@ describe('sentences', () => {
   });
 });
 
-describe('measures', () => {
-  it('read well', () => {
+describe('formatting helpers', () => {
+  it('format durations, times and speeds', () => {
     expect([1_310_000, 150_000, 2_400, 800].map(durationText)).toEqual([
       '1.31 s',
       '150 ms',
@@ -393,7 +397,7 @@ describe('measures', () => {
     expect([1, 0.02, 10, 0].map(rateText)).toEqual(['1×', '1/50×', '10×', '0×']);
   });
 
-  it('join phrases with what stands between', () => {
+  it('join nonempty phrases with a separator', () => {
     expect(phraseText(joinPhrases([say`a ${1}`, [], say`b`], ' '))).toBe('a 1 b');
   });
 });

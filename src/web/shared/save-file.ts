@@ -1,4 +1,4 @@
-/** Saves something as a file of the visitor's. */
+/** Downloads content as a file. */
 export function saveFile(name: string, content: string | Blob, type = 'text/plain'): void {
   const link = document.createElement('a');
   link.href = URL.createObjectURL(
@@ -6,6 +6,6 @@ export function saveFile(name: string, content: string | Blob, type = 'text/plai
   );
   link.download = name;
   link.click();
-  // Some browsers read the file only after the click was handled.
+  // Some browsers read the URL only after the click has been handled.
   setTimeout(() => URL.revokeObjectURL(link.href), 10_000);
 }

@@ -1,24 +1,30 @@
-/** The lines that clicks stand for. Everything that the page does to the cluster is one of these. */
+/**
+ * Builds the shell commands behind UI actions. The page changes the cluster only through shell
+ * commands.
+ */
 
 import { endpointOf } from '#base/text/member-urls.ts';
 import { quoteWord } from '#base/text/shell-quote.ts';
 
-/** Has a shell's etcdctl talk to the members with these client URLs from then on. */
+/** Builds the command that points a shell's etcdctl at these client URLs. */
 export const endpointsLine = (clientUrls: readonly string[]): string =>
   `export ETCDCTL_ENDPOINTS=${clientUrls.map(endpointOf).join(',')}`;
 
-/** `--endpoints=…` for a member's client URL, empty for etcdctl's own default. */
+/** Returns the `--endpoints` flag for a client URL, or nothing if it is etcdctl's default. */
 function endpointFlag(clientUrl: string): readonly string[] {
   const host = endpointOf(clientUrl);
   return host === '127.0.0.1:2379' || host === 'localhost:2379' ? [] : [`--endpoints=${host}`];
 }
 
-/** A request of the form. `prefix` widens get, delete and watch to all keys that begin so. */
+/**
+ * Input from the request form. `prefix` makes get, delete and watch apply to all keys that start
+ * with `key`.
+ */
 export type RequestInput =
   | { readonly method: 'put'; readonly key: string; readonly value: string }
   | { readonly method: 'get' | 'del' | 'watch'; readonly key: string; readonly prefix: boolean };
 
-/** The etcdctl line of a request through the member with this client URL. */
+/** Builds the etcdctl command that sends a request to `clientUrl`. */
 export function requestLine(input: RequestInput, clientUrl: string): string {
   const head = ['etcdctl', ...endpointFlag(clientUrl), input.method];
   const dashed =
@@ -34,7 +40,7 @@ export function requestLine(input: RequestInput, clientUrl: string): string {
   );
 }
 
-/** `play VERB MEMBER`. */
+/** Builds `play VERB MEMBER`. */
 export function memberLine(
   verb: 'kill' | 'restart' | 'freeze' | 'thaw' | 'isolate' | 'timeout' | 'wipe',
   member: string,
@@ -42,18 +48,18 @@ export function memberLine(
   return `play ${verb} ${member}`;
 }
 
-/** `play link A > B --cut`, or another setting; `<>` for both directions. */
+/** Builds a command such as `play link A > B --cut`, using `<>` for both directions. */
 export function linkLine(from: string, to: string, way: 'one' | 'both', setting: string): string {
   return `play link ${from} ${way === 'one' ? '>' : '<>'} ${to} ${setting}`;
 }
 
-/** `play partition a,b / c`: the chosen members on one side, the others on the other. */
+/** Builds `play partition a,b / c`, separating the chosen members from the rest. */
 export function partitionLine(chosen: readonly string[], all: readonly string[]): string {
   const rest = all.filter((name) => !chosen.includes(name));
   return `play partition ${all.filter((name) => chosen.includes(name)).join(',')} / ${rest.join(',')}`;
 }
 
-/** What a new cluster is made with; undefined keeps etcd's default. */
+/** Options for a new cluster. Undefined values keep etcd's defaults. */
 export interface NewClusterInput {
   readonly nodes: number;
   readonly seed: number | undefined;
@@ -63,11 +69,11 @@ export interface NewClusterInput {
   readonly enableV2?: boolean | undefined;
   readonly storage?: 'sync' | 'async' | undefined;
   readonly snapshotCount?: number | undefined;
-  /** As typed, such as `20ms..80ms`. */
+  /** Raw user input, such as `20ms..80ms`. */
   readonly latency?: string | undefined;
 }
 
-/** `play new --nodes N …`: only what was chosen is said. */
+/** Builds `play new --nodes N …`, including only the options that are set. */
 export function newLine(input: NewClusterInput): string {
   const flags: readonly (readonly [string, string | number | boolean | undefined])[] = [
     ['nodes', input.nodes],
@@ -89,7 +95,7 @@ export function newLine(input: NewClusterInput): string {
   );
 }
 
-/** An etcdctl line through the member with this client URL; `words` as they are to stand. */
+/** Builds an etcdctl command for `clientUrl`. `words` are used verbatim, without quoting. */
 export function etcdctlLine(clientUrl: string, words: readonly string[]): string {
   return ['etcdctl', ...endpointFlag(clientUrl), ...words].join(' ');
 }

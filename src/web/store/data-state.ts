@@ -1,13 +1,13 @@
-/** What the data views keep: which one is open, and the lines that they ran. */
+/** State of the data views: the open view and the commands they have run. */
 
 import type { DataView } from '#protocol/data/data-view.ts';
 import { EMPTY_TERMINAL, type TerminalState } from '#web/store/terminal/terminal-history.ts';
 
-/** A line that a view ran, and what came of it. */
+/** A command run by a data view, with its output. */
 export interface RunState {
   readonly id: number;
   readonly view: DataView;
-  /** Its terminal's name in the conductor. */
+  /** Name of its terminal in the simulation worker. */
   readonly terminal: string;
   readonly line: string;
   readonly output: TerminalState;
@@ -15,7 +15,7 @@ export interface RunState {
 
 export interface DataState {
   readonly view: DataView;
-  /** Whose answers are shown, and to whom lines go; undefined: the selected member, or the leader. */
+  /** Member to query and send commands to. Defaults to the selected member or the leader. */
   readonly member: string | undefined;
   /** Oldest first. */
   readonly runs: readonly RunState[];
@@ -23,12 +23,18 @@ export interface DataState {
 
 export const FIRST_DATA: DataState = { view: 'keys', member: undefined, runs: [] };
 
-/** Lines that may run at the same time; each has a terminal of its own, so that one that hangs holds up no other. */
+/**
+ * Maximum number of concurrent commands. Each has its own terminal, so a hung command does not
+ * block the others.
+ */
 const SLOTS = 10;
-/** Lines that are remembered. */
+/** Maximum number of commands retained. */
 const RUNS_MAX = 40;
 
-/** With one more line; `interrupted` is the terminal whose line has to give way, if all are taken. */
+/**
+ * Adds a command. If all terminals are busy, `interrupted` names the one whose command must be
+ * interrupted.
+ */
 export function withRun(
   data: DataState,
   view: DataView,
@@ -49,7 +55,7 @@ export function withRun(
   return { data: { ...data, runs: [...data.runs, run].slice(-RUNS_MAX) }, run, interrupted };
 }
 
-/** The runs with the newest of a terminal changed; the same if it has none. */
+/** Updates the output of a terminal's latest command. Returns `data` unchanged if there is none. */
 export function withRunOutput(
   data: DataState,
   terminal: string,
@@ -62,6 +68,6 @@ export function withRunOutput(
     : { ...data, runs: data.runs.with(at, { ...run, output: change(run.output) }) };
 }
 
-/** The newest line of a view. */
+/** Returns a view's latest command. */
 export const lastRun = (data: DataState, view: DataView): RunState | undefined =>
   data.runs.findLast((run) => run.view === view);

@@ -1,4 +1,4 @@
-/** What a visitor has already seen happen; the hints go on from there. */
+/** Milestones that the user has reached, which determine the next hint. */
 
 import type { FeedItem } from '#protocol/feed.ts';
 
@@ -19,7 +19,7 @@ export type Milestone = (typeof MILESTONES)[number];
 function milestoneOf(item: FeedItem): Milestone | undefined {
   switch (item.fact.type) {
     case 'answered':
-      // Not before: what a put shows is its way to the answer.
+      // Wait for the response, because the point of a put is to watch it complete.
       return item.fact.ok && /^put\b/.test(item.fact.label) ? 'put' : undefined;
     case 'killed':
     case 'crash-point':
@@ -35,7 +35,7 @@ function milestoneOf(item: FeedItem): Milestone | undefined {
   }
 }
 
-/** A put through a member of a smaller side of a cut. */
+/** Returns true for a put sent to a member on the smaller side of a partition. */
 function isMinorityPut(item: FeedItem, sides: readonly (readonly string[])[]): boolean {
   if (item.fact.type !== 'request' || !/^put\b/.test(item.fact.label) || item.member === undefined)
     return false;
@@ -44,7 +44,10 @@ function isMinorityPut(item: FeedItem, sides: readonly (readonly string[])[]): b
   return own !== undefined && sides.some((side) => side.length > own.length);
 }
 
-/** `seen` with what `items` add to it, while the network is cut into `sides`; the same list if they add nothing. */
+/**
+ * Adds the milestones reached by `items`, given the current partition `sides`. Returns the same
+ * array if there are no new ones.
+ */
 export function withFacts(
   seen: readonly Milestone[],
   items: readonly FeedItem[],
@@ -60,7 +63,7 @@ export function withFacts(
   );
 }
 
-/** `seen` with one more. */
+/** Adds a milestone if it is new. */
 export function withMilestone(
   seen: readonly Milestone[],
   milestone: Milestone | undefined,

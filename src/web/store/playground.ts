@@ -1,6 +1,7 @@
 /**
- * The page's store and its actions. The conductor's updates come in through `receive`; everything else is something
- * that the visitor did. A click that changes the cluster sends the line that it stands for.
+ * The page's store and actions. Updates from the simulation worker arrive through `receive`, and
+ * all other actions come from the user. A click that changes the cluster runs the equivalent shell
+ * command.
  */
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
@@ -23,7 +24,7 @@ export interface Playground {
   readonly store: StoreApi<PlaygroundState>;
   readonly clock: VirtualClock;
   readonly actions: Actions;
-  /** Where the data views read from. */
+  /** Data source for the data views. */
   readonly source: DataSource;
   /** Shows what another tab has stored. */
   readonly readStorage: () => void;
@@ -73,7 +74,7 @@ function createTools(given: Environment): ActionContext {
     },
     prefer: (changed) => {
       store.setState(({ mode, preferences: before }) => {
-        // A room sees one panel beside the stage: the one that was opened last, by whatever.
+        // Presentation mode shows only the most recently opened panel, however it was opened.
         const replaces = mode === 'room' && (changed.rail === true || changed.terminal === true);
         return {
           preferences: {
@@ -87,7 +88,7 @@ function createTools(given: Environment): ActionContext {
   };
 }
 
-/** Makes the store and its actions over a conductor. Nothing happens until `actions.open`. */
+/** Creates the store and actions for a controller. Nothing runs until `actions.open` is called. */
 export function createPlayground(env: Environment): Playground {
   const tools = createTools(env);
   const { store, clock } = tools;

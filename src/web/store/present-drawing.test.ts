@@ -17,7 +17,7 @@ const cells = (from: number, terms: readonly number[]): readonly LogCell[] =>
     stable: true,
   }));
 
-/** @param logs terms from entry `from` on; the first member leads */
+/** @param logs entry terms starting at index `from`. The first member is the leader. */
 function present(
   from: number,
   commit: number,
@@ -37,8 +37,8 @@ function present(
   });
 }
 
-describe('the running cluster as a drawing', () => {
-  it('has what the members do not share, in low terms', () => {
+describe('sketch of the running cluster', () => {
+  it('omits the shared log prefix and lowers the terms', () => {
     const shared = Array.from({ length: 30 }, () => 40);
     const found = present(101, 131, [
       [...shared, 41, 41],
@@ -53,7 +53,7 @@ describe('the running cluster as a drawing', () => {
     ]);
   });
 
-  it('can happen, as far as it has', () => {
+  it('produces a reachable state', () => {
     const found = present(1, 4, [
       [1, 1, 2, 2],
       [1, 1, 2, 2],
@@ -67,7 +67,7 @@ describe('the running cluster as a drawing', () => {
     ).toBe('possible');
   });
 
-  it('has the terms of all and who is dead, with what its disk has', () => {
+  it('includes all terms, marks dead members and keeps only their durable entries', () => {
     const members: readonly MemberView[] = [
       { ...PLAIN_MEMBER, name: 'm0', life: 'dead', role: 'leader', term: 5 },
       { ...PLAIN_MEMBER, name: 'm1', life: 'frozen', role: 'leader', term: 7 },
@@ -90,7 +90,7 @@ describe('the running cluster as a drawing', () => {
     ]);
   });
 
-  it('is told to be too much where the logs differ by more than can be drawn', () => {
+  it('returns undefined when the logs differ too much to sketch', () => {
     expect(present(1, 1, [Array.from({ length: 30 }, () => 1), [1]])).toBeUndefined();
   });
 });

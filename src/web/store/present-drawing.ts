@@ -1,4 +1,4 @@
-/** The running cluster as a drawing of which one can ask whether it can happen. */
+/** Sketch of the running cluster, for use in a reachability check. */
 
 import type { LogWindow } from '#protocol/controller.ts';
 import type { MemberView } from '#protocol/frame.ts';
@@ -11,18 +11,18 @@ import {
 
 export interface PresentDrawing {
   readonly drawing: StateSketch;
-  /** Entries at the beginning that all members share, and that are left out. */
+  /** Number of shared leading entries that were omitted. */
   readonly leftOut: number;
-  /** By so much the terms are lower than in the cluster. */
+  /** Amount subtracted from every term. */
   readonly lower: number;
 }
 
-/** Entries that are easily looked at; those at the beginning that all share are left out for it. */
+/** Target log length for readability. Shared leading entries are omitted to reach it. */
 const SEEN = 8;
 
 /**
- * Undefined: what the members do not share is too much for a drawing.
- * @param window the logs from the first entry that all members still have
+ * Sketches the running cluster, or returns undefined if the logs differ too much.
+ * @param window the logs, starting at the first entry that all members still have
  */
 export function presentDrawing(
   members: readonly MemberView[],
@@ -32,7 +32,7 @@ export function presentDrawing(
     member,
     isDead: member.life === 'dead' || member.life === 'crashed',
     terms: (logs.find(({ name }) => name === member.name)?.cells ?? [])
-      // What was not on its disk is gone with it.
+      // A dead member has lost its unsynced entries.
       .filter(
         ({ index, stable }) =>
           index >= from && (stable || member.life === 'up' || member.life === 'frozen'),

@@ -1,4 +1,4 @@
-/** Ready-made situations, each a short list of lines. */
+/** Fault presets, each a short list of shell commands. */
 
 import type { MemberView } from '#protocol/frame.ts';
 
@@ -14,7 +14,10 @@ export const PRESETS = [
 ] as const;
 export type Preset = (typeof PRESETS)[number];
 
-/** The lines of a preset for these members; empty if it makes no sense for so few. */
+/**
+ * Returns a preset's commands for these members, or an empty list if the cluster is too small for
+ * it.
+ */
 export function presetLines(preset: Preset, members: readonly MemberView[]): readonly string[] {
   const names = members.map((member) => member.name);
   const leader = members.find(
@@ -22,7 +25,7 @@ export function presetLines(preset: Preset, members: readonly MemberView[]): rea
   )?.name;
   const follower = names.find((name) => name !== leader);
   const few = names.length < 2;
-  // The smaller side takes the leader with it: then both sides have something to say.
+  // Put the leader in the minority, so that something happens on both sides.
   const ordered =
     leader === undefined ? names : [leader, ...names.filter((name) => name !== leader)];
   const half = Math.floor((names.length - 1) / 2);

@@ -2,9 +2,13 @@ import { sensitiveContent, type SensitiveKind } from '#base/files/sensitive-cont
 
 type RunFile = { readonly commands: Parameters<typeof sensitiveContent>[0] };
 
-/** Returns the sensitive content of a run file written by this page, or of a failure report, which may end with one. */
+/**
+ * Returns the sensitive content of a run file written by this page, or of a failure report, which
+ * may end with one.
+ */
 export function sensitiveInRunFile(text: string): readonly SensitiveKind[] {
   const start = text.lastIndexOf('{\n "etcd-playground run"');
   if (start === -1) return [];
-  return sensitiveContent((JSON.parse(text.slice(start)) as RunFile).commands); // the conductor has just written it
+  // The conductor has just written it.
+  return sensitiveContent((JSON.parse(text.slice(start)) as RunFile).commands);
 }

@@ -1,4 +1,4 @@
-/** A link's look at a run. */
+/** Tests for the view state in shared links. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_PREFERENCES } from '#web/store/saved/preferences.ts';
@@ -6,8 +6,8 @@ import { readView, viewOf } from '#web/store/shared-view.ts';
 import { NO_PROGRESS } from '#web/store/saved/course-progress.ts';
 import { firstState } from '#web/store/state.ts';
 
-describe('how a link looks at a run', () => {
-  it('comes back as it was given', () => {
+describe('shared view', () => {
+  it('round-trips through a link', () => {
     const preferences = {
       ...DEFAULT_PREFERENCES,
       stage: 'time',
@@ -24,13 +24,13 @@ describe('how a link looks at a run', () => {
     });
   });
 
-  it('hands on the member that somebody decides for', () => {
+  it('includes the taken-over member', () => {
     const state = firstState(DEFAULT_PREFERENCES, NO_PROGRESS, 'en', 'light');
     const takeover = { member: 'etcd-3', asked: undefined, answers: 0, last: undefined };
     expect(readView(viewOf({ ...state, takeover }, true)).takes).toBe('etcd-3');
   });
 
-  it('opens nothing that there is not, whatever a link says', () => {
+  it('yields only valid values for arbitrary input', () => {
     fc.assert(
       fc.property(
         fc.dictionary(

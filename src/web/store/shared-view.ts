@@ -1,22 +1,20 @@
-/**
- * How a page looks at a run, as a link carries it: written by one page, read by another, which trusts nothing of it.
- */
+/** View state carried in a shared link. It is validated on read. */
 
 import { SIDE_PANEL_TABS, type Preferences } from '#web/store/saved/preferences.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import type { ViewOptions } from '#protocol/shared-run.ts';
 
-/** What a link says of how its run is to be looked at; what it does not say, or says wrongly, is undefined. */
+/** View state parsed from a link. Missing or invalid values are undefined. */
 export interface SharedLook {
   /** Virtual µs. */
   readonly at: number | undefined;
   readonly playing: boolean;
-  /** A member that whoever opens it decides for. */
+  /** Member that the recipient takes over. */
   readonly takes: string | undefined;
   readonly preferences: Partial<Preferences>;
 }
 
-/** @param playing whether time runs once the instant is reached */
+/** @param playing whether playback starts after seeking to the shared time */
 export function viewOf(state: PlaygroundState, playing: boolean): ViewOptions {
   const { preferences, frame, takeover } = state;
   const panels = [
@@ -33,7 +31,7 @@ export function viewOf(state: PlaygroundState, playing: boolean): ViewOptions {
   };
 }
 
-/** Reads it; names that are not known are passed over, for the sake of later pages. */
+/** Parses the view state. Unknown keys are ignored for forward compatibility. */
 export function readView(view: ViewOptions): SharedLook {
   const { at = '', time, stage, panels = '', takes = '' } = view;
   const open = panels.split('.');

@@ -1,4 +1,7 @@
-/** The page's state: what the conductor told, and what the visitor chose. Plain data; actions.ts alone changes it. */
+/**
+ * Page state: updates from the simulation worker plus the user's choices. It is plain data, changed
+ * only by actions.
+ */
 
 import type { IncidentAnswer } from '#analysis/incident/answer.ts';
 import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
@@ -24,32 +27,32 @@ import { FIRST_GAME, type TakeoverGame } from '#web/store/takeover-game.ts';
 import type { TerminalState } from '#web/store/terminal/terminal-history.ts';
 import { FIRST_TABS, type TerminalTabs } from '#web/store/terminal/terminal-tabs.ts';
 
-/** Feed items kept by the page; older ones fall off. */
+/** Maximum number of feed items. The oldest are dropped. */
 export const FEED_MAX = 600;
-/** Requests of the form kept. */
+/** Maximum number of form requests retained. */
 export const REQUESTS_MAX = 8;
 
-/** A request of the form and what came of it. */
+/** A request from the form, with its output. */
 export interface RequestState {
   readonly id: number;
-  /** Its terminal's name. */
+  /** Name of its terminal. */
   readonly terminal: string;
   readonly input: RequestInput;
   readonly line: string;
   readonly output: TerminalState;
 }
 
-/** Ids of events of the trace, as feed items, messages and flights carry them. */
+/** Trace event IDs, as used by feed items, messages and flights. */
 export interface Related {
   readonly causes: ReadonlySet<number>;
   readonly effects: ReadonlySet<number>;
-  /** Entries of the logs that lie on the way, for the matrix. */
+  /** Related log entries, highlighted in the log matrix. */
   readonly entries: readonly RelatedEntry[];
-  /** When it happened, for the tape. */
+  /** Times of the related events, highlighted on the timeline. */
   readonly instants: readonly RelatedInstant[];
 }
 
-/** Nothing is lit up. */
+/** Empty value, with nothing highlighted. */
 export const UNRELATED: Related = {
   causes: new Set(),
   effects: new Set(),
@@ -64,7 +67,7 @@ export interface NoticeState {
   readonly notice: Notice;
 }
 
-/** What a menu is about: something of the run, a part of what can be done to it, or the stage as a whole. */
+/** Target of a context menu: a selectable item, a submenu or the whole cluster view. */
 export type MenuTarget =
   | Selection
   | { readonly type: 'disk' | 'clock' | 'crash' | 'links'; readonly member: string }
@@ -77,7 +80,7 @@ export interface MenuState {
   readonly y: number;
 }
 
-/** The line of the last click, and what it said if it failed. */
+/** The last click's command, and its error if it failed. */
 export interface LastCommand {
   readonly line: string;
   readonly error: string | undefined;
@@ -85,7 +88,7 @@ export interface LastCommand {
 
 export interface SnapshotState {
   readonly file: File;
-  /** Only keys that begin so; empty: all. */
+  /** Key prefix filter. An empty string matches all keys. */
   readonly prefix: string;
   readonly answer: SnapshotAnswer | undefined;
 }
@@ -99,27 +102,30 @@ export interface HistoryState {
 
 export interface IncidentState {
   readonly files: readonly File[];
-  /** How much of them has been read, from 0 to 1. */
+  /** Read progress, from 0 to 1. */
   readonly part: number;
-  /** Undefined until they are read. */
+  /** Undefined until the files have been read. */
   readonly answer: Extract<IncidentAnswer, { readonly type: 'told' }> | undefined;
 }
 
-/** A state of a cluster that is drawn, to ask whether it can happen. */
+/** State of the "Can this happen?" dialog. */
 export interface PossibleState {
   readonly drawing: StateSketch;
-  /** Where it comes from the running cluster: what is not as there. `too-much`: the cluster could not be drawn. */
+  /**
+   * For a sketch of the running cluster, how it was simplified. `too-much` means the cluster could
+   * not be sketched.
+   */
   readonly about: { readonly leftOut: number; readonly lower: number } | 'too-much' | undefined;
-  /** `asked`: it is being looked for. */
+  /** `asked` while the search is running. */
   readonly answer: Answer | 'asked' | undefined;
 }
 
-/** An outcome of the run about which somebody asked when it was decided. */
+/** State of a "When was it decided?" query. */
 export interface DecidedState {
   readonly asked: AskedOutcome;
-  /** How much of the replays is done, from 0 to 1. */
+  /** Replay progress, from 0 to 1. */
   readonly part: number;
-  /** Undefined until it is known. */
+  /** Undefined until the search finishes. */
   readonly answer: DecidedAnswer | { readonly type: 'failed'; readonly detail: string } | undefined;
 }
 
@@ -132,7 +138,10 @@ export interface BadParameter {
 export interface PlaygroundState {
   readonly phase: 'opening' | 'ready' | 'failed';
   readonly failure: string | undefined;
-  /** A file of the site could not be loaded, or a part without a panel of its own failed; a reload is offered. */
+  /**
+   * A file of the site could not be loaded, or a part without a panel of its own failed; a reload
+   * is offered.
+   */
   readonly loadFailed: boolean;
   /** A parameter of the page's address that could not be used. */
   readonly badParameter: BadParameter | undefined;
@@ -142,22 +151,25 @@ export interface PlaygroundState {
   readonly branches: readonly BranchView[];
   readonly bookmarks: readonly BookmarkView[];
   readonly breakpoints: readonly BreakpointView[];
-  /** What stopped time, until it runs again. */
+  /** The breakpoint that paused the run. Cleared when playback resumes. */
   readonly stopped: BreakpointHit | undefined;
   readonly notices: readonly NoticeState[];
-  /** The run, or one before it, came from a link or a file: what the browser stores is another one. */
+  /**
+   * Whether this run or a predecessor came from a link or file, and so is not the run stored in the
+   * browser.
+   */
   readonly given: boolean;
-  /** The branch that is compared with the present one, in its dialog. */
+  /** Branch being compared with the current one in the comparison dialog. */
   readonly compared: number | undefined;
-  /** A file or link that was not opened. */
+  /** A file or link that failed to open. */
   readonly unopened: { readonly name: string; readonly reason: OpenFileError } | undefined;
-  /** A history that was brought to be judged; `answer` is undefined until it is. */
+  /** Imported history. `answer` is undefined until it has been checked. */
   readonly history: HistoryState | undefined;
-  /** A snapshot file of a real etcd that was brought; `answer` is undefined until it is read. */
+  /** Imported etcd snapshot file. `answer` is undefined until it has been read. */
   readonly snapshot: SnapshotState | undefined;
   readonly possible: PossibleState;
   readonly decided: DecidedState | undefined;
-  /** Logs of real members that were brought. */
+  /** Imported logs from real members. */
   readonly incident: IncidentState | undefined;
   /** A newer version of the site was found while this page was open. */
   readonly updateReady: boolean;
@@ -165,33 +177,38 @@ export interface PlaygroundState {
   readonly requests: readonly RequestState[];
   readonly data: DataState;
   readonly lastCommand: LastCommand | undefined;
-  /** A command waits for time while time is paused. */
+  /** Whether a command is blocked because the simulation is paused. */
   readonly needsTime: boolean;
-  /** What the visitor points at; the why panel answers for it. */
+  /** The selected item, which the Why panel explains. */
   readonly selected: Selection | undefined;
-  /** What the pointer or the focus rests on; its causes and effects are shown before those of what is selected. */
+  /**
+   * The hovered or focused item. It takes precedence over the selection for highlighting causes and
+   * effects.
+   */
   readonly pointed: Selection | undefined;
-  /** Events that led to what is pointed at, or else selected, and events that it led to. Drawings light them up. */
+  /** Causes and effects of the hovered or selected item, highlighted in drawings. */
   readonly related: Related;
-  /** Members chosen for the other side of a cut; undefined when nobody chooses. */
+  /** Members chosen for one side of a partition, or undefined when not choosing. */
   readonly choosing: readonly string[] | undefined;
-  /** Where the visitor stands in a lesson; undefined: in none. */
+  /** The current lesson, if any. */
   readonly lesson: LessonView | undefined;
-  /** A member that the visitor decides for; undefined: all decide for themselves. */
+  /** The member that the user has taken over, if any. */
   readonly takeover: TakeoverView | undefined;
   readonly game: TakeoverGame;
-  /** The lesson that is being prepared. */
+  /** The lesson being loaded. */
   readonly lessonOpening: string | undefined;
-  /** Panels that were opened or closed by hand since this lesson said which it needs. */
+  /** Panels that the user has toggled since the lesson last set its panels. */
   readonly lessonPanels: Partial<Readonly<Record<LessonPanel, boolean>>>;
-  /** Whether the first answers to the questions of this lesson were right, by the index of their beat. */
+  /**
+   * Whether the first answer to each of this lesson's questions was correct, keyed by step index.
+   */
   readonly firstAnswers: FirstAnswers;
-  /** Before a class: how many raised their hands for each answer of the present question. */
+  /** Show-of-hands count for each answer to the current question, in presentation mode. */
   readonly hands: readonly number[];
-  /** Names of the lessons that are laid out for printing. */
+  /** Names of the lessons in the print view. */
   readonly printed: readonly string[];
   readonly course: CourseProgress;
-  /** What lies over the page. */
+  /** The open dialog. */
   readonly dialog:
     | 'course'
     | 'sheet'
@@ -203,7 +220,7 @@ export interface PlaygroundState {
     | 'defects'
     | 'help'
     | 'new'
-    /** The same, at its choice of a release. */
+    /** The new cluster dialog, opened at the etcd version field. */
     | 'release'
     | 'branches'
     | 'compare'
@@ -212,25 +229,27 @@ export interface PlaygroundState {
     | 'palette'
     | 'breakpoints'
     | undefined;
-  /** The menu that is open, and where (px of the window). */
+  /** The open menu and its window position in px. */
   readonly menu: MenuState | undefined;
-  /** The endpoint that the request form has, by member; undefined: the leader, or the first member. */
+  /** Member that the request form sends to. Defaults to the leader, or else the first member. */
   readonly endpoint: string | undefined;
-  /** `room`: for a projector. `embed`: inside another page, the stage alone. */
+  /**
+   * `room` is presentation mode. `embed` shows only the cluster view, for use inside another page.
+   */
   readonly mode: PageMode;
   readonly preferences: Preferences;
   readonly language: Language;
   readonly theme: Theme;
 }
 
-/** How far a single step goes, as the page is shown. */
+/** Returns the step size for the current page mode. */
 export const stepOf = ({
   mode,
   preferences,
 }: Pick<PlaygroundState, 'mode' | 'preferences'>): StepChoice =>
   mode === 'room' ? preferences.roomStep : preferences.step;
 
-/** The state before the conductor has spoken. */
+/** Returns the state before the first update from the simulation worker. */
 export function firstState(
   preferences: Preferences,
   course: CourseProgress,

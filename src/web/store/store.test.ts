@@ -1,4 +1,4 @@
-/** The page's state: what updates do to it, and which lines clicks send. */
+/** Tests how updates change the state and which commands clicks send. */
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import type { FeedItem } from '#protocol/feed.ts';
@@ -19,8 +19,8 @@ import {
   PATIENCE,
 } from '#web/store/testing/test-playground.ts';
 
-describe('a run that was given away', () => {
-  it('is known as one until the visitor is back at the stored cluster', () => {
+describe('a shared run', () => {
+  it('is marked as shared until the user returns to the stored cluster', () => {
     const { actions, store } = testPlayground();
     const told = (
       storage: 'memory' | 'browser',
@@ -42,7 +42,7 @@ describe('a run that was given away', () => {
     ]);
   });
 
-  it('runs from its instant: time does not run before the page is there', async () => {
+  it('starts playing only after the seek to its time completes', async () => {
     const { actions, controller, sent } = testPlayground();
     let arrive = (): void => undefined;
     controller.seek = (at) => {
@@ -56,8 +56,8 @@ describe('a run that was given away', () => {
   });
 });
 
-describe('when it was decided', () => {
-  it('is found out beside the cluster, and no more once the question or the cluster is gone', async () => {
+describe('decision point search', () => {
+  it('runs in the background and is canceled when the query or cluster goes away', async () => {
     const ends: string[] = [];
     const { actions, store, controller } = testPlayground({
       findDecision: (run, onProgress) => {
@@ -101,7 +101,7 @@ describe('when it was decided', () => {
 });
 
 describe('clicks', () => {
-  it('send the line that they stand for, and show it', () => {
+  it('send and display the equivalent command', () => {
     const { store, actions, sent } = testPlayground();
     actions.receive(update());
     actions.toMember('kill', 'etcd-1');
@@ -118,7 +118,7 @@ describe('clicks', () => {
     ).toContainEqual(['click', 'play heal']);
   });
 
-  it('cut the network between the chosen members and the others', () => {
+  it('partition the chosen members from the rest', () => {
     const { store, actions, sent } = testPlayground();
     actions.receive(update());
     actions.chooseSides();
@@ -132,7 +132,7 @@ describe('clicks', () => {
     expect(store.getState().choosing).toBeUndefined();
   });
 
-  it('show what a refused line said', () => {
+  it('show the error of a failed command', () => {
     const { store, actions } = testPlayground();
     actions.receive(update());
     actions.toMember('restart', 'etcd-1');
@@ -144,7 +144,7 @@ describe('clicks', () => {
     expect(store.getState().lastCommand?.error).toBe('etcd-1 is up\n');
   });
 
-  it('are no longer the last command once they are taken back', () => {
+  it('are cleared from the last command on undo', () => {
     const { store, actions } = testPlayground();
     actions.receive(update());
     actions.toMember('kill', 'etcd-1');
@@ -154,7 +154,7 @@ describe('clicks', () => {
     expect(store.getState().lastCommand).toBeUndefined();
   });
 
-  it('of the request form go through the chosen member, each with its own output', () => {
+  it('in the request form go to the chosen member, each with its own output', () => {
     const { store, actions, sent } = testPlayground();
     actions.receive(update());
     actions.request({ method: 'put', key: 'a', value: 'b c' }, 'etcd-2');
@@ -179,7 +179,7 @@ describe('clicks', () => {
     expect(sent.at(-1)).toBe('interrupt request-2');
   });
 
-  it('never needs more terminals than the conductor has', () => {
+  it('never use more terminals than the simulation worker allows', () => {
     const { actions, sent } = testPlayground();
     actions.receive(update());
     for (let i = 0; i < 100; i++)
@@ -189,7 +189,7 @@ describe('clicks', () => {
 });
 
 describe('updates', () => {
-  it('keep a bounded feed, and begin anew with another run', () => {
+  it('keep the feed bounded and reset it for a new run', () => {
     const { store, actions } = testPlayground();
     const many = Array.from({ length: FEED_MAX + 5 }, (_, seq) => fact(seq, { type: 'healed' }));
     actions.receive(update());
@@ -204,7 +204,7 @@ describe('updates', () => {
     expect(store.getState().feed.map((each) => each.fact.type)).toEqual(['frozen']);
   });
 
-  it('no longer say that the stored run is back when another one has taken its place', () => {
+  it('drop the restore notice when a different run replaces the stored one', () => {
     const { store, actions } = testPlayground();
     actions.receive(update({ notices: [{ type: 'restored', now: 1000 }] }));
     expect(store.getState().notices).toHaveLength(1);
@@ -212,7 +212,7 @@ describe('updates', () => {
     expect(store.getState().notices).toEqual([]);
   });
 
-  it('share what did not change, so that it is not drawn again', () => {
+  it('reuse unchanged objects to avoid rerendering', () => {
     const { store, actions } = testPlayground();
     actions.receive(update());
     const before = store.getState().frame;
@@ -227,11 +227,11 @@ describe('updates', () => {
     expect(after?.members[0]?.term).toBe(3);
   });
 
-  it('remember what the visitor has seen', () => {
+  it('record the milestones that the user has reached', () => {
     const { store, actions, stored } = testPlayground();
     const put = { client: 'you', label: 'put a b' } as const;
     actions.receive(update({ feed: [fact(1, { type: 'request', ...put })] }));
-    // What it shows is its way to the answer.
+    // The milestone requires the put's response.
     expect(store.getState().preferences.seen).toEqual([]);
     const answered = fact(2, { type: 'answered', ...put, ok: true, error: '', revision: 2 });
     actions.receive(update({ feed: [answered, fact(3, { type: 'killed', powerLoss: false })] }));
@@ -245,7 +245,7 @@ describe('updates', () => {
     ).toEqual(['put', 'kill']);
   });
 
-  it('tell a put on the smaller side of a cut from another', () => {
+  it('record the minority milestone only for a put on the smaller side of a partition', () => {
     const { store, actions } = testPlayground();
     const put = (name: string): FeedItem => ({
       ...fact(1, { type: 'request', client: 'you', label: 'put a b' }),
@@ -258,7 +258,7 @@ describe('updates', () => {
     expect(store.getState().preferences.seen).toEqual(['minority']);
   });
 
-  it('that fail are shown, not lost', async () => {
+  it('show the error when a controller call fails', async () => {
     const { store, actions, controller } = testPlayground();
     controller.play = () => Promise.reject(new Error('the engine is gone'));
     actions.play();
@@ -268,18 +268,18 @@ describe('updates', () => {
   });
 });
 
-describe('shared structure', () => {
-  it('equals the newer value, and is the older one where they are equal', () => {
+describe('structural sharing', () => {
+  it('equals the new value and reuses the old one when they are equal', () => {
     fc.assert(
       fc.property(fc.jsonValue(), fc.jsonValue(), (before, after) => {
         expect(keepUnchanged(before, after)).toEqual(after);
         expect(keepUnchanged(before, structuredClone(before))).toBe(before);
       }),
     );
-    // Found by the above, once in many runs: zeros of both signs, a name that every object seems to have, a name that
-    // holds nothing.
+    // Rare cases found by the property above: signed zeros, a `__proto__` key and a key with an
+    // undefined value.
     expect(keepUnchanged<readonly number[]>([0], [-0])).toEqual([-0]);
-    const proto = JSON.parse('{"__proto__":{"a":1}}') as unknown; // plain data
+    const proto = JSON.parse('{"__proto__":{"a":1}}') as unknown; // plain JSON data
     expect(keepUnchanged<unknown>({}, proto)).toEqual(proto);
     expect(keepUnchanged<object>({ a: undefined }, { b: undefined })).toStrictEqual({
       b: undefined,
@@ -287,8 +287,8 @@ describe('shared structure', () => {
   });
 });
 
-describe('virtual time between frames', () => {
-  it('passes at the rate of the frame, and never past what it allows', () => {
+describe('virtual clock', () => {
+  it("advances at the frame's rate up to the frame's limit", () => {
     const clock = createVirtualClock();
     clock.anchor({ ...frame(), now: 1000, rate: 0.5, until: 3000 }, 10);
     expect(clock.at(10)).toBe(1000);
@@ -296,7 +296,7 @@ describe('virtual time between frames', () => {
     expect(clock.at(100)).toBe(3000);
   });
 
-  it('never goes back while a run goes on, and starts over with another', () => {
+  it('never goes backward within a run and resets for a new run', () => {
     const clock = createVirtualClock();
     clock.anchor({ ...frame(), now: 1000, rate: 1, until: 9000 }, 0);
     expect(clock.at(2)).toBe(3000);
@@ -309,7 +309,7 @@ describe('virtual time between frames', () => {
     expect(clock.at(3)).toBe(0);
   });
 
-  it('stands still while paused', () => {
+  it('does not advance while paused', () => {
     const clock = createVirtualClock();
     clock.anchor({ ...frame(), now: 1000, playing: false }, 0);
     expect(clock.at(1000)).toBe(1000);
@@ -321,7 +321,7 @@ describe('preferences', () => {
   const read = (text: string | null) =>
     readPreferences({ getItem: () => text, setItem: () => undefined, removeItem: () => undefined });
 
-  it('have defaults for whatever is missing or wrong', () => {
+  it('use defaults for missing or invalid values', () => {
     expect(read(null)).toEqual(read('{'));
     expect(
       read('{"theme":"neon","log":1,"rail":"yes","seen":["put","fly"],"step":"leap"}'),
@@ -335,15 +335,15 @@ describe('preferences', () => {
     expect(read('{"railTab":"events"}').railTab).toBe('why');
   });
 
-  it('take the first language that there is', () => {
+  it('use the first supported language', () => {
     expect(languageFor(['fr', 'zh-TW', 'en'])).toBe('zh');
     expect(languageFor(['de'])).toBe('en');
     expect(languageFor(['en-GB', 'zh'])).toBe('en');
   });
 });
 
-describe('lines', () => {
-  it('quote what a shell would take apart', () => {
+describe('command builders', () => {
+  it('quote and escape arguments for the shell', () => {
     expect(['a', "it's", 'a b', ''].map(quoteWord)).toEqual(['a', `'it'\\''s'`, `'a b'`, `''`]);
     expect(requestLine({ method: 'put', key: '-k', value: 'v' }, 'http://127.0.0.1:2379')).toBe(
       'etcdctl put -- -k v',
@@ -359,7 +359,7 @@ describe('lines', () => {
 });
 
 describe('causes and effects', () => {
-  it('are those of the instant at which time stands, though that came while a question was under way', async () => {
+  it('refresh when playback pauses during a query', async () => {
     const { store, actions, controller } = testPlayground();
     let asked = 0;
     const answers: (() => void)[] = [];
@@ -380,7 +380,7 @@ describe('causes and effects', () => {
     await vi.waitFor(() => {
       expect([...store.getState().related.effects]).toEqual([2]);
     }, PATIENCE);
-    // A step shortly after it is the last that the page hears.
+    // A step right afterward must also refresh, because no further frame follows.
     actions.receive(update({ frame: frame({ now: 3, playing: false }) }));
     expect(asked).toBe(3);
   });

@@ -1,6 +1,6 @@
 /**
- * Keeps what did not change. An update brings a new copy of everything; sharing the unchanged parts with the state
- * before lets the page draw only what is new.
+ * Structural sharing. Each update is a full copy, so reusing the unchanged parts of the previous
+ * state lets React rerender only what changed.
  */
 
 import { isRecord } from '#base/serializable.ts';
@@ -27,7 +27,7 @@ function shareRecords(
     if (!known || !Object.is(kept, before[name])) same = false;
     return [name, kept] as const;
   });
-  // Not by assignment: a name may be `__proto__`.
+  // Avoid assignment, because a key may be `__proto__`.
   return same ? before : Object.fromEntries(shared);
 }
 
@@ -38,7 +38,10 @@ function share(before: unknown, after: unknown): unknown {
   return after;
 }
 
-/** `after`, with every part that equals the same part of `before` replaced by it. Both are plain data. */
+/**
+ * Returns `after` with each unchanged part replaced by the equal part of `before`. Both must be
+ * plain data.
+ */
 export function keepUnchanged<T>(before: T | undefined, after: T): T {
-  return share(before, after) as T; // equal in every part to `after`
+  return share(before, after) as T; // deeply equal to `after`
 }

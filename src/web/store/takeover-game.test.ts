@@ -9,9 +9,9 @@ const told = (answers: number, isRight: boolean, member = 'etcd-3'): TakeoverVie
     asked: undefined,
     answers,
     last: answers === 0 ? undefined : { isRight },
-  }) as unknown as TakeoverView; // no more of it is read
+  }) as unknown as TakeoverView; // the test reads no other fields
 
-it('players answer in turns, and each is counted', () => {
+it('players take turns and are scored separately', () => {
   let game = withPlayers(FIRST_GAME, 3);
   const views = [
     told(0, false),
@@ -30,7 +30,7 @@ it('players answer in turns, and each is counted', () => {
   expect(game.next).toBe(1);
 });
 
-it('another member begins anew with the same players, and fewer players leave the turn to one who is there', () => {
+it('a different member resets the scores, and removing players keeps the turn valid', () => {
   const named = {
     ...withPlayers(FIRST_GAME, 2),
     players: [

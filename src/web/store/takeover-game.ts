@@ -1,17 +1,19 @@
-/** The game around a member that is taken over: how hard it is, who plays, whose turn it is, and how each has done. */
+/** Takeover game state: difficulty, players, turn and scores. */
 
 import type { TakeoverView } from '#protocol/takeover.ts';
 
-/** `help`: each choice comes with what speaks for it. `free`: without. `clock`: without, and in wall time. */
+/**
+ * `help` shows a rationale for each choice, `free` hides it, and `clock` also adds a time limit.
+ */
 export const GRADES = ['help', 'free', 'clock'] as const;
 export type Grade = (typeof GRADES)[number];
 
 export const PLAYERS_MAX = 5;
-/** Wall time for one answer against the clock, ms. */
+/** Wall-clock time limit per answer in timed mode, in ms. */
 export const CLOCK_MILLIS = 10_000;
 
 export interface Player {
-  /** Empty: it has only its number. */
+  /** If empty, the player is shown by number. */
   readonly name: string;
   readonly right: number;
   readonly answers: number;
@@ -22,7 +24,10 @@ export interface TakeoverGame {
   readonly players: readonly Player[];
   /** Index of the player who answers next. */
   readonly next: number;
-  /** What became of the last answer is to be read before the next question is. Not against the clock. */
+  /**
+   * Whether feedback on the last answer is shown and must be dismissed before the next prompt.
+   * Never true in timed mode.
+   */
   readonly isTold: boolean;
 }
 
@@ -35,7 +40,7 @@ export const FIRST_GAME: TakeoverGame = {
   isTold: false,
 };
 
-/** As many players as are wanted; who was there stays. */
+/** Sets the number of players, keeping the existing ones. */
 export function withPlayers(game: TakeoverGame, count: number): TakeoverGame {
   const players = Array.from(
     { length: Math.min(PLAYERS_MAX, Math.max(1, count)) },
@@ -44,7 +49,7 @@ export function withPlayers(game: TakeoverGame, count: number): TakeoverGame {
   return { ...game, players, next: game.next % players.length };
 }
 
-/** The game after an answer was judged; another member begins it anew with the same players. */
+/** Scores a new answer. Taking over a different member restarts the game with the same players. */
 export function afterUpdate(
   game: TakeoverGame,
   before: TakeoverView | undefined,

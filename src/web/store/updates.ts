@@ -1,4 +1,4 @@
-/** An update of the conductor, taken into the state. */
+/** Applies updates from the simulation worker to the state. */
 
 import type { Notice, TerminalEvent, Update } from '#protocol/controller.ts';
 import type { Frame } from '#protocol/frame.ts';
@@ -24,7 +24,7 @@ import { afterUpdate } from '#web/store/takeover-game.ts';
 import { withOutput, type TerminalState } from '#web/store/terminal/terminal-history.ts';
 import { withScreen, type TerminalTabs } from '#web/store/terminal/terminal-tabs.ts';
 
-/** The terminal that clicks use. */
+/** Terminal that runs the commands of clicks. */
 export const PAGE_TERMINAL = 'page';
 
 function withEvent(terminal: TerminalState, event: TerminalEvent): TerminalState {
@@ -52,7 +52,7 @@ function withClickEvent(state: PlaygroundState, event: TerminalEvent): Playgroun
 }
 
 function withTerminalEvent(state: PlaygroundState, event: TerminalEvent): PlaygroundState {
-  // Whoever asked for time has ended, or somebody asks for it now. A terminal says so itself.
+  // Any non-output event sets or clears `needsTime`. Terminal tabs show their own notice instead.
   const isSeen = state.terminals.tabs.some(({ name }) => name === event.terminal);
   const asked =
     event.type === 'output'
@@ -72,7 +72,7 @@ function withTerminalEvent(state: PlaygroundState, event: TerminalEvent): Playgr
   return { ...asked, requests: asked.requests.with(at, changed) };
 }
 
-/** The programs of a run end with it, whether or not each still says so. */
+/** Marks a terminal as idle. Programs end with their run, even if they send no exit event. */
 const ended = (terminal: TerminalState): TerminalState => ({
   ...terminal,
   busy: false,
@@ -86,7 +86,7 @@ const withEnded = (terminals: TerminalTabs): TerminalTabs => ({
   tabs: terminals.tabs.map((tab) => ({ ...tab, screen: ended(tab.screen) })),
 });
 
-/** Terminals that were not told otherwise talk to the first member, as etcdctl does by itself. */
+/** Defaults prompts to the first member, which is etcdctl's default endpoint. */
 function withPrompts(terminals: TerminalTabs, first: string | undefined): TerminalTabs {
   if (first === undefined || terminals.tabs.every((tab) => tab.screen.prompt !== ''))
     return terminals;
@@ -98,23 +98,23 @@ function withPrompts(terminals: TerminalTabs, first: string | undefined): Termin
   };
 }
 
-/** A member that is not of this run (or not yet) cannot stay selected. */
+/** Returns false if the selected member does not exist in this frame. */
 function isThere(selection: Selection | undefined, frame: Frame): boolean {
   return (
     selection?.type !== 'member' || frame.members.some((member) => member.name === selection.name)
   );
 }
 
-/** Notices that lead to another branch of the run, or to an earlier run. */
+/** Returns true for notices that link to a different branch or an earlier run. */
 const isOfBranches = ({ type }: Notice): boolean =>
   type === 'branched' || type === 'undone' || type === 'replaced';
 
-/** Notices that say nothing once another run is shown. */
+/** Returns true for notices that become obsolete when the run changes. */
 const isOfRun = (notice: Notice): boolean => notice.type === 'restored' || isOfBranches(notice);
 
 /**
- * Of branches the newest notice alone: each says that the run before is kept, and they all have their place in the list
- * of branches.
+ * Appends notices, keeping only the newest branch notices. Older ones are redundant because the
+ * branch list shows every branch.
  */
 function withNoticed(
   before: readonly NoticeState[],
@@ -127,7 +127,7 @@ function withNoticed(
   return [...kept, ...noticed];
 }
 
-/** The first answers of a lesson with what is told now. One that is opened at its beginning is begun anew. */
+/** Updates a lesson's first answers. Opening a lesson at its first step resets them. */
 function firstAnswers(
   { lesson, firstAnswers: known, course }: PlaygroundState,
   told: LessonView,
@@ -149,8 +149,8 @@ function firstAnswers(
 }
 
 /**
- * How far one came, with what is told now: each beat is remembered when it is reached, and the last one when all of it
- * was seen.
+ * Updates the course progress. Saves each step when it is reached, and completion once the last
+ * step has finished.
  */
 function withPlace(
   { lesson, course }: PlaygroundState,
@@ -169,7 +169,9 @@ function withPlace(
     : withAnswers(placed, told.name, answers);
 }
 
-/** Panels are as a lesson wants them whenever it says so anew. */
+/**
+ * Applies a lesson update. Resets the user's panel overrides when the lesson changes its panels.
+ */
 function withLesson(state: PlaygroundState, told: LessonView | 'none'): PlaygroundState {
   if (told === 'none')
     return { ...state, lesson: undefined, lessonPanels: {}, firstAnswers: {}, hands: [] };
@@ -189,12 +191,12 @@ function withLesson(state: PlaygroundState, told: LessonView | 'none'): Playgrou
 
 function withTakeover(state: PlaygroundState, told: TakeoverView | 'none'): PlaygroundState {
   if (told === 'none') return { ...state, takeover: undefined };
-  // A lesson explains: it neither leaves anybody without reasons nor hurries.
+  // Lessons always show rationales and have no time limit.
   const game = state.lesson === undefined ? state.game : { ...state.game, grade: 'help' as const };
   return { ...state, takeover: told, game: afterUpdate(game, state.takeover, told) };
 }
 
-/** Whether another branch of the run is shown from now on: its past is another one. */
+/** Returns true if the update switches to a different branch. */
 const isOtherBranch = ({ branches: known }: PlaygroundState, { branches }: Update): boolean => {
   const [before, now] = [known, branches ?? known].map(
     (all) => all.find(({ current }) => current)?.id,
@@ -202,13 +204,13 @@ const isOtherBranch = ({ branches: known }: PlaygroundState, { branches }: Updat
   return before !== undefined && before !== now;
 };
 
-/** The state after an update. A new run (another generation) begins with an empty feed. */
+/** Applies an update to the state. A new run (a different generation) starts with an empty feed. */
 export function withUpdate(state: PlaygroundState, update: Update): PlaygroundState {
   const fresh =
     state.frame !== undefined && state.frame.run.generation !== update.frame.run.generation;
   const frame = keepUnchanged(state.frame, update.frame);
   const before = fresh || update.feedReset ? [] : state.feed;
-  // What is looked at again teaches nothing new.
+  // Replayed events do not count toward milestones.
   const seen = update.feedReset
     ? state.preferences.seen
     : withFacts(state.preferences.seen, update.feed, update.frame.partition);
@@ -234,7 +236,7 @@ export function withUpdate(state: PlaygroundState, update: Update): PlaygroundSt
     preferences:
       seen === state.preferences.seen ? state.preferences : { ...state.preferences, seen },
     needsTime: state.needsTime && !frame.playing,
-    // A command that was taken back is none that was given.
+    // Clear the last command when it is undone.
     lastCommand: update.notices.some(({ type }) => type === 'undone')
       ? undefined
       : state.lastCommand,

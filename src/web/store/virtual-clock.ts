@@ -1,25 +1,25 @@
 /**
- * Virtual time between frames. A frame says when it was made, how fast time passes and how far it may be drawn; the
- * clock fills the moments between with what the screen can show.
+ * Interpolates virtual time between frames. Each frame gives its time, the playback rate, and how
+ * far the clock may advance.
  */
 
 import type { Frame } from '#protocol/frame.ts';
 
 export interface VirtualClock {
-  /** A frame arrived, at `wall` (ms). */
+  /** Records a frame that arrived at `wall` (ms). */
   readonly anchor: (
     frame: Pick<Frame, 'now' | 'rate' | 'until' | 'playing' | 'run'>,
     wall: number,
   ) => void;
-  /** Calls a listener after each frame that arrives, for as long as the clock lives. */
+  /** Registers a listener that is called after each frame. It cannot be removed. */
   readonly onAnchor: (listener: () => void) => void;
-  /** The virtual instant (µs) to draw at `wall` (ms). */
+  /** Returns the virtual time (µs) to draw at `wall` (ms). */
   readonly at: (wall: number) => number;
-  /** Something moves: another picture would differ. */
+  /** Returns true while time is advancing. */
   readonly moves: () => boolean;
 }
 
-/** A clock at 0 that stands still until a frame arrives. */
+/** Creates a clock that stays at 0 until the first frame arrives. */
 export function createVirtualClock(): VirtualClock {
   let from = { now: 0, rate: 0, until: 0, wall: 0, generation: -1 };
   let shown = 0;
@@ -27,7 +27,7 @@ export function createVirtualClock(): VirtualClock {
   const at = (wall: number): number => {
     const passed = Math.max(0, wall - from.wall) * 1000 * from.rate;
     const now = Math.max(from.now, Math.min(from.until, from.now + passed));
-    // Never back by the little that the drawing ran ahead.
+    // Do not jump backward if the display ran slightly ahead of the new frame.
     shown = Math.max(now, Math.min(shown, from.until));
     return shown;
   };

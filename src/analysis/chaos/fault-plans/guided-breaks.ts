@@ -1,7 +1,4 @@
-/**
- * More fault plans that wait for what they need: situations for rules that random faults would seldom put to the test.
- * See guided-faults.ts.
- */
+/** More guided fault plans, for rules that random faults rarely exercise. See guided-faults.ts. */
 
 import { endpointOf } from '#base/text/member-urls.ts';
 import {
@@ -39,8 +36,8 @@ const draw = (random: Prng, slots: readonly SimMember[]): SimMember | undefined 
   slots[random.nextBelow(Math.max(1, slots.length))];
 
 /**
- * A follower is cut off for some election timeouts, comes back, and no other fault is added: its return must not depose
- * the leader.
+ * Isolates a follower for several election timeouts, then heals the partition, with no other
+ * faults. Its return must not depose the leader.
  */
 export function* returningMember(sim: Simulator, random: Prng): Generator<GuidedStep, void, void> {
   for (;;) {
@@ -57,7 +54,7 @@ export function* returningMember(sim: Simulator, random: Prng): Generator<Guided
   }
 }
 
-/** The leader is cut off from all others while clients still reach it. */
+/** Isolates the leader from its peers while clients can still reach it. */
 export function* isolatedLeader(sim: Simulator, random: Prng): Generator<GuidedStep, void, void> {
   for (;;) {
     yield led(sim);
@@ -79,12 +76,12 @@ const operator = (leader: SimMember, name: string, ...words: readonly string[]):
 });
 
 /**
- * Two members are removed at the same moment, and the leader is cut off from everybody as soon as it has applied that.
- * With one change at a time the second waits for the first.
+ * Removes two members at once and isolates the leader as soon as it has applied both removals. A
+ * correct cluster allows one change at a time, so the second waits for the first.
  */
 export function* twoRemovals(sim: Simulator, random: Prng): Generator<GuidedStep, void, void> {
   yield led(sim);
-  // etcd accepts changes when all members have been connected for five seconds.
+  // etcd accepts membership changes only after all members have been connected for five seconds.
   yield pause(between(random, 6 * SECOND, 8 * SECOND));
   const leader = leaderSimMember(sim.core);
   if (leader === undefined) return;
@@ -104,9 +101,10 @@ export function* twoRemovals(sim: Simulator, random: Prng): Generator<GuidedStep
 }
 
 /**
- * A follower is left behind until it needs a snapshot, which is long on its way. Meanwhile a client's watch moves to
- * that follower: it waits there for revisions that the member has not, nor the snapshot, and must not be told of older
- * ones when that comes. For three members.
+ * Makes a follower lag until it needs a snapshot, then delays the snapshot. Meanwhile a client's
+ * watch moves to that follower and waits for revisions that neither the member nor the snapshot
+ * has. The watch must not receive older revisions when the snapshot arrives. Requires three
+ * members.
  */
 export function* laggingMember(sim: Simulator, random: Prng): Generator<GuidedStep, void, void> {
   const { slots } = sim.core;
@@ -114,7 +112,7 @@ export function* laggingMember(sim: Simulator, random: Prng): Generator<GuidedSt
     yield led(sim);
     yield pause(between(random, SECOND, 2 * SECOND));
     const at = slots.findIndex((s) => s === leaderSimMember(sim.core));
-    // Clients go on at the next endpoint: those of `left` come to `behind`.
+    // Clients fail over to the next endpoint, so those of `left` move to `behind`.
     const [leader, left, behind] = [
       slots[at],
       slots[(at + 1) % slots.length],
@@ -127,7 +125,7 @@ export function* laggingMember(sim: Simulator, random: Prng): Generator<GuidedSt
       20 * SECOND,
       alone(behind, slots),
     );
-    // Its first answer says how far behind it is; what it is sent then is the snapshot.
+    // Its first response reveals how far behind it is, so the next message is the snapshot.
     yield until(() => isAnswering(sim, behind, leader), 5 * SECOND, { type: 'heal' });
     const slow = { minMicros: 3 * SECOND, maxMicros: 3 * SECOND };
     yield pause(between(random, SECOND, 2 * SECOND), {
@@ -147,8 +145,8 @@ export function* laggingMember(sim: Simulator, random: Prng): Generator<GuidedSt
 }
 
 /**
- * Clients that watch get a narrow way to their members, so that responses fill their streams and watchers wait for room
- * while compactions pass them.
+ * Limits the bandwidth to watch clients so that their streams fill up and compactions overtake the
+ * blocked watchers.
  */
 export function* slowReader(sim: Simulator, random: Prng): Generator<GuidedStep, void, void> {
   const readers = [...sim.core.clients.values()]
@@ -172,8 +170,8 @@ export function* slowReader(sim: Simulator, random: Prng): Generator<GuidedStep,
 }
 
 /**
- * A learner joins, catches up, and is then alone with the leader: its acknowledgements must not make up for those of
- * the voters on the other side, who choose a leader of their own.
+ * Adds a learner, lets it catch up, then partitions it with the leader. Its acknowledgments must
+ * not substitute for those of the voters on the other side, which elect their own leader.
  */
 export function* learningMember(sim: Simulator, random: Prng): Generator<GuidedStep, void, void> {
   yield led(sim);

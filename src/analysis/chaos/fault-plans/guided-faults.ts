@@ -1,7 +1,7 @@
 /**
- * Fault plans that wait for what they need, where random faults would seldom bring it about: the situations for which
- * two rules of Raft exist. With a sound core nothing comes of them; with the rule broken they end in a violation.
- * Timings are drawn, so that each seed plays them a little differently.
+ * Guided fault plans, which wait for specific conditions that random faults rarely produce. Each
+ * targets a Raft rule: it is harmless to a correct implementation and causes a violation if the
+ * rule is broken. Timings are randomized so that each seed runs slightly differently.
  */
 
 import type { Prng } from '#base/prng.ts';
@@ -12,7 +12,10 @@ import type { Simulator } from '#sim/simulator/simulator.ts';
 
 type Command = TimedCommand['command'];
 
-/** Commands to submit now, then waiting: until `holds`, looked at after each instant, or for `micros`. */
+/**
+ * Commands to submit, followed by a wait that ends when `holds` returns true (checked after each
+ * step) or after `micros`.
+ */
 export interface GuidedStep {
   readonly commands: readonly Command[];
   readonly holds: () => boolean;
@@ -52,9 +55,9 @@ const termOf = (slot: SimMember): number => slot.status?.term ?? 0;
 const commitOf = (slot: SimMember): number => slot.status?.commit ?? 0;
 
 /**
- * Figure 8 of the paper, over and over: a leader keeps entries to itself, another is elected and keeps its first one to
- * itself, the old one comes back and spreads its entries, and falls at the moment when it takes one of them for
- * committed.
+ * Repeats Figure 8 of the Raft paper. A leader appends entries without replicating them. A second
+ * leader is elected and does not replicate its first entry either. The old leader returns,
+ * replicates its entries, and is isolated as soon as it considers one committed.
  */
 export function* figureEight(sim: Simulator, random: Prng): Generator<GuidedStep, void, void> {
   const { slots } = sim.core;
@@ -64,7 +67,7 @@ export function* figureEight(sim: Simulator, random: Prng): Generator<GuidedStep
     const old = leaderSimMember(sim.core);
     if (old === undefined) continue;
     const others = slots.filter((s) => s !== old);
-    // Writers that have it for their endpoint fill its log.
+    // Writers connected to the old leader fill its log.
     yield pause(between(random, 100_000, 900_000), together(slots, others));
     yield until(() => others.some((s) => leads(s) && termOf(s) > termOf(old)), 20 * SECOND);
     const next = others.find(leads);
@@ -87,8 +90,8 @@ export function* figureEight(sim: Simulator, random: Prng): Generator<GuidedStep
 }
 
 /**
- * One term, two candidates that do not hear of each other, and a voter that dies after its vote for the first and is
- * back in time for the second.
+ * Creates two candidates in one term that cannot reach each other. A voter crashes after voting for
+ * the first and restarts in time to be asked by the second.
  */
 export function* doubleVote(sim: Simulator, random: Prng): Generator<GuidedStep, void, void> {
   const { slots } = sim.core;
@@ -104,7 +107,8 @@ export function* doubleVote(sim: Simulator, random: Prng): Generator<GuidedStep,
     yield pause(between(random, 1_000_000, 2_000_000));
     const leader = leaderSimMember(sim.core);
     const shuffled = shuffle(slots, random);
-    // The old leader's log may be ahead: as the second candidate it is voted for all the same.
+    // The old leader's log may be ahead. Make it the second candidate so that it can still get the
+    // vote.
     const others = shuffled.filter((s) => s !== leader);
     const order = [
       ...others.slice(0, 1),
@@ -113,7 +117,7 @@ export function* doubleVote(sim: Simulator, random: Prng): Generator<GuidedStep,
     ];
     const [first, second, voter] = order;
     if (first === undefined || second === undefined || voter === undefined) return;
-    // Nobody leads, so no vote is refused for a leader's sake.
+    // Wait until there is no leader, so that no vote is rejected because of a live one.
     yield until(() => slots.every((s) => !leads(s)), 5 * SECOND, apart(slots));
     const further = order.slice(3).map((s) => cut(s, second, true));
     yield until(

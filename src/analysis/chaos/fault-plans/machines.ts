@@ -1,6 +1,6 @@
 /**
- * Faults of disks, processes, links, clocks and clients among the faults of a run: what to do next, as drawn. What
- * would leave the cluster without a majority of sound disks is left out, since nothing could bring it back.
+ * Random disk, process, link, clock and client faults for chaos runs. Faults that would leave the
+ * cluster without a quorum of intact disks are skipped, since it could never recover.
  */
 
 import { operator } from '#analysis/chaos/fault-plans/membership.ts';
@@ -19,7 +19,7 @@ const pick = <T>(random: Prng, list: readonly T[]): T | undefined =>
   list.length === 0 ? undefined : list[random.nextBelow(list.length)];
 const running = ({ core }: Simulator): readonly SimMember[] => core.slots.filter(isRunning);
 
-/** A process is to die when it comes to a named point. */
+/** Arms a random crash point on a random member. */
 export function crashPoint(sim: Simulator, random: Prng): readonly Command[] {
   const slot = pick(random, running(sim));
   const at = pick(random, CRASH_POINT_NAMES);
@@ -28,7 +28,7 @@ export function crashPoint(sim: Simulator, random: Prng): readonly Command[] {
     : [{ type: 'kill', nodes: [slot.name], powerLoss: random.nextBelow(2) === 0, at }];
 }
 
-/** A disk is full, or its flush fails, until it is mended. */
+/** Makes a disk full, or makes its fsync fail, until it is healed. */
 export function failDisk(
   sim: Simulator,
   random: Prng,
@@ -40,7 +40,7 @@ export function failDisk(
     : [{ type: 'disk', nodes: [slot.name], settings: { [what]: true } }];
 }
 
-/** Disks that fail are mended, all of them. */
+/** Heals all failing disks. */
 export function healDisks({ core, options }: Simulator): readonly Command[] {
   const failing = core.slots
     .filter(({ disk }) => disk.full || disk.failFsync)
@@ -54,7 +54,7 @@ export function healDisks({ core, options }: Simulator): readonly Command[] {
   return failing.length === 0 ? [] : [{ type: 'disk', nodes: failing, settings }];
 }
 
-/** A machine loses power in the middle of a write. */
+/** Cuts a machine's power in the middle of a write. */
 export function tear(sim: Simulator, random: Prng): readonly Command[] {
   const slot = pick(random, running(sim));
   if (slot === undefined) return [];
@@ -65,7 +65,10 @@ export function tear(sim: Simulator, random: Prng): readonly Command[] {
   ];
 }
 
-/** A bit of a follower's log is flipped: of one at a time, and only where the others are a majority. */
+/**
+ * Flips a bit in a follower's log. At most one log is corrupted at a time, and only if the other
+ * members form a quorum.
+ */
 export function flipBit(sim: Simulator, random: Prng): readonly Command[] {
   const { slots } = sim.core;
   const leader = leaderSimMember(sim.core);
@@ -80,7 +83,7 @@ export function flipBit(sim: Simulator, random: Prng): readonly Command[] {
     : [{ type: 'disk', nodes: [slot.name], settings: { corrupt: 'random' } }];
 }
 
-/** Whether a member of the cluster has a damaged log. */
+/** Returns whether any current member has a corrupted log. */
 export function hasDamaged({ core }: Simulator): boolean {
   const ids = new Set(leaderSimMember(core)?.cluster?.members.map(({ id }) => id));
   return core.slots.some(
@@ -88,7 +91,9 @@ export function hasDamaged({ core }: Simulator): boolean {
   );
 }
 
-/** A member that refused its damaged log is removed, so that it can be added again with an empty disk. */
+/**
+ * Removes a member that crashed on a corrupted log, so that it can be re-added with an empty disk.
+ */
 export function giveUpDamaged(sim: Simulator): readonly Command[] {
   const leader = leaderSimMember(sim.core);
   const ids = new Set(leader?.cluster?.members.map(({ id }) => id));
@@ -101,7 +106,7 @@ export function giveUpDamaged(sim: Simulator): readonly Command[] {
     : operator(sim, leader, 'member', 'remove', damaged.status?.id.toString(16) ?? '');
 }
 
-/** Flushes, commits or a link that are slow now and then, or a link that carries little. */
+/** Adds latency spikes to WAL fsyncs, backend commits or a link, or limits a link's bandwidth. */
 export function slowness(sim: Simulator, random: Prng): readonly Command[] {
   const { slots } = sim.core;
   const slot = pick(random, slots);
@@ -124,7 +129,7 @@ export function slowness(sim: Simulator, random: Prng): readonly Command[] {
   ];
 }
 
-/** One Raft message in flight is dropped, sent twice or held up. */
+/** Drops, duplicates or delays one in-flight Raft message. */
 export function oneMessage(sim: Simulator, random: Prng): readonly Command[] {
   const flights = sim.core.agenda
     .entries()
@@ -136,7 +141,8 @@ export function oneMessage(sim: Simulator, random: Prng): readonly Command[] {
   const event = flight.sent;
   const dice = random.nextBelow(3);
   if (dice === 0) return [{ type: 'message', event, action: 'drop', delayMicros: 0 }];
-  // etcd's streams are TCP: Raft's own messages may be made to come twice, a forwarded proposal would be done twice.
+  // etcd's streams use TCP. Raft's own messages tolerate duplication, but a duplicated forwarded
+  // proposal would be applied twice.
   if (dice === 1 && flight.kind === 'MsgProp') return [];
   if (dice === 1) return [{ type: 'message', event, action: 'duplicate', delayMicros: 0 }];
   return [
@@ -144,7 +150,7 @@ export function oneMessage(sim: Simulator, random: Prng): readonly Command[] {
   ];
 }
 
-/** A member's clock runs at another rate, or jumps; or all are right again. */
+/** Changes a member's clock rate, makes its clock jump, or resets all clock rates. */
 export function clock(sim: Simulator, random: Prng, rateMax: number): readonly Command[] {
   const slot = pick(random, sim.core.slots);
   if (slot === undefined) return [];
@@ -162,10 +168,10 @@ export const timers = (random: Prng): readonly Command[] => [
   { type: 'timers', nodes: ['all'], mode: random.nextBelow(2) === 0 ? 'align' : 'spread' },
 ];
 
-/** Programs of the load, which are started again when they are killed. */
+/** Load programs, which are restarted when killed. */
 const LOAD = new Set(['traffic', 'watcher', 'v2-traffic']);
 
-/** A client is frozen, thawed, killed (another takes its place) or cut off from a member. */
+/** Freezes, thaws, or kills and replaces a client, or cuts its link to a member. */
 export function clientFault(sim: Simulator, random: Prng): readonly Command[] {
   const { clients, slots } = sim.core;
   const load = [...clients.values()].filter((client) => loadOf(client) !== undefined);
@@ -180,7 +186,8 @@ export function clientFault(sim: Simulator, random: Prng): readonly Command[] {
     case 0:
       return [{ type: 'freeze', nodes: [client.name] }];
     case 1: {
-      const name = `${client.name.replace(/_.*/, '')}_${sim.now}`; // a name that a scenario can be written with
+      // Must be a valid name in scenario syntax.
+      const name = `${client.name.replace(/_.*/, '')}_${sim.now}`;
       const argv = process.argv.map((word) => (word === client.name ? name : word));
       return [
         { type: 'kill', nodes: [client.name], powerLoss: false },
@@ -197,7 +204,7 @@ export function clientFault(sim: Simulator, random: Prng): readonly Command[] {
 const loadOf = ({ processes }: ClientActor) =>
   [...processes.values()].find(({ argv }) => LOAD.has(argv[0] ?? ''));
 
-/** What an operator does now and then: defragments a member. */
+/** Defragments a random member, as an operator occasionally would. */
 export function maintenance(sim: Simulator, random: Prng): readonly Command[] {
   const slot = pick(
     random,

@@ -1,8 +1,8 @@
 /**
- * Changes of the membership among the faults of a run (etcd's runtime reconfiguration, by `etcdctl member` as an
- * operator would): voters and learners are added and started, learners promoted, members removed, the leader too, and
- * machines of removed members used again. Whether the cluster accepts a change is its own decision; what nobody accepts
- * changes nothing.
+ * Random membership changes for chaos runs, made with `etcdctl member` as an operator would (etcd's
+ * runtime reconfiguration). Adds and starts voters and learners, promotes learners, removes members
+ * (including the leader), and reuses removed members' machines. The cluster may reject a change,
+ * which then has no effect.
  */
 
 import { endpointOf } from '#base/text/member-urls.ts';
@@ -18,10 +18,10 @@ import type { Simulator } from '#sim/simulator/simulator.ts';
 
 type Command = TimedCommand['command'];
 
-/** Members beyond those of the start. */
+/** Maximum number of members beyond the initial ones. */
 const EXTRA_MEMBERS = 2;
 
-/** An `etcdctl` command of the operator, asked of a member. */
+/** Returns the commands that run `etcdctl` against a member as the operator. */
 export function operator(
   sim: Simulator,
   asked: SimMember,
@@ -29,7 +29,7 @@ export function operator(
 ): readonly Command[] {
   const endpoint = endpointOf(asked.config.clientUrls[0] ?? '');
   const argv = ['etcdctl', '--endpoints', endpoint, ...words];
-  // A client of its own each time: so a line of a scenario can stand for it.
+  // Use a new client each time so that the command can be written as a scenario line.
   const name = `operator-${sim.now}`;
   return [
     { type: 'start', process: name, client: name, argv, env: {}, stdin: undefined, columns: 0 },
@@ -39,7 +39,10 @@ export function operator(
 const idOf = (slot: SimMember): string => slot.status?.id.toString(16) ?? '';
 const isStarted = ({ name }: RemoteMember): boolean => name !== '';
 
-/** What to do next to the membership, by the leader's word of it; nothing without a leader. */
+/**
+ * Picks the next membership change based on the leader's view. Returns no commands if there is no
+ * leader.
+ */
 export function changeMembership(sim: Simulator, random: Prng): readonly Command[] {
   const leader = leaderSimMember(sim.core);
   const cluster = leader?.cluster;
@@ -70,7 +73,7 @@ function anybody({ core }: Simulator, random: Prng): SimMember | undefined {
   return up[random.nextBelow(Math.max(1, up.length))];
 }
 
-/** A new member on a machine of its own, or on one whose member was removed. */
+/** Adds a member on a new machine or on one whose member was removed. */
 function add(
   sim: Simulator,
   leader: SimMember,
@@ -92,7 +95,10 @@ function add(
   return operator(sim, leader, 'member', 'add', place.name, '--peer-urls', url, ...kind);
 }
 
-/** Starts the members that were added and never started, by the word of whoever runs. */
+/**
+ * Starts a member that was added but never started, according to the leader or another running
+ * member.
+ */
 export function startAdded(sim: Simulator): readonly Command[] {
   const running =
     leaderSimMember(sim.core) ??
@@ -110,8 +116,8 @@ export function startAdded(sim: Simulator): readonly Command[] {
 }
 
 /**
- * Starts a member that was added. Data of another member on its machine is thrown away before, which only an operator
- * may do who knows that it was removed: its address was given to the new one, so it was.
+ * Starts an added member, first wiping any other member's data from its machine. Wiping is safe
+ * only if that member was removed, which it must have been since its address was reassigned.
  */
 function start(sim: Simulator, cluster: RemoteCluster, member: RemoteMember): readonly Command[] {
   const { slots } = sim.core;
@@ -129,9 +135,10 @@ function start(sim: Simulator, cluster: RemoteCluster, member: RemoteMember): re
 }
 
 /**
- * A member that starts believes the first peer that answers, and gives up if that one has not heard of it yet (etcd's
- * GetClusterFromRemotePeers). Where the cluster needs the new one's vote nobody can tell it: an operator stops those
- * that lag for a moment (found with 1 member, seed 1516).
+ * Wraps the start commands so that members with a stale membership are stopped meanwhile. A
+ * starting member trusts the first peer that responds, and exits if that peer does not know about
+ * it (etcd's GetClusterFromRemotePeers). If the cluster needs the new member's vote, the peer can
+ * never catch up. Found with 1 member, seed 1516.
  */
 function withoutStale(
   slots: readonly SimMember[],

@@ -1,5 +1,6 @@
 /**
- * Random faults of a whole-cluster run: what to do next to the world as it is. One seeded stream decides everything.
+ * Random fault selection for chaos runs, based on the simulator's current state. All choices come
+ * from one seeded PRNG stream.
  */
 
 import {
@@ -42,8 +43,8 @@ import type { Simulator } from '#sim/simulator/simulator.ts';
 type Command = TimedCommand['command'];
 
 /**
- * How often what happens, as weights, and how long it is quiet between two faults (ms). The mixes other than `default`
- * lean towards what brings one kind of mistake to light.
+ * Relative weights of each fault, and the quiet time between faults (ms). Mixes other than
+ * `default` are biased toward exposing one kind of bug.
  */
 export interface FaultMix {
   readonly name: string;
@@ -60,14 +61,14 @@ export interface FaultMix {
   readonly heal: number;
   readonly lossy: number;
   readonly timeout: number;
-  /** A member votes or campaigns, dies at once and comes back. */
+  /** A member is killed and restarts immediately, possibly just after voting or campaigning. */
   readonly blink: number;
   readonly slowDisk: number;
-  /** The leader hands over, asked by `etcdctl move-leader`. */
+  /** Leadership transfer with `etcdctl move-leader`. */
   readonly transfer: number;
-  /** A member is added, started, promoted or removed, the leader too (membership.ts). */
+  /** A member, possibly the leader, is added, started, promoted or removed (membership.ts). */
   readonly reconfigure: number;
-  /** Faults of machines, links, clocks and clients (machines.ts). */
+  /** Machine, link, clock and client faults (machines.ts). */
   readonly crashPoint: number;
   readonly full: number;
   readonly failFsync: number;
@@ -80,15 +81,15 @@ export interface FaultMix {
   readonly timers: number;
   readonly client: number;
   readonly maintenance: number;
-  /** Clocks run at most so many times as fast, or as slow. */
+  /** Maximum factor by which clocks run fast or slow. */
   readonly clockRateMax: number;
-  /** Put by the writers, bytes. */
+  /** Size of the writers' values, in bytes. */
   readonly valueBytes: number;
-  /** How long a writer rests between two puts. */
+  /** A writer's delay between puts. */
   readonly pauseMs: number;
-  /** Decides the faults instead of chance. */
+  /** A guided plan that replaces random fault selection. */
   readonly plan: GuidedPlan | undefined;
-  /** Nothing but a member that comes back disturbs the leaders (see liveness.ts). */
+  /** Whether a returning member is the only thing that can disrupt the leader (see liveness.ts). */
   readonly disruption: boolean;
 }
 
@@ -150,8 +151,8 @@ export const DEFAULT_MIX: FaultMix = {
 };
 
 /**
- * All faults that there are: what the cluster is trusted for. The others stay as they are, so that recipes of broken
- * rules keep their seeds.
+ * The main mix, with every kind of fault. The other mixes stay unchanged so that the broken-rule
+ * recipes keep their seeds.
  */
 export const EVERY_FAULT: FaultMix = {
   ...DEFAULT_MIX,
@@ -177,7 +178,7 @@ export const EVERY_FAULT: FaultMix = {
   clockRateMax: 1.5,
 };
 
-/** What chance seldom brings about: snapshots and changes of the membership with deaths in their midst. */
+/** Cases that random faults rarely produce: crashes during snapshots and membership changes. */
 export const SELDOM_FAULTS: FaultMix = {
   ...NONE,
   name: 'seldom',
@@ -186,7 +187,7 @@ export const SELDOM_FAULTS: FaultMix = {
   plan: seldom,
 };
 
-/** Every crash point and every seldom fault in its turn. */
+/** Cycles through every crash point and every rare fault. */
 export const POINTS_MIX: FaultMix = {
   ...NONE,
   name: 'points',
@@ -200,7 +201,7 @@ export const FAULT_MIXES: Readonly<Record<string, FaultMix>> = {
   every: EVERY_FAULT,
   seldom: SELDOM_FAULTS,
   points: POINTS_MIX,
-  /** Elections all the time, by members that come back the moment after they voted. */
+  /** Constant elections, with members restarting right after they vote. */
   votes: {
     ...NONE,
     name: 'votes',
@@ -211,7 +212,7 @@ export const FAULT_MIXES: Readonly<Record<string, FaultMix>> = {
     heal: 2,
     restart: 4,
   },
-  /** Slow disks and losses of power. */
+  /** Slow disks and power losses. */
   power: {
     ...NONE,
     name: 'power',
@@ -224,7 +225,10 @@ export const FAULT_MIXES: Readonly<Record<string, FaultMix>> = {
     heal: 3,
     timeout: 2,
   },
-  /** Calm enough that the cluster accepts changes of itself, with faults while they are under way. */
+  /**
+   * Calm enough for the cluster to accept membership changes, with faults while they are in
+   * progress.
+   */
   membership: {
     ...NONE,
     name: 'membership',
@@ -237,7 +241,7 @@ export const FAULT_MIXES: Readonly<Record<string, FaultMix>> = {
     partition: 1,
     heal: 5,
   },
-  /** Figure 8 of the paper; values so large that one message carries one entry. */
+  /** Figure 8 of the paper. Values are large enough that each message carries one entry. */
   'figure-8': { ...NONE, name: 'figure-8', valueBytes: 1_100_000, pauseMs: 700, plan: figureEight },
   'double-vote': { ...NONE, name: 'double-vote', plan: doubleVote },
   'returning-member': {
@@ -251,20 +255,20 @@ export const FAULT_MIXES: Readonly<Record<string, FaultMix>> = {
   'learning-member': { ...NONE, name: 'learning-member', plan: learningMember },
   'lagging-member': { ...NONE, name: 'lagging-member', plan: laggingMember },
   'slow-reader': { ...NONE, name: 'slow-reader', plan: slowReader },
-  /** Members restart all the time, so that what they find on their disks matters. */
+  /** Frequent restarts, which exercise recovery from disk. */
   restarts: { ...NONE, name: 'restarts', quietMs: [200, 2500], kill: 4, powerLoss: 3, restart: 12 },
 };
 
 const pick = <T>(random: Prng, list: readonly T[]): T | undefined =>
   list.length === 0 ? undefined : list[random.nextBelow(list.length)];
 
-/** How long to wait before the next fault, µs. */
+/** Returns the delay before the next fault, in µs. */
 export function quietMicros(mix: FaultMix, random: Prng): number {
   const [low, high] = mix.quietMs;
   return 1000 * (low + random.nextBelow(high - low + 1));
 }
 
-/** Commands to submit now, in order; empty if the drawn fault fits nobody. */
+/** Picks a fault and returns its commands in order, or none if it applies to no member. */
 export function drawFault(mix: FaultMix, sim: Simulator, random: Prng): readonly Command[] {
   const { slots } = sim.core;
   const up = slots.filter((s) => s.life === 'up');
@@ -319,7 +323,8 @@ export function drawFault(mix: FaultMix, sim: Simulator, random: Prng): readonly
         on(slots, (nodes) => ({ type: 'disk', nodes, settings: { walLatency: slowness(random) } })),
     ],
     [mix.transfer, () => transfer(sim, random)],
-    // An operator with a damaged member replaces that one first: another removal might leave no quorum of sound ones.
+    // Replace a corrupted member first. Removing a different one might leave no quorum of healthy
+    // members.
     [mix.reconfigure, () => (hasDamaged(sim) ? giveUpDamaged(sim) : changeMembership(sim, random))],
     [mix.crashPoint, () => crashPoint(sim, random)],
     [mix.full, () => failDisk(sim, random, 'full')],
@@ -347,7 +352,10 @@ const slowness = (random: Prng): { readonly minMicros: number; readonly maxMicro
   return { minMicros: Math.floor(maxMicros / 3), maxMicros };
 };
 
-/** Somebody asks the leader to hand over to another member, which may be dead, cut off or behind. */
+/**
+ * Asks the leader to transfer leadership to another member, which may be dead, partitioned or
+ * lagging.
+ */
 function transfer(sim: Simulator, random: Prng): readonly Command[] {
   const leader = leaderSimMember(sim.core);
   const others = sim.core.slots.filter((s) => s !== leader);
@@ -376,7 +384,7 @@ function link(
     : [{ type: 'link', from: from.name, to: to.name, both: false, settings }];
 }
 
-/** A member is made to campaign, and one that may just have voted dies and comes back. */
+/** Kills and immediately restarts a member, which may have just voted. */
 function blink(up: readonly SimMember[], random: Prng): readonly Command[] {
   const slot = pick(random, up);
   if (slot === undefined) return [];

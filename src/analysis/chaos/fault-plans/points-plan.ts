@@ -1,7 +1,7 @@
 /**
- * Every crash point and every seldom fault, one after the other in random order, and then again in another order. Each
- * comes with what makes sure that its point is reached. Choosing a point and a member at random each time would leave
- * some unseen for hundreds of seeds.
+ * Cycles through every crash point and rare fault, reshuffling on each pass. Each script makes sure
+ * that its point is reached. Picking a random point and member each time would leave some uncovered
+ * for hundreds of seeds.
  */
 
 import {
@@ -29,9 +29,12 @@ type Command = TimedCommand['command'];
 type Steps = Generator<GuidedStep, void, void>;
 type FaultScript = (sim: Simulator, random: Prng) => Steps;
 
-/** etcd ends streams that need a leader after three looks without one, an election timeout apart. */
+/**
+ * etcd cancels streams that require a leader after three leaderless checks, one election timeout
+ * apart.
+ */
 const LOOKS_WITHOUT_LEADER = 4;
-/** Virtual time within which a point that is armed is come to, µs. */
+/** Virtual time within which an armed crash point is reached, in µs. */
 const POINT_MICROS = 4 * SECOND;
 
 const pick = <T>(random: Prng, list: readonly T[]): T | undefined =>
@@ -48,13 +51,15 @@ const deathOf = (slot: SimMember, at: CrashPoint, random: Prng): Command => ({
   at,
 });
 
-/** Whose process comes to a point: a leader or a follower where only one of them does. */
+/**
+ * Picks a member that will reach the crash point. Some points are specific to leaders or followers.
+ */
 function memberReaching(sim: Simulator, at: CrashPoint, random: Prng): SimMember | undefined {
   if (at === 'raftBeforeLeaderSend') return leaderSimMember(sim.core);
   return pick(random, at === 'raftBeforeFollowerSend' ? followers(sim) : up(sim));
 }
 
-/** A member dies at a point of its own work, a defragmentation that is asked of it included. */
+/** Crashes a member at the given point, requesting a defragmentation if the point needs one. */
 function* diesAt(sim: Simulator, random: Prng, at: CrashPoint): Steps {
   const slot = memberReaching(sim, at, random);
   if (slot === undefined) return;
@@ -62,7 +67,7 @@ function* diesAt(sim: Simulator, random: Prng, at: CrashPoint): Steps {
   yield until(() => slot.life === 'dead', POINT_MICROS, deathOf(slot, at, random), ...asked);
 }
 
-/** A member dies while a change of the membership is applied. */
+/** Crashes a member while a membership change is being applied. */
 function* diesInChange(sim: Simulator, random: Prng, at: CrashPoint): Steps {
   yield pause(CALM_MICROS);
   const slot = pick(random, up(sim));
@@ -75,20 +80,23 @@ function* diesInChange(sim: Simulator, random: Prng, at: CrashPoint): Steps {
   );
 }
 
-/** An assertion fails in a member. */
+/** Forces an assertion failure in a member. */
 function* failsAssertion(sim: Simulator, random: Prng): Steps {
   const slot = pick(random, up(sim));
   if (slot !== undefined)
     yield pause(between(random, SECOND / 2, SECOND), { type: 'crash', nodes: [slot.name] });
 }
 
-/** All machines lose power at once. */
+/** Cuts power to all machines at once. */
 function* blackout(sim: Simulator): Steps {
   const nodes = up(sim).map(({ name }) => name);
   if (nodes.length > 0) yield pause(SECOND / 2, { type: 'kill', nodes, powerLoss: true });
 }
 
-/** A bit of a follower's log is flipped; it refuses to start, and is removed and added again. */
+/**
+ * Flips a bit in a follower's log. The follower fails to start and is removed so that it can be
+ * re-added.
+ */
 function* flips(sim: Simulator, random: Prng): Steps {
   const flip = flipBit(sim, random);
   const [nodes] = flip.flatMap((command) => (command.type === 'disk' ? [command.nodes] : []));
@@ -99,14 +107,14 @@ function* flips(sim: Simulator, random: Prng): Steps {
     yield pause(2 * SECOND, ...giveUpDamaged(sim));
 }
 
-/** Somebody is alone for so long that its clients' watches end for want of a leader. */
+/** Isolates a follower until its clients' watches are canceled for lack of a leader. */
 function* withoutLeader(sim: Simulator, random: Prng): Steps {
   const slot = pick(random, followers(sim));
   const micros = LOOKS_WITHOUT_LEADER * sim.options.electionMicros + 2 * SECOND;
   if (slot !== undefined) yield pause(micros, { type: 'isolate', nodes: [slot.name] });
 }
 
-/** The leader is deposed with writes under way. */
+/** Deposes the leader while writes are in flight. */
 function* losesLeadership(sim: Simulator, random: Prng): Steps {
   const leader = leaderSimMember(sim.core);
   if (leader === undefined || sim.core.slots.length < 2) return;
@@ -135,7 +143,7 @@ function shuffled<T>(list: readonly T[], random: Prng): readonly T[] {
   return out;
 }
 
-/** The plan of the mix `points`. */
+/** The plan for the `points` mix. */
 export function* points(sim: Simulator, random: Prng): Steps {
   for (;;) {
     for (const tell of shuffled(SCRIPTS, random)) {

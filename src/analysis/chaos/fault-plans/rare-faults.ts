@@ -1,7 +1,8 @@
 /**
- * What random faults seldom bring about, among faults of all kinds: members left behind until they need a snapshot,
- * which die while they take it; learners that are added, started and promoted, machines of removed members used again;
- * deaths in the middle of a change of the membership.
+ * Cases that random faults rarely produce, combined with other faults:
+ * - Members that lag until they need a snapshot, then crash while installing it.
+ * - Learners that are added, started and promoted, and reuse of removed members' machines.
+ * - Crashes during a membership change.
  */
 
 import {
@@ -34,12 +35,12 @@ import type { Simulator } from '#sim/simulator/simulator.ts';
 type Command = TimedCommand['command'];
 type Steps = Generator<GuidedStep, void, void>;
 
-/** More than the log keeps of what was applied, with the snapshot counts of this mix (seed-plan.ts). */
+/** More applied entries than the log retains with this mix's snapshot settings (seed-plan.ts). */
 const LEFT_BEHIND_ENTRIES = 80;
-/** etcd accepts a change when all members have been connected for five seconds. */
+/** etcd accepts a membership change only after all members have been connected for five seconds. */
 export const CALM_MICROS = 6 * SECOND;
 
-/** Clocks run at most so many times as fast, or as slow. */
+/** Maximum factor by which clocks run fast or slow. */
 export const SELDOM_CLOCK_RATE_MAX = 1.2;
 
 const pick = <T>(random: Prng, list: readonly T[]): T | undefined =>
@@ -49,13 +50,16 @@ const pointsOf = (area: (typeof CRASH_POINTS)[keyof typeof CRASH_POINTS]['area']
 const SNAPSHOT_POINTS = pointsOf('snapshot');
 const MEMBERSHIP_POINTS = pointsOf('membership');
 
-/** Members that a change removed, or that run without anybody's word, are left as they are. */
+/**
+ * Returns the members in the leader's view of the cluster. Removed or unrecognized members are left
+ * alone.
+ */
 const cluster = (sim: Simulator): readonly SimMember[] => {
   const ids = new Set(leaderSimMember(sim.core)?.cluster?.members.map(({ id }) => id));
   return sim.core.slots.filter((slot) => ids.has(slot.status?.id.toString(16) ?? ''));
 };
 
-/** Everything is connected and in time, everybody who died runs. */
+/** Heals the network, resets clock rates, and brings dead, frozen and newly added members up. */
 export function mend(sim: Simulator): readonly Command[] {
   const named = (life: SimMember['life']) =>
     sim.core.slots.filter((slot) => slot.life === life).map(({ name }) => name);
@@ -70,7 +74,7 @@ export function mend(sim: Simulator): readonly Command[] {
   ];
 }
 
-/** One fault of another kind, so that the planned faults do not happen in a calm cluster alone. */
+/** Picks an unrelated fault so that planned faults do not only occur in a calm cluster. */
 export function disturb(sim: Simulator, random: Prng): readonly Command[] {
   switch (random.nextBelow(6)) {
     case 0:
@@ -89,8 +93,8 @@ export function disturb(sim: Simulator, random: Prng): readonly Command[] {
 }
 
 /**
- * A member of the cluster misses more than the log keeps, and is to die at some point of the snapshot that it gets
- * then, or at the chosen one.
+ * Makes a member miss more entries than the log retains, then crashes it at the chosen (or a
+ * random) point of the resulting snapshot.
  */
 export function* leftBehind(sim: Simulator, random: Prng, chosen?: CrashPoint): Steps {
   const leader = leaderSimMember(sim.core);
@@ -117,7 +121,7 @@ export function* leftBehind(sim: Simulator, random: Prng, chosen?: CrashPoint): 
   );
 }
 
-/** Some changes of the membership in a row; in every second one somebody is to die in the middle of it. */
+/** Makes several membership changes in a row. About half of them crash a member midway. */
 function* changes(sim: Simulator, random: Prng): Steps {
   yield pause(CALM_MICROS);
   for (let left = 2 + random.nextBelow(3); left > 0; left--) {
@@ -135,7 +139,7 @@ function* changes(sim: Simulator, random: Prng): Steps {
   }
 }
 
-/** The plan of the mix `seldom`. */
+/** The plan for the `seldom` mix. */
 export function* seldom(sim: Simulator, random: Prng): Steps {
   for (;;) {
     yield until(() => leaderSimMember(sim.core) !== undefined, 10 * SECOND, ...mend(sim));

@@ -5,7 +5,7 @@ import { EVERY_FAULT, POINTS_MIX, SELDOM_FAULTS } from '#analysis/chaos/fault-pl
 import { runSeeds } from '#analysis/chaos/testing/many-seeds.ts';
 
 it(
-  'a few seeds of the mixes bring about all that is listed: messages, roles, faults, crash points, happenings, error answers',
+  'a few seeds per mix cover all required messages, roles, faults, crash points, events and errors',
   { timeout: 900_000 },
   () => {
     const seen = new Coverage();

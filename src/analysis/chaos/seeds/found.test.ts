@@ -5,7 +5,7 @@ import { runChaos } from '#analysis/chaos/run.ts';
 import { seedPlan } from '#analysis/chaos/seed-plan.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 
-/** Runs in which a check once found something, kept as they were found. */
+/** Regression seeds: runs in which a checker once found a violation, kept unchanged. */
 it.each([
   [
     1018,
@@ -57,7 +57,7 @@ it.each([
   ).toEqual([]);
 });
 
-it('seed 2365 with 5 members of 3.5: the process of a leader was stopped, and it ticks before it looks at its leases, as in 3.5.16', () => {
+it('seed 2365 with 5 members on 3.5: a frozen leader ticks before checking its leases, as in 3.5.16', () => {
   expect(
     runChaos(seedPlan(2365, 5, 60_000_000, EVERY_FAULT, [], '3.5'), createEtcdHost()).violations,
   ).toEqual([]);

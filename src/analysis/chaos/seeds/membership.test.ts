@@ -4,7 +4,7 @@ import { FAULT_MIXES, DEFAULT_MIX } from '#analysis/chaos/fault-plans/mix.ts';
 import { runSeeds } from '#analysis/chaos/testing/many-seeds.ts';
 
 it.each([3, 5])(
-  '%d members stay safe while voters and learners come and go, leaders hand over and members fall (paper §6)',
+  '%d members stay safe through voter and learner changes, leadership transfers and crashes (paper §6)',
   { timeout: 900_000 },
   (nodes) => {
     const { violations, changes, joins, transfers } = runSeeds(

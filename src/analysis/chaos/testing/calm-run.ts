@@ -1,5 +1,6 @@
 /**
- * A run without faults in which clients do everything that the checks know: the sound history that tests then spoil.
+ * A fault-free run in which clients exercise everything the checkers cover. Tests corrupt its valid
+ * history.
  */
 
 import { RunChecks } from '#analysis/chaos/run-checks.ts';
@@ -14,12 +15,15 @@ import { defaultRunOptions, memberConfigs } from '#sim/run/options.ts';
 import { newRunSpec } from '#sim/run/spec.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 
-/** Plays it, and gives what the checks saw. */
+/** Runs the cluster and returns its checks. */
 export function calmRun(seed: number, micros: number): RunChecks {
   return calmCluster(seed, micros, []).checks;
 }
 
-/** The same of a cluster that breaks rules on purpose. @param halfway what is done to it in the middle */
+/**
+ * Like `calmRun`, but with deliberately broken rules.
+ * @param halfway commands to submit midway through
+ */
 export function calmCluster(
   seed: number,
   micros: number,

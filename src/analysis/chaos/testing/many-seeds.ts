@@ -1,4 +1,4 @@
-/** Many seeded runs of one size: what "safe" means in the test suite. */
+/** Runs many seeds at one cluster size. This defines "safe" for the test suite. */
 
 import { runChaos, type ChaosResult } from '#analysis/chaos/run.ts';
 import { DEFAULT_MIX, FAULT_MIXES, type FaultMix } from '#analysis/chaos/fault-plans/mix.ts';
@@ -10,9 +10,9 @@ import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 const MICROS = 60_000_000;
 
 export interface SeedsResult {
-  /** Each with the command that replays it. */
+  /** Each includes the command that reproduces it. */
   readonly violations: readonly string[];
-  /** What shows that the runs were no idle ones: see ChaosResult. */
+  /** Counts showing that the runs did real work. See `ChaosResult`. */
   readonly acknowledged: number;
   readonly changes: number;
   readonly transfers: number;
@@ -20,14 +20,14 @@ export interface SeedsResult {
   readonly installs: number;
 }
 
-/** Every fifth seed is calm enough for the cluster to accept changes of its membership. */
+/** Every fifth seed is calm enough for the cluster to accept membership changes. */
 const mixOf = (seed: number): FaultMix =>
   seed % 5 === 0 ? (FAULT_MIXES['membership'] ?? DEFAULT_MIX) : DEFAULT_MIX;
 
-/** Test files of one worker share it, and some of them count the same run. */
+/** Cache shared by the test files in a worker, some of which use the same run. */
 const results = new Map<string, ChaosResult>();
 
-/** A run that was played before is played again only for its trace. */
+/** Runs a seed. Reuses a cached result unless the trace is needed. */
 function runSeed(nodes: number, seed: number, mix: FaultMix, sink?: TraceSink): ChaosResult {
   const plan = seedPlan(seed, nodes, MICROS, mix);
   if (sink !== undefined) return runChaos({ ...plan, sink }, createEtcdHost());
@@ -37,7 +37,10 @@ function runSeed(nodes: number, seed: number, mix: FaultMix, sink?: TraceSink): 
   return result;
 }
 
-/** Runs the seeds `from` up to and with `to`. @param fixed takes the place of the seed's own mix */
+/**
+ * Runs the seeds from `from` to `to`, inclusive.
+ * @param fixed overrides each seed's own mix
+ */
 export function runSeeds(
   nodes: number,
   from: number,
@@ -67,7 +70,7 @@ export function runSeeds(
   return { violations, acknowledged, changes, transfers, joins, installs };
 }
 
-/** Blocks of twenty seeds, each a test. */
+/** Splits a seed range into blocks of twenty, one per test. */
 export const blocksOf = (from: number, to: number): readonly (readonly [number, number])[] =>
   Array.from(
     { length: Math.ceil((to - from + 1) / 20) },

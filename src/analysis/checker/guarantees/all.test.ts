@@ -31,7 +31,7 @@ function must<T>(value: T | undefined, what: string): T {
   return value;
 }
 
-/** The history with one operation replaced. */
+/** Returns the history with one operation replaced. */
 const withOperation = (
   of: (op: Operation) => boolean,
   change: (op: Operation) => Operation,
@@ -70,7 +70,7 @@ const otherValue = (answer: Answer): Answer =>
       };
 const earlier = (answer: Answer): Answer => ({ ...answer, revision: answer.revision - 1 });
 
-/** The history with the answers of one watcher changed: that with the most events. */
+/** Returns the history with the responses of the busiest watcher changed. */
 const withWatch = (
   change: (answers: readonly WatchAnswer[], watch: Watch) => readonly WatchAnswer[],
   fits: (watch: Watch) => boolean = () => true,
@@ -89,8 +89,8 @@ const withWatch = (
 const busy = (answers: readonly WatchAnswer[]): number =>
   answers.findIndex(({ events }, i) => i > 3 && events.length > 0);
 
-describe('a run without faults', () => {
-  it('has nothing against it, and does everything that the checks look at', () => {
+describe('a fault-free run', () => {
+  it('has no violations and exercises everything the checkers cover', () => {
     expect(checkHistory(sound, checks.replay, '3.5')).toEqual([]);
     expect(checks.violations).toEqual([]);
     const kinds = new Set(sound.operations.filter(isOk).map(({ request }) => request.type));
@@ -105,7 +105,7 @@ describe('a run without faults', () => {
   });
 });
 
-describe("etcd's promises: a history that breaks one is found out", () => {
+describe("detects histories that violate etcd's guarantees", () => {
   const OPERATIONS: readonly (readonly [string, Property, () => History])[] = [
     [
       'a read of a value that was never there',
@@ -237,7 +237,7 @@ describe("etcd's promises: a history that breaks one is found out", () => {
   };
   it.each(OPERATIONS)('%s: %s', (_, property, spoil) => expect(found(spoil())).toContain(property));
 
-  it('an unanswered write explains its revision once, and not twice (a request applied twice)', () => {
+  it('a write with an unknown outcome accounts for one revision, but not two', () => {
     const put = must(sound.operations.findLast(isPut), 'put');
     const open: Operation = {
       ...put,
@@ -285,7 +285,7 @@ const copyOf = (replay: ChangeLog): ChangeLog => {
 };
 
 describe('leases', () => {
-  /** Revisions in which a lease ended by itself. */
+  /** Returns the revisions in which a lease expired. */
   const endings = () => {
     const revoked = new Set(
       sound.operations.flatMap(({ request }) =>
@@ -302,7 +302,7 @@ describe('leases', () => {
     });
   };
 
-  it('a lease that ends before its time is found out', () => {
+  it('detects a lease that expires early', () => {
     const end = must(endings()[0], 'lease that ended by itself');
     const lease = end.changes[0]?.before?.lease ?? 0n;
     const history = withOperation(
@@ -317,7 +317,7 @@ describe('leases', () => {
     expect(found(history)).toContain('lease-floor');
   });
 
-  it('a lease that ends without all of its keys is found out', () => {
+  it('detects a lease that expires without deleting all of its keys', () => {
     const ending = (gone: readonly string[]): ChangeLog => {
       const replay = new ChangeLog();
       const version = (key: string, mod: number) => ({
@@ -338,7 +338,7 @@ describe('leases', () => {
       replay.append(4, gone.map(deletion), 3);
       return replay;
     };
-    // Who put the keys does not matter here.
+    // The writer of the keys does not matter here.
     const endings = (replay: ChangeLog) =>
       checkLeases([], replay.steps.slice(2), replay, () => false).violations.map(
         ({ property }) => property,
@@ -348,7 +348,7 @@ describe('leases', () => {
   });
 });
 
-describe('the nine rules of a watch', () => {
+describe('the nine watch guarantees', () => {
   const WATCHES: readonly (readonly [string, Property, () => History])[] = [
     [
       'filter: an event from outside of the range',

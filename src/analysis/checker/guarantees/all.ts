@@ -1,6 +1,6 @@
 /**
- * All checks of what clients were promised, over one history and the order of changes that the members applied. Pure:
- * the same input, the same findings.
+ * Checks all client-visible guarantees against a history and the order in which members applied
+ * changes. The checks are pure.
  */
 
 import { claimRevisions } from '#analysis/checker/guarantees/operations.ts';
@@ -12,12 +12,13 @@ import type { History } from '#analysis/checker/history/operations.ts';
 import type { ChangeLog } from '#analysis/checker/history/change-log.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
 
-/** Findings of one history that are kept. */
+/** Maximum number of violations reported per history. */
 const FINDINGS_MAX = 100;
 
 /**
- * @param profile the modelled release: 3.4.23 has known defects of watches that are not held against it
- * @param clockRateMax the fastest clock of a member: leases end by their leader's
+ * @param profile the modeled etcd release; known watch bugs in 3.4.23 are tolerated
+ * @param clockRateMax the fastest clock rate of any member, since leases expire by the leader's
+ * clock
  */
 export function checkHistory(
   history: History,

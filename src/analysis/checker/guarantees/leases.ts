@@ -1,7 +1,7 @@
 /**
- * Leases (etcd's API guarantees): a lease lives at least its TTL from its grant or from the last sign of life that was
- * answered; when it ends, by itself or because it was revoked, all of its keys go in one revision. It may live longer:
- * a new leader gives every lease its full time again.
+ * Checks lease guarantees (etcd's API guarantees). A lease lives for at least its TTL from its
+ * grant or last acknowledged renewal. When it expires or is revoked, all of its keys are deleted in
+ * one revision. It may live longer, because a new leader resets every lease to its full TTL.
  */
 
 import { simTime } from '#base/brand.ts';
@@ -13,9 +13,9 @@ import type { Violation } from '#analysis/checker/report/violation.ts';
 
 const MICROS_PER_SECOND = 1_000_000;
 
-/** What clients did with one lease. */
+/** Client operations on one lease. */
 interface LeaseHistory {
-  /** Grants and renewals that were answered. */
+  /** Acknowledged grants and renewals. */
   readonly signs: Operation[];
   readonly revocations: Operation[];
 }
@@ -41,7 +41,7 @@ export function leaseHistories(
   return histories;
 }
 
-/** The sign of life that lasts longest, and until when. */
+/** Returns the grant or renewal with the latest expiry, and that expiry time. */
 function floorOf(
   ofLease: LeaseHistory,
   before: number,
@@ -63,15 +63,14 @@ function floorOf(
 }
 
 /**
- * The lease whose end a revision is; undefined if it is not one, or if a client that asked to delete the keys claims
- * it.
+ * Returns the lease whose keys a revision deleted, or undefined if the revision did anything else.
  */
 function endedLease(step: RevisionChanges): bigint | undefined {
   const lease = step.changes[0]?.before?.lease ?? 0n;
   return lease !== 0n && isDeletionOf(step, lease) ? lease : undefined;
 }
 
-/** Revocations that were answered while keys still hung on the lease. */
+/** Reports revocations that were acknowledged while keys were still attached to the lease. */
 function revokedWithKeys(operations: readonly Operation[], replay: ChangeLog): Violation[] {
   return operations.flatMap((op) => {
     const { request, outcome } = op;
@@ -96,11 +95,12 @@ function revokedWithKeys(operations: readonly Operation[], replay: ChangeLog): V
 }
 
 /**
- * Checks the revisions that no operation claims and that are the end of a lease.
- * @param unclaimed revisions that no answered operation made
- * @param explains whether an operation of unknown outcome may have made the revision
- * @param clockRateMax the fastest clock of a member: leases end by their leader's
- * @returns violations, and the revisions that ends of leases account for
+ * Checks the unclaimed revisions that end a lease.
+ * @param unclaimed revisions not produced by any acknowledged operation
+ * @param explains whether an operation with an unknown outcome may have produced the revision
+ * @param clockRateMax the fastest clock rate of any member, since leases expire by the leader's
+ * clock
+ * @returns the violations, and the revisions accounted for by ended leases
  */
 export function checkLeases(
   operations: readonly Operation[],

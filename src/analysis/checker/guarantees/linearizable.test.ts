@@ -46,7 +46,10 @@ const txn = (
   serializable: false,
 });
 
-/** A history in a few words: `[client, begin, end, action, what it showed]`; no end: its outcome is unknown. */
+/**
+ * Shorthand for an operation: `[client, start, end, action, result]`. An undefined end means an
+ * unknown outcome.
+ */
 type Line = readonly [
   client: string,
   from: number,
@@ -89,7 +92,7 @@ function historyOf(lines: readonly Line[]): readonly Operation[] {
 const verdict = (lines: readonly Line[]): string =>
   checkLinearizable(historyOf(lines), { revisions: false }).type;
 
-describe('hand-made histories without revisions', () => {
+describe('handwritten histories without revisions', () => {
   it.each<readonly [string, readonly Line[]]>([
     ['nothing', []],
     [
@@ -201,7 +204,7 @@ describe('hand-made histories without revisions', () => {
     expect(verdict(lines)).toBe('violated');
   });
 
-  it('a compare-and-set that succeeds twice on one value is named, with what led there', () => {
+  it('reports a compare-and-swap that succeeds twice on one value, with the preceding operations', () => {
     const guard: Guard = { key: 'x', target: 'value', result: 'equal', wanted: '0' };
     const swap = (client: string, from: number, value: string): Operation => ({
       client,
@@ -233,7 +236,7 @@ describe('hand-made histories without revisions', () => {
     expect(end.type === 'violated' ? end.violation.events?.length : 0).toBeGreaterThanOrEqual(2);
   });
 
-  it('says that it gave up when its limit is reached', () => {
+  it('returns undecided when the step limit is reached', () => {
     const many = Array.from({ length: 12 }, (_, i): Line => [`c${i}`, 0, 100, put('x', `${i}`)]);
     const lines: readonly Line[] = [...many, ['r', 200, 300, get('x'), 'never']];
     expect(checkLinearizable(historyOf(lines), { revisions: false, stepsMax: 1000 })).toMatchObject(
@@ -242,8 +245,8 @@ describe('hand-made histories without revisions', () => {
   });
 });
 
-describe('the search', () => {
-  /** A register: an input sets it, or asks for it. */
+describe('searchOrder', () => {
+  /** A register whose inputs either write or read it. */
   const register: Model<number, number | 'ask', number> = {
     initial: 0,
     step: (state, input, output) =>
@@ -252,7 +255,10 @@ describe('the search', () => {
   };
   type RegisterOp = Interval<number | 'ask', number>;
 
-  /** The definition itself: some order of all answered and some unknown operations, in which each answer fits. */
+  /**
+   * Applies the definition by brute force: some order of all completed operations and any subset of
+   * the unknown ones must explain every response.
+   */
   function isOrderable(ops: readonly RegisterOp[], state = 0): boolean {
     if (ops.every(({ returnedAt }) => returnedAt === Infinity)) return true;
     return ops.some((op) => {
@@ -295,7 +301,7 @@ describe('the search', () => {
   });
 });
 
-describe('the search and the fast path, which trusts in revisions', () => {
+describe('the exhaustive search and the revision-based fast path', () => {
   const KEYS = ['a', 'b', 'c'];
   const pick = <T>(random: Prng, list: readonly [T, ...(readonly T[])]): T =>
     list[random.nextBelow(list.length)] ?? list[0];
@@ -326,7 +332,10 @@ describe('the search and the fast path, which trusts in revisions', () => {
     ]);
   }
 
-  /** A store that answers at one moment between begin and end: a sound history and the order of its changes. */
+  /**
+   * Generates a valid history and its change log, from a store that applies each operation at one
+   * point between its start and end.
+   */
   function draw(
     random: Prng,
     count: number,
@@ -382,7 +391,7 @@ describe('the search and the fast path, which trusts in revisions', () => {
     return { operations: operations.toSorted((x, y) => x.invokedAt - y.invokedAt), replay };
   }
 
-  /** Changes one answer, or when it came. */
+  /** Corrupts one response or its timing. */
   function spoil(operations: Operation[], random: Prng): void {
     const at = random.nextBelow(operations.length);
     const op = operations[at];
@@ -396,7 +405,7 @@ describe('the search and the fast path, which trusts in revisions', () => {
     }
   }
 
-  it('agree on 400 sound histories, and the search finds nothing that the fast path does not, on 800 spoilt ones', () => {
+  it('agree on 400 valid histories, and the fast path catches everything the search does on 800 corrupted ones', () => {
     const random = createPrng(11, 'test/linearizable');
     for (let n = 0; n < 400; n++) {
       const { operations, replay } = draw(random, 3 + random.nextBelow(10));
@@ -414,7 +423,7 @@ describe('the search and the fast path, which trusts in revisions', () => {
       if (isFast) found++;
       if (isFound) both++;
     }
-    // The fast path also knows what was applied, so it finds a little more.
+    // The fast path also knows what was applied, so it finds slightly more.
     expect(both).toBeGreaterThan(200);
     expect(both / found).toBeGreaterThan(0.8);
   });

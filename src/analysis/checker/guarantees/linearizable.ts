@@ -1,9 +1,11 @@
 /**
- * Linearizability of a history by complete search (search.ts): for histories whose answers carry no revisions (from
- * elsewhere), and to check the fast path of all.ts, which trusts in them. Transactions are the model's (txn-model.ts);
- * operations of unknown outcome may have happened or not; failed ones did nothing. Where revisions are not compared,
- * keys that no operation touches together are searched apart from each other, which is sound: linearizability is local
- * to objects (Herlihy and Wing 1990, theorem 1).
+ * Checks linearizability by exhaustive search (search.ts). Used for imported histories whose
+ * responses carry no revisions, and to cross-check the fast path in all.ts, which trusts revisions.
+ *
+ * Transactions follow txn-model.ts. Operations with an unknown outcome may or may not have
+ * happened, and failed ones had no effect. When revisions are not compared, keys that no operation
+ * touches together are searched separately. This is sound because linearizability is local (Herlihy
+ * and Wing 1990, theorem 1).
  */
 
 import { simTime } from '#base/brand.ts';
@@ -27,9 +29,9 @@ import { evaluate, isSameAnswer, type KeyState } from '#analysis/checker/history
 import type { Violation } from '#analysis/checker/report/violation.ts';
 
 export interface LinearizabilityRules {
-  /** Whether answers carry etcd's revisions, which then must fit too. */
+  /** Whether responses carry etcd revisions, which must then match too. */
   readonly revisions: boolean;
-  /** Of each search. */
+  /** Step limit for each search. */
   readonly stepsMax?: number;
 }
 
@@ -38,7 +40,7 @@ export type Linearizability =
   | { readonly type: 'violated'; readonly violation: Violation }
   | { readonly type: 'undecided'; readonly steps: number };
 
-/** The store: what is there, and its revision. */
+/** The model's state: its keys and revision. */
 interface Store {
   readonly revision: number;
   readonly keys: ReadonlyMap<string, Version>;
@@ -53,15 +55,15 @@ const isTxn = (op: Operation): op is TxnOperation =>
   op.request.type === 'txn' && !op.request.serializable && op.outcome.type !== 'failed';
 
 /**
- * Checks all transactions of a history that are not serializable. Leases and compactions are not modelled: keys must
- * not end with leases.
+ * Checks all transactions in a history except serializable reads. Leases and compactions are not
+ * modeled, so keys must not expire with leases.
  */
 export function checkLinearizable(
   operations: readonly Operation[],
   rules: LinearizabilityRules,
 ): Linearizability {
   const all = operations.filter(isTxn);
-  // Comparisons with anything but values see the count of all changes: then keys are not independent.
+  // Comparisons on anything but values depend on the global revision, so keys are not independent.
   const isWhole =
     rules.revisions ||
     all.some(({ request }) => request.guards.some(({ target }) => target !== 'value'));
@@ -129,7 +131,7 @@ const stateOf = ({ keys }: Store): KeyState => ({
   past: () => undefined,
 });
 
-/** Where answers have no revisions, only which keys there are and what they hold. */
+/** Compares only keys and values, for responses without revisions. */
 function isSameInValues(
   { succeeded, results }: Omit<ReturnType<typeof evaluate>, 'changes'>,
   answer: TxnAnswer,
@@ -148,7 +150,7 @@ function isSameInValues(
   });
 }
 
-/** Operations in groups that touch no key of each other. */
+/** Splits operations into groups that touch disjoint keys. */
 function partition(operations: readonly TxnOperation[]): readonly (readonly TxnOperation[])[] {
   const names = new Set(
     operations.flatMap(({ request }) => rangesOf(request).map(({ start }) => start)),
@@ -185,7 +187,7 @@ const rangesOf = ({ guards, success, failure }: TxnRequest): readonly KeyRange[]
   ),
 ];
 
-/** Operations of the order that led nowhere that are shown. */
+/** Number of operations from the longest partial order to show in a report. */
 const SHOWN_MAX = 3;
 
 function violationOf(

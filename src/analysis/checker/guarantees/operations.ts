@@ -1,7 +1,8 @@
 /**
- * Whether every answered operation fits the order of revisions: a write is exactly what its revision changed, a read
- * shows exactly the state of its revision (or of the past one that it asked for), and no revision belongs to two
- * writes. Every successful answer carries a revision, so this needs no search.
+ * Checks that every completed operation fits the revision order. A write must match its revision's
+ * changes exactly, a read must return exactly the state at its revision (or the past revision it
+ * requested), and no revision may belong to two writes. Every successful response carries a
+ * revision, so no search is needed.
  */
 
 import type { SimTime } from '#base/brand.ts';
@@ -24,7 +25,7 @@ import {
 } from '#analysis/checker/history/txn-model.ts';
 import type { Property, Violation } from '#analysis/checker/report/violation.ts';
 
-/** Which operation made which revision, and what was found against the others. */
+/** The operation that produced each revision, and the violations found in the others. */
 export interface Claims {
   readonly byRevision: ReadonlyMap<number, Operation>;
   readonly violations: readonly Violation[];
@@ -39,7 +40,10 @@ export function stateAt(replay: ChangeLog, revision: number): KeyState {
   };
 }
 
-/** A violation of one operation. `events`: what shows it besides the operation itself. */
+/**
+ * Builds a violation for one operation. `events` is supporting evidence other than the operation
+ * itself.
+ */
 export const against = (
   property: Property,
   op: Operation,
@@ -49,7 +53,8 @@ export const against = (
   property,
   members: [operationName(op)],
   index: 0,
-  at: (op.returnedAt === Infinity ? op.invokedAt : op.returnedAt) as SimTime, // a virtual time, as recorded
+  // Recorded times are virtual times.
+  at: (op.returnedAt === Infinity ? op.invokedAt : op.returnedAt) as SimTime,
   detail,
   events: [...events, operationText(op)],
 });
@@ -57,7 +62,7 @@ export const against = (
 const stepText = (step: RevisionChanges): string =>
   `revision ${step.revision}, applied at ${(step.at / 1000).toFixed(3)} ms: ${step.changes.map(changeText).join(', ')}`;
 
-/** Holds all answered transactions and revocations against the replay. */
+/** Checks all successful transactions and revocations against the change log. */
 export function claimRevisions(operations: readonly Operation[], replay: ChangeLog): Claims {
   const byRevision = new Map<number, Operation>();
   const violations: Violation[] = [];
@@ -78,7 +83,8 @@ export function claimRevisions(operations: readonly Operation[], replay: ChangeL
   for (const op of operations) {
     const { request, outcome } = op;
     if (request.type !== 'lease-revoke' || outcome.type !== 'ok') continue;
-    // A revocation that deleted keys owns its revision; one of a lease without keys is answered with somebody else's.
+    // A revocation that deleted keys owns its revision. Revoking a lease without keys returns
+    // another write's revision.
     const step = replay.step(outcome.answer.revision);
     if (step !== undefined && !byRevision.has(step.revision) && isDeletionOf(step, request.id))
       byRevision.set(step.revision, op);
@@ -139,7 +145,7 @@ function claim(
     );
 }
 
-/** Whether a revision only deleted keys that hung on a lease. */
+/** Returns whether a revision only deleted keys attached to the lease. */
 export const isDeletionOf = (step: RevisionChanges, lease: bigint): boolean =>
   step.changes.length > 0 &&
   step.changes.every(({ after, before }) => after === undefined && before?.lease === lease);

@@ -1,7 +1,7 @@
 /**
- * Real time: what had ended before an operation began comes before it in the order of revisions (strict
- * serializability, etcd's API guarantees), and nothing is seen before it happened. Linear after sorting, since answers
- * carry revisions.
+ * Checks real-time order (strict serializability, etcd's API guarantees). An operation that ended
+ * before another started precedes it in revision order, and nothing is observed before it happens.
+ * Responses carry revisions, so this takes linear time after sorting.
  */
 
 import type { Operation } from '#analysis/checker/history/operations.ts';
@@ -10,23 +10,29 @@ import { against, type Claims } from '#analysis/checker/guarantees/operations.ts
 import type { ChangeLog } from '#analysis/checker/history/change-log.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
 
-/** Revision of a successful answer; 0 for none. */
+/** Returns a successful response's revision, or 0. */
 const revisionOf = ({ outcome }: Operation): number =>
   outcome.type === 'ok' ? outcome.answer.revision : 0;
 
-/** Operations that see the newest state. The others are answered from what one member has. */
+/**
+ * Returns whether an operation must see the latest state. The others are served from one member's
+ * local state.
+ */
 const isLinearizable = ({ request }: Operation): boolean =>
   request.type === 'txn'
     ? !request.serializable
     : request.type !== 'lease-renew' && request.type !== 'other';
 
-/** The newest revision that anybody knew of before a moment. */
+/** The latest revision that any client had seen before a given time. */
 export interface Floor {
   readonly revision: number;
   readonly by: Operation | undefined;
 }
 
-/** For each operation, in the order of their beginning, the newest revision among those that had ended before. */
+/**
+ * Maps each operation, in start order, to the latest revision among the operations that ended
+ * before it started.
+ */
 export function floorsOf(operations: readonly Operation[]): ReadonlyMap<Operation, Floor> {
   const begun = operations.toSorted((a, b) => a.invokedAt - b.invokedAt);
   const ended = operations
@@ -47,7 +53,7 @@ export function floorsOf(operations: readonly Operation[]): ReadonlyMap<Operatio
   return floors;
 }
 
-/** Checks all answered operations. */
+/** Checks the real-time order of all successful operations. */
 export function checkOrder(
   operations: readonly Operation[],
   floors: ReadonlyMap<Operation, Floor>,
@@ -81,7 +87,10 @@ export function checkOrder(
   return [...violations, ...checkSessions(operations)];
 }
 
-/** What one client hears from one member never goes back, not even where it asks for stale reads. */
+/**
+ * Checks that the revisions one client sees from one member never decrease, even for serializable
+ * reads.
+ */
 function checkSessions(operations: readonly Operation[]): readonly Violation[] {
   const violations: Violation[] = [];
   const last = new Map<string, Operation>();

@@ -10,8 +10,8 @@ import { simTime } from '#base/brand.ts';
 import { advanceTo } from '#sim/hosts/player.ts';
 
 /**
- * What the checks of clients' promises find in a cluster without faults of machines or network, but with these rules
- * broken.
+ * Returns the properties that the checkers find violated when these rules are broken, with no
+ * machine or network faults.
  */
 function found(
   broken: readonly BrokenRule[],
@@ -29,14 +29,14 @@ function found(
   return seen;
 }
 
-/** A member ends and comes back. */
+/** Kills and restarts a member. */
 const BOUNCE: readonly SimCommand[] = [
   { type: 'kill', nodes: ['etcd-2'], powerLoss: false },
   { type: 'restart', nodes: ['etcd-2'] },
 ];
 
-describe('a fault that is planted in the cluster is seen by the check of its promise', () => {
-  it('nothing is seen in a sound one', () => {
+describe('each injected bug is detected by the checker for its guarantee', () => {
+  it('finds nothing in a correct cluster', () => {
     expect([...found([])]).toEqual([]);
   });
 
@@ -57,12 +57,12 @@ describe('a fault that is planted in the cluster is seen by the check of its pro
     expect([...found([rule])]).toContain(property);
   });
 
-  it('revoke-half: lease-atomic, once a lease with several keys has come to its end', () => {
+  it('revoke-half: lease-atomic, after a lease with several keys ends', () => {
     expect([...found(['revoke-half'], [], 15_000_000)]).toContain('lease-atomic');
     expect([...found([], [], 15_000_000)]).toEqual([]);
   });
 
-  it('watch-resume: watch-resumable, once watchers had to come back', () => {
+  it('watch-resume: watch-resumable, after watchers reconnect', () => {
     expect([...found(['watch-resume'], BOUNCE)]).toContain('watch-resumable');
     expect([...found([], BOUNCE)]).toEqual([]);
   });

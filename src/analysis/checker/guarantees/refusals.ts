@@ -1,6 +1,6 @@
 /**
- * Refusals that can be wrong: a history that is said to be compacted and is not, a revision said to lie ahead, a lease
- * said to be gone.
+ * Checks errors that can be wrong: "compacted" for a revision that is not, "future revision" for a
+ * past one, and "lease not found" for a live lease.
  */
 
 import { ERRORS } from '#etcd/api/errors.ts';
@@ -13,7 +13,7 @@ import type { Violation } from '#analysis/checker/report/violation.ts';
 
 const MICROS_PER_SECOND = 1_000_000;
 
-/** The least past revision that a request reads; 0 if none. */
+/** Returns the oldest past revision that a request reads, or 0. */
 function pastRevision({ request }: Operation): number {
   if (request.type !== 'txn') return 0;
   const asked = [...request.success, ...request.failure].flatMap((action) =>
@@ -22,7 +22,9 @@ function pastRevision({ request }: Operation): number {
   return asked.length === 0 ? 0 : Math.min(...asked);
 }
 
-/** Tells the greatest revision that could have been compacted by a moment (virtual µs); 0 for none. */
+/**
+ * Returns the highest revision that could have been compacted by a given time (virtual µs), or 0.
+ */
 export type CompactionBound = (moment: number) => number;
 
 export function compactionBound(operations: readonly Operation[]): CompactionBound {
@@ -89,7 +91,7 @@ export function checkRefusals(
   return violations;
 }
 
-/** A linearizable read below what was compacted before it began must be refused. */
+/** Checks that a linearizable read is rejected if its revision was compacted before it started. */
 function readsTooFarBack(op: Operation, operations: readonly Operation[]): readonly Violation[] {
   const asked = pastRevision(op);
   if (asked === 0 || op.request.type !== 'txn' || op.request.serializable) return [];
@@ -109,7 +111,7 @@ function readsTooFarBack(op: Operation, operations: readonly Operation[]): reado
       ];
 }
 
-/** A lease that was granted, is not revoked and has time left is there. */
+/** Checks that a granted, unrevoked and unexpired lease is not reported missing. */
 function missedLease(
   op: Operation,
   histories: ReturnType<typeof leaseHistories>,

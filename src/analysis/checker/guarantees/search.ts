@@ -1,34 +1,45 @@
 /**
- * The complete search for an order of concurrent operations that explains all answers (Wing and Gong 1993), with the
- * memory of what was tried (Lowe 2017) that Knossos and porcupine use: an operation that may come first is taken, and
- * given up again when what follows cannot be ordered; a set of taken operations with the same state is never tried
- * twice. Exact for any model; exponential at worst, so it has a limit and says when it reached it.
+ * Exhaustive search for an order of concurrent operations that explains all responses (Wing and
+ * Gong 1993), with the memoization that Knossos and Porcupine use (Lowe 2017). It picks an
+ * operation that could come next and backtracks if the rest cannot be ordered. The same set of
+ * operations and state is never tried twice.
+ *
+ * The search is exact for any model but exponential in the worst case, so it has a limit and
+ * reports reaching it.
  */
 
-/** An operation as an interval. Times are in any unit. */
+/** An operation as a time interval, in any unit. */
 export interface Interval<Input, Output> {
   readonly invokedAt: number;
-  /** Infinity while the outcome is unknown: it may take effect at any time after its beginning, or never. */
+  /**
+   * Infinity if the outcome is unknown. The operation may then take effect at any time after it
+   * starts, or never.
+   */
   readonly returnedAt: number;
   readonly input: Input;
-  /** Undefined while the outcome is unknown: any answer fits. */
+  /** Undefined if the outcome is unknown, in which case any response is accepted. */
   readonly output: Output | undefined;
-  /** Of unknown outcome: those of the same text do the same. */
+  /** Equivalence key for unknown outcomes. Operations with the same key have the same effect. */
   readonly likeness?: string | undefined;
 }
 
 export interface Model<State, Input, Output> {
   readonly initial: State;
-  /** The state after an operation; undefined if it cannot have answered so in this state. */
+  /**
+   * Returns the state after an operation, or undefined if its output is impossible in this state.
+   */
   step(state: State, input: Input, output: Output | undefined): State | undefined;
-  /** The same text for the same state, and for no other. */
+  /** Returns a string that uniquely identifies the state. */
   name(state: State): string;
 }
 
 export type SearchEnd =
-  /** `order`: the operations' places in the list that was given, as they can have happened. */
+  /** `order` lists the operations' indexes in a valid order. */
   | { readonly type: 'ordered'; readonly order: readonly number[] }
-  /** `best`: the longest order that was found; `stuck`: those that had begun then and that none can follow with. */
+  /**
+   * `best` is the longest order found. `stuck` lists the operations that had started by then, none
+   * of which can come next.
+   */
   | {
       readonly type: 'impossible';
       readonly best: readonly number[];
@@ -36,22 +47,25 @@ export type SearchEnd =
     }
   | { readonly type: 'undecided'; readonly steps: number };
 
-/** Begin or end of an operation, in a doubly linked list in the order of time. */
+/** The start or end of an operation, in a doubly linked list sorted by time. */
 interface Entry {
   readonly op: number;
-  /** Its end; undefined in an end. */
+  /** The matching end entry, or undefined if this is one. */
   readonly end: Entry | undefined;
   next: Entry | undefined;
   previous: Entry | undefined;
 }
 
-/** Steps of a search without a limit of its own. */
+/** Default step limit. */
 export const SEARCH_STEPS_MAX = 2_000_000;
 
-/** States that are remembered: more take longer than the steps, and the language's sets end at sixteen million. */
+/**
+ * Maximum number of memoized states. Storing more costs more than the steps do, and a JavaScript
+ * Set holds at most about 16 million entries.
+ */
 const TRIED_MAX = 5_000_000;
 
-/** Looks for an order. */
+/** Searches for a valid order. */
 export function searchOrder<State, Input, Output>(
   operations: readonly Interval<Input, Output>[],
   model: Model<State, Input, Output>,
@@ -75,7 +89,7 @@ export function searchOrder<State, Input, Output>(
       const isInTurn = twin < 0 || ((taken[twin >> 4] ?? 0) & (1 << (twin & 15))) !== 0;
       const after =
         op === undefined || !isInTurn ? undefined : model.step(state, op.input, op.output);
-      // What nobody knows to have happened, and would have changed nothing, need not have happened.
+      // An operation with an unknown outcome and no effect can be assumed not to have happened.
       const isIdle =
         op?.returnedAt === Infinity &&
         after !== undefined &&
@@ -95,7 +109,7 @@ export function searchOrder<State, Input, Output>(
       } else entry = entry.next;
       continue;
     }
-    // An operation has ended that could not be ordered before its end: the last choice was wrong.
+    // Reached the end of an operation that has not been ordered, so backtrack.
     if (stack.length >= best.length) {
       best = stack.map((one) => one.entry.op);
       stuck = openBefore(head, entry);
@@ -112,8 +126,8 @@ export function searchOrder<State, Input, Output>(
 }
 
 /**
- * By operation: the one before it that does the same, if the outcome of both is unknown: it may as well be taken first.
- * -1: none.
+ * Maps each operation with an unknown outcome to the previous equivalent one, or -1. The earlier
+ * one can always be ordered first.
  */
 function earlierTwins(operations: readonly Interval<unknown, unknown>[]): Int32Array {
   const last = new Map<string, number>();
@@ -130,13 +144,16 @@ function earlierTwins(operations: readonly Interval<unknown, unknown>[]): Int32A
   return twins;
 }
 
-/** Begins and ends in the order of time; at the same moment begins come first, since such operations overlap. */
+/**
+ * Builds the list of starts and ends in time order. On ties, starts come first, since such
+ * operations overlap.
+ */
 function timeline(operations: readonly Interval<unknown, unknown>[]): Entry {
   const events = operations.flatMap(({ invokedAt, returnedAt }, op) => [
     { op, at: invokedAt, isEnd: false },
     { op, at: returnedAt, isEnd: true },
   ]);
-  // Two that never return are at the same moment: Infinity minus itself is no number.
+  // Compare rather than subtract, because Infinity - Infinity is NaN.
   events.sort((a, b) => (a.at === b.at ? Number(a.isEnd) - Number(b.isEnd) : a.at < b.at ? -1 : 1));
   const head: Entry = { op: -1, end: undefined, next: undefined, previous: undefined };
   const ends = new Map<number, Entry>();
@@ -154,14 +171,14 @@ function timeline(operations: readonly Interval<unknown, unknown>[]): Entry {
   return head;
 }
 
-/** Takes an operation's begin and end out of the list. */
+/** Unlinks an operation's start and end. */
 function lift({ previous, next, end }: Entry): void {
   if (previous !== undefined) previous.next = next;
   if (next !== undefined) next.previous = previous;
   if (end !== undefined) lift(end);
 }
 
-/** Puts back what {@link lift} took out last. */
+/** Undoes the most recent {@link lift}. */
 function drop(entry: Entry): void {
   if (entry.end !== undefined) drop(entry.end);
   if (entry.previous !== undefined) entry.previous.next = entry;
@@ -172,12 +189,13 @@ const flip = (taken: Uint16Array, op: number): void => {
   taken[op >> 4] = (taken[op >> 4] ?? 0) ^ (1 << (op & 15));
 };
 
-/** All sixteen operations of a word are taken. */
+/** A bitset word in which all sixteen operations are taken. */
 const FULL = 0xffff;
 
 /**
- * Whether these operations with one more have not led to this state before. Nearly always all early operations are
- * taken and no late one, so the text that is remembered holds only what lies between: where it begins, and its words.
+ * Records the taken set plus `op` with this state, and returns whether the combination is new.
+ * Usually all early operations are taken and no late ones are, so the key stores only the offset
+ * and the words in between.
  */
 function isNew(tried: Set<string>, taken: Uint16Array, op: number, state: string): boolean {
   flip(taken, op);
@@ -191,7 +209,7 @@ function isNew(tried: Set<string>, taken: Uint16Array, op: number, state: string
   return true;
 }
 
-/** Operations that had begun before an entry and are not ordered. */
+/** Returns the unordered operations that started before an entry. */
 function openBefore(head: Entry, entry: Entry | undefined): readonly number[] {
   const open: number[] = [];
   for (let one = head.next; one !== undefined && one !== entry; one = one.next)

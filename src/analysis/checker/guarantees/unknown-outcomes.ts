@@ -1,7 +1,8 @@
 /**
- * Revisions that no answered operation made: each must be the work of one operation of unknown outcome, or the end of a
- * lease. An operation of unknown outcome happens at most once (a second time would be a request applied twice), after
- * it began, and not before what had ended by then.
+ * Checks the revisions that no acknowledged operation produced. Each must come from one operation
+ * with an unknown outcome or from a lease ending. Such an operation takes effect at most once
+ * (twice would be a duplicated request), after it starts, and after everything that had ended by
+ * then.
  */
 
 import { simTime } from '#base/brand.ts';
@@ -14,7 +15,7 @@ import type { ChangeLog, RevisionChanges } from '#analysis/checker/history/chang
 import { evaluate, isSameChanges } from '#analysis/checker/history/txn-model.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
 
-/** Accounts for all revisions. */
+/** Reports the revisions that cannot be accounted for. */
 export function checkUnclaimed(
   operations: readonly Operation[],
   floors: ReadonlyMap<Operation, Floor>,
@@ -29,8 +30,8 @@ export function checkUnclaimed(
   );
   const used = new Set<Operation>();
   const explained = new Set<number>();
-  // All of these intervals are open to the right, so the one that began first may take the first revision that it can
-  // have made.
+  // All these intervals are open-ended, so greedily match the earliest operation to the first
+  // revision it could have produced.
   for (const step of unclaimed) {
     const op = open.find((one) => !used.has(one) && mayHaveMade(one, step, replay, floors));
     if (op === undefined) continue;

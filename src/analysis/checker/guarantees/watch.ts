@@ -1,7 +1,8 @@
 /**
- * The nine rules of a watch (etcd's API guarantees W1 to W6, and how its robustness tests state them): filter, ordered,
- * unique, atomic, bookmarkable, resumable, reliable, previous values, creations. The last five are held against the
- * replay. How late events come is promised nowhere.
+ * Checks the nine watch guarantees (etcd's API guarantees W1 to W6, as stated by its robustness
+ * tests): filter, ordered, unique, atomic, bookmarkable, resumable, reliable, previous values and
+ * creations. The last five are checked against the change log. There is no guarantee about event
+ * latency.
  */
 
 import { simTime } from '#base/brand.ts';
@@ -16,11 +17,11 @@ import {
 } from '#analysis/checker/history/change-log.ts';
 import type { Property, Violation } from '#analysis/checker/report/violation.ts';
 
-/** What differs between releases, or cannot be known of a history. */
+/** Release differences and facts that a history cannot establish. */
 export interface WatchRules {
   /**
-   * 3.4.23 answers a request for progress at once, also for a watcher that has not caught up, and forgets a deletion of
-   * exactly the compacted revision: both are known defects of that release, mended in 3.5.
+   * 3.4.23 has two known bugs, both fixed in 3.5. It responds to a progress request immediately,
+   * even for an unsynced watcher, and it loses a deletion at exactly the compacted revision.
    */
   readonly isOldRelease: boolean;
   readonly compactedBefore: CompactionBound;
@@ -96,15 +97,18 @@ function checkAtomic(answers: readonly WatchAnswer[], report: Report): void {
   }
 }
 
-/** The first revision that a watcher hears of. */
+/** Returns the first revision that a watcher should receive. */
 const firstRevision = ({ startRevision, createdRevision }: Watch): number =>
   startRevision > 0 ? startRevision : createdRevision + 1;
 
-/** What a watcher must hear of. */
+/** Returns the changes that pass the watcher's filters. */
 const wantedBy = (watch: Watch, changes: readonly Change[]): readonly Change[] =>
   changes.filter(({ after }) => (after === undefined ? !watch.noDelete : !watch.noPut));
 
-/** After a notice of revision R everything up to R has been delivered, and nothing of it comes any more. */
+/**
+ * Checks that after a progress notification for revision R, all events up to R have been delivered
+ * and no more arrive.
+ */
 function checkBookmarks(watch: Watch, replay: ChangeLog, report: Report): void {
   let bookmark = 0;
   let delivered = firstRevision(watch) - 1;
@@ -131,8 +135,7 @@ function checkBookmarks(watch: Watch, replay: ChangeLog, report: Report): void {
 }
 
 /**
- * From the first revision of interest to the last delivered one, nothing is missing and nothing is there that did not
- * happen.
+ * Checks that no event is missing between the first requested revision and the last delivered one.
  */
 function checkComplete(
   watch: Watch,
@@ -197,7 +200,7 @@ function checkContent(
       `${eventText(event)} says ${kv.create === kv.mod ? 'created' : 'changed'}; before it was ${versionText(change.before)}`,
     );
   const wanted = watch.prevKv ? change.before : undefined;
-  // What was compacted cannot be shown any more.
+  // A compacted previous value can no longer be returned.
   const isGone = previous === undefined && rules.compactedBefore(at) >= kv.mod - 1;
   if (!isSameVersion(previous, wanted) && !isGone)
     report(

@@ -1,40 +1,43 @@
 /**
- * The order of all changes as the members applied them: what a history is held against. It stands for etcd's
- * write-ahead log, which etcd's own robustness tests read for the same purpose. Built from what members show after each
- * step; whatever two members show of one revision must be equal.
+ * All changes in the order in which members applied them, against which a history is checked. It
+ * serves the same purpose as the WAL in etcd's robustness tests. It is built from member state
+ * after each step, and all members must agree on each revision.
  */
 
 import { isInRange, type KeyRange } from '#etcd/mvcc/keys/byte-key.ts';
 import type { Version } from '#analysis/checker/history/operations.ts';
 
-/** One change of one key. `after` is undefined in a delete, `before` where the key did not exist. */
+/**
+ * A change to one key. `after` is undefined for a delete, and `before` is undefined if the key did
+ * not exist.
+ */
 export interface Change {
   readonly key: string;
   readonly revision: number;
-  /** Position in its revision, from 0. */
+  /** Zero-based position within its revision. */
   readonly sub: number;
   readonly after: Version | undefined;
   readonly before: Version | undefined;
 }
 
-/** What one revision changed, and when a member had applied it first (virtual µs). */
+/** A revision's changes, and the time a member first applied it (virtual µs). */
 export interface RevisionChanges {
   readonly revision: number;
   readonly changes: readonly Change[];
   readonly at: number;
 }
 
-/** A change as a member shows it. */
+/** A change as reported by a member. */
 export interface ShownChange {
   readonly version: Version;
   readonly sub: number;
   readonly tombstone: boolean;
 }
 
-/** Mutable; grows by {@link append}. */
+/** An append-only log of revisions. See {@link append}. */
 export class ChangeLog {
   readonly #steps: RevisionChanges[] = [];
-  /** Changes of each key, oldest first. */
+  /** Each key's changes, oldest first. */
   readonly #byKey = new Map<string, Change[]>();
   #keys: string[] = [];
   #keysSorted = true;
@@ -80,7 +83,7 @@ export class ChangeLog {
     return fresh;
   }
 
-  /** A key as it was at a revision. */
+  /** Returns a key's version at a revision. */
   at(key: string, revision: number): Version | undefined {
     const list = this.#byKey.get(key) ?? [];
     let low = 0;
@@ -93,7 +96,7 @@ export class ChangeLog {
     return list[low - 1]?.after;
   }
 
-  /** Keys of a range at a revision, in order. */
+  /** Returns the keys in a range at a revision, sorted. */
   range(range: KeyRange, revision: number): readonly Version[] {
     if (range.end === undefined) {
       const one = this.at(range.start, revision);
@@ -110,7 +113,7 @@ export class ChangeLog {
     return found;
   }
 
-  /** Changes of a range with revisions in [from, to], in order. */
+  /** Returns the changes to a range with revisions in [from, to], in order. */
   changes(range: KeyRange, from: number, to: number): readonly Change[] {
     const found: Change[] = [];
     for (let revision = Math.max(2, from); revision <= Math.min(to, this.revision); revision++)
@@ -119,7 +122,7 @@ export class ChangeLog {
     return found;
   }
 
-  /** Keys that hang on a lease at a revision. */
+  /** Returns the keys attached to a lease at a revision. */
   leaseKeys(lease: bigint, revision: number): readonly string[] {
     return this.#sorted().filter((key) => this.at(key, revision)?.lease === lease);
   }

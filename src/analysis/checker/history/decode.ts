@@ -1,4 +1,4 @@
-/** From etcd's messages to the words of a history. */
+/** Converts etcd's protobuf messages to history types. */
 
 import {
   Compare_CompareResult,
@@ -48,7 +48,7 @@ export const toVersion = ({
   lease,
 });
 
-/** Undefined for a request that there is no model of. */
+/** Returns undefined for requests that the model does not cover. */
 function rangeAction(r: RangeRequest): Action | undefined {
   const isPlain =
     r.sortOrder === RangeRequest_SortOrder.NONE &&
@@ -142,7 +142,7 @@ function txnRequest(r: TxnMessage): Request | undefined {
   const known = <T>(list: readonly (T | undefined)[]): readonly T[] =>
     list.filter((one) => one !== undefined);
   if ([...guards, ...success, ...failure].includes(undefined)) return undefined;
-  // etcd reads from the member's own state if every operation of a read-only transaction says so.
+  // etcd serves a read-only transaction locally if all of its operations are serializable.
   const serializable = [...r.success, ...r.failure].every(
     ({ request }) => request?.type === 'requestRange' && request.value.serializable,
   );
@@ -155,11 +155,14 @@ function txnRequest(r: TxnMessage): Request | undefined {
   };
 }
 
-/** Methods that change no key, of those without a model. */
+/** Unmodeled methods that do not change keys. */
 const READ_ONLY =
   /\/(?:Range|LeaseTimeToLive|LeaseLeases|LeaseKeepAlive|Status|Hash|HashKV|MemberList|Watch|MoveLeader|Defragment|Alarm|Snapshot)$/;
 
-/** What is no message of the method changes nothing: the member refuses it. Clients from outside may send anything. */
+/**
+ * Decodes a request. External clients can send anything, but a malformed body changes nothing
+ * because the member rejects it.
+ */
 export function toRequest(method: string, body: Bytes): Request {
   try {
     return knownRequest(method, body) ?? { type: 'other', method, writes: !READ_ONLY.test(method) };
@@ -169,7 +172,7 @@ export function toRequest(method: string, body: Bytes): Request {
   }
 }
 
-/** What a watch stream asks; undefined for what is no message. */
+/** Decodes a watch request. Returns undefined if it is malformed. */
 export function toWatchRequest(body: Bytes): WatchRequest['requestUnion'] {
   try {
     return WatchRequest.decode(body).requestUnion;
@@ -247,7 +250,10 @@ const alone = (response: Headed, result: ActionResult): Answer => ({
   results: [result],
 });
 
-/** @throws WireError */
+/**
+ * Decodes a response.
+ * @throws WireError
+ */
 export function toAnswer(method: string, body: Bytes): Answer {
   switch (method) {
     case KVService.Range.path: {

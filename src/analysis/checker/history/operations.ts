@@ -1,16 +1,16 @@
 /**
- * What clients asked of a cluster and heard from it, with virtual times: all that the checks of etcd's promises look
- * at. Keys and values are in the engine's string form (one unit per byte), numbers are whole. An operation whose answer
- * is not known may have happened at any time after it began, or never (etcd's API guarantees: a request that timed out
- * has an unknown outcome).
+ * Client requests and responses with their virtual times: the input to the guarantee checkers. Keys
+ * and values use the engine's string form (one code unit per byte), and numbers are integers. An
+ * operation with an unknown outcome may take effect at any time after it starts, or never (etcd's
+ * API guarantees: a request that times out has an unknown outcome).
  */
 
 import type { KeyRange } from '#etcd/mvcc/keys/byte-key.ts';
 
-/** A key at a revision, as an answer shows it. */
+/** A key at a revision, as returned in a response. */
 export interface Version {
   readonly key: string;
-  /** '' where the request asked for keys only, and in tombstones. */
+  /** Empty for keys-only requests and tombstones. */
   readonly value: string;
   readonly create: number;
   readonly mod: number;
@@ -21,9 +21,9 @@ export interface Version {
 export interface ReadAction {
   readonly type: 'range';
   readonly range: KeyRange;
-  /** 0: the newest. */
+  /** 0 means the latest revision. */
   readonly revision: number;
-  /** 0: none. */
+  /** 0 means no limit. */
   readonly limit: number;
   readonly countOnly: boolean;
   readonly keysOnly: boolean;
@@ -42,7 +42,7 @@ export interface DeleteAction {
 }
 export type Action = ReadAction | PutAction | DeleteAction;
 
-/** One comparison of a transaction; a key that does not exist has numbers of 0 and no value. */
+/** A transaction comparison. A missing key has no value, and its numeric fields are 0. */
 export interface Guard {
   readonly key: string;
   readonly target: 'version' | 'create' | 'mod' | 'lease' | 'value';
@@ -50,13 +50,13 @@ export interface Guard {
   readonly wanted: string | bigint;
 }
 
-/** A single range, put or delete is a transaction of one action without guards. */
+/** A transaction. A single range, put or delete is modeled as one action without guards. */
 export interface TxnRequest {
   readonly type: 'txn';
   readonly guards: readonly Guard[];
   readonly success: readonly Action[];
   readonly failure: readonly Action[];
-  /** Answered from one member's own, maybe stale, state. */
+  /** Whether it is served from one member's local, possibly stale, state. */
   readonly serializable: boolean;
 }
 
@@ -66,7 +66,7 @@ export type Request =
   | { readonly type: 'lease-revoke'; readonly id: bigint }
   | { readonly type: 'lease-renew'; readonly id: bigint }
   | { readonly type: 'compact'; readonly revision: number }
-  /** Something that these checks have no model of. `writes`: it may change keys. */
+  /** A request that the checkers do not model. `writes` is true if it may change keys. */
   | { readonly type: 'other'; readonly method: string; readonly writes: boolean };
 
 export type ActionResult =
@@ -79,7 +79,7 @@ export type ActionResult =
   | { readonly type: 'put'; readonly previous: Version | undefined }
   | { readonly type: 'delete'; readonly deleted: number; readonly previous: readonly Version[] };
 
-/** `revision` is that of the answer's header, 0 if it has none. */
+/** A successful response. `revision` comes from its header, or is 0 if there is none. */
 export type Answer =
   | {
       readonly type: 'txn';
@@ -92,22 +92,22 @@ export type Answer =
 
 export type OperationResult =
   | { readonly type: 'ok'; readonly answer: Answer }
-  /** It certainly did nothing. */
+  /** The request definitely had no effect. */
   | { readonly type: 'failed'; readonly code: number; readonly message: string }
-  /** It may or may not have happened, or may yet. */
+  /** The request may or may not have taken effect, and still might. */
   | { readonly type: 'unknown'; readonly message: string };
 
-/** One request of a client. Times are virtual, µs. */
+/** A client request and its outcome. Times are in virtual µs. */
 export interface Operation {
   readonly client: string;
-  /** With `client`, names it in a report. */
+  /** Together with `client`, identifies the operation in reports. */
   readonly call: number;
-  /** The member that it was sent to, 0 for nobody. */
+  /** The member it was sent to, or 0 for none. */
   readonly member: number;
   readonly request: Request;
   readonly outcome: OperationResult;
   readonly invokedAt: number;
-  /** When the answer came; Infinity while the outcome is unknown. */
+  /** When the response arrived, or Infinity if the outcome is unknown. */
   readonly returnedAt: number;
 }
 
@@ -121,36 +121,36 @@ export interface WatchAnswer {
   readonly at: number;
   readonly revision: number;
   readonly events: readonly WatchedEvent[];
-  /** More of the same revision comes in the next answer. */
+  /** Whether the same revision continues in the next response. */
   readonly fragment: boolean;
 }
 
-/** One watcher on one stream, from its creation to its end. */
+/** One watcher on one stream, over its lifetime. */
 export interface Watch {
   readonly client: string;
   readonly call: number;
   readonly member: number;
   readonly id: number;
   readonly range: KeyRange;
-  /** As asked for; 0: from now on. */
+  /** The requested start revision. 0 means "from now on". */
   readonly startRevision: number;
   readonly noPut: boolean;
   readonly noDelete: boolean;
   readonly prevKv: boolean;
-  /** The store's revision when it was made. */
+  /** The store's revision when the watcher was created. */
   readonly createdRevision: number;
   readonly answers: readonly WatchAnswer[];
-  /** Set when it was told that the history from here on is compacted. */
+  /** Set if the watcher was canceled because its revisions were compacted. */
   readonly compactRevision: number | undefined;
 }
 
 export interface History {
-  /** In the order of their beginning. */
+  /** Sorted by start time. */
   readonly operations: readonly Operation[];
   readonly watches: readonly Watch[];
 }
 
-/** What an operation is called in a report. */
+/** Returns an operation's name for reports. */
 export const operationName = ({
   client,
   call,
@@ -159,7 +159,7 @@ export const operationName = ({
   readonly call: number;
 }): string => `${client}#${call}`;
 
-/** Whether it can change keys. */
+/** Returns whether a request can change keys. */
 export const mayWrite = (request: Request): boolean =>
   request.type === 'txn'
     ? [...request.success, ...request.failure].some(({ type }) => type !== 'range')

@@ -1,7 +1,7 @@
 /**
- * Records what clients ask and hear in a run, by listening to the world. It changes nothing and looks into no member,
- * so it would record the same of a real cluster. What it keeps grows with the run; {@link HistoryRecorder.isFull} tells
- * when its limit is reached, after which it hears no more.
+ * Records a run's client requests and responses by listening to the simulator. It is passive and
+ * does not inspect members, so it would record the same for a real cluster. The history grows until
+ * {@link HistoryRecorder.isFull}, after which new calls are ignored.
  */
 
 import {
@@ -30,13 +30,13 @@ import type {
   WatchedEvent,
 } from '#analysis/checker/history/operations.ts';
 
-/** Operations and watch answers that are kept. */
+/** Maximum number of operations and watch responses to keep. */
 const RECORDS_MAX = 200_000;
 
 /**
- * gRPC codes after which a request certainly did nothing: invalid argument, not found, already exists, permission
- * denied, resource exhausted, failed precondition, out of range, unimplemented, unauthenticated. All others leave it
- * open.
+ * gRPC codes that guarantee the request had no effect: invalid argument, not found, already exists,
+ * permission denied, resource exhausted, failed precondition, out of range, unimplemented and
+ * unauthenticated. Any other code leaves the outcome unknown.
  */
 const DEFINITE = new Set([3, 5, 6, 7, 8, 9, 11, 12, 16]);
 
@@ -57,12 +57,12 @@ interface OpenStream {
   readonly client: string;
   readonly call: number;
   readonly member: number;
-  /** Asked for and not yet confirmed, oldest first: the server answers in order. */
+  /** Unconfirmed create requests, oldest first. The server responds in order. */
   readonly asked: WatchCreateRequest[];
   readonly byId: Map<number, OpenWatch>;
 }
 
-/** The calls that are in progress. */
+/** Checkpoint state: the calls in progress. */
 export interface SavedRecorder {
   readonly calls: readonly (readonly [string, OpenCall])[];
   readonly streams: readonly (readonly [string, Omit<OpenStream, 'byId'>, readonly OpenWatch[]])[];
@@ -76,15 +76,15 @@ interface Caller {
   readonly name: string;
 }
 
-/** Hears of what happens at once. */
+/** Callbacks invoked as operations and watch responses are recorded. */
 export interface HistoryHooks {
   opened(operation: Omit<Operation, 'outcome' | 'returnedAt'>): void;
   closed(operation: Operation): void;
-  /** A watcher was made, or was answered. */
+  /** Called when a watcher is created or receives a response. */
   watched(watch: Watch, answer: WatchAnswer | undefined): void;
 }
 
-/** Mutable; one for each run. */
+/** Records the history of one run. */
 export class HistoryRecorder {
   readonly #hooks: HistoryHooks;
   readonly #keeps: boolean;
@@ -92,14 +92,14 @@ export class HistoryRecorder {
   readonly #operations: (Operation | undefined)[] = [];
   readonly #calls = new Map<string, OpenCall>();
   readonly #streams = new Map<string, OpenStream>();
-  /** Streams of leases that have not said which. */
+  /** Keep-alive streams that have not yet sent a lease ID. */
   readonly #silent = new Map<string, Extract<ClientCallEvent, { readonly type: 'open' }>>();
   readonly #watches: OpenWatch[] = [];
   #records = 0;
 
   /**
-   * @param keeps false: nothing is kept, and {@link history} is empty
-   * @param holds whether a lease that is renewed in a term is sure to live as long as is said
+   * @param keeps if false, nothing is stored and {@link history} is empty
+   * @param holds whether a lease renewed in a term is guaranteed to live for its reported TTL
    */
   constructor(
     hooks: HistoryHooks,
@@ -115,7 +115,7 @@ export class HistoryRecorder {
     return this.#keeps && this.#records >= RECORDS_MAX;
   }
 
-  /** Hears one event of a client's call; for `SimListener.call`. */
+  /** Handles one event of a client call. Intended for `SimListener.call`. */
   hear(client: Caller, call: number, event: ClientCallEvent, at: number): void {
     const key = `${client.name}#${call}`;
     if (event.type === 'open') {
@@ -166,7 +166,7 @@ export class HistoryRecorder {
     for (const [key, event] of silent) this.#silent.set(key, event);
   }
 
-  /** The history so far: what has no answer yet is unknown. */
+  /** Returns the history so far. Pending operations have an unknown outcome. */
   history(): History {
     const open = [...this.#calls.values()];
     const operations = [...this.#operations];
@@ -190,7 +190,7 @@ export class HistoryRecorder {
     at: number,
   ): void {
     const { member, method, body } = event;
-    if (!method.startsWith('/')) return; // HTTP
+    if (!method.startsWith('/')) return; // Ignore HTTP requests.
     if (method === WatchService.Watch.path) {
       const stream: OpenStream = { client, call, member, asked: [], byId: new Map() };
       this.#streams.set(key, stream);
@@ -211,8 +211,8 @@ export class HistoryRecorder {
     switch (event.type) {
       case 'message':
         open.answer = toAnswer(open.method, event.body);
-        // The stream of a lease stays open: its first answer is the one that was waited for. TTL 0 says that the lease
-        // is gone.
+        // A keep-alive stream stays open, so its first response completes the operation. A TTL of 0
+        // means that the lease is gone.
         if (open.method === LeaseService.LeaseKeepAlive.path)
           this.#close(
             key,
@@ -280,7 +280,7 @@ export class HistoryRecorder {
       this.#hooks.watched(watch, undefined);
       return;
     }
-    // A notice for the whole stream is one for each of its watchers.
+    // A stream-wide progress notification applies to each of its watchers.
     const targets = id === -1 ? [...stream.byId.values()] : [stream.byId.get(id)];
     for (const watch of targets) {
       if (watch === undefined) continue;
@@ -309,9 +309,10 @@ const termOf = (keepAlive: Bytes): number =>
   Number(LeaseService.LeaseKeepAlive.response.decode(keepAlive).header?.raftTerm ?? 0n);
 
 /**
- * A leader that was deposed and does not know it yet renews leases that its successor lets end, and ends leases that
- * its successor has renewed: then the word of nobody is a promise. 3.5.16 makes sure that it leads only where its loop
- * stood still a moment ago (etcd/server/lease/confirm-leadership.ts).
+ * Returns the outcome of a renewal. A deposed leader that has not noticed yet may renew leases that
+ * its successor expires, and expire leases that its successor renewed, so neither leader's TTL is a
+ * guarantee. etcd 3.5.16 confirms leadership only if its loop recently stalled
+ * (etcd/server/lease/confirm-leadership.ts).
  */
 function renewal(answer: Answer, holds: boolean): OperationResult {
   if (answer.type !== 'lease') return { type: 'ok', answer };

@@ -1,6 +1,6 @@
 /**
- * Builds the replay of a run from what members show after each step: whoever reaches a revision first says what it
- * changed, and everybody who reaches it later must show the same.
+ * Builds a run's change log from member state after each step. The first member to reach a revision
+ * defines its changes, and every later member must match.
  */
 
 import type { MemberStatus } from '#etcd/server/contract/step.ts';
@@ -16,10 +16,10 @@ import {
 } from '#analysis/checker/history/change-log.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
 
-/** Asks a member for its changes of some revisions, as far as it still has them. */
+/** Returns a member's changes for a range of revisions, to the extent that it still has them. */
 export type ChangeProbe = (actor: number, from: number, to: number) => ChangesAnswer;
 
-/** How many revisions of a restarted member, or of one that took a snapshot, are compared. */
+/** Number of revisions compared after a member restarts or installs a snapshot. */
 const LOOK_BACK = 200;
 const VIOLATIONS_MAX = 20;
 
@@ -28,7 +28,7 @@ interface Seen {
   readonly revision: number;
 }
 
-/** Mutable; one for each run. */
+/** Records the change log of one run. */
 export class ReplayRecorder {
   readonly replay = new ChangeLog();
   readonly violations: Violation[] = [];
@@ -36,7 +36,10 @@ export class ReplayRecorder {
   readonly #reachedAt: (revision: number) => number | undefined;
   readonly #seen = new Map<number, Seen>();
 
-  /** @param reachedAt when a member had applied a revision first, also one that died before it could show it */
+  /**
+   * @param reachedAt when a revision was first applied, even by a member that died before it could
+   * be inspected
+   */
   constructor(
     probe: ChangeProbe,
     reachedAt: (revision: number) => number | undefined = () => undefined,
@@ -45,7 +48,7 @@ export class ReplayRecorder {
     this.#reachedAt = reachedAt;
   }
 
-  /** Looks at a member after a step. */
+  /** Checks a member after a step. */
   observe(
     at: SimTime,
     actor: number,
@@ -115,7 +118,9 @@ export class ReplayRecorder {
   }
 }
 
-/** Whether all of these changes belong to a revision; compaction may have taken others away. */
+/**
+ * Returns whether all of these changes belong to the revision. Compaction may have removed others.
+ */
 const isPartOf = (changes: readonly ShownChange[], step: RevisionChanges): boolean =>
   changes.every(({ version, sub, tombstone }) => {
     const known = step.changes.find((change) => change.sub === sub);

@@ -1,4 +1,4 @@
-/** Operations and changes in words, for reports. */
+/** Formats operations and changes for reports. */
 
 import {
   operationName,
@@ -10,7 +10,7 @@ import {
 import type { Change } from '#analysis/checker/history/change-log.ts';
 import type { KeyRange } from '#etcd/mvcc/keys/byte-key.ts';
 
-/** Longer values are cut. */
+/** Longer values are truncated. */
 const VALUE_MAX = 24;
 
 const quoted = (text: string): string =>
@@ -67,7 +67,9 @@ export function requestText(request: Request): string {
   }
 }
 
-/** Such as `traffic1#12, 31.000 ms to 35.000 ms: put "a" "1" → revision 7`. */
+/**
+ * Formats an operation, such as `traffic1#12, 31.000 ms to 35.000 ms: put "a" "1" → revision 7`.
+ */
 export function operationText(op: Operation): string {
   const { outcome } = op;
   const end =

@@ -1,6 +1,6 @@
 /**
- * What etcd must answer to a transaction in a given state, and what it must change: the model that histories are held
- * against.
+ * Reference model of etcd transactions: the expected response and changes in a given state.
+ * Histories are checked against it.
  */
 
 import { isInRange, type KeyRange } from '#etcd/mvcc/keys/byte-key.ts';
@@ -14,12 +14,12 @@ import type {
 } from '#analysis/checker/history/operations.ts';
 import { isSameVersion, type RevisionChanges } from '#analysis/checker/history/change-log.ts';
 
-/** The keys as they are at some point. */
+/** The keyspace at some point in time. */
 export interface KeyState {
   at(key: string): Version | undefined;
-  /** In order of keys. */
+  /** Returns the keys in a range, sorted. */
   range(range: KeyRange): readonly Version[];
-  /** The same at an explicit revision; undefined if it cannot be known. */
+  /** Like `range`, but at a given revision. Returns undefined if the result cannot be known. */
   past(range: KeyRange, revision: number): readonly Version[] | undefined;
 }
 
@@ -31,11 +31,11 @@ export interface ModelChange {
 export interface ModelOutcome {
   readonly succeeded: boolean;
   readonly results: readonly (ActionResult | undefined)[];
-  /** In order; at most one of each key. */
+  /** In order, with at most one per key. */
   readonly changes: readonly ModelChange[];
 }
 
-/** @param revision of the changes, if there are any */
+/** @param revision the revision assigned to any changes */
 export function evaluate(request: TxnRequest, state: KeyState, revision: number): ModelOutcome {
   const succeeded = request.guards.every((guard) => holds(guard, state.at(guard.key)));
   const written = new Map<string, Version | undefined>();
@@ -60,7 +60,10 @@ function holds(guard: Guard, version: Version | undefined): boolean {
   }
 }
 
-/** Undefined: nothing holds of the value of a key that does not exist. */
+/**
+ * Compares the key with the guard's operand. Returns undefined for the value of a missing key,
+ * which fails every comparison.
+ */
 function orderOf({ target, wanted }: Guard, version: Version | undefined): number | undefined {
   if (target === 'value') {
     if (version === undefined) return undefined;
@@ -146,14 +149,14 @@ function isSameResult(model: ActionResult | undefined, real: ActionResult | unde
   );
 }
 
-/** Whether the answer is what the model says. */
+/** Returns whether the response matches the model. */
 export const isSameAnswer = (model: ModelOutcome, answer: Answer): boolean =>
   answer.type === 'txn' &&
   answer.succeeded === model.succeeded &&
   answer.results.length === model.results.length &&
   model.results.every((result, i) => isSameResult(result, answer.results[i]));
 
-/** Whether these are exactly the changes of a revision. */
+/** Returns whether these are exactly the revision's changes. */
 export const isSameChanges = (model: readonly ModelChange[], step: RevisionChanges): boolean =>
   model.length === step.changes.length &&
   step.changes.every(({ key, after }) => {

@@ -9,7 +9,7 @@ import type { Simulator } from '#sim/simulator/simulator.ts';
 
 const SECOND = 1_000_000;
 
-/** A made-up cluster of two, whose leaders and answers a test says. */
+/** A fake two-member cluster whose roles and responses the test controls. */
 class Stage {
   readonly checks: LiveChecks;
   readonly #slots = [1, 2].map((actor) => ({
@@ -26,11 +26,11 @@ class Stage {
 
   constructor(profile: string) {
     this.#sim = { now: 0, core: { slots: this.#slots } };
-    const sim = this.#sim as unknown as Simulator; // no more of it is looked at
+    const sim = this.#sim as unknown as Simulator; // The checks read only these fields.
     this.checks = new LiveChecks(() => sim, profile, { keeps: false, clockRateMax: 1 });
   }
 
-  /** What members are from now on, each in its term. */
+  /** Sets each member's role and term from now on. */
   roles(
     at: number,
     ...roles: readonly (readonly ['leader' | 'follower', number, life?: 'frozen' | 'dead'])[]
@@ -42,15 +42,19 @@ class Stage {
       slot.status = { ...slot.status, role, term };
       slot.life = life ?? 'up';
     }
-    for (const slot of this.#slots) this.checks.look(this.#sim.now, slot as unknown as SimMember); // what a look reads of it
+    // The checks read only these fields.
+    for (const slot of this.#slots) this.checks.look(this.#sim.now, slot as unknown as SimMember);
     return this;
   }
 
-  /** A client renews lease 7, and is answered at once. @param ttl 0: it is gone */
+  /**
+   * Records a renewal of lease 7 with an immediate response.
+   * @param ttl 0 if the lease is gone
+   */
   renewal(at: number, term: number, ttl: number): this {
     this.#sim.now = at * SECOND;
     const [number, time] = [++this.#call, simTime(at * SECOND)];
-    const client = { name: 'c' } as unknown as ClientActor; // only its name is asked for
+    const client = { name: 'c' } as unknown as ClientActor; // Only the name is read.
     const { path } = LeaseService.LeaseKeepAlive;
     const body = LeaseKeepAliveRequest.encode({ ID: 7n }).finish();
     this.checks.listener.call(
@@ -70,10 +74,10 @@ class Stage {
   }
 }
 
-describe.each(['3.4.23', '3.5'])('a lease that was renewed (%s)', (profile) => {
+describe.each(['3.4.23', '3.5'])('a renewed lease (%s)', (profile) => {
   const stage = (): Stage => new Stage(profile);
 
-  it('must live as long as is said', () => {
+  it('must live for its reported TTL', () => {
     const led = stage().roles(0, ['leader', 2], ['follower', 2]);
     expect(led.renewal(1, 2, 5).renewal(5.9, 2, 0).found).toEqual(['lease-floor']);
     expect(
@@ -81,7 +85,7 @@ describe.each(['3.4.23', '3.5'])('a lease that was renewed (%s)', (profile) => {
     ).toEqual([]);
   });
 
-  it('need not if the leader that renewed it had been deposed', () => {
+  it('may expire early if a deposed leader renewed it', () => {
     const deposed = stage()
       .roles(0, ['leader', 2], ['leader', 3])
       .roles(20, ['follower', 3], ['leader', 3]);
@@ -89,7 +93,7 @@ describe.each(['3.4.23', '3.5'])('a lease that was renewed (%s)', (profile) => {
     expect(deposed.renewal(40, 3, 5).renewal(41, 3, 0).found).toEqual(['lease-floor']);
   });
 
-  it('need not while a deposed leader is about that may end it, nor while what that one proposed may be on its way', () => {
+  it('may expire early while a deposed leader is running or its proposals may be in flight', () => {
     const both = (): Stage => stage().roles(0, ['leader', 2], ['leader', 3]);
     expect(both().renewal(1, 3, 5).renewal(2, 3, 0).found).toEqual([]);
     const over = both().roles(3, ['follower', 3], ['leader', 3]);
@@ -97,7 +101,7 @@ describe.each(['3.4.23', '3.5'])('a lease that was renewed (%s)', (profile) => {
     expect(over.renewal(8, 3, 5).renewal(9, 3, 0).found).toEqual(['lease-floor']);
   });
 
-  it('need not while the process of a deposed leader is stopped; one that is dead ends nothing', () => {
+  it('may expire early while a deposed leader is frozen, but not if it is dead', () => {
     const deposed = (life: 'frozen' | 'dead'): Stage =>
       stage().roles(0, ['leader', 2, life], ['leader', 3]).renewal(2, 3, 5);
     expect(deposed('frozen').renewal(3, 3, 0).found).toEqual([]);

@@ -1,6 +1,7 @@
 /**
- * The inexpensive checks that run while a simulation does: on the page, and beside the complete checks in chaos runs.
- * They read the members' traces, each member's status after a step, and every response to a client, in every cluster.
+ * Inexpensive checks that run during a simulation: in the page, and alongside the complete checks
+ * in chaos runs. They cover every cluster and read member traces, each member's status after a
+ * step, and every response to a client.
  */
 
 import type { SimMember } from '#sim/state/sim-member.ts';
@@ -19,9 +20,9 @@ import { TraceChecks, type SavedTraceChecks } from '#analysis/checker/raft/trace
 import { WatchChecks, type SavedWatchChecks } from '#analysis/checker/live/watch.ts';
 
 export interface LiveRules {
-  /** The history of clients is kept for the complete checks. */
+  /** Whether to keep the client history for the complete checks. */
   readonly keeps: boolean;
-  /** The fastest clock: leases end by their leader's. */
+  /** The fastest clock rate. Leases expire by the leader's clock. */
   readonly clockRateMax: number;
 }
 
@@ -32,7 +33,10 @@ interface Store {
   readonly cluster: string;
 }
 
-/** Everything that later verdicts depend on, except for the scoreboard. Stored: see docs/stored-runs.md. */
+/**
+ * All state that later verdicts depend on, except for the property tracker. This is persisted; see
+ * docs/stored-runs.md.
+ */
 export interface SavedLiveChecks {
   readonly trace: SavedTraceChecks;
   readonly recorder: SavedRecorder;
@@ -41,26 +45,29 @@ export interface SavedLiveChecks {
   readonly stores: readonly (readonly [number, Store])[];
 }
 
-/** Mutable; one for each run. */
+/** The live checks for one run. */
 export class LiveChecks {
   readonly board = new PropertyTracker();
   readonly #trace: TraceChecks;
   readonly #recorder: HistoryRecorder;
   readonly #watches: WatchChecks;
-  /** By cluster ID. */
+  /** Keyed by cluster ID. */
   readonly #clusters = new Map<string, ClusterChecks>();
-  /** By member, as last seen. */
+  /** Each member's last observed store. */
   readonly #stores = new Map<number, Store>();
-  /** The cluster that {@link history} covers: the first of the run, or its successor once none of its members runs. */
+  /**
+   * The cluster that {@link history} covers: the run's first cluster, or its successor once none of
+   * its members is running.
+   */
   #recorded: string | undefined;
-  /** Calls to other clusters than that one. */
+  /** Calls to any other cluster. */
   readonly #unrecorded = new Set<string>();
   readonly #sim: () => Simulator | undefined;
   readonly #rules: LiveRules;
 
   /**
-   * @param world undefined before its first instant
-   * @param also notified of requests and responses
+   * @param sim returns undefined before the first step
+   * @param also additional hooks notified of requests and responses
    */
   constructor(
     sim: () => Simulator | undefined,
@@ -101,7 +108,7 @@ export class LiveChecks {
     );
   }
 
-  /** To be passed to the simulation. */
+  /** The listener to pass to the simulator. */
   readonly listener: Pick<Required<SimListener>, 'call' | 'member'> = {
     call: (client, number, event, at) => {
       this.#recorder.hear(client, number, event, at);
@@ -150,7 +157,10 @@ export class LiveChecks {
     return checks;
   }
 
-  /** Checks a member after a step. @param at virtual µs */
+  /**
+   * Checks a member after a step.
+   * @param at virtual time in µs
+   */
   look(at: number, slot: SimMember): void {
     const { status, actor, config, restores = 0 } = slot;
     if (status === undefined || status.term === 0) return;
@@ -175,7 +185,10 @@ export class LiveChecks {
     cluster.look(at, slot, status, slots);
   }
 
-  /** Returns the state for a checkpoint, without {@link history}. It shares mutable objects, so encode it at once. */
+  /**
+   * Returns the state for a checkpoint, without {@link history}. It shares mutable objects, so
+   * encode it immediately.
+   */
   save(blocks: SavedBlock[]): SavedLiveChecks {
     return {
       trace: this.#trace.save(blocks),

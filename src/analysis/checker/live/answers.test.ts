@@ -37,14 +37,14 @@ const get = (key: string): Action => ({
   keysOnly: false,
 });
 
-/** Clients and watchers whose answers a test makes up. */
+/** Fake clients and watchers whose responses the test supplies. */
 class Stage {
   readonly board = new PropertyTracker();
   readonly #clients = new ClientChecks(this.board);
   readonly #watches = new WatchChecks(this.board, false);
   #call = 0;
 
-  /** An answered operation between two moments (ms). */
+  /** Records a successful operation with start and end times in ms. */
   op(
     client: string,
     times: readonly [number, number],
@@ -144,8 +144,8 @@ class Stage {
 
 const came = (kv: Version, previous?: Version): WatchedEvent => ({ type: 'put', kv, previous });
 
-describe('what clients are promised, as each answer comes', () => {
-  it('has nothing against a sound history, concurrent and stale answers included', () => {
+describe('live client checks', () => {
+  it('accepts a valid history, including concurrent and stale responses', () => {
     const stage = new Stage()
       .put('a', [0, 5], 'k', '1', 2)
       .put('b', [0, 9], 'k', '2', 3)
@@ -187,17 +187,17 @@ describe('what clients are promised, as each answer comes', () => {
     expect(spoil(new Stage().put('a', [0, 5], 'k', '1', 2)).found).toEqual([property]);
   });
 
-  it('finds two writes of one revision', () => {
+  it('finds two writes with the same revision', () => {
     const stage = new Stage();
     stage.put('a', [0, 9], 'k', '1', 2);
-    // It began before the other had ended.
+    // Both writes claim revision 2.
     expect(new Stage().put('a', [0, 5], 'k', '1', 2).put('b', [6, 9], 'j', '1', 2).found).toContain(
       'one-revision',
     );
     expect(stage.found).toEqual([]);
   });
 
-  it('finds a lease that ends before its time, unless somebody asked for its end', () => {
+  it('finds a lease that expires early, unless it was revoked', () => {
     const granted = (): Stage =>
       new Stage().answered(
         'a',
@@ -222,7 +222,7 @@ describe('what clients are promised, as each answer comes', () => {
   });
 });
 
-describe('watches, as each answer comes', () => {
+describe('live watch checks', () => {
   const first = came(version('k', '1', 2));
   const second = came(version('k', '2', 3, 2, 2));
 

@@ -1,8 +1,8 @@
 /**
- * What clients were promised, held against each answer as it comes: cheap enough for the page, and without looking into
- * any member. What can be seen from outside alone: answers that are older than what was known before they were asked
- * for, two writes of one revision, values that contradict each other, leases that end before their time. The complete
- * checks, which know all that was applied, are in analysis/checker/guarantees/all.ts.
+ * Checks client guarantees on each response as it arrives. The checks are cheap enough for the page
+ * and do not inspect members, so they find only externally visible violations: stale responses, two
+ * writes with one revision, contradictory values, and leases that expire early. The complete
+ * checks, which know everything that was applied, are in analysis/checker/guarantees/all.ts.
  */
 
 import { simTime } from '#base/brand.ts';
@@ -25,7 +25,7 @@ import {
 import type { PropertyTracker } from '#analysis/checker/report/property-tracker.ts';
 import type { Property } from '#analysis/checker/report/violation.ts';
 
-/** Writes, sessions and leases that are remembered; the oldest are forgotten. */
+/** Maximum number of writes, sessions and leases to remember. The oldest are evicted. */
 const REMEMBERED_MAX = 5000;
 
 type Opened = Omit<Operation, 'outcome' | 'returnedAt'>;
@@ -39,7 +39,7 @@ interface Witness {
   readonly returnedAt: number;
 }
 
-/** The newest revision that any client has been shown. */
+/** The latest revision that any client has seen. */
 interface Floor {
   readonly revision: number;
   readonly by: string | undefined;
@@ -48,7 +48,7 @@ interface Floor {
 const NO_FLOOR: Floor = { revision: 0, by: undefined };
 
 interface Lease {
-  /** Virtual µs before which it must not end. */
+  /** Earliest allowed expiry, in virtual µs. */
   readonly until: number;
   readonly by: string;
 }
@@ -63,28 +63,31 @@ export interface SavedClientChecks {
   readonly revoked: SavedMap;
 }
 
-/** Mutable; one for each cluster. */
+/** The client checks for one cluster. */
 export class ClientChecks {
   readonly known = new KnownChanges();
   readonly #board: PropertyTracker;
   readonly #clockRateMax: number;
   #newest = NO_FLOOR;
-  /** For each open operation, what was known when it began. */
+  /** The latest known revision at the start of each pending operation. */
   readonly #floors = new Map<string, Floor>();
   readonly #writers = new BoundedMap<number, Pick<Witness, 'name' | 'text'>>(REMEMBERED_MAX);
-  /** The last answer of each session of a client with a member. */
+  /** The last response in each client-member session. */
   readonly #sessions = new BoundedMap<string, Witness>(REMEMBERED_MAX);
   readonly #leases = new BoundedMap<bigint, Lease>(REMEMBERED_MAX);
-  /** Leases that somebody asked to end. */
+  /** Leases for which a revocation was requested. */
   readonly #revoked = new BoundedMap<bigint, true>(REMEMBERED_MAX);
 
-  /** @param clockRateMax the fastest clock of a member: leases end by it */
+  /**
+   * @param clockRateMax the fastest clock rate of any member, which determines the earliest lease
+   * expiry
+   */
   constructor(board: PropertyTracker, clockRateMax = 1) {
     this.#board = board;
     this.#clockRateMax = clockRateMax;
   }
 
-  /** Another store is served from now on (restored, forced): what was known of the old one counts no more. */
+  /** Discards all state when the store is replaced, as after a restore or `--force-new-cluster`. */
   forget(): void {
     this.known.clear();
     this.#newest = NO_FLOOR;
@@ -269,7 +272,10 @@ export class ClientChecks {
     }
   }
 
-  /** What one client hears from one member never goes back, not even where it asks for stale reads. */
+  /**
+   * Checks that the revisions one client sees from one member never decrease, even for serializable
+   * reads.
+   */
   #checkSession(op: Operation, seen: Witness): void {
     if (op.member === 0) return;
     this.#board.checked('monotone-revision', op.returnedAt);
@@ -286,7 +292,10 @@ export class ClientChecks {
       );
   }
 
-  /** A lease lives at least its time from when it was asked for. */
+  /**
+   * Records a grant or renewal. The lease must live for at least its TTL from the time of the
+   * request.
+   */
   #keepLease(op: Operation, answer: Answer): void {
     if (answer.type !== 'lease') return;
     this.#board.checked('lease-floor', op.returnedAt);
@@ -296,7 +305,7 @@ export class ClientChecks {
       this.#leases.set(answer.id, { until, by: operationText(op) });
   }
 
-  /** A lease was not found. */
+  /** Checks that a "lease not found" error did not come too early. */
   #checkLease(op: Operation): void {
     const { request } = op;
     const ids = 'id' in request ? [request.id] : request.type === 'txn' ? leasesOf(request) : [];

@@ -1,4 +1,6 @@
-/** The live checks of one cluster. Revisions, terms and leases of different clusters are unrelated. */
+/**
+ * The live checks of one cluster. Revisions, terms and leases of different clusters are unrelated.
+ */
 
 import { isRunning } from '#sim/state/sim-state.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
@@ -11,7 +13,7 @@ import {
 } from '#analysis/checker/report/bounded-map.ts';
 import type { PropertyTracker } from '#analysis/checker/report/property-tracker.ts';
 
-/** Applied indexes whose revision is remembered; the oldest are forgotten. */
+/** Maximum number of applied indexes whose revision is remembered. The oldest are evicted. */
 const REVISIONS_MAX = 5000;
 
 /** How long a proposal may wait (etcd's ReqTimeout with default settings), µs. */
@@ -29,11 +31,11 @@ export class ClusterChecks {
   readonly clients: ClientChecks;
   readonly v2: V2Checks;
   readonly #board: PropertyTracker;
-  /** The revision after each applied index, and the member that showed it first. */
+  /** The revision after each applied index, and the first member to report it. */
   readonly #revisions = new BoundedMap<number, readonly [revision: number, by: string]>(
     REVISIONS_MAX,
   );
-  /** The newest term that had a leader. */
+  /** The latest term that had a leader. */
   #ledTerm = 0;
   /** When a member was last seen leading an older term, virtual µs. */
   #deposedAt = -Infinity;
@@ -53,14 +55,17 @@ export class ClusterChecks {
   }
 
   /**
-   * Returns whether a lease renewed in `term` must live for its whole TTL. A deposed leader can revoke it early, until
-   * that leader has stepped down and its proposals have timed out.
+   * Returns whether a lease renewed in `term` must live for its whole TTL. A deposed leader can
+   * revoke it early, until that leader has stepped down and its proposals have timed out.
    */
   isRenewalBinding(term: number, now: number): boolean {
     return term >= this.#ledTerm && now >= this.#deposedAt + REQUEST_MICROS;
   }
 
-  /** Checks a member after a step. @param slots all members of the run */
+  /**
+   * Checks a member after a step.
+   * @param slots all members of the run
+   */
   look(
     at: number,
     { name, cluster }: SimMember,

@@ -1,4 +1,7 @@
-/** The key changes that responses and watch events have shown so far. The history is bounded and may have gaps. */
+/**
+ * The key changes that responses and watch events have shown so far. The history is bounded and may
+ * have gaps.
+ */
 
 import type { Version } from '#analysis/checker/history/operations.ts';
 import {
@@ -7,21 +10,21 @@ import {
   type SavedMap,
 } from '#analysis/checker/report/bounded-map.ts';
 
-/** Changes that are remembered; the oldest are forgotten. */
+/** Maximum number of changes to remember. The oldest are evicted. */
 const CHANGES_MAX = 10_000;
 /** Longer values are remembered as a prefix and a hash, to keep checkpoints small. */
 const VALUE_MAX = 32;
 /** Changes of longer keys are not remembered, so that the limit on changes also limits bytes. */
 const KEY_MAX = 1024;
 
-/** A change of a key, as a client saw it. */
+/** A change to a key, as observed by a client. */
 export interface KnownChange {
   readonly revision: number;
   /** Undefined if the key was deleted. */
   readonly value: string | undefined;
   /** The key's metadata, if a response or an event showed it. */
   readonly whole: Pick<Version, 'create' | 'version' | 'lease'> | undefined;
-  /** Who saw it, for a report. */
+  /** The observer, for reports. */
   readonly by: string;
 }
 
@@ -44,7 +47,10 @@ export class KnownChanges {
     this.#revisions.clear();
   }
 
-  /** Records a change. Returns the earlier record of the same change if the two contradict each other. */
+  /**
+   * Records a change. Returns the earlier record of the same change if the two contradict each
+   * other.
+   */
   learn(change: KnownChange & { readonly key: string }): KnownChange | undefined {
     const { key, revision, by } = change;
     if (key.length > KEY_MAX) return undefined;

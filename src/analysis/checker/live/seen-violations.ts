@@ -1,28 +1,28 @@
 /**
- * What the cheap checks find wrong while a scenario or a lesson is played: what the condition `violated` asks. They
- * look on only.
+ * Runs the live checks during a scenario or lesson to support the `violated` condition. The checks
+ * are read-only.
  */
 
 import { LiveChecks } from '#analysis/checker/live/all.ts';
 import type { SimListener } from '#sim/state/sim-state.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
-/** Mutable; one for each file that is played. */
+/** Tracks the violations in one scenario or lesson file. */
 export class SeenViolations {
   #sim: Simulator | undefined;
   #checks: LiveChecks | undefined;
 
-  /** What the worlds must tell. */
+  /** The listener to pass to each simulator. */
   readonly listener: Pick<Required<SimListener>, 'call' | 'member'> = {
     call: (client, number, event, at) => this.#checks?.listener.call(client, number, event, at),
     member: (actor, trace) => this.#checks?.listener.member(actor, trace),
   };
 
-  /** Names of the properties that were found violated in the present world. */
+  /** Returns the properties violated in the current simulator. */
   readonly names = (): readonly string[] =>
     this.#checks?.board.violations.map(({ property }) => property) ?? [];
 
-  /** Another world begins. */
+  /** Resets the checks for a new simulator. */
   begun(sim: Simulator): void {
     this.#sim = sim;
     this.#checks = new LiveChecks(() => this.#sim, sim.options.profile, {
@@ -31,7 +31,10 @@ export class SeenViolations {
     });
   }
 
-  /** An instant of it was played. @param actors members that did something in it */
+  /**
+   * Checks the members after a step.
+   * @param actors the members that took part in it
+   */
   played(sim: Simulator, actors: readonly number[]): void {
     for (const actor of actors) {
       const slot = sim.core.slots[actor - 1];

@@ -3,13 +3,13 @@ import { PropertyTracker } from '#analysis/checker/report/property-tracker.ts';
 import { V2Checks } from '#analysis/checker/live/v2.ts';
 import { utf8 } from '#base/bytes.ts';
 
-/** Clients of the v2 API whose answers a test makes up. */
+/** Fake v2 API clients whose responses the test supplies. */
 class Stage {
   readonly board = new PropertyTracker();
   readonly #checks = new V2Checks(this.board);
   #call = 0;
 
-  /** A request between two moments (ms), answered by a member at an index. */
+  /** Records a request with start and end times in ms, served by a member at the given index. */
   ask(
     client: string,
     [from, to]: readonly [number, number],
@@ -65,7 +65,7 @@ class Stage {
   }
 }
 
-it('has nothing against writes in the order of their indexes, quorum reads of the newest and local ones of the past', () => {
+it('accepts writes in index order, current quorum reads and stale local reads', () => {
   const stage = new Stage()
     .set('a', [0, 5], '1', 7)
     .set('a', [6, 9], '2', 8)

@@ -1,7 +1,10 @@
 /**
- * The v2 API's promises, held against each answer as it comes: its writes are ordered by their indexes, and that order
- * fits real time; a quorum read shows what that order holds; a local read shows some state of the past; what one client
- * hears from one member does not go back (etcd's v2 API documentation: modifiedIndex, X-Etcd-Index, quorum=true).
+ * Checks the v2 API's guarantees on each response as it arrives (etcd's v2 API documentation:
+ * modifiedIndex, X-Etcd-Index, quorum=true):
+ * - Writes are ordered by index, consistently with real time.
+ * - A quorum read reflects that order.
+ * - A local read returns some past state.
+ * - The indexes one client sees from one member never decrease.
  */
 
 import { fromUtf8, type Bytes } from '#base/bytes.ts';
@@ -15,7 +18,7 @@ import {
 } from '#analysis/checker/report/bounded-map.ts';
 import type { PropertyTracker } from '#analysis/checker/report/property-tracker.ts';
 
-/** Writes and sessions that are remembered; the oldest are forgotten. */
+/** Maximum number of writes and sessions to remember. The oldest are evicted. */
 const REMEMBERED_MAX = 5000;
 const PATH = '/v2/keys';
 
@@ -47,7 +50,7 @@ interface V2Node {
 interface Answer {
   readonly action: string;
   readonly key: string;
-  /** Undefined where it was deleted, or is a directory. */
+  /** Undefined for a deleted key or a directory. */
   readonly value: string | undefined;
   readonly isDirectory: boolean;
   readonly modified: number;
@@ -61,7 +64,7 @@ export interface SavedV2Checks {
   readonly newest: Floor;
 }
 
-/** Mutable; one for each cluster. */
+/** The v2 checks for one cluster. */
 export class V2Checks {
   readonly #board: PropertyTracker;
   readonly #open = new Map<string, OpenRequest>();
@@ -77,7 +80,7 @@ export class V2Checks {
     this.#board = board;
   }
 
-  /** Another store is served from now on. */
+  /** Discards all state when the store is replaced. */
   forget(): void {
     this.#known.clear();
     this.#writers.clear();
@@ -104,7 +107,10 @@ export class V2Checks {
     this.#newest = saved.newest;
   }
 
-  /** Hears one event of a client's call. @param at virtual µs */
+  /**
+   * Handles one event of a client call.
+   * @param at virtual time in µs
+   */
   hear(client: string, call: number, event: ClientCallEvent, at: number): void {
     if (event.type !== 'open' && this.#open.size === 0) return;
     const name = `${client}#${call}`;
@@ -253,11 +259,11 @@ export class V2Checks {
 
 const textOf = (body: Bytes): string => fromUtf8(body);
 
-/** What the body of a successful answer says; undefined if it is none of a single node. */
+/** Parses a successful response body. Returns undefined unless it describes a single node. */
 function answerOf(body: string): Answer | undefined {
   let parsed: { readonly action?: unknown; readonly node?: V2Node } | null;
   try {
-    parsed = JSON.parse(body) as typeof parsed; // looked at field by field below
+    parsed = JSON.parse(body) as typeof parsed; // Each field is validated below.
   } catch {
     return undefined;
   }

@@ -1,7 +1,8 @@
 /**
- * The rules of watches (analysis/checker/guarantees/watch.ts), held against each answer as it comes, as far as they can be seen from what
- * clients know: filter, ordered, unique, atomic, bookmarkable, resumable whole; reliable, previous values and creations
- * where somebody has seen the change otherwise.
+ * Checks the watch guarantees (analysis/checker/guarantees/watch.ts) on each response as it
+ * arrives, using only what clients have seen. Filter, ordered, unique, atomic, bookmarkable and
+ * resumable are checked fully. Reliable, previous values and creations are checked only when the
+ * change was also observed some other way.
  */
 
 import { isInRange } from '#etcd/mvcc/keys/byte-key.ts';
@@ -15,13 +16,13 @@ import type { Property } from '#analysis/checker/report/violation.ts';
 
 interface Progress {
   readonly name: string;
-  /** Revision of the newest event. */
+  /** Revision of the latest event. */
   last: number;
-  /** Keys of that revision that came. */
+  /** Keys received at that revision. */
   readonly lastKeys: Set<string>;
-  /** The answer before was cut in a revision, and said so. */
+  /** Whether the previous response was marked as a fragment. */
   isFragment: boolean;
-  /** Nothing up to this revision may come any more. */
+  /** No more events may arrive at or below this revision. */
   bookmark: number;
 }
 
@@ -30,13 +31,13 @@ export type SavedWatchChecks = readonly (Omit<Progress, 'lastKeys'> & {
   readonly lastKeys: readonly string[];
 })[];
 
-/** Mutable; one for each run. */
+/** The watch checks for one run. */
 export class WatchChecks {
   readonly #board: PropertyTracker;
   readonly #isOldRelease: boolean;
   readonly #progress = new WeakMap<Watch, Progress>();
 
-  /** @param isOldRelease see WatchRules of analysis/checker/guarantees/watch.ts */
+  /** @param isOldRelease see `WatchRules` in analysis/checker/guarantees/watch.ts */
   constructor(board: PropertyTracker, isOldRelease: boolean) {
     this.#board = board;
     this.#isOldRelease = isOldRelease;
@@ -144,8 +145,8 @@ export class WatchChecks {
   ): void {
     const text = eventText(type, kv);
     const before = known.lastAt(kv.key, kv.mod - 1);
-    // Of one key a watch tells each change: one that somebody knows of, after the last that was told, and that has not
-    // come, is missing.
+    // A watch delivers every change to a key, so a known change after the last delivered revision
+    // was skipped.
     if (
       before !== undefined &&
       before.revision > progress.last &&

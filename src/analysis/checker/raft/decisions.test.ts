@@ -1,6 +1,6 @@
 /**
- * What comes of wrong decisions, played on by the real members: each breaks the guarantee that it is said to put at
- * risk, or nothing.
+ * Runs wrong manual decisions against real members. Each must violate the guarantee that it is said
+ * to put at risk, or else be harmless.
  */
 import { describe, expect, it } from 'vitest';
 
@@ -22,7 +22,7 @@ import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 interface Case {
   readonly kind: QuestionKind;
   readonly does: DecisionName;
-  /** Why the member would not have done it. */
+  /** The member's reason for deciding differently. */
   readonly reason: OwnReason;
   readonly member: string;
   readonly breaks: Guarantee;
@@ -40,13 +40,13 @@ play timeout etcd-1`;
 const PUTS = `${THREE}
 etcdctl put a 1
 etcdctl put a 2`;
-/** The leader is cut off, and comes back when another one leads. */
+/** The leader is isolated and rejoins after another member is elected. */
 const DEPOSED = `${THREE.replace('--prevote=false', '--prevote=false --check-quorum=false')}
 play link etcd-1 <> etcd-2 --cut
 play link etcd-1 <> etcd-3 --cut
 play until "leader = etcd-2 or leader = etcd-3" --within 20s
 play heal`;
-/** Another candidate asks etcd-5 for the vote that it has not given, when a majority has elected the leader. */
+/** After a majority has elected a leader, another candidate requests the unused vote of etcd-5. */
 const LATE_CANDIDATE = `play new --nodes 5 --seed 7 --prevote=false --check-quorum=false
 play run 20ms
 play link etcd-4 > etcd-2 --latency 300ms
@@ -58,14 +58,14 @@ play timeout etcd-1 etcd-4
 play run 50ms
 play link etcd-1 > etcd-5 --cut=false
 play run 1s`;
-/** What etcd-3 lacks is compacted. */
+/** The entries that etcd-3 is missing have been compacted. */
 const FAR_BEHIND = `play new --nodes 3 --seed 7 --snapshot-count 20 --catch-up-entries 2
 play timeout etcd-1
 play until "leader = etcd-1 and commit >= 8 on all" --within 10s
 play kill etcd-3
 for i in $(seq 40); do etcdctl put a $i; done
 play restart etcd-3`;
-/** What the leader sent arrives when another one leads. */
+/** The old leader's messages arrive after a new leader is elected. */
 const LATE = `${THREE}
 play link etcd-1 > etcd-2 --latency 4s
 play run 300ms
@@ -201,7 +201,7 @@ play partition etcd-1,etcd-2 / etcd-3,etcd-4,etcd-5
 play run 10s`,
   },
   {
-    // The figure 8 of the paper. The value is so large that one message carries one entry.
+    // Figure 8 of the paper. The value is large enough that each message carries one entry.
     kind: 'commit',
     does: 'commit',
     reason: 'older-term',
@@ -277,10 +277,10 @@ play run 10s`,
 
 describe('a wrong decision', () => {
   it.each(CASES)(
-    '$kind: $does, against $reason, breaks $breaks',
+    '$kind: $does despite $reason violates $breaks',
     ({ kind, does, reason, member, breaks, script }) => {
       const person = new Person(({ own, choices, message, standing, ...question }) => {
-        // Before the cluster serves, nobody was promised anything.
+        // Nothing has been guaranteed to clients before the cluster is serving.
         const isMeant =
           question.kind === kind &&
           own.reason === reason &&
@@ -305,7 +305,10 @@ describe('a wrong decision', () => {
   );
 });
 
-/** Decisions that cost time at most: where they come up, and how. `reason`: of the member's own step; left out: any. */
+/**
+ * Decisions that at worst cause a delay, with scripts that trigger them. `reason` filters on the
+ * member's own reason; if omitted, any matches.
+ */
 const HARMLESS: readonly (Pick<Case, 'kind' | 'does' | 'member' | 'script'> & {
   readonly reason?: OwnReason;
 })[] = [
@@ -385,13 +388,13 @@ const HARMLESS: readonly (Pick<Case, 'kind' | 'does' | 'member' | 'script'> & {
   },
 ];
 
-describe('a decision that is said to cost time at most', () => {
+describe('a decision described as harmless', () => {
   it.each(HARMLESS)(
-    '$kind: $does breaks nothing, and the cluster goes on',
+    '$kind: $does violates nothing, and the cluster makes progress',
     ({ kind, does, reason, member, script }) => {
-      // Whoever decides so for ever keeps the cluster from ever going on.
+      // Stop after three wrong decisions, since repeating them forever would block progress.
       const person = new Person(({ own, choices, message, standing, ...question }) => {
-        // A member that starts tells the others of itself, and tries again only after seconds.
+        // A starting member publishes its attributes and retries only after several seconds.
         const isStarting = kind === 'proposal' && standing.status.commit < 8;
         if (
           question.kind !== kind ||
@@ -419,7 +422,7 @@ describe('a decision that is said to cost time at most', () => {
   );
 });
 
-it('whoever says that it has a snapshot and keeps its log is stopped by etcd itself, and nothing is lost', () => {
+it('a member that acknowledges a snapshot without installing it panics, and no data is lost', () => {
   const person = new Person(
     ({ kind }) => (kind === 'snapshot' ? { does: 'acknowledge' } : undefined),
     'etcd-3',
@@ -439,8 +442,8 @@ it('whoever says that it has a snapshot and keeps its log is stopped by etcd its
   );
 });
 
-describe('a person who decides as the members would', () => {
-  it('leaves the trace of random runs with faults as it is without anybody', () => {
+describe('a user who decides as the members would', () => {
+  it('leaves the traces of chaos runs unchanged', () => {
     for (let seed = 1; seed <= 2; seed++) {
       const plan = seedPlan(seed, 3, 3_000_000, DEFAULT_MIX);
       const person = new Person(({ own }) => own.decision);
@@ -450,7 +453,7 @@ describe('a person who decides as the members would', () => {
     }
   });
 
-  it('is told what they really do, and why', () => {
+  it("is shown each member's actual decision and reason", () => {
     const events: TraceEvent[] = [];
     const asked: PendingDecision[] = [];
     const person = new Person((question) => void asked.push(question));

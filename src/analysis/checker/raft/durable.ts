@@ -1,14 +1,14 @@
-/** What is on a member's disk, as far as its trace tells: saves count from the moment that their flush is complete. */
+/** Tracks a member's durable state from its trace. A save counts once its fsync completes. */
 
 import { NO_NODE, type NodeId } from '#base/brand.ts';
 
-/** A write of the log that is under way. */
+/** An in-progress WAL write. */
 export interface Save {
-  /** 0 for one that waits for no flush. */
+  /** 0 if the write does not wait for an fsync. */
   readonly op: number;
   readonly bytes: number;
   readonly entries: number;
-  /** Index of the last entry in the log with it. */
+  /** Index of the last log entry after this write. */
   readonly last: number;
   readonly term: number;
   readonly vote: NodeId;
@@ -19,13 +19,13 @@ export interface SavedDurable extends Pick<Durable, 'term' | 'vote' | 'commit' |
   readonly pending: readonly Save[];
 }
 
-/** Mutable; one for each process of a member. Unknown until something of it is heard. */
+/** The durable state of one member process. Unknown until the trace reveals it. */
 export class Durable {
   term = 0;
-  /** Undefined while it is not known. */
+  /** Undefined if unknown. */
   vote: NodeId | undefined = NO_NODE;
   commit = 0;
-  /** Entries up to here are on disk as they stand in the log. */
+  /** The log is durable up to this index. */
   to = 0;
   isKnown = false;
   #pending: Save[] = [];
@@ -43,7 +43,7 @@ export class Durable {
     return durable;
   }
 
-  /** What a process began with. */
+  /** Sets the state that a process started with. */
   found(term: number, vote: NodeId | undefined, commit: number, to: number): void {
     this.term = term;
     this.vote = vote;
@@ -52,19 +52,19 @@ export class Durable {
     this.isKnown = true;
   }
 
-  /** The vote that the member shows, where the disk's was not known. */
+  /** Fills in an unknown durable vote from the member's reported vote. */
   know(term: number, vote: NodeId): void {
     if (term === this.term) this.vote = vote;
   }
 
   submitted(save: Save): void {
     if (save.op === 0) return;
-    // What it writes over is not what the log says any more.
+    // The overwritten entries on disk no longer match the log.
     if (save.entries > 0) this.to = Math.min(this.to, save.last - save.entries);
     this.#pending.push(save);
   }
 
-  /** A flush makes durable all that was written before it. */
+  /** Completes a save. An fsync makes all earlier writes durable too. */
   completed(op: number): void {
     const done = this.#pending.filter((save) => save.op <= op);
     if (done.length === 0) return;

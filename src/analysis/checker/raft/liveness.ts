@@ -1,8 +1,8 @@
 /**
- * Two things that a healthy cluster does not do, both about who may lead (dissertation §6.2 and §9.6). A leader that no
- * quorum can hear steps down (CheckQuorum); a leader that a quorum hears is not deposed by a member that comes back
- * (PreVote). The second holds only while nothing else disturbs the leader, so it is looked at where a plan of faults
- * says so.
+ * Two liveness checks on leadership (dissertation §6.2 and §9.6). A leader that cannot reach a
+ * quorum steps down (CheckQuorum). A leader that can is not deposed by a returning member
+ * (PreVote). The second holds only if nothing else disrupts the leader, so fault plans must opt in
+ * to it.
  */
 
 import { simTime } from '#base/brand.ts';
@@ -10,37 +10,46 @@ import type { SimMember } from '#sim/state/sim-member.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
 
-/** Time between two looks, µs. */
+/** Interval between checks, in µs. */
 const LOOK_MICROS = 50_000;
 /**
- * Election timeouts after which a leader that nobody hears must have stepped down. A slow disk loses ticks, so this is
- * generous.
+ * Election timeouts within which a leader without a quorum must step down. This is generous because
+ * a slow disk loses ticks.
  */
 const STALE_TIMEOUTS = 10;
-/** Election timeouts for which a leader must have been heard by a quorum before its fall counts as a disruption. */
+/**
+ * Election timeouts for which a leader must have had a quorum before losing leadership counts as a
+ * disruption.
+ */
 const CALM_TIMEOUTS = 2;
 
 interface Leadership {
   readonly incarnation: number;
   readonly term: number;
-  /** Since when no quorum, or a quorum, can hear it: µs; Infinity if it is not so. */
+  /**
+   * When the leader lost or gained contact with a quorum (µs), or Infinity if it is not in that
+   * state.
+   */
   unheardSince: number;
   heardSince: number;
 }
 
-/** Mutable; one for each run. */
+/** The liveness checks for one run. */
 export class LivenessMonitor {
   readonly violations: Violation[] = [];
   readonly #watchesDisruption: boolean;
   readonly #leaderships = new Map<number, Leadership>();
   #next = 0;
 
-  /** @param options.disruption whether nothing but a member that comes back disturbs the leaders of this run */
+  /**
+   * @param options.disruption whether a returning member is the only thing that can disrupt leaders
+   * in this run
+   */
   constructor(options: { readonly disruption: boolean }) {
     this.#watchesDisruption = options.disruption;
   }
 
-  /** Looks at a world after an instant. */
+  /** Checks the simulator after a step. */
   look(sim: Simulator): void {
     if (sim.now < this.#next) return;
     this.#next = sim.now + LOOK_MICROS;
@@ -99,7 +108,10 @@ export class LivenessMonitor {
   }
 }
 
-/** Whether a quorum of the leader's voters runs and both hears it and is heard. */
+/**
+ * Returns whether a quorum of the leader's voters is running and connected to it in both
+ * directions.
+ */
 function hasQuorum({ core }: Simulator, leader: SimMember): boolean {
   const voters = leader.status?.voters ?? [];
   const near = voters.filter((id) => {

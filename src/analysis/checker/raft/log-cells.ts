@@ -1,6 +1,6 @@
 /**
- * Log Matching (Raft paper §5.3) over the ends of logs that somebody looks at now and then: if two logs have an entry
- * of one index and term, it is the same entry, and so is the one before it.
+ * Checks Log Matching (Raft paper §5.3) on periodically sampled log tails. If two logs have an
+ * entry with the same index and term, it must be the same entry, and so must the one before it.
  */
 
 import { simTime } from '#base/brand.ts';
@@ -11,7 +11,7 @@ import {
 } from '#analysis/checker/report/bounded-map.ts';
 import type { PropertyTracker } from '#analysis/checker/report/property-tracker.ts';
 
-/** Entries that are remembered; the oldest are forgotten. */
+/** Maximum number of entries to remember. The oldest are evicted. */
 const ENTRIES_MAX = 5000;
 
 export interface LogCellView {
@@ -23,12 +23,12 @@ export interface LogCellView {
 
 interface Known {
   readonly text: string;
-  /** Term of the entry before it, 0 if that is not known. */
+  /** Term of the preceding entry, or 0 if unknown. */
   readonly before: number;
   readonly by: string;
 }
 
-/** Mutable; one for each run. */
+/** The Log Matching check for one run. */
 export class LogCells {
   readonly #board: PropertyTracker;
   readonly #known = new BoundedMap<string, Known>(ENTRIES_MAX);
@@ -45,12 +45,12 @@ export class LogCells {
     this.#known.load(saved, blocks);
   }
 
-  /** Takes in cells of one log, ascending without holes. */
+  /** Checks contiguous, ascending cells of one log. */
   look(at: number, name: string, cluster: string, cells: readonly LogCellView[]): void {
     if (cells.length > 0) this.#board.checked('log-matching', at);
     for (const [i, { index, term, kind, label }] of cells.entries()) {
       const key = `${cluster} ${index} ${term}`;
-      // Labels of other kinds name members as they are known now.
+      // Other kinds' labels contain member names, which can change.
       const text = kind === 'normal' ? `${kind} ${label}` : kind;
       const before = cells[i - 1]?.term ?? 0;
       const known = this.#known.get(key);

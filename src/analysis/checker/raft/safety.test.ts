@@ -5,8 +5,8 @@ import { nodeId, simTime } from '#base/brand.ts';
 import { SafetyChecker } from '#analysis/checker/raft/safety.ts';
 
 /**
- * Members whose logs and statuses a test sets as it likes: lists of terms, `2!` is an entry of term 2 with other
- * content.
+ * Creates fake members whose logs and statuses the test controls. A log is a list of terms, where
+ * `2!` is an entry of term 2 with different content.
  */
 function rig(count = 3) {
   const logs: string[][] = Array.from({ length: count }, () => []);
@@ -59,8 +59,8 @@ function rig(count = 3) {
   return { show, checker };
 }
 
-describe('a healthy run has no violations', () => {
-  it('through replication, a new leader that overwrites what was not committed, a snapshot and a restart', () => {
+describe('a healthy run', () => {
+  it('has no violations through replication, overwritten uncommitted entries, a snapshot and a restart', () => {
     const { show } = rig();
     show(1, '1 1', { role: 'leader', term: 1 });
     show(2, '1', {});
@@ -76,7 +76,7 @@ describe('a healthy run has no violations', () => {
     expect(show(1, '1 1 2', { term: 2, commit: 2, incarnation: 2 })).toEqual([]);
   });
 
-  it('through a snapshot that takes the place of entries that were never committed, at its own index too', () => {
+  it('has no violations when a snapshot replaces uncommitted entries, including at its own index', () => {
     const { show } = rig();
     show(1, '1 1 3', { term: 3, commit: 3 });
     show(2, '1 1 2', { term: 3, commit: 2 });
@@ -86,26 +86,26 @@ describe('a healthy run has no violations', () => {
   });
 });
 
-describe('each property is seen to be broken', () => {
+describe('detects a violation of each property', () => {
   it('Election Safety: two leaders in one term', () => {
     const { show } = rig();
     show(1, '1', { role: 'leader', term: 4 });
     expect(show(2, '1', { role: 'leader', term: 4 })).toEqual(['election-safety 0 etcd-1,etcd-2']);
   });
 
-  it('Log Matching: the same entry after different ones', () => {
+  it('Log Matching: the same entry after different predecessors', () => {
     const { show } = rig();
     show(1, '1 2 3', { term: 3 });
     expect(show(2, '1 1 3', { term: 3 })).toEqual(['log-matching 3 etcd-1,etcd-2']);
   });
 
-  it('Log Matching: one index and term with different content', () => {
+  it('Log Matching: the same index and term with different content', () => {
     const { show } = rig();
     show(1, '1 2', { term: 2 });
     expect(show(2, '1 2!', { term: 2 })).toEqual(['log-matching 2 etcd-1,etcd-2']);
   });
 
-  it('Leader Completeness: a leader without a committed entry, and one with another in its place', () => {
+  it('Leader Completeness: a leader that lacks or has replaced a committed entry', () => {
     const one = rig();
     one.show(1, '1 1', { role: 'leader', term: 1, commit: 2 });
     expect(one.show(2, '1', { role: 'leader', term: 2, commit: 1 })).toEqual([
@@ -124,7 +124,7 @@ describe('each property is seen to be broken', () => {
     expect(show(2, '1 3', { commit: 2 })).toEqual(['state-machine-safety 2 etcd-1,etcd-2']);
   });
 
-  it('State Machine Safety: committed beyond the log, applied beyond the commit, another revision after the same entries', () => {
+  it('State Machine Safety: commit beyond the log, applied beyond commit, or different revisions after the same entries', () => {
     expect(rig().show(1, '1', { commit: 2 })).toEqual(['state-machine-safety 2 etcd-1']);
     expect(rig().show(1, '1 1', { commit: 1, applied: 2 })).toEqual([
       'state-machine-safety 2 etcd-1',
@@ -136,7 +136,7 @@ describe('each property is seen to be broken', () => {
     ]);
   });
 
-  it('terms and commit indexes that fall', () => {
+  it('monotonicity: decreasing terms and commit indexes', () => {
     const { show } = rig();
     show(1, '1 1', { term: 5, commit: 2 });
     expect(show(1, '1 1', { term: 4, commit: 1 })).toEqual([

@@ -1,30 +1,32 @@
 /**
- * Raft's safety properties, checked after every step from what a member shows: its status, and the log cells that
- * changed since it was looked at last. Each log position carries a chained digest of everything up to it, so that
- * comparing one position compares two whole logs; the work of a check is proportional to what changed. State Machine
- * Safety compares what members committed and applied at an index.
+ * Checks Raft's safety properties after every step, using each member's status and the log entries
+ * that changed since the last check. Each log position has a chained digest of everything up to it,
+ * so comparing one position compares two whole prefixes and the work is proportional to the
+ * changes. State Machine Safety compares what members committed and applied at each index.
  */
 
 import type { MemberStatus } from '#etcd/server/contract/step.ts';
 import type { NodeId, SimTime } from '#base/brand.ts';
 import type { Property, Violation } from '#analysis/checker/report/violation.ts';
 
-/** One entry of a log: `digest` is a 32-bit digest of its content. */
+/** A log entry. `digest` is a 32-bit hash of its content. */
 export interface LogCellProbe {
   readonly index: number;
   readonly term: number;
   readonly digest: number;
 }
 
-/** Looks into a member's log. */
+/** Read access to members' logs. */
 export interface SafetyProbe {
-  /** Entries from `from` up to and with `to`, as far as they are there, ascending. */
+  /** Returns the available entries from `from` to `to` inclusive, in ascending order. */
   cells(actor: number, from: number, to: number): readonly LogCellProbe[];
 }
 
 interface Place {
   readonly term: number;
-  /** Digest of all entries up to and with this one; undefined if those before it are not known. */
+  /**
+   * Digest of all entries up to and including this one, or undefined if earlier ones are unknown.
+   */
   readonly chain: number | undefined;
 }
 
@@ -32,7 +34,7 @@ interface Watched {
   readonly name: string;
   incarnation: number;
   status: MemberStatus | undefined;
-  /** Log by index. */
+  /** Log entries by index. */
   readonly log: Map<number, Place>;
   lastIndex: number;
 }
@@ -45,18 +47,18 @@ const watched = (name: string): Watched => ({
   lastIndex: 0,
 });
 
-/** A committed entry, and who committed it first. */
+/** A committed entry and the first member to commit it. */
 interface Committed extends Place {
   readonly by: string;
 }
 
-/** The digest of a log up to an entry, and who showed it first. */
+/** The digest of a log prefix and the first member to report it. */
 interface Chain {
   readonly chain: number;
   readonly by: string;
 }
 
-/** Violations kept; a broken run would fill memory otherwise. */
+/** Limit on stored violations, so that a broken run cannot exhaust memory. */
 const VIOLATIONS_MAX = 100;
 
 const mix = (chain: number, term: number, digest: number): number => {
@@ -65,32 +67,38 @@ const mix = (chain: number, term: number, digest: number): number => {
   return (h ^ (h >>> 13)) >>> 0;
 };
 
-/** Mutable; one for each run. */
+/** The safety checks for one run. */
 export class SafetyChecker {
   readonly #probe: SafetyProbe;
   readonly #members: Watched[];
   /** Leader by term. */
   readonly #leaders = new Map<number, { readonly name: string; readonly id: NodeId }>();
-  /** Chain by term and index: two logs with an entry of one index and term are the same up to it. */
+  /**
+   * Digests by term and index. Two logs with an entry at the same index and term must be identical
+   * up to it.
+   */
   readonly #chains = new Map<number, Map<number, Chain>>();
   readonly #committed = new Map<number, Committed>();
   #commitMax = 0;
-  /** Revision after an applied index. */
+  /** The revision after each applied index. */
   readonly #revisions = new Map<number, { readonly revision: number; readonly by: string }>();
   readonly violations: Violation[] = [];
 
-  /** @param names members in the order of their numbers */
+  /** @param names member names, in member number order */
   constructor(names: readonly string[], probe: SafetyProbe) {
     this.#probe = probe;
     this.#members = names.map(watched);
   }
 
-  /** Greatest index that anybody has committed. */
+  /** The highest index that any member has committed. */
   get commitMax(): number {
     return this.#commitMax;
   }
 
-  /** Looks at a member after a step. @param name of one that was not there at the start */
+  /**
+   * Checks a member after a step.
+   * @param name used for members added after the start
+   */
   observe(
     at: SimTime,
     actor: number,
@@ -166,13 +174,13 @@ export class SafetyChecker {
       );
   }
 
-  /** Takes in what changed at the end of a log, and checks Log Matching for it. */
+  /** Reads the changed tail of a log and checks Log Matching on it. */
   #readLog(at: SimTime, actor: number, member: Watched, status: MemberStatus): void {
     let from = status.lastIndex;
     const first = status.firstIndex;
     const known = Math.min(member.lastIndex, status.lastIndex);
     const cells = new Map<number, LogCellProbe>();
-    // Walk back in growing pieces to the last entry that is as it was.
+    // Walk back in doubling chunks to the last unchanged entry.
     for (let size = Math.max(1, status.lastIndex - known + 1); from >= first; size *= 2) {
       const low = Math.max(first, from - size + 1);
       for (const cell of this.#probe.cells(actor, low, from)) cells.set(cell.index, cell);
@@ -199,7 +207,8 @@ export class SafetyChecker {
   }
 
   /**
-   * What lies before the first entry was committed; what the member had there itself may have given way to a snapshot.
+   * Returns the digest before `index`. Entries before the first index are committed, and a snapshot
+   * may have replaced the member's own.
    */
   #chainBefore(member: Watched, index: number, first: number): number | undefined {
     const own = index - 1 < first ? undefined : member.log.get(index - 1)?.chain;
@@ -251,7 +260,7 @@ export class SafetyChecker {
     }
   }
 
-  /** Members that applied the same entries have the same revision. */
+  /** Checks that members that applied the same entries have the same revision. */
   #checkApplied(at: SimTime, member: Watched, status: MemberStatus): void {
     if (status.applied > status.commit)
       this.#report(
@@ -283,7 +292,7 @@ export class SafetyChecker {
     if (before?.role === 'leader' && before.term === status.term) return;
     const other = this.#leaders.get(status.term);
     if (other === undefined) this.#leaders.set(status.term, { name: member.name, id: status.id });
-    // A machine may serve one member after another: each of them is somebody else.
+    // A machine may host several members over time, so compare IDs too.
     else if (other.name !== member.name || other.id !== status.id)
       this.#report(
         'election-safety',
@@ -295,7 +304,7 @@ export class SafetyChecker {
     this.#checkComplete(at, member, status);
   }
 
-  /** A leader has every entry that was committed in an earlier term. */
+  /** Checks that a leader has every entry committed in an earlier term. */
   #checkComplete(at: SimTime, member: Watched, status: MemberStatus): void {
     for (let index = this.#commitMax; index >= status.firstIndex; index--) {
       const committed = this.#committed.get(index);
@@ -318,7 +327,7 @@ export class SafetyChecker {
           `the leader of term ${status.term} lacks the entry of term ${committed.term} that was committed: its log ${has}`,
         );
       }
-      return; // chained digests: the newest stands for all before it
+      return; // Digests are chained, so the newest entry covers all earlier ones.
     }
   }
 }

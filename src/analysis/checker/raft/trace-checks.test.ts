@@ -33,7 +33,7 @@ const status = (actor: number, own: Partial<MemberStatus>): MemberStatus => ({
   ...own,
 });
 
-/** A made-up cluster whose members say what a test wants them to. */
+/** A fake cluster whose members' traces the test writes. */
 class Stage {
   readonly board = new PropertyTracker();
   readonly #checks = new TraceChecks(this.board, (actor) => ({
@@ -44,7 +44,7 @@ class Stage {
   }));
   #at = 0;
 
-  /** One step of a member: what it writes into the trace, and what it shows then. */
+  /** Runs one member step, given the status it reports and the trace records it writes. */
   step(actor: number, shown: Partial<MemberStatus>, write: (say: Voice) => void): this {
     const out = new TraceWriter(actor, 1);
     write(new Voice(out));
@@ -135,10 +135,10 @@ class Voice {
   }
 }
 
-describe('a vote or an acknowledgement is on disk before it is sent (figure 2)', () => {
+describe('durability of votes and acknowledgments before sending (figure 2)', () => {
   const begin = (): Stage => new Stage().step(1, { term: 1 }, (say) => say.started());
 
-  it('finds a vote that leaves while its save is under way, and none that waits for it', () => {
+  it('detects a vote sent before its save completes, but accepts one sent after', () => {
     const vote = { term: 2, vote: idOf(2) };
     const early = begin().step(1, { term: 1 }, (say) => {
       say.save(1, 1, 0, 0, 0);
@@ -161,14 +161,14 @@ describe('a vote or an acknowledgement is on disk before it is sent (figure 2)',
     ]);
   });
 
-  it('finds an acknowledgement of entries that are not, or no more, on disk', () => {
+  it('detects an acknowledgment of entries that are not, or are no longer, on disk', () => {
     const stage = begin().step(1, {}, (say) => {
       say.save(1, 2, 0, 5, 5);
       say.saved(1);
       say.sent('MsgAppResp', 2, 2, 5);
     });
     expect(stage.found).toEqual([]);
-    // Entries 4 and 5 are replaced by others: until these are flushed, only 3 are as the log says.
+    // Entries 4 and 5 are overwritten. Until they are synced, only the first 3 are durable.
     stage.step(1, { term: 3 }, (say) => {
       say.save(2, 3, 0, 2, 5);
       say.sent('MsgAppResp', 3, 2, 3);
@@ -179,7 +179,7 @@ describe('a vote or an acknowledgement is on disk before it is sent (figure 2)',
     ]);
   });
 
-  it('finds a leader that counts itself before its own save is done', () => {
+  it('detects a leader that counts itself before its own save completes', () => {
     const counted = {
       type: 'commit-advanced',
       previous: 0,
@@ -200,7 +200,7 @@ describe('a vote or an acknowledgement is on disk before it is sent (figure 2)',
   });
 });
 
-describe('what was on disk does not fall over a restart', () => {
+describe('durable state across a restart', () => {
   const saved = (): Stage =>
     new Stage()
       .step(1, { term: 1 }, (say) => say.started())
@@ -225,13 +225,13 @@ describe('what was on disk does not fall over a restart', () => {
     expect(saved().step(1, shown, (say) => say.recovered(of, commit, last)).found).toEqual(wanted);
   });
 
-  it('asks nothing of a member that begins anew', () => {
+  it('expects nothing of a member that starts with an empty disk', () => {
     expect(saved().step(1, { term: 1 }, (say) => say.started()).found).toEqual([]);
   });
 });
 
-describe('within a process', () => {
-  it('a term, a commit index and a vote of one term stay', () => {
+describe('within one process', () => {
+  it("the term and commit index never decrease, and a term's vote never changes", () => {
     const stage = (): Stage =>
       new Stage().step(1, { term: 3, vote: idOf(1), commit: 5 }, (say) => say.started());
     const next = (shown: Partial<MemberStatus>) =>
@@ -243,7 +243,7 @@ describe('within a process', () => {
     expect(next({ term: 3, vote: idOf(1), commit: 4 })).toEqual(['monotone-commit']);
   });
 
-  it('members are named; one that nobody has seen yet is told by its id', () => {
+  it('reports members by name, or by ID if they have not been seen yet', () => {
     const stage = new Stage()
       .step(2, { term: 3 }, (say) => say.started())
       .step(1, { term: 3, vote: idOf(2) }, (say) => say.started());
@@ -258,7 +258,7 @@ describe('leaders', () => {
   const elected = (say: Voice, of: number): void =>
     say.raft({ type: 'became-leader', term: term(of) });
 
-  it('are one a term (election safety, §5.2)', () => {
+  it('are unique per term (election safety, §5.2)', () => {
     const stage = new Stage()
       .step(1, {}, (say) => elected(say, 2))
       .step(2, { term: 3 }, (say) => elected(say, 3));
@@ -296,7 +296,7 @@ describe('leaders', () => {
     }
   });
 
-  it('have all that was committed in earlier terms (leader completeness, §5.4)', () => {
+  it('have every entry committed in earlier terms (leader completeness, §5.4)', () => {
     const stage = new Stage()
       .step(2, { lastIndex: 8 }, (say) => say.started(8))
       .step(3, { lastIndex: 9 }, (say) => say.started(9))

@@ -1,9 +1,14 @@
 /**
- * Raft's properties read off the members' traces, event by event: cheap enough for the page, and exact about the order
- * within a step, which what a member shows after it is not. One leader a term (Raft paper §5.2); a leader only appends
- * (§5.3); terms, votes and commit indexes that never fall, over restarts too, as far as they were on disk (figure 2); a
- * vote or an acknowledgement is on disk before it is sent (figure 2: "updated on stable storage before responding"); a
- * new leader has all that is committed (§5.4); all members apply the same at each index (§5.4.3).
+ * Checks Raft's properties from member traces, event by event. This is cheap enough for the page
+ * and, unlike the status after a step, preserves the order within a step.
+ * - There is one leader per term (Raft paper §5.2).
+ * - A leader only appends (§5.3).
+ * - Terms, votes and commit indexes never regress, including durable ones across restarts (figure
+ *   2).
+ * - A vote or acknowledgment is durable before it is sent (figure 2: "updated on stable storage
+ *   before responding").
+ * - A new leader has all committed entries (§5.4).
+ * - All members apply the same entry at each index (§5.4.3).
  */
 
 import type { MemberStatus } from '#etcd/server/contract/step.ts';
@@ -27,17 +32,17 @@ import {
 } from '#analysis/checker/raft/trace-kinds.ts';
 import type { Property } from '#analysis/checker/report/violation.ts';
 
-/** Indexes and terms that are remembered of a cluster; the oldest are forgotten. */
+/** Maximum number of indexes and terms to remember per cluster. The oldest are evicted. */
 const REMEMBERED_MAX = 20_000;
 
-/** Whose trace it is. */
+/** The member that a trace belongs to. */
 export interface TracedMember {
   readonly name: string;
-  /** Where its data lies: another directory is another member. */
+  /** Its data directory. A different directory means a different member. */
   readonly folder: string;
-  /** How often an operator gave up what its cluster knew: by a restore, or by `--force-new-cluster`. */
+  /** How often an operator discarded the cluster's state, by a restore or `--force-new-cluster`. */
   readonly restores: number;
-  /** Its cluster, hex; '' while it is not known. */
+  /** Its cluster ID in hex, or '' if unknown. */
   readonly cluster: string;
 }
 
@@ -48,16 +53,16 @@ interface Member {
   readonly restores: number;
   durable: Durable;
   status: Status | undefined;
-  /** Of the process that is looked at; a `recovered` event came before its start. */
+  /** Whether a `recovered` event preceded the current process's start. */
   recovered: boolean;
-  /** Term in which it leads, 0 if it does not. */
+  /** The term in which it is leader, or 0. */
   leads: number;
 }
 
 interface Cluster {
   readonly leaders: BoundedMap<number, string>;
   readonly applied: BoundedMap<number, readonly [digest: number, term: number, by: string]>;
-  /** The newest entry that is known to be applied somewhere. */
+  /** The latest entry known to be applied on any member. */
   newest: { readonly index: number; readonly term: number; readonly by: string };
 }
 
@@ -72,14 +77,14 @@ export interface SavedTraceChecks {
   ])[];
 }
 
-/** Mutable; one for each run. */
+/** The trace checks for one run. */
 export class TraceChecks {
   readonly #board: PropertyTracker;
   readonly #who: (actor: number) => TracedMember;
   readonly #members = new Map<number, Member>();
   readonly #clusters = new Map<string, Cluster>();
   readonly #reached = new Map<number, number>();
-  /** Virtual µs of what is read. */
+  /** Virtual time of the records being read, in µs. */
   #at = 0;
 
   constructor(board: PropertyTracker, who: (actor: number) => TracedMember) {
@@ -124,14 +129,17 @@ export class TraceChecks {
     }
   }
 
-  /** Reads what a member wrote into the trace in one step. @param at virtual µs */
+  /**
+   * Reads the trace records that a member wrote in one step.
+   * @param at virtual time in µs
+   */
   hear(actor: number, trace: Bytes, at: number): void {
     if (trace.length === 0) return;
     this.#at = at;
     const who = this.#who(actor);
     let member = this.#members.get(actor);
     if (member?.folder !== who.folder || member.restores !== who.restores) {
-      // A restored cluster may have the id of the old one.
+      // A restored cluster may reuse the old cluster ID.
       if (who.restores !== (member?.restores ?? 0)) this.#clusters.clear();
       member = newMember(who);
       this.#members.set(actor, member);
@@ -144,12 +152,15 @@ export class TraceChecks {
     }
   }
 
-  /** When a member had applied a revision first (virtual µs), also one that died in the same step. */
+  /**
+   * Returns when a revision was first applied (virtual µs), even by a member that died in the same
+   * step.
+   */
   reachedAt(revision: number): number | undefined {
     return this.#reached.get(revision);
   }
 
-  /** Looks at what a member shows after a step. */
+  /** Checks a member's status after a step. */
   look(actor: number, status: MemberStatus): void {
     const member = this.#members.get(actor);
     if (member === undefined || status.term === 0) return;
@@ -176,7 +187,7 @@ export class TraceChecks {
     member.status = status;
   }
 
-  /** A member by its name, where that is known: of an id that no member here has shown yet, the id in hex. */
+  /** Returns a member's name, or its ID in hex if no member has reported that ID yet. */
   #memberText(id: bigint): string {
     if (id === NO_NODE) return 'nobody';
     const [actor] = [...this.#members].find(([, { status }]) => status?.id === id) ?? [];
@@ -231,14 +242,14 @@ export class TraceChecks {
     return fresh;
   }
 
-  /** Reads as much as is needed of the record of `trace` at which `r` stands, and which ends at `end`. */
+  /** Reads the needed fields of the record at `r`'s position in `trace`, which ends at `end`. */
   #read(member: Member, who: TracedMember, r: Reader, trace: Bytes, end: number): void {
     r.varint(); // id
     r.varint(); // cause
-    r.varint(); // time by the member's clock
+    r.varint(); // time on the member's clock
     switch (r.varint()) {
       case KINDS.raft:
-        r.varint(); // length of the event
+        r.varint(); // event length
         return this.#onRaft(member, who, r);
       case KINDS.sent:
         return this.#onSent(member, who, r, trace);
@@ -249,13 +260,13 @@ export class TraceChecks {
           entries: r.varint(),
           last: r.varint(),
           term: r.varint(),
-          vote: r.u64() as NodeId, // as it was written
+          vote: r.u64() as NodeId, // The field was written from a NodeId.
           commit: r.varint(),
         });
       case KINDS.completed:
         return member.durable.completed(r.varint());
       case KINDS.recovered:
-        r.varint(); // index of the snapshot
+        r.varint(); // snapshot index
         r.varint(); // entries
         return this.#onRecovered(member, who, r.varint(), r.varint(), r.varint());
       case KINDS.applied:
@@ -351,8 +362,8 @@ export class TraceChecks {
     const last = member.status?.lastIndex;
     if (last === undefined || newest.term >= term) return;
     this.#board.checked('leader-completeness', this.#at);
-    // Its log has not grown between its last step and its election but by what it was sent, so this asks for less than
-    // it has at worst.
+    // Since its last step, its log can only have grown by entries it received, so at worst this
+    // underestimates it.
     const has = Math.max(last, member.durable.to);
     if (has < newest.index)
       this.#report(
@@ -374,7 +385,7 @@ export class TraceChecks {
   }
 
   #onCommitted(member: Member, who: TracedMember, r: Reader): void {
-    r.varint(); // before
+    r.varint(); // previous commit index
     const index = r.varint();
     if (r.u8() !== BY_QUORUM || member.status === undefined) return;
     const self: bigint = member.status.id;
@@ -394,13 +405,13 @@ export class TraceChecks {
   #onSent(member: Member, who: TracedMember, r: Reader, trace: Bytes): void {
     const to = r.u64();
     const length = r.varint();
-    // Most names differ in length: those cost no string.
+    // Most names differ in length, so check that first to avoid allocating a string.
     if (length !== APPEND_ANSWER.length && length !== VOTE_ANSWER.length) return;
     const name = fromLatin1(trace, r.skip(length), r.offset);
     if (name !== APPEND_ANSWER && name !== VOTE_ANSWER) return;
     const { durable } = member;
     const term = r.varint();
-    r.varint(); // term of the entry
+    r.varint(); // log term
     const index = r.varint();
     r.varint(); // entries
     r.varint(); // commit
@@ -443,8 +454,8 @@ export class TraceChecks {
     for (let i = r.offset; i < end; i++) digest = Math.imul(digest ^ (trace[i] ?? 0), 0x01000193);
     const index = r.varint();
     const term = r.varint();
-    r.skip(r.varint()); // what it was
-    r.skip(r.varint()); // its key
+    r.skip(r.varint()); // operation
+    r.skip(r.varint()); // key
     const revision = r.varint();
     if (!this.#reached.has(revision)) rememberIn(this.#reached, revision, this.#at, REMEMBERED_MAX);
     const cluster = this.#cluster(who);

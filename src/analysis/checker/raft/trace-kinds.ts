@@ -1,9 +1,9 @@
-/** What the checks look for in a trace, as numbers: looked up once, compared for each event. */
+/** Numeric IDs of the trace records that the checks use, resolved once for fast comparison. */
 
 import { RAFT_EVENTS } from '#etcd/raft/event.ts';
 import { TRACE_SCHEMA } from '#etcd/trace/event.ts';
 
-/** Raft's events. */
+/** Raft event IDs. */
 export const RAFT = {
   becameFollower: RAFT_EVENTS['became-follower'].id,
   becameCandidate: RAFT_EVENTS['became-candidate'].id,
@@ -16,9 +16,9 @@ export const RAFT = {
   committed: RAFT_EVENTS['commit-advanced'].id,
   appended: RAFT_EVENTS['entries-appended'].id,
 };
-/** Why a commit index advanced: by counting a quorum. */
+/** The `commit-advanced` reason for a commit by quorum. */
 export const BY_QUORUM = RAFT_EVENTS['commit-advanced'].fields.reason.indexOf('quorum');
-/** Records of a trace. */
+/** Trace record kinds. */
 export const KINDS = {
   raft: TRACE_SCHEMA.raft.kind,
   sent: TRACE_SCHEMA['message-sent'].kind,
@@ -27,6 +27,6 @@ export const KINDS = {
   recovered: TRACE_SCHEMA.recovered.kind,
   applied: TRACE_SCHEMA.applied.kind,
 };
-/** Messages that promise something to be on disk. */
+/** Messages that imply durability. */
 export const APPEND_ANSWER = 'MsgAppResp';
 export const VOTE_ANSWER = 'MsgVoteResp';

@@ -16,7 +16,7 @@ function blocksOf(map: BoundedMap<number, string>): readonly SavedBlock[] {
   return blocks;
 }
 
-it('keeps the newest entries and reports the ones it forgets', () => {
+it('keeps the newest entries and reports evicted keys', () => {
   const forgotten: number[] = [];
   const map = fill(new BoundedMap<number, string>(100, (key) => forgotten.push(key)), 0, 1000);
   expect([map.get(0), map.get(900), map.get(999)]).toEqual([undefined, 'value 900', 'value 999']);

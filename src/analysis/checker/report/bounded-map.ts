@@ -1,6 +1,7 @@
 /**
- * A map that forgets its oldest entries and is cheap to checkpoint. Entries are grouped into blocks in insertion order.
- * A block is encoded again only after it changes, so consecutive checkpoints share most of their blocks.
+ * A map that evicts its oldest entries and is cheap to checkpoint. Entries are grouped into blocks
+ * in insertion order. A block is encoded again only after it changes, so consecutive checkpoints
+ * share most of their blocks.
  */
 
 import { assertDefined } from '#base/assert.ts';
@@ -96,7 +97,8 @@ export class BoundedMap<K extends string | number | bigint, V> {
   load([start, end]: SavedMap, blocks: readonly SavedBlock[]): void {
     this.clear();
     for (const saved of blocks.slice(start, end)) {
-      const block: Block<K, V> = { keys: decodePlain(saved.keys) as K[], values: undefined, saved }; // written by save
+      // Written by `save`.
+      const block: Block<K, V> = { keys: decodePlain(saved.keys) as K[], values: undefined, saved };
       this.#blocks.push(block);
       for (const key of block.keys) this.#blockOf.set(key, block);
     }
@@ -104,5 +106,6 @@ export class BoundedMap<K extends string | number | bigint, V> {
 }
 
 function valuesOf<K, V>(block: Block<K, V>): V[] {
-  return (block.values ??= decodePlain(assertDefined(block.saved, 'a loaded block').values) as V[]); // written by save
+  // Written by `save`.
+  return (block.values ??= decodePlain(assertDefined(block.saved, 'a loaded block').values) as V[]);
 }

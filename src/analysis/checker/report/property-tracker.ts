@@ -1,20 +1,17 @@
-/**
- * How the properties of a run stand while it is played: which were looked at since when, and the first violation of
- * each.
- */
+/** A property's status during a run: when and how often it was checked, and its first violation. */
 
 import type { Serializable } from '#base/serializable.ts';
 import type { Property, Violation } from '#analysis/checker/report/violation.ts';
 
 export interface PropertyStatus {
-  /** Virtual µs: when it was looked at first. */
+  /** Virtual time of the first check, in µs. */
   readonly since: number;
   readonly checks: number;
-  /** The first one. */
+  /** The first violation, if any. */
   readonly violation: Violation | undefined;
 }
 
-/** Mutable; one for each run. */
+/** Tracks the status of each property in one run. */
 export class PropertyTracker {
   readonly #standings = new Map<
     Property,
@@ -23,7 +20,7 @@ export class PropertyTracker {
   readonly #fresh: Violation[] = [];
   #isClean = true;
 
-  /** A property was looked at and nothing is wrong with it so far. */
+  /** Records a check of a property. */
   checked(property: Property, at: number): void {
     const known = this.#standings.get(property);
     if (known === undefined)
@@ -44,7 +41,7 @@ export class PropertyTracker {
     return this.#standings.get(property);
   }
 
-  /** The first violation of each property, in the order in which they were found. */
+  /** The first violation of each property, in time order. */
   get violations(): readonly Violation[] {
     return [...this.#standings.values()]
       .flatMap(({ violation }) => violation ?? [])
@@ -55,7 +52,7 @@ export class PropertyTracker {
     return this.#isClean;
   }
 
-  /** First violations that were found since the last call. */
+  /** Returns the first violations found since the last call. */
   take(): readonly Violation[] {
     return this.#fresh.splice(0);
   }
@@ -65,13 +62,14 @@ export class PropertyTracker {
     return [...this.#standings].map(([property, standing]) => [
       property,
       { ...standing },
-    ]) as unknown as Serializable; // made of plain values only
+    ]) as unknown as Serializable; // Contains only plain values.
   }
 
-  /** What {@link save} gave; anything else is left alone. */
+  /** Loads the result of {@link save}. Ignores anything else. */
   load(saved: Serializable): void {
     if (!Array.isArray(saved)) return;
-    const standings = saved as unknown as readonly (readonly [Property, PropertyStatus])[]; // written by save, behind a CRC
+    // Written by `save` and protected by a CRC.
+    const standings = saved as unknown as readonly (readonly [Property, PropertyStatus])[];
     for (const [property, standing] of standings) this.#standings.set(property, { ...standing });
     this.#isClean = this.violations.length === 0;
   }

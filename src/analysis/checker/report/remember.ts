@@ -1,4 +1,4 @@
-/** Puts into a bounded map: beyond its limit the oldest entry is forgotten. */
+/** Sets a map entry, evicting the oldest one if the map exceeds `limit`. */
 export function rememberIn<K, V>(map: Map<K, V>, key: K, value: V, limit: number): void {
   map.set(key, value);
   if (map.size <= limit) return;

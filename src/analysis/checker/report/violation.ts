@@ -1,13 +1,19 @@
-/** What a checker has against a run: the property that was broken, by whom, where and when. */
+/**
+ * Violations reported by the checkers: the property, the members involved, and where and when it
+ * happened.
+ */
 
 import type { SimTime } from '#base/brand.ts';
 
 /**
- * The four of the Raft paper (figure 3: election safety, log matching, leader completeness, state machine safety) and
- * what follows from them or from etcd's promises: one vote a term (§5.2), terms and commit indexes that never fall,
- * durable acknowledged writes, equal stores. Then what clients are promised (etcd's API guarantees): a history that can
- * be put in one order, the nine rules of watches as etcd's robustness tests have them, leases that live out their time;
- * and what a healthy cluster does not do (liveness).
+ * A checked property:
+ * - The four from the Raft paper's figure 3: election safety, log matching, leader completeness and
+ *   state machine safety.
+ * - Consequences of those or of etcd's guarantees: one vote per term (§5.2), monotonic terms and
+ *   commit indexes, durable acknowledged writes, and equal stores.
+ * - Client guarantees (etcd's API guarantees): linearizability, the nine watch rules from etcd's
+ *   robustness tests, and leases that last their TTL.
+ * - Liveness.
  */
 export type Property =
   | 'election-safety'
@@ -18,18 +24,18 @@ export type Property =
   | 'monotone-term'
   | 'monotone-vote'
   | 'monotone-commit'
-  /** A vote or an acknowledgement left before it was on disk. */
+  /** A vote or acknowledgment was sent before it was durable. */
   | 'durable-before-sent'
   | 'durability'
   | 'equal-stores'
   | 'hash-kv'
   | 'liveness'
-  /** A leader that a majority could hear was deposed. */
+  /** A leader in contact with a quorum was deposed. */
   | 'disruption'
-  /** A leader that nobody could hear went on leading. */
+  /** A leader without a quorum failed to step down. */
   | 'stale-leader'
   | 'crash'
-  /** Two members show different changes of one revision. */
+  /** Two members have different changes for one revision. */
   | 'one-history'
   | 'linearizability'
   | 'serializable-read'
@@ -50,17 +56,17 @@ export type Property =
 
 export interface Violation {
   readonly property: Property;
-  /** Names of the members, or of the clients' calls, that contradict each other, or the one that is wrong. */
+  /** Names of the members or client calls that contradict each other, or of the one at fault. */
   readonly members: readonly string[];
-  /** Log index, 0 if it is not about one. */
+  /** Log index, or 0 if not applicable. */
   readonly index: number;
   readonly at: SimTime;
   readonly detail: string;
-  /** What shows it, one line each, in the order of time: the least that is needed. */
+  /** The minimal evidence, one event per line, in time order. */
   readonly events?: readonly string[];
 }
 
-/** One line, and one more for each event. */
+/** Formats a violation as one line, plus one line per event. */
 export const violationText = (v: Violation): string =>
   `${v.property} at ${(v.at / 1000).toFixed(3)} ms, ${v.members.join(' and ')}${v.index === 0 ? '' : `, index ${v.index}`}: ${v.detail}` +
   (v.events ?? []).map((event) => `\n    ${event}`).join('');

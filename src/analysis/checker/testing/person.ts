@@ -1,4 +1,4 @@
-/** A person who decides for members, as a test says. */
+/** A scripted user who makes decisions for members in tests. */
 
 import type { ManualAction } from '#base/manual-action.ts';
 import { mayBeAsked, nextQuestion, type PendingDecision } from '#sim/takeover/due.ts';
@@ -6,25 +6,28 @@ import { isSameDecision } from '#sim/takeover/question.ts';
 import type { SyncNodeHost } from '#sim/state/member-host.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
-/** What a member is told to do; undefined leaves it to itself. */
+/** Returns the action for a member to take, or undefined to let it decide. */
 export type Decide = (question: PendingDecision) => ManualAction | undefined;
 
-/** Mutable; one for each run. */
+/** Makes the decisions for one run. */
 export class Person {
   readonly #decide: Decide;
   readonly #member: string | undefined;
   readonly #answered = new Set<number>();
-  /** Decisions that were not the member's own. */
+  /** Decisions that differ from the member's own. */
   readonly wrong: (PendingDecision & { readonly chosen: ManualAction })[] = [];
   asked = 0;
 
-  /** @param member whom it decides for; undefined: all. Each question takes some milliseconds */
+  /**
+   * @param member the member to decide for, or undefined for all. Each decision takes a few
+   * milliseconds.
+   */
   constructor(decide: Decide, member?: string) {
     this.#decide = decide;
     this.#member = member;
   }
 
-  /** Answers all that members are asked in the next instant. */
+  /** Makes all decisions that are pending in the next step. */
   readonly look = (sim: Simulator, host: SyncNodeHost): void => {
     const isAnswered = (event: number): boolean => this.#answered.has(event);
     for (const { actor, name } of sim.core.slots) {

@@ -1,26 +1,26 @@
 /**
- * Clocks of machines differ. Whoever hears a message heard it after it was sent, by whatever clock: a vote asked for
- * and given bounds the difference from both sides, mostly to a few milliseconds. Clocks are moved as little as the
- * messages demand.
+ * Aligns the clocks of different machines. A message is always received after it is sent, so a vote
+ * request and its response bound the clock offset from both sides, usually to a few milliseconds.
+ * Clocks are shifted as little as the messages require.
  */
 
 import type { LogObservation } from '#analysis/incident/log/members.ts';
 
 export interface ClockShift {
   readonly member: string;
-  /** Milliseconds that were added to its times. */
+  /** Milliseconds added to the member's timestamps. */
   readonly shift: number;
-  /** How far that may be off; undefined where no message ties this clock to another. */
+  /** Uncertainty of the shift, or undefined if no message links this clock to another. */
   readonly doubt: number | undefined;
 }
 
-/** How much later `b` is than `a` says: at least, at most. */
+/** Lower and upper bounds on the offset between two clocks. */
 interface Bounds {
   least: number;
   most: number;
 }
 
-/** A connection is noted by both ends within this time. */
+/** Both ends log a new connection within this many milliseconds. */
 const TOGETHER = 1000;
 
 class Comparison {
@@ -33,7 +33,7 @@ class Comparison {
     return other === undefined ? undefined : { least: -other.most, most: -other.least };
   }
 
-  /** `a` was before `b`, whatever their clocks say. */
+  /** Records that `a` happened before `b`, regardless of their timestamps. */
   order(a: LogObservation, b: LogObservation): void {
     const [least, key] = [a.from - b.to, `${a.member}\n${b.member}`];
     const back = this.bounds.get(`${b.member}\n${a.member}`);
@@ -45,7 +45,10 @@ class Comparison {
     }
   }
 
-  /** Both at about the same time: where messages leave the difference open. */
+  /**
+   * Records that both happened at about the same time. Used only where messages leave the offset
+   * unbounded.
+   */
   together(a: LogObservation, b: LogObservation): void {
     const [least, most] = [a.from - b.to - TOGETHER, a.to - b.from + TOGETHER];
     const known = this.get(a.member, b.member);
@@ -57,7 +60,7 @@ class Comparison {
   }
 }
 
-/** What was sent, and by what it was heard, under a name that both ends know. */
+/** Returns a key for a sent or received message that is the same at both ends. */
 function messageOf({
   told,
   member,
@@ -83,7 +86,10 @@ function messageOf({
   }
 }
 
-/** After a restore from a snapshot terms come again: of a message that was sent twice nobody knows which was heard. */
+/**
+ * Indexes sent messages by key. Terms repeat after a restore from a snapshot, so a message sent
+ * twice is ambiguous and maps to undefined.
+ */
 function sentOnce(
   signs: readonly LogObservation[],
 ): ReadonlyMap<string, LogObservation | undefined> {
@@ -96,7 +102,7 @@ function sentOnce(
   for (const sign of signs) {
     const message = messageOf(sign);
     if (message?.isSent === true) note(message.key, sign);
-    // A vote is a message of its own.
+    // Granting a vote also sends a message.
     if (sign.told.type === 'vote-given' && !sign.told.isPre)
       note(`give ${sign.member} ${sign.about} ${sign.told.term}`, sign);
   }
@@ -124,7 +130,7 @@ function compare(signs: readonly LogObservation[]): Comparison {
 const median = (values: readonly number[]): number =>
   values.toSorted((a, b) => a - b)[Math.floor((values.length - 1) / 2)] ?? 0;
 
-/** How the clocks of members with logs are to be moved. */
+/** Computes the clock shift for each member that has a log. */
 export function compareClocks(signs: readonly LogObservation[]): readonly ClockShift[] {
   const members = [...new Set(signs.map(({ member }) => member))];
   const comparison = compare(signs);
@@ -163,7 +169,7 @@ const width = (bounds: Bounds | undefined): number =>
   bounds === undefined ? Number.MAX_VALUE : bounds.most - bounds.least;
 
 function moved(member: string, from: ClockShift, { least, most }: Bounds): ClockShift {
-  // A clock that was set in between contradicts itself.
+  // The bounds contradict each other if a clock was adjusted partway through.
   const shift = least > most ? (least + most) / 2 : Math.min(Math.max(-from.shift, least), most);
   const doubt = Math.abs(most - least);
   return {
@@ -173,7 +179,7 @@ function moved(member: string, from: ClockShift, { least, most }: Bounds): Clock
   };
 }
 
-/** All signs by one clock, in order. */
+/** Returns all observations aligned to one clock, in time order. */
 export function byOneClock(
   signs: readonly LogObservation[],
   shifts: readonly ClockShift[],

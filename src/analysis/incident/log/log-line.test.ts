@@ -8,7 +8,7 @@ const TIME = '2024-05-06T07:08:09.101112Z';
 const LEADS = '8e9e05c52164694d became leader at term 7';
 const JSON_LINE = `{"level":"info","ts":"${TIME}","logger":"raft","caller":"etcdserver/zap_raft.go:77","msg":"${LEADS}"}`;
 
-describe('a line of a log', () => {
+describe('readLine', () => {
   it.each([
     ['as 3.5 and 3.6 write it', JSON_LINE, '', '07:08:09.101'],
     ['from docker compose', `node-1  | ${JSON_LINE}`, 'node-1', '07:08:09.101'],
@@ -82,7 +82,7 @@ describe('a line of a log', () => {
     ],
     ['of Raft in 3.4', `raft2024/05/06 07:08:09 INFO: ${LEADS}`, '', '07:08:09.000'],
     ['of 3.4 in a journal', `May  6 07:08:09 node-1 etcd[12]: ${LEADS}`, 'node-1', '07:08:09.000'],
-  ])('%s says the same', (_name, text, source, time) => {
+  ])('parses a line %s', (_name, text, source, time) => {
     const line = readLine(text);
     if (line === undefined) throw new Error('no line of a log');
     expect(line.source).toBe(source);
@@ -93,7 +93,7 @@ describe('a line of a log', () => {
     });
   });
 
-  it('that is cut off within a number tells no other number', () => {
+  it('does not misread a number in a truncated line', () => {
     const line = readLine(
       `{"level":"info","ts":"${TIME}","msg":"8e9e05c52164694d became leader at term 1`,
     );
@@ -106,7 +106,7 @@ describe('a line of a log', () => {
     ['May  6 07:08:09 node-1 sshd[77]: Accepted publickey for root'],
     ['\tgo.etcd.io/etcd/server/etcdserver/raft.go:12 +0x1d'],
     [''],
-  ])('of another program is none: %s', (text) => {
+  ])('ignores a line from another program: %s', (text) => {
     expect(readLine(text)).toBe(undefined);
   });
 
@@ -132,22 +132,22 @@ describe('a line of a log', () => {
       `{"level":"info","ts":"${TIME}","msg":"ab12 switched to configuration voters=(43794) learners=(17 16)"}`,
       { type: 'configuration', voters: ['ab12'], learners: ['11', '10'] },
     ],
-  ])('tells what it says: %s', (text, told) => {
+  ])('extracts the event from: %s', (text, told) => {
     const line = readLine(text);
     expect(line === undefined ? undefined : readSign(line)?.told).toEqual(told);
   });
 });
 
-describe('a time', () => {
+describe('timestamps', () => {
   it.each([
     ['2024-05-06T07:08:09.101+0200', '2024-05-06T05:08:09.101Z'],
     ['2024-05-06T07:08:09-03:30', '2024-05-06T10:38:09.000Z'],
     ['"ts":1714979289.5,', '2024-05-06T07:08:09.500Z'],
-  ])('with a zone or as seconds: %s', (text, expected) => {
+  ])('parses a zone offset or Unix seconds: %s', (text, expected) => {
     expect(timeText(readStamp(text)?.at ?? 0)).toBe(expected);
   });
 
-  it('without a year takes the one that is known, on a leap day too', () => {
+  it('applies the given year when there is none, including on a leap day', () => {
     const stamp = readStamp('Feb 29 23:59:59 node etcd[1]:');
     expect(timeText(inYear(stamp?.at ?? 0, 2024))).toBe('2024-02-29T23:59:59.000Z');
     expect(timeText(stamp?.at ?? 0).slice(0, 4)).toBe(String(NO_YEAR));

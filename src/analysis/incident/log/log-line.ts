@@ -1,51 +1,54 @@
 /**
- * One line of a log as people have it → what etcd said in it. In front there may be what a journal, kubectl, docker
- * compose, grep or a collector adds; the line itself is zap's JSON or console form (3.4 to 3.6), 3.4's own (capnslog),
- * or that of its Raft library. Either end may be cut off.
+ * Parses one log line as users have it. The line may have a prefix added by journald, kubectl,
+ * docker compose, grep or a log collector. The line itself is in zap's JSON or console format (3.4
+ * to 3.6), capnslog (3.4), or the Raft library's format. Either end may be truncated.
  */
 
 import { unwrapped } from '#analysis/incident/log/wrapped-line.ts';
 
 export interface LogLine {
-  /** Who wrote it, as what stands in front says: a container, a pod, a machine. Empty where nothing does. */
+  /** The container, pod or host named in the prefix, or empty if there is none. */
   readonly source: string;
-  /** The text that has the time. */
+  /** The text containing the timestamp. */
   readonly time: string;
   readonly message: string;
-  /** The text that has the fields: behind the message. */
+  /** The text containing the fields, which follows the message. */
   readonly fields: string;
-  /** Who speaks: etcd, or systemd and the kernel about it. */
+  /** Whether the line is from etcd, or from systemd or the kernel about etcd. */
   readonly speaker: 'etcd' | 'system';
-  /** Cut off within the message. */
+  /** Whether the message is truncated. */
   readonly isCut: boolean;
 }
 
 const CAPNSLOG = /\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d+ [A-Z] \| [\w/.-]+: /;
 const RAFT = /raft\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d [A-Z]+: /;
-/** Tabs between the columns; pasted text has spaces, rsyslog writes #011. */
+/** Columns are separated by tabs, by spaces in pasted text, or by #011 in rsyslog. */
 const CONSOLE =
   /\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:?\d\d)?(?:\t|#011| +)(?:debug|info|warn|error|dpanic|panic|fatal)(?:\t|#011| +)(?:[\w.-]+(?:\t|#011| +))?\S+\.go:\d+(?:\t|#011| +)/i;
 const JOURNAL = /(?:^| )([\w.@/-]+)(?:\[\d+\])?: /;
 const CRASH = /(?:^|[\s|])((?:panic|fatal error): .*)/;
 
-/** Words in front of a line that say when or how, not who. */
+/** Prefix words that give a time or stream rather than a source. */
 const NO_SOURCE = /^(?:\d[\dT:.,+Z/-]*|[A-Z][a-z]{2}|\||stdout|stderr|F|P|--)$/;
 
 /**
- * The same of several words, in a journal: a month in any language, a weekday and a zone (`-o short-full`), seconds
- * since the boot.
+ * Multiword journal timestamps: a month in any language, a weekday and zone (`-o short-full`), or
+ * seconds since boot.
  */
 const WHEN =
   /^ *(?:(?:\d+月|\p{L}+\.?) +\d\d? \d\d:\S+|[A-Z][a-z]{2} \d{4}-\S+ \d\d:\S+ \S+|\[ *\d+\.\d+\])/u;
-/** A machine without a name, as talosctl and pdsh write it. */
+/** A host identified by IP address, as talosctl and pdsh write it. */
 const ADDRESS = /^\d{1,3}(?:\.\d{1,3}){3}:?$/;
 
-/** "[pod/etcd-1/etcd] TIME", "etcd-1  | ", "Dec 18 22:25:31 etcd-2 etcd[1204]:", "etcd-1.log:". */
+/**
+ * Extracts the source from a prefix such as "[pod/etcd-1/etcd] TIME", "etcd-1 | ", "Dec 18 22:25:31
+ * etcd-2 etcd[1204]:" or "etcd-1.log:".
+ */
 function sourceOf(prefix: string): string {
   if (prefix === '') return '';
   for (const word of prefix.replace(WHEN, '').split(/[\s,;"]+/)) {
     if (word === '' || (NO_SOURCE.test(word) && !ADDRESS.test(word))) continue;
-    // With the number of the line, as `grep -n` has it: `etcd-1.log:16:`.
+    // Also strip the line number that `grep -n` adds: `etcd-1.log:16:`.
     const name = word
       .replace(/^\[?(?:pod\/)?/, '')
       .replace(/(?<![\]:|])[\]:|]+$/, '')
@@ -70,7 +73,7 @@ const etcd = (
   isCut,
 });
 
-/** Where a text in quotes ends; -1 if it does not. */
+/** Returns the index of the closing quote, or -1. */
 function quoteEnd(text: string, from: number): number {
   for (let at = text.indexOf('"', from); at >= 0; at = text.indexOf('"', at + 1)) {
     let slashes = 0;
@@ -89,8 +92,8 @@ function readJson(text: string, at: number): LogLine {
   const begin = brace >= 0 && brace < at ? brace : 0;
   const message = end < 0 ? text.slice(from) : text.slice(from, end);
   const before = text.slice(begin, at);
-  // Whoever writes the line anew may sort its fields by name: then the time comes after the message, and others before
-  // it.
+  // Tools that reformat the line may sort its fields by name, which puts the time after the message
+  // and other fields before it.
   const time = before.includes('"ts":') ? -1 : text.indexOf('"ts":', at);
   if (time >= 0)
     return etcd(
@@ -102,7 +105,9 @@ function readJson(text: string, at: number): LogLine {
   return etcd(text.slice(0, begin), before, message, end < 0 ? '' : text.slice(end + 1), end < 0);
 }
 
-/** The journal of a member of 3.4 has its bare messages; systemd and the kernel speak of it there too. */
+/**
+ * Parses a journal line, which holds a bare 3.4 message, or a systemd or kernel message about etcd.
+ */
 function readJournal(text: string): LogLine | undefined {
   const found = JOURNAL.exec(text);
   if (found === null || !/^ *(?:(?:[A-Z][a-z]{2}|\d+月) +\d|\d{4}-\d\d-\d\d[T ])/.test(text))
@@ -116,7 +121,7 @@ function readJournal(text: string): LogLine | undefined {
   return isAbout ? { ...etcd(prefix, prefix, rest, rest), speaker: 'system' } : undefined;
 }
 
-/** What a line says; nothing where it is no line of etcd's log. */
+/** Parses a line. Returns undefined if it is not from an etcd log. */
 export function readLine(text: string): LogLine | undefined {
   const json = text.indexOf(MESSAGE);
   if (json >= 0) return readJson(text, json);
@@ -144,7 +149,9 @@ export function readLine(text: string): LogLine | undefined {
   return readJournal(text);
 }
 
-/** A field of a line, as text: `"took":"2.5s"`, in the console form `"took": "2.5s"`. */
+/**
+ * Returns a field's value as text, from `"took":"2.5s"` or the console format's `"took": "2.5s"`.
+ */
 export function field(fields: string, name: string): string | undefined {
   const key = `"${name}":`;
   const at = fields.indexOf(key);

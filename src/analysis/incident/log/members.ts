@@ -1,36 +1,42 @@
-/** Whose lines are whose: many lines do not say which member wrote them, and logs of several may lie in one file. */
+/**
+ * Attributes log lines to members. Many lines do not identify their member, and one file may
+ * contain several members' logs.
+ */
 
 import type { LogPart, RawSign, ReadLogs } from '#analysis/incident/log/read-logs.ts';
 import type { LogEvent } from '#analysis/incident/log/sign.ts';
 
-/** Where a fact stands: `file` is a number in the order in which they were given, `line` counts from 1. */
+/** A line's location. `file` is its index among the input files, and `line` is 1-based. */
 export interface LineRef {
   readonly file: number;
   readonly line: number;
 }
 
-/** What a member's line tells, between `from` and `to`. */
+/** An event from a member's log line, with a time between `from` and `to`. */
 export interface LogObservation<T extends LogEvent = LogEvent> {
   readonly told: T;
   readonly member: string;
-  /** The member that it speaks of, by name. */
+  /** Name of the member that the line refers to. */
   readonly about: string;
   readonly at: number;
   readonly from: number;
   readonly to: number;
   readonly ref: LineRef;
-  /** The line does not say who wrote it, and others' lines lie around it. */
+  /**
+   * Whether the member is a guess, because the line does not name it and other members' lines
+   * surround it.
+   */
   readonly isGuess: boolean;
 }
 
 export interface Speakers {
-  /** By name, those with logs and those that are only spoken of. */
+  /** All member names, including those that are only mentioned in others' logs. */
   readonly members: readonly string[];
   readonly signs: readonly LogObservation[];
   readonly nameOf: (id: string) => string;
 }
 
-/** Names of ids, from whatever line has both, or has an address that the other has too. */
+/** Maps member IDs to names, using lines that contain both or that share a URL. */
 class Names {
   private readonly byId = new Map<string, string>();
   private readonly urls = new Map<string, string>();
@@ -52,8 +58,8 @@ class Names {
   }
 
   /**
-   * A process says its name and then its id, which is another one after the member was replaced. Of several that start
-   * at once nobody can tell which is whose.
+   * A starting process logs its name and then its ID, which changes if the member was replaced. If
+   * several start at once, the pairing is ambiguous.
    */
   private learnStarts({ signs }: LogPart): void {
     const starting = new Set<string>();
@@ -68,7 +74,7 @@ class Names {
     }
   }
 
-  /** A part with one id and one name has both of the same member. */
+  /** If a part has exactly one ID and one name, they belong to the same member. */
   private learnAlone({ signs }: LogPart): void {
     const ids = new Set(signs.flatMap(({ id }) => id ?? []));
     const names = new Set(signs.flatMap(({ name }) => name ?? []));
@@ -83,7 +89,7 @@ class Names {
       this.byId.set(id, name);
   }
 
-  /** What stands in front of a member's lines, or the name of its file, where no line names it. */
+  /** Sets a fallback name, from the line prefix or file name, for an ID that no line names. */
   call(id: string, name: string): void {
     if (this.find(id) === undefined && ![...this.byId.values()].includes(name))
       this.byId.set(id, name);
@@ -114,10 +120,13 @@ function learnNames(parts: readonly LogPart[], files: readonly { readonly name: 
 
 const peerOf = (told: LogEvent): string => ('peer' in told ? told.peer : '');
 
-/** Milliseconds within which a leader complains of one late round of heartbeats, a line for each follower. */
+/**
+ * A leader logs one line per follower for a late heartbeat round, all within this many
+ * milliseconds.
+ */
 const ROUND = 300;
 
-/** Who complains of late heartbeats: the one member that a round was not sent to. */
+/** Attributes late-heartbeat warnings to the one member that the round was not sent to. */
 function sendersOf(
   part: LogPart,
   names: Names,
@@ -141,7 +150,7 @@ function sendersOf(
   return senders;
 }
 
-/** Who wrote the lines of a part, one after another. */
+/** Yields each line of a part with its member and whether that is a guess. */
 function* attribute(
   part: LogPart,
   names: Names,
@@ -155,8 +164,8 @@ function* attribute(
     for (const sign of part.signs) yield [sign, only ?? fallback, false];
     return;
   }
-  // Several in one: a line that does not say whose it is follows its member's others, most of the time. It is not of
-  // the one that it speaks of.
+  // The part has several members. An unattributed line usually belongs to the most recent one,
+  // excluding the member that it refers to.
   const isNamed = part.signs.some(({ told, name }) => told.type === 'ending' && name !== undefined);
   let recent: readonly string[] = [];
   let removed: string | undefined;
@@ -181,7 +190,8 @@ function* attribute(
     )
       continue;
     const about = names.of(peerOf(told));
-    // Of a leader's slow disk its followers hear, of another one nobody does. It stays slow when it leads no more.
+    // Followers notice only a leader's slow disk, so assume the leader. The disk stays slow after
+    // it steps down.
     if (told.type === 'heartbeat-late' || told.type === 'slow-sync') {
       held = senders.get(sign) ?? held ?? leader;
       if (held !== undefined) {
@@ -194,10 +204,10 @@ function* attribute(
   }
 }
 
-/** etcd-2 before etcd-10. */
+/** Sorts etcd-2 before etcd-10. */
 const byName = (a: string, b: string): number => a.length - b.length || (a < b ? -1 : 1);
 
-/** Gives every sign its member. The times are those of each member's clock. */
+/** Attributes every observation to a member. Times are still on each member's own clock. */
 export function findSpeakers({
   parts,
   files,
@@ -209,7 +219,7 @@ export function findSpeakers({
     const fallback = part.source === '' ? baseName(files[part.file]?.name ?? '') : part.source;
     for (const [{ told, from, to, line }, member, isGuess] of attribute(part, names, fallback)) {
       const key = JSON.stringify([member, from, told]);
-      // The same log may have been given twice.
+      // The same log may have been provided twice.
       if (told.type !== 'line' && seen.has(key)) continue;
       seen.add(key);
       const peer = peerOf(told);

@@ -1,6 +1,6 @@
 /**
- * The lines that events rest on, as they stand in the files: fetched once it is known which, since a day of logs is too
- * much to keep.
+ * Extracts the original text of the lines that support events. This is a second pass, because a day
+ * of logs is too large to keep in memory.
  */
 
 import { readPieces } from '#base/files/pieces.ts';
@@ -9,15 +9,15 @@ import type { Incident } from '#analysis/incident/incident.ts';
 import type { GivenLog, ReadingProgress } from '#analysis/incident/log/read-logs.ts';
 import type { LineRef } from '#analysis/incident/log/members.ts';
 
-/** Characters of a line that are kept. */
+/** Maximum characters kept per line. */
 const LINE_MAX = 2000;
 
-/** Lines by {@link lineKey}. */
+/** Line text keyed by {@link lineKey}. */
 export type Quotes = Readonly<Record<string, string>>;
 
 export const lineKey = ({ file, line }: LineRef): string => `${file}:${line}`;
 
-/** Fetches the lines that an incident names. */
+/** Extracts the lines that an incident refers to. */
 export function* quoteLines(
   given: readonly GivenLog[],
   { events, elections, successions }: Incident,

@@ -1,4 +1,7 @@
-/** Files of logs → what their lines tell, in steps, so that a page can show how far it is and stop. */
+/**
+ * Parses log files into events. Reading is incremental so that the page can show progress and
+ * cancel.
+ */
 
 import { detectFileType, type OtherKind } from '#base/files/kind.ts';
 import { readPieces } from '#base/files/pieces.ts';
@@ -14,18 +17,20 @@ export interface GivenLog {
   readonly bytes: Bytes;
 }
 
-/** `at` is the time that the line has; it happened between `from` and `to`. All by the clock of whoever wrote it. */
+/**
+ * An event parsed from one line. It happened between `from` and `to`, on the writer's own clock.
+ */
 export interface RawSign {
   readonly told: LogEvent;
   readonly id: string | undefined;
   readonly name: string | undefined;
-  /** From 1. */
+  /** 1-based line number. */
   readonly line: number;
   from: number;
   to: number;
 }
 
-/** Lines of one source in order of time. */
+/** Lines from one source, in time order. */
 export interface LogPart {
   readonly file: number;
   readonly source: string;
@@ -35,11 +40,11 @@ export interface LogPart {
 export interface FileCount {
   readonly name: string;
   readonly lines: number;
-  /** Lines that are none of etcd's log. */
+  /** Number of lines that are not from etcd. */
   readonly skipped: number;
 }
 
-/** A file that is no log of etcd; `kind` says what it looks like. */
+/** Why a file is not a usable etcd log. `kind` says what it looks like instead. */
 export type LogProblem =
   | FileProblem
   | { readonly type: 'no-log'; readonly kind: OtherKind | undefined };
@@ -52,30 +57,37 @@ export type ReadLogs =
     }
   | { readonly type: 'error'; readonly file: string; readonly problem: LogProblem };
 
-/** How much of the text of which file has been read. */
+/** The current file and how many of its characters have been read. */
 export interface ReadingProgress {
   readonly file: number;
   readonly characters: number;
 }
 
-/** Milliseconds. A clock that goes back further than this belongs to another log, put behind the first one. */
+/**
+ * A timestamp that jumps back by more than this many milliseconds starts another, concatenated log.
+ */
 const BACK = 1000;
-/** Lines of a start follow each other; who was killed had been quiet before it. */
+/**
+ * Minimum gap that counts as silence, in ms. Startup lines are closer together, while a killed
+ * process is silent before it restarts.
+ */
 const QUIET = 200;
 
-/** Packages of etcd that log: they tell its lines from those of others that log with zap too. */
+/**
+ * etcd's logging packages, which distinguish its lines from those of other programs that use zap.
+ */
 const CALLER =
   /"caller\\?": ?\\?"(?:etcdmain|embed|etcdserver|rafthttp|membership|mvcc|wal|snap|auth|lease|v3rpc|fileutil|traceutil|backend|flags|zapgrpc|schema|raft@[^/]*|version)\/| [A-Z] \| (?:etcdmain|embed|etcdserver|rafthttp|mvcc|wal)[:/]/;
 
 class Source {
   readonly parts: LogPart[] = [];
-  /** How often a line was later than the one before it, less how often it was earlier. */
+  /** Number of lines later than their predecessor, minus the number that are earlier. */
   forward = 0;
   private part: LogPart;
   private last: number | undefined;
-  /** The number of the last line with a time. */
+  /** Number of the last line with a timestamp. */
   private line = 0;
-  /** When the source had been quiet for a moment: its last line before, its first one after. */
+  /** Times of the lines just before and after the latest silence. */
   private quiet: readonly [number, number] | undefined;
   private stamp: Stamp = { at: 0, open: 0 };
   private year: number | undefined;
@@ -116,7 +128,10 @@ class Source {
     });
   }
 
-  /** A journal without years has lines of Raft's own that name it. */
+  /**
+   * Adds a missing year to a timestamp. Journal lines may lack one, but Raft's own lines include
+   * it.
+   */
   private dated(stamp: Stamp | undefined): Stamp | undefined {
     if (stamp === undefined) return undefined;
     const year = yearOf(stamp.at);
@@ -144,7 +159,7 @@ class Source {
 
   private goOn(stamp: Stamp, line: number): void {
     const { last } = this;
-    // Whole seconds leave open when in that second it was.
+    // A whole-second timestamp could mean any time within that second.
     const spoken = this.stamp.at + this.stamp.open;
     if (last !== undefined)
       this.forward += Number(stamp.at >= spoken) - Number(stamp.at + stamp.open <= this.stamp.at);
@@ -164,7 +179,7 @@ class Source {
   }
 }
 
-/** Whole seconds are narrowed down by the lines around them, which are in order. */
+/** Narrows whole-second timestamps using the surrounding lines, which are in order. */
 function narrow(part: LogPart): void {
   let least = -Infinity;
   for (const sign of part.signs) {
@@ -180,7 +195,10 @@ function narrow(part: LogPart): void {
   }
 }
 
-/** Times without a year get the one of the other lines. @param year where no line has one */
+/**
+ * Gives timestamps without a year the year of the other lines.
+ * @param year the fallback if no line has one
+ */
 function giveYears(
   parts: readonly LogPart[],
   withoutYear: ReadonlySet<LogPart>,
@@ -201,7 +219,7 @@ interface OneFile {
   readonly parts: readonly LogPart[];
 }
 
-/** Puts the lines of one file with those who wrote them. */
+/** Groups a file's lines by source. */
 class Sources {
   private readonly byName = new Map<string, Source>();
 
@@ -214,7 +232,7 @@ class Sources {
     source.take(line, number);
   }
 
-  /** As `journalctl -r` and the exports of collectors have it. */
+  /** Whether the lines are in reverse order, as from `journalctl -r` or a collector's export. */
   get isNewestFirst(): boolean {
     return [...this.byName.values()].reduce((sum, { forward }) => sum + forward, 0) < 0;
   }
@@ -225,7 +243,7 @@ class Sources {
   }
 }
 
-/** Gives each of etcd's lines to `take`, from the top of the file. */
+/** Calls `take` with each etcd line, in file order. */
 function* eachLine(
   given: GivenLog,
   file: number,
@@ -239,7 +257,7 @@ function* eachLine(
       if (next.value !== undefined) return next.value;
       break;
     }
-    // Text that is copied from a web page may have spaces that do not break.
+    // Text copied from a web page may contain non-breaking spaces.
     const text = next.value.replaceAll('\u00a0', ' ');
     if (head === '') head = text.slice(0, 64 * 1024);
     for (let at = 0; at < text.length;) {
@@ -250,7 +268,7 @@ function* eachLine(
       const one = joiner.take(raw.trimEnd());
       if (one === undefined) continue;
       const line = readLine(one);
-      // The last line of a selection may have lost its end, and with it digits of a term.
+      // The last line of an excerpt may be truncated, losing digits of a term.
       if (line === undefined || (end < 0 && !one.endsWith('}'))) {
         skipped++;
         continue;
@@ -265,7 +283,10 @@ function* eachLine(
   return own === 0 ? { type: 'no-log', kind: kindOf(head) } : { name: given.name, lines, skipped };
 }
 
-/** Every program in Go crashes with the same words. */
+/**
+ * Returns whether a line is specific to etcd. Panics do not count, since all Go programs print them
+ * the same way.
+ */
 function isEtcds(line: LogLine, text: string): boolean {
   const told = readSign(line)?.told;
   return (
@@ -293,7 +314,10 @@ function kindOf(head: string): OtherKind | undefined {
   return given.type === 'other' && given.kind !== 'member-log' ? given.kind : undefined;
 }
 
-/** Reads all files. @param year of times that have none, where no other line names one */
+/**
+ * Reads all files.
+ * @param year the year to assume if no line has one
+ */
 export function* readLogs(
   given: readonly GivenLog[],
   year: number,

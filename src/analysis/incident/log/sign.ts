@@ -1,6 +1,6 @@
 /**
- * What single lines of a log tell about the cluster. Texts are those of etcd 3.4 (both forms), 3.5 and 3.6 and of its
- * Raft library.
+ * Extracts cluster events from individual log lines. Supports the messages of etcd 3.4 (both
+ * formats), 3.5, 3.6 and the Raft library.
  */
 
 import { field, type LogLine } from '#analysis/incident/log/log-line.ts';
@@ -8,15 +8,21 @@ import { goMillis } from '#analysis/incident/log/time.ts';
 
 export type Role = 'leader' | 'follower' | 'candidate' | 'pre-candidate';
 
-/** How a connection was lost: the other process said goodbye, or ended without (`broken`), or nothing came any more. */
+/**
+ * How a connection was lost: closed cleanly (`goodbye`), ended abruptly (`broken`) or timed out
+ * (`silent`).
+ */
 export type Loss = 'goodbye' | 'broken' | 'silent' | 'other';
 
-/** Ids are etcd's, in hex. `peer` is the member that is spoken of, not the one that speaks. */
+/**
+ * An event in a log line. IDs are etcd member IDs in hex. `peer` is the member that the line refers
+ * to, not its writer.
+ */
 export type LogEvent =
   | { readonly type: 'role'; readonly role: Role; readonly term: number }
   | { readonly type: 'leader'; readonly peer: string; readonly term: number }
   | { readonly type: 'leader-lost'; readonly peer: string; readonly term: number }
-  /** `term`: the one that it leaves. */
+  /** `term` is the term before the election. */
   | { readonly type: 'campaign'; readonly term: number }
   | { readonly type: 'vote-asked'; readonly peer: string; readonly term: number }
   | {
@@ -25,7 +31,10 @@ export type LogEvent =
       readonly term: number;
       readonly isPre: boolean;
     }
-  /** `why`: the one who asked has the shorter log, the voter hears a leader, or has given its vote to another. */
+  /**
+   * `why` is `log` if the candidate's log is behind, `lease` if the voter is in contact with a
+   * leader, or `taken` if it has already voted.
+   */
   | {
       readonly type: 'vote-refused';
       readonly peer: string;
@@ -39,7 +48,7 @@ export type LogEvent =
       readonly isGranted: boolean;
       readonly isPre: boolean;
     }
-  /** `left`: the term that the member was in. */
+  /** `left` is the member's previous term. */
   | {
       readonly type: 'higher-term';
       readonly peer: string;
@@ -54,13 +63,13 @@ export type LogEvent =
       readonly voters: readonly string[];
       readonly learners: readonly string[];
     }
-  /** The first lines of a process. `cluster`: text in which names stand with their addresses. */
+  /** A process's first lines. `cluster` is text that pairs member names with URLs. */
   | { readonly type: 'boot'; readonly cluster: string; readonly version?: string }
   | { readonly type: 'cluster'; readonly cluster: string }
   | {
       readonly type: 'start';
       readonly isNamed: boolean;
-      /** With `--force-new-cluster`. */
+      /** Whether it used `--force-new-cluster`. */
       readonly isForced?: boolean;
       readonly cluster: string;
       readonly electionTimeout: number | undefined;
@@ -76,7 +85,7 @@ export type LogEvent =
   | { readonly type: 'member-removed'; readonly peer: string }
   | { readonly type: 'ending'; readonly how: 'signal' | 'closing' | 'removed' | 'panic' }
   | { readonly type: 'killed' }
-  /** `isGone`: no connection is left. */
+  /** `isGone` is true if no connection remains. */
   | {
       readonly type: 'stream-lost';
       readonly peer: string;
@@ -97,10 +106,10 @@ export type LogEvent =
       readonly alarm: string;
       readonly state: 'raised' | 'disarmed';
     }
-  /** Any line: so long the process ran. */
+  /** Any other line. It shows that the process was still running. */
   | { readonly type: 'line' };
 
-/** What a line tells, and who says of itself that it speaks: by id, by name, or not at all. */
+/** A line's event, and its writer's ID or name if the line includes them. */
 export interface Reading {
   readonly told: LogEvent;
   readonly id?: string;
@@ -116,7 +125,7 @@ const number = (text: string | undefined): number => Number(text ?? 0);
 
 type Build = (found: readonly string[]) => LogEvent | undefined;
 
-/** The rest of a message of the Raft library, behind the speaker's id. */
+/** Patterns for Raft library messages, after the writer's ID. */
 const RAFT: readonly (readonly [RegExp, Build])[] = [
   [
     /^became (leader|follower|candidate|pre-candidate) at term (\d+)/,
@@ -204,7 +213,7 @@ const RAFT: readonly (readonly [RegExp, Build])[] = [
   ],
 ];
 
-/** Raft prints the ids of a configuration as decimal numbers. */
+/** Raft prints configuration IDs in decimal. */
 const ids = (text: string | undefined): readonly string[] =>
   (text ?? '')
     .split(' ')
@@ -223,7 +232,7 @@ function readRaft(message: string): Reading | undefined {
     const found = looks.exec(rest);
     if (found === null) continue;
     const told = build(found);
-    // Its own vote tells nothing.
+    // Ignore a member's vote for itself.
     if (told === undefined || (told.type === 'vote-heard' && told.peer === id)) return undefined;
     return { told, id };
   }
@@ -232,7 +241,8 @@ function readRaft(message: string): Reading | undefined {
 
 function lossOf(error: string): Loss {
   if (/unexpected EOF|connection reset|broken pipe/.test(error)) return 'broken';
-  // A proxy in front of a member takes a connection and closes it, however the member ended.
+  // A proxy in front of a member accepts and closes connections regardless of how the member
+  // exited.
   if (/failed to dial.{0,1000}\(EOF\)/.test(error)) return 'other';
   if (/EOF|failed to find local node/.test(error)) return 'goodbye';
   return /timeout|deadline|no route|unreachable/.test(error) ? 'silent' : 'other';
@@ -240,7 +250,7 @@ function lossOf(error: string): Loss {
 
 function reachOf(error: string): 'refused' | 'no-way' | 'no-answer' | 'other' {
   if (error.includes('connection refused')) return 'refused';
-  // Who is frozen still takes connections: its kernel does.
+  // A frozen process's kernel still accepts connections.
   if (
     /awaiting headers|awaiting response headers|context deadline exceeded/.test(error) &&
     !error.includes('dial tcp')
@@ -277,7 +287,7 @@ const start = (isNamed: boolean, fields = ''): Extract<LogEvent, { readonly type
 
 const FORCED: LogEvent = { ...start(false), isForced: true };
 
-/** The command line of the process. */
+/** Parses the process's command line. */
 function readArguments({ fields }: LogLine): Reading {
   const name = /"--?name(?:=|", ?")([^"]+)"/.exec(fields)?.[1];
   return { told: { type: 'boot', cluster: fields }, ...(name === undefined ? {} : { name }) };
@@ -288,7 +298,7 @@ const readEnding = ({ fields }: LogLine): Reading | undefined => {
   return isRemoved ? { told: { type: 'ending', how: 'removed' } } : undefined;
 };
 
-/** Messages of 3.5 and 3.6, and of 3.4 with zap. */
+/** Structured messages from 3.5, 3.6, and 3.4 with zap. */
 const STRUCTURED: ReadonlyMap<string, Reader> = new Map<string, Reader>([
   ['Running: ', readArguments],
   ['Running:', readArguments],
@@ -390,7 +400,7 @@ const alarm = (name = '', peer = '', state: 'raised' | 'disarmed' = 'raised'): R
 
 type Bare = (found: readonly string[]) => Reading;
 
-/** Messages of 3.4 in its own form, where everything stands in the text. */
+/** Unstructured 3.4 messages, whose values are embedded in the text. */
 const BARE: readonly (readonly [RegExp, Bare])[] = [
   [
     /^etcd Version: (\S+)/,
@@ -454,24 +464,24 @@ const BARE: readonly (readonly [RegExp, Bare])[] = [
 ];
 
 const CRASHED = /^(?:panic|fatal error): /;
-/** The level after which a process ends, in all forms. */
+/** Matches the fatal and panic levels in every format. */
 const FATAL = /^\{"level":"(?:fatal|panic)"|^\S+ \S+ C \| |\s(?:fatal|panic)\s/;
 
-/** What a line tells, if it is of use here. */
+/** Returns a line's event, or undefined if it is irrelevant. */
 export function readSign(line: LogLine): Reading | undefined {
   const { message, fields, speaker, isCut } = line;
   if (speaker === 'system')
     return /status=9\/KILL|Killed process|Kill process/.test(message)
       ? { told: { type: 'killed' } }
       : undefined;
-  // A number at the end of what is left may have lost digits.
+  // A truncated message may end in a partial number.
   const raft = isCut ? undefined : readRaft(message);
   if (raft !== undefined) return raft;
   const structured = STRUCTURED.get(message);
   if (structured !== undefined) return structured(line);
   if (CRASHED.test(message) || FATAL.test(line.time))
     return { told: { type: 'ending', how: 'panic' } };
-  // Only 3.4's own form has its values in the text; there the text is all that there is.
+  // Only 3.4's unstructured format embeds values in the message, and it has no separate fields.
   if (fields !== message) return undefined;
   for (const [looks, build] of BARE) {
     const found = looks.exec(message);

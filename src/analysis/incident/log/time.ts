@@ -1,21 +1,21 @@
 /**
- * Times as logs write them. All are milliseconds after 1970 in UTC; a text without a zone is taken for UTC, and what is
- * wrong with that shows as a clock that is off.
+ * Parses log timestamps into Unix milliseconds. A timestamp without a zone is treated as UTC, and
+ * any resulting error shows up as a clock offset.
  */
 
 import { civilDate, civilDays } from '#base/calendar.ts';
 
 export interface Stamp {
   readonly at: number;
-  /** How much later it may have been: a text that ends with whole seconds leaves a second open. */
+  /** The timestamp's resolution in ms, which is how much later the true time may be. */
   readonly open: number;
 }
 
 const DAY = 86_400_000;
 
 /**
- * Syslog names no year: its times are in this one, in which there was no etcd, until the year is known. A leap year has
- * every date.
+ * Placeholder year for syslog timestamps until the real one is known. It predates etcd and is a
+ * leap year, so every date is valid.
  */
 export const NO_YEAR = 2000;
 
@@ -24,7 +24,7 @@ const MONTHS = 'JanFebMarAprMayJunJulAugSepOctNovDec';
 const ISO =
   /(\d{2,4})[-/](\d\d)[-/](\d\d)[T ](\d\d):(\d\d):(\d\d)(?:[.,](\d+))? ?(Z|[+-]\d\d:?\d\d)?/;
 const SYSLOG = /\b([A-Z][a-z]{2}|\d\d?月) +(\d{1,2}) (\d\d):(\d\d):(\d\d)(?:\.(\d+))?/;
-/** Seconds after 1970, as zap writes them when nobody tells it otherwise. */
+/** Unix seconds, zap's default format. */
 const EPOCH = /"ts":(\d{9,11}(?:\.\d+)?)/;
 
 const clock = (hour = '0', minute = '0', second = '0'): number =>
@@ -41,12 +41,12 @@ function zoneOf(text: string | undefined): number {
   return (text.startsWith('-') ? -minutes : minutes) * 60_000;
 }
 
-/** Most lines of a log are of the day of the line before. */
+/** Caches the last date, since most lines share it with the previous line. */
 let known = { text: '', at: 0 };
 
 function dayOf(year: string, month: string, day: string): number {
   const text = `${year}-${month}-${day}`;
-  // The first letters of a line may be cut off: "26-12-18T22:25:31".
+  // The start of a line may be truncated: "26-12-18T22:25:31".
   if (known.text !== text)
     known = {
       text,
@@ -61,7 +61,7 @@ function dayOf(year: string, month: string, day: string): number {
   return known.at;
 }
 
-/** The first time that stands in a text. */
+/** Parses the first timestamp in a text. */
 export function readStamp(text: string): Stamp | undefined {
   const iso = ISO.exec(text);
   if (iso !== null) {
@@ -86,7 +86,7 @@ export function readStamp(text: string): Stamp | undefined {
   return epoch === null ? undefined : { at: Number(epoch[1]) * 1000, open: 0.001 };
 }
 
-/** A time that had no year, in the year that others name. */
+/** Moves a timestamp that had no year into the given year. */
 export function inYear(at: number, year: number): number {
   const days = Math.floor(at / DAY);
   return at + DAY * (civilDays({ ...civilDate(days), year }) - days);
@@ -96,7 +96,7 @@ export const yearOf = (at: number): number => civilDate(Math.floor(at / DAY)).ye
 
 const two = (value: number, digits = 2): string => String(value).padStart(digits, '0');
 
-/** ISO 8601 in UTC with milliseconds. */
+/** Formats a time as ISO 8601 in UTC, with milliseconds. */
 export function timeText(at: number): string {
   const whole = Math.round(at);
   const { year, month, day } = civilDate(Math.floor(whole / DAY));
@@ -116,7 +116,7 @@ const UNITS: Readonly<Record<string, number>> = {
   ns: 0.000_001,
 };
 
-/** A span of time as Go writes it (`1m2.5s`), in milliseconds. */
+/** Parses a Go duration such as `1m2.5s` into milliseconds. */
 export function goMillis(text: string): number {
   let sum = 0;
   for (const [, value, unit] of text.matchAll(/(?<![\d.])([\d.]+)(h|ms|m|s|µs|μs|us|ns)/g))

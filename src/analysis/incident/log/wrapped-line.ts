@@ -1,7 +1,7 @@
 /**
- * Lines that a collector keeps as a text within JSON, with what it knows of them beside it: `journalctl -o json`,
- * docker's own files, Fluent Bit, Filebeat, Promtail. They are written as the journal and docker print them, so that
- * there is one way to read them.
+ * Unwraps log lines that a collector stores as JSON with metadata: `journalctl -o json`, Docker's
+ * log files, Fluent Bit, Filebeat and Promtail. They are converted to the plain format that the
+ * journal and Docker print, so that one parser handles them all.
  */
 
 import { isRecord } from '#base/serializable.ts';
@@ -11,7 +11,7 @@ import { fromUtf8 } from '#base/bytes.ts';
 
 type Entry = Readonly<Record<string, unknown>>;
 
-/** Where each has the line, its time, and who wrote it; the first that is there counts. */
+/** Field names for the line, its time and its writer. The first one present is used. */
 const TEXTS = ['MESSAGE', 'log', 'message', 'line'] as const;
 const TIMES = ['time', '@timestamp', 'timestamp'] as const;
 const WRITERS = [
@@ -37,14 +37,14 @@ const first = (entry: Entry, paths: readonly string[]): string | undefined => {
   return undefined;
 };
 
-/** The journal has a line with colours as its bytes. */
+/** Returns the wrapped line. The journal stores lines with color codes as byte arrays. */
 function lineOf(entry: Entry): string | undefined {
   const { MESSAGE: bytes } = entry;
   if (!Array.isArray(bytes)) return first(entry, TEXTS);
   return plainText(fromUtf8(Uint8Array.from(bytes.filter((byte) => typeof byte === 'number'))));
 }
 
-/** The journal counts microseconds since 1970. */
+/** Returns the entry's time. The journal uses Unix microseconds. */
 function timeOf(entry: Entry): string {
   const micros = textAt(entry, '__REALTIME_TIMESTAMP') ?? '';
   if (!/^\d{15,17}$/.test(micros)) return first(entry, TIMES) ?? '';
@@ -52,7 +52,8 @@ function timeOf(entry: Entry): string {
 }
 
 /**
- * A cell of a table as CSV, which doubles the quotes of a line. What stands in the columns before it says when and who.
+ * Unwraps a line from a CSV cell, in which quotes are doubled. The preceding columns give its time
+ * and source.
  */
 function cellOf(text: string): string | undefined {
   const object = text.indexOf('"{""');
@@ -64,13 +65,13 @@ function cellOf(text: string): string | undefined {
   return `${text.slice(0, begin).replaceAll(/[",;]/g, ' ')}${line}`;
 }
 
-/** Puts lines together that are one object, as `jq` writes it. */
+/** Joins the lines of a pretty-printed JSON object, as `jq` writes it. */
 export class Joiner {
   private open: string[] = [];
-  /** So many lines before the last one stands the message of what was put together. */
+  /** How many lines before the last one the joined object's message appeared. */
   behind = 0;
 
-  /** The whole, once it has come; undefined before. */
+  /** Returns the next complete line or object, or undefined while an object is incomplete. */
   take(text: string): string | undefined {
     this.behind = 0;
     const isInside = this.open.length > 0 && /^(?:\s|\}$)/.test(text);
@@ -89,7 +90,7 @@ export class Joiner {
   }
 }
 
-/** The line as it would be printed; the text itself where it is no such one. */
+/** Returns a wrapped line in plain form, or the text unchanged if it is not wrapped. */
 export function unwrapped(text: string): string {
   const cell = cellOf(text);
   if (cell !== undefined) return cell;

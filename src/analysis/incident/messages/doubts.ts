@@ -1,17 +1,20 @@
-/** What remains in doubt after all logs were read, and elections that were lost, in the sentences of a language. */
+/**
+ * Formats localized descriptions of failed elections and of the uncertainties that remain after
+ * analysis.
+ */
 
 import type { Election, Incident, IncidentEvent } from '#analysis/incident/incident.ts';
 import type { englishIncident } from '#analysis/incident/messages/en.ts';
 
 type Words = typeof englishIncident;
 
-/** Milliseconds that no reader of a log minds. */
+/** Clock shifts up to this many milliseconds are not worth reporting. */
 const CLOCKS_AGREE = 50;
 
 export const electionText = (election: Election, words: Words): string =>
   words.election(election, ((election.to - election.from) / 1000).toFixed(1));
 
-/** @param told an event that only one log tells */
+/** @param told formats an event that only one log reports */
 export function doubtsOf(
   { clocks, files, lanes, events }: Incident,
   words: Words,
@@ -24,7 +27,7 @@ export function doubtsOf(
       : [];
   });
   const isOneLog = lanes.filter(({ hasLog }) => hasLog).length < 2;
-  // Who starts or ends tells it alone, most of the time.
+  // Starts and stops usually appear only in the member's own log.
   const alone = events.filter(
     ({ toldBy, member, what }) =>
       !isOneLog && toldBy.length === 1 && toldBy[0] !== member && what !== 'leader',

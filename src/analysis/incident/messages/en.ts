@@ -1,4 +1,7 @@
-/** An incident told from logs, in English: why leaders changed, and what etcd's documentation advises. */
+/**
+ * English messages for incident reports: why leaders changed, and the advice in etcd's
+ * documentation.
+ */
 
 import type {
   ElectionCause,
@@ -78,7 +81,7 @@ const advice: Readonly<Record<ElectionCause['type'], string | undefined>> = {
     'Compare the disk and network metrics for that minute: `etcd_disk_wal_fsync_duration_seconds` and `etcd_network_peer_round_trip_time_seconds`.',
 };
 
-/** What happened, in a sentence. */
+/** Describes an event in one sentence. */
 function event({
   what,
   member,
@@ -151,7 +154,7 @@ const spans: Readonly<Record<RoleSpan['role'], string>> = {
   frozen: 'Frozen',
 };
 
-/** What the dialog of an incident says. */
+/** Messages for the incident dialog. */
 const page = {
   title: (files: readonly string[]): string =>
     `What happened: ${files.length > 3 ? `${files.length} logs` : files.join(', ')}`,

@@ -1,4 +1,4 @@
-/** 根据日志讲述一次事故：领导者为何更换，以及 etcd 文档的建议。 */
+/** Simplified Chinese messages for incident reports. See en.ts. */
 
 import type {
   Election,

@@ -1,4 +1,4 @@
-/** Reads logs to their end, for tests. */
+/** Runs the incident analysis to completion, for tests. */
 
 import type { Incident } from '#analysis/incident/incident.ts';
 import type { GivenLog } from '#analysis/incident/log/read-logs.ts';

@@ -1,4 +1,6 @@
-/** A run that is said to lead to a state is played, on members with everything that etcd's have. */
+/**
+ * Runs each generated scenario on full etcd members to verify that it reaches the sketched state.
+ */
 import { describe, expect, it } from 'vitest';
 
 import { utf8 } from '#base/bytes.ts';
@@ -8,24 +10,24 @@ import { possibleState } from '#analysis/reachability/play-command/possible.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
 
-describe('the run to', () => {
-  // Of figure 7 the whole is enough.
+describe('the generated run', () => {
+  // For figure 7, testing the full cluster is enough.
   it.each(
     FIGURES.filter(({ name, verdict }) => verdict === 'possible' && !/figure 7 \(/.test(name)),
-  )('$name ends there', ({ text }) => {
+  )('reaches $name', ({ text }) => {
     const { lines, code } = possibleState(utf8(text));
     expect(lines.at(-1), lines.at(-2)).toBe('possible');
     expect(code).toBe(0);
   });
 });
 
-describe('the dead', () => {
-  it('have on their disks what was drawn: started again, they are as they were', () => {
+describe('dead members', () => {
+  it('have the sketched state on disk and restore it on restart', () => {
     const { lines } = possibleState(
       utf8('a leader 4: 1 2 4\nb term 6 dead: 1 2 4\nc dead term 3: 1 3\n'),
     );
     expect(lines.at(-1)).toBe('possible');
-    // Terms are higher by 2, and 8 entries stand before the drawn ones.
+    // Terms are offset by 2, and 8 entries precede the sketched ones.
     const again = `play restart etcd-2,etcd-3
 play until "alive etcd-2 and alive etcd-3 and last = 11 on etcd-2 and last = 10 on etcd-3" --within 1s
 play until "term = 8 on etcd-2 and entry 11 = 6 on etcd-2 and term = 5 on etcd-3 and entry 10 = 5 on etcd-3" --within 1ms`;
@@ -41,8 +43,8 @@ play until "term = 8 on etcd-2 and entry 11 = 6 on etcd-2 and term = 5 on etcd-3
   });
 });
 
-describe('an answer', () => {
-  it('names the rule, what breaks it, and the smallest part', () => {
+describe("the command's output", () => {
+  it('names the rule, the violation and the minimal part', () => {
     expect(possibleState(utf8('a: 1 1 3 2 2\nb: 1\nc: 1\n'))).toEqual({
       problem: undefined,
       lines: [
@@ -55,19 +57,19 @@ describe('an answer', () => {
     });
   });
 
-  it('is no "impossible" when the search was given up', () => {
+  it('reports "not found" rather than "impossible" when the search gives up', () => {
     const { lines, code } = possibleState(utf8('a: 1\nb: 2\nc: 3\n'), 1);
     expect(lines.at(-1)).toBe('not found');
     expect(code).toBe(2);
   });
 
-  it('is none for a file with a bad line', () => {
+  it('reports a parse error for an invalid line', () => {
     const { problem, lines, code } = possibleState(utf8('a: 1\nb: x\n'));
     expect(problem).toMatch(/^line 2: x is no term/);
     expect([lines, code]).toEqual([[], 2]);
   });
 
-  it('is given by play possible in a terminal', () => {
+  it('is available through play possible in a terminal', () => {
     const text =
       "play new --nodes 1 --seed 1\nprintf 'a: 1 1\\nb: 1 2\\nc: 2 2\\n' > drawn\nplay possible drawn\nexpect impossible: one-past\nexpect-exit 1\n";
     const setup = {

@@ -1,6 +1,6 @@
 /**
- * "Can this happen?": a drawn state of a cluster, answered by a run of the engine that ends in it, or by the rule that
- * forbids it.
+ * The "Can this happen?" command. Given a state sketch, it produces a simulator run that ends in
+ * that state, or the rule that forbids it.
  */
 
 import { problemText } from '#base/files/problem.ts';
@@ -21,7 +21,7 @@ const unread = (problem: string): PossibleState => ({
   code: POSSIBLE_EXITS.unread,
 });
 
-/** Answers for a file. */
+/** Checks the sketch in a file. */
 export function possibleState(file: Bytes, stepsMax = STEPS_MAX): PossibleState {
   const text = readText(file);
   if (text.type === 'error') return unread(problemText(text.problem));

@@ -1,19 +1,20 @@
 /**
- * All states that Raft can come to within some terms and entries, by brute force: every leader, every majority, every
- * follower that takes any part of the leader's log. It shares nothing with the search, which is held against it.
+ * Enumerates all Raft states up to given term and entry limits by brute force: every leader, every
+ * majority, and every follower accepting any prefix of the leader's log. It shares no code with the
+ * search, which is tested against it.
  */
 
 interface Member {
   readonly log: string;
-  /** The term that it leads, 0 for none. */
+  /** The term that it leads, or 0. */
   readonly leads: number;
-  /** The last term that it had a part in. By itself it may come to any later one. */
+  /** The last term that it took part in. It can reach any later one by campaigning. */
   readonly term: number;
 }
 
 interface State {
   readonly members: readonly Member[];
-  /** The longest log that was committed. */
+  /** The longest committed prefix. */
   readonly committed: string;
 }
 
@@ -27,7 +28,7 @@ const keyOf = ({ members, committed }: State): string =>
     .sort()
     .join(' ')}|${committed}`;
 
-/** What a follower can have after a term. */
+/** Returns the logs that a follower can have after a term. */
 function takes(log: string, leader: string): readonly string[] {
   let common = 0;
   while (common < log.length && common < leader.length && log[common] === leader[common]) common++;
@@ -74,7 +75,7 @@ function* elections(state: State, term: number, entriesMax: number): Generator<S
   }
 }
 
-/** States by their keys. */
+/** Returns all distinct reachable states. */
 export function allStates(size: number, terms: number, entriesMax: number): readonly State[] {
   const first: State = {
     members: Array.from({ length: size }, () => ({ log: '', leads: 0, term: 0 })),

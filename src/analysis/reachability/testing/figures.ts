@@ -1,7 +1,7 @@
 /**
- * Drawn states with known answers: figures 7 and 8 of the Raft paper (Ongaro and Ousterhout 2014), and questions of the
- * user study in Diego Ongaro's dissertation *Consensus: Bridging Theory and Practice* (2014, appendix A, CC BY 3.0), as
- * rows of terms.
+ * Sketches with known answers, written as rows of terms: figures 7 and 8 of the Raft paper (Ongaro
+ * and Ousterhout 2014), and questions from the user study in Diego Ongaro's dissertation
+ * *Consensus: Bridging Theory and Practice* (2014, appendix A, CC BY 3.0).
  */
 
 interface Figure {

@@ -5,15 +5,15 @@ import { utf8 } from '#base/bytes.ts';
 
 const range = (text: string) => messageFromProtoJson('etcdserverpb.RangeRequest', text, true);
 
-describe('the gateway of etcd 3.6', () => {
-  it('reads both spellings of a name, numbers in quotes, and what says nothing', () => {
+describe('the etcd 3.6 gateway decoder', () => {
+  it('accepts both name styles, quoted numbers, nulls, unknown fields and empty bodies', () => {
     const text =
       '{"key":"YQ==","range_end":"AA==","limit":"2","sortOrder":"DESCEND","bogus":[{"a":[1]}],"revision":null}';
     expect(range(text)).toEqual(messageFromJson('etcdserverpb.RangeRequest', text));
     expect(range('')).toEqual(range('{}'));
   });
 
-  it('reads whole numbers however they are written, and base64 of both alphabets without padding', () => {
+  it('accepts integers in any notation and unpadded base64 in either alphabet', () => {
     expect(range('{"limit":1e3}')).toMatchObject({ message: { limit: 1000n } });
     expect(range('{"limit":5.0}')).toMatchObject({ message: { limit: 5n } });
     expect(range('{"limit":-0}')).toMatchObject({ message: { limit: 0n } });
@@ -21,7 +21,7 @@ describe('the gateway of etcd 3.6', () => {
     expect(range('{"key":"_-8="}')).toMatchObject({ message: { key: Uint8Array.of(255, 239) } });
   });
 
-  it('passes over an unknown name of an enum', () => {
+  it('ignores an unknown enum name', () => {
     expect(range('{"sort_order":"SIDEWAYS"}')).toEqual(range('{}'));
   });
 
@@ -39,11 +39,11 @@ describe('the gateway of etcd 3.6', () => {
     ],
     ['{"serializable":"true"}', '(line 1:17): invalid value for bool field serializable: "true"'],
     ['[]', 'syntax error (line 1:1): unexpected token ['],
-  ])('refuses %s', (text, problem) => {
+  ])('rejects %s', (text, problem) => {
     expect(range(text)).toEqual({ type: 'error', message: `proto:\u00a0${problem}` });
   });
 
-  it('refuses two cases of one union', () => {
+  it('rejects two fields of the same oneof', () => {
     const text = '{"requests":1,"request_put":{},"request_range":{}}';
     const answer = messageFromProtoJson('etcdserverpb.RequestOp', text, true);
     expect(answer.type === 'error' && answer.message).toContain(
@@ -51,7 +51,7 @@ describe('the gateway of etcd 3.6', () => {
     );
   });
 
-  it('says of broken JSON what the older one says', () => {
+  it('reports malformed JSON like the older gateway', () => {
     expect(range('junk')).toEqual(messageFromJson('etcdserverpb.RangeRequest', 'junk'));
   });
 });

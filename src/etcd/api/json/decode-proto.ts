@@ -1,6 +1,7 @@
 /**
- * From JSON to messages as the gateway of etcd 3.6 reads them (grpc-gateway v2 with protojson): a field may be named
- * once, a value of another kind is refused with its place, unknown fields and unknown names of enums are passed over.
+ * Decodes JSON requests like the etcd 3.6 gateway (grpc-gateway v2 with protojson). Duplicate
+ * fields and type mismatches are rejected with their position. Unknown fields and enum names are
+ * ignored.
  */
 
 import { EMPTY_BYTES, fromUtf8, utf8 } from '#base/bytes.ts';
@@ -12,16 +13,16 @@ import { scanJson } from '#etcd/api/json/scan.ts';
 import type { FieldSchema } from '#etcd/api/schema.ts';
 
 /**
- * protobuf for Go puts a plain blank here or one that does not break, as the build has it; those of Debian have the
- * latter.
+ * Go protobuf uses a regular or a non-breaking space here, depending on the build. Debian's builds
+ * use the latter.
  */
 const PREFIX = 'proto:\u00a0';
 const PLAIN_PREFIX = 'proto: ';
 
-/** Thrown within this file only. */
+/** Never escapes this file. */
 class Refusal extends Error {}
 
-/** A piece of JSON as it is written, and where. */
+/** A JSON token's source text and offset. */
 interface Token {
   readonly raw: string;
   readonly at: number;
@@ -30,7 +31,7 @@ interface Token {
 const TOKEN = /"(?:[^"\\]|\\.)*"|[{}[\]]|[^\s{}[\]:,"]+/gy;
 const BETWEEN = /[\s:,]*/gy;
 
-/** The tokens of the first value of a text that was found to be JSON, without `:` and `,`. */
+/** Tokenizes the first value of already validated JSON, skipping `:` and `,`. */
 class Tokens {
   readonly #text: string;
   #next: Token;
@@ -55,7 +56,7 @@ class Tokens {
     return this.#next;
   }
 
-  /** @throws Refusal for a text with half a character */
+  /** @throws Refusal if a string contains a lone surrogate */
   take(): Token {
     const token = this.#next;
     if (token.raw.includes('\\u')) this.#checkHalves(token);
@@ -64,7 +65,8 @@ class Tokens {
   }
 
   /**
-   * The other half must follow at once. What is looked at there are six bytes, whether they belong to the text or not.
+   * Checks that each surrogate is immediately followed by its pair. This reads the next six bytes
+   * even if they extend past the string.
    */
   #checkHalves({ raw, at }: Token): void {
     for (let i = 1; i < raw.length - 1; i++) {
@@ -86,7 +88,7 @@ class Tokens {
     }
   }
 
-  /** Passes over one value. */
+  /** Skips one value. */
   skip(): void {
     let depth = 0;
     do {
@@ -96,7 +98,7 @@ class Tokens {
     } while (depth > 0);
   }
 
-  /** `line 1:9`, characters counted from the value's own beginning. */
+  /** Formats a position as `line 1:9`, counting characters from the start of the value. */
   place(at: number): string {
     const before = this.#text.slice(0, at).split('\n');
     return `line ${before.length}:${[...(before.at(-1) ?? '')].length + 1}`;
@@ -108,10 +110,10 @@ class Tokens {
 }
 
 /**
- * Reads a request.
+ * Decodes a request.
  * @param type full message name, such as `etcdserverpb.PutRequest`
- * @param text an empty one is the empty message
- * @param isSpaced whether the build is one that writes its JSON with blanks
+ * @param text JSON; an empty string decodes to the zero message
+ * @param isSpaced whether this build adds spaces to its JSON output
  */
 export function messageFromProtoJson(type: string, text: string, isSpaced: boolean): DecodeResult {
   const scanned = scanJson(text);
@@ -177,7 +179,7 @@ function readList(field: FieldSchema, tokens: Tokens): readonly unknown[] {
   return items;
 }
 
-/** @returns undefined for the unknown name of an enum, which counts as not said */
+/** @returns undefined for an unknown enum name, which is treated as unset */
 function readValue(field: FieldSchema, tokens: Tokens): unknown {
   if (field.kind === 'message') return readMessage(field.type ?? '', tokens);
   const token = tokens.take();
@@ -219,8 +221,8 @@ const numberOr = (value: bigint | typeof REFUSED): number | typeof REFUSED =>
   value === REFUSED ? REFUSED : Number(value);
 
 /**
- * Both alphabets are read, with and without padding: a length of whole fours has it. Line breaks are passed over, and
- * count in that length.
+ * Decodes standard or URL-safe base64. Padding is expected only if the length is a multiple of
+ * four. Line breaks are skipped but count toward that length.
  */
 function readBytes(text: string): unknown {
   if (text === '') return EMPTY_BYTES;
@@ -239,10 +241,10 @@ function readBytes(text: string): unknown {
 }
 
 const NUMBER = /^(-?)(0|[1-9]\d*)(?:\.(\d+))?(?:[eE]([-+]?\d+))?$/;
-/** No integer of a message has more digits. */
+/** No integer field has more digits than this. */
 const EXPONENT_MAX = 20;
 
-/** A number, or one in quotes, that is whole however it is written: `1e3` and `5.0` are. */
+/** Parses an optionally quoted integer in any notation, including `1e3` and `5.0`. */
 function readInteger(token: Token, low: bigint, high: bigint): bigint | typeof REFUSED {
   const match = NUMBER.exec(token.raw.startsWith('"') ? textOf(token) : token.raw);
   if (match === null) return REFUSED;

@@ -1,7 +1,7 @@
 /**
- * From JSON to messages as etcd's gateway (grpc-gateway v1 with jsonpb) reads them: both spellings of names, 64-bit
- * numbers as strings or numbers, enums as names or numbers, bytes in base64, unknown fields ignored. Error texts are
- * the gateway's.
+ * Decodes JSON requests like etcd's gateway (grpc-gateway v1 with jsonpb), with the same error
+ * messages. Accepts both name styles, 64-bit integers as strings or numbers, enums as names or
+ * numbers, and bytes as base64. Unknown fields are ignored.
  */
 
 import { goQuote } from '#base/text/go-quote.ts';
@@ -11,19 +11,19 @@ import { fromBase64 } from '#base/text/base64.ts';
 import { scanJson, scanWholeJson, type JsonNode } from '#etcd/api/json/scan.ts';
 import type { FieldSchema } from '#etcd/api/schema.ts';
 
-/** A message as its codec takes it. */
+/** A message in the form that its codec accepts. */
 export type Message = Readonly<Record<string, unknown>>;
 export type DecodeResult =
   | { readonly type: 'ok'; readonly message: Message }
   | { readonly type: 'error'; readonly message: string };
 
-/** Thrown within this file only. */
+/** Never escapes this file. */
 class JsonProblem extends Error {}
 
 /**
- * Reads a request.
+ * Decodes a request.
  * @param type full message name, such as `etcdserverpb.PutRequest`
- * @param text an empty one is the empty message
+ * @param text JSON; an empty string decodes to the zero message
  */
 export function messageFromJson(type: string, text: string): DecodeResult {
   const scanned = scanJson(text);
@@ -57,7 +57,7 @@ function zeroValue(field: FieldSchema): unknown {
   }
 }
 
-/** A message of which nothing is said. */
+/** Returns a message with every field set to its zero value. */
 export function zeroMessage(type: string): Record<string, unknown> {
   const out: Record<string, unknown> = {};
   for (const field of MESSAGES[type] ?? [])
@@ -76,7 +76,7 @@ function readMessage(type: string, node: JsonNode): Message {
   if (node.type !== 'object') return mismatch(node, 'map[string]json.RawMessage');
   const values = new Map(node.entries);
   for (const field of MESSAGES[type] ?? []) {
-    // When both spellings are there the camelCase one counts.
+    // The camelCase name wins if both are present.
     const value = values.get(field.prop) ?? values.get(field.name);
     if (value === undefined || value.type === 'null') continue;
     if (field.oneof !== undefined)
@@ -97,7 +97,7 @@ function readScalar(field: FieldSchema, node: JsonNode): unknown {
       return readMessage(field.type ?? '', node);
     case 'bytes': {
       if (node.type === 'null') return EMPTY_BYTES;
-      // Go reads a list of numbers into bytes as well.
+      // Go also accepts an array of numbers as bytes.
       if (node.type === 'array')
         return Uint8Array.from(node.items, (item) => (item.type === 'null' ? 0 : readByte(item)));
       if (node.type !== 'string') return mismatch(node, '[]uint8');
@@ -120,18 +120,18 @@ function readScalar(field: FieldSchema, node: JsonNode): unknown {
   }
 }
 
-/** A number, or a number in quotes. */
+/** Parses an optionally quoted integer. */
 function readInteger(node: JsonNode, goType: string, low: bigint, high: bigint): bigint {
   let inner = node;
   if (node.type === 'string') {
-    // What stands between the quotes is read as it was written, escapes and all.
+    // The quoted text is parsed verbatim, without unescaping.
     const scanned = scanWholeJson(node.raw);
     if (scanned.type === 'error') throw new JsonProblem(scanned.message);
     inner = scanned.node;
   }
   if (inner.type === 'null') return 0n;
   if (inner.type !== 'number') return mismatch(inner, goType);
-  // Go's unsigned reader takes no sign at all, not even of a zero.
+  // Go rejects any sign on an unsigned integer, even for zero.
   const value = (low < 0n ? /^-?\d+$/ : /^\d+$/).test(inner.text) ? BigInt(inner.text) : undefined;
   if (value === undefined || value < low || value > high)
     throw new JsonProblem(
@@ -151,7 +151,7 @@ function goEnumName(type: string): string {
 
 function readEnum(type: string, node: JsonNode): number {
   if (node.type === 'string') {
-    // Names are looked up and shown as they were written, escapes and all.
+    // Names are looked up and reported verbatim, without unescaping.
     const value = ENUMS[type]?.[node.raw];
     if (value === undefined)
       throw new JsonProblem(`unknown value ${goQuote(node.raw)} for enum ${goEnumName(type)}`);

@@ -1,13 +1,13 @@
 /**
- * From messages to JSON as etcd's gateway writes them: names of the .proto files, 64-bit numbers as strings, zero
- * fields left out.
+ * Encodes messages like etcd's gateway: .proto field names, 64-bit integers as strings, and zero
+ * values omitted.
  */
 
 import { ENUMS, MESSAGES } from '#etcd/api/gen/schema.ts';
 import { base64 } from '#base/text/base64.ts';
 import type { FieldSchema } from '#etcd/api/schema.ts';
 
-/** Text of a JSON string as Go's encoding/json escapes it: `<`, `>` and `&` too. */
+/** Quotes a string like Go's encoding/json, which also escapes `<`, `>` and `&`. */
 export function goJsonString(text: string): string {
   return JSON.stringify(text)
     .replace(/[<>&\u2028\u2029]/g, (c) => `\\u${c.charCodeAt(0).toString(16).padStart(4, '0')}`)
@@ -24,25 +24,28 @@ const ENUM_NAMES: ReadonlyMap<string, ReadonlyMap<number, string>> = new Map(
   ]),
 );
 
-/** How a message is written: what stands between two values, and how a text is escaped. */
+/** The separator and string escaping used in the output. */
 interface Style {
   readonly comma: string;
   readonly text: (text: string) => string;
 }
 const GO_STYLE: Style = { comma: ',', text: goJsonString };
-/** protojson puts a blank behind each comma or none, as the build has it; those of Debian do. */
+/** Whether protojson adds a space after each comma depends on the build. Debian's builds do. */
 const PROTO_STYLE: Style = { comma: ',', text: (text) => JSON.stringify(text) };
 const SPACED_STYLE: Style = { ...PROTO_STYLE, comma: ', ' };
 
 /**
- * Writes a message.
+ * Encodes a message as JSON.
  * @param type full message name
  * @param message a decoded message of that type
  */
 export const messageToJson = (type: string, message: object): string =>
   writeMessage(type, message, GO_STYLE);
 
-/** Writes a message as the gateway of 3.6 does. @param isSpaced with a blank behind each comma */
+/**
+ * Encodes a message like the 3.6 gateway.
+ * @param isSpaced whether to add a space after each comma
+ */
 export const messageToProtoJson = (type: string, message: object, isSpaced: boolean): string =>
   writeMessage(type, message, isSpaced ? SPACED_STYLE : PROTO_STYLE);
 

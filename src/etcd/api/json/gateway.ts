@@ -1,6 +1,6 @@
 /**
- * The JSON gateway's paths and the bodies of its errors. Prefixes: `/v3` and `/v3beta`; `/v3alpha` is unknown to 3.4
- * and 3.5.
+ * Routes and error bodies of the JSON gateway. The prefixes are `/v3` and `/v3beta`; 3.4 and 3.5 do
+ * not serve `/v3alpha`.
  */
 
 import { Code, httpStatus, type ApiError } from '#etcd/api/errors.ts';
@@ -17,7 +17,7 @@ import {
   type Method,
 } from '#etcd/api/rpc.ts';
 
-/** Methods by path below the prefix; all are POST. */
+/** Methods by path, without the prefix. All use POST. */
 export const GATEWAY_ROUTES: ReadonlyMap<string, Method> = new Map<string, Method>([
   ['/kv/range', KVService.Range],
   ['/kv/put', KVService.Put],
@@ -72,7 +72,9 @@ export const GATEWAY_ROUTES: ReadonlyMap<string, Method> = new Map<string, Metho
   ['/election/resign', ElectionService.Resign],
 ]);
 
-/** The method of a whole path (`/v3/kv/put`); undefined if the gateway has none there. */
+/**
+ * Returns the method for a full path such as `/v3/kv/put`, or undefined if there is no such route.
+ */
 export function gatewayMethod(path: string): Method | undefined {
   const match = /^\/v3(?:beta)?(\/.*)$/.exec(path);
   return match === null ? undefined : GATEWAY_ROUTES.get(match[1] ?? '');
@@ -81,17 +83,16 @@ export function gatewayMethod(path: string): Method | undefined {
 type Status = Pick<ApiError, 'code' | 'message'>;
 
 /**
- * The etcd release whose gateway answers: 3.4 and 3.5 have version 1 of grpc-gateway, 3.6 has version 2. Debian builds
- * 3.5 with an early version 2, whose JSON has a blank behind each comma: the library takes one or none from its own
- * build.
+ * The gateway variant. 3.4 and 3.5 use grpc-gateway v1, and 3.6 uses v2. Debian builds 3.5 with an
+ * early v2, whose JSON has a space after each comma (the library's spacing depends on the build).
  */
 export type GatewayRelease = '3.4' | '3.5' | '3.5 of Debian' | '3.6';
 
-/** Whether it is version 2 of grpc-gateway. */
+/** Returns whether the release uses grpc-gateway v2. */
 export const isGateway2 = (gateway: GatewayRelease): boolean =>
   gateway === '3.5 of Debian' || gateway === '3.6';
 
-/** Body of a failed unary call. No newline at its end. */
+/** Returns the body of a failed unary call, without a trailing newline. */
 export function errorBody(error: Status, gateway: GatewayRelease): string {
   const message = goJsonString(error.message);
   switch (gateway) {
@@ -106,7 +107,7 @@ export function errorBody(error: Status, gateway: GatewayRelease): string {
   }
 }
 
-/** HTTP status of a gRPC code. */
+/** Maps a gRPC code to an HTTP status. */
 export function gatewayStatus(code: number, gateway: GatewayRelease): number {
   if (code === Code.FailedPrecondition && gateway !== '3.4') return 400;
   return code === Code.Canceled && isGateway2(gateway) ? 499 : httpStatus(code);
@@ -143,10 +144,10 @@ const STATUS_TEXTS: Readonly<Record<number, string>> = {
   504: 'Gateway Timeout',
 };
 
-/** Go's text of an HTTP status, '' for one that it does not know. */
+/** Returns Go's text for an HTTP status, or '' if it is unknown. */
 export const statusTextOf = (status: number): string => STATUS_TEXTS[status] ?? '';
 
-/** The line that ends a failed stream: `{"error":{…}}`. */
+/** Returns the last line of a failed stream: `{"error":{…}}`. */
 export function streamErrorLine(error: Status, gateway: GatewayRelease): string {
   if (isGateway2(gateway))
     return `{"error":{"code":${error.code},"message":${goJsonString(error.message)}}}\n`;
@@ -154,5 +155,8 @@ export function streamErrorLine(error: Status, gateway: GatewayRelease): string 
   return `{"error":{"grpc_code":${error.code},"http_code":${status},"message":${goJsonString(error.message)},"http_status":${goJsonString(statusTextOf(status))}}}\n`;
 }
 
-/** One answer of a stream: `{"result":…}`. @param json the message's own JSON */
+/**
+ * Wraps one stream response as `{"result":…}`.
+ * @param json the encoded message
+ */
 export const streamResultLine = (json: string): string => `{"result":${json}}\n`;

@@ -16,7 +16,7 @@ import { KVService, METHODS } from '#etcd/api/rpc.ts';
 import { utf8 } from '#base/bytes.ts';
 
 describe('base64', () => {
-  test('agrees with the platform', () => {
+  test("matches the platform's encoder", () => {
     fc.assert(
       fc.property(fc.uint8Array(), (bytes) => {
         expect(base64(bytes)).toBe(Buffer.from(bytes).toString('base64'));
@@ -34,7 +34,7 @@ describe('base64', () => {
     ['YWI=YQ==', 4],
     ['=', 0],
     ['Y===', 1],
-  ])('%s is refused at byte %i, as Go refuses it', (text, at) => {
+  ])('rejects %s at byte %i, like Go', (text, at) => {
     expect(fromBase64(text)).toEqual({
       type: 'error',
       message: `illegal base64 data at input byte ${at}`,
@@ -55,7 +55,7 @@ describe('scanner', () => {
             : n.type === 'bool'
               ? n.value
               : null;
-  test('reads what JSON.stringify writes', () => {
+  test('parses the output of JSON.stringify', () => {
     fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 4 }), (value) => {
         const text = JSON.stringify(value);
@@ -88,7 +88,7 @@ describe('messages', () => {
     const r = messageFromJson(`etcdserverpb.${type}`, text);
     return r.type === 'error' ? r.message : 'accepted';
   };
-  test('both spellings, numbers as text, enums by name and number, unknown fields', () => {
+  test('decodes both name styles, quoted numbers, enum names and numbers, and skips unknown fields', () => {
     const snake = messageFromJson(
       'etcdserverpb.RangeRequest',
       '{"key":"YQ==","range_end":"AA==","limit":"2","sort_order":"DESCEND","sort_target":3,"keys_only":true,"bogus":[{}]}',
@@ -110,7 +110,7 @@ describe('messages', () => {
       },
     });
   });
-  test('unions', () => {
+  test('decodes oneof fields', () => {
     expect(
       messageFromJson(
         'etcdserverpb.TxnRequest',
@@ -127,7 +127,7 @@ describe('messages', () => {
       },
     });
   });
-  test('an empty body and {} are the empty request, of every method', () => {
+  test('decodes an empty body and {} to the zero request for every method', () => {
     for (const m of METHODS.values()) {
       for (const text of ['', '{}', 'null']) {
         const r = messageFromJson(m.requestType, text);
@@ -179,10 +179,10 @@ describe('messages', () => {
       'json: cannot unmarshal object into Go value of type []json.RawMessage',
     ],
     ['AlarmRequest', '{"alarm":"X"}', 'unknown value "X" for enum etcdserverpb.AlarmType'],
-  ])('%s %s is refused: %s', (type, text, message) => {
+  ])('rejects %s %s with: %s', (type, text, message) => {
     expect(error(type, text)).toBe(message);
   });
-  test('answers: proto names, numbers as text, zero fields absent', () => {
+  test('encodes responses with proto names, quoted 64-bit integers and no zero fields', () => {
     const header = { clusterId: 14841639068965178418n, memberId: 1n, revision: 5n, raftTerm: 2n };
     const txn = TxnResponse.create({
       header,
@@ -235,7 +235,7 @@ describe('messages', () => {
       ),
     ).toBe('{"alarms":[{"memberID":"7","alarm":"NOSPACE"}]}');
   });
-  test('strings are escaped as Go escapes them', () => {
+  test('escapes strings like Go', () => {
     expect(goJsonString('a<b>&"\\\u2028\b\\b')).toBe(
       '"a\\u003cb\\u003e\\u0026\\"\\\\\\u2028\\u0008\\\\b"',
     );
@@ -243,14 +243,14 @@ describe('messages', () => {
 });
 
 describe('gateway', () => {
-  test('paths', () => {
+  test('routes /v3 and /v3beta paths to methods', () => {
     expect(gatewayMethod('/v3/kv/put')).toBe(KVService.Put);
     expect(gatewayMethod('/v3beta/kv/put')).toBe(KVService.Put);
     expect(gatewayMethod('/v3alpha/kv/put')).toBeUndefined();
     expect(gatewayMethod('/v3/kv/nosuch')).toBeUndefined();
     expect(new Set(GATEWAY_ROUTES.values()).size).toBe(METHODS.size);
   });
-  test('errors', () => {
+  test('formats error bodies for each release', () => {
     expect(errorBody(ERRORS.EmptyKey, '3.4')).toBe(
       '{"error":"etcdserver: key is not provided","message":"etcdserver: key is not provided","code":3}',
     );

@@ -1,6 +1,7 @@
 /**
- * Reads JSON as Go's encoding/json does: numbers keep their text (int64 does not fit a double), keys keep their order,
- * and what is wrong is said in Go's words. Only the first value of a text is read, as by Go's Decoder.
+ * JSON scanner that matches Go's encoding/json, including its error messages. Numbers keep their
+ * source text, because an int64 does not fit in a double, and keys keep their order. Like Go's
+ * Decoder, it reads only the first value.
  */
 
 import { utf8 } from '#base/bytes.ts';
@@ -8,21 +9,21 @@ import { utf8 } from '#base/bytes.ts';
 export type JsonNode =
   | { readonly type: 'object'; readonly entries: readonly (readonly [string, JsonNode])[] }
   | { readonly type: 'array'; readonly items: readonly JsonNode[] }
-  /** `raw` is the source between the quotes. */
+  /** `raw` is the source text between the quotes. */
   | { readonly type: 'string'; readonly text: string; readonly raw: string }
   | { readonly type: 'number'; readonly text: string }
   | { readonly type: 'bool'; readonly value: boolean }
   | { readonly type: 'null' };
 
-/** `EOF` for an empty text, `unexpected EOF` for one that breaks off. */
+/** The error is `EOF` for empty input and `unexpected EOF` for truncated input. */
 export type ScanResult =
   | { readonly type: 'ok'; readonly node: JsonNode }
   | { readonly type: 'error'; readonly message: string };
 
-/** Go gives up at 10,000; here the stack of a worker is the measure. */
+/** Go's limit is 10,000. Ours is bounded by a worker's stack size. */
 const DEPTH_MAX = 1000;
 
-/** Thrown inside the scanner only. */
+/** Never escapes the scanner. */
 class ScanError extends Error {}
 
 export function scanJson(text: string): ScanResult {
@@ -37,7 +38,7 @@ export function scanJson(text: string): ScanResult {
   }
 }
 
-/** Reads all values of a text, one after another, with or without blanks between them. */
+/** Parses a sequence of values, optionally separated by whitespace. */
 export function scanJsonTexts(
   text: string,
 ):
@@ -54,7 +55,7 @@ export function scanJsonTexts(
   }
 }
 
-/** Reads a text that is one value and nothing else, as Go's Unmarshal does. */
+/** Parses exactly one value with no trailing data, like Go's Unmarshal. */
 export function scanWholeJson(text: string): ScanResult {
   const scanner = new Scanner(text);
   try {
@@ -81,14 +82,14 @@ const CONTROL_NAMES: Readonly<Record<string, string>> = {
   '\x07': '\\a',
 };
 
-/** What Go's error messages quote: the byte at which reading stopped, taken for a character of its own. */
+/** Quotes the offending byte as Go's errors do, treating it as a standalone character. */
 function quoteByte(ch: string): string {
   if (ch === "'") return "'\\''";
   if (ch === '"') return "'\"'";
   const code = utf8(ch)[0] ?? 0;
   if (code < 0x20 || code === 0x7f)
     return `'${CONTROL_NAMES[ch] ?? `\\x${code.toString(16).padStart(2, '0')}`}'`;
-  // The first byte of a longer character is one of C2 to F4, and those are letters.
+  // The lead byte of a multibyte character is in C2 to F4, all of which are printable.
   return `'${ch === '\\' ? '\\\\' : String.fromCharCode(code)}'`;
 }
 
@@ -124,7 +125,7 @@ class Scanner {
     );
   }
 
-  /** The character here, with both its halves. */
+  /** Returns the current code point, including both halves of a surrogate pair. */
   #whole(): string {
     return String.fromCodePoint(this.#text.codePointAt(this.#at) ?? 0);
   }

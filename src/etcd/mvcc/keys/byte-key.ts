@@ -1,12 +1,12 @@
 /**
- * Keys as strings of one UTF-16 unit per byte: `<` on them is etcd's byte order, and a Map can hold them.
- * Measured on Node 20 with 20-byte keys: a point lookup through a Map takes 0.35 µs with the conversion, 2.5 µs in a
- * B-tree of byte arrays.
+ * Represents keys as strings with one UTF-16 code unit per byte, so that `<` matches etcd's byte
+ * order and they work as Map keys. On Node 20 with 20-byte keys, a Map lookup takes 0.35 µs
+ * including conversion, versus 2.5 µs in a B-tree of byte arrays.
  */
 
 import { fromLatin1, type Bytes } from '#base/bytes.ts';
 
-/** A key in the engine's own form. Not text: never shown, never decoded as UTF-8. */
+/** Converts a key to its internal form, which must never be displayed or decoded as UTF-8. */
 export const bytesToKey = (bytes: Bytes): string => fromLatin1(bytes, 0, bytes.length);
 
 /** The inverse of {@link bytesToKey}. */
@@ -16,15 +16,16 @@ export function keyToBytes(key: string): Bytes {
   return bytes;
 }
 
-/** The keys from `start` up to but not `end`; `end` undefined: one key; `end` '': everything from `start` on. */
+/** The key range [start, end). `end` is undefined for a single key, or '' for no upper bound. */
 export interface KeyRange {
   readonly start: string;
   readonly end: string | undefined;
 }
 
 /**
- * A request's interval as etcd reads it.
- * @param rangeEnd absent or empty: the single key; one zero byte: all keys from `key` on; else exclusive end
+ * Converts a request's key and range end to a range, as etcd does.
+ * @param rangeEnd absent or empty for a single key, one zero byte for all keys from `key` onward,
+ * otherwise the exclusive end
  */
 export function keyRange(key: Bytes, rangeEnd?: Bytes): KeyRange {
   const start = bytesToKey(key);
@@ -33,7 +34,6 @@ export function keyRange(key: Bytes, rangeEnd?: Bytes): KeyRange {
   return { start, end: bytesToKey(rangeEnd) };
 }
 
-/** Whether a key lies in a range. */
 export function isInRange(key: string, range: KeyRange): boolean {
   if (range.end === undefined) return key === range.start;
   return key >= range.start && (range.end === '' || key < range.end);

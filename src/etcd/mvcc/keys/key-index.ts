@@ -1,8 +1,10 @@
 /**
- * From keys to their revisions: etcd's treeIndex and keyIndex. A key's history is the list of its changes in order; a
- * tombstone ends a generation and the next put begins one, so generations need no structure of their own.
- * Invariants: histories are never empty and strictly increasing by (main, sub); the map holds
- * the same histories as the tree and the new ones beside it.
+ * Maps keys to their revisions, like etcd's treeIndex and keyIndex. A key's history is an ordered
+ * list of changes. A tombstone ends a generation and the next put starts one, so generations need
+ * no separate structure.
+ *
+ * Invariants: histories are nonempty and strictly increasing by (main, sub). The map holds the
+ * tree's histories plus those awaiting insertion.
  */
 
 import { assert, assertDefined } from '#base/assert.ts';
@@ -10,15 +12,15 @@ import { bytesToKey, type KeyRange } from '#etcd/mvcc/keys/byte-key.ts';
 import { createOrderedMap, type OrderedMap } from '#etcd/mvcc/keys/ordered-map.ts';
 import { isEarlier, type StoredRevision } from '#etcd/mvcc/keys/record.ts';
 
-/** All kept changes of one key, oldest first. Mutable; owned by the index. */
+/** All retained changes of one key, oldest first. Mutable; owned by the index. */
 export interface KeyHistory {
   readonly key: string;
   revisions: StoredRevision[];
 }
 
 /**
- * New keys that may wait to be put into the tree: sorted and put there together they cost half, since neighbours share
- * their way down. Who needs the order first puts them there, at most so many.
+ * Maximum number of new keys buffered before insertion into the tree. A sorted batch costs half as
+ * much, because neighbors share a path. Operations that need key order flush the buffer first.
  */
 const FRESH_MAX = 1024;
 
@@ -28,7 +30,7 @@ export class KeyIndex {
   /** Histories that are not in the tree yet. */
   #fresh: KeyHistory[] = [];
 
-  /** Number of keys with any history, deleted ones included. */
+  /** Number of keys with a history, including deleted keys. */
   get size(): number {
     return this.#byKey.size;
   }
@@ -37,7 +39,10 @@ export class KeyIndex {
     return this.#byKey.get(key);
   }
 
-  /** Adds the newest change of a key. @param history the key's, where the caller has just looked it up */
+  /**
+   * Appends a change to a key's history.
+   * @param history the key's history, if the caller has already looked it up
+   */
   append(key: string, change: StoredRevision, history = this.#byKey.get(key)): void {
     if (history === undefined) {
       const fresh = { key, revisions: [change] };
@@ -54,7 +59,7 @@ export class KeyIndex {
     history.revisions.push(change);
   }
 
-  /** Puts what is new into the tree. */
+  /** Inserts the buffered histories into the tree. */
   #order(): void {
     if (this.#fresh.length === 0) return;
     this.#fresh.sort((a, b) => (a.key < b.key ? -1 : 1));
@@ -63,7 +68,7 @@ export class KeyIndex {
   }
 
   /**
-   * Visits the histories of a range in key order. The index must not change meanwhile.
+   * Visits the histories in a range in key order. The index must not change during iteration.
    * @param visit returns false to stop
    */
   visit(range: KeyRange, visit: (history: KeyHistory) => boolean | void): void {
@@ -81,12 +86,13 @@ export class KeyIndex {
   }
 
   /**
-   * Forgets those of some changes that a compaction at `revision` gives up, and returns them. Kept are each key's
-   * changes after `revision` and its newest one at or below, unless that one is a tombstone. The caller goes through
-   * the stored changes in order, a batch at a time; until a batch has come by, the index holds changes that nobody can
-   * ask for any more.
+   * Removes and returns the changes in a batch that a compaction at `revision` discards. Each key
+   * keeps its changes after `revision`, plus the latest one at or below it unless that is a
+   * tombstone. The caller passes batches in order, so unreadable changes remain in the index until
+   * their batch is processed.
    * @param changes in order, at or below `revision`
-   * @param keepTombstoneAtRevision etcd 3.5.16 keeps a tombstone of exactly the compacted revision, 3.4.23 does not
+   * @param keepTombstoneAtRevision etcd 3.5.16 keeps a tombstone at exactly the compact revision;
+   * 3.4.23 does not
    */
   compact(
     changes: readonly StoredRevision[],
@@ -122,7 +128,7 @@ export class KeyIndex {
   }
 }
 
-/** How many changes of a history have a main revision of at most `revision`. */
+/** Counts the changes whose main revision is at most `revision`. */
 function countUpTo(revisions: readonly StoredRevision[], revision: number): number {
   let low = 0;
   let high = revisions.length;
@@ -134,7 +140,7 @@ function countUpTo(revisions: readonly StoredRevision[], revision: number): numb
   return low;
 }
 
-/** The key as it is at a main revision; undefined where it does not exist. */
+/** Returns the key at a main revision, or undefined if it did not exist then. */
 export function keyAt(history: KeyHistory, revision: number): StoredRevision | undefined {
   const all = history.revisions;
   let found = all[all.length - 1];

@@ -1,13 +1,14 @@
 /**
- * The protobuf form of a stored KeyValue as etcd's backend holds it (fields: 1 key, 2 create_revision, 3 mod_revision,
- * 4 version, 5 value, 6 lease; zero fields absent), because hashes and the size of the database depend on its bytes.
+ * Encodes a KeyValue exactly as etcd's backend stores it, because hashes and the database size
+ * depend on the bytes. The protobuf fields are 1 key, 2 create_revision, 3 mod_revision, 4 version,
+ * 5 value and 6 lease. Zero values are omitted.
  */
 
 import type { Bytes } from '#base/bytes.ts';
 import { encodeWith, type Writer } from '#base/codec.ts';
 import type { StoredRevision } from '#etcd/mvcc/keys/record.ts';
 
-/** Bytes of a backend key: 8 of main, `_`, 8 of sub. */
+/** Size of a backend key: 8 bytes of main revision, `_`, and 8 bytes of sub revision. */
 export const REVISION_BYTES = 17;
 
 const varintBytes = (value: number): number => {
@@ -26,7 +27,7 @@ function leaseField(lease: bigint): number {
   return n;
 }
 
-/** Length of {@link encodeKeyValue}'s bytes. */
+/** Returns the length of {@link encodeKeyValue}'s output. */
 export function keyValueSize(kv: StoredRevision): number {
   if (kv.tombstone) return bytesField(kv.key);
   return (
@@ -53,14 +54,17 @@ function writeKeyValue(w: Writer, kv: StoredRevision): void {
   w.u8(Number(v));
 }
 
-/** A change as stored. A tombstone holds only its key. */
+/** Encodes a change as it is stored. A tombstone holds only its key. */
 export const encodeKeyValue = (kv: StoredRevision): Bytes => encodeWith(writeKeyValue, kv);
 
-/** Used again: a view of a new small array moves its bytes out of the heap, which costs more than the rest. */
+/**
+ * Reused, because creating a view on a new small array moves its bytes off the heap, which costs
+ * more than the encoding.
+ */
 const REVISION = new Uint8Array(REVISION_BYTES);
 const REVISION_VIEW = new DataView(REVISION.buffer);
 
-/** Valid until the next call. */
+/** Encodes into the shared buffer. The result is valid until the next call. */
 function revisionBytes(main: number, sub: number): Bytes {
   REVISION_VIEW.setUint32(0, Math.floor(main / 2 ** 32));
   REVISION_VIEW.setUint32(4, main);
@@ -70,7 +74,7 @@ function revisionBytes(main: number, sub: number): Bytes {
   return REVISION;
 }
 
-/** A revision as 17 bytes: main and sub big-endian around `_`. */
+/** Encodes a revision as 17 bytes: big-endian main and sub, separated by `_`. */
 export const encodeRevision = (main: number, sub: number): Bytes =>
   revisionBytes(main, sub).slice();
 
@@ -79,11 +83,11 @@ function writeBackendKey(w: Writer, change: StoredRevision): void {
   if (change.tombstone) w.u8(0x74);
 }
 
-/** The backend key of a change: its revision, and a `t` behind that of a tombstone. */
+/** Encodes a change's backend key: its revision, followed by `t` for a tombstone. */
 export const encodeBackendKey = (change: StoredRevision): Bytes =>
   encodeWith(writeBackendKey, change);
 
-/** Makes `w` hold just what hashes count of a change: its backend key, then its stored form. */
+/** Resets `w` to the hashed form of a change: its backend key followed by its stored value. */
 export function setPair(w: Writer, change: StoredRevision): void {
   w.reset();
   writeBackendKey(w, change);

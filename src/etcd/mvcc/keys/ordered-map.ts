@@ -1,4 +1,4 @@
-/** The one place that names the B-tree library: an ordered map from engine keys to values. */
+/** An ordered map with string keys. This is the only module that imports the B-tree library. */
 
 import BTreeModule from 'sorted-btree';
 
@@ -8,8 +8,8 @@ export interface OrderedMap<V> {
   set(key: string, value: V): boolean;
   delete(key: string): boolean;
   /**
-   * Visits keys in [low, high) or, with `includeHigh`, [low, high]; stops when `visit` returns `{ break }`. The map
-   * must not change meanwhile.
+   * Visits keys in [low, high), or [low, high] with `includeHigh`. Stops when `visit` returns `{
+   * break }`. The map must not change during iteration.
    */
   forRange(
     low: string,
@@ -26,13 +26,14 @@ type Constructor = new <V>(
 ) => OrderedMap<V>;
 
 /**
- * The library is CommonJS: its default export is the module itself for Node and some bundlers, the class for others.
+ * Resolves the class from the CommonJS library. The default import is the module object in Node and
+ * some bundlers, and the class in others.
  */
 function resolveConstructor(): Constructor {
   const found: unknown = BTreeModule;
   if (typeof found === 'object' && found !== null && 'default' in found)
-    return found.default as Constructor; // the class, per the above
-  return found as Constructor; // likewise
+    return found.default as Constructor; // the module's default export is the class
+  return found as Constructor; // the import is the class itself
 }
 
 const Tree = resolveConstructor();

@@ -1,12 +1,12 @@
 /**
- * Every stored change in order of revision: the `key` bucket of etcd's backend. Appended at the end, thinned by
- * compaction. Kept in chunks, so that taking a batch out of a million changes moves some thousands of them.
+ * All stored changes in revision order, like the `key` bucket of etcd's backend. The log is chunked
+ * so that compacting a batch out of a million changes moves only a few thousand.
  */
 
 import { assert, assertDefined } from '#base/assert.ts';
 import { isEarlier, type StoredRevision } from '#etcd/mvcc/keys/record.ts';
 
-/** Changes that an appended chunk holds; thinned ones hold fewer, none of them nothing. */
+/** Maximum changes per chunk. Compacted chunks hold fewer but are never empty. */
 const CHUNK = 1024;
 
 export class RevisionLog {
@@ -17,10 +17,10 @@ export class RevisionLog {
     return this.#length;
   }
 
-  /** All changes, oldest first, as a copy. */
+  /** Returns a copy of all changes, oldest first. */
   all(): readonly StoredRevision[] {
     const all: readonly StoredRevision[] = [];
-    return all.concat(...this.#chunks); // copies whole arrays, which flat() does one by one
+    return all.concat(...this.#chunks); // concat copies in bulk, unlike flat()
   }
 
   append(change: StoredRevision): void {
@@ -36,7 +36,7 @@ export class RevisionLog {
     this.#length++;
   }
 
-  /** Changes of main revisions in [from, to], oldest first. */
+  /** Returns the changes with main revisions in [from, to], oldest first. */
   between(from: number, to: number): readonly StoredRevision[] {
     const first = this.#place(from);
     const last = this.#place(to + 1);
@@ -49,7 +49,7 @@ export class RevisionLog {
     ];
   }
 
-  /** Position of the first change whose main revision is at least `main`. */
+  /** Returns the position of the first change whose main revision is at least `main`. */
   lowerBound(main: number): number {
     const { chunk, offset } = this.#place(main);
     let position = offset;
@@ -57,7 +57,7 @@ export class RevisionLog {
     return position;
   }
 
-  /** The changes at [at, at + count). */
+  /** Returns the changes at positions [at, at + count). */
   batch(at: number, count: number): readonly StoredRevision[] {
     const taken: StoredRevision[] = [];
     let start = 0;
@@ -70,7 +70,7 @@ export class RevisionLog {
     return taken;
   }
 
-  /** Takes changes out of [at, at + count). */
+  /** Removes the changes in `gone` from positions [at, at + count). */
   remove(at: number, count: number, gone: ReadonlySet<StoredRevision>): void {
     const kept: StoredRevision[][] = [];
     let start = 0;
@@ -84,7 +84,7 @@ export class RevisionLog {
     this.#length -= gone.size;
   }
 
-  /** Where the first change of main revision `main` or later is, or would be. */
+  /** Locates the first change with a main revision of at least `main`, or its insertion point. */
   #place(main: number): { readonly chunk: number; readonly offset: number } {
     const chunk =
       countWhile(
@@ -103,7 +103,10 @@ export class RevisionLog {
   }
 }
 
-/** How many of the first `length` positions fulfil a condition that none fulfils after one that does not. */
+/**
+ * Counts the leading positions that satisfy `holds`, by binary search. Once false, the predicate
+ * must stay false.
+ */
 function countWhile(length: number, holds: (i: number) => boolean): number {
   let low = 0;
   let high = length;

@@ -1,13 +1,13 @@
 /**
- * A store so simple that it is right by inspection: the list of all changes ever made. The engine's tests are held
- * against it.
+ * Reference model for the store's tests. It is a list of every change ever made, simple enough to
+ * verify by inspection.
  */
 
 import { bytesToKey, isInRange, keyRange } from '#etcd/mvcc/keys/byte-key.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { equalBytes } from '#base/bytes.ts';
 
-/** One change; `value` undefined: a delete. */
+/** A change. `value` is undefined for a delete. */
 export interface ModelChange {
   readonly revision: number;
   readonly key: Bytes;
@@ -48,7 +48,7 @@ export class Model {
     if (this.changes.length > before) this.revision = next;
   }
 
-  /** Keys of an interval as they were at a revision, in byte order. */
+  /** Returns the keys in a range at a revision, in byte order. */
   at(revision: number, key: Bytes, rangeEnd: Bytes): readonly ModelKey[] {
     const range = keyRange(key, rangeEnd);
     const live = new Map<string, ModelKey>();
@@ -71,7 +71,7 @@ export class Model {
     return [...live.entries()].toSorted(([a], [b]) => (a < b ? -1 : 1)).map(([, kv]) => kv);
   }
 
-  /** What a watcher of an interval hears of from a revision on. */
+  /** Returns the events that a watcher on the range receives from a revision onward. */
   events(
     from: number,
     key: Bytes,
@@ -87,7 +87,7 @@ export class Model {
       }));
   }
 
-  /** Which key hung on which lease, as the lessor should know it. */
+  /** Returns the lease of each attached key, as the lessor should have it. */
   leases(): ReadonlyMap<string, bigint> {
     const found = new Map<string, bigint>();
     for (const kv of this.at(this.revision, Uint8Array.of(0), Uint8Array.of(0)))
@@ -96,7 +96,6 @@ export class Model {
   }
 }
 
-/** Whether two keys are the same in all fields. */
 export const sameKey = (a: ModelKey, b: ModelKey): boolean =>
   equalBytes(a.key, b.key) &&
   equalBytes(a.value, b.value) &&

@@ -1,6 +1,6 @@
 /**
- * Watchers and their streams as bytes, for checkpoints: decoded beside the store that they watch, they go on as if
- * nothing had been.
+ * Serializes watchers and their streams for checkpoints. Decoded together with their store, they
+ * resume exactly where they left off.
  */
 
 import type { Bytes } from '#base/bytes.ts';
@@ -17,7 +17,9 @@ const STATES: readonly WatcherState[] = ['synced', 'unsynced', 'victim', 'ended'
 const END = { none: 0, open: 1, key: 2 } as const;
 const FLAG = { noPut: 1, noDelete: 2, prevKv: 4, restored: 8 } as const;
 
-/** All streams with their buffers, all watchers with the order in which they are served. */
+/**
+ * Encodes all streams with their buffers, and all watchers in the order in which they are served.
+ */
 export function encodeWatches(store: WatchableStore): Bytes {
   const state = store.watches();
   const w = new Writer(1024).u8(FORM.newest).varint(state.nextStream);

@@ -1,6 +1,6 @@
 /**
- * Watchers against the naive model: from any start, under slow readers, compactions and restores, no event is missed,
- * repeated or out of order.
+ * Compares watchers with the naive model. For any start revision, and with slow readers,
+ * compactions and restores, no event may be lost, duplicated or reordered.
  */
 
 import fc from 'fast-check';
@@ -63,7 +63,7 @@ interface Told {
   endedBy: number;
 }
 
-/** One store with its model and all that its clients heard. */
+/** A store, its model, and the events that its clients received. */
 class Bench {
   readonly model = new Model();
   readonly told = new Map<string, Told>();
@@ -103,7 +103,7 @@ class Bench {
     expect(encodeWatches(this.store)).toEqual(before);
   }
 
-  /** Lets everybody catch up. */
+  /** Runs until all watchers have caught up. */
   settle(): void {
     for (
       let i = 0;
@@ -124,13 +124,13 @@ class Bench {
     for (const [id, t] of this.told) {
       const wanted = this.model.events(t.from, t.key, t.rangeEnd);
       if (t.endedBy === 0) expect(t.heard, id).toEqual(wanted);
-      // One whose history went away has heard a gapless beginning, and nothing is missing from before.
+      // A watcher canceled by compaction must have received a gapless prefix of its events.
       else expect(t.heard, id).toEqual(wanted.slice(0, t.heard.length));
     }
   }
 }
 
-test('every watcher hears exactly the events of its range from its start on', () => {
+test('every watcher receives exactly the events in its range from its start revision', () => {
   fc.assert(
     fc.property(fc.array(action, { minLength: 1, maxLength: 60, size: 'max' }), (actions) => {
       const bench = new Bench();
@@ -168,7 +168,7 @@ test('every watcher hears exactly the events of its range from its start on', ()
 });
 
 describe('limits', () => {
-  test('a reader that does not read makes a victim, and loses nothing', () => {
+  test("a slow reader's watcher becomes a victim without losing events", () => {
     const bench = new Bench();
     const made = bench.store.stream(1).watch({ key: utf8('a') });
     expect(made).toMatchObject({ type: 'created', watchId: 0 });
@@ -187,7 +187,7 @@ describe('limits', () => {
     expect(bench.store.watcherCounts.synced).toBe(1);
   });
 
-  test('history comes in batches of whole revisions', () => {
+  test('history is delivered in batches of whole revisions', () => {
     const bench = new Bench();
     for (let i = 0; i < REVISIONS_PER_BATCH_MAX + 10; i++) bench.put(utf8('a'));
     bench.store.stream(1).watch({ key: utf8('a'), startRevision: 1 });
@@ -200,7 +200,7 @@ describe('limits', () => {
     expect(bench.store.watcherCounts.synced).toBe(1);
   });
 
-  test('a pass serves a limited number of watchers, the next pass the rest', () => {
+  test('a sync pass serves a limited number of watchers and leaves the rest for the next', () => {
     const bench = new Bench();
     bench.put(utf8('a'));
     for (let i = 0; i < WATCHERS_PER_SYNC_MAX + 3; i++)
@@ -212,8 +212,8 @@ describe('limits', () => {
   });
 });
 
-describe('answers', () => {
-  test('a compacted start ends the watcher with the compact revision', () => {
+describe('responses', () => {
+  test('a compacted start revision cancels the watcher with the compact revision', () => {
     const bench = new Bench();
     for (let i = 0; i < 5; i++) bench.put(utf8('a'));
     bench.store.compact(4);
@@ -225,7 +225,7 @@ describe('answers', () => {
     expect(stream.drain()).toEqual([]);
   });
 
-  test('a reversed range, a taken id and an unknown one are refused in etcd words', () => {
+  test("a reversed range, a duplicate ID and an unknown ID fail with etcd's errors", () => {
     const stream = new WatchableStore({ profile: '3.5' }).openStream();
     expect(stream.watch({ key: utf8('b'), rangeEnd: utf8('a') })).toMatchObject({
       message: 'mvcc: watcher range is empty',
@@ -241,7 +241,7 @@ describe('answers', () => {
     expect(stream.cancel(7)).toBeUndefined();
   });
 
-  test('filters leave out, and an event that is filtered out sends nothing', () => {
+  test('a filtered event produces no response', () => {
     const store = new WatchableStore({ profile: '3.5' });
     const stream = store.openStream();
     stream.watch({ key: utf8('a'), noPut: true, prevKv: true });
@@ -258,7 +258,7 @@ describe('answers', () => {
     ]);
   });
 
-  test('progress comes only when all is delivered', () => {
+  test('progress is reported only after all events are delivered', () => {
     const store = new WatchableStore({ profile: '3.5' });
     store.put(utf8('a'), utf8('1'));
     const stream = store.openStream();
@@ -276,7 +276,7 @@ describe('answers', () => {
     ]);
   });
 
-  test('a store replaced by a snapshot tells its watchers the rest, once', () => {
+  test('watchers receive the remaining events exactly once after a snapshot replaces the store', () => {
     const leader = new WatchableStore({ profile: '3.5' });
     const follower = new WatchableStore({ profile: '3.5' });
     const stream = follower.openStream();

@@ -1,4 +1,4 @@
-/** The watchers of one client's stream and the buffer through which they reach it (watcher.go's watchStream). */
+/** A client's watch stream: its watchers and its response buffer (watchStream in watcher.go). */
 
 import { assertDefined } from '#base/assert.ts';
 import type { Bytes } from '#base/bytes.ts';
@@ -22,30 +22,33 @@ import {
 
 export interface WatchRequest {
   readonly key: Bytes;
-  /** Absent or empty: the single key; one zero byte: all keys from `key` on. */
+  /** Absent or empty for a single key, or one zero byte for all keys from `key` onward. */
   readonly rangeEnd?: Bytes;
-  /** First main revision of interest; 0: what comes from now on. */
+  /** First revision to watch. 0 watches only future changes. */
   readonly startRevision?: number;
-  /** Wanted id; 0: the stream chooses, counting from 0. */
+  /** Requested ID. If 0, the stream assigns one, starting at 0. */
   readonly watchId?: number;
   readonly noPut?: boolean;
   readonly noDelete?: boolean;
-  /** With each event the key as it was before, where it still can be had. */
+  /** Whether to include the previous value with each event, if it is still available. */
   readonly prevKv?: boolean;
 }
 
-/** A watcher was made; its first response comes by `drain`. */
+/** The result of creating a watcher. Its responses come from `drain`. */
 export interface WatchCreated {
   readonly type: 'created';
   readonly watchId: number;
-  /** The store's revision then. */
+  /** The store's revision at creation. */
   readonly revision: Revision;
 }
 
-/** All watchers of a stream are progressed under this id. */
+/** Watch ID of a progress notification for the whole stream. */
 const WHOLE_STREAM = -1;
 
-/** A handle; the state is the store's, so that a restored store can hand out the same streams again. */
+/**
+ * A handle to a stream. The store owns the state, so that a restored store can return the same
+ * streams.
+ */
 export class WatchStream {
   readonly #store: MvccStore;
   readonly #state: WatchState;
@@ -62,7 +65,10 @@ export class WatchStream {
     return this.#stream.id;
   }
 
-  /** The watchers in the order of their making, ended ones included. For drawings and progress. */
+  /**
+   * Returns the watchers in creation order, including ended ones. Used for visualization and
+   * progress notifications.
+   */
   watchers(): readonly Watcher[] {
     return [...this.#stream.watchers.values()];
   }
@@ -72,7 +78,7 @@ export class WatchStream {
     return this.#stream.buffer.length;
   }
 
-  /** Makes a watcher. Refuses an interval that is none and an id in use. */
+  /** Creates a watcher. Rejects an empty range or a duplicate ID. */
   watch(request: WatchRequest): WatchCreated | MvccError {
     const range = keyRange(request.key, request.rangeEnd);
     if (range.end !== undefined && range.end !== '' && range.start >= range.end)
@@ -99,7 +105,7 @@ export class WatchStream {
     return { type: 'created', watchId: id, revision: current };
   }
 
-  /** Ends a watcher; what is buffered for it is not delivered any more. */
+  /** Cancels a watcher. Its buffered responses are not delivered. */
   cancel(watchId: number): MvccError | undefined {
     const watcher = this.#stream.watchers.get(watchId);
     if (watcher === undefined) return WATCHER_NOT_EXIST;
@@ -109,23 +115,27 @@ export class WatchStream {
   }
 
   /**
-   * Sends a watcher an empty response with the store's revision if it is synced; otherwise events are on their way to
-   * it anyway.
-   * @param waitsForStart one that begins in the future is synced only then
+   * Sends a synced watcher an empty response with the store's revision. An unsynced one is about to
+   * receive events anyway.
+   * @param waitsForStart whether a watcher counts as synced only once its start revision is reached
    */
   requestProgress(watchId: number, waitsForStart: boolean): void {
     const watcher = this.#stream.watchers.get(watchId);
     if (watcher !== undefined) this.#progress([watcher], watchId, waitsForStart);
   }
 
-  /** The same for the stream as a whole, once all its watchers are synced (etcd 3.5). Returns whether they were. */
+  /**
+   * Sends a progress notification for the whole stream if all its watchers are synced (etcd 3.5).
+   * Returns whether they were.
+   */
   requestProgressAll(waitsForStart: boolean): boolean {
     return this.#progress([...this.#stream.watchers.values()], WHOLE_STREAM, waitsForStart);
   }
 
   /**
-   * Takes responses out of the buffer, oldest first; victims get their turn at the next `serveVictims`.
-   * @param max at most so many
+   * Removes and returns buffered responses, oldest first. Victims are retried at the next
+   * `serveVictims`.
+   * @param max maximum number of responses
    */
   drain(max = STREAM_BUFFER_MAX): readonly WatchResponse[] {
     if (this.#stream.buffer.length === 0) return [];
@@ -145,7 +155,7 @@ export class WatchStream {
     return responses;
   }
 
-  /** Ends all watchers and the stream. */
+  /** Cancels all watchers and closes the stream. */
   close(): void {
     for (const watcher of this.#stream.watchers.values()) displace(this.#state, watcher);
     this.#stream.watchers.clear();
@@ -181,7 +191,7 @@ export class WatchStream {
   }
 }
 
-/** A handle on a stream that exists. */
+/** Returns a handle to an existing stream. */
 export const streamHandle = (store: MvccStore, state: WatchState, id: number): WatchStream =>
   new WatchStream(
     store,

@@ -1,8 +1,10 @@
 /**
- * How events reach watchers (watchable_store.go): a write is told to the synced ones at once; unsynced ones read
- * history in passes until they have caught up; whoever's buffer was full keeps its batch as a victim and is tried
- * again. Each watcher gets every event of its range from its start revision on once, in order of revision, or is told
- * that the history is compacted.
+ * Event delivery (watchable_store.go). Synced watchers are notified of a write immediately.
+ * Unsynced watchers read history in passes until they catch up. A watcher whose buffer is full
+ * becomes a victim and keeps its batch for a retry.
+ *
+ * Each watcher receives every event in its range from its start revision exactly once and in order,
+ * or is notified that the history was compacted.
  */
 
 import { assert, assertDefined } from '#base/assert.ts';
@@ -23,7 +25,7 @@ import { WatcherIndex } from '#etcd/mvcc/watch/watcher-index.ts';
 export interface WatchState {
   readonly streams: Map<number, StreamState>;
   readonly synced: WatcherIndex;
-  /** In the order in which passes take them. */
+  /** In the order in which sync passes process them. */
   readonly unsynced: Set<Watcher>;
   readonly victims: Map<Watcher, EventBatch>;
   nextStream: number;
@@ -47,21 +49,21 @@ export const freshWatchState = (): WatchState => ({
 export const streamOf = (state: WatchState, watcher: Watcher): StreamState =>
   assertDefined(state.streams.get(watcher.stream), () => `watch stream ${watcher.stream}`);
 
-/** Moves a watcher into one of the groups that need no batch. */
+/** Adds a watcher to the synced or unsynced group. */
 export function place(state: WatchState, watcher: Watcher, group: 'synced' | 'unsynced'): void {
   watcher.state = group;
   if (group === 'synced') state.synced.add(watcher);
   else state.unsynced.add(watcher);
 }
 
-/** Takes a watcher out of whatever group it is in. */
+/** Removes a watcher from its current group. */
 export function displace(state: WatchState, watcher: Watcher): void {
   if (watcher.state === 'synced') state.synced.delete(watcher);
   state.unsynced.delete(watcher);
   state.victims.delete(watcher);
 }
 
-/** Tells the synced watchers of the changes of one revision. */
+/** Notifies the synced watchers of one revision's changes. */
 export function notify(
   state: WatchState,
   revision: number,
@@ -99,15 +101,17 @@ function batchesFor(
   return batches;
 }
 
-/** One pass over at most WATCHERS_PER_SYNC_MAX unsynced watchers; etcd makes one every 100 ms. */
+/**
+ * Runs one pass over at most WATCHERS_PER_SYNC_MAX unsynced watchers. etcd does this every 100 ms.
+ */
 export function syncWatchers(state: WatchState, history: WatchHistory): void {
   if (state.unsynced.size === 0) return;
   const { currentRevision, compactRevision } = history;
   const chosen = choose(state, currentRevision, compactRevision);
   let from = Infinity;
   for (const watcher of chosen.all()) from = Math.min(from, watcher.minRevision);
-  // One from before the beginning finds nothing, and neither do those of its pass: 3.4 asks its backend for an interval
-  // that is none.
+  // A negative start revision yields no events for any watcher in the pass, because 3.4 queries its
+  // backend with an empty range.
   const changes =
     from <= currentRevision && from >= 0 ? history.changesBetween(from, currentRevision) : [];
   const batches = batchesFor(chosen, changes);
@@ -122,15 +126,15 @@ export function syncWatchers(state: WatchState, history: WatchHistory): void {
     if (batch.moreRevision !== 0) watcher.minRevision = batch.moreRevision;
     if (!sendTo(streamOf(state, watcher), watcher, batch.changes, currentRevision))
       makeVictim(state, watcher, batch);
-    // With more to come it goes to the end of the line, so that no watcher starves behind 512 slow ones (etcd chooses
-    // at random).
+    // A watcher with more to read moves to the back of the queue, so that none starves behind 512
+    // slow ones (etcd chooses at random).
     else place(state, watcher, batch.moreRevision === 0 ? 'synced' : 'unsynced');
   }
 }
 
 /**
- * Picks watchers for a pass and ends those whose history is gone; one whose end does not fit its buffer waits for the
- * next pass.
+ * Selects watchers for a pass and cancels those whose history was compacted. If the cancellation
+ * does not fit in the buffer, it waits for the next pass.
  */
 function choose(state: WatchState, currentRevision: number, compactRevision: number): WatcherIndex {
   const chosen = new WatcherIndex();
@@ -155,7 +159,7 @@ function choose(state: WatchState, currentRevision: number, compactRevision: num
   return chosen;
 }
 
-/** Tries to hand over what did not fit before; etcd tries every 10 ms. */
+/** Retries the victims' batches. etcd does this every 10 ms. */
 export function serveVictims(state: WatchState, currentRevision: number): void {
   for (const [watcher, batch] of state.victims) {
     if (!sendTo(streamOf(state, watcher), watcher, batch.changes, watcher.minRevision - 1))

@@ -1,7 +1,8 @@
 /**
- * The engine with watchers. A finished write transaction is told to the synced watchers at once; what they get waits in
- * their streams' buffers until it is drained, so nothing is called outward. The member calls `syncWatchers` every 100
- * ms while `needsSync` and `serveVictims` 10 ms after `victimsHaveRoom`.
+ * The MVCC store with watch support. Committed writes reach synced watchers immediately, but
+ * responses stay buffered until drained, so there are no callbacks. The member calls `syncWatchers`
+ * every 100 ms while `needsSync` is true, and `serveVictims` 10 ms after `victimsHaveRoom` becomes
+ * true.
  */
 
 import { MvccStore, type MvccOptions } from '#etcd/mvcc/store.ts';
@@ -22,7 +23,10 @@ import { STREAM_BUFFER_MAX, type StreamState, type Watcher } from '#etcd/mvcc/wa
 export class WatchableStore extends MvccStore {
   readonly #watches: WatchState;
 
-  /** A fresh store. @param state and `watches`: decoded ones instead, see store-codec.ts and watch-codec.ts */
+  /**
+   * Creates an empty store, or restores one from a decoded `state` and `watches` (see
+   * store-codec.ts and watch-codec.ts).
+   */
   constructor(options: MvccOptions, state?: StoreState, watches: WatchState = freshWatchState()) {
     super(options, state);
     this.#watches = watches;
@@ -36,7 +40,7 @@ export class WatchableStore extends MvccStore {
     });
   }
 
-  /** Opens a client's stream. Its id counts from 1. */
+  /** Opens a watch stream. IDs start at 1. */
   openStream(): WatchStream {
     const stream: StreamState = {
       id: this.#watches.nextStream++,
@@ -48,12 +52,12 @@ export class WatchableStore extends MvccStore {
     return new WatchStream(this, this.#watches, stream);
   }
 
-  /** A handle on an open stream, after a restore for instance. */
+  /** Returns a handle to an open stream, for example after a restore. */
   stream(id: number): WatchStream {
     return streamHandle(this, this.#watches, id);
   }
 
-  /** Ids of the streams that have something to drain, in the order of their opening. */
+  /** Returns the IDs of streams with buffered responses, oldest stream first. */
   streamsWithResponses(): readonly number[] {
     const ids: number[] = [];
     for (const stream of this.#watches.streams.values())
@@ -61,36 +65,35 @@ export class WatchableStore extends MvccStore {
     return ids;
   }
 
-  /** Watchers still reading history. */
+  /** Whether any watcher is still reading history. */
   get needsSync(): boolean {
     return this.#watches.unsynced.size > 0;
   }
 
-  /** Watchers whose last batch did not fit their stream. */
+  /** Whether any watcher's last batch did not fit in its stream's buffer. */
   get hasVictims(): boolean {
     return this.#watches.victims.size > 0;
   }
 
-  /** Whether a watcher whose last batch did not fit could be served now: its stream was drained meanwhile. */
+  /** Whether any victim's stream now has buffer space. */
   get victimsHaveRoom(): boolean {
     for (const watcher of this.#watches.victims.keys())
       if (streamOf(this.#watches, watcher).buffer.length < STREAM_BUFFER_MAX) return true;
     return false;
   }
 
-  /** Watchers still reading history whose stream is full. */
+  /** Returns the unsynced watchers whose stream buffer is full. */
   unsyncedWithoutRoom(): readonly Watcher[] {
     return [...this.#watches.unsynced].filter(
       (watcher) => streamOf(this.#watches, watcher).buffer.length >= STREAM_BUFFER_MAX,
     );
   }
 
-  /** Open streams. */
   get streamCount(): number {
     return this.#watches.streams.size;
   }
 
-  /** Numbers of watchers in each state, for metrics and drawings. */
+  /** Watcher counts by state, for metrics and visualization. */
   get watcherCounts(): {
     readonly synced: number;
     readonly unsynced: number;
@@ -103,20 +106,24 @@ export class WatchableStore extends MvccStore {
     };
   }
 
-  /** One pass over unsynced watchers; a snapshot may have left some waiting for revisions that are still to come. */
+  /**
+   * Runs one pass over unsynced watchers. After a snapshot, some may be waiting for future
+   * revisions.
+   */
   syncWatchers(): void {
     syncWatchers(this.#watches, this);
   }
 
-  /** Another try for the victims. */
+  /** Retries delivery to the victims. */
   serveVictims(): void {
     serveVictims(this.#watches, this.currentRevision);
   }
 
   /**
-   * Replaces the store by another one's state, as an installed snapshot does, and keeps the watchers: the synced ones
-   * go through the new history from where they were (etcd's Restore). Deviation: etcd takes them back to where they
-   * began, so that they hear of events twice.
+   * Replaces the store's state when a snapshot is installed (etcd's Restore). Synced watchers
+   * continue through the new history from their current revision.
+   *
+   * Deviation: etcd rewinds them to their start, so they receive duplicate events.
    */
   replaceState(state: StoreState): void {
     const next = this.currentRevision + 1;
@@ -130,7 +137,7 @@ export class WatchableStore extends MvccStore {
     }
   }
 
-  /** The watchers' state, for watch-codec.ts. */
+  /** Exposes the watch state to watch-codec.ts. */
   watches(): WatchState {
     return this.#watches;
   }

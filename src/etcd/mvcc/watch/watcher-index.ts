@@ -1,5 +1,5 @@
 /**
- * Watchers by what they watch: single keys in a map, intervals in a list. Iteration is in the order in which they came.
+ * Indexes watchers by key: single keys in a map, and ranges in a list. Iterates in insertion order.
  */
 
 import { isInRange } from '#etcd/mvcc/keys/byte-key.ts';
@@ -46,7 +46,7 @@ export class WatcherIndex {
     this.#ranges.clear();
   }
 
-  /** Visits the watchers of a key: first those of the key alone, then those of intervals. */
+  /** Visits a key's watchers: single-key watchers first, then range watchers. */
   visit(key: string, visit: (watcher: Watcher) => void): void {
     const same = this.#byKey.get(key);
     if (same !== undefined) for (const watcher of same) visit(watcher);

@@ -1,24 +1,26 @@
-/** A watcher, what it has been promised, and the batches of events made for it. */
+/** Watcher types and event batching. */
 
 import type { Revision } from '#base/brand.ts';
 import type { KeyRange } from '#etcd/mvcc/keys/byte-key.ts';
 import type { StoredRevision, WatchEvent } from '#etcd/mvcc/keys/record.ts';
 
-/** Responses that a stream holds for its client before a watcher on it becomes a victim (etcd's chanBufLen). */
+/** Responses that a stream can buffer before its watchers become victims (etcd's chanBufLen). */
 export const STREAM_BUFFER_MAX = 128;
-/** Unsynced watchers looked after in one pass (maxWatchersPerSync). */
+/** Unsynced watchers processed per pass (maxWatchersPerSync). */
 export const WATCHERS_PER_SYNC_MAX = 512;
-/** Revisions that one watcher gets in one batch (watchBatchMaxRevs). */
+/** Maximum revisions in one watcher's batch (watchBatchMaxRevs). */
 export const REVISIONS_PER_BATCH_MAX = 1000;
-/** Pause between passes over unsynced watchers, virtual milliseconds. */
+/** Interval between sync passes, in virtual time. */
 export const SYNC_PAUSE_MILLIS = 100;
-/** Pause before victims are tried again, virtual milliseconds. */
+/** Delay before retrying victims, in virtual time. */
 export const VICTIM_PAUSE_MILLIS = 10;
 
 /**
- * Where a watcher stands. `synced`: it has every event so far and hears of the next as it happens. `unsynced`: it still
- * reads history. `victim`: a batch made for it did not fit its stream's buffer and waits. `ended`: its history was
- * compacted away and it was told so.
+ * A watcher's delivery state.
+ * - `synced`: up to date, and notified of new events immediately.
+ * - `unsynced`: still reading history.
+ * - `victim`: holding a batch that did not fit in the stream's buffer.
+ * - `ended`: notified that its history was compacted.
  */
 export type WatcherState = 'synced' | 'unsynced' | 'victim' | 'ended';
 
@@ -31,26 +33,30 @@ export interface Watcher {
   readonly noPut: boolean;
   readonly noDelete: boolean;
   readonly prevKv: boolean;
-  /** Events below this main revision it has already, or did not ask for. */
+  /** Events below this revision were already delivered or not requested. */
   minRevision: number;
   state: WatcherState;
-  /** It was synced when a snapshot replaced the store: it may wait for revisions that the store does not have. */
+  /**
+   * Whether it was synced when a snapshot replaced the store. If so, it may be waiting for a future
+   * revision.
+   */
   restored: boolean;
 }
 
-/** What a stream delivers to its client. */
 export interface WatchResponse {
-  /** -1: for the whole stream (progress of all its watchers). */
+  /** -1 for a progress notification that covers the whole stream. */
   readonly watchId: number;
-  /** In order of revision. Empty: progress, or the end by compaction. */
+  /** In revision order. Empty for progress and compaction notifications. */
   readonly events: readonly WatchEvent[];
-  /** The store's revision when it was made: every event up to it has been delivered. */
+  /**
+   * The store's revision when the response was created. All events up to it have been delivered.
+   */
   readonly revision: Revision;
-  /** Not 0: the watcher ended because what it wanted is compacted up to here. */
+  /** If nonzero, the watcher was canceled because history is compacted up to this revision. */
   readonly compactRevision: number;
 }
 
-/** A response in a stream's buffer: previous values are looked up when it is taken out. */
+/** A buffered response. Previous values are looked up when it is drained. */
 export interface BufferedResponse {
   readonly watchId: number;
   readonly changes: readonly StoredRevision[];
@@ -58,7 +64,7 @@ export interface BufferedResponse {
   readonly compactRevision: number;
 }
 
-/** Mutable; one client's stream. */
+/** Mutable state of one watch stream. */
 export interface StreamState {
   readonly id: number;
   readonly watchers: Map<number, Watcher>;
@@ -66,15 +72,15 @@ export interface StreamState {
   nextWatchId: number;
 }
 
-/** Events for one watcher, whole revisions only. */
+/** Events for one watcher. A revision is never split across batches. */
 export interface EventBatch {
   readonly changes: StoredRevision[];
   revisions: number;
-  /** Not 0: the batch is full and the next one begins with this revision. */
+  /** If nonzero, the batch is full and the next one starts at this revision. */
   moreRevision: number;
 }
 
-/** Adds an event unless the batch is full. Events come in order of revision. */
+/** Adds an event unless the batch is full. Events must be added in revision order. */
 export function addToBatch(batch: EventBatch, change: StoredRevision): void {
   if (batch.revisions > REVISIONS_PER_BATCH_MAX) return;
   const last = batch.changes.at(-1);
@@ -87,9 +93,9 @@ export function addToBatch(batch: EventBatch, change: StoredRevision): void {
 }
 
 /**
- * Puts a response into the buffer of a watcher's stream, without the events that the watcher filters out; nothing is
- * left: nothing is sent.
- * @returns false if the buffer is full and nothing happened
+ * Buffers a response after applying the watcher's filters. Sends nothing if every event is filtered
+ * out.
+ * @returns false if the buffer is full
  */
 export function sendTo(
   stream: StreamState,

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { saveState } from '#etcd/raft/codec/checkpoint.ts';
 import { runChaos, type ChaosOptions } from '#etcd/raft/testing/chaos.ts';
 
-/** Everything that a run leaves behind. */
+/** Returns the complete outcome of a run, for comparison. */
 function fingerprint(seed: number, options: ChaosOptions): unknown {
   const { network } = runChaos(seed, options);
   return [...network.peers.values()].map((peer) => ({
@@ -23,7 +23,7 @@ describe('a node restored from its checkpoint', () => {
       { asyncStorageWrites: true, maxInflightMessages: 2, maxSizePerMessage: 30 },
     ],
     ['with leases', { checkQuorum: true, readOnly: 'lease-based' }],
-  ])('behaves as the original would: %s', (_name, options) => {
+  ])('behaves like the original: %s', (_name, options) => {
     fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 100_000 }),

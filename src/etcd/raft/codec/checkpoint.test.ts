@@ -17,7 +17,7 @@ import { id } from '#etcd/raft/testing/network.ts';
 const CONFIG = { id: id(1), electionTicks: 10, heartbeatTicks: 1 };
 
 describe('a node restored from its checkpoint', () => {
-  it('keeps a leader’s reads, transfer and windows', () => {
+  it('keeps a leader’s pending reads, transfer and inflights', () => {
     const leader = new TestNode({ log: [1, 1], commit: 2 }).lead();
     leader.step(msgAppResp({ from: 2, term: 2 }, 3));
     leader.node.readIndex(utf8('r1'));
@@ -30,7 +30,7 @@ describe('a node restored from its checkpoint', () => {
     expect(copy.node.peekReady()).toEqual(leader.node.peekReady());
   });
 
-  /** Nodes in the middle of something, by what it is. */
+  /** Factories for nodes with work in progress, by description. */
   const STATES: Readonly<Record<string, () => TestNode>> = {
     'a follower with a snapshot and entries under way': () => {
       const lone = new TestNode({ log: [1] });
@@ -133,7 +133,7 @@ describe('a node restored from its checkpoint', () => {
     },
   };
 
-  it.each(Object.entries(STATES))('has all of its state: %s', (_what, make) => {
+  it.each(Object.entries(STATES))('preserves its complete state: %s', (_what, make) => {
     const { node, storage } = make();
     const { asyncStorageWrites, maxCommittedSizePerReady } = node.state().core.settings;
     const bytes = saveState(node, storage);
@@ -169,35 +169,32 @@ describe('a node restored from its checkpoint', () => {
     expect(saveState(copy.node, copy.storage)).toEqual(bytes);
   });
 
-  it.each(Object.entries(STATES))(
-    'does not share its bytes, which may be used again: %s',
-    (_what, make) => {
-      const { node, storage } = make();
-      const { asyncStorageWrites, maxCommittedSizePerReady } = node.state().core.settings;
-      const bytes = saveState(node, storage).slice();
-      const copy = restoreState(bytes, { ...CONFIG, asyncStorageWrites, maxCommittedSizePerReady });
-      bytes.fill(0);
-      expect(saveState(copy.node, copy.storage)).toEqual(saveState(node, storage));
-    },
-  );
+  it.each(Object.entries(STATES))('does not alias the checkpoint buffer: %s', (_what, make) => {
+    const { node, storage } = make();
+    const { asyncStorageWrites, maxCommittedSizePerReady } = node.state().core.settings;
+    const bytes = saveState(node, storage).slice();
+    const copy = restoreState(bytes, { ...CONFIG, asyncStorageWrites, maxCommittedSizePerReady });
+    bytes.fill(0);
+    expect(saveState(copy.node, copy.storage)).toEqual(saveState(node, storage));
+  });
 
-  it('still waits for advance if a Ready was out', () => {
+  it('still requires advance if a Ready was outstanding', () => {
     const { node, storage } = STATES['a node whose Ready is out']?.() ?? new TestNode();
     const copy = restoreState(saveState(node, storage), CONFIG);
     expect(() => copy.node.ready()).toThrow('a second Ready was taken without advance');
-    copy.storage.append(entriesOf(3, [1, 1])); // what that Ready said
+    copy.storage.append(entriesOf(3, [1, 1])); // the outstanding Ready's entries
     copy.node.advance();
     expect(copy.node.ready().entries.map(({ index }) => index)).toEqual([5]);
   });
 
-  it('is not saved with another storage', () => {
+  it('cannot be saved with a different storage', () => {
     const { node } = new TestNode();
     expect(() => saveState(node, new TestNode().storage)).toThrow(
       'a node is saved with the storage that it was started with',
     );
   });
 
-  it('does not come from other bytes', () => {
+  it('rejects malformed or mismatched checkpoints', () => {
     const node = new TestNode({ log: [1, 1] });
     const bytes = saveState(node.node, node.storage);
     expect(() => restoreState(bytes.subarray(0, bytes.length - 1), CONFIG)).toThrow(DecodeError);

@@ -1,6 +1,6 @@
 /**
- * A whole node as bytes, with its memory storage: a node restored from them behaves as the original would. What cannot
- * be in bytes (the sink of events, the settings that are the run's) is given again when restoring.
+ * Serializes a node and its memory storage, so that a restored node behaves identically. The event
+ * sink and the run's settings are not serialized and must be passed in on restore.
  */
 
 import { assert } from '#base/assert.ts';
@@ -31,9 +31,9 @@ import type { ReadState, RoleType, SoftState } from '#etcd/raft/state.ts';
 import * as codec from '#etcd/raft/codec/state-codec.ts';
 
 const FORMAT = 1;
-/** With most entries in blocks beside it. */
+/** Format that stores most entries in separate blocks. */
 const FORMAT_BLOCKS = 2;
-/** An entry's data shares memory with the block that it came in. */
+/** An entry's data shares memory with the block that it was decoded from. */
 const ENTRIES = new BlockCodec<Entry>(
   32,
   (entry) => entry.index,
@@ -225,10 +225,10 @@ function writeCore(w: Writer, core: RaftState): void {
 }
 
 /**
- * A node and its storage as bytes. The node must not be in the middle of a step.
+ * Encodes a node and its storage. Must not be called during a step.
  * @param storage the storage that the node was started with
- * @param blocks gets most of the entries, in blocks that are the same objects each time; undefined: all is in the
- * result
+ * @param blocks receives most of the entries, as block objects that are reused across calls; if
+ * undefined, the result holds everything
  */
 export function saveState(node: RawNode, storage: MemoryStorage, blocks?: Bytes[]): Bytes {
   const { core, marks, stepsOnAdvance } = node.state();
@@ -246,15 +246,14 @@ export function saveState(node: RawNode, storage: MemoryStorage, blocks?: Bytes[
   return w.finish();
 }
 
-/** What {@link restoreState} gives back. */
 export interface RestoredNode {
   readonly node: RawNode;
   readonly storage: MemoryStorage;
 }
 
 /**
- * Continues a node from {@link saveState}'s bytes.
- * @param config the settings that it was started with; storage and randomness come from the bytes
+ * Restores a node from the output of {@link saveState}.
+ * @param config the node's original settings; storage and PRNG state come from the checkpoint
  * @throws DecodeError on malformed bytes
  */
 export function restoreState(

@@ -50,7 +50,7 @@ const entries = fc.array(entry, { maxLength: 4 });
 const optional = <T>(of: fc.Arbitrary<T>): fc.Arbitrary<T | undefined> =>
   fc.option(of, { nil: undefined });
 
-/** The fields of each type besides the envelope. */
+/** Arbitraries for each message type's fields, excluding the envelope. */
 const FIELDS: Readonly<Record<MessageType, Readonly<Record<string, fc.Arbitrary<unknown>>>>> = {
   MsgHup: {},
   MsgBeat: {},
@@ -110,8 +110,8 @@ const BEAT: Message = {
   context: Uint8Array.of(),
 };
 
-describe('bytes', () => {
-  it('of a message are that message', () => {
+describe('the Raft codecs', () => {
+  it('round-trip messages', () => {
     fc.assert(
       fc.property(message, (of) => {
         expect(decodeMessage(encodeMessage(of))).toEqual(of);
@@ -120,7 +120,7 @@ describe('bytes', () => {
     );
   });
 
-  it('of states, entries and snapshots are those', () => {
+  it('round-trip states, entries and snapshots', () => {
     fc.assert(
       fc.property(entry, hardState, snapshot, (a, b, c) => {
         expect(codec.decodeEntry(codec.encodeEntry(a))).toEqual(a);
@@ -131,7 +131,7 @@ describe('bytes', () => {
     );
   });
 
-  it('that are cut or changed never do anything but give another message or a DecodeError', () => {
+  it('throw only DecodeError on truncated or corrupted input', () => {
     const quietly = (of: Uint8Array): void => {
       try {
         decodeMessage(of);
@@ -152,7 +152,7 @@ describe('bytes', () => {
     fc.assert(fc.property(fc.uint8Array({ maxLength: 60 }), quietly), { numRuns: 1000 });
   });
 
-  it('left over after a value are refused, and so are words that are not in the list', () => {
+  it('reject trailing bytes and unknown enum values', () => {
     const more = (of: Uint8Array): Uint8Array => Uint8Array.of(...of, 0);
     const of: Entry = {
       type: 'EntryConfChange',
@@ -170,7 +170,7 @@ describe('bytes', () => {
     expect(() => decodeMessage(more(encodeMessage(BEAT)))).toThrow('1 bytes after the value');
   });
 
-  it('of responses within responses within responses are refused', () => {
+  it('reject responses nested more than two levels deep', () => {
     const work = (responses: readonly Message[]): Message => ({
       type: 'MsgStorageApply',
       from: id(1),
@@ -187,7 +187,7 @@ describe('bytes', () => {
     );
   });
 
-  it('that are decoded are copies: the buffer that they came in may be used again', () => {
+  it('copy decoded data so that the input buffer can be reused', () => {
     const data = (of: Message): unknown =>
       'entries' in of ? of.entries[0]?.data : 'context' in of ? of.context : undefined;
     const envelopeOf = { from: id(1), to: id(2), term: term(3) };
@@ -228,7 +228,7 @@ describe('bytes', () => {
     expect(decoded.data).toEqual(seven);
   });
 
-  it('of two states are the same if the states are', () => {
+  it('encode two hard states identically exactly when they are equal', () => {
     fc.assert(
       fc.property(hardState, hardState, (a, b) => {
         expect(isSameHardState(a, { ...a })).toBe(true);
@@ -244,17 +244,17 @@ describe('bytes', () => {
     expect(isEmptyHardState({ ...EMPTY_HARD_STATE, commit: logIndex(1) })).toBe(false);
   });
 
-  it('of an unknown type are refused', () => {
+  it('reject an unknown message type', () => {
     expect(() => decodeMessage(Uint8Array.of(99))).toThrow('unknown message type 99');
     expect(() => decodeMessage(Uint8Array.of())).toThrow(DecodeError);
   });
 
-  it('of a heartbeat are few', () => {
+  it('encode a heartbeat compactly', () => {
     expect(encodeMessage(BEAT).length).toBe(1 + 8 + 8 + 1 + 2 + 1);
   });
 });
 
-/** Some value of every kind of field, chosen by `n`. */
+/** Builds an event with sample field values derived from `n`. */
 function sampleEvent(type: RaftEventType, n: number): RaftEvent {
   const config = {
     voters: [id(1), id(n + 1)],
@@ -298,8 +298,8 @@ function sampleEvent(type: RaftEventType, n: number): RaftEvent {
 
 const EVENT_TYPES = Object.keys(RAFT_EVENTS) as RaftEventType[];
 
-describe('events', () => {
-  it.each(EVENT_TYPES)('%s survives its encoding, and says a line if etcd logs it', (type) => {
+describe('the event codec', () => {
+  it.each(EVENT_TYPES)('round-trips %s, which has a log line if etcd logs it', (type) => {
     for (const n of [0, 1, 5, 300]) {
       const event = sampleEvent(type, n);
       expect(encodeEvent(event)[0]).toBe(RAFT_EVENTS[type].id);
@@ -311,14 +311,14 @@ describe('events', () => {
     }
   });
 
-  it('have numbers of their own, which stay', () => {
+  it('uses unique, stable event numbers', () => {
     const numbers = EVENT_TYPES.map((type) => RAFT_EVENTS[type].id);
     expect(new Set(numbers).size).toBe(numbers.length);
     expect(RAFT_EVENTS['became-leader'].id).toBe(5);
     expect(RAFT_EVENTS['commit-advanced'].id).toBe(101);
   });
 
-  it('keep a configuration change of either version, also when their bytes are used again', () => {
+  it('round-trips both conf change versions without aliasing the buffer', () => {
     for (const version of [1, 2] as const) {
       const single = { type: 'add-learner-node', nodeId: id(5) } as const;
       const change: ConfChange =
@@ -330,7 +330,8 @@ describe('events', () => {
               changes: [single, { type: 'remove-node', nodeId: id(6) }],
               context: Uint8Array.of(1, 2),
             };
-      const event: RaftEvent = { ...sampleEvent('conf-change-ignored', 1), change } as RaftEvent; // the row has a change
+      // This event type has a `change` field.
+      const event: RaftEvent = { ...sampleEvent('conf-change-ignored', 1), change } as RaftEvent;
       const buffer = encodeEvent(event).slice();
       const decoded = decodeEvent(buffer);
       expect(decoded).toEqual(event);
@@ -339,21 +340,21 @@ describe('events', () => {
     }
   });
 
-  it('with a word that is not in the list are refused', () => {
+  it('rejects an unknown enum value', () => {
     const event = encodeEvent(sampleEvent('became-follower', 1));
     event[event.length - 1] = 99; // the reason
     expect(() => decodeEvent(event)).toThrow('unknown word 99 at offset');
   });
 
-  it('that are malformed are refused', () => {
+  it('rejects malformed events', () => {
     expect(() => decodeEvent(Uint8Array.of(250, 1))).toThrow('unknown event 250');
     expect(() => decodeEvent(Uint8Array.of(5))).toThrow(DecodeError);
     expect(() => decodeEvent(Uint8Array.of(5, 1, 1))).toThrow('1 bytes after the event');
     const ignored = encodeEvent(sampleEvent('conf-change-ignored', 1));
-    ignored[1] = 3; // the version of the change
+    ignored[1] = 3; // the conf change version
     expect(() => decodeEvent(ignored)).toThrow('unknown version 3 of a configuration change');
     const decreased = encodeEvent(sampleEvent('progress-decreased', 1));
-    decreased[9] = 3; // the state of the progress
+    decreased[9] = 3; // the progress state
     expect(() => decodeEvent(decreased)).toThrow('unknown progress state 3 at offset 9');
   });
 });

@@ -1,4 +1,7 @@
-/** The binary form of events: the stable number of the type, then its fields in the order of the table in event.ts. */
+/**
+ * Binary encoding of events: the type's stable number, followed by its fields in the order listed
+ * in event.ts.
+ */
 
 import { assertDefined } from '#base/assert.ts';
 import type { NodeId } from '#base/brand.ts';
@@ -14,7 +17,7 @@ import { RAFT_EVENTS, type FieldSpec, type RaftEvent } from '#etcd/raft/event.ts
 import type { ProgressView } from '#etcd/raft/replication/progress.ts';
 import { readIds, readIndex, readWord, readId, writeIds } from '#etcd/raft/codec/state-codec.ts';
 
-/** The rows of the table, all of one shape. */
+/** The event table's rows in a uniform shape. */
 const LAYOUTS = Object.entries(RAFT_EVENTS).map(([type, { id, fields }]) => ({
   type,
   id,
@@ -77,15 +80,16 @@ function readChange(r: Reader): ConfChange {
 }
 
 function writeField(w: Writer, spec: FieldSpec, value: unknown): void {
-  // The table of event.ts gives the value's type; the compiler cannot follow it through a lookup by name.
-  if (spec === 'n') w.varint(value as number); // by the table
-  else if (spec === 'id') w.u64(value as NodeId); // by the table
-  else if (spec === 'f') w.bool(value as boolean); // by the table
-  else if (spec === 'ids') writeIds(w, value as readonly NodeId[]); // by the table
-  else if (spec === 'config') writeConfiguration(w, value as Configuration); // by the table
-  else if (spec === 'progress') writeProgress(w, value as ProgressView); // by the table
-  else if (spec === 'change') writeChange(w, value as ConfChange); // by the table
-  else w.u8(spec.indexOf(value as string)); // by the table
+  // The table in event.ts determines each value's type, which the compiler cannot track through a
+  // lookup by name.
+  if (spec === 'n') w.varint(value as number); // matches `spec`
+  else if (spec === 'id') w.u64(value as NodeId); // matches `spec`
+  else if (spec === 'f') w.bool(value as boolean); // matches `spec`
+  else if (spec === 'ids') writeIds(w, value as readonly NodeId[]); // matches `spec`
+  else if (spec === 'config') writeConfiguration(w, value as Configuration); // matches `spec`
+  else if (spec === 'progress') writeProgress(w, value as ProgressView); // matches `spec`
+  else if (spec === 'change') writeChange(w, value as ConfChange); // matches `spec`
+  else w.u8(spec.indexOf(value as string)); // matches `spec`
 }
 
 function readField(r: Reader, spec: FieldSpec): unknown {
@@ -102,14 +106,17 @@ function readField(r: Reader, spec: FieldSpec): unknown {
 export function writeEvent(w: Writer, event: RaftEvent): void {
   const { id, fields } = assertDefined(LAYOUT_BY_TYPE.get(event.type), 'type of an event');
   w.varint(id);
-  const values = event as unknown as Readonly<Record<string, unknown>>; // read by the names in the table
+  // Fields are read by their names in the table.
+  const values = event as unknown as Readonly<Record<string, unknown>>;
   for (const { name, spec } of fields) writeField(w, spec, values[name]);
 }
 
-/** An event as bytes. */
 export const encodeEvent = (event: RaftEvent): Bytes => encodeWith(writeEvent, event);
 
-/** Reads {@link encodeEvent}'s bytes. @throws DecodeError on anything else */
+/**
+ * Decodes the output of {@link encodeEvent}.
+ * @throws DecodeError on any other input
+ */
 export function decodeEvent(bytes: Bytes): RaftEvent {
   const r = new Reader(bytes);
   const id = r.varint();
@@ -118,5 +125,5 @@ export function decodeEvent(bytes: Bytes): RaftEvent {
   const values: Record<string, unknown> = { type: layout.type };
   for (const { name, spec } of layout.fields) values[name] = readField(r, spec);
   if (!r.done) throw new DecodeError(`${bytes.length - r.offset} bytes after the event`);
-  return values as unknown as RaftEvent; // has just the fields of its row in the table
+  return values as unknown as RaftEvent; // has exactly the fields listed for its type
 }

@@ -1,4 +1,4 @@
-/** The binary form of messages: on the wire between members, in traces and in checkpoints. */
+/** Binary encoding of messages, used on the wire, in traces and in checkpoints. */
 
 import type { Bytes } from '#base/bytes.ts';
 import { DecodeError, encodeWith, type Reader, type Writer } from '#base/codec.ts';
@@ -24,7 +24,7 @@ import {
   writeSnapshot,
 } from '#etcd/raft/codec/state-codec.ts';
 
-/** Responses within responses do not exist; deeper input is malformed. */
+/** Real responses are never nested, so deeper input is malformed. */
 const DEPTH_MAX = 2;
 
 const TYPE_NUMBERS: ReadonlyMap<string, number> = new Map(
@@ -111,11 +111,14 @@ function writeStorageMessage(w: Writer, message: StorageMessage | BareMessage): 
     case 'MsgStorageApplyResp':
       return writeList(w, message.entries, writeEntry);
     default:
-      return; // nothing but the envelope
+      return; // no fields beyond the envelope
   }
 }
 
-/** Reads {@link writeMessage}'s form. @throws DecodeError */
+/**
+ * Reads a message written by {@link writeMessage}.
+ * @throws DecodeError
+ */
 export const readMessage = (r: Reader): Message => readAtDepth(r, 0);
 
 const readResponses = (r: Reader, depth: number): Message[] =>
@@ -218,8 +221,10 @@ function readAtDepth(r: Reader, depth: number): Message {
   }
 }
 
-/** A message as bytes. */
 export const encodeMessage = (message: Message): Bytes => encodeWith(writeMessage, message);
 
-/** Reads {@link encodeMessage}'s bytes. @throws DecodeError on anything else */
+/**
+ * Decodes the output of {@link encodeMessage}.
+ * @throws DecodeError on any other input
+ */
 export const decodeMessage = (bytes: Bytes): Message => decodeWith(readMessage, bytes);

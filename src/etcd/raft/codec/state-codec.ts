@@ -1,6 +1,6 @@
 /**
- * The binary form of entries, states and snapshots: compact, with a length or count before everything that varies.
- * Every `read…` throws DecodeError on malformed input.
+ * Compact binary encoding of entries, states and snapshots. Variable-size data is prefixed with a
+ * length or count. Every `read…` function throws DecodeError on malformed input.
  */
 
 import { logIndex, nodeId, term, type LogIndex, type NodeId, type Term } from '#base/brand.ts';
@@ -11,7 +11,7 @@ import type { ConfState, HardState, Snapshot } from '#etcd/raft/state.ts';
 
 const ENTRY_TYPES: readonly EntryType[] = ['EntryNormal', 'EntryConfChange', 'EntryConfChangeV2'];
 
-/** Reads the position of a word in a list. */
+/** Reads an enum value encoded as its index in `words`. */
 export function readWord<T>(r: Reader, words: readonly T[], what: string): T {
   const at = r.u8();
   const word = words[at];
@@ -33,7 +33,10 @@ export function writeList<T>(
   for (const item of items) write(w, item);
 }
 
-/** Reads {@link writeList}'s form. A length beyond the bytes that are left fails when an item cannot be read. */
+/**
+ * Reads a list written by {@link writeList}. An oversized length fails at the first item that
+ * cannot be read.
+ */
 export function readList<T>(r: Reader, read: (r: Reader) => T): T[] {
   const items: T[] = [];
   const n = r.varint();
@@ -41,7 +44,6 @@ export function readList<T>(r: Reader, read: (r: Reader) => T): T[] {
   return items;
 }
 
-/** Writes a value that may be missing. */
 export function writeOptional<T>(
   w: Writer,
   value: T | undefined,
@@ -66,7 +68,7 @@ export function writeEntry(w: Writer, entry: Entry): void {
   writeEntryType(w, entry.type).varint(entry.term).varint(entry.index).bytes(entry.data);
 }
 
-/** The data is a copy: entries outlive the buffer that they came in. */
+/** Copies the data, because entries outlive the input buffer. */
 export const readEntry = (r: Reader): Entry => ({
   type: readEntryType(r),
   term: readTerm(r),
@@ -74,7 +76,7 @@ export const readEntry = (r: Reader): Entry => ({
   data: r.copy(),
 });
 
-/** The same, for who keeps the buffer: the data is a part of it. */
+/** Reads an entry without copying its data, for callers that retain the buffer. */
 export const readEntryInPlace = (r: Reader): Entry => ({
   type: readEntryType(r),
   term: readTerm(r),
@@ -118,7 +120,10 @@ export const readSnapshot = (r: Reader): Snapshot => ({
   data: r.copy(),
 });
 
-/** Decodes one value with its reader; bytes that are left over are an error. @throws DecodeError */
+/**
+ * Decodes exactly one value.
+ * @throws DecodeError, including for trailing bytes
+ */
 export function decodeWith<T>(read: (r: Reader) => T, bytes: Bytes): T {
   const r = new Reader(bytes);
   const value = read(r);

@@ -1,5 +1,6 @@
 /**
- * Campaigns: who may start one, and how votes are asked for and counted (paper §5.2; dissertation §9.6 for pre-votes).
+ * Starting elections, requesting votes and counting them (paper §5.2; dissertation §9.6 for
+ * pre-votes).
  */
 
 import { assert } from '#base/assert.ts';
@@ -12,10 +13,9 @@ import { jointVote, type VoteResult } from '#etcd/raft/membership/quorum.ts';
 import { becomeCandidate, becomePreCandidate } from '#etcd/raft/roles.ts';
 import { send, sendAfterAppend } from '#etcd/raft/send.ts';
 
-/** Why an election is wanted. */
 export type ElectionReason = RaftEventFields<'election-started'>['reason'];
 
-/** Why this node cannot become leader, or undefined if it can. */
+/** Returns why this node cannot become leader, or undefined if it can. */
 export function unpromotableReason(
   core: RaftState,
 ): RaftEventFields<'unpromotable'>['reason'] | undefined {
@@ -25,8 +25,8 @@ export function unpromotableReason(
 }
 
 /**
- * Starts an election unless something forbids it.
- * @param ticks how long nothing was heard of a leader
+ * Starts an election if this node is allowed to campaign.
+ * @param ticks ticks since the last contact with a leader
  */
 export function startElection(core: RaftState, reason: ElectionReason, ticks: number): void {
   if (core.role.type === 'leader') {
@@ -47,10 +47,13 @@ export function startElection(core: RaftState, reason: ElectionReason, ticks: nu
   else campaign(core, core.settings.preVote ? 'pre-election' : 'election');
 }
 
-/** Entries read at once by {@link hasUnappliedConfChange}; a backlog may be long. */
+/** Page size for {@link hasUnappliedConfChange}, because the backlog can be long. */
 const SCAN_PAGE_BYTES = 1 << 20;
 
-/** True if a committed configuration change is not applied: this node does not know yet whom to ask for votes. */
+/**
+ * Returns whether a committed configuration change is still unapplied, in which case this node does
+ * not know the current voters.
+ */
 function hasUnappliedConfChange(core: RaftState): boolean {
   const { log } = core;
   for (let lo = log.applied + 1; lo <= log.committed;) {
@@ -63,19 +66,19 @@ function hasUnappliedConfChange(core: RaftState): boolean {
 }
 
 /**
- * Becomes candidate (or pre-candidate) and asks every voter; one that asked for this by a transfer is not held back by
- * leases.
+ * Becomes a candidate or pre-candidate and requests votes from all voters. Requests for a
+ * leadership transfer bypass the voters' leader leases.
  */
 export function campaign(core: RaftState, kind: 'pre-election' | 'election' | 'transfer'): void {
   const isPre = kind === 'pre-election';
   if (isPre) becomePreCandidate(core);
   else becomeCandidate(core);
-  // A pre-vote is for the term that would be campaigned in.
+  // A pre-vote carries the term of the prospective election.
   const term = isPre ? termOf(core.term + 1) : core.term;
   const last = core.log.lastId();
   for (const to of voterIds(core.config)) {
     if (to === core.id) {
-      // The own vote counts when it is durable, as anyone's.
+      // Like any other vote, the self-vote counts only once it is durable.
       sendAfterAppend(core, {
         type: isPre ? 'MsgPreVoteResp' : 'MsgVoteResp',
         from: core.id,
@@ -106,7 +109,7 @@ export function campaign(core: RaftState, kind: 'pre-election' | 'election' | 't
   }
 }
 
-/** Counts one answer; the first of each voter holds. */
+/** Records a vote response and returns the tally. Only each voter's first response counts. */
 export function countVote(core: RaftState, role: CandidateRole, message: MsgVoteResp): VoteResult {
   const { from, type, reject } = message;
   core.emit({

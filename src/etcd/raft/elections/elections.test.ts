@@ -1,4 +1,7 @@
-/** Votes, pre-votes, leases and transfers in every role (paper §5.2; dissertation §3.10, §6.2, §9.6). */
+/**
+ * Votes, pre-votes, leases and transfers in every role (paper §5.2; dissertation §3.10, §6.2,
+ * §9.6).
+ */
 
 import { describe, expect, it } from 'vitest';
 import { NO_NODE, nodeId } from '#base/brand.ts';
@@ -19,7 +22,7 @@ import { id, Network, type NetworkOptions } from '#etcd/raft/testing/network.ts'
 
 const ROLES: readonly RoleType[] = ['follower', 'pre-candidate', 'candidate', 'leader'];
 
-/** A node in a role in exactly this term, with a log ending in term 2 at index 3. */
+/** Creates a node with the given role and term, whose log ends at index 3 in term 2. */
 function nodeIn(role: RoleType, at: number, start: NodeStart = {}): TestNode {
   const before = role === 'candidate' || role === 'leader' ? at - 1 : at;
   const lone = new TestNode({
@@ -52,7 +55,8 @@ describe('the vote matrix', () => {
               msgVote(type, { from: 3, term: asked }, isUpToDate ? 9 : 1, isUpToDate ? 1 : 9),
             );
             if (difference < 0) {
-              // An old vote request is ignored; an old pre-vote is told of the term.
+              // A stale vote request is ignored. A stale pre-vote is rejected with the current
+              // term.
               if (type === 'MsgVote') expect(answer).toBeUndefined();
               else
                 expect(answer).toEqual(
@@ -93,24 +97,27 @@ describe('the vote matrix', () => {
     [id(3), NO_NODE, true],
     [id(3), id(2), true],
     [id(2), NO_NODE, false],
-  ])('in its own term, with vote %o and leader %o: granted %s', (vote, lead, isGranted) => {
-    const lone = new TestNode({
-      log: [1],
-      term: 2,
-      ...(vote === NO_NODE ? {} : { vote: Number(vote) }),
-    });
-    if (lead !== NO_NODE) lone.step(msgHeartbeat({ from: Number(lead), term: 2 }));
-    const [answer] = sentTo(
-      lone.step(msgVote('MsgVote', { from: 3, term: 2 }, 1, 1)),
-      3,
-      'MsgVoteResp',
-    );
-    expect(answer?.reject).toBe(!isGranted);
-  });
+  ])(
+    'in the current term, with vote %o and leader %o, grants the vote: %s',
+    (vote, lead, isGranted) => {
+      const lone = new TestNode({
+        log: [1],
+        term: 2,
+        ...(vote === NO_NODE ? {} : { vote: Number(vote) }),
+      });
+      if (lead !== NO_NODE) lone.step(msgHeartbeat({ from: Number(lead), term: 2 }));
+      const [answer] = sentTo(
+        lone.step(msgVote('MsgVote', { from: 3, term: 2 }, 1, 1)),
+        3,
+        'MsgVoteResp',
+      );
+      expect(answer?.reject).toBe(!isGranted);
+    },
+  );
 });
 
 describe('pre-votes', () => {
-  it('change neither term nor vote, and ask for the next term', () => {
+  it('request the next term without changing the term or vote', () => {
     const lone = nodeIn('follower', 4, { config: { preVote: true } });
     lone.node.campaign();
     expect(lone.status).toMatchObject({
@@ -125,14 +132,14 @@ describe('pre-votes', () => {
     ]);
   });
 
-  it('that are won are followed by the election itself', () => {
+  it('start a real election when won', () => {
     const lone = nodeIn('pre-candidate', 4);
     const sent = lone.step(msgVoteResp('MsgPreVoteResp', { from: 2, term: 5 }));
     expect(lone.status).toMatchObject({ role: 'candidate', term: 5, vote: id(1) });
     expect(sentTo(sent, 3, 'MsgVote')).toHaveLength(1);
   });
 
-  it('that are lost leave a follower of the same term', () => {
+  it('revert to follower in the same term when lost', () => {
     const lone = nodeIn('pre-candidate', 4);
     lone.step(
       msgVoteResp('MsgPreVoteResp', { from: 2, term: 4 }, true),
@@ -141,7 +148,7 @@ describe('pre-votes', () => {
     expect(lone.status).toMatchObject({ role: 'follower', term: 4 });
   });
 
-  it('are not won by answers to votes, nor the other way round', () => {
+  it('are counted separately from real votes', () => {
     const pre = nodeIn('pre-candidate', 4);
     pre.step(
       msgVoteResp('MsgVoteResp', { from: 2, term: 4 }),
@@ -156,13 +163,13 @@ describe('pre-votes', () => {
     expect(candidate.status.role).toBe('candidate');
   });
 
-  it('rejected from a higher term make the asker take that term', () => {
+  it('adopt the term of a higher-term rejection', () => {
     const lone = nodeIn('pre-candidate', 4);
     lone.step(msgVoteResp('MsgPreVoteResp', { from: 2, term: 9 }, true));
     expect(lone.status).toMatchObject({ role: 'follower', term: 9 });
   });
 
-  it('keep a node that was cut off from disturbing its cluster', () => {
+  it('keep a partitioned node from disrupting the cluster', () => {
     const net = new Network([1, 2, 3], { preVote: true, checkQuorum: true });
     net.elect(1);
     net.isolate(3);
@@ -179,8 +186,8 @@ describe('pre-votes', () => {
   });
 
   /**
-   * Nodes 1 and 2 know pre-votes. Node 3 did not, got a higher term and an older log on its own, and now knows them
-   * too.
+   * Creates a cluster that is migrating to pre-vote. Node 3 enabled it last, after reaching a
+   * higher term with a stale log while isolated.
    */
   function migrated(): Network {
     const net = new Network([1, 2, 3]);
@@ -203,21 +210,21 @@ describe('pre-votes', () => {
     return net;
   }
 
-  it('work while a cluster moves to them: a pre-candidate of a higher term does not stay stuck', () => {
+  it('during migration, do not leave a higher-term pre-candidate stuck', () => {
     const net = migrated();
     net.heal();
     for (let i = 0; i < 2; i++) {
-      net.elect(3); // its log is old: it is refused, by answers of a lower term that it ignores
+      net.elect(3); // its log is stale, and it ignores the lower-term rejections
       expect(net.node(1).basicStatus()).toMatchObject({ role: 'leader', term: 2 });
       expect(net.node(3).basicStatus()).toMatchObject({ role: 'pre-candidate', term: 3 });
     }
-    net.tick(1, 1); // the answer to the heartbeat carries the higher term
+    net.tick(1, 1); // the heartbeat response carries the higher term
     expect(net.node(1).basicStatus()).toMatchObject({ role: 'follower', term: 3 });
     net.elect(1);
     expect([1, 2, 3].map((n) => net.node(n).basicStatus().lead)).toEqual([id(1), id(1), id(1)]);
   });
 
-  it('work while a cluster moves to them: without the old leader, the others find a term in common', () => {
+  it('during migration, let the other nodes elect a leader without the old one', () => {
     const net = migrated();
     net.heal();
     net.isolate(1);
@@ -228,8 +235,8 @@ describe('pre-votes', () => {
     expect(net.node(2).basicStatus().term).toBeGreaterThan(3);
   });
 
-  it('work while a cluster moves to them: a node without them and a higher term is taken back in', () => {
-    // Node 3 still runs without pre-votes and comes back with a higher term.
+  it('during migration, let a higher-term node without pre-vote rejoin', () => {
+    // Node 3 runs without pre-vote and rejoins with a higher term.
     const net = new Network([1, 2, 3], { checkQuorum: true });
     net.elect(1);
     net.isolate(3);
@@ -237,7 +244,7 @@ describe('pre-votes', () => {
     const { term: higher } = net.node(3).basicStatus();
     expect(higher).toBeGreaterThan(net.node(1).basicStatus().term);
     net.heal();
-    net.tick(1, 2); // the heartbeat's answer tells the leader of the higher term
+    net.tick(1, 2); // the leader learns the higher term from the heartbeat response
     for (
       let i = 0;
       i < 60 && ![1, 2, 3].some((n) => net.node(n).basicStatus().role === 'leader');
@@ -250,12 +257,12 @@ describe('pre-votes', () => {
   });
 });
 
-describe('messages of a lower term', () => {
+describe('messages with a lower term', () => {
   it.each([
     [{ preVote: true, checkQuorum: false }, 1],
     [{ preVote: false, checkQuorum: true }, 1],
     [{ preVote: false, checkQuorum: false }, 0],
-  ])('from a stale leader are answered with %o: %i', (config, count) => {
+  ])('from a stale leader with config %o get %i response(s)', (config, count) => {
     for (const message of [
       msgApp({ from: 2, term: 3 }, 1, 1),
       msgHeartbeat({ from: 2, term: 3 }),
@@ -268,11 +275,11 @@ describe('messages of a lower term', () => {
 });
 
 describe('CheckQuorum', () => {
-  it('makes a leader step down that hears from no quorum for an election timeout', () => {
+  it('makes a leader step down after an election timeout without quorum contact', () => {
     const lone = nodeIn('leader', 4, { config: { checkQuorum: true } });
     lone.step(msgAppResp({ from: 2, term: 4 }, 4));
     for (let i = 0; i < 10; i++) lone.node.tick();
-    expect(lone.status.role).toBe('leader'); // node 2 spoke in this interval
+    expect(lone.status.role).toBe('leader'); // node 2 was active in this interval
     for (let i = 0; i < 10; i++) lone.node.tick();
     expect(lone.status).toMatchObject({ role: 'follower', term: 4, lead: NO_NODE });
     expect(lone.eventsOf('quorum-not-active')).toEqual([
@@ -280,14 +287,14 @@ describe('CheckQuorum', () => {
     ]);
   });
 
-  it('without it a leader stays', () => {
+  it('does not make a leader step down when disabled', () => {
     const lone = nodeIn('leader', 4);
     for (let i = 0; i < 100; i++) lone.node.tick();
     expect(lone.status.role).toBe('leader');
   });
 
   it.each(['MsgVote', 'MsgPreVote'] as const)(
-    'ignores %s of a higher term while a leader is heard of',
+    'ignores a higher-term %s while the leader is active',
     (type) => {
       const lone = nodeIn('follower', 4, { config: { checkQuorum: true } });
       lone.step(msgHeartbeat({ from: 2, term: 4 }));
@@ -301,17 +308,18 @@ describe('CheckQuorum', () => {
       expect(lone.step(msgVote(type, { from: 3, term: 5 }, 9, 9))).toEqual([]);
       lone.node.setRandomizedElectionTimeout(19);
       lone.node.tick();
-      expect(lone.step(msgVote(type, { from: 3, term: 5 }, 9, 9))).toHaveLength(1); // the lease is over
+      // The lease has expired.
+      expect(lone.step(msgVote(type, { from: 3, term: 5 }, 9, 9))).toHaveLength(1);
     },
   );
 
-  it('lets a leader in its own lease ignore them too', () => {
+  it('makes a leader ignore vote requests during its own lease', () => {
     const lone = nodeIn('leader', 4, { config: { checkQuorum: true } });
     expect(lone.step(msgVote('MsgVote', { from: 3, term: 9 }, 9, 9))).toEqual([]);
     expect(lone.status.role).toBe('leader');
   });
 
-  it('does not hold back a transfer', () => {
+  it('does not block a leadership transfer', () => {
     const lone = nodeIn('follower', 4, { config: { checkQuorum: true } });
     lone.step(msgHeartbeat({ from: 2, term: 4 }));
     expect(lone.step(msgVote('MsgVote', { from: 3, term: 5 }, 9, 9, true))).toEqual([
@@ -328,19 +336,19 @@ describe('leadership transfer', () => {
   };
 
   it.each([{}, { preVote: true, checkQuorum: true }])(
-    'to a voter that is up to date takes one round (%o)',
+    'completes in one round when the transferee is up to date (%o)',
     (options) => {
       const net = transferred(options);
       net.node(1).transferLeader(id(2));
       net.settle();
       expect(net.node(2).basicStatus()).toMatchObject({ role: 'leader' });
       expect(net.node(1).basicStatus()).toMatchObject({ role: 'follower', lead: id(2) });
-      // Even with pre-votes on there was none: the leader wanted this.
+      // A transfer skips the pre-vote phase even when it is enabled.
       expect(net.peer(2).events.filter(({ type }) => type === 'became-pre-candidate')).toEqual([]);
     },
   );
 
-  it('waits until a slow target has caught up, and refuses proposals meanwhile', () => {
+  it('waits for a slow transferee to catch up and drops proposals meanwhile', () => {
     const net = transferred();
     net.isolate(3);
     net.propose(1, 'x');
@@ -356,7 +364,7 @@ describe('leadership transfer', () => {
     expect(net.node(3).basicStatus()).toMatchObject({ role: 'leader' });
   });
 
-  it('asks its target to campaign when that has the last entry, not before', () => {
+  it('sends MsgTimeoutNow only once the transferee has the last entry', () => {
     const lone = nodeIn('leader', 4);
     lone.step(msgAppResp({ from: 2, term: 4 }, 4));
     lone.node.propose(utf8('a'));
@@ -372,7 +380,7 @@ describe('leadership transfer', () => {
     expect(lone.eventsOf('timeout-now-sent-at-once')).toEqual([]);
   });
 
-  it('to a voter that lags sends it what it lacks at once', () => {
+  it('immediately sends missing entries to a lagging transferee', () => {
     const lone = nodeIn('leader', 4);
     lone.step({
       type: 'MsgHeartbeatResp',
@@ -394,7 +402,7 @@ describe('leadership transfer', () => {
     expect(sentTo(lone.flush(), 3, 'MsgApp')).toHaveLength(1);
   });
 
-  it('that takes longer than an election timeout is given up', () => {
+  it('is aborted after an election timeout', () => {
     const net = transferred();
     net.isolate(3);
     net.node(1).transferLeader(id(3));
@@ -405,14 +413,14 @@ describe('leadership transfer', () => {
     expect(net.node(1).propose(utf8('y'))).toBeUndefined();
   });
 
-  it('asked of a follower is passed on to the leader', () => {
+  it('is forwarded from a follower to the leader', () => {
     const net = transferred();
     net.node(2).transferLeader(id(2));
     net.settle();
     expect(net.node(2).basicStatus().role).toBe('leader');
   });
 
-  it('to itself, to nobody known and to a learner does nothing', () => {
+  it('ignores a transfer to the leader itself, a learner or an unknown node', () => {
     const net = new Network([1, 2, 3], { learners: [3] });
     net.elect(1);
     for (const target of [1, 3, 9]) {
@@ -428,7 +436,7 @@ describe('leadership transfer', () => {
     ).toEqual(['transfer-to-self', 'transfer-to-learner', 'progress-missing']);
   });
 
-  it('to another ends the first; to the same one goes on', () => {
+  it('is aborted by a request for a different node, but not for the same one', () => {
     const lone = nodeIn('leader', 4);
     lone.node.transferLeader(id(2));
     lone.node.transferLeader(id(2));
@@ -440,7 +448,7 @@ describe('leadership transfer', () => {
     expect(lone.status.transferee).toBe(NO_NODE);
   });
 
-  it('of a candidate is not acted upon, and a removed node does not campaign', () => {
+  it('does not make a candidate or a removed node campaign on MsgTimeoutNow', () => {
     const candidate = nodeIn('candidate', 4);
     candidate.step({ type: 'MsgTimeoutNow', from: id(2), to: id(1), term: candidate.status.term });
     expect(candidate.eventsOf('timeout-now-ignored')).toHaveLength(1);
@@ -453,8 +461,8 @@ describe('leadership transfer', () => {
   });
 });
 
-describe('forgetting the leader', () => {
-  it('lets a follower vote at once', () => {
+describe('forgetLeader', () => {
+  it('lets a follower vote immediately', () => {
     const lone = nodeIn('follower', 4, { config: { checkQuorum: true } });
     lone.step(msgHeartbeat({ from: 2, term: 4 }));
     lone.node.forgetLeader();
@@ -462,7 +470,7 @@ describe('forgetting the leader', () => {
     expect(lone.step(msgVote('MsgVote', { from: 3, term: 5 }, 9, 9))).toHaveLength(1);
   });
 
-  it('is not done under leases, nor by a leader', () => {
+  it('is ignored with lease-based reads and on a leader', () => {
     const lone = nodeIn('follower', 4, { config: { checkQuorum: true, readOnly: 'lease-based' } });
     lone.step(msgHeartbeat({ from: 2, term: 4 }));
     lone.node.forgetLeader();
@@ -473,15 +481,15 @@ describe('forgetting the leader', () => {
   });
 });
 
-describe('nobody campaigns', () => {
-  it('who leads already', () => {
+describe('campaigning', () => {
+  it('is ignored by a leader', () => {
     const lone = nodeIn('leader', 4);
     lone.node.campaign();
     expect(lone.status).toMatchObject({ role: 'leader', term: 4 });
     expect(lone.eventsOf('campaign-ignored-by-leader')).toHaveLength(1);
   });
 
-  it('who is a learner, however long it hears nothing', () => {
+  it('never happens on a learner, even after an election timeout', () => {
     const lone = new TestNode({ voters: [2, 3], learners: [1] });
     for (let i = 0; i < 100; i++) lone.node.tick();
     lone.node.campaign();
@@ -489,14 +497,14 @@ describe('nobody campaigns', () => {
     expect(lone.eventsOf('unpromotable')).toEqual([{ type: 'unpromotable', reason: 'learner' }]);
   });
 
-  it('with an empty configuration', () => {
+  it('never happens with an empty configuration', () => {
     const lone = new TestNode({ voters: [] });
     for (let i = 0; i < 100; i++) lone.node.tick();
     expect(lone.status.role).toBe('follower');
   });
 });
 
-it('ids of 64 bits stay whole', () => {
+it('preserves 64-bit node IDs', () => {
   const big = nodeId(0x8e9e05c52164694dn);
   const lone = new TestNode({ voters: [1, 2, 3] });
   lone.step({ ...msgVote('MsgVote', { from: 2, term: 1 }, 0, 0), from: big });

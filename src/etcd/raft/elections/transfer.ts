@@ -1,4 +1,4 @@
-/** Handing the leadership to another voter (dissertation §3.10). */
+/** Leadership transfer (dissertation §3.10). */
 
 import { NO_NODE, type NodeId } from '#base/brand.ts';
 import { isLearner } from '#etcd/raft/membership/configuration.ts';
@@ -11,7 +11,10 @@ import { send } from '#etcd/raft/send.ts';
 const sendTimeoutNow = (core: RaftState, to: NodeId): void =>
   send(core, { type: 'MsgTimeoutNow', from: core.id, to, term: core.term });
 
-/** Starts a transfer to the message's sender. Until it ends or an election timeout passes, proposals are refused. */
+/**
+ * Starts a transfer to the message's sender. Proposals are dropped until it completes or an
+ * election timeout passes.
+ */
 export function handleTransferLeader(
   core: RaftState,
   role: LeaderRole,
@@ -36,7 +39,7 @@ export function handleTransferLeader(
     return;
   }
   core.emit({ type: 'transfer-started', term: core.term, peer });
-  core.electionElapsed = 0; // the transfer has one election timeout
+  core.electionElapsed = 0; // the transfer must finish within one election timeout
   role.transferee = peer;
   if (progress.match === core.log.lastIndex()) {
     sendTimeoutNow(core, peer);
@@ -46,7 +49,7 @@ export function handleTransferLeader(
   }
 }
 
-/** Goes on with a transfer when its target has caught up. */
+/** Sends MsgTimeoutNow once the transferee has caught up. */
 export function continueTransfer(
   core: RaftState,
   role: LeaderRole,

@@ -1,5 +1,5 @@
 /**
- * Answers to requests for votes and pre-votes (paper §5.2, §5.4.1; dissertation §6.2 and §9.6 for leases and
+ * Handles vote and pre-vote requests (paper §5.2, §5.4.1; dissertation §6.2 for leases and §9.6 for
  * pre-votes).
  */
 
@@ -12,7 +12,7 @@ import { sendAfterAppend } from '#etcd/raft/send.ts';
 
 type Ballot = RaftEventFields<'vote-cast'>;
 
-/** Both sides of a request for a vote, for events. */
+/** Collects the candidate's and the voter's state for a vote event. */
 export function ballotOf(core: RaftState, message: MsgVote): Ballot {
   const last = core.log.lastId();
   return {
@@ -27,7 +27,10 @@ export function ballotOf(core: RaftState, message: MsgVote): Ballot {
   };
 }
 
-/** True if a leader was heard of within the last election timeout, so that a higher term is not even looked at. */
+/**
+ * Returns whether to ignore a request, despite its higher term, because a leader was active within
+ * the last election timeout.
+ */
 export function ignoresInLease(core: RaftState, message: MsgVote): boolean {
   const { checkQuorum, electionTicks } = core.settings;
   const inLease = checkQuorum && core.lead !== NO_NODE && core.electionElapsed < electionTicks;
@@ -52,13 +55,13 @@ function answer(core: RaftState, message: MsgVote, to: NodeId, term: Term, rejec
   });
 }
 
-/** Refuses a pre-vote for a term that has passed, so that the sender learns of ours. */
+/** Rejects a pre-vote for a stale term, so that the sender learns the current one. */
 export function rejectOldPreVote(core: RaftState, message: MsgVote): void {
   core.emit({ type: 'vote-rejected', ...ballotOf(core, message), reason: 'lower-term' });
   answer(core, message, message.from, core.term, true);
 }
 
-/** Why no vote can be given, or undefined if it can. */
+/** Returns why the vote must be rejected, or undefined if it can be granted. */
 function refusalOf(
   core: RaftState,
   message: MsgVote,
@@ -78,8 +81,8 @@ function refusalOf(
 }
 
 /**
- * Grants or refuses a vote in the present term, or a pre-vote for it or a later one. Learners vote too: they may be
- * voters and not know yet.
+ * Grants or rejects a vote in the current term, or a pre-vote for the current or a later term.
+ * Learners vote too, because they may have been promoted without knowing it yet.
  */
 export function handleVote(core: RaftState, message: MsgVote): void {
   const reason = refusalOf(core, message);
@@ -89,7 +92,8 @@ export function handleVote(core: RaftState, message: MsgVote): void {
     return;
   }
   core.emit({ type: 'vote-cast', ...ballotOf(core, message) });
-  // A granted pre-vote answers with the term that was asked for: ours may be lower, and the answer would be ignored.
+  // A granted pre-vote carries the requested term. Ours may be lower, and the candidate would then
+  // ignore the response.
   answer(core, message, message.from, message.term, false);
   if (message.type === 'MsgVote') {
     const { broken } = core.settings;

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { entriesSize, entrySize, limitEntries, payloadsSize } from '#etcd/raft/log/entry.ts';
 import { entry } from '#etcd/raft/testing/build.ts';
 
-describe('sizes of entries are those of their protobuf form', () => {
+describe('entry sizes', () => {
   it.each([
     [entry(1, 1), 4],
     [entry(1, 1, 'abc'), 9],
@@ -12,7 +12,7 @@ describe('sizes of entries are those of their protobuf form', () => {
     expect(entrySize(of)).toBe(size);
   });
 
-  it('are limited to the longest prefix that fits, and one entry at least', () => {
+  it('limit a list to the longest prefix that fits, but at least one entry', () => {
     const list = [entry(1, 1, 'abc'), entry(1, 2, 'abc'), entry(1, 3, 'abc')];
     expect(entriesSize(list)).toBe(27);
     expect(payloadsSize(list)).toBe(9);

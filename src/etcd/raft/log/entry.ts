@@ -1,36 +1,35 @@
 /**
  * Log entries and their sizes.
  *
- * Size limits use the size that an entry has in etcd's protobuf form, field by field and only for fields that are
- * present: a normal entry carries no type, and empty data is not present. (Releases of etcd-io/raft up to 3.6 wrote the
- * type always: 2 bytes more.)
+ * Size limits use an entry's protobuf size, counting only the fields that are present: normal
+ * entries omit the type, and empty data is omitted. etcd-io/raft up to 3.6 always wrote the type,
+ * which adds 2 bytes.
  */
 
 import type { LogIndex, Term } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 
-/** What an entry's data is: a proposal's bytes, or a configuration change of the first or second form. */
+/** The kind of data in an entry: a normal proposal, or a V1 or V2 configuration change. */
 export type EntryType = 'EntryNormal' | 'EntryConfChange' | 'EntryConfChangeV2';
 
-/** One entry of the replicated log. */
 export interface Entry {
   readonly type: EntryType;
   readonly term: Term;
   readonly index: LogIndex;
-  /** Empty for the entry with which a leader begins its term. */
+  /** Empty for the entry that a leader appends at the start of its term. */
   readonly data: Bytes;
 }
 
-/** An entry as it is proposed: the leader gives it its term and index. */
+/** A proposed entry, before the leader assigns its term and index. */
 export type Proposal = Pick<Entry, 'type' | 'data'>;
 
-/** The term and index of an entry, which together name it (paper §5.3, Log Matching). */
+/** The term and index that uniquely identify an entry (paper §5.3, Log Matching). */
 export interface EntryId {
   readonly term: Term;
   readonly index: LogIndex;
 }
 
-/** Stands for "no limit" wherever a number of bytes or messages is limited. */
+/** Disables a byte or message limit. */
 export const NO_LIMIT = Number.MAX_SAFE_INTEGER;
 
 function varintSize(value: number): number {
@@ -39,7 +38,7 @@ function varintSize(value: number): number {
   return size;
 }
 
-/** Bytes of one entry in etcd's protobuf form. */
+/** Returns an entry's protobuf size in bytes. */
 export function entrySize(entry: Entry): number {
   const { length } = entry.data;
   const type = entry.type === 'EntryNormal' ? 0 : 2;
@@ -47,14 +46,14 @@ export function entrySize(entry: Entry): number {
   return type + 1 + varintSize(entry.term) + 1 + varintSize(entry.index) + data;
 }
 
-/** Sum of {@link entrySize}. */
+/** Returns the total {@link entrySize}. */
 export function entriesSize(entries: readonly Entry[]): number {
   let size = 0;
   for (const entry of entries) size += entrySize(entry);
   return size;
 }
 
-/** Sum of the bytes of data alone, which the limits of inflight and of uncommitted bytes count. */
+/** Returns the total size of the data only, as counted by the in-flight and uncommitted limits. */
 export function payloadsSize(entries: readonly { readonly data: Bytes }[]): number {
   let size = 0;
   for (const entry of entries) size += entry.data.length;
@@ -62,8 +61,8 @@ export function payloadsSize(entries: readonly { readonly data: Bytes }[]): numb
 }
 
 /**
- * The longest prefix of at most `sizeMax` bytes, but at least one entry if there is any.
- * Returns the argument itself when nothing is cut.
+ * Returns the longest prefix within `sizeMax` bytes, but at least one entry. Returns the same array
+ * if everything fits.
  */
 export function limitEntries(entries: readonly Entry[], sizeMax: number): readonly Entry[] {
   if (sizeMax >= NO_LIMIT) return entries;

@@ -1,4 +1,4 @@
-/** How far a log is committed, handed out and applied, and the pages in which it is handed out. */
+/** Tests the committed, applying and applied indexes, and the pagination of committed entries. */
 
 import { describe, expect, it } from 'vitest';
 import { logIndex } from '#base/brand.ts';
@@ -8,8 +8,8 @@ import { RaftLog } from '#etcd/raft/log/raft-log.ts';
 import { entriesOf, idOf, logOf, snapshotAt } from '#etcd/raft/testing/build.ts';
 
 const ignore = (): void => {};
-describe('the marks of a log', () => {
-  it('may be set to what they are', () => {
+describe('log indexes', () => {
+  it('can be set to their current values', () => {
     const { log } = logOf([1, 1, 1]);
     log.commitTo(logIndex(2), 'told-by-leader');
     log.advanceCommit(logIndex(2));
@@ -18,7 +18,7 @@ describe('the marks of a log', () => {
     expect([log.committed, log.applying]).toEqual([2, 2]);
   });
 
-  it('of bytes handed out and of the pause belong together', () => {
+  it('assert that applying is paused at the size limit', () => {
     const { log } = logOf([1, 1, 1]);
     log.commitTo(logIndex(2), 'told-by-leader');
     log.applyingSize = NO_LIMIT;
@@ -27,7 +27,7 @@ describe('the marks of a log', () => {
     );
   });
 
-  it('begin where its storage begins', () => {
+  it("start at the storage's compaction point", () => {
     const storage = new MemoryStorage();
     storage.append(entriesOf(1, [1, 1, 1]));
     storage.compact(logIndex(2));
@@ -35,10 +35,10 @@ describe('the marks of a log', () => {
     expect([log.committed, log.applying, log.applied, log.unstable.offset]).toEqual([2, 2, 2, 4]);
   });
 
-  it('of what is handed out never lie below what is applied', () => {
+  it('keep applying at or above applied', () => {
     const { log, events } = logOf([1, 1, 1]);
     log.commitTo(logIndex(3), 'told-by-leader');
-    log.appliedTo(logIndex(2), 0); // by a snapshot, or at a restart
+    log.appliedTo(logIndex(2), 0); // as after a snapshot or restart
     expect([log.applying, log.applied]).toEqual([2, 2]);
     log.acceptApplying(logIndex(3), 4, true);
     log.appliedTo(logIndex(2), 0);
@@ -49,7 +49,7 @@ describe('the marks of a log', () => {
     ]);
   });
 
-  it('and what it holds are replaced by a snapshot', () => {
+  it('are reset along with the entries by a snapshot', () => {
     const { log, events } = logOf([1, 1], [2]);
     log.commitTo(logIndex(1), 'told-by-leader');
     log.restore(snapshotAt(9, 4, [1]));
@@ -78,7 +78,7 @@ describe('the marks of a log', () => {
     expect(events[2]).toMatchObject({ index: 9, reason: 'snapshot' });
   });
 
-  it('tell what was taken over: where it conflicted, and what is new', () => {
+  it('emit events for conflicting and appended entries', () => {
     const { log, events } = logOf([1, 1, 1]);
     log.maybeAppend(idOf(1, 1), entriesOf(2, [1, 2, 2]), logIndex(0));
     expect(events).toEqual([
@@ -94,16 +94,16 @@ describe('the marks of a log', () => {
   });
 });
 
-describe('committed entries are handed out in pages', () => {
-  it('within the limit of what is not applied yet, and wait when it is reached', () => {
+describe('nextCommitted', () => {
+  it('pauses at the limit on unapplied bytes', () => {
     const storage = new MemoryStorage();
     storage.append(entriesOf(1, [1, 1, 1, 1]));
-    const log = new RaftLog(storage, ignore, 9); // entries of 4 bytes
+    const log = new RaftLog(storage, ignore, 9); // 4-byte entries
     log.commitTo(logIndex(4), 'told-by-leader');
     const first = log.nextCommitted(true);
     expect(first.map(({ index }) => index)).toEqual([1, 2]);
     log.acceptApplying(logIndex(2), entriesSize(first), true);
-    expect(log.nextCommitted(true)).toEqual([]); // more would fit, but paging pauses
+    expect(log.nextCommitted(true)).toEqual([]); // more would fit, but pagination is paused
     log.appliedTo(logIndex(1), 4);
     expect(log.nextCommitted(true).map(({ index }) => index)).toEqual([3]);
     log.acceptApplying(logIndex(3), 4, true);
@@ -111,14 +111,14 @@ describe('committed entries are handed out in pages', () => {
     expect(log.nextCommitted(true).map(({ index }) => index)).toEqual([4]);
   });
 
-  it('are only durable ones with asynchronous storage', () => {
+  it('returns only durable entries with asynchronous storage', () => {
     const { log } = logOf([1], [1, 1]);
     log.commitTo(logIndex(3), 'told-by-leader');
     expect(log.nextCommitted(false).map(({ index }) => index)).toEqual([1]);
     expect(log.nextCommitted(true).map(({ index }) => index)).toEqual([1, 2, 3]);
   });
 
-  it('wait for a snapshot that is not durable', () => {
+  it('waits for a pending snapshot to become durable', () => {
     const { log } = logOf([1]);
     log.restore(snapshotAt(5, 2, [1]));
     log.append(entriesOf(6, [2]));
@@ -129,25 +129,25 @@ describe('committed entries are handed out in pages', () => {
   });
 });
 
-describe('pages of committed entries', () => {
+describe('pagination of committed entries', () => {
   const paged = (limit: number): RaftLog => {
     const storage = new MemoryStorage();
-    storage.append(entriesOf(1, [1, 1, 1, 1])); // of 4 bytes each
+    storage.append(entriesOf(1, [1, 1, 1, 1])); // 4 bytes each
     const log = new RaftLog(storage, ignore, limit);
     log.commitTo(logIndex(4), 'told-by-leader');
     return log;
   };
 
   it.each([
-    // limit, first page, paused after it
+    // limit, first page, whether paused afterward
     [4, [1], true],
     [7, [1], true],
     [8, [1, 2], true],
     [15, [1, 2, 3], true],
-    [16, [1, 2, 3, 4], true], // all of it, and the limit is reached
+    [16, [1, 2, 3, 4], true], // all entries, exactly at the limit
     [17, [1, 2, 3, 4], false],
-    [1, [1], true], // one entry at least
-  ])('of at most %i bytes: %o, then paused %s', (limit, page, isPaused) => {
+    [1, [1], true], // at least one entry
+  ])('with a limit of %i bytes returns %o, then paused is %s', (limit, page, isPaused) => {
     const log = paged(limit);
     const first = log.nextCommitted(true);
     expect(first.map(({ index }) => index)).toEqual(page);
@@ -159,7 +159,7 @@ describe('pages of committed entries', () => {
     expect(log.hasNextCommitted(true)).toBe(page.length < 4);
   });
 
-  it('stay paused while what is applied does not make enough room', () => {
+  it('stays paused until enough bytes are applied', () => {
     const log = paged(8);
     log.acceptApplying(logIndex(3), 12, true);
     log.appliedTo(logIndex(1), 4);
@@ -170,7 +170,7 @@ describe('pages of committed entries', () => {
     expect(log.applyingSize).toBe(0);
   });
 
-  it('are paused by what is committed and not durable only where that may be applied', () => {
+  it('pauses for committed unstable entries only if they may be applied', () => {
     const { log } = logOf([1], [1]);
     log.commitTo(logIndex(2), 'told-by-leader');
     log.acceptApplying(logIndex(1), 4, false);

@@ -12,14 +12,14 @@ const ignore = (): void => {};
 const termsOf = (log: RaftLog): number[] =>
   Array.from({ length: log.lastIndex() }, (_, i) => log.termOrZero(logIndex(i + 1)));
 
-/** A random log, part of it durable, against an array of terms. */
+/** Random term sequences, for comparing a partly durable log with a plain array. */
 const terms = fc.array(fc.integer({ min: 0, max: 2 }), { maxLength: 12 }).map((steps) => {
   let at = 1;
   return steps.map((step) => (at += step));
 });
 
-describe('the log against a naive array', () => {
-  it('knows every term, before and after the boundary of what is durable', () => {
+describe('RaftLog compared with a plain array', () => {
+  it('returns the term of every stable and unstable entry', () => {
     fc.assert(
       fc.property(terms, fc.nat(12), (all, cut) => {
         const { log } = logOf(all.slice(0, cut), all.slice(cut));
@@ -30,7 +30,7 @@ describe('the log against a naive array', () => {
     );
   });
 
-  it('slices like it, within a limit and one entry at least', () => {
+  it('slices within the size limit, returning at least one entry', () => {
     fc.assert(
       fc.property(
         terms,
@@ -62,7 +62,7 @@ describe('the log against a naive array', () => {
     );
   });
 
-  it('takes over a leader’s entries like it: what conflicts goes, what agrees stays (§5.3)', () => {
+  it('replaces conflicting entries and keeps matching ones (§5.3)', () => {
     fc.assert(
       fc.property(terms, fc.nat(12), terms, fc.nat(12), (all, cut, other, from) => {
         const { log } = logOf(all.slice(0, cut), all.slice(cut));
@@ -88,7 +88,7 @@ describe('the log against a naive array', () => {
     );
   });
 
-  it('finds where two logs may agree by whole terms', () => {
+  it('finds a possible match point by skipping whole terms', () => {
     fc.assert(
       fc.property(terms, fc.nat(14), fc.integer({ min: 0, max: 30 }), (all, from, at) => {
         const { log } = logOf(all);
@@ -102,7 +102,7 @@ describe('the log against a naive array', () => {
     );
   });
 
-  it('beyond its end or its beginning gives a term of 0', () => {
+  it('returns term 0 for a conflict search outside the log', () => {
     const { log, storage } = logOf([1, 1, 2, 2]);
     expect(log.findConflictByTerm(logIndex(9), term(2))).toEqual(idOf(0, 9));
     storage.compact(logIndex(3));
@@ -110,7 +110,7 @@ describe('the log against a naive array', () => {
     expect(log.findConflictByTerm(logIndex(4), term(2))).toEqual(idOf(2, 4));
   });
 
-  it('is up to date by the last term first, then by length (§5.4.1)', () => {
+  it('compares logs by last term, then by length (§5.4.1)', () => {
     const { log } = logOf([1, 2, 3]);
     expect(log.isUpToDate(idOf(4, 1))).toBe(true);
     expect(log.isUpToDate(idOf(3, 3))).toBe(true);
@@ -119,21 +119,21 @@ describe('the log against a naive array', () => {
     expect(log.isUpToDate(idOf(2, 9))).toBe(false);
   });
 
-  it('commits what the leader says, but not beyond what was sent', () => {
+  it("adopts the leader's commit index only up to the last entry sent", () => {
     const { log, events } = logOf([1, 1, 1]);
     expect(log.maybeAppend(idOf(1, 1), entriesOf(2, [1]), logIndex(3))).toBe(2);
     expect(log.committed).toBe(2);
     expect(log.maybeAppend(idOf(1, 3), [], logIndex(9))).toBe(3);
     expect(log.committed).toBe(3);
     expect(log.maybeAppend(idOf(1, 2), [], logIndex(1))).toBe(2);
-    expect(log.committed).toBe(3); // never down
+    expect(log.committed).toBe(3); // never decreases
     expect(events.filter(({ type }) => type === 'commit-advanced')).toEqual([
       { type: 'commit-advanced', previous: 0, index: 2, reason: 'told-by-leader', acks: [] },
       { type: 'commit-advanced', previous: 2, index: 3, reason: 'told-by-leader', acks: [] },
     ]);
   });
 
-  it('stops at an entry that would replace a committed one, and at a commit beyond its end', () => {
+  it('throws on overwriting a committed entry or committing past the end', () => {
     const { log } = logOf([1, 1, 1]);
     log.commitTo(logIndex(2), 'told-by-leader');
     expect(() => log.maybeAppend(idOf(1, 1), entriesOf(2, [2]), logIndex(0))).toThrow(
@@ -147,8 +147,8 @@ describe('the log against a naive array', () => {
   });
 });
 
-describe('a log may not be asked', () => {
-  it('for entries beyond its end, nor backwards', () => {
+describe('RaftLog preconditions', () => {
+  it('throws on an out-of-bounds or reversed slice', () => {
     const { log } = logOf([1, 1], [1]);
     expect(() => log.slice(logIndex(1), logIndex(5), NO_LIMIT)).toThrow(
       'entries [1, 5) out of bound [1, 3]',
@@ -168,7 +168,7 @@ describe('a log may not be asked', () => {
     expect(log.unstable.slice(logIndex(3), logIndex(4))).toEqual(entriesOf(3, [1]));
   });
 
-  it('to go back: neither what is committed nor what is handed out or applied', () => {
+  it('throws if committed, applying or applied would decrease', () => {
     const { log } = logOf([1, 1, 1]);
     log.commitTo(logIndex(2), 'told-by-leader');
     expect(() => log.advanceCommit(logIndex(1))).toThrow(
@@ -190,7 +190,7 @@ describe('a log may not be asked', () => {
     );
   });
 
-  it('to append with a gap', () => {
+  it('throws on an append that leaves a gap', () => {
     const { log } = logOf([1, 1], [1]);
     expect(() => log.append(entriesOf(5, [1]))).toThrow(
       'gap in the log: it ends at 3, appended from 5',
@@ -198,7 +198,7 @@ describe('a log may not be asked', () => {
     expect(log.append([])).toBe(3);
   });
 
-  it('to tell what is compacted: that is an error, not an assertion', () => {
+  it('returns an error rather than throwing for compacted entries', () => {
     const { log, storage } = logOf([1, 2, 3], [3]);
     storage.compact(logIndex(2));
     expect([log.firstIndex(), log.lastIndex()]).toEqual([3, 4]);
@@ -218,8 +218,8 @@ describe('a log may not be asked', () => {
   });
 });
 
-describe('a slice over the boundary of what is durable', () => {
-  const { log } = logOf([1, 1, 1], [1, 1]); // entries of 4 bytes
+describe('a slice across stable and unstable entries', () => {
+  const { log } = logOf([1, 1, 1], [1, 1]); // 4-byte entries
   it.each([
     [2, 6, 0, [2]],
     [2, 6, 7, [2]],
@@ -237,7 +237,7 @@ describe('a slice over the boundary of what is durable', () => {
     [4, 4, 99, []],
     [6, 6, 99, []],
     [2, 6, NO_LIMIT, [2, 3, 4, 5]],
-  ])('[%i, %i) in at most %i bytes is %o', (lo, hi, sizeMax, expected) => {
+  ])('[%i, %i) limited to %i bytes is %o', (lo, hi, sizeMax, expected) => {
     expect(log.slice(logIndex(lo), logIndex(hi), sizeMax)).toEqual({
       ok: true,
       value: expected.map((index) => entry(1, index)),
@@ -245,7 +245,7 @@ describe('a slice over the boundary of what is durable', () => {
   });
 });
 
-it('a slice never leaves out an entry that does not fit, to go on with a smaller one after it', () => {
+it('a slice never skips an oversized entry to include a smaller one', () => {
   const storage = new MemoryStorage();
   storage.append([entry(1, 1, 'a'), entry(1, 2, 'x'.repeat(100))]);
   const log = new RaftLog(storage, ignore, NO_LIMIT);
@@ -257,8 +257,8 @@ it('a slice never leaves out an entry that does not fit, to go on with a smaller
   });
 });
 
-describe('what the storage still has', () => {
-  it('behind a snapshot that came is not shown', () => {
+describe('entries in storage', () => {
+  it('are hidden by a received snapshot', () => {
     const { log } = logOf([1, 1, 1]);
     log.restore(snapshotAt(5, 2, [1]));
     expect(log.slice(logIndex(1), logIndex(3), NO_LIMIT)).toEqual({
@@ -268,7 +268,7 @@ describe('what the storage still has', () => {
     expect(log.term(logIndex(3))).toEqual({ ok: false, error: 'compacted' });
   });
 
-  it('after entries that were replaced is not shown', () => {
+  it('are hidden after being replaced', () => {
     const { log } = logOf([1, 1, 1]);
     log.append(entriesOf(2, [2]));
     expect(log.lastIndex()).toBe(2);
@@ -279,7 +279,7 @@ describe('what the storage still has', () => {
     });
   });
 
-  it('must be what it said: a storage that loses entries or terms is an assertion', () => {
+  it('trigger an assertion if they or their terms go missing', () => {
     const storage = new MemoryStorage();
     storage.append(entriesOf(1, [1, 1, 1]));
     const faulty = (changed: Partial<Storage>): RaftLog => {

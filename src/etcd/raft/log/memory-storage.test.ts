@@ -1,5 +1,3 @@
-/** The durable log held in memory: what is there, what is compacted, and what may not be asked. */
-
 import { describe, expect, it } from 'vitest';
 import { logIndex, term } from '#base/brand.ts';
 import { EMPTY_BYTES } from '#base/bytes.ts';
@@ -9,7 +7,7 @@ import { EMPTY_HARD_STATE, EMPTY_SNAPSHOT } from '#etcd/raft/state.ts';
 import { confState, entriesOf, entry, snapshotAt } from '#etcd/raft/testing/build.ts';
 import { id } from '#etcd/raft/testing/network.ts';
 
-/** Entries 4 (term 4), 5 and 6 behind a dummy at index 3, term 3. */
+/** Creates a storage with entries 4 to 6 after a dummy at index 3. Each term equals its index. */
 function compactedAt3(): MemoryStorage {
   const storage = new MemoryStorage();
   storage.append(entriesOf(1, [1, 2, 3, 4, 5, 6]));
@@ -18,7 +16,7 @@ function compactedAt3(): MemoryStorage {
 }
 
 describe('an empty storage', () => {
-  it('begins at index 1, and knows term 0 before it', () => {
+  it('starts at index 1, with term 0 at index 0', () => {
     const storage = new MemoryStorage();
     expect([storage.firstIndex(), storage.lastIndex()]).toEqual([1, 0]);
     expect(storage.term(logIndex(0))).toEqual({ ok: true, value: 0 });
@@ -34,7 +32,7 @@ describe('an empty storage', () => {
     });
   });
 
-  it('takes entries that do not begin at 1 for a gap', () => {
+  it('throws if the first append does not start at index 1', () => {
     const storage = new MemoryStorage();
     expect(() => storage.append(entriesOf(2, [1]))).toThrow(
       'gap in the log: it ends at 0, appended from 2',
@@ -51,7 +49,7 @@ describe('terms', () => {
     [4, { ok: true, value: 4 }],
     [6, { ok: true, value: 6 }],
     [7, { ok: false, error: 'unavailable' }],
-  ])('at %i', (index, expected) => {
+  ])('looks up the term at index %i', (index, expected) => {
     expect(compactedAt3().term(logIndex(index))).toEqual(expected);
   });
 });
@@ -64,18 +62,18 @@ describe('entries', () => {
     [4, 5, NO_LIMIT, [4]],
     [4, 6, NO_LIMIT, [4, 5]],
     [4, 7, NO_LIMIT, [4, 5, 6]],
-    // One at least, then as many as fit.
+    // At least one entry, then as many as fit.
     [4, 7, 0, [4]],
     [4, 7, size([4, 5]), [4, 5]],
     [4, 7, size([4, 5, 6]) - 1, [4, 5]],
     [4, 7, size([4, 5, 6]), [4, 5, 6]],
-  ] as const)('from %i to before %i in at most %i bytes', (lo, hi, sizeMax, expected) => {
+  ] as const)('reads [%i, %i) limited to %i bytes', (lo, hi, sizeMax, expected) => {
     const found = compactedAt3().entries(logIndex(lo), logIndex(hi), sizeMax);
     if (expected === 'compacted') expect(found).toEqual({ ok: false, error: 'compacted' });
     else expect(found).toEqual({ ok: true, value: expected.map((at) => entry(at, at)) });
   });
 
-  it('beyond the end may not be asked', () => {
+  it('throws when reading past the end', () => {
     expect(() => compactedAt3().entries(logIndex(4), logIndex(8), NO_LIMIT)).toThrow(
       'entries up to 8 asked for, the log ends at 6',
     );
@@ -100,7 +98,7 @@ describe('appending', () => {
     ]);
   });
 
-  it('with a gap is an assertion', () => {
+  it('throws on a gap', () => {
     expect(() => compactedAt3().append(entriesOf(8, [9]))).toThrow(
       'gap in the log: it ends at 6, appended from 8',
     );
@@ -108,7 +106,7 @@ describe('appending', () => {
 });
 
 describe('compaction', () => {
-  it('keeps the last term, and what follows', () => {
+  it('keeps the last compacted term and all later entries', () => {
     const storage = compactedAt3();
     expect(storage.compact(logIndex(5))).toBeUndefined();
     expect(storage.state().entries).toEqual([entry(5, 5), entry(6, 6)]);
@@ -122,7 +120,7 @@ describe('compaction', () => {
     expect(() => storage.compact(logIndex(7))).toThrow('compaction at 7, the log ends at 6');
   });
 
-  it('forgets what the entry held', () => {
+  it("discards the compacted entry's data", () => {
     const storage = new MemoryStorage();
     storage.append([entry(1, 1, 'data')]);
     storage.compact(logIndex(1));
@@ -133,7 +131,7 @@ describe('compaction', () => {
 });
 
 describe('snapshots', () => {
-  it('are made of what is in the log, forward only, and leave the log', () => {
+  it('can be created only at a newer index within the log, and leave the log intact', () => {
     const storage = compactedAt3();
     expect(storage.createSnapshot(logIndex(2), undefined, EMPTY_BYTES)).toEqual({
       ok: false,
@@ -156,7 +154,7 @@ describe('snapshots', () => {
       });
   });
 
-  it('that come replace everything, unless a newer one is there', () => {
+  it('replace the whole log when applied, unless they are out of date', () => {
     const storage = compactedAt3();
     expect(storage.applySnapshot(snapshotAt(5, 9, [1]))).toBeUndefined();
     expect(storage.state().entries).toEqual([entry(9, 5)]);
@@ -167,8 +165,8 @@ describe('snapshots', () => {
   });
 });
 
-describe('a storage', () => {
-  it('is rebuilt from what it holds, and shares nothing with it', () => {
+describe('MemoryStorage', () => {
+  it('is rebuilt from its state as an independent copy', () => {
     const storage = compactedAt3();
     storage.setHardState({ term: term(6), vote: id(2), commit: logIndex(5) });
     const copy = MemoryStorage.from(storage.state());
@@ -177,7 +175,7 @@ describe('a storage', () => {
     expect(storage.lastIndex()).toBe(6);
   });
 
-  it("says etcd's words for a refusal", () => {
+  it("uses etcd's error messages", () => {
     expect(storageErrorText('compacted')).toBe('requested index is unavailable due to compaction');
     expect(storageErrorText('snapshot-out-of-date')).toBe(
       'requested index is older than the existing snapshot',

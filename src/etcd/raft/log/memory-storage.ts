@@ -1,8 +1,9 @@
 /**
- * The durable log held in memory. As in etcd, the WAL makes entries durable and this serves reads of them.
+ * In-memory copy of the durable log. As in etcd, the WAL makes entries durable and this serves
+ * reads.
  *
- * `#entries[0]` is a dummy that stands for the last compacted entry: it keeps its index and term. Mutable; owned by the
- * member. It grows until {@link MemoryStorage.compact} is called; the member decides when.
+ * `#entries[0]` is a dummy that holds the index and term of the last compacted entry. The member
+ * owns the storage, which grows until the member calls {@link MemoryStorage.compact}.
  */
 
 import { assert } from '#base/assert.ts';
@@ -24,10 +25,10 @@ import {
   type StorageResult,
 } from '#etcd/raft/log/storage.ts';
 
-/** Why a change of the storage is refused, in etcd's words (`storageErrorText`). */
+/** Why a storage update was rejected. See `storageErrorText`. */
 export type MemoryStorageError = 'compacted' | 'snapshot-out-of-date';
 
-/** etcd's words for a refusal. */
+/** Returns etcd's message for a storage error. */
 export const storageErrorText = (error: MemoryStorageError): string =>
   error === 'compacted'
     ? 'requested index is unavailable due to compaction'
@@ -40,11 +41,11 @@ const dummy = (index: LogIndex, entryTerm: Term): Entry => ({
   data: EMPTY_BYTES,
 });
 
-/** Everything that a {@link MemoryStorage} holds, for checkpoints. */
+/** The full state of a {@link MemoryStorage}, for checkpoints. */
 export interface MemoryStorageState {
   readonly hardState: HardState;
   readonly snapshot: Snapshot;
-  /** The dummy entry and then the log. */
+  /** The dummy entry, followed by the log. */
   readonly entries: readonly Entry[];
 }
 
@@ -62,7 +63,6 @@ export class MemoryStorage implements Storage {
     return storage;
   }
 
-  /** Everything that is held. */
   state(): MemoryStorageState {
     return { hardState: this.#hardState, snapshot: this.#snapshot, entries: this.#entries };
   }
@@ -71,7 +71,6 @@ export class MemoryStorage implements Storage {
     return { hardState: this.#hardState, confState: this.#snapshot.confState };
   }
 
-  /** Records what must survive a restart. */
   setHardState(state: HardState): void {
     this.#hardState = state;
   }
@@ -110,7 +109,7 @@ export class MemoryStorage implements Storage {
     return this.#snapshot;
   }
 
-  /** Replaces everything by a received snapshot. Refused if a newer one is there. */
+  /** Replaces the contents with a received snapshot, unless it is out of date. */
   applySnapshot(snapshot: Snapshot): MemoryStorageError | undefined {
     if (this.#snapshot.index >= snapshot.index) return 'snapshot-out-of-date';
     this.#snapshot = snapshot;
@@ -119,8 +118,9 @@ export class MemoryStorage implements Storage {
   }
 
   /**
-   * Records a snapshot of the applied state at `index`, which must be in the log. The log stays.
-   * @param confState the configuration at `index`; undefined leaves the last one
+   * Records a snapshot of the applied state at `index`, which must be in the log. Does not compact
+   * the log.
+   * @param confState the configuration at `index`, or undefined to keep the previous one
    */
   createSnapshot(
     index: LogIndex,
@@ -143,7 +143,7 @@ export class MemoryStorage implements Storage {
     return storageValue(this.#snapshot);
   }
 
-  /** Drops all entries up to and including `index`, whose term stays known. */
+  /** Discards entries up to and including `index`, but keeps that entry's term. */
   compact(index: LogIndex): MemoryStorageError | undefined {
     const offset = this.#offset();
     if (index <= offset) return 'compacted';
@@ -157,8 +157,8 @@ export class MemoryStorage implements Storage {
   }
 
   /**
-   * Appends entries; those that are there from the first one's index on are replaced. Entries before the log are left
-   * out.
+   * Appends entries, replacing existing ones from the first new index onward. Skips entries that
+   * are already compacted.
    */
   append(entries: readonly Entry[]): void {
     const first = entries[0];

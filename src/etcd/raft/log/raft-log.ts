@@ -1,9 +1,9 @@
 /**
- * The replicated log: what the storage holds, followed by what is not durable yet, with the marks of how far it is
- * committed and applied.
+ * The replicated log: stable entries from storage followed by unstable ones, plus the commit and
+ * apply indexes. Owned by the core.
  *
- * Invariants: `applied <= applying <= committed <= lastIndex`; committed entries are never replaced (paper §5.4, figure
- * 3). Mutable; owned by the core.
+ * Invariants: `applied <= applying <= committed <= lastIndex`, and committed entries are never
+ * replaced (paper §5.4, figure 3).
  */
 
 import { assert } from '#base/assert.ts';
@@ -27,15 +27,18 @@ const minIndex = (a: LogIndex, b: LogIndex): LogIndex => (a < b ? a : b);
 export class RaftLog {
   readonly storage: Storage;
   readonly unstable: Unstable;
-  /** Highest index known to be on a majority's disks; never above the last index. It and the next two never go down. */
+  /**
+   * Highest index known to be durable on a quorum. Never exceeds the last index. Like `applying`
+   * and `applied`, it never decreases.
+   */
   committed: LogIndex;
-  /** Highest index handed out to be applied; never above `committed`. */
+  /** Highest index handed to the application. Never exceeds `committed`. */
   applying: LogIndex;
-  /** Highest index that the application reported as applied; never above `applying`. */
+  /** Highest index that the application has reported as applied. Never exceeds `applying`. */
   applied: LogIndex;
-  /** Bytes of committed entries that are handed out and not reported as applied. */
+  /** Size in bytes of the entries handed to the application but not yet applied. */
   applyingSize = 0;
-  /** Nothing more is handed out until some of it is reported as applied. */
+  /** Whether handing out entries is paused until some are applied. */
   applyingPaused = false;
   readonly #applyingSizeMax: number;
   readonly #emit: EventSink;
@@ -58,7 +61,7 @@ export class RaftLog {
     return this.unstable.lastIndex() ?? this.storage.lastIndex();
   }
 
-  /** The last entry's id; (0, 0) of an empty log. */
+  /** Returns the last entry's ID, or (0, 0) for an empty log. */
   lastId(): EntryId {
     const index = this.lastIndex();
     const at = this.term(index);
@@ -66,7 +69,7 @@ export class RaftLog {
     return { term: at.value, index };
   }
 
-  /** The term at `index`; known from the entry before the first one to the last one. */
+  /** Returns the term at `index`, which is available in [firstIndex-1, lastIndex]. */
   term(index: LogIndex): StorageResult<Term> {
     const unstable = this.unstable.term(index);
     if (unstable !== undefined) return storageValue(unstable);
@@ -75,27 +78,27 @@ export class RaftLog {
     return this.storage.term(index);
   }
 
-  /** The term at `index`, 0 if it is not known. */
+  /** Returns the term at `index`, or 0 if it is unknown. */
   termOrZero(index: LogIndex): Term {
     const at = this.term(index);
     return at.ok ? at.value : NO_TERM;
   }
 
-  /** True if the log has this very entry. */
+  /** Returns whether the log has an entry with this index and term. */
   matches(id: EntryId): boolean {
     const at = this.term(id.index);
     return at.ok && at.value === id.term;
   }
 
-  /** True if a log ending in `id` is at least as up to date as this one (paper §5.4.1). */
+  /** Returns whether a log ending in `id` is at least as up to date as this one (paper §5.4.1). */
   isUpToDate(id: EntryId): boolean {
     const last = this.lastId();
     return id.term > last.term || (id.term === last.term && id.index >= last.index);
   }
 
   /**
-   * Takes over a leader's entries after `previous` (paper §5.3), unless the log does not have that entry.
-   * @returns the index of the last one of them, undefined if `previous` does not match
+   * Appends a leader's entries if the log contains `previous` (paper §5.3).
+   * @returns the index of the last new entry, or undefined if `previous` does not match
    */
   maybeAppend(
     previous: EntryId,
@@ -124,7 +127,10 @@ export class RaftLog {
     return last;
   }
 
-  /** Appends entries, replacing uncommitted ones from the first one's index on. Returns the last index. */
+  /**
+   * Appends entries, replacing uncommitted ones from the first new index onward. Returns the last
+   * index.
+   */
   append(entries: readonly Entry[]): LogIndex {
     const first = entries[0];
     if (first === undefined) return this.lastIndex();
@@ -136,7 +142,10 @@ export class RaftLog {
     return this.lastIndex();
   }
 
-  /** The index of the first of these entries that the log has not, or has with another term; 0 if it has them all. */
+  /**
+   * Returns the index of the first entry that is missing or has a different term, or 0 if all
+   * match.
+   */
   findConflict(entries: readonly Entry[]): LogIndex {
     for (const entry of entries) {
       if (this.matches(entry)) continue;
@@ -154,8 +163,9 @@ export class RaftLog {
   }
 
   /**
-   * The largest index up to `index` whose term is at most `term`: a guess at where two logs agree that skips whole
-   * terms at once. The term is 0 if it is not known. Looking beyond the end of the log gives the index back.
+   * Returns the largest index up to `index` whose term is at most `term`. This guesses where two
+   * logs match, skipping whole terms at once. The returned term is 0 if unknown. An index past the
+   * end of the log is returned unchanged.
    */
   findConflictByTerm(index: LogIndex, term: Term): EntryId {
     for (let i = index; i > 0; i = logIndex(i - 1)) {
@@ -166,7 +176,7 @@ export class RaftLog {
     return { index: NO_INDEX, term: NO_TERM };
   }
 
-  /** Moves the commit index up; never down. */
+  /** Advances the commit index. Lower values are ignored. */
   commitTo(index: LogIndex, reason: 'told-by-leader' | 'snapshot'): void {
     if (index <= this.committed) return;
     const previous = this.committed;
@@ -174,7 +184,10 @@ export class RaftLog {
     this.#emit({ type: 'commit-advanced', previous, index, reason, acks: [] });
   }
 
-  /** As {@link commitTo}, for a leader that counted a quorum: the caller tells of it. */
+  /**
+   * Advances the commit index after a leader has counted a quorum. Unlike {@link commitTo}, the
+   * caller emits the event.
+   */
   advanceCommit(index: LogIndex): void {
     assert(
       index >= this.committed,
@@ -188,25 +201,31 @@ export class RaftLog {
     this.committed = index;
   }
 
-  /** True while a received snapshot is not known to be durable: the state machine has not got it. */
+  /**
+   * Returns whether a received snapshot is not yet durable, and so has not reached the state
+   * machine.
+   */
   hasPendingSnapshot(): boolean {
     return this.unstable.snapshot !== undefined;
   }
 
-  /** Up to where entries may be applied: all that is committed, or only what of it is durable. */
+  /**
+   * Returns the highest index that may be applied. Without `allowUnstable`, it must also be
+   * durable.
+   */
   #appliableIndex(allowUnstable: boolean): LogIndex {
     return allowUnstable
       ? this.committed
       : minIndex(this.committed, logIndex(this.unstable.offset - 1));
   }
 
-  /** True if {@link nextCommitted} is not empty. */
+  /** Returns whether {@link nextCommitted} would return any entries. */
   hasNextCommitted(allowUnstable: boolean): boolean {
     if (this.applyingPaused || this.hasPendingSnapshot()) return false;
     return this.applying < this.#appliableIndex(allowUnstable);
   }
 
-  /** Committed entries to apply next, within the size limit but at least one. */
+  /** Returns the next committed entries to apply, within the size limit but at least one. */
   nextCommitted(allowUnstable: boolean): readonly Entry[] {
     if (!this.hasNextCommitted(allowUnstable)) return [];
     const sizeMax = this.#applyingSizeMax - this.applyingSize;
@@ -227,7 +246,7 @@ export class RaftLog {
     return entries.value;
   }
 
-  /** Entries up to `index`, of `size` bytes, were handed out to be applied. */
+  /** Records that entries up to `index`, totaling `size` bytes, were handed to the application. */
   acceptApplying(index: LogIndex, size: number, allowUnstable: boolean): void {
     assert(
       index >= this.applying && index <= this.committed,
@@ -236,12 +255,13 @@ export class RaftLog {
     );
     this.applying = index;
     this.applyingSize += size;
-    // What is not taken because of the limit must wait, or a little room would bring many small pages.
+    // Also pause if the limit cut this page short. Otherwise, a little free space would produce
+    // many tiny pages.
     this.applyingPaused =
       this.applyingSize >= this.#applyingSizeMax || index < this.#appliableIndex(allowUnstable);
   }
 
-  /** The application reported everything up to `index` as applied; `size` bytes of it were handed out. */
+  /** Records that the application has applied up to `index`, releasing `size` outstanding bytes. */
   appliedTo(index: LogIndex, size: number): void {
     assert(
       index <= this.committed && index >= this.applied,
@@ -255,7 +275,7 @@ export class RaftLog {
     this.applyingPaused = this.applyingSize >= this.#applyingSizeMax;
   }
 
-  /** A received snapshot replaces the log and is committed by what it is. */
+  /** Replaces the log with a received snapshot, which is committed by definition. */
   restore(snapshot: Snapshot): void {
     const { unstable } = this;
     this.#emit({
@@ -281,12 +301,15 @@ export class RaftLog {
     });
   }
 
-  /** Entries from `lo` to the end, within the size limit but at least one; none if `lo` is just after the end. */
+  /**
+   * Returns entries from `lo` to the end, within the size limit but at least one. Returns none if
+   * `lo` is lastIndex+1.
+   */
   entriesFrom(lo: LogIndex, sizeMax: number): StorageResult<readonly Entry[]> {
     return this.slice(lo, logIndex(this.lastIndex() + 1), sizeMax);
   }
 
-  /** Entries in [lo, hi), within the size limit but at least one. */
+  /** Returns entries in [lo, hi), within the size limit but at least one. */
   slice(lo: LogIndex, hi: LogIndex, sizeMax: number): StorageResult<readonly Entry[]> {
     assert(
       lo <= hi && hi <= this.lastIndex() + 1,
@@ -304,15 +327,18 @@ export class RaftLog {
       );
       return stable;
     }
-    // A page that the storage cut short is full.
+    // If the storage returned fewer entries, the size limit has been reached.
     if (hi <= offset || stable.value.length < cut - lo) return stable;
     const room = sizeMax - entriesSize(stable.value);
     const rest = limitEntries(this.unstable.slice(offset, hi), room);
-    // "At least one" is met by the stable part already.
+    // The stable part already satisfies the one-entry minimum.
     return entriesSize(rest) > room ? stable : storageValue([...stable.value, ...rest]);
   }
 
-  /** A snapshot to send: the one just received, or the storage's; undefined if it cannot be had now. */
+  /**
+   * Returns the pending snapshot or else the storage's, or undefined if none is available right
+   * now.
+   */
   snapshot(): Snapshot | undefined {
     return this.unstable.snapshot ?? this.storage.snapshot();
   }

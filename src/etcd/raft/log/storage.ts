@@ -1,13 +1,12 @@
-/** Where the core reads what is durable. The application writes it; the core never does. */
+/** The core's read-only interface to durable state. Only the application writes it. */
 
 import type { LogIndex, Term } from '#base/brand.ts';
 import type { Entry } from '#etcd/raft/log/entry.ts';
 import type { ConfState, HardState, Snapshot } from '#etcd/raft/state.ts';
 
-/** Why an entry or a term cannot be had: it was compacted away, or it is beyond the end of the log. */
+/** Why an entry or term cannot be read: it was compacted, or it is past the end of the log. */
 export type StorageError = 'compacted' | 'unavailable';
 
-/** A value, or the reason why there is none. */
 export type StorageResult<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly error: StorageError };
@@ -16,20 +15,23 @@ export const storageValue = <T>(value: T): StorageResult<T> => ({ ok: true, valu
 export const COMPACTED: StorageResult<never> = { ok: false, error: 'compacted' };
 export const UNAVAILABLE: StorageResult<never> = { ok: false, error: 'unavailable' };
 
-/** The durable log as the core sees it. */
 export interface Storage {
-  /** What was saved last; read once, when the core starts. */
+  /** Returns the last saved state. Called once, at startup. */
   initialState(): { readonly hardState: HardState; readonly confState: ConfState };
-  /** Entries in [lo, hi), at most `sizeMax` bytes (see entry.ts) but at least one. */
+  /** Returns entries in [lo, hi), up to `sizeMax` bytes (see entry.ts) but at least one. */
   entries(lo: LogIndex, hi: LogIndex, sizeMax: number): StorageResult<readonly Entry[]>;
   /**
-   * Term of the entry at `index`, which is in [firstIndex-1, lastIndex]: the term before the first entry stays known.
+   * Returns the term at an index in [firstIndex-1, lastIndex]. The term before the first entry is
+   * retained.
    */
   term(index: LogIndex): StorageResult<Term>;
-  /** Index of the first entry that is there, or would be. */
+  /** Returns the index of the first entry, even if it does not exist yet. */
   firstIndex(): LogIndex;
-  /** Index of the last entry; firstIndex-1 if there is none. */
+  /** Returns the index of the last entry, or firstIndex-1 if there is none. */
   lastIndex(): LogIndex;
-  /** The newest snapshot, to send to a peer whose entries are compacted; undefined if it cannot be had now. */
+  /**
+   * Returns the latest snapshot, for a peer that needs compacted entries. Returns undefined if it
+   * is temporarily unavailable.
+   */
   snapshot(): Snapshot | undefined;
 }

@@ -28,14 +28,14 @@ describe('unstable entries', () => {
     return { unstable, events };
   }
 
-  it('are handed out once', () => {
+  it('are handed out only once', () => {
     const { unstable } = unstableOf(5, [1, 1, 1], 1);
     expect(unstable.nextEntries().map(({ index }) => index)).toEqual([6, 7]);
     unstable.acceptInProgress();
     expect(unstable.hasNextEntries()).toBe(false);
   });
 
-  it('that are replaced while they are written are handed out again', () => {
+  it('are handed out again if replaced during a write', () => {
     const { unstable, events } = unstableOf(5, [1, 1, 1], 3);
     unstable.truncateAndAppend(entriesOf(6, [2]));
     expect(unstable.offsetInProgress).toBe(6);
@@ -46,14 +46,14 @@ describe('unstable entries', () => {
     expect(events.at(-1)).toEqual({ type: 'unstable-replaced', index: 4 });
   });
 
-  it('that are replaced from the first one on are replaced, not truncated', () => {
+  it('are replaced rather than truncated when the first one conflicts', () => {
     const { unstable, events } = unstableOf(5, [1, 1, 1], 2);
     unstable.truncateAndAppend(entriesOf(5, [2]));
     expect(events.at(-1)).toEqual({ type: 'unstable-replaced', index: 5 });
     expect(unstable.nextEntries()).toEqual(entriesOf(5, [2]));
   });
 
-  it('that are cut off behind what is being written leave that as it is', () => {
+  it('keep the in-progress offset when truncated after it', () => {
     const { unstable } = unstableOf(5, [1, 1, 1, 1], 1);
     unstable.truncateAndAppend(entriesOf(8, [2]));
     expect([unstable.offset, unstable.offsetInProgress]).toEqual([5, 6]);
@@ -61,7 +61,7 @@ describe('unstable entries', () => {
     expect(unstable.nextEntries()).toEqual([...entriesOf(6, [1, 1]), ...entriesOf(8, [2])]);
   });
 
-  it('that are not there have no first, last or term', () => {
+  it('have no first index, last index or term when empty', () => {
     const unstable = new Unstable(logIndex(5), ignore);
     expect([
       unstable.firstIndex(),
@@ -79,7 +79,7 @@ describe('unstable entries', () => {
     expect(unstable.slice(logIndex(5), logIndex(5))).toEqual([]);
   });
 
-  it('that are written are forgotten, but not their replacements (A-B-A)', () => {
+  it('are dropped once stable, unless they were replaced meanwhile (ABA)', () => {
     const { unstable, events } = unstableOf(5, [1, 1, 1], 3);
     unstable.truncateAndAppend(entriesOf(5, [2, 2, 2]));
     unstable.stableTo(idOf(1, 7));
@@ -98,7 +98,7 @@ describe('unstable entries', () => {
     expect(events.at(-1)).toEqual({ type: 'stable-entry-missing', index: 6 });
   });
 
-  it('begin after a snapshot that came', () => {
+  it('start after a received snapshot', () => {
     const { unstable, events } = unstableOf(5, [1, 1], 2);
     unstable.restore(snapshotAt(9, 3, [1]));
     expect(unstable.firstIndex()).toBe(10);

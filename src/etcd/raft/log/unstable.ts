@@ -1,9 +1,9 @@
 /**
- * The part of the log that is not known to be durable: an optional snapshot, and entries from `offset` on. What was
- * handed out to be written is "in progress" until it is reported stable; with asynchronous storage several writes may
- * be under way.
+ * The part of the log that is not yet known to be durable: an optional snapshot, and entries from
+ * `offset` onward. Data handed out for writing is "in progress" until it is reported stable. With
+ * asynchronous storage, several writes may be in progress at once. Owned by the log.
  *
- * Invariant: `offset <= offsetInProgress <= offset + entries.length`. Mutable; owned by the log.
+ * Invariant: `offset <= offsetInProgress <= offset + entries.length`.
  */
 
 import { assert } from '#base/assert.ts';
@@ -25,7 +25,7 @@ export class Unstable {
   snapshotInProgress = false;
   entries: Entry[] = [];
   offset: LogIndex;
-  /** Entries below this were handed out to be written. */
+  /** Entries below this index have been handed out for writing. */
   offsetInProgress: LogIndex;
   readonly #emit: EventSink;
 
@@ -35,7 +35,7 @@ export class Unstable {
     this.#emit = emit;
   }
 
-  /** Sets everything, from a checkpoint. */
+  /** Restores the state from a checkpoint. */
   restoreState(state: UnstableState): void {
     this.snapshot = state.snapshot;
     this.snapshotInProgress = state.snapshotInProgress;
@@ -44,48 +44,48 @@ export class Unstable {
     this.offsetInProgress = state.offsetInProgress;
   }
 
-  /** The first index of the log, if a snapshot decides it. */
+  /** Returns the log's first index if there is an unstable snapshot. */
   firstIndex(): LogIndex | undefined {
     return this.snapshot === undefined ? undefined : logIndex(this.snapshot.index + 1);
   }
 
-  /** The last index of the log, if anything is unstable. */
+  /** Returns the log's last index if there are unstable entries or a snapshot. */
   lastIndex(): LogIndex | undefined {
     if (this.entries.length > 0) return logIndex(this.offset + this.entries.length - 1);
     return this.snapshot?.index;
   }
 
-  /** The term at `index`, if it is unstable. */
+  /** Returns the term at `index` if that entry is unstable. */
   term(index: LogIndex): Term | undefined {
     if (index < this.offset) return this.snapshot?.index === index ? this.snapshot.term : undefined;
     return this.entries[index - this.offset]?.term;
   }
 
-  /** Entries that were not handed out yet. */
+  /** Returns the entries that are not being written yet. */
   nextEntries(): readonly Entry[] {
     return this.entries.slice(this.offsetInProgress - this.offset);
   }
 
-  /** True if {@link nextEntries} is not empty. */
+  /** Returns whether {@link nextEntries} would return any entries. */
   hasNextEntries(): boolean {
     return this.entries.length > this.offsetInProgress - this.offset;
   }
 
-  /** The snapshot, if it was not handed out yet. */
+  /** Returns the snapshot unless it is already being written. */
   nextSnapshot(): Snapshot | undefined {
     return this.snapshotInProgress ? undefined : this.snapshot;
   }
 
-  /** Marks everything as handed out. */
+  /** Marks all entries and the snapshot as being written. */
   acceptInProgress(): void {
     this.offsetInProgress = logIndex(this.offset + this.entries.length);
     if (this.snapshot !== undefined) this.snapshotInProgress = true;
   }
 
   /**
-   * The entry with this id and all before it are durable, and no write in progress will replace them. Ignored if the
-   * entry was replaced in the meantime: then the write of its replacement is still under way, and reading the storage
-   * would show the old one.
+   * Marks entries up to `id` as durable. No write in progress may replace them. Ignored if the
+   * entry has since been replaced, because its replacement is still being written and the storage
+   * would return the old one.
    */
   stableTo(id: EntryId): void {
     const term = this.term(id.index);
@@ -108,14 +108,14 @@ export class Unstable {
     }
   }
 
-  /** The snapshot of this index is durable. */
+  /** Marks the snapshot at `index` as durable. */
   stableSnapshotTo(index: LogIndex): void {
     if (this.snapshot?.index !== index) return;
     this.snapshot = undefined;
     this.snapshotInProgress = false;
   }
 
-  /** A received snapshot replaces everything. */
+  /** Replaces the contents with a received snapshot. */
   restore(snapshot: Snapshot): void {
     this.offset = logIndex(snapshot.index + 1);
     this.offsetInProgress = this.offset;
@@ -124,7 +124,7 @@ export class Unstable {
     this.snapshotInProgress = false;
   }
 
-  /** Appends; what is there from the first new index on is replaced. */
+  /** Appends entries, replacing existing ones from the first new index onward. */
   truncateAndAppend(entries: readonly Entry[]): void {
     const first = entries[0];
     if (first === undefined) return;
@@ -144,7 +144,7 @@ export class Unstable {
           `gap in the log: it ends at ${this.offset + this.entries.length - 1}, appended from ${from}`,
       );
       this.entries = [...this.entries.slice(0, from - this.offset), ...entries];
-      // What was being written from here on is void: it must be handed out again.
+      // Writes in progress from this index are obsolete, so the entries must be handed out again.
       if (from < this.offsetInProgress) this.offsetInProgress = from;
     }
   }

@@ -1,6 +1,6 @@
 /**
- * Configuration changes as they are proposed, and their form in an entry's data, which is etcd's protobuf form: entries
- * of configuration changes lie in the WAL and must mean the same there.
+ * Configuration changes and their encoding. Entries use etcd's protobuf format, because they are
+ * stored in the WAL and must mean the same there.
  */
 
 import { nodeId, type NodeId } from '#base/brand.ts';
@@ -8,31 +8,33 @@ import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import { ProtoReader, ProtoWriter } from '#etcd/raft/proto.ts';
 import type { EntryType } from '#etcd/raft/log/entry.ts';
 
-/** What one operation does to its node. */
 export type ConfChangeType = 'add-node' | 'remove-node' | 'update-node' | 'add-learner-node';
 
 /**
- * How a change is carried out: `auto` takes the simple way if it can, the others always go through a joint
+ * How a change is applied. `auto` uses a simple change if possible; the others always use a joint
  * configuration.
  */
 export type ConfChangeTransition = 'auto' | 'joint-implicit' | 'joint-explicit';
 
-/** One operation of a change. */
+/** A single operation within a change. */
 export interface ConfChangeSingle {
   readonly type: ConfChangeType;
   readonly nodeId: NodeId;
 }
 
-/** The first form: exactly one operation. */
+/** A V1 change, which has exactly one operation. */
 export interface ConfChangeV1 {
   readonly version: 1;
-  /** The application's own name of the change; the core only carries it. */
+  /** An application-defined ID that the core passes through. */
   readonly id: bigint;
   readonly change: ConfChangeSingle;
   readonly context: Bytes;
 }
 
-/** The second form: any number of operations; none, with the transition `auto`, leaves a joint configuration. */
+/**
+ * A V2 change, which has any number of operations. An empty `auto` change leaves a joint
+ * configuration.
+ */
 export interface ConfChangeV2 {
   readonly version: 2;
   readonly transition: ConfChangeTransition;
@@ -43,8 +45,8 @@ export interface ConfChangeV2 {
 export type ConfChange = ConfChangeV1 | ConfChangeV2;
 
 /**
- * The change that leaves a joint configuration. (One that the core proposes by itself has no data at all and reads the
- * same.)
+ * The change that leaves a joint configuration. The core's automatic proposal has empty data, which
+ * decodes to the same value.
  */
 export const LEAVE_JOINT: ConfChangeV2 = {
   version: 2,
@@ -53,21 +55,20 @@ export const LEAVE_JOINT: ConfChangeV2 = {
   context: EMPTY_BYTES,
 };
 
-/** What a change asks for. */
+/** The kind of transition that a change requests. */
 export type ConfChangePlan =
   | { readonly type: 'simple' }
   | { readonly type: 'enter-joint'; readonly autoLeave: boolean }
   | { readonly type: 'leave-joint' };
 
-/** The same change in the second form. */
 export function toV2(change: ConfChange): ConfChangeV2 {
   if (change.version === 2) return change;
   return { version: 2, transition: 'auto', changes: [change.change], context: change.context };
 }
 
 /**
- * Which of the three ways a change takes: joint iff it is asked for or there is more than one operation; no operation
- * leaves.
+ * Classifies a change. It enters a joint configuration if that is requested or it has several
+ * operations. An empty `auto` change leaves one.
  */
 export function planOf(change: ConfChangeV2): ConfChangePlan {
   if (change.transition === 'auto' && change.changes.length === 0) return { type: 'leave-joint' };
@@ -84,11 +85,11 @@ const TYPES: readonly ConfChangeType[] = [
 ];
 const TRANSITIONS: readonly ConfChangeTransition[] = ['auto', 'joint-implicit', 'joint-explicit'];
 
-/** The entry type that carries the change. */
+/** Returns the entry type for a change. */
 export const confChangeEntryType = (change: ConfChange): EntryType =>
   change.version === 1 ? 'EntryConfChange' : 'EntryConfChangeV2';
 
-/** A change as an entry's data. */
+/** Encodes a change as entry data. */
 export function encodeConfChange(change: ConfChange): Bytes {
   const w = new ProtoWriter();
   if (change.version === 1) {
@@ -113,8 +114,8 @@ export function encodeConfChange(change: ConfChange): Bytes {
 }
 
 /**
- * Reads an entry's data.
- * @throws DecodeError if the data is malformed or names an unknown type or transition
+ * Decodes a change from entry data.
+ * @throws DecodeError if the data is malformed or has an unknown type or transition
  */
 export function decodeConfChange(
   type: 'EntryConfChange' | 'EntryConfChangeV2',
@@ -172,11 +173,14 @@ const LETTERS: Readonly<Record<ConfChangeType, string>> = {
   'update-node': 'u',
 };
 
-/** Operations as `v1 l2 r3 u4`: voter, learner, removed, updated; ids decimal. */
+/** Formats operations as `v1 l2 r3 u4` (voter, learner, remove, update), with decimal IDs. */
 export const formatChanges = (changes: readonly ConfChangeSingle[]): string =>
   changes.map(({ type, nodeId: id }) => `${LETTERS[type]}${id}`).join(' ');
 
-/** Reads {@link formatChanges}'s text; undefined if it is malformed. Empty text is no operation. */
+/**
+ * Parses the output of {@link formatChanges}. Returns undefined if it is malformed, and no
+ * operations for an empty string.
+ */
 export function parseChanges(text: string): ConfChangeSingle[] | undefined {
   const changes: ConfChangeSingle[] = [];
   for (const token of text.split(/\s+/).filter((word) => word !== '')) {

@@ -43,7 +43,7 @@ const single = fc.record({
   nodeId: fc.integer({ min: 1, max: 7 }).map(id),
 });
 const changes = fc.array(single, { minLength: 1, maxLength: 6 });
-/** Some configuration outside of a joint one. */
+/** An arbitrary non-joint configuration. */
 const configuration = fc
   .tuple(
     fc.uniqueArray(fc.integer({ min: 1, max: 7 }), { minLength: 1, maxLength: 5 }),
@@ -64,7 +64,7 @@ const configuration = fc
     return config;
   });
 
-/** A snapshot's configuration of these numbers. */
+/** Builds a ConfState from lists of node numbers. */
 const stateOf = (
   lists: Partial<
     Record<'voters' | 'votersOutgoing' | 'learners' | 'learnersNext', readonly number[]>
@@ -83,13 +83,13 @@ const applied = (outcome: ReturnType<typeof simpleChange>): Configuration | unde
   outcome.ok ? outcome.config : undefined;
 
 describe('configuration changes', () => {
-  it('one after the other come to the same as all at once through a joint configuration', () => {
+  it('give the same result one at a time as through a joint configuration', () => {
     fc.assert(
       fc.property(configuration, changes, (start, list) => {
         let oneByOne: Configuration | undefined = start;
         for (const change of list)
           oneByOne = oneByOne === undefined ? undefined : applied(simpleChange(oneByOne, [change]));
-        fc.pre(oneByOne !== undefined); // the last voter was removed on the way
+        fc.pre(oneByOne !== undefined); // the last voter was removed along the way
         const joint = applied(enterJoint(start, false, list));
         expect(joint).toBeDefined();
         const left = joint === undefined ? undefined : applied(leaveJoint(joint));
@@ -99,13 +99,13 @@ describe('configuration changes', () => {
     );
   });
 
-  it('of the simple kind leave old and new majorities with a voter in common (dissertation §4.1)', () => {
+  it('keep old and new majorities overlapping when simple (dissertation §4.1)', () => {
     fc.assert(
       fc.property(configuration, single, (start, change) => {
         const next = applied(simpleChange(start, [change]));
         fc.pre(next !== undefined);
         if (next === undefined) return;
-        // Whoever has a majority of the old voters leaves no majority of the new ones without them.
+        // A majority of the old voters must be able to block a majority of the new ones.
         const votes = new Map(
           start.voters
             .slice(0, Math.floor(start.voters.length / 2) + 1)
@@ -121,7 +121,7 @@ describe('configuration changes', () => {
     );
   });
 
-  it('keep old voters in the outgoing half until it is left, and learners out of both', () => {
+  it('keep old voters in the outgoing half while joint, and learners in neither half', () => {
     fc.assert(
       fc.property(configuration, changes, fc.boolean(), (start, list, autoLeave) => {
         const joint = applied(enterJoint(start, autoLeave, list));
@@ -135,7 +135,7 @@ describe('configuration changes', () => {
     );
   });
 
-  it('survive a snapshot', () => {
+  it("round-trip through a snapshot's ConfState", () => {
     fc.assert(
       fc.property(configuration, changes, (start, list) => {
         const joint = applied(enterJoint(start, true, list));
@@ -148,7 +148,7 @@ describe('configuration changes', () => {
     );
   });
 
-  it('refused leave no trace', () => {
+  it('leave the configuration unchanged when rejected', () => {
     const start =
       applied(simpleChange(EMPTY_CONFIGURATION, [{ type: 'add-node', nodeId: id(1) }])) ??
       EMPTY_CONFIGURATION;
@@ -161,7 +161,7 @@ describe('configuration changes', () => {
     expect(start).toEqual(before);
   });
 
-  it('name the nodes whose progress begins anew', () => {
+  it('report the nodes whose progress is reset', () => {
     const start =
       applied(simpleChange(EMPTY_CONFIGURATION, [{ type: 'add-node', nodeId: id(1) }])) ??
       EMPTY_CONFIGURATION;
@@ -172,14 +172,14 @@ describe('configuration changes', () => {
       parseChanges('l1 v1') ?? [],
     );
     expect(again.ok && [...again.fresh]).toEqual([]);
-    // Removed and added again at once: nothing is known of its log any more.
+    // A node that is removed and re-added in one change loses its progress.
     const config = applied(leaveJoint(applied(added) ?? start)) ?? start;
     const removed = simpleChange(config, parseChanges('r3 l3') ?? []);
     expect(removed.ok && [...removed.fresh]).toEqual([id(3)]);
   });
 });
 
-describe('a change is refused', () => {
+describe('configuration change validation', () => {
   const start =
     applied(
       enterJoint(restoreConfiguration(stateOf({ voters: [1, 2, 3], learners: [4] })), false, []),
@@ -232,7 +232,7 @@ describe('a change is refused', () => {
     expect(refusal(change())).toBe(text);
   });
 
-  it('a removed node does not start anew, nor does one that changes its capacity', () => {
+  it('resets progress for added nodes, but not for removed, promoted or demoted ones', () => {
     const fresh = (text: string): unknown => {
       const outcome = simpleChange(plain, ops(text));
       return outcome.ok && [...outcome.fresh];
@@ -248,7 +248,7 @@ describe('a change is refused', () => {
   });
 });
 
-describe('a configuration that contradicts itself is an assertion', () => {
+describe('ConfState consistency checks', () => {
   it.each([
     [{ voters: [1, 2], learners: [2] }, 'learner 2 is also a voter'],
     [{ voters: [1], votersOutgoing: [3], learners: [3] }, 'learner 3 is also a voter'],
@@ -268,11 +268,11 @@ describe('a configuration that contradicts itself is an assertion', () => {
     { voters: [1], learners: [2] },
     { votersOutgoing: [1], learners: [2] },
     { voters: [1], votersOutgoing: [2], learnersNext: [2], learners: [3] },
-  ])('%o does not', (state) => {
+  ])('accept %o', (state) => {
     expect(toConfState(restoreConfiguration(stateOf(state)))).toEqual(stateOf(state));
   });
 
-  it('two of them are the same if they hold the same, in whatever order', () => {
+  it('compare ConfStates regardless of order', () => {
     const of = { voters: [1, 2], votersOutgoing: [3, 4], learners: [5, 6], learnersNext: [3, 4] };
     expect(
       isSameConfState(
@@ -292,8 +292,8 @@ describe('a configuration that contradicts itself is an assertion', () => {
   });
 });
 
-describe('a change', () => {
-  it('without a context has none in its bytes, and passes over fields that it does not know', () => {
+describe('a configuration change', () => {
+  it('omits an empty context and skips unknown fields', () => {
     const v1 = {
       version: 1,
       id: 0n,
@@ -308,14 +308,14 @@ describe('a change', () => {
       context: Uint8Array.of(9),
     } as const;
     expect(toHex(encodeConfChange(v2))).toBe('0800' + '120408001002' + '1a0109');
-    const strange = Uint8Array.of(0x4a, 1, 7, 0x48, 7); // field 9, once of bytes and once a number
+    const strange = Uint8Array.of(0x4a, 1, 7, 0x48, 7); // field 9, as bytes and as a varint
     expect(
       decodeConfChange('EntryConfChange', Uint8Array.of(...encodeConfChange(v1), ...strange)),
     ).toEqual(v1);
     expect(
       decodeConfChange('EntryConfChangeV2', Uint8Array.of(...encodeConfChange(v2), ...strange)),
     ).toEqual(v2);
-    // Fields that are 0 may be left out.
+    // Zero fields may be omitted.
     expect(decodeConfChange('EntryConfChangeV2', Uint8Array.of(0x12, 2, 0x10, 2))).toEqual({
       ...v2,
       context: EMPTY_BYTES,
@@ -334,12 +334,12 @@ describe('a change', () => {
     ['1', undefined],
     ['v12  l3', 'v12 l3'],
     ['', ''],
-  ])('written as "%s" is read as %s', (text, expected) => {
+  ])('written as "%s" parses as %s', (text, expected) => {
     const list = parseChanges(text);
     expect(list && formatChanges(list)).toBe(expected);
   });
 
-  it('goes the way that it asks for', () => {
+  it('is classified by its transition and number of operations', () => {
     const one: readonly ConfChangeSingle[] = [{ type: 'add-node', nodeId: id(2) }];
     const two = [...one, { type: 'remove-node', nodeId: id(1) } as const];
     const of = (
@@ -354,7 +354,7 @@ describe('a change', () => {
     expect(of('joint-explicit', [])).toEqual({ type: 'enter-joint', autoLeave: false });
   });
 
-  it('of node 0 does nothing, which is how a refused one is applied', () => {
+  it('is a no-op for node 0, which represents a rejected change', () => {
     const start =
       applied(simpleChange(EMPTY_CONFIGURATION, [{ type: 'add-node', nodeId: id(1) }])) ??
       EMPTY_CONFIGURATION;
@@ -376,7 +376,7 @@ describe('a change', () => {
     ).toEqual(start);
   });
 
-  it('is stored in the protobuf form of etcd', () => {
+  it("uses etcd's protobuf encoding", () => {
     const v1 = {
       version: 1,
       id: 5n,
@@ -396,7 +396,7 @@ describe('a change', () => {
     expect(decodeConfChange('EntryConfChangeV2', EMPTY_BYTES)).toEqual(LEAVE_JOINT);
   });
 
-  it('keeps ids of 64 bits', () => {
+  it('preserves 64-bit IDs', () => {
     const big = nodeId(2n ** 64n - 3n);
     const change = {
       version: 1,
@@ -408,7 +408,7 @@ describe('a change', () => {
   });
 
   it.each(['07', '0a', '10ff', '1005', '1807', 'ffffffffffffffffffffff'])(
-    'refuses the malformed data %s',
+    'throws on decoding %s only if it is malformed',
     (hex) => {
       const bytes = Uint8Array.from(hex.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));
       const read = (): unknown => decodeConfChange('EntryConfChange', bytes);
@@ -417,7 +417,7 @@ describe('a change', () => {
     },
   );
 
-  it('reads what it writes in scripts', () => {
+  it('round-trips through the script notation', () => {
     const list = parseChanges('v1 l2 r3 u4') ?? [];
     expect(list.map(({ type }) => type)).toEqual([
       'add-node',

@@ -1,6 +1,6 @@
 /**
- * The arithmetic of configuration changes (paper §6; dissertation §4): from one configuration to the next, or a
- * refusal. Pure: an error leaves everything as it was.
+ * Computes the configuration that results from a change (paper §6; dissertation §4). The functions
+ * are pure, so a rejected change has no effect.
  */
 
 import { assert } from '#base/assert.ts';
@@ -13,7 +13,7 @@ import {
 } from '#etcd/raft/membership/conf-change-entry.ts';
 import type { ConfState } from '#etcd/raft/state.ts';
 
-/** Why a change is refused; see {@link confChangeErrorText}. */
+/** Why a change was rejected. See {@link confChangeErrorText}. */
 export type ConfChangeError =
   | 'already-joint'
   | 'zero-voter-joint'
@@ -31,15 +31,18 @@ const ERROR_TEXTS: Readonly<Record<ConfChangeError, string>> = {
   'more-than-one-voter': 'more than one voter changed without entering joint config',
 };
 
-/** etcd's words for a refusal. */
+/** Returns etcd's message for a rejected change. */
 export const confChangeErrorText = (error: ConfChangeError): string => ERROR_TEXTS[error];
 
-/** The outcome of a change. `fresh` are the nodes whose progress starts anew: added, or removed and added again. */
+/**
+ * The result of a change. `fresh` lists the nodes whose progress is reset because they were added
+ * or re-added.
+ */
 export type ConfChangeOutcome =
   | { readonly ok: true; readonly config: Configuration; readonly fresh: ReadonlySet<NodeId> }
   | { readonly ok: false; readonly error: ConfChangeError };
 
-/** A configuration while it is being changed. */
+/** A mutable configuration under construction. */
 interface Draft {
   readonly voters: Set<NodeId>;
   readonly outgoing: Set<NodeId>;
@@ -88,7 +91,8 @@ function addLearner(draft: Draft, id: NodeId): void {
   if (!isKnown(draft, id)) draft.fresh.add(id);
   draft.voters.delete(id);
   draft.learnersNext.delete(id);
-  // One who still votes in the outgoing half becomes a learner only when that half is gone: nobody is both.
+  // An outgoing voter becomes a learner only on leaving the joint configuration, because no node
+  // may be both.
   if (draft.outgoing.has(id)) draft.learnersNext.add(id);
   else draft.learners.add(id);
 }
@@ -105,7 +109,7 @@ function applyOperations(
   changes: readonly ConfChangeSingle[],
 ): ConfChangeError | undefined {
   for (const { type, nodeId } of changes) {
-    if (nodeId === NO_NODE) continue; // etcd replaces a refused change by one of node 0
+    if (nodeId === NO_NODE) continue; // etcd turns a rejected change into one for node 0
     if (type === 'add-node') addVoter(draft, nodeId);
     else if (type === 'add-learner-node') addLearner(draft, nodeId);
     else if (type === 'remove-node') removeNode(draft, nodeId);
@@ -113,7 +117,7 @@ function applyOperations(
   return draft.voters.size === 0 ? 'removed-all-voters' : undefined;
 }
 
-/** Number of ids that are in one of the sets only. */
+/** Counts the IDs that are in exactly one of the sets. */
 function symmetricDifference(a: ReadonlySet<NodeId>, b: ReadonlySet<NodeId>): number {
   let n = 0;
   for (const id of a) if (!b.has(id)) n += 1;
@@ -121,7 +125,10 @@ function symmetricDifference(a: ReadonlySet<NodeId>, b: ReadonlySet<NodeId>): nu
   return n;
 }
 
-/** Changes at most one voter, so that old and new majorities overlap by themselves (dissertation §4.1). */
+/**
+ * Applies a change to at most one voter, which guarantees that old and new majorities overlap
+ * (dissertation §4.1).
+ */
 export function simpleChange(
   config: Configuration,
   changes: readonly ConfChangeSingle[],
@@ -135,7 +142,10 @@ export function simpleChange(
   return finish(draft, false);
 }
 
-/** Makes the present voters the outgoing half and applies the operations to the incoming one. */
+/**
+ * Enters a joint configuration. The current voters become the outgoing half, and the operations
+ * apply to the incoming half.
+ */
 export function enterJoint(
   config: Configuration,
   autoLeave: boolean,
@@ -149,7 +159,7 @@ export function enterJoint(
   return error === undefined ? finish(draft, autoLeave) : refuse(error);
 }
 
-/** Drops the outgoing half; those who were to become learners do. */
+/** Drops the outgoing half and turns `learnersNext` into learners. */
 export function leaveJoint(config: Configuration): ConfChangeOutcome {
   if (!isJoint(config)) return refuse('not-joint');
   const draft = draftOf(config);
@@ -159,7 +169,7 @@ export function leaveJoint(config: Configuration): ConfChangeOutcome {
   return finish(draft, false);
 }
 
-/** Carries out a change in the way that it asks for. */
+/** Applies a change with the transition that it requests. */
 export function changeConfiguration(
   config: Configuration,
   change: ConfChangeV2,
@@ -171,7 +181,10 @@ export function changeConfiguration(
     : simpleChange(config, change.changes);
 }
 
-/** The configuration that a snapshot or the storage describes. @throws AssertionError if it contradicts itself */
+/**
+ * Rebuilds the configuration from a snapshot or the storage.
+ * @throws AssertionError if the state is inconsistent
+ */
 export function restoreConfiguration(state: ConfState): Configuration {
   const voters = state.voters.length + state.votersOutgoing.length;
   assert(

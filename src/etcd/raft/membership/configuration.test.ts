@@ -1,5 +1,3 @@
-/** Questions to a configuration: who is in it, in which order, and whether two say the same. */
-
 import { describe, expect, it } from 'vitest';
 import {
   compareIds,
@@ -21,7 +19,7 @@ const JOINT: Configuration = {
 };
 
 describe('a configuration', () => {
-  it('compares ids as numbers', () => {
+  it('compares IDs numerically', () => {
     expect([
       compareIds(id(2), id(10)),
       compareIds(id(10), id(2)),
@@ -29,13 +27,13 @@ describe('a configuration', () => {
     ]).toEqual([-1, 1, 0]);
   });
 
-  it('names the voters of both halves once each, in order', () => {
+  it('lists the voters of both halves, sorted and deduplicated', () => {
     expect(voterIds(JOINT)).toEqual([1, 2, 4].map(id));
     expect(voterIds({ ...JOINT, outgoing: [] })).toEqual([1, 4].map(id));
     expect(trackedIds(JOINT)).toEqual([1, 2, 3, 4].map(id));
   });
 
-  it('is the same as another that says the same in another order, and as no other', () => {
+  it('equals another only if they differ at most in order', () => {
     const state: ConfState = {
       ...confState([1, 2, 3], [4]),
       votersOutgoing: [1, 2, 5].map(id),

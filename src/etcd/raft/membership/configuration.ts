@@ -1,23 +1,24 @@
 /**
- * Who is in the cluster and in which capacity. Immutable: a change makes a new one (see conf-changer.ts). Ids are kept
- * ascending.
+ * Cluster membership: the voters and learners. Configurations are immutable (see conf-changer.ts),
+ * and their ID lists are sorted.
  */
 
 import type { NodeId } from '#base/brand.ts';
 import type { ConfState } from '#etcd/raft/state.ts';
 
 /**
- * The active configuration. Invariants (held by conf-changer.ts): learners are in no voter half; every one of
- * `learnersNext` is in the outgoing half; outside of a joint configuration `outgoing` and `learnersNext` are empty and
- * `autoLeave` is false.
+ * The active configuration. conf-changer.ts maintains these invariants:
+ * - Learners are in neither voter half.
+ * - `learnersNext` is a subset of `outgoing`.
+ * - Unless joint, `outgoing` and `learnersNext` are empty and `autoLeave` is false.
  */
 export interface Configuration {
   readonly voters: readonly NodeId[];
-  /** The outgoing half of a joint configuration; empty outside of one. */
+  /** The outgoing half of a joint configuration; otherwise empty. */
   readonly outgoing: readonly NodeId[];
   readonly learners: readonly NodeId[];
   readonly learnersNext: readonly NodeId[];
-  /** Leave the joint configuration by itself as soon as it is applied. */
+  /** Whether to leave the joint configuration automatically once it is applied. */
   readonly autoLeave: boolean;
 }
 
@@ -29,36 +30,35 @@ export const EMPTY_CONFIGURATION: Configuration = {
   autoLeave: false,
 };
 
-/** Ascending order of ids. */
 export const compareIds = (a: NodeId, b: NodeId): number => (a < b ? -1 : a > b ? 1 : 0);
 
-/** Ids ascending, each once. */
+/** Returns the IDs sorted and deduplicated. */
 export const sortedIds = (ids: Iterable<NodeId>): NodeId[] => [...new Set(ids)].sort(compareIds);
 
-/** True while two majorities are needed. */
+/** Returns whether the configuration is joint and so needs two majorities. */
 export const isJoint = (config: Configuration): boolean => config.outgoing.length > 0;
 
-/** True if `id` votes in either half. */
+/** Returns whether `id` is a voter in either half. */
 export const isVoter = (config: Configuration, id: NodeId): boolean =>
   config.voters.includes(id) || config.outgoing.includes(id);
 
-/** True if `id` receives the log without a vote. One that only becomes a learner later is not one yet. */
+/** Returns whether `id` is a learner. Nodes in `learnersNext` do not count yet. */
 export const isLearner = (config: Configuration, id: NodeId): boolean =>
   config.learners.includes(id);
 
-/** The voters of both halves, ascending. */
+/** Returns the voters of both halves, sorted. */
 export const voterIds = (config: Configuration): readonly NodeId[] =>
   config.outgoing.length === 0 ? config.voters : sortedIds([...config.voters, ...config.outgoing]);
 
-/** Everyone to whom a leader replicates, ascending. */
+/** Returns all nodes that a leader replicates to, sorted. */
 export const trackedIds = (config: Configuration): readonly NodeId[] =>
   sortedIds([...config.voters, ...config.outgoing, ...config.learners]);
 
-/** True if `id` is one of {@link trackedIds}. */
+/** Returns whether `id` is in {@link trackedIds}. */
 export const isTracked = (config: Configuration, id: NodeId): boolean =>
   isVoter(config, id) || isLearner(config, id);
 
-/** The configuration in the form that snapshots carry. */
+/** Converts a configuration to the form stored in snapshots. */
 export const toConfState = (config: Configuration): ConfState => ({
   voters: config.voters,
   votersOutgoing: config.outgoing,
@@ -73,7 +73,7 @@ const sameIds = (a: readonly NodeId[], b: readonly NodeId[]): boolean => {
   return x.length === y.length && x.every((id, i) => id === y[i]);
 };
 
-/** True if both say the same, in whatever order. */
+/** Returns whether two ConfStates are equal, ignoring order. */
 export const isSameConfState = (a: ConfState, b: ConfState): boolean =>
   sameIds(a.voters, b.voters) &&
   sameIds(a.votersOutgoing, b.votersOutgoing) &&

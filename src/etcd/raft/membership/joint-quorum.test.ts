@@ -1,6 +1,6 @@
 /**
- * What goes wrong when one half of a joint configuration is not asked (paper §6). etcd's server proposes no joint
- * change, so no run of a whole cluster can show it.
+ * Shows the safety violation that results from ignoring one half of a joint configuration (paper
+ * §6). etcd's server never proposes joint changes, so cluster-level runs cannot cover this.
  */
 
 import { expect, it } from 'vitest';
@@ -18,12 +18,12 @@ import {
 } from '#etcd/raft/testing/joint-search.ts';
 import { id, Network } from '#etcd/raft/testing/network.ts';
 
-/** Seeds of {@link stepsOf} within which the search finds one. */
+/** Number of {@link stepsOf} seeds within which the search finds a violation. */
 const SEEDS_MAX = 2000;
 
 /**
- * Node 1 alone knows that the joint configuration is committed, and is then with the new voters on one side. Both sides
- * go on.
+ * Runs a scenario where only node 1 knows that the joint configuration is committed. It is then
+ * partitioned together with the new voters, and both sides keep running.
  */
 function play(ignoreOutgoing: boolean): Network {
   const net = new Network([1, 2, 3], { broken: { ignoreOutgoing } });
@@ -46,17 +46,17 @@ function play(ignoreOutgoing: boolean): Network {
   return net;
 }
 
-it('with both halves asked, the side without the old majority commits nothing', () => {
+it('the side without the outgoing majority commits nothing when both halves are required', () => {
   const net = play(false);
   expect(net.peer(1).applied).toEqual([]);
   expect(net.node(2).basicStatus().role).toBe('leader');
 });
 
-it('with the old half left out, two sides commit different entries at one index', () => {
+it('the two sides commit different entries at one index when the outgoing half is ignored', () => {
   expect(() => play(true)).toThrow(AssertionError);
 });
 
-it('a search over seeds finds a run in which it matters, and shortens it; with both halves asked nothing is found', () => {
+it('a seed search finds and shrinks a violation only when the outgoing half is ignored', () => {
   let seed = 1;
   while (!isFound(stepsOf(seed)) && seed < SEEDS_MAX) seed++;
   const script = shortened(stepsOf(seed));

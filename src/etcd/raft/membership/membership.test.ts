@@ -1,4 +1,4 @@
-/** Changes of the configuration on running nodes (paper §6; dissertation §4), and learners in every role. */
+/** Tests configuration changes on running nodes (paper §6; dissertation §4), and learners. */
 
 import { describe, expect, it } from 'vitest';
 import { NO_NODE } from '#base/brand.ts';
@@ -32,8 +32,8 @@ const configOf = (net: Network, n: number): unknown => {
   return [text(voters), text(outgoing), text(learners), text(learnersNext)];
 };
 
-describe('adding and removing', () => {
-  it.each(['v1', 'v2'])('one voter at a time goes the simple way (%s)', (version) => {
+describe('a membership change', () => {
+  it.each(['v1', 'v2'])('of one voter is applied as a simple change (%s)', (version) => {
     const net = new Network([1, 2]);
     net.elect(1);
     net.add(3, [1, 2]);
@@ -45,7 +45,7 @@ describe('adding and removing', () => {
     expect(net.peer(3).applied).toEqual(['x']);
   });
 
-  it('several at a time goes through a joint configuration that is left by itself', () => {
+  it('of several voters enters a joint configuration and leaves it automatically', () => {
     const net = new Network([1, 2, 3]);
     net.elect(1);
     for (const n of [4, 5]) net.add(n, [1, 2, 3]);
@@ -60,12 +60,13 @@ describe('adding and removing', () => {
     expect(net.peer(1).events.some(({ type }) => type === 'auto-leave-started')).toBe(true);
   });
 
-  it('leaves a joint configuration by itself only when its change is reported as applied', () => {
+  it('auto-leaves a joint configuration only after it is reported as applied', () => {
     const lone = new TestNode({ log: [1], commit: 1, applied: 1 }).lead();
     lone.step(msgAppResp({ from: 2, term: 2 }, 2));
     lone.node.proposeConfChange(change('v4 v5'));
     lone.flush();
-    // The change is applied, but what is reported is an entry before it: a storage thread may be ahead of its answers.
+    // The change is applied, but only an earlier entry is reported: a storage thread can run ahead
+    // of its responses.
     lone.node.applyConfChange(change('v4 v5'));
     lone.node.stepLocal({
       type: 'MsgStorageApplyResp',
@@ -80,7 +81,7 @@ describe('adding and removing', () => {
     expect(lone.status.lastIndex).toBe(4);
   });
 
-  it('explicitly joint waits to be told to leave', () => {
+  it('that is explicitly joint stays joint until asked to leave', () => {
     const net = new Network([1, 2, 3]);
     net.elect(1);
     net.node(1).proposeConfChange(change('r3', 'joint-explicit'));
@@ -101,7 +102,7 @@ describe('adding and removing', () => {
     );
   });
 
-  it('needs both majorities while it is joint', () => {
+  it('requires both majorities while joint', () => {
     const net = new Network([1, 2, 3]);
     net.elect(1);
     for (const n of [4, 5]) net.add(n, [1, 2, 3]);
@@ -110,14 +111,14 @@ describe('adding and removing', () => {
     net.tick(1, 1);
     net.isolate(4);
     net.isolate(5);
-    net.propose(1, 'x'); // 1, 2 and 3 have it: the outgoing majority, not the incoming one
+    net.propose(1, 'x'); // 1, 2 and 3 are an outgoing majority, but not an incoming one
     expect(net.peer(1).applied).toEqual([]);
     net.heal();
     net.tick(1, 2);
     expect(net.peer(1).applied).toEqual(['x']);
   });
 
-  it('is refused while another change is not applied, and leaves an empty entry', () => {
+  it('is replaced by an empty entry while another change is unapplied', () => {
     const lone = new TestNode({ log: [1], commit: 1, applied: 1 }).lead();
     lone.step(msgAppResp({ from: 2, term: 2 }, 2));
     lone.node.proposeConfChange(change('v4'));
@@ -131,7 +132,7 @@ describe('adding and removing', () => {
     ]);
   });
 
-  it('is not refused where validation is switched off', () => {
+  it('is not rejected when validation is disabled', () => {
     const lone = new TestNode({
       log: [1],
       commit: 1,
@@ -148,7 +149,7 @@ describe('adding and removing', () => {
     ]);
   });
 
-  it('waits on a fresh leader until everything before its term is applied', () => {
+  it('is rejected on a new leader until all earlier entries are applied', () => {
     const lone = new TestNode({ log: [1, 1], commit: 1, applied: 1 }).lead();
     lone.node.proposeConfChange(change('v4'));
     expect(lone.eventsOf('conf-change-ignored')).toMatchObject([
@@ -156,7 +157,7 @@ describe('adding and removing', () => {
     ]);
   });
 
-  it('to a smaller configuration commits at once what that has already, and tells everyone', () => {
+  it('that shrinks the quorum advances and broadcasts the commit index immediately', () => {
     const lone = new TestNode({
       voters: [1, 2],
       learners: [4],
@@ -167,7 +168,7 @@ describe('adding and removing', () => {
     lone.step(msgAppResp({ from: 4, term: 2 }, 2));
     lone.node.propose(utf8('x'));
     lone.flush();
-    expect(lone.status.commit).toBe(1); // nobody but the leader has it
+    expect(lone.status.commit).toBe(1); // only the leader has the entry
     lone.node.applyConfChange(change('r2'));
     expect(lone.status.commit).toBe(3);
     expect(
@@ -175,7 +176,7 @@ describe('adding and removing', () => {
     ).toEqual([[3, 0]]);
   });
 
-  it('that commits nothing sends what there is to those who have not got it, and nothing empty', () => {
+  it('that commits nothing sends entries only to nodes that lack them', () => {
     const lone = new TestNode({ log: [1], commit: 1, applied: 1 }).lead();
     lone.step(msgAppResp({ from: 2, term: 2 }, 2));
     lone.node.applyConfChange(change('l4'));
@@ -191,11 +192,11 @@ describe('adding and removing', () => {
     });
   });
 
-  it('commits what the smaller configuration has already', () => {
+  it('lets the remaining voter commit alone after a removal', () => {
     const net = new Network([1, 2]);
     net.elect(1);
     net.node(1).proposeConfChange(change('r2'));
-    // Node 2 acknowledges the change and is gone; the next entry is only on node 1.
+    // Node 2 acknowledges the change and is removed. Only node 1 has the next entry.
     net.settle();
     net.isolate(2);
     net.propose(1, 'alone');
@@ -203,7 +204,7 @@ describe('adding and removing', () => {
     expect(net.peer(1).applied).toEqual(['alone']);
   });
 
-  it('counts a new peer as active, so that the next check of the quorum does not depose the leader', () => {
+  it('marks a new peer as active, so that the next quorum check does not depose the leader', () => {
     const lone = new TestNode({
       voters: [1],
       log: [1],
@@ -219,7 +220,7 @@ describe('adding and removing', () => {
     expect(lone.status.role).toBe('follower');
   });
 
-  it('whatever the order of its nodes, they are sent to in the order of their ids', () => {
+  it('keeps messages in ID order regardless of the order in which nodes were added', () => {
     const lone = new TestNode({
       self: 3,
       voters: [3, 5],
@@ -240,11 +241,12 @@ describe('adding and removing', () => {
     );
     expect(lone.eventsOf('commit-advanced').at(-1)?.acks).toEqual([id(1), id(3), id(5)]);
     for (let i = 0; i < 10; i++) lone.node.tick();
-    expect(lone.status.progressById.get(id(3))?.recentActive).toBe(true); // a leader is always active to itself
+    // A leader always counts itself as active.
+    expect(lone.status.progressById.get(id(3))?.recentActive).toBe(true);
     expect(lone.status.progressById.get(id(5))?.recentActive).toBe(false);
   });
 
-  it('of a node that is there already changes nothing', () => {
+  it('that adds an existing voter has no effect', () => {
     const lone = new TestNode({ log: [1], commit: 1, applied: 1 }).lead();
     lone.step(msgAppResp({ from: 2, term: 2 }, 2));
     const before = lone.status.progressById;
@@ -252,15 +254,15 @@ describe('adding and removing', () => {
     expect(lone.status.progressById).toEqual(before);
   });
 
-  it('all voters is an assertion: it must never be committed', () => {
+  it('that removes all voters throws, because it must never be committed', () => {
     expect(() => new TestNode({ voters: [1] }).node.applyConfChange(change('r1'))).toThrow(
       'removed all voters',
     );
   });
 });
 
-describe('a leader that is removed', () => {
-  it('goes on leading without taking proposals, or steps down if it is set so', () => {
+describe('a removed leader', () => {
+  it('stays leader but drops proposals, or steps down with stepDownOnRemoval', () => {
     for (const stepDownOnRemoval of [false, true]) {
       const lone = new TestNode({
         log: [1],
@@ -280,7 +282,7 @@ describe('a leader that is removed', () => {
     }
   });
 
-  it('or demoted, too', () => {
+  it('also steps down when demoted to learner', () => {
     const lone = new TestNode({
       log: [1],
       commit: 1,
@@ -292,7 +294,7 @@ describe('a leader that is removed', () => {
     expect(lone.eventsOf('became-follower').at(-1)).toMatchObject({ reason: 'left-voters' });
   });
 
-  it('gives up a transfer to a node that left', () => {
+  it('aborts a transfer to a removed node', () => {
     const lone = new TestNode({ log: [1], commit: 1, applied: 1 }).lead();
     lone.node.transferLeader(id(3));
     lone.node.applyConfChange(change('r3'));
@@ -300,8 +302,8 @@ describe('a leader that is removed', () => {
   });
 });
 
-describe('campaigns and changes', () => {
-  it('nobody campaigns with a committed change that is not applied', () => {
+describe('elections during membership changes', () => {
+  it('are blocked by a committed but unapplied change', () => {
     const lone = new TestNode({ log: [1], commit: 1, applied: 1 });
     const data = encodeConfChange(changeV1('v4'));
     const entry = {
@@ -331,7 +333,7 @@ describe('campaigns and changes', () => {
     expect(sentTo(lone.flush(), 4, 'MsgVote')).toHaveLength(1);
   });
 
-  it('nobody campaigns with a change among entries that are not applied, however many there are of them', () => {
+  it('are blocked by a change anywhere in a long unapplied backlog', () => {
     const isBlocked = (entries: readonly Entry[]): boolean => {
       const lone = new TestNode({ log: [1], commit: 1, applied: 1 });
       lone.node.step(msgApp({ from: 2, term: 1 }, 1, 1, entries, 9));
@@ -339,7 +341,7 @@ describe('campaigns and changes', () => {
       return lone.status.role === 'follower';
     };
     const data = encodeConfChange(change('v4'));
-    const long = entry(1, 2, 'x'.repeat(1 << 20)); // a page of its own
+    const long = entry(1, 2, 'x'.repeat(1 << 20)); // fills a whole page
     const at = (index: 2 | 3): Entry => ({ ...entry(1, index), type: 'EntryConfChangeV2', data });
     expect(isBlocked([at(2)])).toBe(true);
     expect(isBlocked([entry(1, 2, 'a'), at(3)])).toBe(true);
@@ -348,7 +350,7 @@ describe('campaigns and changes', () => {
     expect(isBlocked([long, entry(1, 3, 'a')])).toBe(false);
   });
 
-  it('nobody campaigns over entries that were compacted before they were applied: that is an assertion', () => {
+  it('throw if unapplied entries were compacted', () => {
     const lone = new TestNode({ log: [1, 1, 1], commit: 3, applied: 1 });
     lone.storage.compact(lone.status.lastIndex);
     expect(() => lone.node.campaign()).toThrow(
@@ -356,14 +358,14 @@ describe('campaigns and changes', () => {
     );
   });
 
-  it('a new leader is found by both halves of a joint configuration', () => {
+  it('require both halves of a joint configuration', () => {
     const net = new Network([1, 2, 3]);
     net.elect(1);
     net.node(1).proposeConfChange(change('r2', 'joint-explicit'));
     net.settle();
     net.isolate(1);
     net.elect(3);
-    // 2 and 3 are a majority of the outgoing half {1 2 3}, but of the incoming {1 3} only half.
+    // 2 and 3 are a majority of the outgoing half {1 2 3}, but not of the incoming half {1 3}.
     expect(net.node(3).basicStatus().role).toBe('candidate');
     net.heal();
     net.elect(3);
@@ -372,7 +374,7 @@ describe('campaigns and changes', () => {
 });
 
 describe('learners', () => {
-  it('get the log without counting for commits', () => {
+  it('receive entries but do not count toward commits', () => {
     const net = new Network([1, 2, 3], { voters: [1, 2], learners: [3] });
     net.elect(1);
     net.propose(1, 'x');
@@ -382,7 +384,7 @@ describe('learners', () => {
     expect(net.peer(1).applied).toEqual(['x']);
   });
 
-  it('vote when they are asked: they may be voters and not know it yet', () => {
+  it('grant votes, because they may have been promoted without knowing it', () => {
     const lone = new TestNode({ self: 3, voters: [1, 2], learners: [3] });
     const [answer] = sentTo(
       lone.step(msgVote('MsgVote', { from: 1, to: 3, term: 1 }, 0, 0)),
@@ -392,7 +394,7 @@ describe('learners', () => {
     expect(answer?.reject).toBe(false);
   });
 
-  it('whose vote does not count where they are known as learners', () => {
+  it('have their votes ignored by a candidate that knows they are learners', () => {
     const lone = new TestNode({ voters: [1, 2], learners: [3] });
     lone.node.campaign();
     lone.flush();
@@ -406,7 +408,7 @@ describe('learners', () => {
     expect(lone.status.role).toBe('candidate');
   });
 
-  it('are promoted and demoted', () => {
+  it('can be promoted, and voters demoted', () => {
     const net = new Network([1, 2, 3], { voters: [1, 2], learners: [3] });
     net.elect(1);
     net.node(1).proposeConfChange(changeV1('v3'));

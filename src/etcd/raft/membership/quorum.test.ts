@@ -20,7 +20,7 @@ const lookupOf =
   (id: NodeId): number | undefined =>
     known[String(id)];
 
-/** By definition: the greatest index that more than half of the voters have. */
+/** Computes the commit index by definition: the highest index on more than half of the voters. */
 function naiveCommitted(of: readonly NodeId[], lookup: (id: NodeId) => number | undefined): number {
   if (of.length === 0) return Infinity;
   let best = 0;
@@ -30,7 +30,7 @@ function naiveCommitted(of: readonly NodeId[], lookup: (id: NodeId) => number | 
 }
 
 describe('commit index', () => {
-  it('is what a naive count says', () => {
+  it('matches a naive count', () => {
     fc.assert(
       fc.property(voters, acks, (of, known) => {
         expect(majorityCommitted(of, lookupOf(known))).toBe(naiveCommitted(of, lookupOf(known)));
@@ -41,7 +41,7 @@ describe('commit index', () => {
     );
   });
 
-  it('of two halves is what both agree on', () => {
+  it('is the minimum of both halves of a joint configuration', () => {
     fc.assert(
       fc.property(voters, voters, acks, (a, b, known) => {
         const lookup = lookupOf(known);
@@ -53,7 +53,7 @@ describe('commit index', () => {
     );
   });
 
-  it('never goes down when an acknowledgement comes in', () => {
+  it('never decreases when an acknowledgment arrives', () => {
     fc.assert(
       fc.property(
         voters,
@@ -77,7 +77,10 @@ const VOTES = fc.dictionary(fc.integer({ min: 1, max: 14 }).map(String), fc.bool
 const votesOf = (given: Readonly<Record<string, boolean>>): Map<NodeId, boolean> =>
   new Map(Object.entries(given).map(([n, vote]) => [nodeId(BigInt(n)), vote]));
 
-/** By definition: won if it stays won whatever the others say, lost if nothing can win it. */
+/**
+ * Computes the result by definition: won regardless of the missing votes, or lost if they cannot
+ * change it.
+ */
 function naiveVote(
   halves: readonly (readonly NodeId[])[],
   votes: ReadonlyMap<NodeId, boolean>,
@@ -90,8 +93,8 @@ function naiveVote(
   return wins(false) ? 'won' : wins(true) ? 'pending' : 'lost';
 }
 
-describe('vote', () => {
-  it('is what a naive count says', () => {
+describe('vote result', () => {
+  it('matches a naive count', () => {
     fc.assert(
       fc.property(voters, VOTES, (of, given) => {
         expect(majorityVote(of, votesOf(given))).toBe(naiveVote([of], votesOf(given)));
@@ -100,7 +103,7 @@ describe('vote', () => {
     );
   });
 
-  it('of two halves is decided by both', () => {
+  it('depends on both halves of a joint configuration', () => {
     fc.assert(
       fc.property(voters, voters, VOTES, (a, b, given) => {
         const votes = votesOf(given);
@@ -111,7 +114,7 @@ describe('vote', () => {
     );
   });
 
-  it('of any two majorities share a voter', () => {
+  it('uses the smallest quorum for which any two majorities overlap', () => {
     for (let n = 1; n <= 11; n++) expect(majorityOf(n) * 2).toBeGreaterThan(n);
     for (let n = 1; n <= 11; n++) expect((majorityOf(n) - 1) * 2).toBeLessThanOrEqual(n);
   });

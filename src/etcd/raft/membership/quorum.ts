@@ -1,25 +1,26 @@
 /**
- * Majorities, and joint majorities of two configurations (paper §6): what is committed, and how a vote stands.
- * An empty half of a joint configuration agrees with everything.
+ * Computes commit indexes and vote results for majority and joint quorums (paper §6). An empty half
+ * of a joint configuration agrees with everything.
  */
 
 import type { NodeId } from '#base/brand.ts';
 
-/** How an election stands. */
 export type VoteResult = 'pending' | 'lost' | 'won';
 
-/** Number of voters that make a majority of `n`. */
+/** Returns the quorum size for `n` voters. */
 export const majorityOf = (n: number): number => Math.floor(n / 2) + 1;
 
 /**
- * Scratch for {@link majorityCommitted}, as long as the longest list so far: computing a commit index makes no garbage.
+ * Scratch array that keeps {@link majorityCommitted} allocation-free. Grows to the longest voter
+ * list seen.
  */
 const ascending: number[] = [];
 
 /**
- * The greatest index that a majority of `voters` has acknowledged (paper §5.3).
- * @param acked the index that a voter is known to have, undefined if nothing is known; must not come back here
- * @returns Infinity for no voters
+ * Returns the highest index that a majority of `voters` has acknowledged (paper §5.3).
+ * @param acked returns a voter's match index, or undefined if unknown; must not reenter this
+ * function
+ * @returns Infinity if there are no voters
  */
 export function majorityCommitted(
   voters: readonly NodeId[],
@@ -30,7 +31,7 @@ export function majorityCommitted(
   let count = 0;
   for (const id of voters) {
     const index = acked(id) ?? 0;
-    // Insertion sort: voters are few.
+    // Insertion sort, since there are few voters.
     let at = count;
     for (; at > 0 && (ascending[at - 1] ?? 0) > index; at--) ascending[at] = ascending[at - 1] ?? 0;
     ascending[at] = index;
@@ -39,7 +40,7 @@ export function majorityCommitted(
   return ascending[n - majorityOf(n)] ?? 0;
 }
 
-/** The greatest index that both halves have committed. */
+/** Returns the highest index committed in both halves. */
 export function jointCommitted(
   incoming: readonly NodeId[],
   outgoing: readonly NodeId[],
@@ -49,7 +50,7 @@ export function jointCommitted(
   return outgoing.length === 0 ? index : Math.min(index, majorityCommitted(outgoing, acked));
 }
 
-/** How the vote stands among `voters`; no voters have won. */
+/** Tallies the votes of `voters`. An empty voter set always wins. */
 export function majorityVote(
   voters: readonly NodeId[],
   votes: ReadonlyMap<NodeId, boolean>,
@@ -67,7 +68,7 @@ export function majorityVote(
   return granted + missing >= quorum ? 'pending' : 'lost';
 }
 
-/** How the vote stands in both halves: lost in one is lost, won needs both. */
+/** Tallies a joint vote. Winning requires both halves, and losing either one loses. */
 export function jointVote(
   incoming: readonly NodeId[],
   outgoing: readonly NodeId[],

@@ -1,45 +1,44 @@
 /**
- * Reads that wait until a quorum confirms the leadership (dissertation §6.4): a request is confirmed by the heartbeats
- * that carry its context or that of a later one. Mutable; owned by the leader's role. It holds what the application
- * asked for and was not answered; a leader that loses a quorum loses its role, and the requests with it.
+ * Queue of reads waiting for a quorum to confirm leadership (dissertation §6.4). A request is
+ * confirmed by heartbeats that carry its context or a later one. The queue belongs to the leader's
+ * role, so pending requests are dropped when the leader steps down.
  */
 
 import { toHex, type Bytes } from '#base/bytes.ts';
 import type { LogIndex, NodeId } from '#base/brand.ts';
 
-/** A read request as it came. */
 export interface ReadRequest {
-  /** Who asked: another node, this one, or NO_NODE for the application of this one. */
+  /** The requesting node, or NO_NODE for the local application. */
   readonly from: NodeId;
   readonly context: Bytes;
 }
 
 interface PendingRead {
   readonly request: ReadRequest;
-  /** The commit index when the request came. */
+  /** The commit index when the request arrived. */
   readonly index: LogIndex;
   readonly acks: Map<NodeId, boolean>;
 }
 
-/** A confirmed read: to be served once `index` is applied. */
+/** A confirmed read, which can be served once `index` is applied. */
 export interface ConfirmedRead {
   readonly request: ReadRequest;
   readonly index: LogIndex;
 }
 
 export class ReadQueue {
-  /** In the order of arrival, by the hex of the context. */
+  /** Keyed by hex-encoded context, in arrival order. */
   readonly #pending = new Map<string, PendingRead>();
 
-  /** Adds a request; a context that waits already is not added again. */
+  /** Adds a request unless its context is already pending. */
   add(request: ReadRequest, index: LogIndex): void {
     const key = toHex(request.context);
     if (!this.#pending.has(key)) this.#pending.set(key, { request, index, acks: new Map() });
   }
 
   /**
-   * Records that `from` answered the heartbeat with this context. Returns everyone who did; undefined if nothing waits
-   * for it.
+   * Records a heartbeat response from `from`. Returns all acknowledgments for the context, or
+   * undefined if it is not pending.
    */
   acknowledge(from: NodeId, context: Bytes): ReadonlyMap<NodeId, boolean> | undefined {
     const acks = this.#pending.get(toHex(context))?.acks;
@@ -47,7 +46,10 @@ export class ReadQueue {
     return acks;
   }
 
-  /** Takes the request with this context and all before it: what confirms one confirms the earlier ones. */
+  /**
+   * Removes and returns the request with this context and all earlier ones, which its confirmation
+   * also covers.
+   */
   confirm(context: Bytes): readonly ConfirmedRead[] {
     const key = toHex(context);
     if (!this.#pending.has(key)) return [];
@@ -60,14 +62,14 @@ export class ReadQueue {
     return confirmed;
   }
 
-  /** The newest waiting context, for the next heartbeat; undefined if nothing waits. */
+  /** Returns the latest pending context, if any, for the next heartbeat. */
   lastContext(): Bytes | undefined {
     let last: Bytes | undefined;
     for (const { request } of this.#pending.values()) last = request.context;
     return last;
   }
 
-  /** Everything that waits, for checkpoints. */
+  /** Returns all pending reads, for checkpoints. */
   items(): readonly {
     readonly request: ReadRequest;
     readonly index: LogIndex;

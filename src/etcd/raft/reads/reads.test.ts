@@ -11,19 +11,16 @@ const answers = (net: Network, n: number): string[] =>
   net.peer(n).reads.map(({ index, context }) => `${fromUtf8(context)}@${index}`);
 
 describe('ReadIndex', () => {
-  it.each([1, 2, 3])(
-    'asked of node %i is answered there, with the leader’s commit index',
-    (asker) => {
-      const net = new Network([1, 2, 3]);
-      net.elect(1);
-      net.propose(1, 'x');
-      net.node(asker).readIndex(utf8('r'));
-      net.settle();
-      expect(answers(net, asker)).toEqual([`r@${net.node(1).basicStatus().commit}`]);
-    },
-  );
+  it.each([1, 2, 3])('returns the leader’s commit index to requesting node %i', (asker) => {
+    const net = new Network([1, 2, 3]);
+    net.elect(1);
+    net.propose(1, 'x');
+    net.node(asker).readIndex(utf8('r'));
+    net.settle();
+    expect(answers(net, asker)).toEqual([`r@${net.node(1).basicStatus().commit}`]);
+  });
 
-  it('asked of a learner too', () => {
+  it('works on a learner', () => {
     const net = new Network([1, 2, 3], { voters: [1, 2], learners: [3] });
     net.elect(1);
     net.node(3).readIndex(utf8('r'));
@@ -31,7 +28,7 @@ describe('ReadIndex', () => {
     expect(answers(net, 3)).toHaveLength(1);
   });
 
-  it('is not answered by a leader that hears from no quorum', () => {
+  it('is not served by a leader without a quorum', () => {
     const net = new Network([1, 2, 3]);
     net.elect(1);
     net.isolate(1);
@@ -40,7 +37,7 @@ describe('ReadIndex', () => {
     expect(answers(net, 1)).toEqual([]);
   });
 
-  it('is, under leases, and by the only voter at once', () => {
+  it('is served immediately with lease-based reads or a single voter', () => {
     const lease = new Network([1, 2, 3], { readOnly: 'lease-based', checkQuorum: true });
     lease.elect(1);
     lease.isolate(1);
@@ -54,7 +51,7 @@ describe('ReadIndex', () => {
     expect(answers(single, 1)).toHaveLength(1);
   });
 
-  it('waits on a fresh leader until it has committed in its term, and then has that index', () => {
+  it('waits until a new leader commits in its term, then returns that index', () => {
     const net = new Network([1, 2, 3]);
     net.filter = ({ type }) => type !== 'MsgApp';
     net.elect(1);
@@ -70,7 +67,7 @@ describe('ReadIndex', () => {
     expect(answers(net, 1)).toEqual([`early@${net.node(1).basicStatus().commit}`]);
   });
 
-  it('without a known leader is dropped', () => {
+  it('is dropped without a known leader', () => {
     const lone = new TestNode();
     lone.node.readIndex(utf8('r'));
     expect(lone.eventsOf('read-dropped-without-leader')).toHaveLength(1);
@@ -81,7 +78,7 @@ describe('ReadIndex', () => {
     expect(lone.flush()).toEqual([]);
   });
 
-  it('whose heartbeats are lost is confirmed by the next ones, which carry the newest context', () => {
+  it('recovers from lost heartbeats, because the next ones carry the latest context', () => {
     const net = new Network([1, 2, 3]);
     net.elect(1);
     net.isolate(1);
@@ -101,7 +98,7 @@ describe('ReadIndex', () => {
     expect(contexts.slice(2)).toEqual(['', '']);
   });
 
-  it('confirmed by a later one’s heartbeats is confirmed with it, in order', () => {
+  it('confirms earlier requests, in order, along with a later one', () => {
     const net = new Network([1, 2, 3]);
     net.elect(1);
     for (const name of ['a', 'b', 'c']) net.node(1).readIndex(utf8(name));
@@ -111,46 +108,50 @@ describe('ReadIndex', () => {
   });
 
   it.each([
-    // The outgoing half is {1 2 3}, the incoming {1 3 4}: the first answer completes one of them, the second the other.
+    // The outgoing half is {1 2 3} and the incoming half is {1 3 4}. Each response completes one of
+    // the quorums.
     [2, 4],
     [4, 2],
-  ])('needs both halves of a joint configuration: %i first', (first, second) => {
-    const lone = new TestNode({ voters: [1, 2, 3], log: [1], commit: 1, applied: 1 }).lead();
-    lone.step(msgAppResp({ from: 2, term: 2 }, 2));
-    lone.node.applyConfChange({
-      version: 2,
-      transition: 'joint-explicit',
-      changes: [
-        { type: 'remove-node', nodeId: id(2) },
-        { type: 'add-node', nodeId: id(4) },
-      ],
-      context: utf8(''),
-    });
-    lone.node.readIndex(utf8('r'));
-    lone.flush();
-    const answer = (from: number) =>
-      ({
-        type: 'MsgHeartbeatResp',
-        from: id(from),
-        to: id(1),
-        term: lone.status.term,
-        context: utf8('r'),
-      }) as const;
-    const reads = (): number => lone.eventsOf('read-confirmed').length;
-    lone.step(answer(first));
-    expect(reads()).toBe(0);
-    lone.step(answer(second));
-    expect(reads()).toBe(1);
-    expect(lone.eventsOf('read-confirmed')[0]).toMatchObject({
-      index: 2,
-      acks: [id(1), id(2), id(4)],
-    });
-  });
+  ])(
+    'requires both halves of a joint configuration, with node %i responding first',
+    (first, second) => {
+      const lone = new TestNode({ voters: [1, 2, 3], log: [1], commit: 1, applied: 1 }).lead();
+      lone.step(msgAppResp({ from: 2, term: 2 }, 2));
+      lone.node.applyConfChange({
+        version: 2,
+        transition: 'joint-explicit',
+        changes: [
+          { type: 'remove-node', nodeId: id(2) },
+          { type: 'add-node', nodeId: id(4) },
+        ],
+        context: utf8(''),
+      });
+      lone.node.readIndex(utf8('r'));
+      lone.flush();
+      const answer = (from: number) =>
+        ({
+          type: 'MsgHeartbeatResp',
+          from: id(from),
+          to: id(1),
+          term: lone.status.term,
+          context: utf8('r'),
+        }) as const;
+      const reads = (): number => lone.eventsOf('read-confirmed').length;
+      lone.step(answer(first));
+      expect(reads()).toBe(0);
+      lone.step(answer(second));
+      expect(reads()).toBe(1);
+      expect(lone.eventsOf('read-confirmed')[0]).toMatchObject({
+        index: 2,
+        acks: [id(1), id(2), id(4)],
+      });
+    },
+  );
 
   it.each([
     ['the only voter', { voters: [1] }, [id(1)]],
     ['a leader under leases', { config: { readOnly: 'lease-based', checkQuorum: true } }, []],
-  ] as const)('tells who confirmed it: %s', (_who, start, acks) => {
+  ] as const)('reports which nodes confirmed it: %s', (_who, start, acks) => {
     const lone = new TestNode({ log: [1], commit: 1, applied: 1, ...start }).lead();
     if (lone.status.commit < 2) lone.step(msgAppResp({ from: 2, term: 2 }, 2));
     lone.node.readIndex(utf8('r'));
@@ -158,7 +159,7 @@ describe('ReadIndex', () => {
     expect(lone.node.peekReady().readStates).toEqual([{ index: 2, context: utf8('r') }]);
   });
 
-  it('that comes back to who asked is answered here, without a message', () => {
+  it('is served locally, without a message, when forwarded back to the requester', () => {
     const lone = new TestNode({ voters: [1], log: [1], commit: 1, applied: 1 }).lead();
     lone.flush();
     lone.node.stepLocal({
@@ -172,7 +173,7 @@ describe('ReadIndex', () => {
     expect(lone.flush()).toEqual([]);
   });
 
-  it('that waited is started once', () => {
+  it('starts a postponed read only once', () => {
     const lone = new TestNode({
       log: [1],
       commit: 1,
@@ -191,7 +192,7 @@ describe('ReadIndex', () => {
     ]);
   });
 
-  it('answered without a quorum, by a rule broken on purpose, can be out of date', () => {
+  it('can be stale when the quorum check is deliberately broken', () => {
     const net = new Network([1, 2, 3], { broken: { readWithoutQuorum: true } });
     net.elect(1);
     net.isolate(1);
@@ -202,7 +203,7 @@ describe('ReadIndex', () => {
     expect(net.peer(1).reads[0]?.index).toBeLessThan(net.node(2).basicStatus().commit);
   });
 
-  it('is lost with the leadership', () => {
+  it('is dropped when leadership is lost', () => {
     const net = new Network([1, 2, 3]);
     net.elect(1);
     net.isolate(1);
@@ -216,8 +217,8 @@ describe('ReadIndex', () => {
   });
 });
 
-describe('the queue of reads', () => {
-  it('takes a context once, and confirms up to it', () => {
+describe('ReadQueue', () => {
+  it('ignores a duplicate context and confirms requests up to a given one', () => {
     const queue = new ReadQueue();
     const request = (name: string) => ({ from: NO_NODE, context: utf8(name) });
     queue.add(request('a'), logIndex(1));
@@ -232,7 +233,7 @@ describe('the queue of reads', () => {
     expect(queue.confirm(utf8('a'))).toEqual([]);
   });
 
-  it('leaves what came after the confirmed context, with its answers', () => {
+  it('keeps later requests and their acknowledgments', () => {
     const queue = new ReadQueue();
     for (const [i, name] of ['a', 'b', 'c'].entries())
       queue.add({ from: id(2), context: utf8(name) }, logIndex(i + 1));

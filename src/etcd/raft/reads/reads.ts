@@ -9,7 +9,7 @@ import type { ReadRequest } from '#etcd/raft/reads/read-only.ts';
 import { broadcastHeartbeatWith } from '#etcd/raft/replication/replicate.ts';
 import { send } from '#etcd/raft/send.ts';
 
-/** Gives the index to who asked: the application here, or another node. */
+/** Delivers the read index to the local application or the requesting node. */
 export function answerRead(
   core: RaftState,
   request: ReadRequest,
@@ -30,7 +30,10 @@ export function answerRead(
     });
 }
 
-/** A leader's answer: at once if it is the only voter, after its first commit otherwise. */
+/**
+ * Handles a read request on the leader. A sole voter responds immediately. Otherwise, the read
+ * waits for the first commit in this term.
+ */
 export function handleReadIndex(core: RaftState, role: LeaderRole, message: MsgReadIndex): void {
   const request = { from: message.from, context: message.context };
   const isSingle = core.config.voters.length === 1 && !isJoint(core.config);
@@ -39,7 +42,7 @@ export function handleReadIndex(core: RaftState, role: LeaderRole, message: MsgR
   } else if (hasCommittedInTerm(core)) {
     startRead(core, role, request);
   } else {
-    // The commit index of a fresh leader may be behind that of the one before it.
+    // A new leader's commit index may lag behind its predecessor's.
     core.emit({ type: 'read-postponed', term: core.term });
     role.postponedReads.push(request);
   }
@@ -55,7 +58,7 @@ function startRead(core: RaftState, role: LeaderRole, request: ReadRequest): voi
   broadcastHeartbeatWith(core, role, request.context);
 }
 
-/** Starts the reads that waited for this leader's first commit. */
+/** Starts the reads that were waiting for this leader's first commit. */
 export function releasePostponedReads(core: RaftState, role: LeaderRole): void {
   if (role.postponedReads.length === 0 || !hasCommittedInTerm(core)) return;
   const requests = role.postponedReads;

@@ -1,11 +1,11 @@
-/** When a leader may take entries for committed (paper §5.3, §5.4.2, §6). */
+/** The leader's commit rules (paper §5.3, §5.4.2, §6). */
 
 import { logIndex, type LogIndex, type NodeId } from '#base/brand.ts';
 import { compareIds, isVoter, voterIds } from '#etcd/raft/membership/configuration.ts';
 import type { RaftState, LeaderRole } from '#etcd/raft/core.ts';
 import { jointCommitted, majorityOf } from '#etcd/raft/membership/quorum.ts';
 
-/** The greatest index that a quorum has; Infinity without voters. */
+/** Returns the highest index replicated on a quorum, or Infinity if there are no voters. */
 export function quorumIndex(core: RaftState, role: LeaderRole): number {
   const acked = (id: NodeId): number | undefined => role.progress.get(id)?.match;
   const { broken } = core.settings;
@@ -19,7 +19,10 @@ export function quorumIndex(core: RaftState, role: LeaderRole): number {
   return jointCommitted(voters, broken.ignoreOutgoing === true ? [] : outgoing, acked);
 }
 
-/** For rules broken on purpose: the greatest index that `count` of these nodes have. */
+/**
+ * Returns the highest index replicated on `count` of the nodes. Used only by deliberately broken
+ * rules.
+ */
 function heldBy(
   ids: readonly NodeId[],
   count: number,
@@ -30,9 +33,10 @@ function heldBy(
 }
 
 /**
- * Moves the commit index up to what a quorum has, if that entry is of this leader's term: older ones are only committed
- * along with it, since counting their copies proves nothing (paper §5.4.2, figure 8).
- * @returns whether the commit index moved
+ * Advances the commit index to the quorum index if that entry is from the current term. Older
+ * entries are committed only indirectly, because counting their replicas is unsafe (paper §5.4.2,
+ * figure 8).
+ * @returns whether the commit index advanced
  */
 export function maybeCommit(core: RaftState, role: LeaderRole): boolean {
   const at = quorumIndex(core, role);
@@ -60,8 +64,8 @@ export function maybeCommit(core: RaftState, role: LeaderRole): boolean {
 }
 
 /**
- * True if this leader has committed an entry of its own term: only then is its commit index known to be the newest
- * (paper §8).
+ * Returns whether this leader has committed an entry in its term. Only then is its commit index
+ * known to be up to date (paper §8).
  */
 export const hasCommittedInTerm = (core: RaftState): boolean =>
   core.log.termOrZero(core.log.committed) === core.term;

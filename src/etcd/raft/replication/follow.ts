@@ -1,4 +1,4 @@
-/** What a follower does with its leader's messages (paper §5.3, §7). */
+/** A follower's handling of messages from its leader (paper §5.3, §7). */
 
 import { logIndex, term as termOf, type LogIndex, type NodeId } from '#base/brand.ts';
 import type { RaftState } from '#etcd/raft/core.ts';
@@ -6,7 +6,7 @@ import { NO_LIMIT, type Entry } from '#etcd/raft/log/entry.ts';
 import type { MsgApp, MsgHeartbeat } from '#etcd/raft/message.ts';
 import { send, sendAfterAppend } from '#etcd/raft/send.ts';
 
-/** Tells the sender that everything up to `index` is here; leaves when it is durable. */
+/** Acknowledges the log up to `index`. The response is sent once the entries are durable. */
 export function acknowledge(core: RaftState, to: NodeId, index: LogIndex): void {
   sendAfterAppend(core, {
     type: 'MsgAppResp',
@@ -20,12 +20,12 @@ export function acknowledge(core: RaftState, to: NodeId, index: LogIndex): void 
   });
 }
 
-/** Takes over entries, or says where the logs may agree. */
+/** Appends the leader's entries, or rejects them with a hint about where the logs may match. */
 export function handleAppend(core: RaftState, message: MsgApp): void {
   const { log } = core;
   const previous = { term: message.logTerm, index: message.index };
   if (previous.index < log.committed) {
-    // An old message: what is committed here agrees with every leader's log.
+    // The message is stale. Committed entries match every leader's log.
     core.emit({
       type: 'stale-append-answered',
       peer: message.from,
@@ -43,7 +43,8 @@ export function handleAppend(core: RaftState, message: MsgApp): void {
     return;
   }
   const ownTerm = log.termOrZero(message.index);
-  // Skip all of our entries whose term is above the leader's: the logs can only agree before them.
+  // Skip local entries whose term exceeds the message's `logTerm`, because the logs can only match
+  // before them.
   const end = log.lastIndex();
   const hint = log.findConflictByTerm(message.index < end ? message.index : end, message.logTerm);
   core.emit({
@@ -67,7 +68,10 @@ export function handleAppend(core: RaftState, message: MsgApp): void {
   });
 }
 
-/** The entry before the message's; with Log Matching broken on purpose, whatever stands there. */
+/**
+ * Returns the ID of the entry preceding the message's entries. With `skipLogMatching`, uses the
+ * local term at that index.
+ */
 function matchedOr(
   core: RaftState,
   message: MsgApp,
@@ -80,7 +84,7 @@ function matchedOr(
   };
 }
 
-/** Broken on purpose: what stands in the log already is taken for what the leader sent. */
+/** Implements `keepConflicting` by substituting existing local entries for the leader's. */
 function keptOr(core: RaftState, { entries }: MsgApp): readonly Entry[] {
   const { log } = core;
   return entries.map((entry) => {
@@ -92,7 +96,7 @@ function keptOr(core: RaftState, { entries }: MsgApp): readonly Entry[] {
   });
 }
 
-/** A leader's sign of life, which may also move the commit index. */
+/** Responds to a heartbeat, which may also advance the commit index. */
 export function handleHeartbeat(core: RaftState, message: MsgHeartbeat): void {
   core.log.commitTo(message.commit, 'told-by-leader');
   send(core, {

@@ -1,14 +1,14 @@
 /**
- * The window of append messages that a peer has not acknowledged yet: the last index and the bytes of each, oldest
- * first. Limited in messages and in bytes. Mutable; owned by one progress.
+ * Sliding window of a peer's unacknowledged appends, holding the last index and size of each,
+ * oldest first. Limited by message count and bytes. Owned by one progress.
  */
 
 import { assert } from '#base/assert.ts';
 
 export interface InflightLimits {
-  /** Messages, at least 1. */
+  /** At least 1. */
   readonly messagesMax: number;
-  /** Bytes of payload; NO_LIMIT for none. The message that crosses the limit is still sent. */
+  /** Payload limit, or NO_LIMIT. The message that crosses the limit is still sent. */
   readonly bytesMax: number;
 }
 
@@ -16,7 +16,7 @@ export class Inflights {
   readonly #limits: InflightLimits;
   #indexes: number[] = [];
   #sizes: number[] = [];
-  /** The oldest message's place in the two lists. */
+  /** Position of the oldest message in both arrays. */
   #start = 0;
   #bytes = 0;
 
@@ -24,17 +24,19 @@ export class Inflights {
     this.#limits = limits;
   }
 
-  /** Messages in flight. */
   get count(): number {
     return this.#indexes.length - this.#start;
   }
 
-  /** True when nothing more may be sent. */
+  /** Whether no more messages may be sent. */
   get full(): boolean {
     return this.count >= this.#limits.messagesMax || this.#bytes >= this.#limits.bytesMax;
   }
 
-  /** Adds a message that ends at `index`. The window must not be full, and indexes must not go down. */
+  /**
+   * Adds a message whose last entry is `index`. The window must not be full, and indexes must not
+   * decrease.
+   */
   add(index: number, bytes: number): void {
     assert(
       !this.full,
@@ -51,13 +53,14 @@ export class Inflights {
     this.#bytes += bytes;
   }
 
-  /** Forgets every message that ends at or before `index`. */
+  /** Frees all messages that end at or before `index`. */
   freeUpTo(index: number): void {
     while (this.#start < this.#indexes.length && (this.#indexes[this.#start] ?? 0) <= index) {
       this.#bytes -= this.#sizes[this.#start] ?? 0;
       this.#start += 1;
     }
-    // Cut off what was passed, but only when it is half of the list: a shift for every message would cost its length.
+    // Trim only when half of the array is unused. Shifting for every message would take linear
+    // time.
     if (this.#start * 2 >= this.#indexes.length) {
       this.#indexes = this.#indexes.slice(this.#start);
       this.#sizes = this.#sizes.slice(this.#start);
@@ -65,7 +68,7 @@ export class Inflights {
     }
   }
 
-  /** The messages in flight, oldest first, for checkpoints. */
+  /** Returns the in-flight messages, oldest first, for checkpoints. */
   items(): readonly { readonly index: number; readonly bytes: number }[] {
     return this.#indexes
       .slice(this.#start)

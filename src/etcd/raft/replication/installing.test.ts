@@ -1,4 +1,4 @@
-/** What a node does and says while a configuration or a snapshot becomes its own (paper §6 and §7; dissertation §4). */
+/** Tests the installation of configurations and snapshots (paper §6 and §7; dissertation §4). */
 
 import { describe, expect, it } from 'vitest';
 import { NO_NODE } from '#base/brand.ts';
@@ -31,7 +31,7 @@ const changeOf = (text: string, transition: ConfChangeTransition = 'auto'): Conf
   context: EMPTY_BYTES,
 });
 
-/** A leader of term 2 whose three entries everyone has. */
+/** Creates a leader in term 2 whose three entries are fully replicated. */
 function leader(start: NodeStart = {}): TestNode {
   const lone = new TestNode({ log: [1, 1], commit: 2, applied: 2, ...start }).lead();
   for (const from of [...lone.status.config.voters, ...lone.status.config.learners]) {
@@ -40,8 +40,8 @@ function leader(start: NodeStart = {}): TestNode {
   return lone;
 }
 
-describe('a leader’s new configuration', () => {
-  it('begins the progress of a peer anew that the same change removes and adds', () => {
+describe('a configuration change on the leader', () => {
+  it('resets the progress of a peer that is removed and re-added', () => {
     const lone = leader({ learners: [4] });
     const progressOf4 = (): unknown => lone.status.progressById.get(id(4));
     expect(progressOf4()).toMatchObject({ state: 'replicate', match: 3, next: 4 });
@@ -49,7 +49,7 @@ describe('a leader’s new configuration', () => {
     expect(progressOf4()).toMatchObject({ state: 'probe', match: 0, next: 3, recentActive: true });
   });
 
-  it('keeps the progress of those who stay', () => {
+  it('keeps the progress of remaining peers', () => {
     const lone = leader();
     const before = lone.status.progressById.get(id(2));
     lone.node.applyConfChange(changeOf('l4'));
@@ -59,7 +59,7 @@ describe('a leader’s new configuration', () => {
     expect([...lone.status.progressById.keys()]).toEqual([1, 2, 3].map(id));
   });
 
-  it('probes new peers from the last entry on, and bothers nobody who has everything', () => {
+  it('probes new peers from the last entry and sends nothing to up-to-date ones', () => {
     const lone = leader();
     lone.node.applyConfChange(changeOf('v4'));
     const sent = lone.flush();
@@ -71,7 +71,7 @@ describe('a leader’s new configuration', () => {
     });
   });
 
-  it('tells everyone of what a smaller quorum commits', () => {
+  it('broadcasts the commit index reached by a smaller quorum', () => {
     const lone = leader({ voters: [1, 2, 3, 4] });
     lone.node.propose(utf8('x'));
     lone.flush();
@@ -82,7 +82,7 @@ describe('a leader’s new configuration', () => {
     expect(sentTo(lone.flush(), 2, 'MsgApp').map(({ commit }) => commit)).toEqual([4]);
   });
 
-  it('does not end a transfer to one who still votes in the outgoing half', () => {
+  it('does not abort a transfer to a voter in the outgoing half', () => {
     const lone = leader();
     lone.node.transferLeader(id(3));
     lone.node.applyConfChange(changeOf('r3', 'joint-explicit'));
@@ -94,7 +94,7 @@ describe('a leader’s new configuration', () => {
     ]);
   });
 
-  it('says why a leader that is voter no more steps down', () => {
+  it('reports why a removed or demoted leader steps down', () => {
     const removed = leader({ config: { stepDownOnRemoval: true } });
     removed.node.applyConfChange(changeOf('r1'));
     expect(removed.eventsOf('became-follower').at(-1)).toEqual({
@@ -111,7 +111,7 @@ describe('a leader’s new configuration', () => {
     ]);
   });
 
-  it('that is impossible is refused with the reason', () => {
+  it('throws with the reason if it is invalid', () => {
     const lone = leader({ voters: [1] });
     expect(() => lone.node.applyConfChange(changeOf('r1'))).toThrow(
       'configuration change refused when applied: removed all voters',
@@ -120,7 +120,7 @@ describe('a leader’s new configuration', () => {
 });
 
 describe('a received snapshot', () => {
-  it('without this node is answered with what is committed, not with what the log has', () => {
+  it('that excludes this node is acknowledged with the commit index, not the last index', () => {
     const lone = new TestNode({ log: [1, 1, 1], commit: 1 });
     expect(lone.step(msgSnap({ from: 2, term: 1 }, snapshotAt(9, 1, [2, 3])))).toEqual([
       msgAppResp({ from: 1, to: 2, term: 1 }, 1),
@@ -131,7 +131,7 @@ describe('a received snapshot', () => {
     expect(lone.eventsOf('snapshot-restored')).toEqual([]);
   });
 
-  it('of entries that the log has says by what the commit index moved', () => {
+  it('that the log already covers advances the commit index with reason snapshot', () => {
     const lone = new TestNode({ log: [1, 1, 1], commit: 1 });
     lone.step(msgSnap({ from: 2, term: 1 }, snapshotAt(2, 1, [1, 2, 3])));
     expect(lone.eventsOf('commit-advanced')).toEqual([
@@ -139,7 +139,7 @@ describe('a received snapshot', () => {
     ]);
   });
 
-  it('on a node that leads, which cannot be, makes it follower of nobody in a new term', () => {
+  it('turns a leader, which should never get one, into a leaderless follower in a new term', () => {
     const lone = leader();
     handleSnapshot(
       lone.node.state().core,
@@ -163,8 +163,8 @@ describe('a received snapshot', () => {
   });
 });
 
-describe('what is reported as applied', () => {
-  it('never goes back: an answer of before a snapshot may come after it', () => {
+describe('reporting entries as applied', () => {
+  it('never lowers the applied index on a stale response', () => {
     const lone = new TestNode({ log: [1, 1], term: 1, commit: 2, applied: 2 });
     lone.node.stepLocal({
       type: 'MsgStorageApplyResp',
@@ -178,7 +178,7 @@ describe('what is reported as applied', () => {
     expect(lone.status.applied).toBe(3);
   });
 
-  it('leaves a joint configuration by an empty change, sent to everyone at once', () => {
+  it('auto-leaves a joint configuration by broadcasting an empty change', () => {
     const lone = leader();
     lone.node.proposeConfChange(changeOf('v4 v5'));
     lone.flush();
@@ -192,7 +192,7 @@ describe('what is reported as applied', () => {
     expect(lone.eventsOf('auto-leave-started')).toMatchObject([{ config: { autoLeave: true } }]);
   });
 
-  it('sends nothing when a transfer keeps it from leaving', () => {
+  it('does not auto-leave during a leadership transfer', () => {
     const lone = leader();
     lone.node.proposeConfChange(changeOf('v4 v5'));
     lone.flush();
@@ -202,12 +202,13 @@ describe('what is reported as applied', () => {
     const sent = lone.step(msgAppResp({ from: 4, term: 2 }, 4));
     expect(lone.eventsOf('auto-leave-refused')).toMatchObject([{ config: { autoLeave: true } }]);
     expect(lone.eventsOf('auto-leave-started')).toEqual([]);
-    expect(sentTo(sent, 2, 'MsgApp')).toMatchObject([{ commit: 4, entries: [] }]); // of the commit, and no second one
+    // Only the commit update, with no second append.
+    expect(sentTo(sent, 2, 'MsgApp')).toMatchObject([{ commit: 4, entries: [] }]);
   });
 });
 
-describe('votes of a node that a snapshot waits for', () => {
-  it('do not make it leader', () => {
+describe('a node with a pending snapshot', () => {
+  it('does not become leader on receiving votes', () => {
     const lone = new TestNode({ log: [1] });
     lone.node.step(msgSnap({ from: 2, term: 1 }, snapshotAt(9, 1, [1, 2, 3])));
     lone.node.campaign();

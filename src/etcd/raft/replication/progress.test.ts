@@ -7,8 +7,8 @@ import * as progress from '#etcd/raft/replication/progress.ts';
 
 const LIMITS = { messagesMax: 3, bytesMax: NO_LIMIT };
 
-describe('the window of inflight messages', () => {
-  it('is full by messages or by bytes, and the message that crosses the bytes still goes', () => {
+describe('Inflights', () => {
+  it('admits the message that crosses the byte limit, then reports full', () => {
     const byBytes = new Inflights({ messagesMax: 9, bytesMax: 100 });
     byBytes.add(1, 60);
     expect(byBytes.full).toBe(false);
@@ -21,7 +21,7 @@ describe('the window of inflight messages', () => {
     expect([byBytes.full, byBytes.count]).toEqual([false, 1]);
   });
 
-  it('is full when the bytes reach the limit exactly', () => {
+  it('is full at exactly the byte limit', () => {
     const window = new Inflights({ messagesMax: 9, bytesMax: 100 });
     window.add(1, 99);
     expect(window.full).toBe(false);
@@ -30,7 +30,7 @@ describe('the window of inflight messages', () => {
     expect(window.full).toBe(true);
   });
 
-  it('takes messages in the order of their ends only', () => {
+  it('throws if an index decreases', () => {
     const window = new Inflights({ messagesMax: 9, bytesMax: NO_LIMIT });
     for (const index of [1, 5, 8]) window.add(index, 1);
     expect(() => window.add(7, 1)).toThrow('inflight index 7 below the last one 8');
@@ -41,7 +41,7 @@ describe('the window of inflight messages', () => {
     expect(window.items()).toEqual([{ index: 2, bytes: 1 }]);
   });
 
-  it('is a queue of limited length, against a naive one', () => {
+  it('matches a naive bounded queue', () => {
     fc.assert(
       fc.property(fc.array(fc.tuple(fc.boolean(), fc.nat(20)), { maxLength: 60 }), (ops) => {
         const window = new Inflights(LIMITS);
@@ -70,7 +70,7 @@ describe('progress', () => {
     match: logIndex(match),
   });
 
-  it('of a probe pauses after entries, not after an empty append', () => {
+  it('in probe state pauses after sending entries, but not after an empty append', () => {
     const of = probing(0, 5);
     progress.recordAppend(of, 0, 0);
     expect(progress.isPaused(of)).toBe(false);
@@ -80,7 +80,7 @@ describe('progress', () => {
     expect(progress.isPaused(of)).toBe(false);
   });
 
-  it('of a replicating peer moves on with what is sent, and pauses when the window is full', () => {
+  it('in replicate state advances next on send and pauses when the window is full', () => {
     const of = probing(4, 5);
     progress.becomeReplicate(of, LIMITS);
     progress.recordAppend(of, 2, 10);
@@ -90,7 +90,7 @@ describe('progress', () => {
     expect([of.next, progress.isPaused(of)]).toEqual([9, true]);
   });
 
-  it('of a snapshot waits, and goes on after it', () => {
+  it('in snapshot state pauses, then resumes probing', () => {
     const of = probing(1, 9);
     progress.becomeSnapshot(of, logIndex(20));
     expect([progress.isPaused(of), of.next, of.sentCommit]).toEqual([true, 21, 20]);
@@ -102,7 +102,7 @@ describe('progress', () => {
     expect([of.next, of.sentCommit]).toEqual([2, 1]);
   });
 
-  it('of a snapshot that is older than what the peer acknowledged meanwhile goes on from there', () => {
+  it('resumes from match if the peer acknowledged past the pending snapshot', () => {
     const of = probing(1, 9);
     progress.becomeSnapshot(of, logIndex(5));
     progress.raiseMatch(of, logIndex(8));
@@ -111,7 +111,7 @@ describe('progress', () => {
     expect(progress.isPaused(of)).toBe(false);
   });
 
-  it('of a snapshot is not one of what the peer has already', () => {
+  it('throws on a snapshot older than match', () => {
     expect(() => progress.becomeSnapshot(probing(6, 7), logIndex(5))).toThrow(
       'snapshot 5 ends before what is known to match(6)',
     );
@@ -122,7 +122,7 @@ describe('progress', () => {
     expect(progress.isPaused(of)).toBe(false);
   });
 
-  it('is held back by a report only while it probes', () => {
+  it('is paused by pauseProbe only in probe state', () => {
     const of = probing(4, 5);
     progress.pauseProbe(of);
     expect(progress.isPaused(of)).toBe(true);
@@ -131,7 +131,7 @@ describe('progress', () => {
     expect(progress.isPaused(of)).toBe(false);
   });
 
-  it('that probes again takes back what it said of commits beyond what is known', () => {
+  it('lowers sentCommit when returning to probe state', () => {
     const of = probing(3, 4);
     progress.becomeReplicate(of, LIMITS);
     progress.recordAppend(of, 4, 1);
@@ -140,7 +140,7 @@ describe('progress', () => {
     expect([of.next, of.sentCommit]).toEqual([4, 3]);
   });
 
-  it('takes only news as news', () => {
+  it('raises match only for a higher index', () => {
     const of = probing(3, 5);
     expect(progress.raiseMatch(of, logIndex(3))).toBe(false);
     expect(progress.raiseMatch(of, logIndex(4))).toBe(true);
@@ -150,7 +150,7 @@ describe('progress', () => {
   });
 
   it.each([
-    // match, next, rejected, hint → next; false for a rejection that is out of date
+    // replicating, match, next, rejected, hint, expected next (undefined for a stale rejection)
     [false, 0, 10, 9, 5, 6],
     [false, 0, 10, 9, 12, 9],
     [false, 3, 10, 9, 1, 4],
@@ -176,14 +176,15 @@ describe('progress', () => {
     },
   );
 
-  it('tells a peer of a commit that it can use and was not told', () => {
+  it('bumps the commit index only if the peer can use it and has not received it', () => {
     const of = { ...probing(5, 8), sentCommit: logIndex(4) };
     expect(progress.canBumpCommit(of, logIndex(4))).toBe(false);
     expect(progress.canBumpCommit(of, logIndex(5))).toBe(true);
-    expect(progress.canBumpCommit({ ...of, sentCommit: logIndex(7) }, logIndex(9))).toBe(false); // it has nothing more to commit
+    // The peer has nothing more to commit.
+    expect(progress.canBumpCommit({ ...of, sentCommit: logIndex(7) }, logIndex(9))).toBe(false);
   });
 
-  it('is seen as plain data', () => {
+  it('converts to a plain-data view', () => {
     const of = probing(5, 6);
     progress.becomeReplicate(of, { messagesMax: 1, bytesMax: NO_LIMIT });
     progress.recordAppend(of, 1, 1);

@@ -1,13 +1,12 @@
 /**
- * What a leader knows of one peer's log, and how it sends to it. The flow is a state of its own (each with only its own
- * fields):
+ * The leader's view of one peer's log. Owned by the leader's role. Each flow state has its own
+ * fields:
  *
- * - probe: the peer's log end is not known; one append with entries at a time;
- * - replicate: appends are sent one after the other without waiting, up to the window of inflight messages;
- * - snapshot: a snapshot is on its way; nothing is sent until it is known to have arrived or failed.
+ * - probe: the peer's last index is unknown, so one nonempty append is sent at a time.
+ * - replicate: appends are pipelined, up to the in-flight limit.
+ * - snapshot: a snapshot is in flight, and nothing is sent until it succeeds or fails.
  *
- * Invariants: `match < next`; in replicate, everything in [match+1, next) is in flight. Mutable; owned by the leader's
- * role.
+ * Invariants: `match < next`. In replicate state, all entries in [match+1, next) are in flight.
  */
 
 import { assert } from '#base/assert.ts';
@@ -16,12 +15,15 @@ import { Inflights, type InflightLimits } from '#etcd/raft/replication/inflights
 
 export interface ProbeFlow {
   readonly type: 'probe';
-  /** An append with entries is out: wait for an answer or a heartbeat's. */
+  /** Whether a nonempty append is outstanding. Cleared by an append or heartbeat response. */
   paused: boolean;
 }
 export interface ReplicateFlow {
   readonly type: 'replicate';
-  /** The window was full after the last append. A heartbeat's answer lifts it for one empty append. */
+  /**
+   * Whether the window was full after the last append. A heartbeat response clears it for one empty
+   * append.
+   */
   paused: boolean;
   readonly inflights: Inflights;
 }
@@ -32,13 +34,15 @@ export interface SnapshotFlow {
 export type Flow = ProbeFlow | ReplicateFlow | SnapshotFlow;
 
 export interface Progress {
-  /** The peer is known to have the log up to here. Never goes down; always below `next`. */
+  /**
+   * Highest index known to be replicated on the peer. Never decreases, and is always below `next`.
+   */
   match: LogIndex;
-  /** The next append starts here. */
+  /** First index of the next append. */
   next: LogIndex;
-  /** The highest commit index that was sent and is known to have been usable by the peer. */
+  /** Highest commit index sent that the peer is known to be able to use. */
   sentCommit: LogIndex;
-  /** Something came from the peer since the last check of the quorum. */
+  /** Whether the peer has sent a message since the last quorum check. */
   recentActive: boolean;
   flow: Flow;
 }
@@ -47,7 +51,7 @@ const min = (a: LogIndex, b: LogIndex): LogIndex => (a < b ? a : b);
 const after = (index: LogIndex): LogIndex => logIndex(index + 1);
 const before = (index: LogIndex): LogIndex => logIndex(index - 1);
 
-/** The progress of a peer of which nothing is known: the next entry to send is `next`. */
+/** Creates the progress of a peer whose log is unknown, probing from `next`. */
 export const newProgress = (next: LogIndex, recentActive: boolean): Progress => ({
   match: logIndex(0),
   next,
@@ -56,11 +60,11 @@ export const newProgress = (next: LogIndex, recentActive: boolean): Progress => 
   flow: { type: 'probe', paused: false },
 });
 
-/** True while nothing with entries may be sent. */
+/** Returns whether sending entries to the peer is paused. */
 export const isPaused = ({ flow }: Progress): boolean =>
   flow.type === 'snapshot' ? true : flow.paused;
 
-/** Goes back to probing: from just after what is known, or after the snapshot that was sent. */
+/** Switches to probe state, starting after `match` or after the pending snapshot. */
 export function becomeProbe(progress: Progress): void {
   const { flow } = progress;
   const known = after(progress.match);
@@ -70,20 +74,20 @@ export function becomeProbe(progress: Progress): void {
   progress.sentCommit = min(progress.sentCommit, before(progress.next));
 }
 
-/** After a failed snapshot: probe from what is known, as if none had been sent. */
+/** Switches to probe state after a failed snapshot, starting after `match`. */
 export function becomeProbeAfterFailure(progress: Progress): void {
   progress.flow = { type: 'probe', paused: false };
   progress.next = after(progress.match);
   progress.sentCommit = min(progress.sentCommit, progress.match);
 }
 
-/** The peer's log end is known: send without waiting. */
+/** Switches to replicate state once the peer's last index is known. */
 export function becomeReplicate(progress: Progress, limits: InflightLimits): void {
   progress.flow = { type: 'replicate', paused: false, inflights: new Inflights(limits) };
   progress.next = after(progress.match);
 }
 
-/** A snapshot of `index` was sent. */
+/** Switches to snapshot state after sending a snapshot at `index`. */
 export function becomeSnapshot(progress: Progress, index: LogIndex): void {
   assert(
     index >= progress.match,
@@ -94,7 +98,7 @@ export function becomeSnapshot(progress: Progress, index: LogIndex): void {
   progress.sentCommit = index;
 }
 
-/** Records an append of `count` entries from `next` on. */
+/** Records an append of `count` entries starting at `next`. */
 export function recordAppend(progress: Progress, count: number, bytes: number): void {
   const { flow } = progress;
   assert(
@@ -102,7 +106,7 @@ export function recordAppend(progress: Progress, count: number, bytes: number): 
     () => `append of ${count} entries while a snapshot is on its way`,
   );
   if (flow.type === 'probe') {
-    // An empty probe does not pause: it carries no entries that could be lost.
+    // An empty probe does not pause, because it has no entries to lose.
     if (count > 0) flow.paused = true;
     return;
   }
@@ -113,11 +117,11 @@ export function recordAppend(progress: Progress, count: number, bytes: number): 
   flow.paused = flow.inflights.full;
 }
 
-/** True if an append would tell the peer of a commit index that it can use and was not told. */
+/** Returns whether an append would give the peer a new commit index that it can use. */
 export const canBumpCommit = (progress: Progress, commit: LogIndex): boolean =>
   commit > progress.sentCommit && progress.sentCommit < progress.next - 1;
 
-/** The peer has everything up to `index`. Returns whether that is news. */
+/** Records that the peer has the log up to `index`. Returns whether `match` advanced. */
 export function raiseMatch(progress: Progress, index: LogIndex): boolean {
   if (index <= progress.match) return false;
   progress.match = index;
@@ -126,23 +130,24 @@ export function raiseMatch(progress: Progress, index: LogIndex): boolean {
   return true;
 }
 
-/** Allows one more append, whatever the window says. */
+/** Allows one more append, even if the window is full. */
 export function liftPause({ flow }: Progress): void {
   if (flow.type !== 'snapshot') flow.paused = false;
 }
 
-/** Waits with a probe until the peer says something. */
+/** Pauses probing until the peer responds. */
 export function pauseProbe({ flow }: Progress): void {
   if (flow.type === 'probe') flow.paused = true;
 }
 
 /**
- * The peer rejected the append after `rejected`; its log may agree at `hint`. Moves `next` back.
- * @returns false if the rejection is out of date and changes nothing
+ * Lowers `next` after the peer rejected the append following `rejected`. `hint` is where the logs
+ * may match.
+ * @returns false if the rejection is stale
  */
 export function lowerNext(progress: Progress, rejected: LogIndex, hint: LogIndex): boolean {
   if (progress.flow.type === 'replicate') {
-    if (rejected <= progress.match) return false; // an old message: what is known to match cannot be rejected
+    if (rejected <= progress.match) return false; // stale: a matched index cannot be rejected
     progress.next = after(progress.match);
     progress.sentCommit = min(progress.sentCommit, progress.match);
     return true;
@@ -156,22 +161,21 @@ export function lowerNext(progress: Progress, rejected: LogIndex, hint: LogIndex
   return true;
 }
 
-/** A progress at one moment, as plain data: for events, the status and drawings. */
+/** A plain-data copy of a progress, for events, status and visualization. */
 export interface ProgressView {
   readonly state: Flow['type'];
   readonly match: LogIndex;
   readonly next: LogIndex;
   readonly isLearner: boolean;
   readonly paused: boolean;
-  /** 0 unless a snapshot is on its way. */
+  /** 0 unless a snapshot is in flight. */
   readonly pendingSnapshot: LogIndex;
   readonly recentActive: boolean;
-  /** Append messages that were not acknowledged; only counted while replicating. */
+  /** Number of unacknowledged appends. Counted only in replicate state. */
   readonly inflight: number;
   readonly inflightFull: boolean;
 }
 
-/** Takes a picture of a progress. */
 export function viewProgress(progress: Progress, isLearner: boolean): ProgressView {
   const { flow, match, next, recentActive } = progress;
   return {

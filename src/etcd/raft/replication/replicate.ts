@@ -1,4 +1,4 @@
-/** What a leader sends: appends, snapshots, heartbeats (paper §5.3, §7). */
+/** Sends the leader's appends, snapshots and heartbeats (paper §5.3, §7). */
 
 import { assert } from '#base/assert.ts';
 import { logIndex, type LogIndex, type NodeId } from '#base/brand.ts';
@@ -16,19 +16,19 @@ import {
 } from '#etcd/raft/replication/progress.ts';
 import { send } from '#etcd/raft/send.ts';
 
-/** A peer's progress as events and the status show it. */
+/** Returns a view of a peer's progress, for events and status. */
 export const viewOf = (core: RaftState, id: NodeId, progress: Progress): ProgressView =>
   viewProgress(progress, isLearner(core.config, id));
 
-/** The peers, without this node, in the order of their ids. */
+/** Returns the IDs of all other nodes, sorted. */
 export function peersOf(core: RaftState, role: LeaderRole): NodeId[] {
   return [...role.progress.keys()].filter((id) => id !== core.id).sort(compareIds);
 }
 
 /**
- * Sends the next entries to a peer if its flow allows, or a snapshot if they are compacted.
- * @param whenEmpty `send` also without entries, to tell the commit index; `skip` otherwise
- * @returns whether something was sent
+ * Sends a peer its next entries unless it is paused, or a snapshot if they were compacted.
+ * @param whenEmpty whether to `send` or `skip` an append that would carry only the commit index
+ * @returns whether a message was sent
  */
 export function maybeSendAppend(
   core: RaftState,
@@ -42,7 +42,7 @@ export function maybeSendAppend(
   const previousTerm = core.log.term(previous);
   if (!previousTerm.ok) return maybeSendSnapshot(core, to, progress);
   let entries: readonly Entry[] = [];
-  // With a full window an append without entries still carries the commit index.
+  // With a full window, an empty append can still carry the commit index.
   if (progress.flow.type !== 'replicate' || !progress.flow.inflights.full) {
     const next = core.log.entriesFrom(progress.next, core.settings.maxSizePerMessage);
     if (!next.ok) return maybeSendSnapshot(core, to, progress);
@@ -68,7 +68,7 @@ export function maybeSendAppend(
   return true;
 }
 
-/** Sends a snapshot to a peer that is there to receive it. */
+/** Sends a snapshot if the peer was recently active. */
 function maybeSendSnapshot(core: RaftState, to: NodeId, progress: Progress): boolean {
   if (!progress.recentActive) {
     core.emit({ type: 'snapshot-not-sent-to-inactive', peer: to });
@@ -99,22 +99,22 @@ function maybeSendSnapshot(core: RaftState, to: NodeId, progress: Progress): boo
   return true;
 }
 
-/** Sends an append to every peer whose flow allows, with or without entries. */
+/** Sends an append, even an empty one, to every peer that is not paused. */
 export function broadcastAppend(core: RaftState, role: LeaderRole): void {
   for (const id of peersOf(core, role)) maybeSendAppend(core, role, id, 'send');
 }
 
-/** Sends a heartbeat to every peer, with the context of the newest read that waits. */
+/** Sends a heartbeat to every peer, with the latest pending read's context. */
 export function broadcastHeartbeat(core: RaftState, role: LeaderRole): void {
   broadcastHeartbeatWith(core, role, role.reads.lastContext() ?? EMPTY_BYTES);
 }
 
-/** As {@link broadcastHeartbeat}, with the context of one read. */
+/** Like {@link broadcastHeartbeat}, but with an explicit read context. */
 export function broadcastHeartbeatWith(core: RaftState, role: LeaderRole, context: Bytes): void {
   for (const to of peersOf(core, role)) {
     const progress = role.progress.get(to);
     if (progress === undefined) continue;
-    // Never tell a peer of a commit that its log may not have: its end may differ from ours after `match`.
+    // Cap the commit index at `match`, because the peer's log may diverge after it.
     const commit: LogIndex =
       progress.match < core.log.committed ? progress.match : core.log.committed;
     send(core, { type: 'MsgHeartbeat', from: core.id, to, term: core.term, commit, context });

@@ -1,4 +1,7 @@
-/** How a leader sends: probes, windows, snapshots, hints, limits; and what followers answer. */
+/**
+ * Tests replication: probing, flow control, snapshots, rejection hints, limits and follower
+ * responses.
+ */
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -19,7 +22,10 @@ import {
 } from '#etcd/raft/testing/build.ts';
 import { id, Network } from '#etcd/raft/testing/network.ts';
 
-/** A leader of term 2 that has committed its first entry, at index 3; node 3 is not heard of. */
+/**
+ * Creates a leader in term 2 that has committed its first entry, at index 3. Node 3 has not
+ * responded.
+ */
 function leader(
   config: NonNullable<ConstructorParameters<typeof TestNode>[0]>['config'] = {},
 ): TestNode {
@@ -39,8 +45,8 @@ const heartbeatResp = (from: number) =>
   }) as const;
 const TERM_2 = new TestNode({ log: [2] }).status.term;
 
-describe('flow', () => {
-  it('probes until the peer’s log end is known: one append with entries at a time', () => {
+describe('flow control', () => {
+  it('probes with one nonempty append at a time until the peer’s last index is known', () => {
     const lone = leader();
     expect(progressOf(lone, 3)).toMatchObject({
       state: 'probe',
@@ -59,7 +65,7 @@ describe('flow', () => {
     });
   });
 
-  it('of the leader to itself needs no probe', () => {
+  it("starts the leader's own progress in replicate state", () => {
     const lone = new TestNode({ log: [1, 1] });
     lone.node.campaign();
     lone.flush();
@@ -72,18 +78,18 @@ describe('flow', () => {
     });
   });
 
-  it('then sends without waiting, up to the window', () => {
+  it('pipelines appends up to the in-flight limit', () => {
     const lone = leader({ maxInflightMessages: 3 });
     for (const data of ['a', 'b', 'c', 'd', 'e']) lone.node.propose(utf8(data));
     const sent = sentTo(lone.flush(), 2, 'MsgApp');
     expect(sent.map(({ entries }) => entries.map(({ index }) => index))).toEqual([[4], [5], [6]]);
     expect(progressOf(lone, 2)).toMatchObject({ inflight: 3, inflightFull: true, paused: true });
-    // An acknowledgement makes room for what is left, in one message.
+    // An acknowledgment frees the window, and the remaining entries go in one message.
     const more = sentTo(lone.step(msgAppResp({ from: 2, term: 2 }, 5)), 2, 'MsgApp');
     expect(more.flatMap(({ entries }) => entries.map(({ index }) => index))).toEqual([7, 8]);
   });
 
-  it('with a full window, a heartbeat’s answer brings one append without entries', () => {
+  it('sends one empty append per heartbeat response when the window is full', () => {
     const lone = leader({ maxInflightMessages: 1 });
     lone.node.propose(utf8('a'));
     lone.flush();
@@ -93,7 +99,7 @@ describe('flow', () => {
     expect(sentTo(lone.flush(), 2, 'MsgApp')).toEqual([]);
   });
 
-  it('with a full window, that append is without entries even if there are more to send', () => {
+  it('keeps that append empty even if more entries are waiting', () => {
     const lone = leader({ maxInflightMessages: 1 });
     for (const data of ['a', 'b']) lone.node.propose(utf8(data));
     lone.flush();
@@ -103,7 +109,7 @@ describe('flow', () => {
     expect(progressOf(lone, 2)).toMatchObject({ next: 5, inflight: 1, inflightFull: true });
   });
 
-  it('with a full window and a log that was compacted meanwhile goes on with a snapshot', () => {
+  it('sends a snapshot if the log was compacted while the window was full', () => {
     const lone = leader({ maxInflightMessages: 1 });
     for (const data of ['a', 'b']) lone.node.propose(utf8(data));
     lone.flush();
@@ -114,14 +120,14 @@ describe('flow', () => {
     expect(sentTo(sent, 2, 'MsgSnap').map(({ snapshot }) => snapshot.index)).toEqual([5]);
   });
 
-  it('counts bytes too: the message that crosses the limit still goes', () => {
+  it('limits in-flight bytes but sends the message that crosses the limit', () => {
     const lone = leader({ maxInflightBytes: 10, maxSizePerMessage: 10 });
     for (let i = 0; i < 4; i++) lone.node.propose(utf8('123456'));
     expect(sentTo(lone.flush(), 2, 'MsgApp')).toHaveLength(2);
     expect(progressOf(lone, 2)).toMatchObject({ inflight: 2, inflightFull: true });
   });
 
-  it('splits what it sends by size, one entry at least', () => {
+  it('splits appends by size, with at least one entry each', () => {
     const lone = new TestNode({
       log: [1, 1, 1, 1],
       commit: 4,
@@ -133,18 +139,18 @@ describe('flow', () => {
     expect(sentTo(sent, 2, 'MsgApp').map(({ entries }) => entries.length)).toEqual([1, 1, 1, 1]);
   });
 
-  it('goes back to probing when a message was not delivered, from what is known', () => {
+  it('probes from match after a peer is reported unreachable', () => {
     const lone = leader();
     lone.node.propose(utf8('a'));
     lone.flush();
     expect(progressOf(lone, 2)).toMatchObject({ state: 'replicate', match: 3, next: 5 });
     lone.node.reportUnreachable(id(2));
     expect(progressOf(lone, 2)).toMatchObject({ state: 'probe', match: 3, next: 4 });
-    lone.node.reportUnreachable(id(3)); // is probing already
+    lone.node.reportUnreachable(id(3)); // already probing
     expect(progressOf(lone, 3)).toMatchObject({ state: 'probe' });
   });
 
-  it('that probes or waits for a snapshot stays as it is when a message was not delivered', () => {
+  it('leaves probe and snapshot states unchanged when a peer is unreachable', () => {
     const lone = leader();
     expect(progressOf(lone, 3)).toMatchObject({ state: 'probe', paused: true });
     lone.node.reportUnreachable(id(3));
@@ -156,7 +162,7 @@ describe('flow', () => {
     expect(progressOf(lone, 3)).toMatchObject({ state: 'snapshot', pendingSnapshot: 3 });
   });
 
-  it('that probes sends an empty append on a sign of life, although the peer has everything', () => {
+  it('probes with an empty append on a heartbeat response, even if the peer is up to date', () => {
     const lone = leader();
     lone.node.reportUnreachable(id(2));
     expect(progressOf(lone, 2)).toMatchObject({ state: 'probe', match: 3, next: 4 });
@@ -164,19 +170,20 @@ describe('flow', () => {
       msgApp({ from: 1, to: 2, term: 2 }, 2, 3, [], 3),
     ]);
     lone.step(msgAppResp({ from: 2, term: 2 }, 3));
-    expect(sentTo(lone.step(heartbeatResp(2)), 2, 'MsgApp')).toEqual([]); // replicates, and has everything
+    // Replicating and up to date.
+    expect(sentTo(lone.step(heartbeatResp(2)), 2, 'MsgApp')).toEqual([]);
   });
 
-  it('ends probing when the peer says again what is known', () => {
+  it('ends probing when the peer acknowledges its current match index', () => {
     const lone = leader();
     lone.node.reportUnreachable(id(2));
-    lone.step(msgAppResp({ from: 2, term: 2 }, 2)); // older than what is known
+    lone.step(msgAppResp({ from: 2, term: 2 }, 2)); // below match
     expect(progressOf(lone, 2)).toMatchObject({ state: 'probe' });
     lone.step(msgAppResp({ from: 2, term: 2 }, 3));
     expect(progressOf(lone, 2)).toMatchObject({ state: 'replicate', match: 3, next: 4 });
   });
 
-  it('tells a peer of a commit that it missed, although there is nothing else to send', () => {
+  it('sends a new commit index even when there are no entries to send', () => {
     const net = new Network([1, 2, 3]);
     net.elect(1);
     net.propose(1, 'a');
@@ -184,7 +191,7 @@ describe('flow', () => {
     expect(commits).toBe(net.node(1).basicStatus().commit);
   });
 
-  it('never tells in a heartbeat of a commit beyond what the peer has', () => {
+  it("caps a heartbeat's commit index at the peer's match index", () => {
     const lone = leader();
     for (let i = 0; i < 1; i++) lone.node.tick();
     const sent = lone.flush();
@@ -193,8 +200,8 @@ describe('flow', () => {
   });
 });
 
-describe('what a heartbeat tells of commits', () => {
-  it('is never more than what is committed, even if the peer has more', () => {
+describe("a heartbeat's commit index", () => {
+  it("never exceeds the leader's, even if the peer has more entries", () => {
     const lone = new TestNode({ voters: [1, 2, 3, 4, 5], log: [1], commit: 1, applied: 1 }).lead();
     lone.step(msgAppResp({ from: 2, term: 2 }, 2));
     lone.node.tick();
@@ -202,8 +209,8 @@ describe('what a heartbeat tells of commits', () => {
   });
 });
 
-describe('a proposal that is refused', () => {
-  it('sends nothing', () => {
+describe('a dropped proposal', () => {
+  it('sends no messages', () => {
     const lone = leader();
     lone.node.transferLeader(id(3));
     lone.flush();
@@ -212,8 +219,8 @@ describe('a proposal that is refused', () => {
   });
 });
 
-describe('what a leader does on its own messages', () => {
-  it('is a heartbeat, or a look at its quorum', () => {
+describe("a leader's local messages", () => {
+  it('trigger heartbeats and quorum checks', () => {
     const lone = leader();
     const none = { from: NO_NODE, to: NO_NODE, term: new TestNode().status.term };
     lone.node.stepLocal({ ...none, type: 'MsgBeat' });
@@ -229,25 +236,25 @@ describe('what a leader does on its own messages', () => {
 });
 
 describe('rejections', () => {
-  it('with a hint of unknown term are followed by a probe right after it', () => {
+  it('with a hint of unknown term trigger a probe right after the hint', () => {
     const lone = new TestNode({ log: [1, 1, 1, 1], commit: 1, applied: 1 }).lead();
     const [probe] = sentTo(lone.step(msgReject({ from: 3, term: 2 }, 4, 2, 0)), 3, 'MsgApp');
     expect(probe).toMatchObject({ index: 2, logTerm: 1 });
   });
 
-  it('tell the entry at the leader’s index, not a later one of a lower term', () => {
+  it('hint at the rejected index, not at a later entry with a lower term', () => {
     const lone = new TestNode({ log: [1, 1, 2], term: 4 });
     const [answer] = sentTo(lone.step(msgApp({ from: 2, term: 4 }, 3, 2)), 2, 'MsgAppResp');
     expect(answer).toMatchObject({ reject: true, index: 2, rejectHint: 2, logTerm: 1 });
   });
 
-  it('that are out of date change nothing', () => {
+  it('are ignored if stale', () => {
     const lone = leader();
     expect(lone.step(msgReject({ from: 2, term: 2 }, 2, 0, 0))).toEqual([]);
     expect(progressOf(lone, 2)).toMatchObject({ state: 'replicate', match: 3 });
   });
 
-  it('in replication go back to what is known and probe', () => {
+  it('in replicate state fall back to probing from match', () => {
     const lone = leader();
     lone.node.propose(utf8('a'));
     lone.flush();
@@ -257,7 +264,7 @@ describe('rejections', () => {
   });
 
   it.each([
-    // leader's log, follower's log, hint term, hint index, next probe at
+    // leader's log, follower's log, hint term, hint index, next probe index
     {
       leaderLog: [1, 3, 3, 3, 5, 5, 5, 5, 5],
       followerLog: [1, 1, 1, 1, 2, 2],
@@ -307,15 +314,15 @@ describe('rejections', () => {
     expect(probe?.index).toBe(next);
   });
 
-  it('find the point of agreement in as many rounds as there are terms, for any two logs', () => {
+  it('find the match point in about one round per term, for any two logs', () => {
     const terms = fc.array(fc.integer({ min: 0, max: 2 }), { maxLength: 14 }).map((steps) => {
       let at = 1;
       return steps.map((step) => (at += step));
     });
     fc.assert(
       fc.property(terms, terms, (ours, theirs) => {
-        // Log Matching: where two logs have the same entry, they are the same up to it. Make it so by separate terms
-        // after a split.
+        // Log Matching requires that logs sharing an entry are identical up to it, so use distinct
+        // terms after they diverge.
         const split = ours.findIndex((at, i) => at !== theirs[i]);
         const followerLog =
           split < 0
@@ -343,14 +350,14 @@ describe('rejections', () => {
 });
 
 describe('a follower', () => {
-  it('answers an append from before its commit index with that index', () => {
+  it('responds with its commit index to an append that precedes it', () => {
     const lone = new TestNode({ log: [1, 1, 1], commit: 2 });
     expect(lone.step(msgApp({ from: 2, term: 1 }, 1, 1, entriesOf(2, [1, 1]), 3))).toEqual([
       msgAppResp({ from: 1, to: 2, term: 1 }, 2),
     ]);
   });
 
-  it('acknowledges only when its write is durable: the answer is in the same Ready as the entries', () => {
+  it('acknowledges entries in the same Ready that persists them', () => {
     const lone = new TestNode();
     lone.node.step(msgApp({ from: 2, term: 1 }, 0, 0, entriesOf(1, [1])));
     const ready = lone.node.ready();
@@ -359,7 +366,7 @@ describe('a follower', () => {
     expect(sentTo(ready.messages, 2, 'MsgAppResp')).toHaveLength(1);
   });
 
-  it('says what it took over: only what it had not', () => {
+  it('reports only new entries as appended', () => {
     const lone = new TestNode({ log: [1, 1, 1] });
     lone.step(msgApp({ from: 2, term: 2 }, 0, 0, entriesOf(1, [1, 1])));
     expect(lone.eventsOf('entries-appended')).toEqual([]);
@@ -369,7 +376,7 @@ describe('a follower', () => {
     ]);
   });
 
-  it('stops at a commit index that it cannot have: its disk was lost', () => {
+  it('throws on a commit index beyond its log, as after disk loss', () => {
     const lone = new TestNode({ log: [1] });
     expect(() => lone.step(msgHeartbeat({ from: 2, term: 1 }, 5))).toThrow(
       'tocommit(5) is out of range [lastIndex(1)]. Was the raft log corrupted, truncated, or lost?',
@@ -378,7 +385,7 @@ describe('a follower', () => {
 });
 
 describe('snapshots', () => {
-  /** A leader whose log begins after index 3. */
+  /** Creates a leader whose log is compacted through index 3. */
   function compacted(): TestNode {
     const lone = leader();
     lone.storage.createSnapshot(logIndex(3), lone.storage.snapshot().confState, EMPTY_BYTES);
@@ -386,7 +393,7 @@ describe('snapshots', () => {
     return lone;
   }
 
-  it('go to a peer whose next entry is compacted, if it is there', () => {
+  it('are sent to an active peer whose next entry is compacted', () => {
     const lone = compacted();
     lone.node.propose(utf8('a'));
     lone.flush();
@@ -402,7 +409,7 @@ describe('snapshots', () => {
     expect(sentTo(lone.flush(), 3, 'MsgApp')).toEqual([]);
   });
 
-  it('do not go to a peer that is not heard of', () => {
+  it('are not sent to an inactive peer', () => {
     const lone = compacted();
     for (let i = 0; i < 30; i++) lone.node.tick();
     const { core } = lone.node.state();
@@ -423,24 +430,21 @@ describe('snapshots', () => {
   it.each([
     ['finish', 4],
     ['failure', 1],
-  ] as const)(
-    'reported as %s are followed by a probe from %i on, after a sign of life',
-    (outcome, next) => {
-      const lone = compacted();
-      lone.step(msgReject({ from: 3, term: 2 }, 2, 0, 0));
-      lone.node.reportSnapshot(id(3), outcome);
-      expect(progressOf(lone, 3)).toMatchObject({
-        state: 'probe',
-        next,
-        paused: true,
-        pendingSnapshot: 0,
-      });
-      lone.node.reportSnapshot(id(3), 'finish'); // a second report changes nothing
-      expect(progressOf(lone, 3)).toMatchObject({ next });
-    },
-  );
+  ] as const)('reported as %s leave a paused probe at index %i', (outcome, next) => {
+    const lone = compacted();
+    lone.step(msgReject({ from: 3, term: 2 }, 2, 0, 0));
+    lone.node.reportSnapshot(id(3), outcome);
+    expect(progressOf(lone, 3)).toMatchObject({
+      state: 'probe',
+      next,
+      paused: true,
+      pendingSnapshot: 0,
+    });
+    lone.node.reportSnapshot(id(3), 'finish'); // a second report has no effect
+    expect(progressOf(lone, 3)).toMatchObject({ next });
+  });
 
-  it('that cannot be had now, or are not there at all, do not go', () => {
+  it('are not sent if unavailable, and throw if none exists', () => {
     const lone = compacted();
     const { core } = lone.node.state();
     const { storage } = core.log;
@@ -449,7 +453,7 @@ describe('snapshots', () => {
     expect(lone.eventsOf('snapshot-unavailable')).toEqual([
       { type: 'snapshot-unavailable', peer: id(3) },
     ]);
-    // An acknowledgement sends as long as there is something to send: nothing is.
+    // An acknowledgment triggers sends until nothing is left, and here nothing can be sent.
     lone.step(msgAppResp({ from: 3, term: 2 }, 1));
     expect(lone.eventsOf('snapshot-sent')).toEqual([]);
     expect(progressOf(lone, 3)).toMatchObject({ state: 'replicate', match: 1 });
@@ -460,7 +464,7 @@ describe('snapshots', () => {
     );
   });
 
-  it('are over when the peer acknowledges anything from which the log goes on', () => {
+  it('end when the peer acknowledges an index from which the log can continue', () => {
     const lone = compacted();
     lone.step(msgReject({ from: 3, term: 2 }, 2, 0, 0));
     lone.step(msgAppResp({ from: 3, term: 2 }, 2));
@@ -469,7 +473,7 @@ describe('snapshots', () => {
     expect(progressOf(lone, 3)).toMatchObject({ state: 'replicate', match: 3 });
   });
 
-  it('are over before they arrive, when the peer got its entries elsewhere', () => {
+  it('end before delivery if the peer got the entries another way', () => {
     const lone = leader();
     lone.node.propose(utf8('a'));
     lone.flush();
@@ -494,7 +498,7 @@ describe('snapshots', () => {
     expect(lone.status.config).toMatchObject({ voters: [id(1), id(2)], learners: [id(4)] });
   });
 
-  it('that are older than what is committed are answered with the commit index', () => {
+  it('older than the commit index are acknowledged with the commit index', () => {
     const lone = new TestNode({ log: [1, 1, 1], commit: 3 });
     expect(lone.step(msgSnap({ from: 2, term: 1 }, snapshotAt(2, 1, [1, 2, 3])))).toEqual([
       msgAppResp({ from: 1, to: 2, term: 1 }, 3),
@@ -502,7 +506,7 @@ describe('snapshots', () => {
     expect(lone.eventsOf('snapshot-ignored')).toHaveLength(1);
   });
 
-  it('of entries that the log has only move the commit index', () => {
+  it('that the log already covers only advance the commit index', () => {
     const lone = new TestNode({ log: [1, 1, 1], commit: 1 });
     expect(lone.step(msgSnap({ from: 2, term: 1 }, snapshotAt(2, 1, [1, 2, 3])))).toEqual([
       msgAppResp({ from: 1, to: 2, term: 1 }, 2),
@@ -511,14 +515,14 @@ describe('snapshots', () => {
     expect(lone.logTerms).toEqual([1, 1, 1]);
   });
 
-  it('of a configuration without this node are not taken', () => {
+  it('are ignored if their configuration excludes this node', () => {
     const lone = new TestNode({ log: [1] });
     lone.step(msgSnap({ from: 2, term: 1 }, snapshotAt(9, 1, [2, 3])));
     expect(lone.status.lastIndex).toBe(1);
     expect(lone.eventsOf('snapshot-without-self')).toHaveLength(1);
   });
 
-  it('keep a node from campaigning until they are applied', () => {
+  it('prevent campaigning until they are applied', () => {
     const lone = new TestNode({ log: [1] });
     lone.node.step(msgSnap({ from: 2, term: 1 }, snapshotAt(9, 1, [1, 2, 3])));
     lone.node.campaign();
@@ -531,7 +535,7 @@ describe('snapshots', () => {
     expect(lone.status.role).toBe('candidate');
   });
 
-  it('in the middle of a joint configuration restore both halves', () => {
+  it('restore both halves of a joint configuration', () => {
     const lone = new TestNode({ log: [1] });
     const joint = {
       ...snapshotAt(9, 1, [1, 2]).confState,
@@ -549,7 +553,7 @@ describe('snapshots', () => {
     });
   });
 
-  it('bring back a node that missed everything', () => {
+  it('catch up a node that missed the whole log', () => {
     const net = new Network([1, 2, 3]);
     net.elect(1);
     net.isolate(3);
@@ -566,8 +570,8 @@ describe('snapshots', () => {
   });
 });
 
-describe('the limit of uncommitted bytes', () => {
-  it('refuses proposals beyond it, but never the first, nor an empty one; commits make room', () => {
+describe('the uncommitted size limit', () => {
+  it('drops proposals over the limit until a commit, except the first and empty ones', () => {
     const lone = leader({ maxUncommittedSize: 10 });
     expect(lone.node.propose(utf8('x'.repeat(50)))).toBeUndefined();
     expect(lone.node.propose(utf8('y'))).toEqual({
@@ -580,7 +584,7 @@ describe('the limit of uncommitted bytes', () => {
     expect(lone.node.propose(utf8('y'))).toBeUndefined();
   });
 
-  it('may be met exactly', () => {
+  it('can be reached exactly', () => {
     const lone = leader({ maxUncommittedSize: 10 });
     expect(lone.node.propose(utf8('12345'))).toBeUndefined();
     expect(lone.node.propose(utf8('123456'))).toMatchObject({ reason: 'uncommitted-size' });
@@ -590,12 +594,12 @@ describe('the limit of uncommitted bytes', () => {
     ]);
   });
 
-  it('is given back entry by entry as they are applied', () => {
+  it('is released as each entry is applied', () => {
     const lone = leader({ maxUncommittedSize: 10 });
     lone.node.propose(utf8('123456'));
     lone.node.propose(utf8('1234'));
     lone.flush();
-    lone.step(msgAppResp({ from: 2, term: 2 }, 4)); // the first of them
+    lone.step(msgAppResp({ from: 2, term: 2 }, 4)); // only the first proposal
     expect(lone.node.propose(utf8('1234567'))).toMatchObject({ reason: 'uncommitted-size' });
     expect(lone.node.propose(utf8('123456'))).toBeUndefined();
     const { role } = lone.node.state().core;
@@ -609,7 +613,7 @@ describe('the limit of uncommitted bytes', () => {
     expect(role.type === 'leader' && role.uncommittedSize).toBe(10);
   });
 
-  it('is not taken over from an earlier term', () => {
+  it('is reset in a new term', () => {
     const lone = leader({ maxUncommittedSize: 10 });
     lone.node.propose(utf8('x'.repeat(50)));
     lone.flush();
@@ -620,7 +624,7 @@ describe('the limit of uncommitted bytes', () => {
 });
 
 describe('a restart', () => {
-  it('continues from what was saved, and applies from where the application is', () => {
+  it('resumes from the saved state and the applied index', () => {
     const lone = new TestNode({ log: [1, 1, 2], term: 3, vote: 2, commit: 3, applied: 2 });
     expect(lone.status).toMatchObject({
       term: 3,
@@ -633,11 +637,11 @@ describe('a restart', () => {
     expect(lone.node.ready().committedEntries).toEqual([entry(2, 3)]);
   });
 
-  it('with nothing new has nothing to do', () => {
+  it('has no Ready if nothing is pending', () => {
     expect(new TestNode({ log: [1, 1], commit: 2, applied: 2 }).node.hasReady()).toBe(false);
   });
 
-  it('stops at a saved commit index that the log cannot have', () => {
+  it('throws if the saved commit index is beyond the log', () => {
     expect(() => new TestNode({ log: [1, 1], commit: 9 })).toThrow(
       '1 state.commit 9 is out of range [0, 2]',
     );

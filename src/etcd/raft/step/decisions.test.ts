@@ -1,4 +1,4 @@
-/** What a node says of each of its decisions: the page's "why" and the log are read from these events. */
+/** Tests the events emitted for each decision, which feed the Why panel and the log. */
 
 import { describe, expect, it } from 'vitest';
 import { NO_NODE } from '#base/brand.ts';
@@ -26,13 +26,13 @@ import {
 } from '#etcd/raft/testing/build.ts';
 import { id } from '#etcd/raft/testing/network.ts';
 
-/** Events of these types that a run adds, in order. */
+/** Returns the events of the given types that `run` emits, in order. */
 function said(lone: TestNode, types: readonly RaftEventType[], run: () => void): RaftEvent[] {
   const before = lone.events.length;
   run();
   return lone.events.slice(before).filter(({ type }) => types.includes(type));
 }
-/** A leader of term 2 with three entries, of which all are committed by node 2's acknowledgement. */
+/** Creates a leader in term 2 with three entries, all committed by node 2's acknowledgment. */
 function leader(config: NodeStart['config'] = {}): TestNode {
   const lone = new TestNode({ log: [1, 1], commit: 2, applied: 2, config }).lead();
   lone.step(msgAppResp({ from: 2, term: 2 }, 3));
@@ -40,8 +40,8 @@ function leader(config: NodeStart['config'] = {}): TestNode {
 }
 const ballot = { logTerm: 1, index: 1, peer: id(3), peerLogTerm: 1, peerIndex: 1 };
 
-describe('elections', () => {
-  it('that are asked for, and why one becomes follower again', () => {
+describe('election events', () => {
+  it('report a requested election and the reason for reverting to follower', () => {
     const lone = new TestNode({ log: [1] });
     const types = ['election-started', 'became-follower', 'votes-counted'] as const;
     expect(said(lone, types, () => lone.node.campaign())).toEqual([
@@ -62,7 +62,7 @@ describe('elections', () => {
     ]);
   });
 
-  it('that a leader asked for', () => {
+  it('report an election started by a leadership transfer', () => {
     const lone = new TestNode({ log: [1] });
     lone.node.step({ type: 'MsgTimeoutNow', from: id(2), to: id(1), term: lone.status.term });
     expect(lone.eventsOf('timeout-now-received')).toEqual([
@@ -74,7 +74,7 @@ describe('elections', () => {
     expect(sentTo(lone.flush(), 3, 'MsgVote')[0]?.transfer).toBe(true);
   });
 
-  it('are counted over voters alone', () => {
+  it('count only voters', () => {
     const lone = new TestNode({ log: [1], learners: [9], voters: [1, 2, 3] });
     lone.node.campaign();
     lone.flush();
@@ -82,7 +82,7 @@ describe('elections', () => {
     expect(lone.eventsOf('votes-counted').at(-1)).toMatchObject({ granted: 1, rejected: 0 });
   });
 
-  it('name the leader of a higher term that a message of a leader brings, and nobody for another message', () => {
+  it("name the new term's leader only if the message came from a leader", () => {
     const lead = (message: Message): unknown => {
       const lone = new TestNode({ log: [1] });
       lone.step(message);
@@ -92,10 +92,11 @@ describe('elections', () => {
     expect(lead(msgSnap({ from: 2, term: 5 }, snapshotAt(9, 5, [1, 2])))).toEqual([id(2), 0]);
     expect(lead(msgApp({ from: 2, term: 5 }, 1, 1))).toEqual([id(2), 0]);
     expect(lead(msgVote('MsgVote', { from: 2, term: 5 }, 1, 1))).toEqual([NO_NODE, 0]);
-    expect(lead(msgHeartbeat({ from: 2, term: 1 }))).toEqual([NO_NODE, 1]); // its own term: found, not followed anew
+    // Same term: only leader-found is emitted.
+    expect(lead(msgHeartbeat({ from: 2, term: 1 }))).toEqual([NO_NODE, 1]);
   });
 
-  it('find a leader once', () => {
+  it('report a newly found leader only once', () => {
     const lone = new TestNode({ log: [1] });
     lone.step(
       msgHeartbeat({ from: 2, term: 1 }),
@@ -108,8 +109,8 @@ describe('elections', () => {
   });
 });
 
-describe('votes', () => {
-  it('that are refused, each for its reason', () => {
+describe('vote events', () => {
+  it('give the reason for each rejection', () => {
     const reasonOf = (
       start: NodeStart,
       hear: readonly Message[],
@@ -146,7 +147,7 @@ describe('votes', () => {
     });
   });
 
-  it('that a lease holds back, with the ticks that are left of it', () => {
+  it('give the remaining lease ticks for an ignored request', () => {
     const lone = new TestNode({ log: [1], config: { checkQuorum: true } });
     lone.step(msgHeartbeat({ from: 2, term: 1 }));
     for (let i = 0; i < 3; i++) lone.node.tick();
@@ -165,8 +166,8 @@ describe('votes', () => {
   });
 });
 
-describe('what cannot be passed on', () => {
-  it('is dropped with a word: proposals, reads and transfers without a leader', () => {
+describe('request forwarding', () => {
+  it('reports dropped proposals, reads and transfers when there is no leader', () => {
     const lone = new TestNode({ log: [1] });
     lone.node.propose(utf8('x'));
     lone.node.readIndex(utf8('r'));
@@ -180,21 +181,21 @@ describe('what cannot be passed on', () => {
     expect(lone.flush()).toEqual([]);
   });
 
-  it('as a candidate', () => {
+  it('reports a dropped proposal on a candidate', () => {
     const lone = new TestNode({ log: [1] });
     lone.node.campaign();
     expect(lone.node.propose(utf8('x'))).toEqual({ type: 'proposal-dropped', reason: 'no-leader' });
     expect(lone.events.at(-1)).toEqual({ type: 'proposal-dropped-without-leader', term: 2 });
   });
 
-  it('nor forwarded where that is off', () => {
+  it('reports a dropped proposal when forwarding is disabled', () => {
     const lone = new TestNode({ log: [1], config: { disableProposalForwarding: true } });
     lone.step(msgHeartbeat({ from: 2, term: 1 }));
     lone.node.propose(utf8('x'));
     expect(lone.events.at(-1)).toEqual({ type: 'proposal-not-forwarded', leader: id(2), term: 1 });
   });
 
-  it('goes on to the leader under the name of who asked first', () => {
+  it('preserves the original sender', () => {
     const lone = new TestNode({ self: 2, log: [1] });
     lone.step(msgHeartbeat({ from: 1, to: 2, term: 1 }));
     const entries = [{ type: 'EntryNormal', data: utf8('x') }] as const;
@@ -217,8 +218,8 @@ describe('what cannot be passed on', () => {
   });
 });
 
-describe('replication', () => {
-  it('to a peer: why its progress changes', () => {
+describe('replication events', () => {
+  it('give the reason for each progress change', () => {
     const lone = leader();
     lone.node.propose(utf8('a'));
     lone.flush();
@@ -256,7 +257,7 @@ describe('replication', () => {
     ]);
   });
 
-  it('that is rejected tries again at once', () => {
+  it('are followed by an immediate retry after a rejection', () => {
     const lone = leader();
     lone.node.propose(utf8('a'));
     lone.flush();
@@ -267,7 +268,7 @@ describe('replication', () => {
     ).toEqual([3]);
   });
 
-  it('with a full window says so once, for the append that filled it', () => {
+  it('report a full window once, for the append that filled it', () => {
     const lone = leader({ maxInflightMessages: 2 });
     const full = said(lone, ['window-full'], () => {
       for (const data of ['a', 'b', 'c']) lone.node.propose(utf8(data));
@@ -286,11 +287,11 @@ describe('replication', () => {
       context: EMPTY_BYTES,
     } as const;
     expect(said(lone, ['window-full'], () => void lone.step(empty))).toEqual([]);
-    // A probe that waits has no window.
+    // A paused probe has no window.
     expect(lone.eventsOf('window-full').every(({ peer }) => peer === id(2))).toBe(true);
   });
 
-  it('of snapshots: how they ended', () => {
+  it('report the outcome of a snapshot', () => {
     const lone = leader();
     lone.storage.createSnapshot(
       lone.status.lastIndex,
@@ -304,7 +305,7 @@ describe('replication', () => {
       ['replication-resumed', 'snapshot-sent'],
       () => void lone.step(msgAppResp({ from: 3, term: 2 }, 2)),
     );
-    expect(early).toEqual([]); // its log does not reach ours yet
+    expect(early).toEqual([]); // its log does not reach our first index yet
     for (const failed of [true, false]) {
       const reported = said(lone, ['snapshot-reported'], () =>
         lone.node.reportSnapshot(id(3), failed ? 'failure' : 'finish'),
@@ -322,7 +323,7 @@ describe('replication', () => {
     }
   });
 
-  it('of commits: by whom, and from where to where, in the order of ids', () => {
+  it("report a commit's range and its acknowledging voters in ID order", () => {
     const lone = new TestNode({ voters: [1, 2, 3, 4, 5], log: [1] });
     lone.node.applyConfChange({
       version: 2,
@@ -347,7 +348,7 @@ describe('replication', () => {
     ]);
   });
 
-  it('on the follower: heartbeats tell of commits too', () => {
+  it("report a follower's commit from a heartbeat, and a stale append", () => {
     const lone = new TestNode({ log: [1, 1] });
     lone.step(msgHeartbeat({ from: 2, term: 1 }, 1));
     expect(lone.eventsOf('commit-advanced')).toEqual([
@@ -361,7 +362,7 @@ describe('replication', () => {
 });
 
 describe('a leader without a quorum', () => {
-  it('names who was active, in the order of ids, and why it is follower', () => {
+  it('reports the active nodes in ID order and why it stepped down', () => {
     const lone = new TestNode({
       self: 3,
       voters: [1, 2, 3, 4, 5],
@@ -382,7 +383,7 @@ describe('a leader without a quorum', () => {
   });
 });
 
-describe('a leader that hands over', () => {
+describe('a leader transferring leadership', () => {
   const changeOf = (text: string): ConfChange => ({
     version: 2,
     transition: 'auto',
@@ -390,7 +391,7 @@ describe('a leader that hands over', () => {
     context: EMPTY_BYTES,
   });
 
-  it('says which proposals it drops, and when the time is over', () => {
+  it('reports dropped proposals and the transfer timeout', () => {
     const lone = leader();
     lone.node.transferLeader(id(3));
     lone.node.propose(utf8('x'));
@@ -407,7 +408,7 @@ describe('a leader that hands over', () => {
     expect(lone.eventsOf('transfer-expired')).toHaveLength(1);
   });
 
-  it('goes on through a change of others, and gives up when its target goes', () => {
+  it('aborts the transfer only if the transferee is removed', () => {
     const lone = leader();
     lone.node.applyConfChange(changeOf('v4'));
     expect(lone.eventsOf('transfer-target-lost')).toEqual([]);
@@ -420,7 +421,7 @@ describe('a leader that hands over', () => {
     ]);
   });
 
-  it('does not leave a joint configuration meanwhile, and says so', () => {
+  it('reports that it cannot auto-leave a joint configuration', () => {
     const lone = leader();
     lone.node.proposeConfChange(changeOf('v4 v5'));
     lone.flush();
@@ -433,7 +434,7 @@ describe('a leader that hands over', () => {
 });
 
 describe('a batch of proposals', () => {
-  it('is appended in its order, and told of once', () => {
+  it('is appended in order with a single event', () => {
     const lone = leader();
     const appended = said(lone, ['entries-appended'], () => {
       lone.node.proposeBatch(
@@ -446,7 +447,7 @@ describe('a batch of proposals', () => {
     expect(lone.node.peekReady().entries.map(({ index }) => index)).toEqual([4, 5, 6]);
   });
 
-  it('with a change in it waits for the change at its own place', () => {
+  it('sets pendingConfIndex to the index of its configuration change', () => {
     const lone = leader();
     const data = encodeConfChange({
       version: 2,

@@ -1,4 +1,4 @@
-/** What a leader does with the answers of its peers, and with reports about them (paper §5.3). */
+/** The leader's handling of peer responses and delivery reports (paper §5.3). */
 
 import type { LogIndex } from '#base/brand.ts';
 import { maybeCommit } from '#etcd/raft/replication/commit.ts';
@@ -26,7 +26,7 @@ import { broadcastAppend, maybeSendAppend, viewOf } from '#etcd/raft/replication
 import { continueTransfer } from '#etcd/raft/elections/transfer.ts';
 import { compareIds } from '#etcd/raft/membership/configuration.ts';
 
-/** Takes in an acknowledgement or a rejection. */
+/** Handles an append acknowledgment or rejection. */
 export function handleAppendResponse(
   core: RaftState,
   role: LeaderRole,
@@ -52,8 +52,8 @@ function handleRejection(
     hintTerm: logTerm,
     index,
   });
-  // The peer's log ends in `logTerm` at the hint: ours can only agree where its term is not above that. This skips
-  // whole terms at once.
+  // The peer has `logTerm` at the hint, so our log can match only where its term is no higher. This
+  // skips whole terms at once.
   const hint: LogIndex =
     logTerm > 0 ? core.log.findConflictByTerm(rejectHint, logTerm).index : rejectHint;
   if (!lowerNext(progress, index, hint)) return;
@@ -77,7 +77,7 @@ function handleAcknowledgement(
   progress: Progress,
 ): void {
   const { from: peer, index } = message;
-  // An acknowledgement of what is known already may still end probing.
+  // Acknowledging the current match index still ends probing.
   const isNews =
     raiseMatch(progress, index) || (progress.match === index && progress.flow.type === 'probe');
   if (!isNews) return;
@@ -86,7 +86,7 @@ function handleAcknowledgement(
     releasePostponedReads(core, role);
     broadcastAppend(core, role);
   } else if (peer !== core.id && canBumpCommit(progress, core.log.committed)) {
-    // The peer has the entries and does not know that they are committed.
+    // The peer has the entries but does not know that they are committed.
     maybeSendAppend(core, role, peer, 'send');
   }
   if (peer === core.id) return;
@@ -94,7 +94,7 @@ function handleAcknowledgement(
   continueTransfer(core, role, peer, progress);
 }
 
-/** A peer has entries: it is sent the next ones without waiting. */
+/** Frees in-flight messages or switches the peer to replicate state after an acknowledgment. */
 export function resumeFlow(core: RaftState, message: MsgAppResp, progress: Progress): void {
   const { from: peer, index } = message;
   const { flow } = progress;
@@ -103,7 +103,8 @@ export function resumeFlow(core: RaftState, message: MsgAppResp, progress: Progr
     return;
   }
   if (flow.type === 'snapshot') {
-    // Any match from which the log can continue will do: the peer may have got its entries elsewhere.
+    // Any match from which the log can continue is enough. The peer may have received the entries
+    // another way.
     if (progress.match + 1 < core.log.firstIndex()) return;
     core.emit({ type: 'replication-resumed', peer, progress: viewOf(core, peer, progress) });
     becomeProbe(progress);
@@ -117,7 +118,10 @@ export function resumeFlow(core: RaftState, message: MsgAppResp, progress: Progr
   });
 }
 
-/** A peer is alive: send what it may have lost, and count its word for the reads that wait. */
+/**
+ * Marks the peer as active, resends anything that it may have missed, and counts the response
+ * toward pending reads.
+ */
 export function handleHeartbeatResponse(
   core: RaftState,
   role: LeaderRole,
@@ -129,7 +133,7 @@ export function handleHeartbeatResponse(
   liftPause(progress);
   if (progress.match < core.log.lastIndex() || progress.flow.type === 'probe')
     maybeSendAppend(core, role, peer, 'send');
-  // Heartbeats without a read, and all under leases, carry an empty context, for which nothing waits.
+  // The context is empty, and matches nothing, if no read is pending or reads are lease-based.
   const acks = role.reads.acknowledge(peer, context);
   if (acks === undefined || jointVote(core.config.voters, core.config.outgoing, acks) !== 'won')
     return;
@@ -138,7 +142,7 @@ export function handleHeartbeatResponse(
     answerRead(core, request, index, ids);
 }
 
-/** The application reports how sending a snapshot ended. */
+/** Handles the application's report on a snapshot transfer. */
 export function handleSnapshotStatus(
   core: RaftState,
   message: MsgSnapStatus,
@@ -154,11 +158,14 @@ export function handleSnapshotStatus(
     failed: reject,
     progress: viewOf(core, peer, progress),
   });
-  // Wait for the peer's own word (or a heartbeat's answer) before sending again.
+  // Wait for an append or heartbeat response before sending again.
   pauseProbe(progress);
 }
 
-/** The application reports that a message was not delivered: entries on their way may be lost, so probe. */
+/**
+ * Handles a report of an undelivered message. In-flight entries may be lost, so fall back to
+ * probing.
+ */
 export function handleUnreachable(
   core: RaftState,
   message: MsgUnreachable,

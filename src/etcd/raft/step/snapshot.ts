@@ -1,4 +1,4 @@
-/** A received snapshot (paper §7), and what durable and applied snapshots and entries change. */
+/** Installs received snapshots (paper §7) and records applied snapshots and entries. */
 
 import { assert } from '#base/assert.ts';
 import { NO_NODE, term as termOf, type LogIndex } from '#base/brand.ts';
@@ -14,7 +14,7 @@ import { broadcastAppend } from '#etcd/raft/replication/replicate.ts';
 import { becomeFollower } from '#etcd/raft/roles.ts';
 import type { Snapshot } from '#etcd/raft/state.ts';
 
-/** Installs a leader's snapshot, or says how far the log is without it. */
+/** Installs a leader's snapshot, or responds with the commit index if it is not installed. */
 export function handleSnapshot(core: RaftState, message: MsgSnap): void {
   const { snapshot } = message;
   const isRestored = restore(core, snapshot);
@@ -33,7 +33,8 @@ function restore(core: RaftState, snapshot: Snapshot): boolean {
   const { index, term: snapshotTerm, confState } = snapshot;
   if (index <= log.committed) return false;
   if (core.role.type !== 'follower') {
-    // Cannot happen: a snapshot's sender leads, so this node follows. If it does, a new term keeps everyone safe.
+    // Unreachable, because a snapshot from the leader makes this node a follower. If it does
+    // happen, moving to a new term is safe.
     core.emit({ type: 'snapshot-for-non-follower' });
     becomeFollower(core, termOf(core.term + 1), NO_NODE, 'snapshot-as-non-follower');
     return false;
@@ -43,12 +44,12 @@ function restore(core: RaftState, snapshot: Snapshot): boolean {
     confState.learners.includes(core.id) ||
     confState.votersOutgoing.includes(core.id);
   if (!isMember) {
-    // It would make this node believe that it was never a member.
+    // Installing it would make this node believe that it was never a member.
     core.emit({ type: 'snapshot-without-self', index });
     return false;
   }
   if (log.matches({ term: snapshotTerm, index })) {
-    // The log has it all: only the commit index is news.
+    // The log already has these entries, so only advance the commit index.
     const last = log.lastId();
     core.emit({
       type: 'snapshot-fast-forwarded',
@@ -80,14 +81,14 @@ function restore(core: RaftState, snapshot: Snapshot): boolean {
   return true;
 }
 
-/** The application has applied everything up to `index`; `size` bytes of it were handed out. */
+/** Records that the application has applied up to `index`, releasing `size` outstanding bytes. */
 export function appliedTo(core: RaftState, index: LogIndex, size: number): void {
   const { log, role } = core;
   const applied = index > log.applied ? index : log.applied;
   log.appliedTo(applied, size);
   if (!core.config.autoLeave || role.type !== 'leader' || applied < role.pendingConfIndex) return;
-  // The joint configuration is applied: leave it (dissertation §4.3). The change has no data, so no size limit refuses
-  // it.
+  // The joint configuration is applied, so leave it (dissertation §4.3). The change has no data, so
+  // the size limit cannot reject it.
   const error = propose(core, role, [{ type: 'EntryConfChangeV2', data: EMPTY_BYTES }]);
   if (error === undefined) broadcastAppend(core, role);
   core.emit({
@@ -96,7 +97,7 @@ export function appliedTo(core: RaftState, index: LogIndex, size: number): void 
   });
 }
 
-/** A snapshot is durable and applied. */
+/** Records that a snapshot is durable and applied. */
 export function appliedSnapshot(core: RaftState, snapshot: Snapshot): void {
   core.log.unstable.stableSnapshotTo(snapshot.index);
   appliedTo(core, snapshot.index, 0);

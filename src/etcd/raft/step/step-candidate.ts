@@ -1,4 +1,4 @@
-/** A candidate's and a pre-candidate's messages (paper §5.2). */
+/** Message handling for candidates and pre-candidates (paper §5.2). */
 
 import { NO_NODE } from '#base/brand.ts';
 import type { CandidateRole, RaftState } from '#etcd/raft/core.ts';
@@ -9,7 +9,7 @@ import { broadcastAppend } from '#etcd/raft/replication/replicate.ts';
 import { becomeFollower, becomeLeader } from '#etcd/raft/roles.ts';
 import { handleFromLeader } from '#etcd/raft/step/step-follower.ts';
 
-/** Handles one message of this term. */
+/** Handles a message in the current term. */
 export function stepCandidate(core: RaftState, role: CandidateRole, message: Message): StepResult {
   switch (message.type) {
     case 'MsgProp':
@@ -18,7 +18,7 @@ export function stepCandidate(core: RaftState, role: CandidateRole, message: Mes
     case 'MsgApp':
     case 'MsgHeartbeat':
     case 'MsgSnap':
-      // Someone else won this term.
+      // Another node won this term's election.
       becomeFollower(core, message.term, message.from, 'leader-of-this-term');
       handleFromLeader(core, message);
       return undefined;
@@ -42,10 +42,10 @@ export function stepCandidate(core: RaftState, role: CandidateRole, message: Mes
 function handleVoteResponse(core: RaftState, role: CandidateRole, message: MsgVoteResp): void {
   const isMine =
     message.type === (role.type === 'pre-candidate' ? 'MsgPreVoteResp' : 'MsgVoteResp');
-  if (!isMine) return; // an answer to the other kind of campaign
+  if (!isMine) return; // a response from the other election phase
   const result = countVote(core, role, message);
   if (result === 'lost') {
-    // A lost pre-vote keeps its (pre-vote) term; its message's term may be a future one.
+    // Keep the current term, because a pre-vote response may carry a future one.
     becomeFollower(core, core.term, NO_NODE, 'election-lost');
   } else if (result === 'won') {
     if (role.type === 'pre-candidate') campaign(core, 'election');

@@ -1,4 +1,4 @@
-/** A follower's messages. */
+/** Message handling for followers. */
 
 import { NO_NODE, term as termOf } from '#base/brand.ts';
 import type { RaftState } from '#etcd/raft/core.ts';
@@ -9,7 +9,7 @@ import type { Message, MsgApp, MsgHeartbeat, MsgProp, MsgSnap } from '#etcd/raft
 import { send } from '#etcd/raft/send.ts';
 import { handleSnapshot } from '#etcd/raft/step/snapshot.ts';
 
-/** Handles one message of this term. */
+/** Handles a message in the current term. */
 export function stepFollower(core: RaftState, message: Message): StepResult {
   switch (message.type) {
     case 'MsgProp':
@@ -29,7 +29,7 @@ export function stepFollower(core: RaftState, message: Message): StepResult {
       return undefined;
     case 'MsgTimeoutNow':
       core.emit({ type: 'timeout-now-received', term: core.term, peer: message.from });
-      // Not a pre-vote even if those are on: the leader asked for this, and gives up its lease.
+      // Skip the pre-vote, because the leader requested this election and gives up its lease.
       startElection(core, 'transfer', core.electionElapsed);
       return undefined;
     case 'MsgReadIndex':
@@ -47,7 +47,7 @@ export function stepFollower(core: RaftState, message: Message): StepResult {
       core.readStates.push({ index: message.index, context: message.context });
       return undefined;
     default:
-      // Answers to what this node asked in another role.
+      // Late responses to requests that this node sent in another role.
       return undefined;
   }
 }
@@ -79,7 +79,7 @@ function hearLeader(core: RaftState, message: MsgApp | MsgHeartbeat | MsgSnap): 
   handleFromLeader(core, message);
 }
 
-/** What a leader sends, without the change of whom to follow. */
+/** Handles a leader's message without updating the known leader. */
 export function handleFromLeader(core: RaftState, message: MsgApp | MsgHeartbeat | MsgSnap): void {
   if (message.type === 'MsgApp') handleAppend(core, message);
   else if (message.type === 'MsgHeartbeat') handleHeartbeat(core, message);
@@ -88,7 +88,7 @@ export function handleFromLeader(core: RaftState, message: MsgApp | MsgHeartbeat
 
 function forgetLeader(core: RaftState): void {
   if (core.settings.readOnly === 'lease-based') {
-    // A lease would be broken: the leader counts on nobody voting before its election timeout.
+    // This would break the lease, which assumes that no follower votes before its election timeout.
     core.emit({ type: 'forget-leader-ignored' });
   } else if (core.lead !== NO_NODE) {
     core.emit({ type: 'leader-forgotten', leader: core.lead, term: core.term });

@@ -1,4 +1,4 @@
-/** A leader's messages. */
+/** Message handling for leaders. */
 
 import { NO_NODE, type NodeId } from '#base/brand.ts';
 import { compareIds } from '#etcd/raft/membership/configuration.ts';
@@ -18,7 +18,7 @@ import { broadcastAppend, broadcastHeartbeat } from '#etcd/raft/replication/repl
 import { becomeFollower } from '#etcd/raft/roles.ts';
 import { handleTransferLeader } from '#etcd/raft/elections/transfer.ts';
 
-/** Handles one message of this term. */
+/** Handles a message in the current term. */
 export function stepLeader(core: RaftState, role: LeaderRole, message: Message): StepResult {
   switch (message.type) {
     case 'MsgBeat':
@@ -43,12 +43,12 @@ export function stepLeader(core: RaftState, role: LeaderRole, message: Message):
       stepPeer(core, role, message);
       return undefined;
     default:
-      // A leader forgets no leader; nobody else can lead in this term; and late votes change nothing.
+      // Ignore MsgForgetLeader and late votes. No other node can be the leader in this term.
       return undefined;
   }
 }
 
-/** Messages about one peer. */
+/** Handles messages that concern one peer's progress. */
 function stepPeer(
   core: RaftState,
   role: LeaderRole,
@@ -83,7 +83,7 @@ function stepPeer(
   }
 }
 
-/** Steps down if no quorum was heard from since the last check (dissertation §6.2). */
+/** Steps down unless a quorum has been active since the last check (dissertation §6.2). */
 export function checkQuorum(core: RaftState, role: LeaderRole): void {
   const heard: Votes = new Map();
   const active: NodeId[] = [];

@@ -1,4 +1,7 @@
-/** The entry of every message: terms first (paper §5.1), then what all roles do alike, then the role's own rules. */
+/**
+ * Entry point for all messages. Checks the term (paper §5.1), then applies the rules common to all
+ * roles, then the role-specific ones.
+ */
 
 import { logIndex, NO_NODE, term as termOf } from '#base/brand.ts';
 import type { RaftState } from '#etcd/raft/core.ts';
@@ -14,9 +17,8 @@ import { stepFollower } from '#etcd/raft/step/step-follower.ts';
 import { stepLeader } from '#etcd/raft/step/step-leader.ts';
 import { handleVote, ignoresInLease, rejectOldPreVote } from '#etcd/raft/elections/vote.ts';
 
-/** Handles one message. */
 export function step(core: RaftState, message: Message): StepResult {
-  // Local messages and those that are not bound to a term have none.
+  // Local and term-independent messages have term 0.
   if (message.term > core.term) {
     if (!enterHigherTerm(core, message)) return undefined;
   } else if (message.term < core.term && message.term !== 0) {
@@ -52,14 +54,14 @@ function stepRole(core: RaftState, message: Message): StepResult {
     : stepCandidate(core, role, message);
 }
 
-/** Follows a higher term. Returns false if the message is to be ignored. */
+/** Moves to a message's higher term if required. Returns false if the message should be ignored. */
 function enterHigherTerm(core: RaftState, message: Message): boolean {
   const { type, from, term } = message;
   if (type === 'MsgVote' || type === 'MsgPreVote') {
     if (ignoresInLease(core, message)) return false;
-    if (type === 'MsgPreVote') return true; // asking changes nothing
+    if (type === 'MsgPreVote') return true; // a pre-vote never changes the term
   }
-  // A granted pre-vote carries the term that would be campaigned in, which nobody has entered.
+  // A granted pre-vote carries the prospective term, which no node has entered yet.
   if (type === 'MsgPreVoteResp' && !message.reject) return true;
   core.emit({
     type: 'higher-term-received',
@@ -77,14 +79,17 @@ function enterHigherTerm(core: RaftState, message: Message): boolean {
   return true;
 }
 
-/** A message of a term that has passed: mostly ignored, but some senders must learn that their term has passed. */
+/**
+ * Handles a message from an earlier term. Most are ignored, but some senders must learn that their
+ * term is stale.
+ */
 function answerLowerTerm(core: RaftState, message: Message): void {
   const { type, from, term } = message;
   const { checkQuorum, preVote } = core.settings;
   if ((checkQuorum || preVote) && (type === 'MsgHeartbeat' || type === 'MsgApp')) {
-    // Without this a node that came back with a higher term would be stuck: it may not disturb the leader by a vote,
-    // and its leader would never hear of the higher term. The answer makes the leader step down, and a new election
-    // finds a common term.
+    // Otherwise, a node that rejoins with a higher term would be stuck: its vote requests cannot
+    // disrupt the leader, so the leader would never learn the term. This response makes the leader
+    // step down, and a new election establishes a common term.
     sendAfterAppend(core, {
       type: 'MsgAppResp',
       from: core.id,
@@ -98,7 +103,7 @@ function answerLowerTerm(core: RaftState, message: Message): void {
   } else if (type === 'MsgPreVote') {
     rejectOldPreVote(core, message);
   } else if (type === 'MsgStorageAppendResp') {
-    // Entries of an old term may be replaced by a write that is still under way; a snapshot cannot be.
+    // A write in progress may replace entries from an older term, but not a snapshot.
     if (message.index !== 0)
       core.emit({ type: 'lower-term-append-ignored', term: core.term, messageTerm: term });
     if (message.snapshot !== undefined) appliedSnapshot(core, message.snapshot);
@@ -113,9 +118,7 @@ function answerLowerTerm(core: RaftState, message: Message): void {
   }
 }
 
-/**
- * Entries were applied: they no longer count as outstanding, neither for the page limit nor for the uncommitted one.
- */
+/** Releases applied entries from the pagination and uncommitted size limits. */
 function handleApplied(core: RaftState, message: MsgStorageApplyResp): void {
   const last = message.entries.at(-1);
   if (last === undefined) return;

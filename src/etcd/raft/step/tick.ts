@@ -1,4 +1,4 @@
-/** One tick of the logical clock (paper §5.2: election timeouts and heartbeats). */
+/** Advances the logical clock that drives election timeouts and heartbeats (paper §5.2). */
 
 import { NO_NODE } from '#base/brand.ts';
 import type { RaftState, LeaderRole } from '#etcd/raft/core.ts';
@@ -6,7 +6,6 @@ import { startElection, unpromotableReason } from '#etcd/raft/elections/election
 import { broadcastHeartbeat } from '#etcd/raft/replication/replicate.ts';
 import { checkQuorum } from '#etcd/raft/step/step-leader.ts';
 
-/** Lets one tick pass. */
 export function tick(core: RaftState): void {
   const { role } = core;
   if (role.type === 'leader') tickLeader(core, role);
@@ -33,7 +32,7 @@ function tickLeader(core: RaftState, role: LeaderRole): void {
     if (core.settings.checkQuorum) checkQuorum(core, role);
     if (core.role !== role) return; // stepped down
     if (role.transferee !== NO_NODE) {
-      // Not done within an election timeout: this leader takes proposals again (dissertation §3.10).
+      // The transfer timed out, so accept proposals again (dissertation §3.10).
       core.emit({ type: 'transfer-expired', term: core.term, peer: role.transferee });
       role.transferee = NO_NODE;
     }

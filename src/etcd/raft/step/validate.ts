@@ -1,6 +1,6 @@
 /**
- * What no correct peer sends. Such a message is refused before it touches anything: taking it in could leave a wrong
- * state that nobody sees. Costs one look at each entry of an append.
+ * Rejects messages that no correct peer would send, before they can silently corrupt the state.
+ * Costs one pass over an append's entries.
  */
 
 import { DecodeError } from '#base/codec.ts';
@@ -18,7 +18,7 @@ import {
 
 const KNOWN_TYPES: ReadonlySet<string> = new Set(MESSAGE_TYPES);
 
-/** Checks a message from another node against itself and against what this node knows for certain. */
+/** Checks that a peer's message is consistent with itself and with this node's state. */
 export function checkMessage(core: RaftState, message: Message): StepResult {
   if (!KNOWN_TYPES.has(message.type))
     return { type: 'unknown-message', message: String(message.type) };
@@ -30,7 +30,7 @@ export function checkMessage(core: RaftState, message: Message): StepResult {
     case 'MsgSnap':
       return checkSnapshot(message);
     case 'MsgAppResp': {
-      // A leader's log only grows: nobody can have more of it than itself, or refuse more of it than it sent.
+      // A leader's log only grows, so no peer can acknowledge or reject an index beyond its end.
       const last = core.log.lastIndex();
       if (core.role.type !== 'leader' || message.term !== core.term || message.index <= last)
         return undefined;
@@ -53,9 +53,9 @@ export function checkMessage(core: RaftState, message: Message): StepResult {
 }
 
 /**
- * Messages without a term pass as ones of the present term: right for those that no term binds, and for nobody else. A
- * node that never saw an election may refuse a pre-vote with its term of 0, and send its first snapshot to another such
- * node.
+ * Returns whether a message type requires a term. Term 0 is treated as the current term, which is
+ * correct only for term-independent messages. A node that has never seen an election may reject a
+ * pre-vote with term 0, or send its first snapshot to another such node.
  */
 function isBoundToTerm(core: RaftState, type: MessageType): boolean {
   switch (type) {
@@ -76,7 +76,10 @@ function isBoundToTerm(core: RaftState, type: MessageType): boolean {
   }
 }
 
-/** A snapshot whose configuration contradicts itself would stop this node in the middle of installing it. */
+/**
+ * Validates a snapshot, because an inconsistent configuration would crash this node halfway through
+ * installing it.
+ */
 function checkSnapshot({ snapshot, term }: MsgSnap): StepResult {
   if (snapshot.term > term)
     return malformed('MsgSnap', 'term of the snapshot', term, snapshot.term);
@@ -108,7 +111,10 @@ function checkAppend(message: MsgApp): StepResult {
     : undefined;
 }
 
-/** A leader reads configuration changes when they are proposed; one that cannot be read must not stop it. */
+/**
+ * Validates a proposal. The leader decodes configuration changes when they are proposed, and a
+ * malformed one must not crash it.
+ */
 export function checkProposal(message: MsgProp): StepResult {
   if (message.entries.length === 0) return malformed('MsgProp', 'number of entries', 1, 0);
   for (const { type, data } of message.entries) {

@@ -1,6 +1,6 @@
 /**
- * What a person has a node do with what a leader sends, also one whose term is over (paper §5.3, §7). Each says whether
- * it was carried out.
+ * Applies the user's manual decisions on messages from a leader, including a stale one (paper §5.3,
+ * §7). Each handler returns whether it applied the decision.
  */
 
 import type { ManualAction } from '#base/manual-action.ts';
@@ -13,7 +13,8 @@ import { send, sendAfterAppend } from '#etcd/raft/send.ts';
 type FromLeader = MsgApp | MsgHeartbeat | MsgSnap;
 
 /**
- * Takes the sender for its leader. A term never goes down for that: a leader of an earlier one is followed in this one.
+ * Accepts the sender as leader. The term never decreases, so a stale leader is followed in the
+ * current term.
  */
 function follow(core: RaftState, { from, term }: FromLeader): void {
   if (term > core.term) becomeFollower(core, term, from, 'higher-term');
@@ -25,7 +26,7 @@ function follow(core: RaftState, { from, term }: FromLeader): void {
   core.emit({ type: 'leader-found', leader: from, term: core.term });
 }
 
-/** Says that everything up to `index` is here, in the term in which it was sent: its sender heeds no other. */
+/** Acknowledges up to `index` in the message's term, because the sender accepts no other. */
 function acknowledgeAs(core: RaftState, { from, term }: FromLeader, index: LogIndex): void {
   const nothing = { reject: false, rejectHint: logIndex(0), logTerm: termOf(0) };
   sendAfterAppend(core, { type: 'MsgAppResp', from: core.id, to: from, term, index, ...nothing });
@@ -33,7 +34,7 @@ function acknowledgeAs(core: RaftState, { from, term }: FromLeader, index: LogIn
 
 const lastOf = ({ index, entries }: MsgApp): LogIndex => logIndex(index + entries.length);
 
-/** Takes entries over that do not fit, says that they are stored when they are not, or refuses good ones. */
+/** Appends mismatched entries, acknowledges without storing, or rejects valid entries. */
 export function decideAppend(core: RaftState, message: MsgApp, { does }: ManualAction): boolean {
   switch (does) {
     case 'append':
@@ -50,8 +51,8 @@ export function decideAppend(core: RaftState, message: MsgApp, { does }: ManualA
 }
 
 /**
- * Whatever stands before them. What is committed here is applied, and stays as it is; an entry without one before it
- * has no place.
+ * Appends entries without checking the previous entry's term. Committed entries are kept because
+ * they are already applied, and gaps are not allowed.
  */
 function takeOver(core: RaftState, message: MsgApp): boolean {
   const { log } = core;
@@ -92,7 +93,7 @@ function refuse(core: RaftState, message: MsgApp): boolean {
   return true;
 }
 
-/** Obeys a leader whose term is over. */
+/** Accepts a heartbeat from a stale leader. */
 export function decideHeartbeat(
   core: RaftState,
   message: MsgHeartbeat,
@@ -111,7 +112,7 @@ export function decideHeartbeat(
   return true;
 }
 
-/** Says that it has the snapshot, and keeps its log. */
+/** Acknowledges a snapshot without installing it. */
 export function decideSnapshot(core: RaftState, message: MsgSnap, { does }: ManualAction): boolean {
   if (does !== 'acknowledge') return false;
   follow(core, message);

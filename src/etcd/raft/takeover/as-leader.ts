@@ -1,6 +1,6 @@
 /**
- * What a person has a leader do with answers, proposals and reads (paper §5.3, §5.4.2; dissertation §6.4). Each says
- * whether it was carried out.
+ * Applies the user's manual decisions on a leader's responses, proposals and reads (paper §5.3,
+ * §5.4.2; dissertation §6.4). Each handler returns whether it applied the decision.
  */
 
 import type { ManualAction } from '#base/manual-action.ts';
@@ -14,7 +14,10 @@ import { propose } from '#etcd/raft/proposal.ts';
 import { answerRead, releasePostponedReads } from '#etcd/raft/reads/reads.ts';
 import { broadcastAppend, maybeSendAppend } from '#etcd/raft/replication/replicate.ts';
 
-/** Calls everything up to `index` committed, whoever has it. @returns whether that is news */
+/**
+ * Commits up to `index` regardless of replication.
+ * @returns whether the commit index advanced
+ */
 function commitUpTo(core: RaftState, role: LeaderRole, index: number): boolean {
   const { log } = core;
   const to: LogIndex = logIndex(Math.min(index, log.lastIndex()));
@@ -35,7 +38,7 @@ function commitUpTo(core: RaftState, role: LeaderRole, index: number): boolean {
   return true;
 }
 
-/** Commits more or less than a majority has, or takes a refusal for a yes. */
+/** Commits an index other than the quorum's, or counts a rejection as an acknowledgment. */
 export function decideAnswer(
   core: RaftState,
   message: MsgAppResp,
@@ -61,7 +64,7 @@ export function decideAnswer(
   return true;
 }
 
-/** Calls a proposal committed as soon as it stands in the own log. */
+/** Commits a proposal as soon as it is in the leader's log. */
 export function decideProposal(core: RaftState, message: MsgProp, { does }: ManualAction): boolean {
   const { role } = core;
   if (
@@ -75,7 +78,7 @@ export function decideProposal(core: RaftState, message: MsgProp, { does }: Manu
   return true;
 }
 
-/** Answers a read out of what it has itself. */
+/** Serves a read without confirming leadership. */
 export function decideRead(
   core: RaftState,
   message: MsgReadIndex,

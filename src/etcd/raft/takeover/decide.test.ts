@@ -1,6 +1,6 @@
 /**
- * What a person decides for a node: what the node would do itself comes out as its own step, anything else as it was
- * said.
+ * Tests manual decisions. A correct one must match the node's normal step, and any other must be
+ * applied as given.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -23,7 +23,7 @@ import {
 } from '#etcd/raft/testing/build.ts';
 import { id } from '#etcd/raft/testing/network.ts';
 
-/** A node in term 3 with a log of terms 1, 2, 2. */
+/** Creates a node in term 3 with log terms 1, 2, 2. */
 const follower = (start: NodeStart = {}): TestNode =>
   new TestNode({ log: [1, 2, 2], term: 3, ...start });
 const candidate = (voters: readonly number[] = [1, 2, 3, 4, 5]): TestNode => {
@@ -32,7 +32,7 @@ const candidate = (voters: readonly number[] = [1, 2, 3, 4, 5]): TestNode => {
   lone.flush();
   return lone;
 };
-/** A leader of term 4 with an entry of its own at index 4, and one that somebody proposed behind it. */
+/** Creates a leader in term 4, with its empty entry at index 4 followed by one proposal. */
 const leader = (voters: readonly number[] = [1, 2, 3, 4, 5]): TestNode => {
   const lone = follower({ voters }).lead();
   lone.node.propose(utf8('x'));
@@ -46,7 +46,7 @@ function decided(lone: TestNode, message: Message, decision?: ManualAction) {
   return { status: lone.status, log: lone.logTerms, sent };
 }
 
-describe('the right decision', () => {
+describe('a correct decision', () => {
   it.each<readonly [string, () => TestNode, Message, ManualAction]>([
     ['a vote', follower, msgVote('MsgVote', { from: 2, term: 4 }, 2, 3), { does: 'grant' }],
     [
@@ -101,9 +101,9 @@ describe('the right decision', () => {
     ['no majority yet', leader, msgAppResp({ from: 2, term: 4 }, 5), { does: 'commit', index: 0 }],
     ['somebody in a later term', leader, msgHeartbeat({ from: 2, term: 6 }), { does: 'step-down' }],
     ['a refusal', leader, msgReject({ from: 2, term: 4 }, 3, 1, 1), { does: 'resend' }],
-  ])('%s is the own step', (_, node, message, decision) => {
+  ])('matches the normal step for %s', (_, node, message, decision) => {
     const [own, byHand] = [decided(node(), message), decided(node(), message, decision)];
-    // A refusal guesses at where the logs agree, and any guess will do.
+    // A rejection hint is only an estimate, so any value is acceptable.
     const guess = { rejectHint: 0, logTerm: 0 };
     const tidy = ({ sent, ...rest }: typeof own) => ({
       ...rest,
@@ -115,8 +115,8 @@ describe('the right decision', () => {
   });
 });
 
-describe('a wrong decision is carried out', () => {
-  it('two votes in a term, and one in a term that is over', () => {
+describe('an incorrect decision', () => {
+  it('grants a second vote in a term, or a vote in a stale term', () => {
     const second = decided(follower({ vote: 3 }), msgVote('MsgVote', { from: 2, term: 3 }, 2, 3), {
       does: 'grant',
     });
@@ -129,7 +129,7 @@ describe('a wrong decision is carried out', () => {
     expect(sentTo(late.sent, 2, 'MsgVoteResp')).toMatchObject([{ term: 2, reject: false }]);
   });
 
-  it('a message that never came changes nothing', () => {
+  it('ignores a message without changing state', () => {
     const before = follower().status;
     const { status, sent } = decided(follower(), msgVote('MsgVote', { from: 2, term: 9 }, 9, 9), {
       does: 'ignore',
@@ -140,7 +140,7 @@ describe('a wrong decision is carried out', () => {
     });
   });
 
-  it('entries behind another one, and what is committed stays', () => {
+  it('appends mismatched entries but keeps committed ones', () => {
     const strange = decided(follower(), msgApp({ from: 2, term: 3 }, 3, 3, entriesOf(4, [3]), 4), {
       does: 'append',
     });
@@ -153,7 +153,7 @@ describe('a wrong decision is carried out', () => {
     expect(sentTo(old.sent, 2, 'MsgAppResp')).toMatchObject([{ term: 2, index: 3, reject: false }]);
   });
 
-  it('a word for what is not stored', () => {
+  it('acknowledges entries or a snapshot without storing them', () => {
     const { log, sent } = decided(
       follower(),
       msgApp({ from: 2, term: 3 }, 2, 3, entriesOf(4, [3, 3])),
@@ -172,7 +172,7 @@ describe('a wrong decision is carried out', () => {
     });
   });
 
-  it('leads without votes, and on in a term of others', () => {
+  it('becomes leader without a quorum, or stays leader in a higher term', () => {
     const few = decided(candidate(), msgVoteResp('MsgVoteResp', { from: 2, term: 4 }, true), {
       does: 'lead',
     });
@@ -181,7 +181,7 @@ describe('a wrong decision is carried out', () => {
     expect(on.status).toMatchObject({ role: 'leader', term: 7 });
   });
 
-  it('commits what a minority has, and what a follower refused', () => {
+  it('commits entries that only a minority has or that a follower rejected', () => {
     expect(
       decided(leader(), msgAppResp({ from: 2, term: 4 }, 5), { does: 'commit', index: 5 }).status
         .commit,
@@ -196,7 +196,7 @@ describe('a wrong decision is carried out', () => {
     ).toBe(5);
   });
 
-  it('one that does not fit the message or the role is the own step', () => {
+  it('falls back to the normal step if it does not apply to the message or role', () => {
     const message = msgApp({ from: 2, term: 3 }, 2, 3, entriesOf(4, [3]));
     for (const does of ['grant', 'lead', 'commit', 'campaign', 'count'] as const)
       expect(decided(follower(), message, { does })).toEqual(decided(follower(), message));

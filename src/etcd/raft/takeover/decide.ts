@@ -1,7 +1,7 @@
 /**
- * What a person has a node do with one message, right or wrong. A decision that does not fit the message or the node's
- * role is none: then the node takes its own step. Everything after this message is the node's own again, so what a
- * wrong decision leads to is what the rules make of it.
+ * Applies the user's manual decision, right or wrong, to a single message. If it does not apply to
+ * the message or the node's role, the node steps normally. Later messages are also handled
+ * normally, so the consequences of a wrong decision follow from the real protocol.
  */
 
 import type { ManualAction } from '#base/manual-action.ts';
@@ -13,13 +13,13 @@ import type { StepResult } from '#etcd/raft/error.ts';
 import type { Message } from '#etcd/raft/message.ts';
 import { step } from '#etcd/raft/step/step.ts';
 
-/** Handles one message as somebody decided. */
+/** Handles one message according to a manual decision. */
 export function decide(core: RaftState, message: Message, decision: ManualAction): StepResult {
   if (decision.does === 'ignore') return undefined;
   return isCarriedOut(core, message, decision) ? undefined : step(core, message);
 }
 
-/** @returns false if the node has to take its own step */
+/** @returns false if the decision does not apply and the node should step normally */
 function isCarriedOut(core: RaftState, message: Message, decision: ManualAction): boolean {
   if (decideTerm(core, message, decision)) return true;
   switch (message.type) {

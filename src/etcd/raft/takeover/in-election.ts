@@ -1,6 +1,6 @@
 /**
- * What a person has a node do with votes, and with a term that is not its own (paper §5.1, §5.2). Each says whether it
- * was carried out.
+ * Applies the user's manual decisions on votes and term changes (paper §5.1, §5.2). Each handler
+ * returns whether it applied the decision.
  */
 
 import type { ManualAction } from '#base/manual-action.ts';
@@ -13,7 +13,7 @@ import { becomeFollower, becomeLeader } from '#etcd/raft/roles.ts';
 import { sendAfterAppend } from '#etcd/raft/send.ts';
 import { ballotOf } from '#etcd/raft/elections/vote.ts';
 
-/** Grants a vote that may not be given, or refuses one that may. */
+/** Grants or rejects a vote regardless of the rules. */
 export function decideVote(core: RaftState, message: MsgVote, { does }: ManualAction): boolean {
   if (does !== 'grant' && does !== 'refuse') return false;
   const isReal = message.type === 'MsgVote';
@@ -27,7 +27,8 @@ export function decideVote(core: RaftState, message: MsgVote, { does }: ManualAc
       : { type: 'vote-cast', ...ballot },
   );
   const type = isReal ? 'MsgVoteResp' : 'MsgPreVoteResp';
-  // A candidate counts only answers of the term that it asked in, so a vote in a term that is over has to name that.
+  // A candidate counts only responses in its own term, so a vote in a stale term must carry that
+  // term.
   sendAfterAppend(core, {
     type,
     from: core.id,
@@ -42,7 +43,7 @@ export function decideVote(core: RaftState, message: MsgVote, { does }: ManualAc
   return true;
 }
 
-/** The reason that a refusal out of the blue is nearest to: the trace has no word for a whim. */
+/** Picks the closest rejection reason, because the trace has none for an arbitrary rejection. */
 const refusalFor = (
   core: RaftState,
   message: MsgVote,
@@ -53,7 +54,10 @@ const refusalFor = (
     : 'log-not-up-to-date';
 };
 
-/** Leads without a majority, or does not lead with one. Before the election itself, leading means to begin it. */
+/**
+ * Wins or declines an election regardless of the vote count. For a pre-candidate, `lead` starts the
+ * real election.
+ */
 export function decideCount(
   core: RaftState,
   message: MsgVoteResp,
@@ -73,7 +77,7 @@ export function decideCount(
   return true;
 }
 
-/** Goes on leading, or begins to, in a term in which it hears of somebody else. */
+/** Stays or becomes leader in a term that another node has claimed. */
 export function decideTerm(core: RaftState, message: Message, { does }: ManualAction): boolean {
   const { role } = core;
   if (

@@ -1,6 +1,6 @@
 /**
- * The rules that a test may break on purpose: each is kept by default, and broken it does what its name says, or it
- * would prove nothing.
+ * Checks that each breakable rule holds by default, and that breaking it has the advertised effect.
+ * Otherwise, tests that break it would prove nothing.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -21,7 +21,7 @@ import {
 } from '#etcd/raft/testing/build.ts';
 import { id } from '#etcd/raft/testing/network.ts';
 
-/** What happens with the rule kept and with it broken. */
+/** Returns the results with the rule enforced and with it broken. */
 function both<T>(
   rule: keyof BrokenRules,
   run: (broken: BrokenRules) => T,
@@ -37,13 +37,14 @@ describe('commits', () => {
   it.each<
     readonly [keyof BrokenRules, readonly number[], readonly number[], readonly [number, number]]
   >([
-    // rule, voters, who acknowledges the leader's first entry besides itself, the commit index kept and broken
+    // rule, voters, peers that acknowledge the leader's first entry, commit index [enforced,
+    // broken]
     ['commitWithoutMajority', voters, [2], [0, 1]],
     ['commitWithoutMajority', voters, [], [0, 0]],
     ['commitWithoutMajority', [1], [], [1, 1]],
     ['countLearners', [1, 2, 3], [9], [0, 1]],
     ['countLearners', [1, 2, 3], [], [0, 0]],
-  ])('%s: of %o, acknowledged by %o', (rule, of, acks, [kept, broken]) => {
+  ])('%s with voters %o and acknowledgments from %o', (rule, of, acks, [kept, broken]) => {
     const found = both(rule, (rules) => {
       const lone = leaderOf(rules, { voters: of, learners: [9] });
       for (const from of acks) lone.step(msgAppResp({ from, term: 1 }, 1));
@@ -52,7 +53,7 @@ describe('commits', () => {
     expect(found).toEqual({ kept, broken });
   });
 
-  it('ignoreOutgoing: of a joint configuration, also in elections', () => {
+  it('ignoreOutgoing ignores the outgoing half in both commits and elections', () => {
     const found = both('ignoreOutgoing', (rules) => {
       const lone = leaderOf(rules);
       lone.node.applyConfChange({ ...joint, changes: parseChanges('r2 r3') ?? [] });
@@ -67,7 +68,7 @@ describe('commits', () => {
     expect(found).toEqual({ kept: [0, 'candidate'], broken: [2, 'leader'] });
   });
 
-  it('commitOlderTermByCounting', () => {
+  it('commitOlderTermByCounting commits an entry from an earlier term', () => {
     const found = both('commitOlderTermByCounting', (rules) => {
       const lone = leaderOf(rules, { log: [1, 2] });
       lone.step(msgAppResp({ from: 2, term: 3 }, 2));
@@ -98,7 +99,7 @@ describe('votes', () => {
 });
 
 describe('logs', () => {
-  it('skipLogMatching: an entry after one of another term', () => {
+  it('skipLogMatching appends after an entry with a different term', () => {
     const found = both('skipLogMatching', (broken) => {
       const lone = new TestNode({ log: [1, 1], term: 3, config: { broken } });
       lone.step(
@@ -110,7 +111,7 @@ describe('logs', () => {
     expect(found).toEqual({ kept: [1, 1], broken: [1, 1, 3] });
   });
 
-  it('keepConflicting: own entries stay where the leader’s differ, and are acknowledged', () => {
+  it('keepConflicting keeps conflicting entries and still acknowledges', () => {
     const found = both('keepConflicting', (broken) => {
       const lone = new TestNode({ log: [1, 1, 1], term: 3, config: { broken } });
       const [answer] = sentTo(
@@ -125,7 +126,7 @@ describe('logs', () => {
 });
 
 describe('leaders', () => {
-  it('readWithoutQuorum: answer reads alone', () => {
+  it('readWithoutQuorum serves reads without confirmation', () => {
     const found = both('readWithoutQuorum', (rules) => {
       const lone = leaderOf(rules);
       lone.step(msgAppResp({ from: 2, term: 1 }, 1));
@@ -135,7 +136,7 @@ describe('leaders', () => {
     expect(found).toEqual({ kept: 0, broken: 1 });
   });
 
-  it('leadIntoHigherTerm: go on in the term of whoever has a higher one', () => {
+  it('leadIntoHigherTerm stays leader after seeing a higher term', () => {
     const found = both('leadIntoHigherTerm', (rules) => {
       const lone = leaderOf(rules);
       lone.step(msgVoteResp('MsgVoteResp', { from: 2, term: 7 }, true));

@@ -1,4 +1,4 @@
-/** Short ways to say entries, messages and states in tests. */
+/** Test builders for entries, messages and states. */
 
 import { assert } from '#base/assert.ts';
 import { logIndex, NO_NODE, term } from '#base/brand.ts';
@@ -24,7 +24,7 @@ import type { ConfState, Snapshot } from '#etcd/raft/state.ts';
 import { checkNode } from '#etcd/raft/testing/invariants.ts';
 import { id } from '#etcd/raft/testing/network.ts';
 
-/** An entry, written term first as in `term/index`. */
+/** Builds an entry. The term comes first, as in `term/index`. */
 export const entry = (at: number, index: number, data: Bytes | string = EMPTY_BYTES): Entry => ({
   type: 'EntryNormal',
   term: term(at),
@@ -32,7 +32,7 @@ export const entry = (at: number, index: number, data: Bytes | string = EMPTY_BY
   data: typeof data === 'string' ? utf8(data) : data,
 });
 
-/** Entries of these terms, from index `first` on. */
+/** Builds entries with the given terms, starting at index `first`. */
 export const entriesOf = (first: number, terms: readonly number[]): Entry[] =>
   terms.map((at, i) => entry(at, first + i));
 
@@ -41,7 +41,7 @@ export const idOf = (at: number, index: number): Pick<Entry, 'term' | 'index'> =
   index: logIndex(index),
 });
 
-/** A log of which these terms are stored, and those come after them; its storage, and what it says. */
+/** Builds a log from stable and unstable terms, and returns it with its storage and events. */
 export function logOf(
   stable: readonly number[],
   unstable: readonly number[] = [],
@@ -151,12 +151,12 @@ export const msgSnap = (ends: Ends, snapshot: Snapshot): MsgSnap => ({
   snapshot,
 });
 
-/** What a lone node is started with. */
+/** Initial state of a `TestNode`. */
 export interface NodeStart {
   readonly self?: number;
   readonly voters?: readonly number[];
   readonly learners?: readonly number[];
-  /** Terms of the entries from index 1 on; all durable. */
+  /** Terms of the durable entries, starting at index 1. */
   readonly log?: readonly number[];
   readonly term?: number;
   readonly vote?: number;
@@ -166,10 +166,10 @@ export interface NodeStart {
   readonly seed?: number;
 }
 
-/** Readys of one {@link TestNode.flush} before it is taken for endless. */
+/** Maximum Readys per {@link TestNode.flush}, to detect infinite loops. */
 const READYS_MAX = 1000;
 
-/** A node alone, with its outgoing messages in hand. */
+/** A standalone node whose outgoing messages are returned to the test. */
 export class TestNode {
   readonly storage = new MemoryStorage();
   readonly node: RawNode;
@@ -211,7 +211,7 @@ export class TestNode {
     });
   }
 
-  /** Handles Readys until there is none. Returns the messages that left. */
+  /** Handles all pending Readys and returns the messages sent. */
   flush(): Message[] {
     const sent: Message[] = [];
     for (let i = 0; this.node.hasReady(); i++) {
@@ -227,7 +227,7 @@ export class TestNode {
     return sent;
   }
 
-  /** Steps messages and returns what left because of them. */
+  /** Steps messages and returns the messages sent as a result. */
   step(...messages: readonly Message[]): Message[] {
     for (const message of messages) {
       this.node.step(message);
@@ -236,7 +236,9 @@ export class TestNode {
     return this.flush();
   }
 
-  /** Makes the node leader by the votes of all others. What it sends on the way is dropped. */
+  /**
+   * Makes the node leader with votes from all other voters, discarding the messages that it sends.
+   */
   lead(): this {
     this.node.campaign();
     this.flush();
@@ -260,28 +262,28 @@ export class TestNode {
     return this.node.status();
   }
 
-  /** Events of one type, in order. */
+  /** Returns the events of one type, in order. */
   eventsOf<T extends RaftEventType>(type: T): Extract<RaftEvent, { readonly type: T }>[] {
     return this.events.filter(
       (event): event is Extract<RaftEvent, { readonly type: T }> => event.type === type,
     );
   }
 
-  /** Terms of all entries, unstable ones included. */
+  /** Terms of all entries, including unstable ones. */
   get logTerms(): number[] {
     const { log } = this.node.state().core;
     return Array.from({ length: log.lastIndex() }, (_, i) => log.termOrZero(logIndex(i + 1)));
   }
 }
 
-/** The message of a type, also where several types share one shape. */
+/** The message for a type, even if several types share an interface. */
 type MessageOf<T extends MessageType, M = Message> = M extends { readonly type: infer U }
   ? T extends U
     ? M
     : never
   : never;
 
-/** Messages to node `to`, of one type. */
+/** Returns the messages of one type addressed to node `to`. */
 export const sentTo = <T extends MessageType>(
   messages: readonly Message[],
   to: number,

@@ -1,4 +1,4 @@
-/** Random faults against a network: what a run does follows from its seed alone. */
+/** Injects random faults into a test network. A run is fully determined by its seed. */
 
 import { assert } from '#base/assert.ts';
 import { logIndex, NO_NODE } from '#base/brand.ts';
@@ -15,28 +15,28 @@ import type { Peer } from '#etcd/raft/testing/peer.ts';
 export interface ChaosOptions extends NetworkOptions {
   readonly nodes: number;
   readonly steps: number;
-  /** Membership changes among the actions. */
+  /** Whether to include membership changes. */
   readonly reconfigure?: boolean;
   readonly restart?: boolean;
-  /** After so many steps each, a node is replaced by one restored from its checkpoint. */
+  /** Interval, in steps, at which a node is restored from its checkpoint. */
   readonly reloadEvery?: number;
-  /** Breaks the contract on purpose. */
+  /** Deliberately violates the Ready contract. */
   readonly sendsBeforeSaving?: boolean;
 }
 
 export interface ChaosResult {
   readonly network: Network;
-  /** Text of proposals that were accepted by a leader. */
+  /** Number of accepted proposals. */
   readonly proposed: number;
   readonly leaders: number;
 }
 
-/** Messages in the queue beyond which the oldest are lost. */
+/** Queue length above which messages are dropped. */
 const QUEUE_MAX = 400;
 
 /**
- * Runs random actions, then heals everything and waits until the cluster commits again.
- * @throws AssertionError when an invariant breaks, and when the healed cluster does not come back
+ * Runs random actions, then heals all faults and waits for the cluster to commit again.
+ * @throws AssertionError if an invariant is violated or the cluster does not recover
  */
 export function runChaos(seed: number, options: ChaosOptions): ChaosResult {
   const {
@@ -51,7 +51,7 @@ export function runChaos(seed: number, options: ChaosOptions): ChaosResult {
   const ids = Array.from({ length: nodes }, (_, i) => i + 1);
   const network = new Network(ids, { ...rest, seed });
   network.sendsBeforeSaving = sendsBeforeSaving;
-  network.afterStep = () => {}; // looked at after each action instead
+  network.afterStep = () => {}; // checked after each action instead
   const checker = new InvariantChecker(network);
   const prng = createPrng(seed, 'chaos');
   const run = { network, prng, proposed: 0, reads: 0, leaders: 0, reconfigure, restart };
@@ -111,7 +111,10 @@ function act(run: Run, peer: Peer): void {
   else if (dice < 97) peer.node.forgetLeader();
 }
 
-/** What a node tells itself, or its storage threads it, is neither lost nor doubled nor overtaken. */
+/**
+ * Returns whether a message is self-addressed or from a storage thread. These are never dropped,
+ * duplicated or reordered.
+ */
 const isOwn = (message: Message): boolean =>
   message.from === message.to || isStorageThread(message.from);
 
@@ -121,11 +124,11 @@ function loseOne({ network, prng }: Run): void {
   if (message !== undefined && !isOwn(message)) network.queue.splice(at, 1);
 }
 
-/** Delivers one message from a random place of the queue, through its encoding. */
+/** Delivers a random queued message after round-tripping it through the codec. */
 function deliverOne({ network, prng }: Run): void {
   const chosen = prng.nextBelow(3) === 0 ? prng.nextBelow(Math.max(1, network.queue.length)) : 0;
   const candidate = network.queue[chosen];
-  // Of a node's own messages the first comes first.
+  // A node's own messages are delivered in order.
   const at =
     candidate !== undefined && isOwn(candidate)
       ? network.queue.findIndex((message) => isOwn(message) && message.to === candidate.to)
@@ -149,7 +152,7 @@ function propose(run: Run, peer: Peer): void {
   if (peer.node.propose(utf8(`p${run.proposed}`)) === undefined) run.proposed += 1;
 }
 
-/** Snapshots the applied state and drops the log up to some entries before it. */
+/** Snapshots the applied state and compacts all but the last few applied entries. */
 function compact(peer: Peer): void {
   const applied = peer.node.basicStatus().applied;
   const { storage } = peer;
@@ -172,7 +175,7 @@ function changeMembers({ network, prng }: Run, peer: Peer): void {
     nodeId: present(prng, peers).id,
   });
   const changes = Array.from({ length: 1 + prng.nextBelow(2) }, change);
-  // Node 1 always stays a voter, so that a majority can be found again.
+  // Node 1 always remains a voter, so that a quorum can form again.
   const safe = changes.filter(
     ({ type, nodeId }) => nodeId !== id(1) || type === 'add-node' || type === 'update-node',
   );
@@ -189,15 +192,15 @@ function changeMembers({ network, prng }: Run, peer: Peer): void {
     peer.node.proposeConfChange({ version: 2, transition, changes: safe, context: EMPTY_BYTES });
 }
 
-/** Ticks of the healed cluster before it must have committed again. */
+/** Ticks within which the healed cluster must commit again. */
 const CONVERGE_TICKS_MAX = 600;
 
-/** Lets the healed cluster work until a new proposal is applied by its leader and everyone has heard of it. */
+/** Runs the healed cluster until a new proposal is applied by the leader and all voters. */
 function converge({ network }: Run, checker: InvariantChecker): void {
   const marker = 'marker';
   let isProposed = false;
   for (let i = 0; i < CONVERGE_TICKS_MAX; i++) {
-    // By contract a member that was removed stops.
+    // The contract requires a removed member to stop.
     for (const peer of network.peers.values())
       peer.isDown ||= !isTracked(peer.node.configuration, peer.id);
     network.settle();
@@ -210,7 +213,7 @@ function converge({ network }: Run, checker: InvariantChecker): void {
       return !isDown && role === 'leader' && transferee === NO_NODE;
     });
     if (leader === undefined) continue;
-    // By contract the application says how each snapshot ended; those of the faulty time were lost.
+    // The application must report every snapshot's outcome. Those sent during the faults were lost.
     for (const [peer, { state }] of leader.node.basicStatus().progressById)
       if (state === 'snapshot') leader.node.reportSnapshot(peer, 'failure');
     if (!leader.applied.includes(marker)) {

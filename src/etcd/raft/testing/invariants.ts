@@ -1,6 +1,6 @@
 /**
- * What must hold at every moment among nodes (paper, figure 3) and inside each one. A violation is an AssertionError
- * with the numbers.
+ * Invariants within each node and across nodes (paper, figure 3). A violation throws an
+ * AssertionError with the offending values.
  */
 
 import { assert } from '#base/assert.ts';
@@ -14,10 +14,10 @@ interface Network {
   readonly peers: ReadonlyMap<NodeId, Peer>;
 }
 
-/** Watches a network: remembers what was once true for good. */
+/** Checks a network's invariants, keeping the history that they depend on. */
 export class InvariantChecker {
   readonly #leaderByTerm = new Map<Term, NodeId>();
-  /** By index: the entry that was applied first. */
+  /** The first entry applied at each index. */
   readonly #applied = new Map<number, Entry>();
   readonly #network: Network;
   readonly #seenApplied = new Map<Peer, number>();
@@ -27,7 +27,6 @@ export class InvariantChecker {
     this.#network = network;
   }
 
-  /** Looks at everything. */
   check(): void {
     for (const peer of this.#network.peers.values()) {
       this.#checkElectionSafety(peer);
@@ -50,7 +49,10 @@ export class InvariantChecker {
     this.#leaderByTerm.set(term, peer.id);
   }
 
-  /** If a server has applied a log entry at an index, no other server will ever apply another one there (§5.4.3). */
+  /**
+   * If a server has applied an entry at an index, no other server ever applies a different one
+   * there (§5.4.3).
+   */
   #checkStateMachineSafety(peer: Peer): void {
     const from = this.#seenApplied.get(peer) ?? 0;
     for (const entry of peer.appliedEntries.slice(from)) {
@@ -65,7 +67,7 @@ export class InvariantChecker {
     this.#seenApplied.set(peer, peer.appliedEntries.length);
   }
 
-  /** A node's term never goes down (§5.1); a restarted one continues from what it saved. */
+  /** A node's term never decreases (§5.1). After a restart, it resumes from the saved term. */
   #checkTerm({ node, id, storage }: Peer): void {
     const { term } = node.state().core;
     const before = this.#seenTerm.get(node) ?? storage.state().hardState.term;
@@ -74,17 +76,16 @@ export class InvariantChecker {
   }
 }
 
-/** A node by itself. */
 type One = Pick<Peer, 'node' | 'id'>;
 
-/** What must hold inside one node after every step. */
+/** Checks the invariants that must hold within a node after every step. */
 export function checkNode(one: One): void {
   checkLog(one);
   checkLead(one);
   checkProgress(one);
 }
 
-/** The marks of a log are in order. */
+/** Checks the ordering of the log's indexes. */
 function checkLog({ node, id }: One): void {
   const { log } = node.state().core;
   const { applied, applying, committed, unstable } = log;
@@ -103,7 +104,7 @@ function checkLog({ node, id }: One): void {
   }
 }
 
-/** Who is taken for the leader fits the role (paper §5.1). */
+/** Checks that the known leader is consistent with the role (paper §5.1). */
 function checkLead({ node, id }: One): void {
   const { role, lead } = node.state().core;
   const isRight =
@@ -115,7 +116,7 @@ function checkLead({ node, id }: One): void {
   assert(isRight, () => `${role.type} ${id} takes ${lead} for the leader`);
 }
 
-/** A leader tracks exactly its configuration, and knows what it knows. */
+/** Checks that a leader tracks exactly its configuration and that its progress is consistent. */
 function checkProgress({ node, id }: One): void {
   const { role, config, log } = node.state().core;
   if (role.type !== 'leader') return;
@@ -150,8 +151,8 @@ function checkProgress({ node, id }: One): void {
 }
 
 /**
- * If two logs contain an entry with the same index and term, they are identical up to it (§5.3); looked at on what both
- * still have.
+ * If two logs contain an entry with the same index and term, they are identical up to it (§5.3).
+ * Checks only entries that both logs still have.
  */
 function checkLogMatching(peers: readonly Peer[]): void {
   for (const [i, a] of peers.entries()) for (const b of peers.slice(i + 1)) checkPair(a, b);

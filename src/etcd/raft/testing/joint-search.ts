@@ -1,7 +1,7 @@
 /**
- * Looks for a run in which the quorum of a joint configuration matters (paper §6). etcd's server proposes no joint
- * change, so this is a search over bare cores: random changes of the membership, cuts, and messages that are delivered
- * a few at a time. What is found is shortened to the steps that it takes.
+ * Searches for a run in which the joint quorum matters (paper §6). etcd's server never proposes
+ * joint changes, so this runs bare Raft cores with random membership changes, partitions and
+ * partial deliveries. A failing run is shrunk to the necessary steps.
  */
 
 import { AssertionError, assertDefined } from '#base/assert.ts';
@@ -12,7 +12,7 @@ import { InvariantChecker } from '#etcd/raft/testing/invariants.ts';
 import type { RawNode } from '#etcd/raft/raw-node.ts';
 import { Network } from '#etcd/raft/testing/network.ts';
 
-/** `side`: nodes that do not reach the others. */
+/** `side` lists the nodes partitioned from the rest. */
 export type JointStep =
   | { readonly type: 'change'; readonly node: number; readonly changes: string }
   | { readonly type: 'cut'; readonly side: readonly number[] }
@@ -23,11 +23,14 @@ export type JointStep =
 const NODES = [1, 2, 3, 4, 5];
 const STEPS = 40;
 
-/** Voters 1, 2 and 3, led by 1; 4 and 5 are empty and know of them. */
+/**
+ * Generates random steps. Initially, 1, 2 and 3 are voters led by 1, and 4 and 5 are empty nodes
+ * that know that configuration.
+ */
 export function stepsOf(seed: number): readonly JointStep[] {
   const prng = createPrng(seed, 'joint');
   const node = (): number => assertDefined(NODES[prng.nextBelow(NODES.length)], 'a node');
-  // One stays or comes: a configuration without voters is refused.
+  // Keep or add at least one voter, because a configuration without voters is rejected.
   const changes = (): string => {
     const stays = node();
     return NODES.map((n) => (n === stays ? `v${n}` : ['', `v${n}`, `r${n}`][prng.nextBelow(3)]))
@@ -44,7 +47,7 @@ export function stepsOf(seed: number): readonly JointStep[] {
   });
 }
 
-/** @returns what is wrong in the end; undefined: nothing */
+/** @returns the invariant violation, or undefined if there is none */
 export function playJoint(
   steps: readonly JointStep[],
   ignoreOutgoing: boolean,
@@ -95,7 +98,7 @@ function take(net: Network, step: JointStep): void {
   }
 }
 
-/** Whoever leads; if more than one does, the number chooses. */
+/** Returns a current leader. If there are several, `number` selects one. */
 function leaderAt(net: Network, number: number): RawNode | undefined {
   const leaders = [...net.peers.values()].filter(
     ({ node }) => node.basicStatus().role === 'leader',
@@ -113,11 +116,11 @@ function deliver(net: Network): void {
   if (message !== undefined) net.deliver(message);
 }
 
-/** Whether steps lead to something wrong without the rule, and to nothing with it. */
+/** Returns whether the steps cause a violation only when the outgoing half is ignored. */
 export const isFound = (steps: readonly JointStep[]): boolean =>
   playJoint(steps, true) !== undefined && playJoint(steps, false) === undefined;
 
-/** The steps without those that what is found does not need. */
+/** Removes the steps that are not needed to reproduce the violation. */
 export function shortened(steps: readonly JointStep[]): readonly JointStep[] {
   for (let i = 0; i < steps.length; i++) {
     const without = steps.toSpliced(i, 1);
@@ -126,7 +129,7 @@ export function shortened(steps: readonly JointStep[]): readonly JointStep[] {
   return steps;
 }
 
-/** One step a line. */
+/** Formats the steps, one per line. */
 export function jointText(steps: readonly JointStep[]): string {
   const line = (step: JointStep): string => {
     switch (step.type) {

@@ -1,6 +1,6 @@
 /**
- * A few nodes in one process for tests: whole Readys, messages delivered in order, faults by a filter. Deterministic.
- * After every step the invariants of {@link checkInvariants} can be looked at.
+ * A deterministic in-process test cluster. Readys are handled whole, messages are delivered in
+ * order, and a filter injects faults. By default, invariants are checked after every step.
  */
 
 import { assert, assertDefined } from '#base/assert.ts';
@@ -20,41 +20,41 @@ import type { Peer } from '#etcd/raft/testing/peer.ts';
 import type { RaftConfig } from '#etcd/raft/start.ts';
 import type { ConfState, Snapshot } from '#etcd/raft/state.ts';
 
-/** The id of a number. */
+/** Converts a number to a node ID. */
 export const id = (n: number): NodeId => nodeId(BigInt(n));
 
-/** What nodes are started with, besides what the network gives. */
+/** Node settings, excluding those that the network supplies. */
 export type NetworkOptions = Partial<Omit<RaftConfig, 'id' | 'storage' | 'prng' | 'onEvent'>> & {
   readonly voters?: readonly number[];
   readonly learners?: readonly number[];
-  /** Nodes start behind a snapshot of this index (term 1). By default 1. */
+  /** Index of the initial snapshot, at term 1. Defaults to 1. */
   readonly index?: number;
   readonly seed?: number;
 };
 
-/** Readys and deliveries of one {@link Network.settle} before it is taken for endless. */
+/** Maximum steps per {@link Network.settle}, to detect infinite loops. */
 const STEPS_MAX = 20_000;
 
 export class Network {
   readonly peers = new Map<NodeId, Peer>();
   queue: Message[] = [];
-  /** Messages for which this says false are lost. */
+  /** Returns false to drop a message. */
   filter: (message: Message) => boolean = () => true;
   /**
-   * What single nodes are started with from their next start on, over what all are: a cluster on its way to other
-   * settings.
+   * Per-node overrides that take effect at the node's next start, to simulate a rolling settings
+   * change.
    */
   readonly ownOptions = new Map<
     number,
     Partial<Omit<RaftConfig, 'id' | 'storage' | 'prng' | 'onEvent'>>
   >();
-  /** Breaks the contract on purpose: followers answer before their write. */
+  /** Deliberately violates the Ready contract by responding before persisting. */
   sendsBeforeSaving = false;
-  /** Called after every Ready and every delivery; by default looks whether all that must hold does. */
+  /** Called after every Ready and delivery. Checks the invariants by default. */
   afterStep: () => void;
   readonly #options: NetworkOptions;
 
-  /** @param ids the numbers of the nodes; without other options all are voters */
+  /** @param ids node numbers; all are voters unless the options say otherwise */
   constructor(ids: readonly number[], options: NetworkOptions = {}) {
     this.#options = options;
     const checker = new InvariantChecker(this);
@@ -78,7 +78,7 @@ export class Network {
     return this.install(n, storage, confState, index);
   }
 
-  /** Starts a node over a storage. */
+  /** Starts a node on the given storage. */
   install(n: number, storage: MemoryStorage, confState: ConfState, applied: number): Peer {
     const events: RaftEvent[] = [];
     const node = this.#start(n, storage, applied, events);
@@ -122,7 +122,7 @@ export class Network {
     return RawNode.start({ ...this.#config(n, events), storage, applied: logIndex(applied), prng });
   }
 
-  /** Replaces a node by one that is restored from its checkpoint. */
+  /** Replaces a node with a copy restored from its checkpoint. */
   reload(n: number): void {
     const peer = this.peer(n);
     const { node, storage } = restoreState(
@@ -141,9 +141,7 @@ export class Network {
     return this.peer(n).node;
   }
 
-  /**
-   * Stops a node and starts it again from its storage; what was not saved is gone, and so are its messages under way.
-   */
+  /** Restarts a node from its storage, discarding unsaved state and its queued local messages. */
   restart(n: number): RawNode {
     const peer = this.peer(n);
     peer.appendWork.length = 0;
@@ -152,7 +150,7 @@ export class Network {
       ({ from, to }) => to !== peer.id || (from !== peer.id && !isStorageThread(from)),
     );
     const applied = peer.appliedEntries.at(-1)?.index ?? this.#options.index ?? 1;
-    // The configuration of what is applied, as a snapshot would carry it.
+    // Use the applied configuration, as a snapshot would.
     const state = peer.storage.state();
     const storage = MemoryStorage.from({
       ...state,
@@ -163,7 +161,7 @@ export class Network {
     return peer.node;
   }
 
-  /** Handles one Ready of a node, in etcd's order. Messages go to the queue. */
+  /** Handles one Ready in etcd's order and queues its messages. */
   handleReady(peer: Peer): void {
     const ready = peer.node.ready();
     peer.reads.push(...ready.readStates);
@@ -183,7 +181,7 @@ export class Network {
     this.afterStep();
   }
 
-  /** Does one piece of append work; true if there was any. */
+  /** Runs one append task. Returns whether there was one. */
   runAppend(peer: Peer): boolean {
     const work = peer.appendWork.shift();
     if (work === undefined) return false;
@@ -192,7 +190,7 @@ export class Network {
     return true;
   }
 
-  /** Does one piece of apply work; true if there was any. */
+  /** Runs one apply task. Returns whether there was one. */
   runApply(peer: Peer): boolean {
     const work = peer.applyWork.shift();
     if (work === undefined) return false;
@@ -201,7 +199,7 @@ export class Network {
     return true;
   }
 
-  /** Queues a message unless it is lost. */
+  /** Queues a message unless the filter drops it. */
   send(message: Message): void {
     const sender = this.peers.get(message.from);
     if (sender !== undefined) checkPromise(sender, message);
@@ -209,7 +207,6 @@ export class Network {
     if (isOwn || this.filter(message)) this.queue.push(message);
   }
 
-  /** Delivers one message. */
   deliver(message: Message): void {
     const peer = this.peers.get(message.to);
     if (peer === undefined || peer.isDown) return;
@@ -217,7 +214,7 @@ export class Network {
     this.afterStep();
   }
 
-  /** Lets everyone work until nothing is left to do. */
+  /** Runs all nodes until the network is idle. */
   settle(): void {
     for (let steps = 0; steps < STEPS_MAX; steps++) {
       let isBusy = false;
@@ -240,36 +237,36 @@ export class Network {
     assert(false, `not settled after ${STEPS_MAX} steps`);
   }
 
-  /** Makes node `n` campaign and lets everyone work. */
+  /** Makes node `n` campaign, then settles. */
   elect(n: number): void {
     this.node(n).campaign();
     this.settle();
   }
 
-  /** Proposes text at node `n` and lets everyone work. */
+  /** Proposes text on node `n`, then settles. */
   propose(n: number, text: string): void {
     this.node(n).propose(utf8(text));
     this.settle();
   }
 
-  /** Lets `count` ticks pass on node `n` and lets everyone work. */
+  /** Ticks node `n` `count` times, then settles. */
   tick(n: number, count: number): void {
     for (let i = 0; i < count; i++) this.node(n).tick();
     this.settle();
   }
 
-  /** Cuts node `n` off from all others. */
+  /** Partitions node `n` from all others. */
   isolate(n: number): void {
     const before = this.filter;
     this.filter = (message) => before(message) && message.from !== id(n) && message.to !== id(n);
   }
 
-  /** Ends all faults. */
+  /** Clears all faults. */
   heal(): void {
     this.filter = () => true;
   }
 
-  /** The whole log of a node that is still there, unstable entries included, as `term/index`. */
+  /** Returns a node's uncompacted log, including unstable entries, as `term/index`. */
   log(n: number): string[] {
     const { core } = this.node(n).state();
     const entries = core.log.entriesFrom(core.log.firstIndex(), NO_LIMIT);
@@ -278,8 +275,8 @@ export class Network {
 }
 
 /**
- * What a message promises must be durable when it leaves (paper, figure 2: "updated on stable storage before responding
- * to RPCs").
+ * Checks that a vote or acknowledgment is durable when it is sent (paper, figure 2: "updated on
+ * stable storage before responding to RPCs").
  */
 export function checkPromise({ id: own, storage }: Peer, message: Message): void {
   const { hardState } = storage.state();
@@ -311,7 +308,7 @@ function save(
   if (snapshot !== undefined) {
     peer.storage.applySnapshot(snapshot);
     peer.confState = snapshot.confState;
-    // A snapshot stands for all entries up to it; tests that look at data do not send snapshots.
+    // The snapshot replaces all earlier entries. Tests that inspect data do not send snapshots.
     peer.appliedEntries = [
       { type: 'EntryNormal', term: snapshot.term, index: snapshot.index, data: EMPTY_BYTES },
     ];

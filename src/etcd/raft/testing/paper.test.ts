@@ -1,4 +1,4 @@
-/** The paper's sections 5.1 to 5.4.2, sentence by sentence: what each rule makes a node do. */
+/** Tests each rule in sections 5.1 to 5.4.2 of the Raft paper. */
 
 import { describe, expect, it } from 'vitest';
 import { NO_NODE } from '#base/brand.ts';
@@ -22,7 +22,10 @@ import {
 } from '#etcd/raft/testing/build.ts';
 import { id, Network } from '#etcd/raft/testing/network.ts';
 
-/** A node in a role, at term 2 (a candidate and leader at 3), with two entries of term 1 and 2. */
+/**
+ * Creates a node in the given role with log terms 1 and 2. Its term is 2, or 3 for a candidate or
+ * leader.
+ */
 function inRole(role: RoleType, start: NodeStart = {}): TestNode {
   const lone = new TestNode({
     log: [1, 2],
@@ -52,33 +55,28 @@ describe('§5.1 terms', () => {
     });
   });
 
-  it.each(ROLES)(
-    'a %s takes a vote request of a higher term for a new term, without a leader',
-    (role) => {
-      const lone = inRole(role);
-      lone.step(msgVote('MsgVote', { from: 2, term: 9 }, 8, 2));
-      expect(lone.status).toMatchObject({ role: 'follower', term: 9, lead: NO_NODE, vote: id(2) });
-    },
-  );
+  it.each(ROLES)('a %s adopts the higher term of a vote request, with no leader', (role) => {
+    const lone = inRole(role);
+    lone.step(msgVote('MsgVote', { from: 2, term: 9 }, 8, 2));
+    expect(lone.status).toMatchObject({ role: 'follower', term: 9, lead: NO_NODE, vote: id(2) });
+  });
 
-  it.each(ROLES)(
-    'a %s that receives a request with a stale term rejects it: nothing changes',
-    (role) => {
-      const lone = inRole(role);
-      const { term: own, role: before, lead, vote } = lone.status;
-      const sent = lone.step(
-        msgApp({ from: 2, term: 1 }, 1, 1, [entry(1, 2)], 2),
-        msgHeartbeat({ from: 2, term: 1 }, 2),
-        msgVote('MsgVote', { from: 2, term: 1 }, 9, 9),
-        msgSnap({ from: 2, term: 1 }, snapshotAt(9, 1, [1, 2, 3])),
-      );
-      expect(lone.status).toMatchObject({ term: own, role: before, lead, vote });
-      // With pre-votes the stale leader is told of the term that has passed; see the rules on lower terms.
-      const isTold = role === 'pre-candidate';
-      expect(sent.map(({ type }) => type)).toEqual(isTold ? ['MsgAppResp', 'MsgAppResp'] : []);
-      expect(lone.eventsOf('lower-term-ignored')).toHaveLength(isTold ? 2 : 4);
-    },
-  );
+  it.each(ROLES)('a %s rejects a request with a stale term without changing state', (role) => {
+    const lone = inRole(role);
+    const { term: own, role: before, lead, vote } = lone.status;
+    const sent = lone.step(
+      msgApp({ from: 2, term: 1 }, 1, 1, [entry(1, 2)], 2),
+      msgHeartbeat({ from: 2, term: 1 }, 2),
+      msgVote('MsgVote', { from: 2, term: 1 }, 9, 9),
+      msgSnap({ from: 2, term: 1 }, snapshotAt(9, 1, [1, 2, 3])),
+    );
+    expect(lone.status).toMatchObject({ term: own, role: before, lead, vote });
+    // With pre-vote enabled, the stale leader is notified of the newer term. See the handling of
+    // lower terms.
+    const isTold = role === 'pre-candidate';
+    expect(sent.map(({ type }) => type)).toEqual(isTold ? ['MsgAppResp', 'MsgAppResp'] : []);
+    expect(lone.eventsOf('lower-term-ignored')).toHaveLength(isTold ? 2 : 4);
+  });
 });
 
 describe('§5.2 leader election', () => {
@@ -98,7 +96,7 @@ describe('§5.2 leader election', () => {
     ]);
   });
 
-  it('a follower that receives no communication begins an election: increments its term, votes for itself, asks the others in parallel', () => {
+  it('a follower that times out increments its term, votes for itself and requests votes in parallel', () => {
     const lone = inRole('follower');
     for (let i = 0; i < 20; i++) lone.node.tick();
     expect(lone.status).toMatchObject({ role: 'candidate', term: 3, vote: id(1) });
@@ -113,7 +111,7 @@ describe('§5.2 leader election', () => {
     });
   });
 
-  it('a follower remains one as long as it hears from a leader or grants votes', () => {
+  it('a follower stays a follower while it receives messages from a leader or grants votes', () => {
     for (const hear of [msgHeartbeat({ from: 2, term: 2 }), msgApp({ from: 2, term: 2 }, 2, 2)]) {
       const lone = inRole('follower');
       for (let i = 0; i < 100; i++) {
@@ -140,7 +138,7 @@ describe('§5.2 leader election', () => {
     [5, [false, false, false], 'follower'],
     [5, [true], 'candidate'],
   ] as const)(
-    'of %i voters, with own vote and answers %o: %s (majority rule)',
+    'with %i voters, a self-vote and responses %o, the node ends as %s (majority rule)',
     (n, answers, role) => {
       const voters = Array.from({ length: n }, (_, i) => i + 1);
       const lone = new TestNode({ voters });
@@ -152,7 +150,7 @@ describe('§5.2 leader election', () => {
     },
   );
 
-  it('each voter is counted once: the first answer holds', () => {
+  it("only each voter's first response counts", () => {
     const lone = new TestNode({ voters: [1, 2, 3, 4, 5] });
     lone.node.campaign();
     lone.flush();
@@ -181,13 +179,13 @@ describe('§5.2 leader election', () => {
       vote: id(2),
       peer: id(3),
     });
-    // Asked again, it says the same: the first answer may have been lost.
+    // A repeated request gets the same response, because the first may have been lost.
     expect(lone.step(msgVote('MsgVote', { from: 2, term: 1 }, 0, 0))).toEqual([
       msgVoteResp('MsgVoteResp', { from: 1, to: 2, term: 1 }),
     ]);
   });
 
-  it('its vote survives a restart', () => {
+  it('a vote survives a restart', () => {
     const lone = new TestNode({ term: 4, vote: 2 });
     expect(lone.step(msgVote('MsgVote', { from: 3, term: 4 }, 0, 0))).toEqual([
       msgVoteResp('MsgVoteResp', { from: 1, to: 3, term: 4 }, true),
@@ -195,7 +193,7 @@ describe('§5.2 leader election', () => {
   });
 
   it.each(['candidate', 'pre-candidate'] as const)(
-    'a %s that hears from a leader of its term follows it',
+    'a %s becomes a follower on a message from a leader in its term',
     (role) => {
       for (const hear of [
         msgApp({ from: 2, term: role === 'candidate' ? 3 : 2 }, 2, 2),
@@ -212,13 +210,13 @@ describe('§5.2 leader election', () => {
     },
   );
 
-  it('a candidate without a result starts a new election in a new term', () => {
+  it('a candidate that times out starts a new election in a new term', () => {
     const lone = inRole('candidate');
     for (let i = 0; i < 20; i++) lone.node.tick();
     expect(lone.status).toMatchObject({ role: 'candidate', term: 4, vote: id(1) });
   });
 
-  it('election timeouts are chosen randomly from a fixed interval, each value of it', () => {
+  it('randomized election timeouts cover the whole fixed interval', () => {
     const drawn = new Set<number>();
     for (let seed = 1; seed <= 300; seed++)
       drawn.add(new TestNode({ seed }).status.randomizedElectionTimeout);
@@ -226,7 +224,7 @@ describe('§5.2 leader election', () => {
   });
 
   it.each(['follower', 'candidate'] as const)(
-    'a %s draws a new timeout when it starts an election',
+    'a %s picks a new timeout when it starts an election',
     (role) => {
       const lone = inRole(role);
       const before = lone.eventsOf('election-timeout-drawn').length;
@@ -235,7 +233,7 @@ describe('§5.2 leader election', () => {
     },
   );
 
-  it('the timeout in force is always the one drawn last', () => {
+  it('the active timeout is always the last one picked', () => {
     const lone = inRole('follower');
     const inForce = new Set<number>();
     for (let i = 0; i < 20; i++) {
@@ -248,12 +246,13 @@ describe('§5.2 leader election', () => {
     expect(inForce.size).toBeGreaterThan(3);
   });
 
-  it.each(ROLES)('a %s that becomes follower waits a whole timeout from then on', (role) => {
+  it.each(ROLES)('a %s resets its election timer on becoming a follower', (role) => {
     const lone = inRole(role);
     lone.node.setRandomizedElectionTimeout(19);
     for (let i = 0; i < 5; i++) lone.node.tick();
     expect(lone.status.electionElapsed).toBe(5);
-    lone.node.step(msgVote('MsgVote', { from: 2, term: 9 }, 1, 1)); // a higher term, and no vote for an old log
+    // A higher term, but the stale log gets no vote.
+    lone.node.step(msgVote('MsgVote', { from: 2, term: 9 }, 1, 1));
     expect(lone.status).toMatchObject({
       role: 'follower',
       term: 9,
@@ -263,7 +262,7 @@ describe('§5.2 leader election', () => {
   });
 
   it.each(['candidate', 'leader'] as const)(
-    'a follower that becomes %s waits a whole timeout from then on',
+    'a follower resets its election timer on becoming %s',
     (role) => {
       const lone = inRole('follower');
       lone.node.setRandomizedElectionTimeout(19);
@@ -304,7 +303,7 @@ describe('§5.3 log replication', () => {
     expect(lone.logTerms).toEqual([1, 2, 3, 3]);
   });
 
-  it('an entry is committed once a majority has it, and then handed out to be applied', () => {
+  it('an entry is committed and applied once a majority has it', () => {
     const net = new Network([1, 2, 3]);
     net.elect(1);
     net.isolate(3);
@@ -326,7 +325,7 @@ describe('§5.3 log replication', () => {
     [5, [2, 3], true],
     [5, [2, 3, 4, 5], true],
   ] as const)(
-    'of %i voters acknowledged by %o besides the leader: committed %s',
+    'with %i voters and acknowledgments from %o, the entry is committed: %s',
     (n, acks, isCommitted) => {
       const lone = new TestNode({ voters: Array.from({ length: n }, (_, i) => i + 1) }).lead();
       for (const from of acks) lone.step(msgAppResp({ from, term: 1 }, 1));
@@ -335,7 +334,7 @@ describe('§5.3 log replication', () => {
   );
 
   it.each([[[] as number[]], [[2]], [[1, 2]], [[1]]])(
-    'committing an entry commits all preceding ones, of earlier terms too: %o',
+    'committing an entry commits all preceding ones, including those of earlier terms: %o',
     (log) => {
       const lone = new TestNode({ log, term: 2 }).lead();
       lone.node.propose(utf8('x'));
@@ -346,7 +345,7 @@ describe('§5.3 log replication', () => {
     },
   );
 
-  it('followers learn of the commit index from later messages, and apply in log order', () => {
+  it('followers learn the commit index from later messages and apply in log order', () => {
     const lone = new TestNode();
     lone.step(msgApp({ from: 2, term: 1 }, 0, 0, entriesOf(1, [1, 1, 1]), 1));
     expect(lone.status.commit).toBe(1);
@@ -357,7 +356,7 @@ describe('§5.3 log replication', () => {
     expect(lone.eventsOf('applied').map(({ index }) => index)).toEqual([1, 2, 3]);
   });
 
-  it('the leader retries until all followers have everything, and tells the previous entry with each append', () => {
+  it('the leader retries a rejected append from an earlier entry', () => {
     const lone = inRole('leader');
     const [probe] = sentTo(lone.step(msgReject({ from: 2, term: 3 }, 2, 0, 0)), 2, 'MsgApp');
     expect(probe).toMatchObject({ logTerm: 0, index: 0 });
@@ -373,7 +372,7 @@ describe('§5.3 log replication', () => {
     [3, 3, false],
     [9, 9, false],
   ])(
-    'a follower refuses entries unless it has the previous one: term %i index %i',
+    'a follower accepts entries only if it has the previous one: term %i, index %i',
     (logTerm, index, isAccepted) => {
       const lone = new TestNode({ log: [1, 2] });
       const [answer] = sentTo(
@@ -393,7 +392,7 @@ describe('§5.3 log replication', () => {
     [0, 0, [3], [3]],
     [1, 1, [2], [1, 2]],
   ])(
-    'a follower’s conflicting entries are overwritten, others stay: previous %i/%i, entries %o',
+    'a follower overwrites only conflicting entries: previous %i/%i, entries %o',
     (logTerm, index, terms, expected) => {
       const lone = new TestNode({ log: [1, 2], term: 4 });
       lone.step(msgApp({ from: 2, term: 4 }, logTerm, index, entriesOf(index + 1, terms)));
@@ -401,7 +400,7 @@ describe('§5.3 log replication', () => {
     },
   );
 
-  it('a leader brings any follower’s log to its own (figure 7)', () => {
+  it('a leader makes any follower’s log match its own (figure 7)', () => {
     const leaderLog = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6];
     const followers = [
       [1, 1, 1, 4, 4, 5, 5, 6, 6],
@@ -421,7 +420,7 @@ describe('§5.3 log replication', () => {
       if (leader === undefined || follower === undefined || voter === undefined)
         throw new Error('three nodes');
       leader.node.campaign();
-      // The third node only votes; all that matters passes between the first two.
+      // The third node only votes. The test concerns the first two.
       const queue: Message[] = leader.flush();
       leader.node.propose(EMPTY_BYTES);
       for (let i = 0; i < 500; i++) {
@@ -447,7 +446,7 @@ describe('§5.4.1 election restriction', () => {
     [[2], 1, 2, false],
     [[2, 1 + 1], 1, 9, false],
   ])(
-    'a voter with log %o gives a candidate with last entry %i/%i its vote: %s',
+    'a voter with log %o votes for a candidate with last entry %i/%i: %s',
     (log, logTerm, index, isGranted) => {
       const lone = new TestNode({ log, term: 3 });
       const [answer] = sentTo(
@@ -482,18 +481,18 @@ describe('§5.4.2 committing entries from previous terms', () => {
     [2, 0],
     [3, 3],
   ])(
-    'an acknowledgement of index %i, of terms 1, 2 and the leader’s 3, commits up to %i',
+    'with log terms 1, 2 and 3 in term 3, acknowledging index %i commits up to %i',
     (index, commit) => {
       const lone = new TestNode({ log: [1, 2], term: 2 }).lead();
       lone.step(msgAppResp({ from: 3, term: 3 }, 1));
       const sent = lone.step(msgAppResp({ from: 2, term: 3 }, index));
       expect(lone.status.commit).toBe(commit);
-      // Only a commit is told to everyone.
+      // The leader broadcasts only if the commit index advances.
       expect(sentTo(sent, 3, 'MsgApp')).toHaveLength(commit === 0 ? 0 : 1);
     },
   );
 
-  it('unless that rule is broken on purpose', () => {
+  it("an earlier term's entry is committed by counting if the rule is deliberately broken", () => {
     const lone = new TestNode({
       log: [1, 2],
       term: 2,
@@ -503,14 +502,14 @@ describe('§5.4.2 committing entries from previous terms', () => {
     expect(lone.status.commit).toBe(2);
   });
 
-  it('figure 8: an entry of an earlier term on a majority can still be overwritten, so it was not committed', () => {
+  it("figure 8: an earlier term's entry on a majority is not committed and can be overwritten", () => {
     const five = [1, 2, 3, 4, 5];
     const s1 = new TestNode({ self: 1, voters: five, log: [1, 2], term: 3 }).lead();
     expect(s1.status).toMatchObject({ role: 'leader', term: 4 });
     s1.step(msgAppResp({ from: 2, term: 4 }, 2), msgAppResp({ from: 3, term: 4 }, 2));
     expect(s1.status.commit).toBe(0);
-    // S5, with an entry of term 3 at the same place, wins the votes of those who have it not committed, and overwrites
-    // it.
+    // S5 has a term 3 entry at the same index. It wins the votes of nodes whose entry is
+    // uncommitted, then overwrites it.
     const s2 = new TestNode({ self: 2, voters: five, log: [1, 2], term: 4 });
     const [vote] = sentTo(
       s2.step(msgVote('MsgVote', { from: 5, to: 2, term: 5 }, 3, 2)),

@@ -12,7 +12,7 @@ export interface Peer {
   node: RawNode;
   storage: MemoryStorage;
   readonly events: RaftEvent[];
-  /** Data of applied normal entries, in order, without empty ones. */
+  /** Data of the applied nonempty normal entries, in order. */
   readonly applied: string[];
   appliedEntries: Entry[];
   readonly reads: ReadState[];

@@ -37,7 +37,7 @@ const VARIANTS: readonly (readonly [name: string, options: ChaosOptions])[] = [
   ],
 ];
 
-describe('random faults: figure 3 of the paper holds, and a healed cluster commits again', () => {
+describe("under random faults, the paper's figure 3 properties hold and a healed cluster commits again", () => {
   it.each(VARIANTS)('%s', (_name, options) => {
     let leaders = 0;
     let proposed = 0;
@@ -46,13 +46,13 @@ describe('random faults: figure 3 of the paper holds, and a healed cluster commi
       leaders += result.leaders;
       proposed += result.proposed;
     }
-    // The faults leave room for the protocol to do something, or nothing would be proved.
+    // The test proves nothing unless the protocol makes progress despite the faults.
     expect(leaders).toBeGreaterThanOrEqual(SEEDS);
     expect(proposed).toBeGreaterThan(SEEDS * 4);
   });
 });
 
-/** Seeds until the checkers see a violation; undefined if they do not within the limit. */
+/** Returns the first seed with a violation, or undefined if there is none within the limit. */
 function firstViolation(options: ChaosOptions, seeds: number): number | undefined {
   for (let seed = 1; seed <= seeds; seed++) {
     try {
@@ -64,7 +64,7 @@ function firstViolation(options: ChaosOptions, seeds: number): number | undefine
   return undefined;
 }
 
-describe('the checkers see a core that breaks a rule', () => {
+describe('the checkers detect a broken rule', () => {
   const BROKEN: readonly (readonly [keyof BrokenRules, ChaosOptions])[] = [
     ['forgetVoteOnRestart', { ...BASE, steps: 6000, nodes: 5 }],
     ['voteTwice', BASE],
@@ -78,7 +78,7 @@ describe('the checkers see a core that breaks a rule', () => {
     expect(firstViolation({ ...options, broken: { [rule]: true } }, 120)).toBeDefined();
   });
 
-  it('a member that answers before its write is durable', () => {
+  it('responding before the write is durable', () => {
     expect(firstViolation({ ...BASE, sendsBeforeSaving: true }, 5)).toBeDefined();
   });
 });

@@ -1,4 +1,7 @@
-/** etcd-io/raft's texts for what a node handles, word for word: scripts and people read them. */
+/**
+ * Checks that the formatters match etcd-io/raft's output exactly, because scripts and users depend
+ * on it.
+ */
 
 import { describe, expect, it } from 'vitest';
 import { logIndex, term } from '#base/brand.ts';
@@ -77,11 +80,11 @@ describe('entries', () => {
       }),
       '2/5 EntryConfChange r27',
     ],
-  ])('%#: term, index, type and what is in it', (of, text) => {
+  ])('%#: formats the term, index, type and data', (of, text) => {
     expect(describeEntry(of)).toBe(text);
   });
 
-  it('of a list stand one a line', () => {
+  it('formats a list with one entry per line', () => {
     expect(describeEntries([entry(1, 1, 'x'), entry(1, 2)])).toBe(
       '1/1 EntryNormal "x"\n1/2 EntryNormal ""\n',
     );
@@ -90,7 +93,7 @@ describe('entries', () => {
 });
 
 describe('states', () => {
-  it('of a node', () => {
+  it("formats a node's role, states and snapshot", () => {
     expect(
       (['follower', 'pre-candidate', 'candidate', 'leader'] as const).map(describeRole),
     ).toEqual(['StateFollower', 'StatePreCandidate', 'StateCandidate', 'StateLeader']);
@@ -114,7 +117,7 @@ describe('states', () => {
     );
   });
 
-  it('of a configuration, with only what is there', () => {
+  it('formats a configuration without its empty parts', () => {
     const config = {
       voters: [id(1), id(10)],
       outgoing: [],
@@ -137,7 +140,7 @@ describe('states', () => {
     ).toBe('voters=(1 a)&&(2 3) learners_next=(2) autoleave');
   });
 
-  it('of a peer, with only what is out of the ordinary', () => {
+  it("formats a peer's progress with only nondefault flags", () => {
     const plain: ProgressView = {
       state: 'replicate',
       match: logIndex(3),
@@ -185,13 +188,13 @@ describe('a configuration change', () => {
       { version: 1, id: 7n, change: { type: 'add-node', nodeId: id(2) }, context: EMPTY_BYTES },
       'transition:ConfChangeTransitionAuto changes:{type:ConfChangeAddNode node_id:2}',
     ],
-  ])('%# is told in its second form', (of, text) => {
+  ])('%# is formatted as a V2 change', (of, text) => {
     expect(describeConfChange(of)).toBe(text);
   });
 });
 
 describe('a message', () => {
-  it('names its ends in hex, and the threads by name', () => {
+  it('shows node IDs in hex and storage threads by name', () => {
     expect([id(0), APPEND_THREAD, APPLY_THREAD, id(27)].map(describeTarget)).toEqual([
       'None',
       'AppendThread',
@@ -245,7 +248,7 @@ describe('a message', () => {
       { ...ends, type: 'MsgProp', entries: [{ type: 'EntryNormal', data: utf8('x') }] },
       'a->1b MsgProp Term:3 Log:0/0 Entries:[0/0 EntryNormal "x"]',
     ],
-    // etcd carries the name of a read as the data of an entry.
+    // etcd carries the read context as an entry's data.
     [
       { ...ends, type: 'MsgReadIndex', context: utf8('r') },
       'a->1b MsgReadIndex Term:3 Log:0/0 Entries:[0/0 EntryNormal "r"]',
@@ -338,7 +341,7 @@ describe('a message', () => {
         ']',
       ].join('\n'),
     ],
-  ])('%#: $type', (message, text) => {
+  ])('%#: formats $type', (message, text) => {
     expect(describeMessage(message)).toBe(text);
   });
 });
@@ -355,7 +358,7 @@ describe('a Ready', () => {
     mustSync: false,
   };
 
-  it('without anything says so', () => {
+  it('is marked as empty when it has no work', () => {
     expect(describeReady(empty)).toBe('<empty Ready>');
   });
 
@@ -386,7 +389,7 @@ describe('a Ready', () => {
       },
       'Messages:\na->1b MsgHup Term:3 Log:0/0\na->1b MsgBeat Term:3 Log:0/0\n',
     ],
-  ])('%# shows what is in it', (part, text) => {
+  ])('%# formats its contents', (part, text) => {
     expect(describeReady({ ...empty, ...part })).toBe(`Ready MustSync=false:\n${text}`);
     expect(describeReady({ ...empty, ...part, mustSync: true })).toBe(
       `Ready MustSync=true:\n${text}`,
@@ -394,7 +397,7 @@ describe('a Ready', () => {
   });
 });
 
-describe("Go's quotes", () => {
+describe('Go string quoting', () => {
   it.each([
     ['plain', '"plain"'],
     ['', '""'],
@@ -410,8 +413,8 @@ describe("Go's quotes", () => {
   });
 
   it.each([
-    // A byte that begins nothing, a character that is cut, one in more bytes than it needs, a surrogate, and one beyond
-    // the last.
+    // Covers invalid lead bytes, truncated and overlong sequences, surrogates, and code points
+    // above U+10FFFF.
     [[0xff, 0x41, 0xc3], '"\\xffA\\xc3"'],
     [[0x80], '"\\x80"'],
     [[0xc1, 0x81], '"\\xc1\\x81"'],
@@ -431,7 +434,7 @@ describe("Go's quotes", () => {
     [[0xf0, 0x9f, 0x98, 0x80], '"😀"'],
     [[0xf4, 0x90, 0x80, 0x80], '"\\xf4\\x90\\x80\\x80"'],
     [[0xf5, 0x80, 0x80, 0x80], '"\\xf5\\x80\\x80\\x80"'],
-  ] as const)('bytes %o', (bytes, quoted) => {
+  ] as const)('quotes bytes %o', (bytes, quoted) => {
     expect(goQuoteBytes(Uint8Array.from(bytes))).toBe(quoted);
   });
 });

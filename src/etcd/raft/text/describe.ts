@@ -1,6 +1,6 @@
 /**
- * etcd-io/raft's texts for entries, messages, Readys, configurations and progress. For people and for scripts; never
- * parsed by the engine.
+ * Formats entries, messages, Readys, configurations and progress like etcd-io/raft. The output is
+ * for users and scripts, and the engine never parses it.
  */
 
 import { logIndex, term, type NodeId } from '#base/brand.ts';
@@ -21,7 +21,7 @@ import { goQuoteBytes } from '#base/text/go-quote.ts';
 import { isEmptyReady, type Ready } from '#etcd/raft/ready.ts';
 import type { ConfState, HardState, RoleType, Snapshot, SoftState } from '#etcd/raft/state.ts';
 
-/** A node id as messages and log lines show it: lower-case hex. */
+/** Formats a node ID as lowercase hex, as in messages and log lines. */
 export const hexId = (id: NodeId): string => id.toString(16);
 
 const ROLE_TEXTS: Readonly<Record<RoleType, string>> = {
@@ -31,10 +31,10 @@ const ROLE_TEXTS: Readonly<Record<RoleType, string>> = {
   'pre-candidate': 'StatePreCandidate',
 };
 
-/** A role in etcd's words. */
+/** Returns etcd's name for a role. */
 export const describeRole = (role: RoleType): string => ROLE_TEXTS[role];
 
-/** Sender or receiver of a message. */
+/** Formats a message's sender or receiver. */
 export function describeTarget(id: NodeId): string {
   if (id === 0n) return 'None';
   if (id === APPEND_THREAD) return 'AppendThread';
@@ -55,7 +55,7 @@ export const describeConfState = (state: ConfState): string =>
 export const describeSnapshot = (snapshot: Snapshot): string =>
   `Index:${snapshot.index} Term:${snapshot.term} ConfState:${describeConfState(snapshot.confState)}`;
 
-/** One entry: `term/index type body`. */
+/** Formats an entry as `term/index type body`. */
 export function describeEntry(entry: Entry): string {
   const body = describeBody(entry);
   return `${entry.term}/${entry.index} ${entry.type}${body === '' ? '' : ` ${body}`}`;
@@ -66,18 +66,18 @@ function describeBody({ type, data }: Proposal): string {
   return formatChanges(toV2(decodeConfChange(type, data)).changes);
 }
 
-/** Entries, one a line, each ended by a line feed. */
+/** Formats entries as newline-terminated lines. */
 export const describeEntries = (entries: readonly Entry[]): string =>
   entries.map((entry) => `${describeEntry(entry)}\n`).join('');
 
-/** An entry that has no place in a log yet. */
+/** Formats an entry that has no term or index yet. */
 const describeProposal = (proposal: Proposal): string =>
   describeEntry({ ...proposal, term: term(0), index: logIndex(0) });
 const contextEntry = (context: Bytes): readonly string[] => [
   describeProposal({ type: 'EntryNormal', data: context }),
 ];
 
-/** What messages have in common in etcd's uniform form. Ours carry only the fields that they use. */
+/** The fields of etcd's single message struct. Our messages have only the fields that they use. */
 interface MessageParts {
   readonly logTerm?: number;
   readonly index?: number;
@@ -125,8 +125,8 @@ function partsOf(message: Message): MessageParts {
 }
 
 /**
- * A message as etcd prints it, over several lines if it has several entries, a snapshot or responses. No final line
- * feed.
+ * Formats a message like etcd, without a trailing newline. Multiple entries, snapshots and
+ * responses get their own lines.
  */
 export function describeMessage(message: Message, indent = ''): string {
   const {
@@ -155,7 +155,7 @@ export function describeMessage(message: Message, indent = ''): string {
   return text;
 }
 
-/** A Ready as etcd prints it. */
+/** Formats a Ready like etcd. */
 export function describeReady(ready: Ready): string {
   if (isEmptyReady(ready)) return '<empty Ready>';
   const { softState, hardState, readStates, entries, snapshot, committedEntries, messages } = ready;
@@ -175,7 +175,7 @@ export function describeReady(ready: Ready): string {
 
 const set = (ids: readonly NodeId[]): string => `(${ids.map(hexId).join(' ')})`;
 
-/** A configuration as log lines show it. */
+/** Formats a configuration for log lines. */
 export function describeConfiguration(config: Configuration): string {
   let text = `voters=${set(config.voters)}`;
   if (config.outgoing.length > 0) text += `&&${set(config.outgoing)}`;
@@ -190,7 +190,7 @@ const FLOW_TEXTS = {
   snapshot: 'StateSnapshot',
 } as const;
 
-/** A peer's progress as log lines and `status` show it. */
+/** Formats a peer's progress for log lines and `status`. */
 export function describeProgress(progress: ProgressView): string {
   let text = `${FLOW_TEXTS[progress.state]} match=${progress.match} next=${progress.next}`;
   if (progress.isLearner) text += ' learner';
@@ -214,7 +214,7 @@ const TRANSITION_TEXTS: Readonly<Record<ConfChangeTransition, string>> = {
   'joint-explicit': 'ConfChangeTransitionJointExplicit',
 };
 
-/** A configuration change as log lines show it, always in its second form. */
+/** Formats a configuration change for log lines, always in V2 form. */
 export function describeConfChange(change: ConfChange): string {
   const { transition, changes, context } = toV2(change);
   const operations = changes

@@ -1,6 +1,6 @@
 /**
- * The core's log lines, word for word as etcd-io/raft prints them: ids in hex, terms and indexes decimal. Node 10 (a)
- * speaks of node 27 (1b).
+ * Checks that log lines match etcd-io/raft's exactly, with IDs in hex and terms and indexes in
+ * decimal. The local node is 10 (a) and its peer is 27 (1b).
  */
 
 import { describe, expect, it } from 'vitest';
@@ -50,7 +50,7 @@ const change: ConfChangeV2 = {
   context: EMPTY_BYTES,
 };
 
-/** Events that etcd logs, each with its line. */
+/** The events that etcd logs, with their expected lines. */
 const LINES: readonly (readonly [RaftEvent, string])[] = [
   [
     { type: 'switched-to-configuration', config: joint },
@@ -321,13 +321,13 @@ const LINES: readonly (readonly [RaftEvent, string])[] = [
   ],
 ];
 
-describe('a line of the log', () => {
-  it.each(LINES)('of $type', (event, line) => {
+describe('logLine', () => {
+  it.each(LINES)('formats $type', (event, line) => {
     const of = logLine(event, id(10));
     expect(`${of?.level} ${of?.text}`).toBe(line);
   });
 
-  it('is fixed here for every event that etcd logs, and there is none for the others', () => {
+  it('is covered here for every logged event, and returns undefined for the others', () => {
     const fixed = new Set<string>(LINES.map(([{ type }]) => type));
     const logged = Object.entries(RAFT_EVENTS).filter(([, { level }]) => level !== 'none');
     expect(logged.map(([type]) => type).filter((type) => !fixed.has(type))).toEqual([]);

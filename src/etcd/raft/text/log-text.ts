@@ -1,6 +1,6 @@
 /**
- * etcd's log lines, rendered from the core's events: the one place where their words are. Only called when someone
- * reads them.
+ * Renders the core's events as etcd's log lines. This is the only place that holds their wording,
+ * and it runs only on demand.
  */
 
 import type { NodeId } from '#base/brand.ts';
@@ -19,13 +19,12 @@ import {
 } from '#etcd/raft/event.ts';
 import type { ProgressView } from '#etcd/raft/replication/progress.ts';
 
-/** One line of the core's log. */
 export interface LogLine {
   readonly level: Exclude<LogLevel, 'none'>;
   readonly text: string;
 }
 
-/** The line that etcd logs for an event of node `id`; undefined for events that it does not log. */
+/** Returns the line that etcd logs for an event on node `id`, or undefined if it logs none. */
 export function logLine(event: RaftEvent, id: NodeId): LogLine | undefined {
   const { level } = RAFT_EVENTS[event.type];
   const text = level === 'none' ? undefined : textOf(event, hexId(id));

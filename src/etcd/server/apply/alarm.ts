@@ -1,4 +1,4 @@
-/** Alarm entries on the state machine: asked for, raised, disarmed (server/etcdserver/apply.go). */
+/** Applies alarm requests: get, activate and deactivate (server/etcdserver/apply.go). */
 
 import {
   AlarmRequest_AlarmAction,
@@ -12,8 +12,8 @@ import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 
 /**
- * The answer has no header: 3.4 sends it like this, 3.5 fills it in. An action that does not exist does nothing (etcd
- * panics).
+ * Applies an alarm request. The response has no header: 3.4 sends it that way, and 3.5 fills it in.
+ * An unknown action is a no-op here, whereas etcd panics.
  */
 export function applyAlarm(server: ServerState, r: AlarmRequest): AlarmResponse {
   const { alarms } = server.machine;

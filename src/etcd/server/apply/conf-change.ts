@@ -1,6 +1,7 @@
 /**
- * Applying configuration changes (server/etcdserver, applyConfChange): the membership checks them once more, since two
- * may have been proposed at the same time; the core is told a refused one as a change of node 0, which does nothing.
+ * Applies configuration changes (applyConfChange in server/etcdserver). Each is validated again,
+ * because two may have been proposed concurrently. A rejected change is passed to Raft with node ID
+ * 0, which is a no-op.
  */
 
 import { logIndex, NO_NODE, simTime, type EventId } from '#base/brand.ts';
@@ -31,7 +32,7 @@ const WORDS = {
   'update-node': 'update',
 } as const;
 
-/** Raft's names of the changes. */
+/** etcd-io/raft's names for the change types. */
 const NAMES = {
   'add-node': 'ConfChangeAddNode',
   'add-learner-node': 'ConfChangeAddLearnerNode',
@@ -148,7 +149,8 @@ function changeMembership(
   }
   const member = decodeMember(change.context);
   if (known !== undefined) {
-    // Up to 3.5 a learner counts as a voter from then on, in lists only.
+    // Up to 3.5, an updated learner is listed as a voter from then on. This affects only member
+    // lists.
     const isLearner = known.isLearner && versionRules(server.config).keepsLearners;
     const updated = { ...known, peerUrls: member.peerUrls, isLearner };
     cluster.put(updated);

@@ -1,6 +1,7 @@
 /**
- * The apply loop (server/etcdserver/server.go): committed entries change the state machine in order, whoever proposed
- * them; the member where the call waits answers it. An empty entry is a leader's first, and begins its term's work.
+ * The apply loop (server/etcdserver/server.go). Every member applies committed entries in order,
+ * and the member that holds the call responds to it. An empty entry marks the start of a leader's
+ * term.
  */
 
 import type { AppliedRequest } from '#etcd/server/responses/applied.ts';
@@ -31,8 +32,8 @@ import { operationName } from '#etcd/server/apply/operation-name.ts';
 /**
  * Applies committed entries.
  * @param cause the event that committed them
- * @param waitedMicros for the backend, which counts as the time of the first request
- * @returns the first request among them
+ * @param waitedMicros time spent waiting for the backend, which is attributed to the first request
+ * @returns the first request applied
  */
 export function applyEntries(
   server: ServerState,
@@ -45,7 +46,7 @@ export function applyEntries(
   const inOrder = isRuleDisabled(server.config, 'swap-applies') ? swapped(entries) : entries;
   if (inOrder.length > 0) hitCrashPoint(server, 'playBeforeApply');
   for (const entry of inOrder) {
-    if (entry.index <= machine.appliedIndex) continue; // known from a snapshot
+    if (entry.index <= machine.appliedIndex) continue; // already covered by a snapshot
     assert(
       entry.index === machine.appliedIndex + 1,
       () => `entry ${entry.index} is applied after ${machine.appliedIndex}`,
@@ -67,7 +68,7 @@ export function applyEntries(
   return first;
 }
 
-/** Broken on purpose: of two requests that are applied together the second goes first. */
+/** Swaps two consecutive requests in a batch, to deliberately break apply order. */
 function swapped(entries: readonly Entry[]): readonly Entry[] {
   const isRequest = (entry: Entry | undefined): boolean =>
     entry?.type === 'EntryNormal' && entry.data.length > 0;
@@ -99,7 +100,7 @@ function applyEntry(server: ServerState, entry: Entry, cause: EventId): AppliedE
   hitCrashPoint(server, 'playAfterApply');
   if (server.config.broken.length > 0) rotHistory(server);
   const proposal = server.proposals.take(id);
-  // Before a leader is known, what is applied is what a member did before it was started again.
+  // Until a leader is known, the member is replaying entries from before its restart.
   const isNews = coreOf(server).lead !== NO_NODE && !server.machine.alarms.has(AlarmType.NOSPACE);
   if (isNews && !outcome.ok && outcome.error === ERRORS.NoSpace)
     onAppliedOverQuota(server, proposal?.waiter ?? { type: 'nobody' }, event);
@@ -107,7 +108,7 @@ function applyEntry(server: ServerState, entry: Entry, cause: EventId): AppliedE
   return { request, outcome };
 }
 
-/** Tells whoever waits what became of a proposal. */
+/** Delivers a proposal's outcome to its waiter. */
 function conclude(
   server: ServerState,
   proposal: Proposal,

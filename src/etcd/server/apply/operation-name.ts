@@ -1,8 +1,8 @@
-/** etcd's names of the requests in its log, as the label `op` of `etcd_server_apply_duration_seconds` has them. */
+/** etcd's request names, as used in the `op` label of `etcd_server_apply_duration_seconds`. */
 
 import type { InternalRaftRequest } from '#etcd/api/gen/raft-internal.ts';
 
-/** The frequent ones first. */
+/** Most frequent first. */
 const FIELDS = [
   'put',
   'txn',
@@ -34,7 +34,7 @@ const FIELDS = [
 ] as const;
 const NAMES = FIELDS.map((field) => `${field.charAt(0).toUpperCase()}${field.slice(1)}`);
 
-/** `Put`, `AuthRoleAdd`; of the v2 store its method, in capitals. */
+/** Returns a name such as `Put` or `AuthRoleAdd`, or the uppercase method for a v2 request. */
 export const operationName = (request: InternalRaftRequest): string =>
   request.v2?.Method ??
   NAMES[FIELDS.findIndex((field) => request[field] !== undefined)] ??

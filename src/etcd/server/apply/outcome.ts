@@ -1,4 +1,4 @@
-/** What becomes of a call whose request went through the log: its answer, or why there is none. */
+/** Completes calls whose requests went through Raft, with a response or an error. */
 
 import type { RequestResponse } from '#etcd/server/responses/applied.ts';
 import { failRenewal } from '#etcd/server/lease/forwarding.ts';
@@ -14,7 +14,7 @@ import { answerDowngrade } from '#etcd/server/cluster/downgrade.ts';
 import { answerV2 } from '#etcd/server/v2/success.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 
-/** Answers a call with what the state machine gave. */
+/** Responds to a call with the state machine's result. */
 export function answerProposal(
   server: ServerState,
   call: CallId,
@@ -38,7 +38,7 @@ export function answerProposal(
     case 'lease-revoke':
       return answer(server, call, LeaseService.LeaseRevoke, response.value, cause);
     case 'alarm':
-      // The call asked for something else, for which there is no space.
+      // The alarm was raised on behalf of a different request that ran out of space.
       if (server.calls.get(call)?.method !== MaintenanceService.Alarm.path)
         return fail(server, call, ERRORS.NoSpace, cause);
       if (!versionRules(server.config).alarmHasHeader)
@@ -51,7 +51,7 @@ export function answerProposal(
       return answerDowngrade(server, call, cause);
     case 'v2':
     case 'nothing': {
-      // A health probe of 3.4: that it came through the log is the answer.
+      // A 3.4 health check succeeds once its proposal has been applied.
       const open = server.calls.get(call);
       if (open?.http?.kind === 'v2' && response.type === 'v2')
         answerV2(server, open, response.result, cause);
@@ -77,15 +77,15 @@ export function failProposal(
 }
 
 /**
- * Why a proposal's time is over, in etcd's texts. One that never reached the core, because there was no leader, ends
- * with the bare error of its context, as etcd's does.
+ * Returns etcd's error for a timed-out proposal. As in etcd, one that never reached Raft because
+ * there was no leader fails with the bare context error.
  */
 export function timeoutOf(
   server: ServerState,
   proposal: Proposal,
   isQueued: boolean,
 ): Pick<ApiError, 'code' | 'message'> {
-  // The v2 API waits for its own time and not for the proposal's.
+  // The v2 API uses its own timeout rather than the proposal's.
   const isV2 =
     proposal.waiter.type === 'call' && server.calls.get(proposal.waiter.call)?.http?.kind === 'v2';
   if (isQueued && !isV2) {

@@ -24,8 +24,8 @@ const lines = (c: TestCluster, message: string) =>
     );
 const slotOf = (c: TestCluster, i = 0) => c.slots[i] ?? expect.fail('no slot');
 
-describe('a commit of the backend', () => {
-  it('holds up what is to be applied and read, and neither Raft nor the log', () => {
+describe('a slow backend commit', () => {
+  it('blocks applies and reads, but not Raft or the WAL', () => {
     const c = new TestCluster({ nodes: 3 }).boot();
     const { leader } = c;
     c.run(500 * MS);
@@ -53,7 +53,7 @@ describe('a commit of the backend', () => {
     expect(KVService.Range.response.decode(c.record(read).messages[0] ?? utf8('')).count).toBe(1n);
   });
 
-  it('that takes more than 100 ms makes etcd complain of the first entry behind it', () => {
+  it('logs a slow apply warning for the first entry that waits over 100 ms', () => {
     const c = new TestCluster({ nodes: 1 }).boot();
     c.run(500 * MS);
     slotOf(c).backendMicros = 400 * MS;
@@ -72,12 +72,12 @@ describe('a commit of the backend', () => {
     ]);
   });
 
-  // Texts recorded of 3.4.23, stopped for 300 ms while it was asked.
+  // Messages recorded from 3.4.23, paused for 300 ms during the requests.
   it.each([
     ['3.4.23', 'read-only range '],
     ['3.5', 'read-only txn '],
   ] as const)(
-    'makes %s complain of reads that waited as long, a transaction as “%s”',
+    'makes %s warn about delayed reads, with the prefix “%s” for a transaction',
     (profile, prefix) => {
       const c = new TestCluster({ nodes: 1, config: { profile } }).boot();
       for (const [key, value] of [['a', 'val'], ['b', 'xx']] as const) c.call(0, KVService.Put, { key: utf8(key), value: utf8(value) }); // prettier-ignore
@@ -138,7 +138,7 @@ describe('a commit of the backend', () => {
     },
   );
 
-  it('that lasts makes writes be refused once 5000 committed ones wait to be applied, and lets them in again afterwards', () => {
+  it('rejects writes while over 5000 committed entries are unapplied, then accepts them again', () => {
     const c = new TestCluster({ nodes: 1 }).boot();
     c.run(500 * MS);
     slotOf(c).backendMicros = 3000 * MS;
@@ -156,7 +156,7 @@ describe('a commit of the backend', () => {
     expect(c.call(0, KVService.Put, { key: utf8('x') }).code).toBe(0);
   });
 
-  it('does not make the log durable: a loss of power may still take what was not flushed', () => {
+  it('does not make the WAL durable, so a power loss can still drop unsynced entries', () => {
     const c = new TestCluster({ nodes: 1 }).boot();
     c.call(0, KVService.Put, { key: utf8('a') });
     slotOf(c).saveMicros = 10_000 * MS;
@@ -172,8 +172,8 @@ describe('a commit of the backend', () => {
   });
 });
 
-describe('a slow flush of the log', () => {
-  it('is complained of after a second', () => {
+describe('a slow WAL fsync', () => {
+  it('logs a warning if it takes over a second', () => {
     const c = new TestCluster({ nodes: 1 }).boot();
     slotOf(c).saveMicros = 1500 * MS;
     const id = put(c, 'a');
@@ -196,7 +196,7 @@ describe('defragmentation', () => {
     return c.now - before;
   };
 
-  it('takes time in proportion to what is in use, and holds up writes and all reads', () => {
+  it('takes time proportional to the size in use, and blocks writes and all reads', () => {
     const [small, large] = [grown(2), grown(20)];
     const [short, long] = [timed(small), timed(large)];
     expect(long).toBeGreaterThan(6 * short);
@@ -213,13 +213,13 @@ describe('defragmentation', () => {
   it.each([
     ['3.4.23', 'defragmented'],
     ['3.5', 'finished defragmenting directory'],
-  ] as const)('is over in the words of %s', (profile, text) => {
+  ] as const)('logs the completion message of %s', (profile, text) => {
     const c = new TestCluster({ nodes: 1, config: { profile } }).boot();
     timed(c);
     expect(lines(c, text)).toHaveLength(1);
   });
 
-  it('gives the file back what was free', () => {
+  it('shrinks the file by its free space', () => {
     const c = grown(10);
     c.call(0, KVService.DeleteRange, { key: utf8('k'), rangeEnd: utf8('l') });
     c.call(0, KVService.Compact, { revision: 12n, physical: true });

@@ -1,9 +1,10 @@
 /**
- * Committed entries on their way to the state machine (etcd's FIFO scheduler): applied at once unless the backend is
- * busy (state/backend.ts), else in order as soon as it is not. Reads wait the same way.
+ * Queue of committed entries waiting to be applied (etcd's FIFO scheduler). Entries are applied
+ * immediately, or in order once the backend is no longer busy (state/backend.ts). Reads wait in the
+ * same way.
  *
- * A change of the configuration is never held back, nor what comes before it: Raft's configuration and the applied one
- * go together here.
+ * A configuration change and the entries before it are never delayed, which keeps Raft's
+ * configuration in step with the applied one.
  */
 
 import { simTime, type EventId, type SimTime } from '#base/brand.ts';
@@ -25,7 +26,10 @@ import { versionRules } from '#etcd/server/contract/versions.ts';
 import { humanBytes } from '#etcd/server/logging/human-bytes.ts';
 import { tellHealthWatchers } from '#etcd/server/responses/grpc-health.ts';
 
-/** Applies committed entries, or lets them wait for the backend. @param cause the event that committed them */
+/**
+ * Applies committed entries, or queues them while the backend is busy.
+ * @param cause the event that committed them
+ */
 export function scheduleApply(
   server: ServerState,
   entries: readonly Entry[],
@@ -38,7 +42,7 @@ export function scheduleApply(
   if (isFree || entries.some(({ type }) => type !== 'EntryNormal')) applyWaiting(server);
 }
 
-/** Applies all that waits. */
+/** Applies all queued entries. */
 export function applyWaiting(server: ServerState): void {
   for (
     let job = server.loop.applyQueue.shift();
@@ -47,14 +51,17 @@ export function applyWaiting(server: ServerState): void {
   ) {
     const first = applyEntries(server, job.entries, job.cause, server.out.now - job.since);
     if (server.halt !== undefined) return;
-    // The first entry behind the lock took long.
+    // Only the first entry blocked by the backend lock is reported as slow.
     if (first !== undefined && isSlow(server, job.since))
       warnOfSlowApply(server, job.since, first, job.cause);
     for (const response of job.responses) server.raft.step(response);
   }
 }
 
-/** Writes what changed to the disk, if the backend is free. @returns whether it began */
+/**
+ * Starts a backend commit if the backend is idle.
+ * @returns whether it started
+ */
 export function beginCommit(server: ServerState): boolean {
   const { loop, machine, out } = server;
   if (loop.backend.type !== 'idle') return false;
@@ -67,7 +74,10 @@ export function beginCommit(server: ServerState): boolean {
   return true;
 }
 
-/** A disk operation is complete. @returns whether it was the backend's */
+/**
+ * Handles a completed disk operation.
+ * @returns whether it was the backend's
+ */
 export function onBackendSaved(server: ServerState, op: number): boolean {
   const { backend } = server.loop;
   if (backend.type !== 'committing' || backend.op !== op) return false;
@@ -78,7 +88,10 @@ export function onBackendSaved(server: ServerState, op: number): boolean {
   return true;
 }
 
-/** Rewrites the file without its free pages; the member neither applies nor reads until that is done. */
+/**
+ * Starts rewriting the file without its free pages. Applies and reads are blocked until it
+ * finishes.
+ */
 export function beginDefragment(server: ServerState, call: OpenCall): void {
   const { loop, out, machine } = server;
   const { size } = machine.kv;
@@ -100,7 +113,7 @@ export function beginDefragment(server: ServerState, call: OpenCall): void {
   tellHealthWatchers(server, call.event);
 }
 
-/** Ends a defragmentation whose time has come. */
+/** Finishes a defragmentation once its duration has elapsed. */
 export function onDefragmentTimer(server: ServerState): void {
   const { loop, out, machine } = server;
   const { backend } = loop;
@@ -135,7 +148,7 @@ export function onDefragmentTimer(server: ServerState): void {
   tellHealthWatchers(server, event);
 }
 
-/** The backend is free again: what waited goes on. */
+/** Marks the backend as idle and resumes blocked applies and reads. */
 function release(server: ServerState): void {
   server.loop.backend = IDLE;
   applyWaiting(server);
@@ -145,6 +158,9 @@ function release(server: ServerState): void {
   for (const read of reads) serveRead(server, read);
 }
 
-/** When the backend wants to be looked at; 0: an operation of the disk will tell. */
+/**
+ * Returns when the backend's timer should fire, or 0 if none is needed because a disk completion
+ * will wake it.
+ */
 export const nextBackendTimer = ({ loop: { backend } }: ServerState): SimTime =>
   backend.type === 'defragmenting' ? backend.doneAt : simTime(0);

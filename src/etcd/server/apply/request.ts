@@ -1,7 +1,7 @@
 /**
- * Applies one request of the log to the state machine and gives the answer for whoever waits for it. Deterministic:
- * everything here comes from the entry and the state. (A lease's expiry uses the member's clock; it is not part of the
- * replicated state.)
+ * Applies one logged request to the state machine and builds its response. The result depends only
+ * on the entry and the state. Lease expiration uses the member's clock, but is not replicated
+ * state.
  */
 
 import {
@@ -33,21 +33,20 @@ import { applyV2 } from '#etcd/server/v2/apply-v2.ts';
 
 const NOTHING: Applied<RequestResponse> = applied({ type: 'nothing' });
 
-/** Applies a request. */
 export function applyRequest(server: ServerState, r: InternalRaftRequest): AppliedRequest {
-  // The applier of an alarm stands before the one that asks for permissions.
+  // Alarms are checked before permissions, following the order of etcd's appliers.
   const refusal = refusedByAlarm(server, r) ?? refuseEntry(server, r);
   if (refusal !== undefined)
     return { what: 'denied', key: firstKeyOf(r), outcome: refused(refusal) };
-  // etcd looks at the quota where it applies as well: what is over it was done all the same, and is answered with the
-  // error.
+  // etcd also checks the quota at apply time. A request over quota is still applied, but returns
+  // the error.
   const isOver = isOverQuota(server, r);
   const result = applyBody(server, r);
   if (result.outcome.ok) count(server, r, result.outcome.response);
   return isOver && result.outcome.ok ? { ...result, outcome: refused(ERRORS.NoSpace) } : result;
 }
 
-/** Counts what an entry did, as etcd's storage does for each transaction. */
+/** Updates the metrics for an entry, as etcd's storage does for each transaction. */
 function count(
   { metrics }: ServerState,
   { put }: InternalRaftRequest,
@@ -141,7 +140,11 @@ function applyBody(server: ServerState, r: InternalRaftRequest): AppliedRequest 
   return { what: 'nothing', key: undefined, outcome: NOTHING };
 }
 
-/** What members say of themselves and of the cluster, from 3.6 on; 3.5 reads it too. @returns what it was */
+/**
+ * Applies the member attribute, cluster version and downgrade requests that 3.6 writes and 3.5 can
+ * also read.
+ * @returns the kind of request applied, if any
+ */
 function applyOwn(
   server: ServerState,
   { clusterVersionSet, clusterMemberAttrSet, downgradeInfoSet }: InternalRaftRequest,
@@ -186,8 +189,8 @@ function applyCompaction(
 }
 
 /**
- * Under CORRUPT nothing changes, under NOSPACE nothing may grow (applierV3Corrupt, applierV3Capped). Reads go past
- * both.
+ * Returns the error for a request blocked by an alarm. CORRUPT blocks all changes, and NOSPACE
+ * blocks growth (applierV3Corrupt, applierV3Capped). Reads bypass both.
  */
 function refusedByAlarm(
   server: ServerState,
@@ -209,7 +212,7 @@ function refusedByAlarm(
   return grows ? ERRORS.NoSpace : undefined;
 }
 
-/** The first key that a transaction names, for the trace. */
+/** Returns the first key in a transaction, for the trace. */
 function firstKeyOf(r: InternalRaftRequest): Bytes | undefined {
   const { txn } = r;
   const first = txn?.compare[0]?.key;

@@ -1,6 +1,7 @@
 /**
- * Who may make which call once auth is on, from 3.6 on: before, several calls asked for no user at all. What touches
- * keys is looked at where it is applied or read (permissions.ts).
+ * Per-method authorization, enforced from 3.6 when auth is enabled. Earlier releases allow several
+ * of these calls without a user. Key permissions are checked at apply or read time
+ * (permissions.ts).
  */
 
 import { AlarmRequest, AlarmRequest_AlarmAction } from '#etcd/api/gen/rpc.ts';
@@ -27,7 +28,7 @@ const NEEDS: ReadonlyMap<string, Need> = new Map<string, Need>([
   [LeaseService.LeaseTimeToLive.path, 'user'],
 ]);
 
-/** Why a call is refused before anything is done for it. */
+/** Returns an error if the caller may not use this method. */
 export function refuseCaller(
   server: ServerState,
   call: OpenCall,
@@ -48,14 +49,17 @@ function needOf(method: string, body: Bytes): Need | undefined {
   return AlarmRequest.decode(body).action === AlarmRequest_AlarmAction.GET ? 'user' : 'root';
 }
 
-/** Why someone may not renew a lease: whoever keeps keys alive must be allowed to write them. */
+/**
+ * Returns an error unless the caller may renew the lease, which requires write access to all its
+ * keys.
+ */
 export const refuseRenewal = (
   server: ServerState,
   call: Pick<OpenCall, 'token'>,
   id: bigint,
 ): ApiError | undefined => refuseLeases(server, call, [id], 'write');
 
-/** Why someone is not told which leases there are. */
+/** Returns an error unless the caller may list leases. */
 export const refuseLeaseList = (
   server: ServerState,
   call: Pick<OpenCall, 'token'>,

@@ -1,4 +1,4 @@
-/** Auth entries on the state machine (server/etcdserver/apply_auth.go). */
+/** Applies auth entries (server/etcdserver/apply_auth.go). */
 
 import type { SendAnswer } from '#etcd/server/responses/applied.ts';
 import type { InternalRaftRequest } from '#etcd/api/gen/raft-internal.ts';
@@ -37,11 +37,11 @@ function change<Response extends Headed>(
 
 const EMPTY = { header: undefined };
 
-/** Why an entry's author may not manage users and roles. */
+/** Returns an error unless the entry's user may manage users and roles. */
 const refuseManager = ({ machine }: ServerState, who: AuthInfo): AuthOutcome =>
   machine.alarms.isPastAuth ? undefined : machine.auth.refuseAdmin(who);
 
-/** Applies an auth entry; undefined if it is none. */
+/** Applies an auth entry. Returns undefined for other entries. */
 export function applyAuth(server: ServerState, r: InternalRaftRequest): AuthApplied | undefined {
   if (r.authenticate !== undefined)
     return applyAuthenticate(server, r.authenticate.name, r.authenticate.simpleToken);
@@ -67,7 +67,7 @@ function applyAuthenticate(server: ServerState, name: string, prefix: string): A
   return done(what, AuthService.Authenticate, { header: undefined, token });
 }
 
-/** What users may also ask of themselves. */
+/** Applies read-only auth requests. Non-admin users may look up themselves and their own roles. */
 function applyQuestion(
   server: ServerState,
   r: InternalRaftRequest,
@@ -216,7 +216,8 @@ function applyRole(
     );
   if (r.authRoleGrantPermission !== undefined) {
     const { name, perm } = r.authRoleGrantPermission;
-    // 3.4 looks for the role first, and falls over a missing permission; 3.5 looks at the permission first.
+    // 3.4 looks up the role first and crashes on a missing permission. 3.5 checks the permission
+    // first.
     const isUnknown =
       versionRules(server.config).findsRoleFirst && auth.permissionsOf(name) === undefined;
     const isEmpty =

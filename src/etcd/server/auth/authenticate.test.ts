@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { concatBytes, fromUtf8 } from '#base/bytes.ts';
 import { MS, TestCluster } from '#etcd/server/testing/cluster.ts';
 
-it('a simple token lives for --auth-token-ttl after its last use, over a checkpoint too', () => {
+it('a simple token expires --auth-token-ttl after its last use, even across a checkpoint', () => {
   const c = new TestCluster({ nodes: 1, config: { settings: { authTokenTtlSeconds: 10 } } }).boot();
   const post = (path: string, body: string, token = ''): string => {
     const record = c.record(

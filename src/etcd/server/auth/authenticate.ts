@@ -1,4 +1,7 @@
-/** Authenticate: the password is checked at the member that is asked, the token goes through the log to all. */
+/**
+ * The Authenticate RPC. The receiving member checks the password, and the token is replicated
+ * through Raft.
+ */
 
 import { AuthenticateRequest } from '#etcd/api/gen/rpc.ts';
 import type { EventId } from '#base/brand.ts';
@@ -12,7 +15,10 @@ import { proposeCall } from '#etcd/server/proposals/propose.ts';
 const TOKEN_LETTERS = 16;
 const LETTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ';
 
-/** A linearizable read later: whether the password is right, by users and revision that are not old. */
+/**
+ * Checks the password and proposes a token. Runs after a linearizable read, so that the users and
+ * auth revision are current.
+ */
 export function authenticate(
   server: ServerState,
   call: OpenCall,

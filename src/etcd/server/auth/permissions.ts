@@ -1,6 +1,6 @@
 /**
- * Who asks, and whether they may: tokens at the member that takes a call, permissions where a request is applied or
- * served.
+ * Authorization checks. Tokens are validated by the member that receives a call, and permissions
+ * are checked when a request is applied or served.
  */
 
 import { bareAuthError, whoAsks } from '#etcd/server/proposals/caller-identity.ts';
@@ -37,7 +37,7 @@ function refusePut(server: ServerState, who: AuthInfo, r: PutRequest): Refusal {
   );
 }
 
-/** Whoever touches a lease must be allowed to write all of its keys. */
+/** Using a lease requires write access to all its keys. */
 function refuseLease(server: ServerState, who: AuthInfo, id: bigint): Refusal {
   const lease = id === 0n ? undefined : server.machine.lessor.get(leaseId(id));
   for (const key of lease?.keys ?? []) {
@@ -60,7 +60,8 @@ function refuseOp(server: ServerState, who: AuthInfo, { request }: RequestOp): R
       return server.machine.auth.refuse(who, 'write', request.value.key, EMPTY_BYTES);
     case 'requestDeleteRange':
       return refuseDelete(server, who, request.value);
-    case 'requestTxn': // neither 3.4.23 nor 3.5.16 looks into a nested one: what it does is done whoever asks
+    // 3.4.23 and 3.5.16 do not check nested transactions, so any user's are applied.
+    case 'requestTxn':
       return versionRules(server.config).guardsAllCalls
         ? refuseTxn(server, who, request.value)
         : undefined;
@@ -81,7 +82,7 @@ function refuseTxn(server: ServerState, who: AuthInfo, r: TxnRequest): Refusal {
   return undefined;
 }
 
-/** Why an entry's request is refused where it is applied; the entry says who asked. */
+/** Checks permissions at apply time for the user recorded in the entry. */
 export function refuseEntry(server: ServerState, r: InternalRaftRequest): Refusal {
   if (!server.machine.auth.isEnabled || server.machine.alarms.isPastAuth) return undefined;
   const who: AuthInfo = {
@@ -95,7 +96,7 @@ export function refuseEntry(server: ServerState, r: InternalRaftRequest): Refusa
   return undefined;
 }
 
-/** Why a read is refused where it is served. */
+/** Checks permissions when a read is served. */
 export function refuseRead(
   server: ServerState,
   call: Pick<OpenCall, 'token'>,
@@ -109,7 +110,7 @@ export function refuseRead(
     : refuseTxn(server, who.info, request.txn);
 }
 
-/** Why someone is not told the keys of a lease: all of them must be his to read. */
+/** Returns an error unless the caller may read all of a lease's keys. */
 export function refuseKeysOfLease(
   server: ServerState,
   call: Pick<OpenCall, 'token'>,
@@ -126,14 +127,14 @@ export function refuseKeysOfLease(
   return undefined;
 }
 
-/** Why a watch is refused. */
+/** Returns an error unless the caller may watch the range. */
 export function refuseWatch(
   server: ServerState,
   call: Pick<OpenCall, 'token'>,
   range: Pick<RangeRequest, 'key' | 'rangeEnd'>,
 ): Refusal {
   const who = whoAsks(server, call);
-  // Of a watch from a key on, etcd up to 3.5.16 looks at that key alone.
+  // For an open-ended range, etcd up to 3.5.16 checks only the start key.
   const isFirstOnly =
     range.rangeEnd.length === 1 &&
     range.rangeEnd[0] === 0 &&
@@ -143,13 +144,16 @@ export function refuseWatch(
     : who.error;
 }
 
-/** Why someone may not change the membership. */
+/** Returns an error unless the caller may change the membership. */
 export function refuseOperator(server: ServerState, call: Pick<OpenCall, 'token'>): Refusal {
   const who = whoAsks(server, call);
   return who.ok ? server.machine.auth.refuseAdmin(who.info) : who.error;
 }
 
-/** Why someone may not use a maintenance call: 3.4 and 3.5 give these errors without a code. */
+/**
+ * Returns an error unless the caller may use maintenance RPCs. 3.4 and 3.5 send these errors
+ * without a code.
+ */
 export function refuseMaintenance(server: ServerState, call: Pick<OpenCall, 'token'>): Refusal {
   const refusal = refuseOperator(server, call);
   return refusal === undefined || versionRules(server.config).guardsAllCalls

@@ -24,7 +24,7 @@ const lines = (c: TestCluster, message: string) =>
     );
 
 describe('auto-compaction by revision', () => {
-  it('keeps the last so many, every five minutes, on all members, asked for by the leader alone', () => {
+  it('runs on the leader every five minutes and retains the configured revisions on all members', () => {
     const c = boot(3, { mode: 'revision', retentionRevisions: 10 });
     put(c, 30);
     c.run(4 * MINUTE);
@@ -39,7 +39,7 @@ describe('auto-compaction by revision', () => {
     expect(lines(c, 'starting auto revision compaction')).toHaveLength(1);
   });
 
-  it('does nothing while there are fewer', () => {
+  it('does nothing while there are fewer revisions than the retention', () => {
     const c = boot(1, { mode: 'revision', retentionRevisions: 1000 });
     put(c, 5);
     c.run(11 * MINUTE);
@@ -48,14 +48,14 @@ describe('auto-compaction by revision', () => {
 });
 
 describe('auto-compaction by period', () => {
-  it('keeps the history of the period: first after a whole one, then once a period', () => {
+  it('first compacts after one full period, then once per period', () => {
     const c = boot(1, { mode: 'periodic', retentionMicros: 10 * MINUTE });
     put(c, 20);
     c.run(9 * MINUTE);
     expect(compacted(c)).toEqual([-1]);
     put(c, 20);
     c.run(2 * MINUTE);
-    // What was there when the member started, ten minutes ago.
+    // The revision when the member started, ten minutes ago.
     expect(compacted(c)).toEqual([1]);
     c.swap(0);
     c.run(10 * MINUTE);
@@ -67,7 +67,7 @@ describe('auto-compaction by period', () => {
     });
   });
 
-  it('goes on with a new leader, who has taken notes too', () => {
+  it('continues on a new leader, which has also been sampling revisions', () => {
     const c = boot(3, { mode: 'periodic', retentionMicros: 5 * MINUTE });
     put(c, 10);
     c.run(4 * MINUTE);
@@ -80,7 +80,7 @@ describe('auto-compaction by period', () => {
   });
 });
 
-it('is off by default', () => {
+it('auto-compaction is off by default', () => {
   const c = new TestCluster({ nodes: 1 }).boot();
   put(c, 10);
   c.run(11 * MINUTE);

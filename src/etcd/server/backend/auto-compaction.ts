@@ -1,7 +1,8 @@
 /**
- * Compaction by itself (server/etcdserver/api/v3compactor), on the leader: by revision it keeps the last so many,
- * looking every five minutes; by period it keeps the history of that long, noting the revision ten times a period (of
- * at most an hour) and compacting once a period. Every member takes notes, so that a new leader knows what was when.
+ * Auto-compaction on the leader (server/etcdserver/api/v3compactor). Revision mode checks every
+ * five minutes and retains the last N revisions. Periodic mode retains a time window: it samples
+ * the revision ten times per period (at most an hour) and compacts once per period. Every member
+ * samples, so that a new leader has the history.
  */
 
 import { HOUR_MICROS, pauseOf } from '#etcd/server/state/compactor.ts';
@@ -14,7 +15,7 @@ import { isLeader, type ServerState } from '#etcd/server/state/server-state.ts';
 import { register } from '#etcd/server/proposals/propose.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';
 
-/** Looks whether something is to be compacted, if it is time. */
+/** Runs the compactor's check if it is due. */
 export function onAutoCompaction(server: ServerState, cause: EventId): void {
   const { compactor } = server;
   const { now } = server.out;
@@ -44,7 +45,7 @@ export function onAutoCompaction(server: ServerState, cause: EventId): void {
   }
 }
 
-/** What the log lines of this mode say besides the revision. */
+/** Returns the log fields for the current mode. */
 function fieldsOf(server: ServerState, revision: number) {
   const { autoCompaction: settings } = settingsOf(server.config);
   const mode =
@@ -70,14 +71,18 @@ function compact(server: ServerState, revision: number, cause: EventId): void {
   server.compactor.askedAt = server.out.now;
   const id = server.ids.next();
   const compaction = CompactionRequest.create({ revision: BigInt(revision) });
-  // The leader's own request: permissions are not asked, as etcd's compactor calls the server from inside.
+  // No user is set, because etcd's compactor calls the server internally without a permission
+  // check.
   const data = InternalRaftRequest.encode(
     InternalRaftRequest.create({ header: { ID: id, username: '', authRevision: 0n }, compaction }),
   ).finish();
   register(server, { id, waiter: { type: 'compactor' }, data }, event);
 }
 
-/** Its compaction was applied, refused or given up. @param error undefined: it was applied */
+/**
+ * Handles the outcome of the compactor's proposal.
+ * @param error undefined if it was applied
+ */
 export function onAutoCompacted(
   server: ServerState,
   error: Pick<ApiError, 'message'> | undefined,

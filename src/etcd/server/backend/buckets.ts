@@ -1,6 +1,6 @@
 /**
- * What etcd keeps in the backend besides the keys: its other buckets, pair by pair, for the hash of the whole and the
- * count of a snapshot.
+ * Builds the contents of the backend buckets other than `key`, for the backend hash and a
+ * snapshot's key count.
  */
 
 import { utf8, type Bytes } from '#base/bytes.ts';
@@ -20,7 +20,7 @@ function bigEndian(value: bigint): Bytes {
   return bytes;
 }
 
-/** Ids and counts in protobuf, fields 1 and 2. */
+/** Encodes two integers as protobuf fields 1 and 2. */
 function twoFields(first: bigint, second: bigint): Bytes {
   const w = new BinaryWriter();
   if (first !== 0n) w.uint32(8).int64(BigInt.asIntN(64, first));
@@ -28,7 +28,7 @@ function twoFields(first: bigint, second: bigint): Bytes {
   return w.finish();
 }
 
-/** A lease as it is stored (src/etcd/api/proto/lease.proto). */
+/** Encodes a lease as it is stored (src/etcd/api/proto/lease.proto). */
 function leaseFields(id: bigint, ttl: bigint, remaining: bigint): Bytes {
   const w = new BinaryWriter();
   for (const [i, field] of [id, ttl, remaining].entries())
@@ -36,11 +36,11 @@ function leaseFields(id: bigint, ttl: bigint, remaining: bigint): Bytes {
   return w.finish();
 }
 
-/** A number where JSON would lose digits. */
+/** Serializes an object with a 64-bit ID, which a JavaScript number would round. */
 const withId = (id: bigint, rest: object): string =>
   JSON.stringify({ id: 0, ...rest }).replace('"id":0', `"id":${id}`);
 
-/** Raft's configuration as 3.5 stores it. */
+/** Encodes the Raft configuration as 3.5 stores it. */
 function confStateJson({ voters, learners }: ConfState): string {
   const list = (ids: readonly bigint[]): string => `[${ids.join(',')}]`;
   const more = learners.length === 0 ? '' : `,"learners":${list(learners)}`;
@@ -48,8 +48,8 @@ function confStateJson({ voters, learners }: ConfState): string {
 }
 
 /**
- * Every bucket but `key` and `meta`, empty ones included. Users and roles are not modelled byte by byte: etcd's hashes
- * of passwords are random.
+ * Returns every bucket except `key` and `meta`, including empty ones. Users and roles are not
+ * modeled byte for byte, because etcd's password hashes are random.
  */
 export function otherBuckets(
   { cluster, lessor, alarms, auth }: StateMachine,
@@ -64,7 +64,7 @@ export function otherBuckets(
           peerURLs: peerUrls,
           ...(isLearner ? { isLearner } : {}),
           ...(name === '' ? {} : { name }),
-          // 3.5 stores a member as it was added, and not what it says of itself later.
+          // 3.5 stores a member as it was added, without the client URLs that it publishes later.
           ...(isNewer || clientUrls.length === 0 ? {} : { clientURLs: clientUrls }),
         }),
       ),
@@ -108,8 +108,9 @@ export function otherBuckets(
 const asText = (bytes: Bytes): string => String.fromCharCode(...bytes);
 
 /**
- * What `meta` holds besides the marks of compaction: how far the log is applied, and in 3.5 Raft's configuration and
- * term. 3.4 writes the index with each change of the keys and not otherwise (seen in a snapshot of it).
+ * Returns the `meta` pairs other than the compaction markers: the consistent index and, in 3.5, the
+ * Raft configuration and term. 3.4 updates the index only when keys change (observed in one of its
+ * snapshots).
  */
 export function metaPairs(machine: StateMachine, isNewer: boolean): readonly Pair[] {
   const index = {
@@ -124,6 +125,6 @@ export function metaPairs(machine: StateMachine, isNewer: boolean): readonly Pai
   ];
 }
 
-/** The part of it that counts in the hash of the whole backend. */
+/** Returns the subset of these pairs included in the backend hash. */
 export const hashedMetaPairs = (machine: StateMachine, isNewer: boolean): readonly Pair[] =>
   isNewer ? [text('confState', confStateJson(machine.confState))] : [];

@@ -1,4 +1,4 @@
-/** What waits for the backend, as bytes of a checkpoint. */
+/** Checkpoint encoding of pending backend work. */
 
 import type { ApplyJob } from '#etcd/server/state/waits.ts';
 import { eventIdFromNumber, simTime } from '#base/brand.ts';

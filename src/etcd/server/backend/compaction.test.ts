@@ -7,8 +7,8 @@ import { MS, TestCluster } from '#etcd/server/testing/cluster.ts';
 const SECOND = 1000 * MS;
 const FINISHED = 'finished scheduled compaction';
 
-describe('the physical pass of a compaction', () => {
-  it('goes on after a restart from a snapshot that was taken in its midst', () => {
+describe('physical compaction', () => {
+  it('resumes after a restart from a snapshot taken mid-compaction', () => {
     const settings = { compactionBatchLimit: 1, compactionSleepMicros: SECOND };
     const c = new TestCluster({
       nodes: 1,
@@ -24,7 +24,8 @@ describe('the physical pass of a compaction', () => {
     put(40);
     c.call(0, KVService.Compact, { revision: 40n });
     put(30);
-    expect(c.status(0).firstIndex).toBeGreaterThan(45); // the entry of the compaction is gone
+    // The compaction entry is no longer in the log.
+    expect(c.status(0).firstIndex).toBeGreaterThan(45);
     c.kill(0);
     c.start(0);
     c.run(2 * SECOND);

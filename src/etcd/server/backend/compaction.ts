@@ -1,6 +1,6 @@
 /**
- * The physical pass of compactions: one batch, a pause, the next, as etcd's scheduler does, so that it never holds up
- * the member.
+ * Physical compaction. Like etcd's scheduler, it pauses between batches so that it never blocks the
+ * member.
  */
 
 import { KVService } from '#etcd/api/rpc.ts';
@@ -15,7 +15,7 @@ import type { FinishedCompaction } from '#etcd/mvcc/compaction.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';
 import { wallMillis } from '#etcd/server/contract/time-of-day.ts';
 
-/** A compaction was accepted: its first batch is due at once. */
+/** Schedules the first batch of an accepted compaction to run immediately. */
 export function scheduleCompaction(server: ServerState, revision: number): void {
   hitCrashPoint(server, 'compactBeforeCommitScheduledCompact');
   server.out.log('compact-index', { revision });
@@ -24,7 +24,7 @@ export function scheduleCompaction(server: ServerState, revision: number): void 
   server.loop.compactionSince = server.out.now;
 }
 
-/** Does the batch that is due. */
+/** Runs the next batch if it is due. */
 export function onCompactionTimer(server: ServerState): void {
   const { loop, out, machine } = server;
   if (loop.compactionAt === 0 || out.now < loop.compactionAt) return;
@@ -61,7 +61,7 @@ function logFinished(
   } else out.log('compaction-hash-skipped', {});
 }
 
-/** Answers those who wait for the physical pass. */
+/** Responds to the calls that were waiting for physical compaction. */
 function releaseWaits(server: ServerState, finished: number): void {
   const done = server.loop.compactWaits.filter(({ revision }) => revision <= finished);
   if (done.length === 0) return;

@@ -1,4 +1,4 @@
-/** Maintenance calls that a member answers of itself (server/etcdserver/api/v3rpc/maintenance.go). */
+/** Maintenance calls that a member serves locally (server/etcdserver/api/v3rpc/maintenance.go). */
 
 import { AlarmType, HashKVRequest, type StatusResponse } from '#etcd/api/gen/rpc.ts';
 import { MaintenanceService } from '#etcd/api/rpc.ts';
@@ -21,17 +21,17 @@ import { versionRules } from '#etcd/server/contract/versions.ts';
 import type { HashKvResult } from '#etcd/mvcc/hash.ts';
 import type { MvccError } from '#etcd/mvcc/errors.ts';
 
-/** etcd's names of alarms. */
 export const ALARM_NAMES: ReadonlyMap<AlarmType, string> = new Map<AlarmType, string>([
   [AlarmType.NOSPACE, 'NOSPACE'],
   [AlarmType.CORRUPT, 'CORRUPT'],
 ]);
 
-/** Known alarms by name, others by number, as Go prints them. */
+/** Formats an alarm type as Go does: by name if known, otherwise by number. */
+// A request can contain any number.
 export const alarmName = (type: number): string =>
-  type === AlarmType.NONE ? 'NONE' : (ALARM_NAMES.get(type as AlarmType) ?? `${type}`); // any number may be asked for
+  type === AlarmType.NONE ? 'NONE' : (ALARM_NAMES.get(type as AlarmType) ?? `${type}`);
 
-/** An alarm as Go prints the message: fields that are zero are left out. */
+/** Formats an alarm as Go does, omitting zero-valued fields. */
 export const alarmText = ({ memberId, type }: Alarm): string =>
   `${memberId === 0n ? '' : `memberID:${memberId} `}${type === AlarmType.NONE ? '' : `alarm:${alarmName(type)} `}`;
 
@@ -67,7 +67,7 @@ export function status(server: ServerState, call: OpenCall): void {
   );
 }
 
-/** What 3.6 tells besides. */
+/** Returns the status fields added in 3.6. */
 function storageFields(
   server: ServerState,
 ): Pick<StatusResponse, 'storageVersion' | 'dbSizeQuota' | 'downgradeInfo'> {
@@ -81,13 +81,16 @@ function storageFields(
   };
 }
 
-/** Bytes of the modelled database file, and of its live pages. */
+/** Returns the total and in-use size of the modeled database file, in bytes. */
 export function dbSizeOf(server: ServerState): { readonly total: number; readonly inUse: number } {
   const { size } = server.machine.kv;
   return { total: size.bytes, inUse: size.bytesInUse };
 }
 
-/** What a compaction at that revision has made of it is told as it was, though some of that is gone now. */
+/**
+ * Returns the hash at a revision. Prefers the hash stored by a compaction at that revision, since
+ * some of the hashed data is now gone.
+ */
 export function hashAt(
   server: ServerState,
   revision: number,

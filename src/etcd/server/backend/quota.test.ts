@@ -11,11 +11,12 @@ import { utf8 } from '#base/bytes.ts';
 import { decodeTrace } from '#etcd/trace/event.ts';
 import { MS, TestCluster } from '#etcd/server/testing/cluster.ts';
 
-describe('writes that are let in together and do not fit together', () => {
+describe('concurrent writes that together exceed the quota', () => {
   const filled = (nodes: number) => {
     const c = new TestCluster({ nodes, config: { quotaBackendBytes: 400_000 } }).boot();
     c.run(500 * MS);
-    // What comes in just before the backend commits is applied afterwards, when the database has grown.
+    // Requests that arrive just before a backend commit are applied after it, once the database has
+    // grown.
     for (const slot of c.slots) slot.backendMicros = 300 * MS;
     const puts = Array.from({ length: 30 }, (_, i) => {
       const put = c.open(
@@ -37,7 +38,7 @@ describe('writes that are let in together and do not fit together', () => {
       AlarmRequest.create({ action: AlarmRequest_AlarmAction.GET }),
     ).response?.alarms ?? [];
 
-  it('are refused where they are applied, and whoever finds that raises its alarm before it says so', () => {
+  it('fail at apply time, and the member raises NOSPACE before responding', () => {
     const { c, codes } = filled(3);
     expect(codes[0]).toBe('');
     expect(codes.at(-1)).toBe(ERRORS.NoSpace.message);
@@ -52,7 +53,7 @@ describe('writes that are let in together and do not fit together', () => {
     expect(raising.length).toBeGreaterThan(0);
   });
 
-  it('raise nothing again when a member applies its log once more after a restart', () => {
+  it('do not raise the alarm again when the log is replayed after a restart', () => {
     const { c } = filled(1);
     for (const { memberID } of alarms(c))
       c.call(

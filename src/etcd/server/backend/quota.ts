@@ -1,8 +1,8 @@
 /**
- * The backend's quota (server/etcdserver/api/v3rpc/quota.go): a request that may grow the database is refused on the
- * member that receives it as soon as the database with it would reach the quota; that member then raises NOSPACE for
- * the whole cluster. Of requests that were let in together the last may still be over it where they are applied: each
- * member finds that out for itself, and raises its alarm.
+ * Backend quota (server/etcdserver/api/v3rpc/quota.go). The receiving member rejects a request that
+ * would grow the database to the quota, and raises NOSPACE for the whole cluster. Concurrently
+ * admitted requests can still exceed the quota at apply time. Each member detects that
+ * independently and raises its own alarm.
  */
 
 import { quotaOf } from '#etcd/server/contract/settings.ts';
@@ -22,7 +22,7 @@ import type { ServerState } from '#etcd/server/state/server-state.ts';
 import type { Waiter } from '#etcd/server/state/proposals.ts';
 import { proposeOwn, type RequestBody } from '#etcd/server/proposals/propose.ts';
 
-/** What etcd reckons for a lease, and for a key besides its bytes. */
+/** etcd's estimated cost of a lease, and its per-key overhead. */
 const LEASE_COST_BYTES = 64;
 const KEY_COST_BYTES = 256;
 
@@ -44,20 +44,25 @@ function costOf(server: ServerState, body: RequestBody): number {
   return body.leaseGrant === undefined ? 0 : LEASE_COST_BYTES;
 }
 
-/** Whether the database with a request would reach the quota. */
+/** Reports whether the request would grow the database to the quota. */
 export function isOverQuota(server: ServerState, body: RequestBody): boolean {
   const cost = costOf(server, body);
   return cost > 0 && dbSizeOf(server).total + cost >= quotaOf(server.config);
 }
 
-/** Refuses a request that would go over the quota. @returns true if it did */
+/**
+ * Rejects a request that would exceed the quota.
+ * @returns true if the request was rejected
+ */
 export function refuseOverQuota(server: ServerState, call: OpenCall, body: RequestBody): boolean {
   if (!isOverQuota(server, body)) return false;
   raiseNoSpace(server, { type: 'call', call: call.id }, call.event);
   return true;
 }
 
-/** A write that was applied took more than there was: the first member to see it raises the alarm. */
+/**
+ * Handles an applied write that exceeded the quota. The first member to notice raises the alarm.
+ */
 export function onAppliedOverQuota(server: ServerState, waiter: Waiter, cause: EventId): void {
   const fields = {
     'quota-size-bytes': quotaOf(server.config),
@@ -67,8 +72,9 @@ export function onAppliedOverQuota(server: ServerState, waiter: Waiter, cause: E
 }
 
 /**
- * Raised again by every request, as etcd does: each takes an entry.
- * @param waiter hears that there is no space once the alarm is in force
+ * Proposes a NOSPACE alarm. As in etcd, every request raises it again, at the cost of one log
+ * entry.
+ * @param waiter receives the no-space error once the alarm is active
  */
 const raiseNoSpace = (server: ServerState, waiter: Waiter, cause: EventId): void =>
   proposeOwn(

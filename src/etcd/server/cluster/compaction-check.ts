@@ -1,7 +1,7 @@
 /**
- * Whether compactions found the same data everywhere (server/etcdserver/corrupt.go, CompactHashCheck): each keeps the
- * hash of what was there up to its revision, and the leader asks its peers for theirs, the newest first, until one is
- * the same on all members.
+ * Compaction hash check (CompactHashCheck in server/etcdserver/corrupt.go). Each compaction stores
+ * a hash of the data up to its revision. The leader requests its peers' hashes, newest first, until
+ * one matches on all members.
  */
 
 import { askPeers, raiseCorrupt } from '#etcd/server/cluster/corruption-round.ts';
@@ -13,7 +13,7 @@ import { requestTimeoutMicros, type ServerState } from '#etcd/server/state/serve
 import { goDuration } from '#base/text/go-duration.ts';
 import { NO_NODE, type NodeId } from '#base/brand.ts';
 
-/** 3.4 keeps no hashes. */
+/** 3.4 does not store compaction hashes. */
 export const hasCompactionCheck = ({ config }: Pick<ServerState, 'config'>): boolean =>
   settingsOf(config).compactHashCheck && versionRules(config).hasNewMethods;
 
@@ -29,7 +29,7 @@ const unchecked = ({ checks }: ServerState): CorruptionHashes =>
   checks.hashes.filter(({ revision }) => revision > checks.checked);
 type CorruptionHashes = ServerState['checks']['hashes'];
 
-/** Goes on with the newest hash that is older than a revision. */
+/** Checks the newest unchecked hash older than revision `before`. */
 function checkNext(server: ServerState, before: number): void {
   const hashes = unchecked(server);
   const next = hashes.findLast(({ revision }) => revision < before);
@@ -42,7 +42,8 @@ const finish = (server: ServerState, count: number): void =>
   void server.out.log('compact-check-finished', { 'number-of-hashes-checked': count });
 
 /**
- * An alarm for each member whose hash is not the majority's, the leader too; without a majority one that names nobody.
+ * Raises an alarm for each member that disagrees with the majority, including the leader. Without a
+ * majority, raises one alarm with no member ID.
  */
 function raiseForMinority(
   server: ServerState,
@@ -74,7 +75,7 @@ function raiseForMinority(
   }
 }
 
-/** Judges what the peers answered. */
+/** Compares the peers' hashes with the leader's. */
 export function judgeCompaction(server: ServerState, { own, answers }: CheckRound): void {
   const { revision } = own;
   const compared = answers.filter(

@@ -18,7 +18,7 @@ const lines = (c: TestCluster, message: string): readonly Serializable[] =>
       event.type === 'log' && event.message === message ? [decodePlain(event.fields)] : [],
     );
 
-/** Restarts a member with other settings than the rest. */
+/** Restarts one member with config overrides. */
 function restart(c: TestCluster, i: number, config: Partial<MemberConfig>): void {
   c.kill(i);
   const slot = c.slots[i];
@@ -33,7 +33,7 @@ function boot(config: Partial<MemberConfig>) {
   return { c, leader, follower: (leader + 1) % 3 };
 }
 
-/** Writes of different keys that are committed together. */
+/** Writes several keys so that they commit together. */
 function burst(c: TestCluster, i: number): void {
   for (const key of ['a', 'b', 'c', 'd'])
     c.open(i, KVService.Put, KVService.Put.request.create({ key: utf8(key), value: utf8(key) }));
@@ -45,8 +45,8 @@ const alarms = (c: TestCluster) => {
   return response?.alarms.map(({ memberID, alarm }) => [memberID, alarm]);
 };
 
-describe('the leader’s corruption check', () => {
-  it('finds nothing while the members are equal, also with one that is slow, killed or replaced by its copy', () => {
+describe('periodic corruption check', () => {
+  it('raises no alarm for consistent members, even if one is slow, killed or restored from a checkpoint', () => {
     const { c, leader, follower } = boot(PERIODIC);
     for (let n = 0; n < 6; n++) {
       burst(c, leader);
@@ -62,12 +62,12 @@ describe('the leader’s corruption check', () => {
   });
 
   it.each(['3.4.23', '3.5'] as const)(
-    'raises CORRUPT, in 3.4 for the member that differs, after which nothing can be written (%s)',
+    'raises CORRUPT and blocks writes, naming the divergent member in 3.4 (%s)',
     (profile) => {
       const { c, leader, follower } = boot({ ...PERIODIC, profile });
       restart(c, follower, { broken: ['swap-applies'] });
       c.run(SECOND);
-      burst(c, leader); // it applies two of these in the wrong order
+      burst(c, leader); // The follower applies two of these out of order.
       c.run(15 * SECOND);
       expect(lines(c, 'same compact revision then hashes must match')).toHaveLength(1);
       expect(alarms(c)).toEqual([
@@ -79,7 +79,7 @@ describe('the leader’s corruption check', () => {
     },
   );
 
-  it('raises nothing on the word of a leader that cannot know', () => {
+  it('raises no alarm from a partitioned, stale leader', () => {
     const { c, leader, follower } = boot(PERIODIC);
     burst(c, leader);
     c.isCut = (from, to) => from !== to && (from === leader || to === leader);
@@ -94,7 +94,7 @@ describe('the leader’s corruption check', () => {
   });
 });
 
-describe('the check of what compactions found', () => {
+describe('compaction hash check', () => {
   const COMPACTIONS = { settings: { compactHashCheck: true, compactHashCheckMicros: 5 * SECOND } };
   const compacted = (c: TestCluster, leader: number): void => {
     burst(c, leader);
@@ -102,7 +102,7 @@ describe('the check of what compactions found', () => {
     c.run(6 * SECOND);
   };
 
-  it('asks for each hash until it is the same everywhere', () => {
+  it('checks each hash until it matches on all members', () => {
     const { c, leader } = boot(COMPACTIONS);
     compacted(c, leader);
     expect(lines(c, 'successfully checked hash on follower')).toHaveLength(2);
@@ -117,7 +117,7 @@ describe('the check of what compactions found', () => {
     expect(alarms(c)).toEqual([]);
   });
 
-  it('goes on with the others when a peer does not answer', () => {
+  it('checks the remaining peers when one does not respond', () => {
     const { c, leader, follower } = boot(COMPACTIONS);
     c.kill(follower);
     compacted(c, leader);
@@ -132,7 +132,7 @@ describe('the check of what compactions found', () => {
   });
 
   it.each([true, false])(
-    'of 3.6 names whom a majority contradicts, and nobody without one (majority: %s)',
+    'in 3.6 names the divergent member only if a majority agrees (majority: %s)',
     (hasMajority) => {
       const { c, leader, follower } = boot({ ...COMPACTIONS, profile: '3.6' });
       restart(c, follower, { broken: ['swap-applies'] });
@@ -149,7 +149,7 @@ describe('the check of what compactions found', () => {
     },
   );
 
-  it('raises CORRUPT where one differs', () => {
+  it('raises CORRUPT when a hash differs', () => {
     const { c, leader, follower } = boot(COMPACTIONS);
     restart(c, follower, { broken: ['swap-applies'] });
     c.run(SECOND);
@@ -162,13 +162,13 @@ describe('the check of what compactions found', () => {
   });
 });
 
-describe('the corruption check before the start', () => {
-  it('lets a member start whose data are those of its peers, and is left out for one that is new', () => {
+describe('initial corruption check', () => {
+  it('passes for a member that matches its peers and is skipped for a new member', () => {
     const { c, leader, follower } = boot(INITIAL);
     burst(c, leader);
     expect(lines(c, 'starting initial corruption check')).toEqual([]);
     restart(c, follower, {});
-    c.swap(follower); // in the midst of it
+    c.swap(follower); // Swap in the middle of the check.
     c.run(5 * SECOND);
     expect(lines(c, 'initial corruption checking passed; no corruption')).toHaveLength(1);
     burst(c, leader);
@@ -176,13 +176,14 @@ describe('the corruption check before the start', () => {
     expect(c.call(follower, KVService.Range, { key: utf8('a') }).response?.kvs).toHaveLength(1);
   });
 
-  it('ends one whose data differ, in etcd’s words', () => {
+  it("stops a member whose data differs, with etcd's error message", () => {
     const { c, leader, follower } = boot(INITIAL);
     restart(c, follower, { broken: ['swap-applies'] });
     c.run(SECOND);
     burst(c, leader);
     const other = (leader + 2) % 3;
-    restart(c, other, {}); // it differs from the follower, and cannot tell who is wrong
+    // It differs from the follower and cannot determine which of them is wrong.
+    restart(c, other, {});
     c.run(5 * SECOND);
     const id = c.slots[other]?.id.toString(16);
     expect(c.slots[other]?.halt).toMatchObject({
@@ -194,7 +195,7 @@ describe('the corruption check before the start', () => {
     expect(alarms(c)).toEqual([]);
   });
 
-  it('does not wait for peers that are not there, nor for ever for those that are silent', () => {
+  it('skips peers that are down and times out on unresponsive ones', () => {
     const { c, leader, follower } = boot(INITIAL);
     const other = (leader + 2) % 3;
     c.kill(other);

@@ -1,11 +1,13 @@
 /**
- * Whether the members hold the same data (server/etcdserver/corrupt.go): a member that is restarted compares its HashKV
- * with its peers' before it takes part in anything, and the leader does so at an interval; what differs there raises
- * CORRUPT for the member that it is about.
+ * Corruption checks (server/etcdserver/corrupt.go). A restarted member compares its HashKV with its
+ * peers' before participating in the cluster. The leader does the same periodically and raises
+ * CORRUPT for a member that differs.
  *
- * Deviations: the leader does not confirm by a ReadIndex that it is up to date, it waits until it has applied what
- * every answer was taken from; and a member whose compaction has not finished its physical pass is left out of that
- * round, since the hash may still depend on how far it is.
+ * Deviations from etcd:
+ * - The leader does not use ReadIndex to confirm that it is up to date. It waits until it has
+ *   reached the applied index of every response.
+ * - A member with an unfinished physical compaction is excluded from the round, since its hash may
+ *   depend on the compaction's progress.
  */
 
 import { ERRORS } from '#etcd/api/errors.ts';
@@ -32,8 +34,8 @@ import {
 import { settingsOf } from '#etcd/server/contract/settings.ts';
 
 /**
- * What a new member's checks are.
- * @param isKnown whether it was started before: one that is new has nothing to compare
+ * Creates the check state of a starting member.
+ * @param isKnown whether the member has run before; a new member has nothing to compare
  */
 export function freshChecks(
   server: Pick<ServerState, 'config' | 'out'>,
@@ -51,10 +53,16 @@ export function freshChecks(
   return checks;
 }
 
-/** Whether the member compares itself with its peers and takes no part yet. */
+/**
+ * Reports whether the member is still running its initial check and not yet participating in the
+ * cluster.
+ */
 export const isBeforeStart = ({ checks }: ServerState): boolean => checks.round?.kind === 'initial';
 
-/** A started member has applied what it knew to be committed: the check before its start begins, if it is wanted. */
+/**
+ * Starts the initial check, if enabled. Called once a starting member has applied all entries it
+ * knew to be committed.
+ */
 export function beginInitialCheck(server: ServerState): void {
   const { corruptCheckMicros } = settingsOf(server.config);
   if (server.checks.isInitialDue) {
@@ -74,7 +82,7 @@ export function beginInitialCheck(server: ServerState): void {
     });
 }
 
-/** Begins the leader's check when it is time, and gives up waiting for answers. */
+/** Starts the leader's checks when they are due, and times out a pending round. */
 export function onCheckTimers(server: ServerState): void {
   const { checks, out } = server;
   if (checks.round !== undefined) {
@@ -97,10 +105,10 @@ function begin(server: ServerState, kind: CheckRound['kind'], cause: EventId): v
   askPeers(server, kind, { hash, compactRevision, revision: hashRevision }, cause);
 }
 
-/** A peer asks, or has answered. */
+/** Handles a peer's hash request or response. */
 export function onCheckMessage(server: ServerState, message: CheckMessage, cause: EventId): void {
   if (message.type === 'question') {
-    // A member that has not started does not answer anybody.
+    // A member does not respond until it has started.
     if (!isBeforeStart(server))
       sendCheck(
         server,
@@ -124,7 +132,7 @@ export function onCheckMessage(server: ServerState, message: CheckMessage, cause
   };
 }
 
-/** A peer cannot be reached: nobody waits for it. */
+/** Stops waiting for an unreachable peer. */
 export function onSilentPeer({ checks }: ServerState, peer: NodeId): void {
   if (checks.round !== undefined)
     checks.round = { ...checks.round, waitsFor: checks.round.waitsFor.filter((id) => id !== peer) };
@@ -148,7 +156,10 @@ function answerOf(server: ServerState, at: number): Omit<CheckAnswer, 'type' | '
   return { outcome: kv.isCompacting ? 'unsettled' : 'hash', hash: result.hash, ...where };
 }
 
-/** Judges a round that has its answers. Called at the end of each step. */
+/**
+ * Evaluates the current round once all responses have arrived or it has timed out. Called at the
+ * end of each step.
+ */
 export function concludeCheck(server: ServerState): void {
   const { round } = server.checks;
   if (round === undefined) return;
@@ -177,7 +188,10 @@ export function concludeCheck(server: ServerState): void {
   else judgePeers(server, round);
 }
 
-/** CheckInitialHashKV: a hash that differs at the same compacted revision ends the member. */
+/**
+ * Halts the member if a peer has a different hash at the same compact revision (etcd's
+ * CheckInitialHashKV).
+ */
 function judgeStart(server: ServerState, { own, answers }: CheckRound): void {
   let mismatches = 0;
   for (const { from, outcome, hash, revision, compactRevision } of answers) {
@@ -213,7 +227,7 @@ function judgeStart(server: ServerState, { own, answers }: CheckRound): void {
   server.halt = { type: 'start', message, event: server.out.cause };
 }
 
-/** checkHashKV: the first member that differs gets the alarm. */
+/** Raises the alarm for the first member that differs (etcd's checkHashKV). */
 function judgePeers(server: ServerState, { own, answers }: CheckRound): void {
   const now = server.machine.kv.hashKv(0);
   if (now.type !== 'hash') return;

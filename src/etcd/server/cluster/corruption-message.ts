@@ -1,6 +1,6 @@
 /**
- * What members ask each other to compare their data: etcd does it over the peers' HTTP port (`/members/hashkv`), here
- * they are peer messages of their own, told from the Raft core's by their first byte.
+ * Messages that members exchange to compare hashes. etcd uses `/members/hashkv` on the peer HTTP
+ * port. Here they are separate peer messages, distinguished from Raft messages by their first byte.
  */
 
 import type { CheckAnswer, CheckQuestion } from '#etcd/server/state/corruption.ts';
@@ -9,7 +9,7 @@ import type { Bytes } from '#base/bytes.ts';
 import { DecodeError, Reader, Writer } from '#base/codec.ts';
 import { coreOf, type ServerState } from '#etcd/server/state/server-state.ts';
 
-/** First byte of these messages: no Raft message begins with it. */
+/** Leading byte of hash check messages. No Raft message starts with it. */
 export const CHECK_MESSAGE = 0xf3;
 
 export type CheckMessage = CheckQuestion | CheckAnswer;

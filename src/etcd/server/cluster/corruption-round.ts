@@ -1,4 +1,4 @@
-/** What the checks of data between members have in common: asking all peers for a hash, and the alarm. */
+/** Code shared by the corruption checks: requesting hashes from all peers and raising the alarm. */
 
 import { AlarmRequest, AlarmRequest_AlarmAction, AlarmType } from '#etcd/api/gen/rpc.ts';
 import { sendCheck } from '#etcd/server/cluster/corruption-message.ts';
@@ -11,7 +11,7 @@ import { simTime, type EventId, type NodeId } from '#base/brand.ts';
 const peersOf = (server: ServerState): readonly NodeId[] =>
   server.machine.cluster.list().flatMap(({ id }) => (id === server.self ? [] : [id]));
 
-/** Begins a round: the hash of every peer at this member's revision is wanted. */
+/** Starts a round by requesting every peer's hash at this member's revision. */
 export function askPeers(
   server: ServerState,
   kind: CheckRound['kind'],
@@ -37,7 +37,10 @@ export function askPeers(
     );
 }
 
-/** The member that differs has to be found in the log where the alarm does not name it. */
+/**
+ * Proposes a CORRUPT alarm. In versions whose alarm omits the member ID, only the log identifies
+ * the divergent member.
+ */
 export function raiseCorrupt(server: ServerState, id: NodeId, cause: EventId): void {
   const memberID = versionRules(server.config).namesCorruptMember ? id : 0n;
   proposeOwn(

@@ -1,7 +1,7 @@
 /**
- * Maintenance.Downgrade (server/etcdserver/v3_server.go). 3.6 goes back to 3.5: it lowers the cluster's version, and
- * members can then be replaced. 3.5 has the same checks and nothing behind them here: what passes them is answered as
- * not supported. 3.4 has no such method.
+ * Maintenance.Downgrade (server/etcdserver/v3_server.go). 3.6 downgrades to 3.5 by lowering the
+ * cluster version, after which members can be replaced. 3.5 runs the same validation, but the
+ * simulator rejects a valid request as unsupported. 3.4 does not have this method.
  */
 
 import { DowngradeRequest, DowngradeRequest_DowngradeAction } from '#etcd/api/gen/rpc.ts';
@@ -17,7 +17,7 @@ import type { OpenCall } from '#etcd/server/state/calls.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 
-/** A version as `major.minor` or with a patch. */
+/** Parses `major.minor` or `major.minor.patch`. */
 function parseVersion(
   text: string,
 ): { readonly major: number; readonly minor: number } | undefined {
@@ -32,7 +32,7 @@ export function downgrade(server: ServerState, call: OpenCall, body: Bytes): voi
   const { cluster } = server.machine;
   if (action === DowngradeRequest_DowngradeAction.CANCEL) {
     if (!downgrades) return fail(server, call.id, ERRORS.NoInflightDowngrade, call.event);
-    // Without one, 3.6 says so in its log alone.
+    // If no downgrade is in progress, 3.6 only logs that and reports success.
     if (cluster.downgradeTo === undefined) return answerDowngrade(server, call.id, call.event);
     return proposeCall(
       server,
@@ -67,7 +67,7 @@ export function downgrade(server: ServerState, call: OpenCall, body: Bytes): voi
   answerDowngrade(server, call.id, call.event);
 }
 
-/** etcd's checks, in its order: the target first. */
+/** Validates a downgrade in the same order as etcd, target version first. */
 function refuse(server: ServerState, version: string): ApiError | undefined {
   const { cluster } = server.machine;
   const target = parseVersion(version);
@@ -79,7 +79,7 @@ function refuse(server: ServerState, version: string): ApiError | undefined {
   return cluster.downgradeTo === undefined ? undefined : ERRORS.DowngradeInProcess;
 }
 
-/** Says yes, with the version of this moment: it changes later. */
+/** Responds with success and the current cluster version, which only changes later. */
 export function answerDowngrade(server: ServerState, id: CallId, cause: EventId): void {
   const version = server.machine.cluster.version ?? '';
   const told = versionRules(server.config).downgrades ? shortVersion(version) : version;

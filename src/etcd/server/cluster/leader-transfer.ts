@@ -1,9 +1,10 @@
 /**
- * MoveLeader (etcd's EtcdServer.MoveLeader): the leader asks its core to hand over, and looks once a tick interval
- * whether the chosen member leads. It has no timeout of its own: a transfer that the core has given up is waited for
- * until the client goes.
+ * Leadership transfer (etcd's EtcdServer.MoveLeader). The leader starts a transfer in Raft, then
+ * checks once per tick whether the transferee has become leader. There is no timeout: if Raft
+ * aborts the transfer, the call waits until the client gives up.
  *
- * A leader that is asked to end does the same first, for as long as a request may take (TransferLeadership).
+ * A leader that is shutting down also transfers leadership first, waiting up to the request timeout
+ * (TransferLeadership).
  */
 
 import type { LeaderTransfer } from '#etcd/server/state/waits.ts';
@@ -25,10 +26,10 @@ import {
   type ServerState,
 } from '#etcd/server/state/server-state.ts';
 
-/** Stands in the place of a call where the process waits to end. */
+/** Placeholder call ID for a transfer during shutdown. */
 const ENDING: CallId = { client: 0, call: 0 };
 
-/** Hands the leadership over; answered when the other is seen to lead. */
+/** Transfers leadership and responds once the transferee is seen to be leader. */
 export function moveLeader(server: ServerState, call: OpenCall, body: Bytes): void {
   const target = nodeId(MoveLeaderRequest.decode(body).targetID);
   if (!isLeader(server)) {
@@ -59,7 +60,10 @@ const logStart = (server: ServerState, target: NodeId, cause: EventId): EventId 
   return server.out.log('transfer-starting', fields, cause);
 };
 
-/** The process is to end: at once, or when the leadership is handed over. Asked again, it does not wait any longer. */
+/**
+ * Shuts down, transferring leadership first if this member is the leader. A second request shuts
+ * down without waiting.
+ */
 export function onTerminate(server: ServerState): void {
   const isEnding = server.transfers.some(({ call }) => call.client === ENDING.client);
   const others = server.machine.cluster
@@ -84,7 +88,7 @@ const end = (server: ServerState, event: EventId): void => {
   server.halt = { type: 'terminated', message: 'terminated', event };
 };
 
-/** Looks at the transfers whose time has come. */
+/** Polls the transfers that are due. */
 export function onTransferTimers(server: ServerState, cause: EventId): void {
   if (server.transfers.length === 0) return;
   for (const [i, transfer] of [...server.transfers.entries()].toReversed()) {
@@ -103,7 +107,7 @@ export function onTransferTimers(server: ServerState, cause: EventId): void {
   }
 }
 
-/** When the first transfer is to be looked at; undefined if there is none. */
+/** Returns the time of the next poll, or undefined if no transfer is pending. */
 export const nextTransferTimer = (server: ServerState): SimTime | undefined =>
   server.transfers.length === 0
     ? undefined

@@ -1,4 +1,4 @@
-/** What a member does when leaders come and go: lessor, cluster version, reads that must not go on. */
+/** Handles leader changes for the lessor, the cluster version and pending reads. */
 
 import { NO_NODE, simTime, type EventId, type NodeId } from '#base/brand.ts';
 import type { SoftState } from '#etcd/raft/state.ts';
@@ -12,7 +12,7 @@ import { momentOf } from '#etcd/server/contract/time-of-day.ts';
 import { checkVersion } from '#etcd/server/cluster/version-monitor.ts';
 import { LEASE_CHECK_MICROS } from '#etcd/lease/lessor.ts';
 
-/** The core's role or leader changed. */
+/** Handles a change of Raft role or leader. */
 export function onSoftState(server: ServerState, soft: SoftState, cause: EventId): void {
   const before = server.loop.knownLead;
   const isNewLeader = soft.lead !== NO_NODE && soft.lead !== before;
@@ -33,11 +33,11 @@ export function onSoftState(server: ServerState, soft: SoftState, cause: EventId
   if (isNewLeader) askNewLeader(server, cause);
 }
 
-/** The first entry of a leader's term is applied here. */
+/** Called when the first entry of a leader's term is applied. */
 export function onFirstEntryOfTerm(server: ServerState, cause: EventId, leads: boolean): void {
   askAgain(server);
   if (!leads) return;
-  // With the rule broken, leases count from this member's own start.
+  // With this rule disabled, lease TTLs count from this member's start time.
   if (isRuleDisabled(server.config, 'lease-clock'))
     server.machine.lessor.promote(server.info.now, 0);
   else server.machine.lessor.promote(server.out.now, server.config.electionMicros);
@@ -46,7 +46,7 @@ export function onFirstEntryOfTerm(server: ServerState, cause: EventId, leads: b
   checkVersion(server, cause);
 }
 
-/** What etcd's node says of a change of leaders. */
+/** Logs a leader change as etcd's raft.node does. */
 function logLeader(server: ServerState, before: NodeId, now: NodeId, cause: EventId): void {
   const self = `raft.node: ${formatId(server.self)}`;
   const at = `at term ${coreOf(server).term}`;

@@ -8,8 +8,8 @@ import { MS, TestCluster } from '#etcd/server/testing/cluster.ts';
 const add = (c: TestCluster, i: number, url: string, isLearner = false) =>
   c.call(i, ClusterService.MemberAdd, { peerURLs: [url], isLearner });
 
-describe('changes of the membership', () => {
-  it('wait until the connections have stood for five seconds', () => {
+describe('membership changes', () => {
+  it('require peers to have been connected for five seconds', () => {
     const c = new TestCluster({ nodes: 3 }).boot();
     expect(add(c, 0, 'http://127.0.0.1:9001').message).toBe(ERRORS.UnhealthyCluster.message);
     c.run(6000 * MS);
@@ -24,7 +24,7 @@ describe('changes of the membership', () => {
     expect(removed.response?.members).toHaveLength(3);
   });
 
-  it('are taken by a new leader at once: followers had been connected to each other all the time', () => {
+  it('are accepted immediately by a new leader because followers stay connected to each other', () => {
     const c = new TestCluster({ nodes: 3 }).boot();
     c.run(8000 * MS);
     const old = c.leader;
@@ -37,7 +37,7 @@ describe('changes of the membership', () => {
     expect(add(c, c.leader, 'http://127.0.0.1:9001')).toMatchObject({ code: 0, message: '' });
   });
 
-  it('know learners: one at a time, none before it is in step', () => {
+  it('allow one learner at a time and promote it only once it has caught up', () => {
     const c = new TestCluster({ nodes: 1 }).boot();
     const ID = add(c, 0, 'http://127.0.0.1:9001', true).response?.member?.ID ?? 0n;
     expect(add(c, 0, 'http://127.0.0.1:9002', true).message).toBe(ERRORS.TooManyLearners.message);
@@ -56,7 +56,7 @@ describe('changes of the membership', () => {
     );
   });
 
-  it('have the peer URLs that etcd 3.5.16 takes', () => {
+  it('accept the same peer URLs as etcd 3.5.16', () => {
     for (const url of ['nonsense', 'a:1', 'http://a b:1', 'http://a:1/', 'http://a'])
       expect(add(new TestCluster({ nodes: 1 }).boot(), 0, url).message, url).toBe(
         ERRORS.MemberBadURLs.message,
@@ -74,8 +74,8 @@ describe('changes of the membership', () => {
   });
 });
 
-describe('moving the leadership', () => {
-  it('is answered when the other leads', () => {
+describe('MoveLeader', () => {
+  it('responds once the transferee is leader', () => {
     const c = new TestCluster({ nodes: 3 }).boot();
     const { leader } = c;
     const other = (leader + 1) % 3;
@@ -88,7 +88,7 @@ describe('moving the leadership', () => {
     );
   });
 
-  it('is seen at the next look, a tick interval after the call or a multiple of it', () => {
+  it('detects completion at the next poll, a whole number of ticks after the call', () => {
     const c = new TestCluster({ nodes: 3 }).boot();
     const { leader } = c;
     const targetID = c.slots[(leader + 1) % 3]?.id ?? 0n;
@@ -105,7 +105,7 @@ describe('moving the leadership', () => {
     });
   });
 
-  it('waits as long as its client does for a member that cannot take over', () => {
+  it('stays pending while the transferee is down', () => {
     const c = new TestCluster({ nodes: 3 }).boot();
     const { leader } = c;
     const target = (leader + 1) % 3;
@@ -121,7 +121,7 @@ describe('moving the leadership', () => {
 });
 
 describe('a removed member', () => {
-  it("goes on for a second, so that the others learn of it, and then ends with etcd's lines", () => {
+  it("keeps running for a second so that peers learn of the removal, then exits with etcd's log lines", () => {
     const c = new TestCluster({ nodes: 3 }).boot();
     c.run(6000 * MS);
     const follower = (c.leader + 1) % 3;
@@ -139,7 +139,7 @@ describe('a removed member', () => {
     ]);
   });
 
-  it('that was down meanwhile is told so by whoever hears from it', () => {
+  it('learns of its removal from a peer if it was down at the time', () => {
     const c = new TestCluster({ nodes: 3 }).boot();
     c.run(6000 * MS);
     const follower = (c.leader + 1) % 3;
@@ -155,7 +155,7 @@ describe('a removed member', () => {
     expect(c.status(c.leader).term).toBe(term);
   });
 
-  it('that leads hands nothing over: the others elect when it is gone', () => {
+  it('does not transfer leadership, so the others hold an election', () => {
     const c = new TestCluster({ nodes: 3 }).boot();
     c.run(6000 * MS);
     const old = c.leader;
@@ -168,7 +168,7 @@ describe('a removed member', () => {
 });
 
 describe('--strict-reconfig-check=false', () => {
-  it('lets the membership change whatever the connections are like', () => {
+  it('allows membership changes regardless of peer connectivity', () => {
     const c = new TestCluster({ nodes: 3, config: { strictReconfigCheck: false } }).boot();
     expect(add(c, 0, 'http://127.0.0.1:9001').code).toBe(0);
     expect(add(c, 0, 'http://127.0.0.1:9002').code).toBe(0);

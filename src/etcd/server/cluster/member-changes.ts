@@ -1,6 +1,6 @@
 /**
- * Membership calls (server/etcdserver/server.go): etcd's checks before a change is proposed (--strict-reconfig-check),
- * the checks where it is applied, and the answers.
+ * Membership RPCs (server/etcdserver/server.go): checks before a change is proposed
+ * (--strict-reconfig-check), checks at apply time, and responses.
  */
 
 import * as rpc from '#etcd/api/gen/rpc.ts';
@@ -36,9 +36,12 @@ import { wallMillis } from '#etcd/server/contract/time-of-day.ts';
 export type Refusal = ApiError | undefined;
 type Handler = (server: ServerState, call: OpenCall, body: Bytes) => void;
 
-/** Connections must have stood this long before the membership is changed, µs (etcd's HealthInterval). */
+/**
+ * How long peers must have been connected before a membership change, in µs (etcd's
+ * HealthInterval).
+ */
 const HEALTH_MICROS = 5_000_000;
-/** A learner may be promoted when it has this share of what the leader has. */
+/** Fraction of the leader's match index that a learner must reach to be promoted. */
 const READY_SHARE = 0.9;
 
 const voters = (server: ServerState): readonly ClusterMember[] =>
@@ -46,8 +49,10 @@ const voters = (server: ServerState): readonly ClusterMember[] =>
 const isStarted = ({ name }: ClusterMember): boolean => name !== '';
 
 /**
- * Whose connection tells of a peer. Followers exchange nothing here, while etcd's keep a connection open: one follower
- * takes the other's to be as its own to the leader, unless it was told that the other is apart. Then nobody's tells.
+ * Returns the member whose connection indicates a peer's health. etcd's followers stay connected to
+ * each other, but simulated followers exchange no messages. A follower therefore uses its
+ * connection to the leader as a proxy, or returns `NO_NODE` if it was notified that the peer is
+ * unreachable.
  */
 const witnessOf = (server: ServerState, id: NodeId): NodeId => {
   const { lead } = coreOf(server);
@@ -66,7 +71,7 @@ function connectedVoters(server: ServerState): number {
     ).length;
 }
 
-/** Checks that `--strict-reconfig-check=false` switches off. */
+/** Runs a check unless `--strict-reconfig-check=false` is set. */
 const strictly = (server: ServerState, check: () => Refusal): Refusal =>
   server.config.strictReconfigCheck ? check() : undefined;
 
@@ -84,7 +89,7 @@ function refuseAdd(server: ServerState, isLearner: boolean): Refusal {
   return connectedVoters(server) >= needed ? undefined : ERRORS.UnhealthyCluster;
 }
 
-/** Whether the connection to a peer stands. */
+/** Reports whether the connection to a peer is active. */
 export const isActive = (server: ServerState, id: NodeId): boolean =>
   server.machine.cluster.get(id)?.name !== '' &&
   server.machine.cluster.get(id) !== undefined &&
@@ -95,7 +100,7 @@ function refuseRemove(server: ServerState, id: NodeId): Refusal {
   const others = voters(server).filter((member) => member.id !== id);
   if (others.filter(isStarted).length < Math.floor(others.length / 2) + 1)
     return ERRORS.MemberNotEnoughStarted;
-  // One that is down is no part of the active quorum.
+  // A member that is down is not part of the active quorum.
   if (id !== server.self && !isActive(server, id)) return undefined;
   const left = connectedVoters(server) - 1;
   return left < 1 + Math.floor((voters(server).length - 1) / 2)
@@ -140,7 +145,10 @@ function proposeChange(
 
 const waiterOf = ({ id }: OpenCall): Waiter => ({ type: 'call', call: id });
 
-/** @returns whether the call was refused */
+/**
+ * Fails the call if there is an error.
+ * @returns whether the call was rejected
+ */
 function isRefused(server: ServerState, call: OpenCall, refusal: Refusal): boolean {
   if (refusal !== undefined) fail(server, call.id, refusal, call.event);
   return refusal !== undefined;
@@ -224,11 +232,11 @@ export const memberPromote: Handler = (server, call, body) => {
     promote(server, waiterOf(call), id, call.event);
 };
 
-/** Without a context: the member is known, and becomes a voter. */
+/** Proposes a promotion: an add-node change with no context makes an existing member a voter. */
 const promote = (server: ServerState, waiter: Waiter, id: NodeId, cause: EventId): void =>
   proposeChange(server, waiter, { type: 'add-node', nodeId: id }, EMPTY_BYTES, cause);
 
-/** Another member asks for a promotion on behalf of a call of its own. */
+/** Handles a promotion forwarded by another member. */
 export function promoteFor(
   server: ServerState,
   from: NodeId,
@@ -241,7 +249,7 @@ export function promoteFor(
   else answerPromotion(server, from, call, refusal, cause);
 }
 
-/** Handlers by path. */
+/** Handlers by gRPC method path. */
 export const CLUSTER_HANDLERS: readonly (readonly [string, Handler])[] = [
   [ClusterService.MemberAdd.path, memberAdd],
   [ClusterService.MemberRemove.path, memberRemove],
@@ -250,8 +258,8 @@ export const CLUSTER_HANDLERS: readonly (readonly [string, Handler])[] = [
 ];
 
 /**
- * Why a change is refused where it is applied (ValidateConfigurationChange): two may have been proposed at the same
- * time.
+ * Validates a change at apply time (ValidateConfigurationChange), since conflicting changes can be
+ * proposed concurrently.
  */
 export function refuseChange(
   server: ServerState,
@@ -288,7 +296,10 @@ export function refuseChange(
   }
 }
 
-/** An entry that is applied again after a start ends as it did then, whatever `--max-learners` is now. */
+/**
+ * Checks the learner limit. An entry replayed after a restart keeps its original outcome,
+ * regardless of the current `--max-learners`.
+ */
 function hasRoomForLearner(server: ServerState, id: NodeId, index: number): boolean {
   const known = knownDatabase(server, index);
   if (known !== undefined)
@@ -304,7 +315,7 @@ const hasTakenUrl = (server: ServerState, { id, peerUrls }: ClusterMember): bool
     .list()
     .some((other) => other.id !== id && other.peerUrls.some((url) => peerUrls.includes(url)));
 
-/** Answers a membership call whose change is applied. */
+/** Responds to a membership call after its change is applied. */
 export function answerChange(
   server: ServerState,
   id: CallId,

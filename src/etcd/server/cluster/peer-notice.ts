@@ -1,7 +1,7 @@
 /**
- * How a member answers a peer that it must not listen to (rafthttp's checks of streams and posts): one that was removed
- * from the cluster is told so, and stops for good; one of another cluster is told that, and both say it in their logs.
- * Messages of their own, told from the Raft core's by their first byte.
+ * Rejection notices for peers (rafthttp's checks on streams and posts). A removed peer is notified
+ * and stops permanently. A peer from a different cluster is notified, and both sides log the
+ * mismatch. Notices are distinguished from Raft messages by their first byte.
  */
 
 import { nodeId, type EventId, type NodeId } from '#base/brand.ts';
@@ -11,20 +11,20 @@ import type { Message } from '#etcd/raft/message.ts';
 import { formatId, type ClusterId } from '#etcd/server/contract/ids.ts';
 import { coreOf, type ServerState } from '#etcd/server/state/server-state.ts';
 
-/** First byte of these messages: no Raft message begins with it. */
+/** Leading byte of notices. No Raft message starts with it. */
 export const NOTICE_MESSAGE = 0xf1;
 
-/** Why a member was not listened to. */
+/** Reason for rejecting a peer. */
 type Notice = 'removed' | 'other-cluster';
 const NOTICES: readonly Notice[] = ['removed', 'other-cluster'];
 
 /**
- * A removed member goes on for so long, µs (etcd's stopWithDelay): the others are to learn from it that the change is
- * committed.
+ * How long a removed member keeps running so that its peers learn that the change is committed, in
+ * µs (etcd's stopWithDelay).
  */
 export const STOP_DELAY_MICROS = 1_000_000;
 
-/** etcd's words for what became of a removed member. */
+/** etcd's error message for a removed member. */
 export const REMOVED_TEXT = 'the member has been permanently removed from the cluster';
 
 function tell(server: ServerState, to: NodeId, notice: Notice, cause: EventId): void {
@@ -46,7 +46,7 @@ function tell(server: ServerState, to: NodeId, notice: Notice, cause: EventId): 
   server.out.send(to, kind, bytes, server.out.emit('message-sent', fields, cause));
 }
 
-/** A removed member still sends. */
+/** Rejects a message from a removed member. */
 export function refuseRemoved(server: ServerState, from: NodeId, cause: EventId): void {
   if (server.peers.refuse(from))
     server.out.log(
@@ -57,7 +57,10 @@ export function refuseRemoved(server: ServerState, from: NodeId, cause: EventId)
   tell(server, from, 'removed', cause);
 }
 
-/** A member of another cluster sends; it thinks that its peer is here. */
+/**
+ * Rejects a message from a member of a different cluster that has mistaken this member for its
+ * peer.
+ */
 export function refuseOtherCluster(
   server: ServerState,
   { from }: Message,
@@ -74,7 +77,11 @@ export function refuseOtherCluster(
   tell(server, from, 'other-cluster', server.out.log('cluster-mismatch', fields, cause));
 }
 
-/** A peer does not listen. @param clusterId the peer's @throws DecodeError */
+/**
+ * Handles a peer's rejection notice.
+ * @param clusterId the peer's cluster ID
+ * @throws DecodeError
+ */
 export function onNotice(
   server: ServerState,
   bytes: Bytes,
@@ -102,7 +109,7 @@ export function onNotice(
   stopRemoved(server, cause);
 }
 
-/** The member ends after this step: what lies in its data directory is of no use any more. */
+/** Halts a removed member after this step. Its data directory can no longer be used. */
 export function stopRemoved(server: ServerState, cause: EventId): void {
   server.out.log('server-error', { error: REMOVED_TEXT }, cause);
   server.out.log('data-dir-must-go', {}, cause);

@@ -1,7 +1,8 @@
 /**
- * Promotions between members: only the leader knows how far a learner has come, so another member asks it (etcd posts
- * to `/members/promote` on the leader's peer port). Refusals that more time may mend are not told to the client: the
- * member asks again when a new leader is known, until the request's time is over.
+ * Forwarding of learner promotions. Only the leader knows a learner's progress, so other members
+ * forward the request to it (etcd posts to `/members/promote` on the leader's peer port). Transient
+ * errors are not returned to the client. The member retries with each new leader until the request
+ * times out.
  */
 
 import type { ForwardedCall } from '#etcd/server/state/waits.ts';
@@ -18,10 +19,10 @@ import { toMemberMessage } from '#etcd/server/kv/local-reads.ts';
 import { decodeMember, encodeMember } from '#etcd/server/state/membership.ts';
 import { coreOf, requestTimeoutMicros, type ServerState } from '#etcd/server/state/server-state.ts';
 
-/** First byte of these messages: no Raft message begins with it. */
+/** Leading byte of promotion messages. No Raft message starts with it. */
 export const PROMOTE_MESSAGE = 0xf2;
 
-/** Answers by number: refusals that the client is told at once, and any other. */
+/** Response codes. Errors other than `refused` are returned to the client immediately. */
 const ANSWERS = {
   promoted: 0,
   'not-ready': 1,
@@ -52,7 +53,7 @@ const begin = (server: ServerState, isQuestion: boolean, call: CallId): Writer =
     .varint(call.client)
     .varint(call.call);
 
-/** Asks the leader to promote a learner on behalf of a client. */
+/** Forwards a client's promotion request to the leader. */
 export function forwardPromotion(server: ServerState, call: OpenCall, learner: NodeId): void {
   const waiting = {
     call: call.id,
@@ -69,13 +70,13 @@ function ask(server: ServerState, { call, promote }: ForwardedCall, cause: Event
   post(server, lead, 'PromoteQuestion', begin(server, true, call).u64(promote).finish(), cause);
 }
 
-/** A new leader is known: it has not been asked. */
+/** Resends pending promotions to a new leader. */
 export function askNewLeader(server: ServerState, cause: EventId): void {
   if (coreOf(server).lead === server.self) return;
   for (const waiting of server.forwarded) ask(server, waiting, cause);
 }
 
-/** What became of a promotion that another member asked for. */
+/** Sends the result of a forwarded promotion back to the requesting member. */
 export function answerPromotion(
   server: ServerState,
   to: NodeId,
@@ -99,7 +100,11 @@ export function answerPromotion(
   post(server, to, 'PromoteAnswer', w.finish(), cause);
 }
 
-/** A question or an answer came. @param promote does what is asked for @throws DecodeError */
+/**
+ * Handles a promotion request or response.
+ * @param promote performs the requested promotion
+ * @throws DecodeError
+ */
 export function onPromoteMessage(
   server: ServerState,
   bytes: Bytes,

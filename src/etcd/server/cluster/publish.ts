@@ -1,6 +1,6 @@
 /**
- * Publishing (server/etcdserver, publish): each member tells the others its name and client URLs through the log, at
- * every start, again and again until it succeeds. Before that it serves no client.
+ * Attribute publishing (publish in server/etcdserver). On every start, a member proposes its name
+ * and client URLs, retrying until it succeeds. It does not serve clients until then.
  */
 
 import { logStorageChange, tellNewerVersion } from '#etcd/server/cluster/version-monitor.ts';
@@ -20,7 +20,7 @@ const pathOf = (id: NodeId): string => `${MEMBERS}/${formatId(id)}/${ATTRIBUTES}
 const valueOf = ({ name, clientUrls }: Pick<Attributes, 'name' | 'clientUrls'>): string =>
   JSON.stringify({ name, clientURLs: clientUrls });
 
-/** The log says what a member is called and where it answers. */
+/** Applies a member's published name and client URLs. */
 export function applyAttributes(
   server: ServerState,
   id: NodeId,
@@ -51,7 +51,7 @@ export function publish(server: ServerState, cause: EventId): void {
   );
 }
 
-/** The publishing is applied: this member serves from now on. */
+/** Starts serving clients once this member's attributes are applied. */
 export function finishPublish(server: ServerState, cause: EventId): void {
   const { name, clientUrls } = server.config;
   server.out.log(
@@ -78,7 +78,7 @@ export interface Attributes {
   readonly clientUrls: readonly string[];
 }
 
-/** What a request publishes; undefined if it is another one. */
+/** Parses the attributes in a publish request. Returns undefined for any other request. */
 export function parseAttributes(r: Request): Attributes | undefined {
   const [, zero, members, hex = '', attributes, ...more] = textOfBytes(r.Path).split('/');
   if (`/${zero}/${members}` !== MEMBERS || attributes !== ATTRIBUTES || more.length > 0)

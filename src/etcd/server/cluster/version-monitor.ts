@@ -1,10 +1,11 @@
 /**
- * The cluster's version (server/etcdserver/version): the lowest of its members' versions, without the patch. The leader
- * sets it through the log. It raises it when the last member has a later one, and lowers it when a downgrade is
- * enabled.
+ * Cluster version monitor (server/etcdserver/version). The cluster version is the lowest member
+ * version, ignoring the patch. The leader sets it through the log, raising it once every member is
+ * upgraded and lowering it when a downgrade is enabled.
  *
- * The leader asks the others only while there is something to decide. Deviation: a leader of 3.4 or 3.5 sets the first
- * version without asking, since all members of a new cluster are of one version here.
+ * The leader polls its peers only while the version might change. Deviation: a 3.4 or 3.5 leader
+ * sets the initial version without polling, since all members of a new simulated cluster run the
+ * same version.
  */
 
 import { NO_NODE, nodeId, simTime, type EventId, type NodeId } from '#base/brand.ts';
@@ -27,25 +28,26 @@ import { VERSION_KEY } from '#etcd/server/state/v2-store.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import { checkpointing } from '#etcd/server/snapshot/image.ts';
 
-/** First byte of these messages: no Raft message begins with it. */
+/** Leading byte of version messages. No Raft message starts with it. */
 export const VERSION_MESSAGE = 0xf4;
 
-/** What a leader does first when it cannot ask everybody and there is no version yet. */
+/** Initial cluster version when the leader cannot reach every member. */
 const LOWEST = '3.0.0';
 
 const minorOf = (version: string): number => Number(version.split('.')[1] ?? 0);
-/** `3.6.0` as the log writes it. */
+/** Drops the patch for log output: `3.6.0` becomes `3.6`. */
 export const shortVersion = (version: string): string => version.slice(0, version.lastIndexOf('.'));
 
-/** Whether one version is older than another by more than its patch. All are of major version 3. */
+/** Compares minor versions only. The major version is always 3. */
 export const isOlder = (version: string, than: string): boolean => minorOf(version) < minorOf(than);
 
-/** What etcd says of a member that is older than its cluster. */
+/** etcd's error message for a member that is older than the cluster version. */
 export const OLDER_THAN_CLUSTER =
   'invalid downgrade; server version is lower than determined cluster version';
 
 /**
- * The version is looked at: at the beginning of a term, and again and again while the members' versions may change it.
+ * Checks the cluster version. Runs at the start of a term, then periodically while the version
+ * might change.
  */
 export function checkVersion(server: ServerState, cause: EventId): void {
   const { loop, machine, self } = server;
@@ -86,15 +88,16 @@ function post(
 }
 
 /**
- * A member that is newer than its cluster says so again and again, and an older leader warns each time. Deviation:
- * etcd's leader asks all the time, also where all are of one version.
+ * Periodically reports this member's version while it is newer than the cluster version. An older
+ * leader logs a warning each time. Deviation: etcd's leader polls continuously, even when all
+ * versions match.
  */
 export function tellNewerVersion(server: ServerState, cause: EventId): void {
   const { version, downgradeTo } = server.machine.cluster;
   if (version === undefined || !isOlder(version, serverVersion(server)) || isLeader(server)) return;
   checkLater(server);
   const { lead } = coreOf(server);
-  // During a downgrade the leader asks.
+  // During a downgrade, the leader polls instead.
   if (lead !== NO_NODE && downgradeTo === undefined)
     post(server, lead, 'VersionAnswer', serverVersion(server), cause);
 }
@@ -105,7 +108,10 @@ function checkLater(server: ServerState): void {
   );
 }
 
-/** The leader asks, or a member says which version it is. @throws DecodeError */
+/**
+ * Handles a version request or response.
+ * @throws DecodeError
+ */
 export function onVersionMessage(server: ServerState, bytes: Bytes, cause: EventId): void {
   const r = new Reader(bytes);
   r.u8();
@@ -131,7 +137,7 @@ export function onVersionMessage(server: ServerState, bytes: Bytes, cause: Event
   decide(server, cause);
 }
 
-/** Changes the version once every member has said its own. */
+/** Updates the cluster version once every member has reported its version. */
 function decide(server: ServerState, cause: EventId): void {
   const { cluster } = server.machine;
   const { version, downgradeTo } = cluster;
@@ -179,7 +185,7 @@ function setVersion(server: ServerState, version: string, cause: EventId): void 
     );
 }
 
-/** The log says the cluster's version. A member that is older than its cluster ends. */
+/** Applies a cluster version change. Halts the member if it is older than the new version. */
 export function onVersionSet(server: ServerState, version: string): void {
   const { out, loop, machine, config } = server;
   const { cluster } = machine;
@@ -190,7 +196,7 @@ export function onVersionSet(server: ServerState, version: string): void {
     'cluster-id': formatId(server.clusterId),
     'local-member-id': formatId(server.self),
   };
-  // An entry that is applied again after a start finds the version that the database has.
+  // An entry replayed after a restart sees the version already stored in the database.
   const recovered = knownDatabase(server, machine.appliedIndex)?.version;
   const from = recovered ?? before;
   if (from === undefined) out.log('set-cluster-version', { ...ids, 'cluster-version': text });
@@ -213,7 +219,10 @@ export function onVersionSet(server: ServerState, version: string): void {
     });
 }
 
-/** The form of the database follows the cluster's version. @param stored what it was */
+/**
+ * Logs a storage version change, which follows from the cluster version.
+ * @param stored the previous storage version
+ */
 export function logStorageChange(server: ServerState, stored: string): void {
   const next = storageVersion(server);
   if (next === undefined || next === stored) return;
@@ -236,7 +245,7 @@ function refuseCluster(server: ServerState, version: string): void {
   };
 }
 
-/** A downgrade was enabled, or ended. The versions are looked at soon. */
+/** Records that a downgrade was enabled or has ended, and schedules a version check. */
 export function onDowngradeSet(server: ServerState, target: string | undefined): void {
   server.machine.cluster.downgradeTo = target;
   checkLater(server);

@@ -1,7 +1,8 @@
 /**
- * Rules that a run can break on purpose, each at one seam, to prove that the checkers see it (and to show what the rule
- * is for). All are off by default. The seams of the Raft core are its own {@link CoreBroken}; the member's ask
- * {@link breaks} where a rule is used seldom. `docs/checkers.md` says which check finds which.
+ * Rules that a run can deliberately break, each at a single point in the code, to prove that the
+ * checkers detect it and to show why the rule exists. None is broken by default. The Raft core has
+ * its own flags ({@link CoreBroken}), and member code calls {@link isRuleDisabled} for rarely used
+ * rules. `docs/checkers.md` lists which check detects each one.
  */
 
 import type { BrokenRule } from '#base/broken-rule.ts';
@@ -11,11 +12,11 @@ interface Breakable {
   readonly broken: readonly BrokenRule[];
 }
 
-/** Whether a rule is broken on purpose. */
+/** Reports whether a rule is deliberately broken. */
 export const isRuleDisabled = ({ broken }: Breakable, rule: BrokenRule): boolean =>
   broken.length > 0 && broken.includes(rule);
 
-/** The rules of the core among them; empty in every real run. */
+/** Returns the Raft core's flags for the broken rules. Empty in a normal run. */
 export function coreBroken({ broken }: Breakable): CoreBroken {
   if (broken.length === 0) return {};
   const has = (rule: BrokenRule): boolean => broken.includes(rule);

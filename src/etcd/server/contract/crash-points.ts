@@ -1,12 +1,13 @@
 /**
- * Named places at which a member's process can be made to die (`play kill NODE --at POINT`), after the failpoints that
- * etcd's own robustness tests use (gofail comments in its source). What was sent and written before the place stands;
- * nothing after it happens.
+ * Named points at which a member can be killed (`play kill NODE --at POINT`), modeled on the gofail
+ * failpoints used by etcd's robustness tests. Messages and writes issued before the point take
+ * effect, and nothing after it runs.
  *
- * A seam is a call of {@link reach} and costs one comparison. Names that begin with `play` have no failpoint of etcd's.
+ * Each point is a call to {@link hitCrashPoint} and costs one comparison. Names that start with
+ * `play` have no matching etcd failpoint.
  */
 
-/** Where a point lies, for the documentation and the coverage table. */
+/** Category of a crash point, for the documentation and the coverage table. */
 type CrashArea =
   | 'wal'
   | 'send'
@@ -19,27 +20,27 @@ type CrashArea =
 
 interface CrashPointFacts {
   readonly area: CrashArea;
-  /** The function of etcd in which the failpoint lies. */
+  /** The etcd function that contains the failpoint. */
   readonly where: string;
 }
 
-/** All points, in the order of the documentation. Chaos draws from this table and coverage counts it. */
+/** All crash points, in documentation order. Used by chaos runs and coverage reports. */
 export const CRASH_POINTS = {
-  // The hard state and the entries: written in memory only, in the operating system's hands, flushed.
+  // Saving hard state and entries: in memory only, written to the OS, then fsynced.
   raftBeforeSave: { area: 'wal', where: 'etcdserver.(*raftNode).start' },
   walBeforeSync: { area: 'wal', where: 'wal.(*WAL).sync' },
   walAfterSync: { area: 'wal', where: 'wal.(*WAL).sync' },
   raftAfterSave: { area: 'wal', where: 'etcdserver.(*raftNode).start' },
   raftBeforeLeaderSend: { area: 'send', where: 'etcdserver.(*raftNode).start' },
   raftBeforeFollowerSend: { area: 'send', where: 'etcdserver.(*raftNode).start' },
-  // A snapshot that came from the leader.
+  // Receiving a snapshot from the leader.
   raftBeforeSaveSnap: { area: 'snapshot', where: 'etcdserver.(*raftNode).start' },
   raftAfterSaveSnap: { area: 'snapshot', where: 'etcdserver.(*raftNode).start' },
   raftBeforeApplySnap: { area: 'snapshot', where: 'etcdserver.(*raftNode).start' },
   raftAfterApplySnap: { area: 'snapshot', where: 'etcdserver.(*raftNode).start' },
   applyBeforeOpenSnapshot: { area: 'snapshot', where: 'etcdserver.(*EtcdServer).applySnapshot' },
   raftAfterWALRelease: { area: 'snapshot', where: 'etcdserver.(*raftNode).start' },
-  // Entries change the state machine.
+  // Applying entries to the state machine.
   playBeforeApply: { area: 'apply', where: 'etcdserver.(*EtcdServer).applyEntries' },
   playAfterApply: { area: 'apply', where: 'etcdserver.(*EtcdServer).applyEntries' },
   beforeApplyOneConfChange: {
@@ -69,13 +70,13 @@ export const CRASH_POINTS = {
 
 export type CrashPoint = keyof typeof CRASH_POINTS;
 
-/** Names in the order of the table. */
-export const CRASH_POINT_NAMES = Object.keys(CRASH_POINTS) as readonly CrashPoint[]; // the keys of the table
+/** Crash point names in table order. */
+// `Object.keys` loses the key type.
+export const CRASH_POINT_NAMES = Object.keys(CRASH_POINTS) as readonly CrashPoint[];
 
-/** Whether a text names a point. */
 export const isCrashPoint = (text: string): text is CrashPoint => Object.hasOwn(CRASH_POINTS, text);
 
-/** The process dies here. No defect: it was asked for. */
+/** Thrown to kill the process at a crash point. This is an injected fault, not a bug. */
 export class CrashPointReached extends Error {
   override readonly name = 'CrashPointReached';
   readonly point: CrashPoint;
@@ -86,7 +87,10 @@ export class CrashPointReached extends Error {
   }
 }
 
-/** A place of the table. @throws CrashPointReached if the member is armed to die here */
+/**
+ * Marks a crash point.
+ * @throws CrashPointReached if the member is armed to crash here
+ */
 export function hitCrashPoint(
   { loop }: { readonly loop: { readonly armed: CrashPoint | undefined } },
   point: CrashPoint,
@@ -94,6 +98,6 @@ export function hitCrashPoint(
   if (loop.armed === point) throw new CrashPointReached(point);
 }
 
-/** A point by its name; anything else (`''`) is none. */
+/** Parses a crash point name. Returns undefined for anything else, including `''`. */
 export const crashPointOf = (text: string): CrashPoint | undefined =>
   isCrashPoint(text) ? text : undefined;

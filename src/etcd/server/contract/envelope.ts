@@ -1,6 +1,6 @@
 /**
- * What travels between members carries the id of the sender's cluster in front, as the header of etcd's peer requests
- * does (X-Etcd-Cluster-ID): two clusters may have one member's addresses, and must not listen to each other.
+ * Peer messages are prefixed with the sender's cluster ID, like etcd's X-Etcd-Cluster-ID header.
+ * Two clusters can share a member's addresses and must reject each other's messages.
  */
 
 import { partOf, type Bytes } from '#base/bytes.ts';
@@ -8,7 +8,9 @@ import { DecodeError } from '#base/codec.ts';
 import type { ClusterId } from '#etcd/server/contract/ids.ts';
 
 const ID_BYTES = 8;
-/** Clusters whose heads are remembered: there is one, or two in a lesson about ids. */
+/**
+ * Maximum number of cached headers. A run has one cluster, or two in a lesson about cluster IDs.
+ */
 const HEADS_MAX = 16;
 
 interface Head {
@@ -16,7 +18,9 @@ interface Head {
   readonly bytes: Bytes;
 }
 
-/** Heads by cluster: making and reading 64-bit numbers for each message cost more than the rest of it. */
+/**
+ * Header cache. Converting a 64-bit ID for every message cost more than the rest of the message.
+ */
 const heads: Head[] = [];
 
 function remember(head: Head): Head {
@@ -43,7 +47,7 @@ function clusterOf(bytes: Bytes): ClusterId {
   return remember({ clusterId, bytes: bytes.slice(0, ID_BYTES) }).clusterId;
 }
 
-/** Puts a message into its envelope. */
+/** Prefixes a message with the cluster ID. */
 export function sealEnvelope(clusterId: ClusterId, message: Bytes): Bytes {
   const out = new Uint8Array(ID_BYTES + message.length);
   out.set(headOf(clusterId));
@@ -51,7 +55,10 @@ export function sealEnvelope(clusterId: ClusterId, message: Bytes): Bytes {
   return out;
 }
 
-/** Takes a message out of its envelope; it may be a view into the bytes. @throws DecodeError */
+/**
+ * Splits an envelope into cluster ID and message. The message may be a view into `bytes`.
+ * @throws DecodeError
+ */
 export function openEnvelope(bytes: Bytes): {
   readonly clusterId: ClusterId;
   readonly message: Bytes;

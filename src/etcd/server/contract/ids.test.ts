@@ -10,7 +10,7 @@ const cluster = (
   return { ids: ids.map(formatId), cluster: formatId(clusterIdOf(ids)) };
 };
 
-describe('ids are those of a real etcd', () => {
+describe('member and cluster IDs', () => {
   it.each([
     [['http://localhost:2380'], 'etcd-cluster', ['8e9e05c52164694d'], 'cdf818194e3a8c32'],
     [
@@ -33,11 +33,11 @@ describe('ids are those of a real etcd', () => {
       ['8211f1d0f64f3269', '91bc3c398fb3c146', 'fd422379fda50e48'],
       'ef37ad9dc622a7c4',
     ],
-  ])('%j with token %s', (urls, token, ids, id) => {
+  ])('match real etcd for %j with token %s', (urls, token, ids, id) => {
     expect(cluster(urls, token)).toEqual({ ids, cluster: id });
   });
 
-  it('sorts the bootstrap members by id', () => {
+  it('sorts the bootstrap members by ID', () => {
     const members = [2380, 2480, 2580].map((port, i) => ({
       name: `etcd-${i + 1}`,
       peerUrls: [`http://127.0.0.1:${port}`],
@@ -48,8 +48,8 @@ describe('ids are those of a real etcd', () => {
   });
 });
 
-describe('request ids', () => {
-  it('begin with two bytes of the member id and grow by one', () => {
+describe('request IDs', () => {
+  it('start with two bytes of the member ID and increment by one', () => {
     const ids = RequestIds.create(0x8e9e05c52164694dn, 1_704_067_200_000);
     const first = ids.next();
     expect(formatId(first).slice(0, 4)).toBe('694d');
@@ -57,7 +57,7 @@ describe('request ids', () => {
     expect(formatId(ids.nextLease()).slice(0, 4)).toBe('694d');
   });
 
-  it('give positive leases and continue after a restore', () => {
+  it('yield positive lease IDs and continue after a restore', () => {
     const ids = RequestIds.create(0xffffn, 5);
     expect(ids.nextLease() < 1n << 63n).toBe(true);
     const restored = RequestIds.restore(0xffffn, ids.save());

@@ -1,6 +1,7 @@
 /**
- * Ids of members and clusters as etcd computes them (server/etcdserver/api/membership): the first eight bytes,
- * big-endian, of a SHA-1. The member's name does not enter, so two clusters with equal URLs and token have equal ids.
+ * Member and cluster IDs, computed as in etcd (server/etcdserver/api/membership): the first eight
+ * bytes of a SHA-1, big-endian. The member name is not hashed, so clusters with the same URLs and
+ * token have the same IDs.
  */
 
 import { sha1 } from '@noble/hashes/legacy.js';
@@ -8,7 +9,7 @@ import { nodeId, type NodeId } from '#base/brand.ts';
 import { compareBytes, concatBytes, utf8, type Bytes } from '#base/bytes.ts';
 import type { InitialMember } from '#etcd/server/contract/step.ts';
 
-/** Unsigned 64-bit id of a cluster, fixed when it is bootstrapped. */
+/** Unsigned 64-bit cluster ID, fixed at bootstrap. */
 export type ClusterId = bigint;
 
 function firstEight(input: Bytes): bigint {
@@ -17,10 +18,10 @@ function firstEight(input: Bytes): bigint {
 }
 
 /**
- * Id of a member.
- * @param peerUrls its advertised peer URLs, in any order
+ * Computes a member ID.
+ * @param peerUrls the advertised peer URLs, in any order
  * @param token `--initial-cluster-token`
- * @param addedAtSeconds Unix seconds, only for a member that was added at run time
+ * @param addedAtSeconds Unix seconds, only for a member added at runtime
  */
 export function memberIdOf(
   peerUrls: readonly string[],
@@ -32,7 +33,7 @@ export function memberIdOf(
   return nodeId(firstEight(concatBytes([...urls, utf8(token), ...added])));
 }
 
-/** Id of a cluster from the ids of its first members. */
+/** Computes a cluster ID from the IDs of its initial members. */
 export function clusterIdOf(members: readonly NodeId[]): ClusterId {
   const bytes = new Uint8Array(8 * members.length);
   const view = new DataView(bytes.buffer);
@@ -40,13 +41,16 @@ export function clusterIdOf(members: readonly NodeId[]): ClusterId {
   return firstEight(bytes);
 }
 
-/** Ascending order of ids. */
+/** Compares IDs in ascending order. */
 export const compareIds = (a: bigint, b: bigint): number => (a < b ? -1 : a > b ? 1 : 0);
 
-/** As etcd prints ids: lower-case hex without leading zeros. */
+/** Formats an ID as etcd does: lowercase hex without leading zeros. */
 export const formatId = (id: bigint): string => id.toString(16);
 
-/** The members of `--initial-cluster` with their ids, ascending by id: the order of the bootstrap entries. */
+/**
+ * Returns the `--initial-cluster` members sorted by ID, which is the order of the bootstrap
+ * entries.
+ */
 export function bootstrapMembers(
   cluster: readonly InitialMember[],
   token: string,

@@ -1,11 +1,11 @@
 /**
- * Answers to the page's and the predicates' questions about a member: plain data, nothing is changed and nothing
- * traced. The types here are what each question of the contract is answered with.
+ * Result types for inspection queries from the UI and predicates. Results are plain data. Queries
+ * have no side effects and are not traced.
  */
 
 import type { Bytes } from '#base/bytes.ts';
 
-/** Answer to `raft`. Ids are bigint. */
+/** Result of the `raft` query. */
 export interface RaftAnswer {
   readonly id: bigint;
   readonly clusterId: bigint;
@@ -15,20 +15,25 @@ export interface RaftAnswer {
   readonly lead: bigint;
   readonly commit: number;
   readonly applied: number;
-  /** Last index that is durable here. */
+  /** Last durable index on this member. */
   readonly stable: number;
   readonly electionElapsed: number;
   readonly electionTimeout: number;
-  /** It has published itself and takes its clients' requests; before that they wait. */
+  /**
+   * Whether the member has published its attributes and serves clients. Until then, requests wait.
+   */
   readonly serving: boolean;
-  /** What clients sent that waits for that. */
+  /** Number of client requests waiting for the member to start serving. */
   readonly held: number;
-  /** Voters, and learners, ascending. */
+  /** Voter and learner IDs, in ascending order. */
   readonly voters: readonly bigint[];
   readonly learners: readonly bigint[];
-  /** A candidate's: everybody whom it asked; undefined while there is no answer. */
+  /**
+   * On a candidate, every member it requested a vote from. `granted` is undefined until that member
+   * responds.
+   */
   readonly votes: readonly { readonly id: bigint; readonly granted: boolean | undefined }[];
-  /** A leader's bookkeeping of the others. */
+  /** On a leader, the replication progress of each peer. */
   readonly progress: readonly {
     readonly id: bigint;
     readonly state: string;
@@ -40,45 +45,48 @@ export interface RaftAnswer {
     readonly pendingSnapshot: number;
     readonly learner: boolean;
   }[];
-  /** Whom a leader hands over to; 0n if nobody. */
+  /** Target of a leadership transfer, or 0n if none. */
   readonly transferee: bigint;
-  /** Requests waiting for their entry, and for a safe index to read at. */
+  /** Number of pending proposals, and of reads waiting for a read index. */
   readonly proposals: number;
   readonly reads: number;
-  /** Writes under way. */
+  /** Disk writes in flight. */
   readonly saves: readonly { readonly op: number; readonly entries: number }[];
-  /** How often this member has seen a leader appear since it started. */
+  /** Number of leader changes seen since this member started. */
   readonly leaderChanges: number;
 }
 
-/** One entry of the log. */
+/** Summary of a log entry. */
 export interface LogCellAnswer {
   readonly index: number;
   readonly term: number;
   readonly kind: 'normal' | 'empty' | 'conf-change' | 'cluster';
-  /** Such as `foo=bar`, `del foo`, `txn`, `+etcd-4`. */
+  /** For example `foo=bar`, `del foo`, `txn` or `+etcd-4`. */
   readonly label: string;
   /** Durable on this member. */
   readonly stable: boolean;
 }
 
-/** Answer to `log`. */
+/** Result of the `log` query. */
 export interface LogAnswer {
   readonly firstIndex: number;
   readonly lastIndex: number;
-  /** Last entry made by bootstrap: configuration, first empty entry, publishes, cluster version. */
+  /**
+   * Index of the last bootstrap entry (configuration, first empty entry, publishes and cluster
+   * version).
+   */
   readonly bootstrapTo: number;
-  /** Ascending; only those that are in the log. */
+  /** The requested entries that exist in the log, in ascending order. */
   readonly cells: readonly LogCellAnswer[];
 }
 
-/** Answer to `keys`. */
+/** Result of the `keys` query. */
 export interface KeysAnswer {
   readonly revision: number;
   readonly compactRevision: number;
   readonly count: number;
   readonly more: boolean;
-  /** etcd's text if the revision cannot be read. */
+  /** etcd's error message if the revision cannot be read. */
   readonly error: string;
   readonly keys: readonly {
     readonly key: Bytes;
@@ -90,7 +98,7 @@ export interface KeysAnswer {
   }[];
 }
 
-/** Answer to `changes`, in order. */
+/** Result of the `changes` query, oldest first. */
 export interface ChangesAnswer {
   readonly changes: readonly {
     readonly key: Bytes;
@@ -105,11 +113,11 @@ export interface ChangesAnswer {
   }[];
 }
 
-/** Answer to `key-changes`, newest first. */
+/** Result of the `key-changes` query, newest first. */
 export interface KeyChangesAnswer {
   readonly revision: number;
   readonly compactRevision: number;
-  /** There are older ones. */
+  /** Whether older changes exist. */
   readonly more: boolean;
   readonly changes: readonly {
     readonly key: Bytes;
@@ -119,12 +127,12 @@ export interface KeyChangesAnswer {
     readonly version: number;
     readonly lease: bigint;
     readonly tombstone: boolean;
-    /** The value before it, where the store still has it and the key was there. */
+    /** Previous value, if the key existed and the store still has that revision. */
     readonly before: Bytes | undefined;
   }[];
 }
 
-/** Answer to `auth`. */
+/** Result of the `auth` query. */
 export interface AuthAnswer {
   readonly enabled: boolean;
   readonly revision: number;
@@ -139,7 +147,7 @@ export interface AuthAnswer {
   }[];
 }
 
-/** Answer to `v2-keys`: the nodes in the order of a walk, each directory before what is in it. */
+/** Result of the `v2-keys` query, with nodes in pre-order. */
 export interface V2KeysAnswer {
   readonly enabled: boolean;
   readonly index: number;
@@ -154,7 +162,7 @@ export interface V2KeysAnswer {
   }[];
 }
 
-/** Answer to `hash`. */
+/** Result of the `hash` query. */
 export interface HashAnswer {
   /** -1 if the revision cannot be read. */
   readonly hash: number;
@@ -162,7 +170,7 @@ export interface HashAnswer {
   readonly compactRevision: number;
 }
 
-/** Answer to `watchers`. */
+/** Result of the `watchers` query. */
 export interface WatchersAnswer {
   readonly count: number;
   readonly watchers: readonly {
@@ -172,12 +180,12 @@ export interface WatchersAnswer {
     readonly key: Bytes;
     readonly rangeEnd: Bytes;
     readonly state: string;
-    /** The next revision that it hears of. */
+    /** Next revision to deliver to this watcher. */
     readonly nextRevision: number;
   }[];
 }
 
-/** Answer to `leases`. */
+/** Result of the `leases` query. */
 export interface LeasesAnswer {
   readonly isPrimary: boolean;
   /** In hex, as etcdctl prints them. */
@@ -190,12 +198,12 @@ export interface LeasesAnswer {
   }[];
 }
 
-/** Answer to `members`. */
+/** Result of the `members` query. */
 export interface MembersAnswer {
   readonly version: string;
-  /** Such as `NOSPACE`, each once. */
+  /** Distinct alarm names, such as `NOSPACE`. */
   readonly alarms: readonly string[];
-  /** Who raised which. */
+  /** Each alarm with the member that raised it. */
   readonly raised: readonly { readonly id: bigint; readonly alarm: string }[];
   readonly members: readonly {
     readonly id: bigint;
@@ -206,19 +214,22 @@ export interface MembersAnswer {
   }[];
 }
 
-/** Answer to `disk`. */
+/** Result of the `disk` query. */
 export interface DiskAnswer {
   readonly files: readonly { readonly name: string; readonly bytes: number }[];
   readonly dbSize: number;
   readonly dbSizeInUse: number;
-  /** The quota in force, bytes; -1 if there is none. */
+  /** Effective quota in bytes, or -1 if disabled. */
   readonly quota: number;
-  /** When a defragmentation that holds up the backend is done, by the member's clock, µs; -1 if there is none. */
+  /**
+   * Time on the member's clock when the defragmentation blocking the backend ends, in µs, or -1 if
+   * none is running.
+   */
   readonly defragmentedAt: number;
   readonly snapshotIndex: number;
 }
 
-/** Answer to `digest`: SHA-256 of the whole state, hex. */
+/** Result of the `digest` query: the hex SHA-256 of the entire state. */
 export interface DigestAnswer {
   readonly digest: string;
 }

@@ -1,9 +1,9 @@
 /**
- * The lines of etcd's log that a member writes outside of the Raft core (whose lines are rendered from its events),
- * with stable ids: append, never renumber. Texts are those of etcd 3.5.
+ * etcd log lines written outside the Raft core (the core's lines are rendered from its events). IDs
+ * are stable: append new ones and never renumber. The messages match etcd 3.5.
  */
 
-/** Levels by their number in the trace. */
+/** Log levels, indexed by their number in the trace. */
 export const LOG_LEVELS = ['debug', 'info', 'warn', 'error', 'fatal'] as const;
 export type LogLevelName = (typeof LOG_LEVELS)[number];
 

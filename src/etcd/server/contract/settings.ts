@@ -1,5 +1,5 @@
 /**
- * Settings of a member's server that most runs leave alone: etcd's flags, each with etcd's default. Times are virtual
+ * Less common server settings. These mirror etcd's flags and defaults. Times are in virtual
  * microseconds.
  */
 
@@ -8,77 +8,91 @@ import { MICROS_PER_SECOND } from '#base/brand.ts';
 /** `--auto-compaction-mode` and `--auto-compaction-retention`. */
 export type AutoCompaction =
   | { readonly mode: 'off' }
-  /** History of this length is kept, µs. */
+  /** Retains history for this many µs. */
   | { readonly mode: 'periodic'; readonly retentionMicros: number }
-  /** So many revisions are kept. */
+  /** Retains this many revisions. */
   | { readonly mode: 'revision'; readonly retentionRevisions: number };
 
 export interface ServerSettings {
   readonly autoCompaction: AutoCompaction;
   /**
-   * `--experimental-enable-lease-checkpoint`: every five minutes the leader tells the others how much of long leases is
-   * left; without it a new leader gives every lease its full time.
+   * `--experimental-enable-lease-checkpoint`. Every five minutes, the leader replicates the
+   * remaining TTL of long leases. Without it, a new leader resets every lease to its full TTL.
    */
   readonly leaseCheckpoint: boolean;
   /**
-   * `--experimental-enable-lease-checkpoint-persist` (3.5): what is left is stored too, and outlives restarts and
-   * snapshots.
+   * `--experimental-enable-lease-checkpoint-persist` (3.5). Persists the remaining TTL so that it
+   * survives restarts and snapshots.
    */
   readonly leaseCheckpointPersist: boolean;
-  /** `--experimental-initial-corrupt-check`: the data is compared with the peers' before the member serves. */
+  /**
+   * `--experimental-initial-corrupt-check`. Compares the member's data with its peers' before
+   * serving.
+   */
   readonly initialCorruptCheck: boolean;
-  /** `--experimental-corrupt-check-time`, µs; 0: never. */
+  /** `--experimental-corrupt-check-time`, in µs. 0 disables the check. */
   readonly corruptCheckMicros: number;
   /**
-   * `--experimental-compact-hash-check-enabled` (3.5): the leader compares what compactions found, every
-   * `--experimental-compact-hash-check-time`, µs.
+   * `--experimental-compact-hash-check-enabled` (3.5). The leader compares compaction hashes every
+   * `--experimental-compact-hash-check-time` µs.
    */
   readonly compactHashCheck: boolean;
   readonly compactHashCheckMicros: number;
   /** `--experimental-watch-progress-notify-interval`, µs; at least 100 ms. */
   readonly watchProgressNotifyMicros: number;
-  /** `--experimental-compaction-batch-limit`: stored changes in one batch of the physical pass. */
+  /**
+   * `--experimental-compaction-batch-limit`: the number of stored revisions per batch of physical
+   * compaction.
+   */
   readonly compactionBatchLimit: number;
-  /** `--experimental-compaction-sleep-interval` (3.5; fixed in 3.4), µs between two batches. */
+  /**
+   * `--experimental-compaction-sleep-interval` (3.5; fixed in 3.4): the pause between batches, in
+   * µs.
+   */
   readonly compactionSleepMicros: number;
-  /** `--experimental-warning-apply-duration`, µs: an entry that takes longer to apply is complained of. */
+  /** `--experimental-warning-apply-duration`, in µs. Slower applies log a warning. */
   readonly warningApplyMicros: number;
-  /** `--auth-token-ttl`, s. */
+  /** `--auth-token-ttl`. */
   readonly authTokenTtlSeconds: number;
-  /** `--enable-v2`: the v2 API is served. */
+  /** `--enable-v2`. */
   readonly enableV2: boolean;
   /**
-   * The build has the HTTP libraries of etcd 3.6 (JSON gateway, metrics page), as Debian's packages of 3.5 do; no flag.
+   * Whether the build uses etcd 3.6's HTTP libraries (JSON gateway, metrics page), as Debian's 3.5
+   * packages do. Not an etcd flag.
    */
   readonly newerGateway: boolean;
   /** `--backend-batch-interval`, µs. */
   readonly backendBatchMicros: number;
-  /** `--backend-batch-limit`, changes. */
+  /** `--backend-batch-limit`, as a number of changes. */
   readonly backendBatchLimit: number;
-  /** `--listen-metrics-urls`, with commas between them. */
+  /** `--listen-metrics-urls`, comma-separated. */
   readonly metricsUrls?: string;
-  /** Gate `StopGRPCServiceOnDefrag`: the member says that it does not serve while it defragments. */
+  /**
+   * Feature gate `StopGRPCServiceOnDefrag`. The member reports that it is not serving during
+   * defragmentation.
+   */
   readonly stopGrpcOnDefrag?: boolean;
   /**
-   * Gates `TxnModeWriteWithSharedBuffer` (on unless given) and `SetMemberLocalAddr`: shown in the log and the metrics.
+   * Feature gates `TxnModeWriteWithSharedBuffer` (on by default) and `SetMemberLocalAddr`. Reported
+   * in logs and metrics.
    */
   readonly sharedTxnBuffer?: boolean;
   readonly memberLocalAddr?: boolean;
   /**
-   * `--v2-deprecation=write-only-skip-check` (3.6): keys of the v2 API in a snapshot do not keep the member from
-   * starting.
+   * `--v2-deprecation=write-only-skip-check` (3.6). Lets the member start even if a snapshot
+   * contains v2 keys.
    */
   readonly skipV2Check?: boolean;
   /**
-   * `--cert-file`, `--key-file`, `--trusted-ca-file`, `--client-cert-auth`, `--auto-tls`: TLS on the clients' port.
-   * Paths as they were given.
+   * Client TLS: `--cert-file`, `--key-file`, `--trusted-ca-file`, `--client-cert-auth` and
+   * `--auto-tls`. Paths are stored verbatim.
    */
   readonly certFile?: string;
   readonly keyFile?: string;
   readonly trustedCaFile?: string;
   readonly clientCertAuth?: boolean;
   readonly autoTls?: boolean;
-  /** The same of the peers' port. */
+  /** The same settings for peer TLS. */
   readonly peerCertFile?: string;
   readonly peerKeyFile?: string;
   readonly peerTrustedCaFile?: string;
@@ -105,10 +119,10 @@ const DEFAULT_SETTINGS: ServerSettings = {
   backendBatchLimit: 10_000,
 };
 
-/** Asked for in every step. */
+/** Cached because settings are read on every step. */
 const IN_FORCE = new WeakMap<Partial<ServerSettings>, ServerSettings>();
 
-/** The settings in force. */
+/** Returns the effective settings, with defaults applied. */
 export function settingsOf({
   settings,
 }: {
@@ -122,13 +136,13 @@ export function settingsOf({
 
 const DEFAULT_QUOTA_BYTES = 2 * 1024 ** 3;
 
-/** The quota in force, bytes; Infinity if there is none. */
+/** Returns the effective quota in bytes, or Infinity if disabled. */
 export function quotaOf({ quotaBackendBytes }: { readonly quotaBackendBytes: number }): number {
   if (quotaBackendBytes < 0) return Infinity;
   return quotaBackendBytes === 0 ? DEFAULT_QUOTA_BYTES : quotaBackendBytes;
 }
 
-/** Where a member serves its metrics and its health, and nothing else. */
+/** Returns the URLs that serve only metrics and health endpoints. */
 export const metricsUrlsOf = ({
   settings,
 }: {

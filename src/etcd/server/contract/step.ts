@@ -1,7 +1,7 @@
 /**
- * The member as the world sees it: a pure step machine. `step(now, inbox) → outbox`; no clock, no I/O but the Disk
- * port. A member does not know whether it lives in a worker. Everything here is plain data, so that it can cross a
- * worker boundary.
+ * The interface between the simulator and a member. A member is a pure step function, `step(now,
+ * inbox) → outbox`, with no clock and no I/O except the Disk port. It does not know whether it runs
+ * in a worker. All types here are plain data so that they can cross a worker boundary.
  */
 
 import type { EventId, NodeId, SimTime } from '#base/brand.ts';
@@ -20,138 +20,145 @@ export interface InitialMember {
   readonly peerUrls: readonly string[];
 }
 
-/** What a member is started with; etcd's flags, with times in virtual microseconds. */
+/** A member's startup configuration. Mirrors etcd's flags, with times in virtual microseconds. */
 export interface MemberConfig {
-  /** The etcd release whose behaviour is modelled. */
+  /** The etcd release to model. */
   readonly profile: EtcdVersion;
   readonly name: string;
   readonly peerUrls: readonly string[];
   readonly clientUrls: readonly string[];
-  /** `--listen-peer-urls`, `--listen-client-urls`: where its process answers. */
+  /** `--listen-peer-urls` and `--listen-client-urls`. */
   readonly listenPeerUrls: readonly string[];
   readonly listenClientUrls: readonly string[];
   readonly initialCluster: readonly InitialMember[];
   readonly initialClusterToken: string;
   readonly initialClusterState: 'new' | 'existing';
-  /** `--force-new-cluster`: what lies on the disk goes on as a cluster of this member alone. */
+  /** `--force-new-cluster`. Restarts from the data on disk as a single-member cluster. */
   readonly forceNewCluster: boolean;
-  /** `--data-dir`, for the log. */
+  /** `--data-dir`, used in log output. */
   readonly dataDir: string;
   /**
-   * Where the data directory lies on the member's disk: in front of the names of all its files; '' for the first
-   * directory.
+   * Location of the data directory on the member's disk, used as a file name prefix. Empty for the
+   * first directory.
    */
   readonly folder: string;
   /** `--strict-reconfig-check`. */
   readonly strictReconfigCheck: boolean;
-  /** Learners in a cluster (`--experimental-max-learners`). */
+  /** Maximum number of learners (`--experimental-max-learners`). */
   readonly learnersMax: number;
-  /** µs of one tick (`--heartbeat-interval`), default 100 ms. */
+  /** Tick length in µs (`--heartbeat-interval`). Defaults to 100 ms. */
   readonly heartbeatMicros: number;
-  /** µs (`--election-timeout`), default 1000 ms; a whole number of ticks. */
+  /** `--election-timeout` in µs, a whole number of ticks. Defaults to 1000 ms. */
   readonly electionMicros: number;
   readonly preVote: boolean;
   readonly checkQuorum: boolean;
-  /** `sync` is etcd's loop: a save blocks ticks and sends. `async` uses the core's asynchronous storage writes. */
+  /**
+   * `sync` matches etcd's loop, where a save blocks ticks and sends. `async` uses the core's
+   * asynchronous storage writes.
+   */
   readonly storage: 'sync' | 'async';
   /** Applied entries between two Raft snapshots (`--snapshot-count`). */
   readonly snapshotCount: number;
   /** Entries kept behind a snapshot for slow followers. */
   readonly snapshotCatchUpEntries: number;
-  /** Bytes (`--max-request-bytes`), default 1.5 MiB. */
+  /** `--max-request-bytes`. Defaults to 1.5 MiB. */
   readonly maxRequestBytes: number;
   readonly maxTxnOps: number;
-  /** Bytes (`--quota-backend-bytes`), 0 is 2 GiB. */
+  /** `--quota-backend-bytes`. 0 means 2 GiB. */
   readonly quotaBackendBytes: number;
   readonly walSegmentBytes: number;
   /** Unix milliseconds at virtual time 0. */
   readonly epochMillis: number;
-  /** The run's seed; the member draws from streams named after itself. */
+  /** The run's seed. The member uses PRNG streams named after itself. */
   readonly seed: number;
-  /** Rules broken on purpose, to prove that the checkers see it. */
+  /** Rules to break deliberately, to prove that the checkers detect it. */
   readonly broken: readonly BrokenRule[];
-  /** The rest of etcd's flags; what is left out has etcd's default ({@link ServerSettings}). */
+  /** The remaining etcd flags. Omitted ones use etcd's defaults ({@link ServerSettings}). */
   readonly settings?: Partial<ServerSettings>;
 }
 
-/** A member of a cluster as `/members` on the peers' port tells it. Ids in hex, so that it is plain data. */
+/**
+ * A member as reported by `/members` on the peer port. IDs are hex strings to keep it plain data.
+ */
 export interface RemoteMember {
   readonly id: string;
-  /** Empty until it was started. */
+  /** Empty until the member has started. */
   readonly name: string;
   readonly peerUrls: readonly string[];
   readonly clientUrls: readonly string[];
   readonly isLearner: boolean;
 }
 
-/** The cluster as one of its members knows it. */
+/** One member's view of the cluster. */
 export interface RemoteCluster {
-  /** Hex. */
+  /** Cluster ID in hex. */
   readonly id: string;
-  /** Ascending by id. */
+  /** Sorted by ID. */
   readonly members: readonly RemoteMember[];
 }
 
-/** What the world adds at each start of a member. */
+/** Context that the simulator provides each time a member starts. */
 export interface StartInfo {
-  /** The member's number in the world, from 1: the actor of its trace events. */
+  /** The member's 1-based number in the simulator, used as the actor of its trace events. */
   readonly actor: number;
-  /** Number of its first trace event: continues the last incarnation's. */
+  /** Number of its first trace event, continuing from the previous incarnation. */
   readonly nextEvent: number;
   /** 1 for the first start, 2 after the first restart, … */
   readonly incarnation: number;
   readonly now: SimTime;
   /** See {@link StepInput.wallOffset}. */
   readonly wallOffset?: number;
-  /** The event that started it. */
+  /** The event that started the member. */
   readonly cause: EventId;
   /**
-   * What the first of the other members of its `--initial-cluster` that can be reached says of the cluster (etcd's
-   * GetClusterFromRemotePeers); undefined if none can. Deviation: the answer is there at once, while etcd's takes a
-   * round trip.
+   * The cluster as reported by the first reachable peer in `--initial-cluster` (etcd's
+   * GetClusterFromRemotePeers), or undefined if none is reachable. Deviation: this is available
+   * immediately, whereas etcd needs a round trip.
    */
   readonly remote: RemoteCluster | undefined;
-  /** What the last process on this data directory left in its database. */
+  /** Database metadata left by the previous process in this data directory. */
   readonly database?: DatabaseFacts;
-  /** The storage version that `etcdutl migrate` has given the directory since. */
+  /** Storage version set by `etcdutl migrate` since the previous process ran. */
   readonly migratedTo?: string;
 }
 
 /**
- * What etcd and etcdutl read from a database without applying the log. The database is made anew from snapshot and log
- * here, so the world keeps these facts while the member does not run.
+ * Metadata that etcd and etcdutl read from the database without applying the log. The simulated
+ * database is rebuilt from the snapshot and log, so the simulator retains this while the member is
+ * down.
  */
 export interface DatabaseFacts {
-  /** The applied index when they changed last. */
+  /** Applied index at the last change to this metadata. */
   readonly applied: number;
   readonly snapshotIndex: number;
   readonly members: readonly RemoteMember[];
-  /** Ids, hex. */
+  /** IDs of removed members, in hex. */
   readonly removed: readonly string[];
-  /** The cluster's. */
+  /** Cluster version. */
   readonly version: string | undefined;
 }
 
 /**
- * What stands for a token where a client's certificate says who it is (`--client-cert-auth`). No client can send it: a
- * header cannot hold its first character. An HTTP request has it as the value of a header of that name.
+ * Returns a pseudo-token for a client authenticated by certificate (`--client-cert-auth`). Clients
+ * cannot forge it because its first character is not allowed in a header. HTTP requests carry it in
+ * a header named after that character.
  */
 export const certificateToken = (name: string): string => `${CERTIFICATE_MARK}${name}`;
 export const CERTIFICATE_MARK = '\u0000';
 
-/** Identifies a call of a client at a member: the client's actor number and its own counter of calls. */
+/** Identifies a client call by the client's actor number and its call counter. */
 export interface CallId {
   readonly client: number;
   readonly call: number;
 }
 
-/** One thing that happens to a member. `cause` is the world's event of its delivery. */
+/** An input to a member. `cause` is the simulator's delivery event. */
 export type InboxItem =
-  /** The wake-up time that it asked for has come. */
+  /** The requested wake-up time has arrived. */
   | { readonly type: 'wake'; readonly cause: EventId }
   /**
-   * A peer's message, in the Raft core's encoding (`encodeMessage`). `decision`: what a person has the member do with
-   * it.
+   * A peer message, encoded by `encodeMessage`. `decision` is the user's manual choice of how the
+   * member handles it.
    */
   | {
       readonly type: 'peer';
@@ -161,14 +168,16 @@ export type InboxItem =
     }
   /** A peer could not be reached (connection refused): ReportUnreachable. */
   | { readonly type: 'unreachable'; readonly peer: NodeId; readonly cause: EventId }
-  /** How long it takes to a peer and back, µs: etcd's members probe each other beside Raft's messages. */
+  /**
+   * Round-trip time to a peer, in µs. etcd members probe each other separately from Raft messages.
+   */
   | {
       readonly type: 'probed';
       readonly peer: NodeId;
       readonly micros: number;
       readonly cause: EventId;
     }
-  /** The members to which there is no connection now. */
+  /** The peers that are currently disconnected. */
   | { readonly type: 'apart'; readonly peers: readonly NodeId[]; readonly cause: EventId }
   /** The outcome of sending a snapshot: ReportSnapshot. */
   | {
@@ -177,7 +186,7 @@ export type InboxItem =
       readonly ok: boolean;
       readonly cause: EventId;
     }
-  /** A connection came to nothing before it reached the server, and the process says so in its log. */
+  /** A connection failed before reaching the server, and the process logs the failure. */
   | {
       readonly type: 'complaint';
       readonly line: LogLineName;
@@ -185,8 +194,8 @@ export type InboxItem =
       readonly cause: EventId;
     }
   /**
-   * A client opens a call. `method` as in `#etcd/api/rpc.ts`, `body` the encoded first request, `token` the auth token, a
-   * {@link certificateToken} or ''.
+   * A client opens a call. `method` is a path from `#etcd/api/rpc.ts` and `body` is the encoded
+   * first request. `token` is an auth token, a {@link certificateToken} or ''.
    */
   | {
       readonly type: 'call';
@@ -195,31 +204,37 @@ export type InboxItem =
       readonly body: Bytes;
       readonly token: string;
       /**
-       * Metadata `hasleader: true`: a member without a leader refuses, and ends a stream that has lost it
-       * (clientv3.WithRequireLeader).
+       * Metadata `hasleader: true` (clientv3.WithRequireLeader). A member without a leader rejects
+       * the call, and ends the stream if it loses its leader.
        */
       readonly requireLeader?: boolean;
       readonly cause: EventId;
     }
-  /** A further request on a streaming call. */
+  /** A subsequent request on a streaming call. */
   | {
       readonly type: 'call-message';
       readonly id: CallId;
       readonly body: Bytes;
       readonly cause: EventId;
     }
-  /** The client has taken so many bytes of a stream's answers (HTTP/2's WINDOW_UPDATE): as many more may be sent. */
+  /**
+   * The client consumed this many response bytes, so as many more may be sent (HTTP/2
+   * WINDOW_UPDATE).
+   */
   | {
       readonly type: 'call-read';
       readonly id: CallId;
       readonly bytes: number;
       readonly cause: EventId;
     }
-  /** The client sends no more. */
+  /** The client has finished sending. */
   | { readonly type: 'call-half-close'; readonly id: CallId; readonly cause: EventId }
-  /** The client cancelled, or its connection is gone. */
+  /** The client canceled the call or disconnected. */
   | { readonly type: 'call-cancel'; readonly id: CallId; readonly cause: EventId }
-  /** An HTTP request (`/version`, `/health`, gateway, v2 …): answered by `http` replies. */
+  /**
+   * An HTTP request (`/version`, `/health`, gateway, v2, etc.). The response arrives as `http-head`
+   * and `http-body` replies.
+   */
   | {
       readonly type: 'http';
       readonly id: CallId;
@@ -231,48 +246,57 @@ export type InboxItem =
     }
   /** The disk operation `op` is durable now. */
   | { readonly type: 'saved'; readonly op: number; readonly cause: EventId }
-  /** Forced by `play timeout`: campaign now. `stepDown`: a leader has heard from nobody, and others do nothing. */
+  /**
+   * `play timeout` forces an immediate campaign. With `stepDown`, a leader acts as if it had lost
+   * contact with its peers, and other members do nothing.
+   */
   | { readonly type: 'election-timeout'; readonly cause: EventId; readonly stepDown?: true }
   /** Forced by `play trim`: take a snapshot and free the log behind it. */
   | { readonly type: 'trim'; readonly cause: EventId }
-  /** SIGTERM: it ends by itself, a leader when another one leads. */
+  /** SIGTERM: graceful shutdown. A leader transfers leadership first. */
   | { readonly type: 'terminate'; readonly cause: EventId }
-  /** The process is to die when it next comes to this point; `''` takes that back. */
+  /** Arms the process to crash when it next reaches this point. `''` disarms it. */
   | { readonly type: 'arm'; readonly point: CrashPoint | ''; readonly cause: EventId }
-  /** Forced by `play crash`: an assertion fails, and says `reason` or what it found. */
+  /** `play crash` forces an assertion failure, with `reason` or a default message. */
   | {
       readonly type: 'fail-assertion';
       readonly reason: string | undefined;
       readonly cause: EventId;
     }
   /**
-   * The election timer begins anew now and fires after so many ticks, unless a leader is heard before. A leader has
-   * none.
+   * Resets the election timer to fire after `ticks` unless the member receives a message from a
+   * leader first. Leaders have no election timer.
    */
   | { readonly type: 'election-timer'; readonly ticks: number; readonly cause: EventId };
 
 export interface StepInput {
-  /** The member's own clock, µs: monotonic, as ticks, timeouts and leases need it. */
+  /** The member's monotonic clock in µs, used for ticks, timeouts and leases. */
   readonly now: SimTime;
-  /** By how much the time of day that its machine tells is off, µs; left out: 0. It jumps, `now` never does. */
+  /** Error of the machine's wall clock in µs, 0 by default. Unlike `now`, it can jump. */
   readonly wallOffset?: number;
   readonly items: readonly InboxItem[];
 }
 
-/** A Raft message on its way to a peer. */
+/** An outgoing Raft message. */
 export interface OutMessage {
   readonly to: NodeId;
   readonly message: Bytes;
-  /** Message type (`MsgApp`, …), so that the world can draw and fault it without decoding. */
+  /**
+   * Message type, such as `MsgApp`. Lets the simulator draw the message and inject faults without
+   * decoding it.
+   */
   readonly kind: string;
   /** The trace event `message-sent`. */
   readonly event: EventId;
 }
 
-/** An answer on a call. */
+/** Part of the response to a call. */
 export type Reply =
   | { readonly type: 'message'; readonly id: CallId; readonly body: Bytes; readonly event: EventId }
-  /** The end of a call: gRPC status code (0 is OK) and message. A unary call is a message, then an end. */
+  /**
+   * The end of a call, with a gRPC status code (0 is OK) and message. A unary response is one
+   * `message` followed by `end`.
+   */
   | {
       readonly type: 'end';
       readonly id: CallId;
@@ -295,17 +319,19 @@ export type Reply =
       readonly event: EventId;
     };
 
-/** A disk operation that the world completes after its modelled latency, by an inbox item `saved`. */
+/**
+ * A disk operation. The simulator completes it with a `saved` inbox item after the modeled latency.
+ */
 export interface SaveRequest {
   readonly op: number;
-  /** Whose latency applies. */
+  /** Selects which latency applies. */
   readonly target: 'wal' | 'backend' | 'snapshot';
   readonly bytes: number;
   /** The trace event of its submission. */
   readonly event: EventId;
 }
 
-/** What everybody may know of a member at any time without asking; small and cheap. */
+/** A small status summary that is always available without a query. */
 export interface MemberStatus {
   readonly id: NodeId;
   readonly role: 'follower' | 'pre-candidate' | 'candidate' | 'leader';
@@ -320,53 +346,59 @@ export interface MemberStatus {
   readonly lastTerm: number;
   readonly revision: number;
   readonly compactRevision: number;
-  /** Ticks since the timer was reset, and the timeout drawn for this round, in ticks. */
+  /** Ticks since the election timer was reset, and the current randomized timeout in ticks. */
   readonly electionElapsed: number;
   readonly electionTimeout: number;
-  /** µs of the member's clock at its next tick. */
+  /** Time of the next tick on the member's clock, in µs. */
   readonly nextTickAt: SimTime;
-  /** The disk operation that it waits for, 0 if none. */
+  /** The pending disk operation, or 0 if none. */
   readonly saving: number;
-  /** Ids of the voters by its own configuration, ascending. */
+  /** Voter IDs in this member's configuration, in ascending order. */
   readonly voters: readonly NodeId[];
 }
 
-/** Why a member stopped by itself. */
+/** The reason a member stopped itself. */
 export interface Halt {
   readonly type: 'assertion' | 'disk' | 'removed' | 'start' | 'crash-point' | 'terminated';
   readonly message: string;
-  /** What it was doing: the event that the end comes from. */
+  /** The event that caused the halt. */
   readonly event: EventId;
 }
 
 export interface StepOutput {
-  /** When it wants to be stepped next, by its own clock; undefined: only by an item. */
+  /** Time of the next step on the member's clock, or undefined to wait for an inbox item. */
   readonly wakeAt: SimTime | undefined;
   readonly messages: readonly OutMessage[];
   readonly replies: readonly Reply[];
   readonly saves: readonly SaveRequest[];
-  /** Its trace events of this step, encoded (`TraceWriter.take`). */
+  /** This step's trace events, encoded by `TraceWriter.take`. */
   readonly trace: Bytes;
   /** Number of its next trace event. */
   readonly nextEvent: number;
   readonly status: MemberStatus;
-  /** The cluster as this member knows it; only in the output of a step that changed it. */
+  /** This member's view of the cluster. Only set if the step changed it. */
   readonly cluster?: RemoteCluster | undefined;
-  /** Only in the output of a step that changed them. */
+  /** Only set if the step changed it. */
   readonly database?: DatabaseFacts | undefined;
-  /** Set once, by its last step. */
+  /** Only set by the member's final step. */
   readonly halt?: Halt | undefined;
 }
 
-/** A question of the page or a predicate; answering changes nothing and is not traced. The answer is plain data. */
+/**
+ * A query from the UI or a predicate. It has no side effects, is not traced, and returns plain
+ * data.
+ */
 export type InspectQuery =
-  /** Progress of each peer, votes, read states, ready queue, disk: everything the inspector shows. */
+  /**
+   * Everything the inspector shows: peer progress, votes, read states, the ready queue and disk
+   * writes.
+   */
   | { readonly type: 'raft' }
-  /** Log cells from `from` up to and with `to`. */
+  /** Log entry summaries from `from` to `to`, inclusive. */
   | { readonly type: 'log'; readonly from: number; readonly to: number }
-  /** The same as a list of Raft's entries, for checkers. */
+  /** The same range as raw Raft entries, for checkers. */
   | { readonly type: 'entries'; readonly from: number; readonly to: number }
-  /** Keys in [key, rangeEnd) at a revision (0: newest), at most `limit`. */
+  /** Up to `limit` keys in [key, rangeEnd) at a revision (0 for the latest). */
   | {
       readonly type: 'keys';
       readonly key: Bytes;
@@ -375,8 +407,8 @@ export type InspectQuery =
       readonly limit: number;
     }
   /**
-   * The kept changes of the keys in [key, rangeEnd), the newest first, below main revision `before` (0: all); at most
-   * `limit`.
+   * Up to `limit` retained changes to keys in [key, rangeEnd), newest first, below main revision
+   * `before` (0 for all).
    */
   | {
       readonly type: 'key-changes';
@@ -385,9 +417,9 @@ export type InspectQuery =
       readonly before: number;
       readonly limit: number;
     }
-  /** Changes of main revisions from `from` up to and with `to`, as far as they are still stored; at most 10,000. */
+  /** Up to 10,000 retained changes in main revisions `from` to `to`, inclusive. */
   | { readonly type: 'changes'; readonly from: number; readonly to: number }
-  /** etcd's HashKV at a revision (0: newest). */
+  /** etcd's HashKV at a revision (0 for the latest). */
   | { readonly type: 'hash'; readonly revision: number }
   /** Watchers with position and state. */
   | { readonly type: 'watchers' }
@@ -400,9 +432,12 @@ export type InspectQuery =
   | { readonly type: 'disk' }
   /** `member/snap/db` as a file. */
   | { readonly type: 'database' }
-  /** The files in a folder of the disk, or the bytes of one. Who has the disk answers, also while no member runs. */
+  /**
+   * A directory listing or the contents of one file. Served by the disk's owner, so it works while
+   * the member is down.
+   */
   | { readonly type: 'files'; readonly folder: string; readonly name?: string }
   /** The text of `/metrics`. */
   | { readonly type: 'metrics' }
-  /** Digest of the whole engine state, to compare after a seek. */
+  /** Digest of the entire engine state, for comparison after a seek. */
   | { readonly type: 'digest' };

@@ -1,14 +1,14 @@
 /**
- * The time of day that a member's machine tells. It jumps when somebody sets the clock (`play clock --jump`), which
- * etcd feels where Go's `time.Now()` is shown, sent or compared with another machine's: dates of HTTP answers,
- * expirations of the v2 API, ids made of the time, `/v2/stats`. What only measures how long something takes (ticks,
- * timeouts, leases, tokens) is of the monotonic clock, `m.out.now`.
+ * Wall-clock time on a member's machine. It jumps when the clock is set (`play clock --jump`). This
+ * affects etcd wherever Go's `time.Now()` is displayed, sent or compared across machines: HTTP
+ * dates, v2 expirations, time-based IDs and `/v2/stats`. Durations (ticks, timeouts, leases and
+ * tokens) use the monotonic clock, `server.out.now`.
  */
 
 import type { SimTime } from '#base/brand.ts';
 import type { MemberConfig } from '#etcd/server/contract/step.ts';
 
-/** A time of the member's clock, and by how much the time of day was off then (µs). */
+/** A time on the member's monotonic clock and the wall-clock offset at that time, in µs. */
 export interface Moment {
   readonly at: SimTime;
   readonly wallOffset: number;
@@ -26,17 +26,16 @@ interface Clocked {
 
 export const momentOf = ({ now, wallOffset }: Now): Moment => ({ at: now, wallOffset });
 
-/** Unix microseconds that the machine told then. */
+/** Returns the machine's wall-clock time at that moment, in Unix microseconds. */
 export const wallMicrosOf = ({ epochMillis }: Clock, { at, wallOffset }: Moment): number =>
   epochMillis * 1000 + at + wallOffset;
 
-/** Nanoseconds of microseconds. */
 export const nanosOfMicros = (micros: number): bigint => BigInt(Math.round(micros)) * 1000n;
 
-/** Unix milliseconds now, with a fraction. */
+/** Returns the wall-clock time in fractional Unix milliseconds. */
 export const wallMillis = ({ config, out }: Clocked): number =>
   wallMicrosOf(config, momentOf(out)) / 1000;
 
-/** Unix nanoseconds now. */
+/** Returns the wall-clock time in Unix nanoseconds. */
 export const wallNanos = ({ config, out }: Clocked): bigint =>
   nanosOfMicros(wallMicrosOf(config, momentOf(out)));

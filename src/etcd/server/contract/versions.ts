@@ -1,8 +1,10 @@
 /**
- * Where the modelled versions of the server differ: the only place. A newer one is a value of `Profile` more and a
- * column here; what it answers is then what the column says. (The engine's two differences, tombstones at the compacted
- * revision and what HashKV refuses there, are in src/etcd/mvcc; the order of fields in a gateway error is in
- * src/etcd/api/json/gateway.ts.)
+ * Differences between the modeled server versions, kept in one place. To add a version, add an
+ * `EtcdVersion` value and a set of rules here.
+ *
+ * Exceptions: two engine differences (tombstones at the compacted revision, and HashKV errors at
+ * that revision) are in src/etcd/mvcc, and the field order of gateway errors is in
+ * src/etcd/api/json/gateway.ts.
  */
 
 import { Code, ERRORS, type ApiError } from '#etcd/api/errors.ts';
@@ -11,131 +13,160 @@ import { releaseOf, type EtcdVersion } from '#base/etcd-version.ts';
 import { settingsOf, type ServerSettings } from '#etcd/server/contract/settings.ts';
 
 export interface VersionRules {
-  /** What the server says of itself, and the cluster version that a leader sets. */
+  /** The reported server version, and the cluster version that a leader sets. */
   readonly serverVersion: string;
   readonly clusterVersion: string;
-  /** Code of a write that found no leader in its time: the gRPC library of 3.4 gives a context's error none. */
+  /**
+   * Status code of a write that times out without a leader. 3.4's gRPC library does not map context
+   * errors to a code.
+   */
   readonly noLeaderWriteCode: Code;
-  /** Go's version that the reference binaries were built with. */
+  /** Go version used to build the reference binaries. */
   readonly buildGoVersion: string;
-  /** The log line of a leader that sets the first cluster version. */
+  /** Log message of a leader that sets the initial cluster version. */
   readonly settingVersionText: string;
-  /** Auth: whether a token is looked at while auth is off, and is then unknown. */
+  /** Auth: whether tokens are checked, and rejected as unknown, while auth is disabled. */
   readonly looksAtTokensWhileOff: boolean;
-  /** Auth: whether the role is looked for before the permission that is to be granted. */
+  /** Auth: whether a grant looks up the role before validating the permission. */
   readonly findsRoleFirst: boolean;
-  /** Auth: whether a permission for a range that ends before it begins is refused. */
+  /** Auth: whether a permission is rejected if its range ends before it starts. */
   readonly refusesEmptyPermissions: boolean;
-  /** Authenticate: whether a token that comes with it is looked at. */
+  /** Authenticate: whether a token sent with the request is checked. */
   readonly checksTokenOfLogin: boolean;
-  /** LeaseTimeToLive: whether who asks for the keys must be allowed to read them. */
+  /** LeaseTimeToLive: whether listing the attached keys requires read permission on them. */
   readonly guardsKeysOfLeases: boolean;
-  /** MemberPromote: whether the leader looks for the member before it proposes anything. */
+  /** MemberPromote: whether the leader checks that the member exists before proposing. */
   readonly findsLearnerFirst: boolean;
   /**
-   * Metrics: whether the older names of what is put, deleted and stored are there too, or the count of clients'
-   * requests.
+   * Metrics: whether the legacy put, delete and storage metric names are exported instead of the
+   * client request counter.
    */
   readonly hasOlderMetrics: boolean;
-  /** Whether a CORRUPT alarm says of whom it is; 3.5.16 always gives 0. */
+  /** Whether a CORRUPT alarm includes the member ID. 3.5.16 always reports 0. */
   readonly namesCorruptMember: boolean;
-  /** v2: whether a directory can be updated; 3.5 fails as it writes the value that none has. */
+  /**
+   * v2: whether a directory can be updated. 3.5 fails when it writes the value, since directories
+   * have none.
+   */
   readonly updatesDirectories: boolean;
-  /** Alarm: whether the answer has a header, and whether errors of auth keep their codes. */
+  /** Alarm: whether the response has a header, and whether auth errors keep their status codes. */
   readonly alarmHasHeader: boolean;
   readonly alarmErrorsHaveCodes: boolean;
-  /** Methods that 3.5 brought: Auth.AuthStatus, Maintenance.Downgrade, and HashKV's own path in the gateway. */
+  /**
+   * Whether the methods added in 3.5 exist: Auth.AuthStatus, Maintenance.Downgrade, and a separate
+   * gateway path for HashKV.
+   */
   readonly hasNewMethods: boolean;
-  /** Snapshot: whether a learner gives one. */
+  /** Snapshot: whether a learner serves it. */
   readonly learnerGivesSnapshots: boolean;
-  /** MemberList: whether `linearizable` is known. */
+  /** MemberList: whether `linearizable` is supported. */
   readonly listsMembersLinearizably: boolean;
-  /** Lock: whether a waiter looks for its own key when its turn comes. */
+  /** Lock: whether a waiter verifies that its own key still exists when it acquires the lock. */
   readonly verifiesLocks: boolean;
-  /** Watch: whether a progress request is answered at once, or when all watchers of the stream have caught up. */
+  /**
+   * Watch: whether a progress request gets an immediate response instead of waiting for all
+   * watchers on the stream to sync.
+   */
   readonly progressIsImmediate: boolean;
-  /** Watch: whether one that begins in the future has caught up only then (3.6). */
+  /**
+   * Watch: whether a watcher with a future start revision counts as synced only once that revision
+   * is reached (3.6).
+   */
   readonly progressWaitsForStart: boolean;
-  /** /health: through the log and without a reason, or by a read and with one; `serializable` is then known. */
+  /**
+   * /health: whether it uses a read, reports a reason and supports `serializable`. Otherwise it
+   * goes through the log and gives no reason.
+   */
   readonly healthIsRead: boolean;
   /** /livez and /readyz (3.5.11). */
   readonly hasProbes: boolean;
-  /** The JSON gateway, unless the member was built with a newer one. */
+  /** JSON gateway release, unless the member was built with a newer one. */
   readonly gateway: GatewayRelease;
   /** /config/local/log. */
   readonly hasLogLevelPage: boolean;
-  /** Lease: whether checkpoints can be stored with the leases (`--experimental-enable-lease-checkpoint-persist`). */
+  /**
+   * Lease: whether checkpoints can be persisted (`--experimental-enable-lease-checkpoint-persist`).
+   */
   readonly storesCheckpoints: boolean;
   /**
-   * Lease: whether a leader whose loop stood still makes sure that it still leads before it ends or renews leases
+   * Lease: whether a stalled leader confirms its leadership before revoking or renewing leases
    * (3.5.13, 3.5.16).
    */
   readonly confirmsLeadership: boolean;
   /** The log line at the end of a defragmentation. */
   readonly defragmentedText: string;
-  /** Backend: whether it says of which version its form is, and the server tells (3.6). */
+  /** Backend: whether it records a storage version, which the server reports (3.6). */
   readonly hasStorageVersion: boolean;
-  /** Whether a member's name and the cluster's version go through the log as requests of v3. */
+  /** Whether member attributes and the cluster version are proposed as v3 requests. */
   readonly proposesByV3: boolean;
-  /** Whether a leader asks the others for their versions before it sets the first one. */
+  /** Whether a leader polls its peers' versions before setting the initial cluster version. */
   readonly asksForVersions: boolean;
-  /** Time between two looks of the leader at the cluster's version, µs (monitorVersionInterval). */
+  /** Interval between the leader's cluster version checks, in µs (monitorVersionInterval). */
   readonly versionCheckMicros: number;
   /**
-   * Auth: whether every call needs a user, nested transactions are looked into, and maintenance calls give errors with
-   * their codes.
+   * Auth: whether every call requires a user, nested transactions are checked, and maintenance
+   * errors keep their status codes.
    */
   readonly guardsAllCalls: boolean;
-  /** Whether what the state of a member or cluster forbids is a failed precondition, and not unavailable. */
+  /**
+   * Whether requests forbidden by member or cluster state fail with FailedPrecondition instead of
+   * Unavailable.
+   */
   readonly refusesByPrecondition: boolean;
   /**
-   * Members: whether one can be added when enough of the others are connected for the quorum that comes of it; before,
-   * all had to be.
+   * Members: whether adding one only requires the new quorum to be connected. Earlier versions
+   * require all voters.
    */
   readonly addsByQuorum: boolean;
-  /** Members: whether a learner whose URLs change is told as a learner. */
+  /** Members: whether a learner is still reported as a learner after its URLs change. */
   readonly keepsLearners: boolean;
-  /** Watch: whether a negative revision is refused. */
+  /** Watch: whether a negative revision is rejected. */
   readonly refusesNegativeWatches: boolean;
-  /** Quota: whether the puts of nested transactions count. */
+  /** Quota: whether puts in nested transactions count. */
   readonly countsNestedPuts: boolean;
-  /** Whether the log tells of alarms as they are raised and disarmed. */
+  /** Whether raising and disarming alarms is logged. */
   readonly logsAlarms: boolean;
   /**
-   * Log: whether it has the lines and fields that 3.6 brought: how a member comes to be, its feature gates, and who is
-   * a learner.
+   * Log: whether it has the lines and fields added in 3.6 for bootstrap, feature gates and
+   * learners.
    */
   readonly logsBootstrap: boolean;
-  /** Metrics: whether they tell of feature gates, known peers and alarms. */
+  /** Metrics: whether feature gates, known peers and alarms are exported. */
   readonly measuresGates: boolean;
-  /** Whether a downgrade can be enabled: 3.5 only checks whether one could be. */
+  /** Whether a downgrade can be enabled. 3.5 only validates it. */
   readonly downgrades: boolean;
-  /** Whether there is the v2 API, behind `--enable-v2`. */
+  /** Whether the v2 API is available with `--enable-v2`. */
   readonly hasV2: boolean;
-  /** /readyz: whether a learner is not ready. */
+  /** /readyz: whether a learner is reported as not ready. */
   readonly probesLearners: boolean;
   /**
-   * Backend: whether Raft's configuration and term are kept, and the applied index with every commit rather than with
-   * each change of keys.
+   * Backend: whether it stores the Raft configuration and term, and saves the applied index on
+   * every commit instead of on each key change.
    */
   readonly backendHasRaftState: boolean;
-  /** Lease: whether checkpoints are stored without being asked, once the whole cluster is of 3.6. */
+  /** Lease: whether checkpoints are always persisted once the cluster version is 3.6. */
   readonly alwaysStoresCheckpoints: boolean;
-  /** Whether the Raft log in memory is shortened every hundred entries, and not only behind a snapshot file. */
+  /** Whether the in-memory Raft log is compacted every 100 entries, not just after a snapshot. */
   readonly trimsLogInMemory: boolean;
-  /** Compaction hashes: whether the majority's hash is the right one, and not the leader's. */
+  /** Compaction hashes: whether the majority's hash is authoritative instead of the leader's. */
   readonly judgesHashesByMajority: boolean;
-  /** Members: whether one refuses to start in a cluster with more learners than it allows. */
+  /** Members: whether startup fails if the cluster has more learners than this member allows. */
   readonly countsLearnersAtStart: boolean;
-  /** Members: whether they and the cluster's version are read from the database at a start, before the log. */
+  /**
+   * Members: whether membership and the cluster version are loaded from the database at startup,
+   * before replaying the log.
+   */
   readonly startsFromDatabase: boolean;
-  /** Range: whether a number that is no order or no target of sorting is refused. */
+  /** Range: whether an unknown sort order or sort target is rejected. */
   readonly refusesUnknownSorts: boolean;
-  /** Whether the peers' port answers gRPC too. */
+  /** Whether the peer port also serves gRPC. */
   readonly peerPortHasGrpc: boolean;
-  /** Peer port: whether a hash is refused to who names another cluster. */
+  /** Peer port: whether hash requests with a different cluster ID are rejected. */
   readonly hashesForOwnCluster: boolean;
-  /** Peer port: whether a promotion can bring a user's token. Without one it fails while auth is on. */
+  /**
+   * Peer port: whether a promotion can carry a user's token. Without one, it fails while auth is
+   * enabled.
+   */
   readonly promotesWithToken: boolean;
 }
 
@@ -292,7 +323,7 @@ const RULES: Readonly<Record<EtcdVersion, VersionRules>> = {
   },
 };
 
-/** The rules of the version that a member is. */
+/** Returns the rules for a member's etcd version. */
 export const versionRules = ({ profile }: { readonly profile: EtcdVersion }): VersionRules =>
   RULES[profile];
 
@@ -302,7 +333,7 @@ const BY_STATE: ReadonlySet<string> = new Set(
   ),
 );
 
-/** The code with which a version tells an error. */
+/** Returns the status code that the member's version uses for an error. */
 export const codeOf = (
   config: { readonly profile: EtcdVersion },
   { code, message }: Pick<ApiError, 'code' | 'message'>,
@@ -311,13 +342,12 @@ export const codeOf = (
     ? Code.FailedPrecondition
     : code;
 
-/** Whether a member serves the v2 API. */
 export const servesV2 = (config: {
   readonly profile: EtcdVersion;
   readonly settings?: Partial<ServerSettings>;
 }): boolean => versionRules(config).hasV2 && settingsOf(config).enableV2;
 
-/** Whose JSON gateway a member has. */
+/** Returns the JSON gateway release that a member uses. */
 export const gatewayOf = (config: {
   readonly profile: EtcdVersion;
   readonly settings?: Partial<ServerSettings>;

@@ -1,6 +1,6 @@
 /**
- * Whatever comes over HTTP, a member answers and goes on. A failing run prints its seed; `HTTP_FUZZ_SEED` and
- * `HTTP_FUZZ_RUNS` choose others.
+ * Checks that a member responds to any HTTP request and keeps running. A failing run prints its
+ * seed. Set `HTTP_FUZZ_SEED` and `HTTP_FUZZ_RUNS` to override the defaults.
  */
 
 import fc from 'fast-check';
@@ -12,7 +12,7 @@ import { MS, TestCluster } from '#etcd/server/testing/cluster.ts';
 
 const SEED = Number(process.env['HTTP_FUZZ_SEED'] ?? 20_240_101);
 const RUNS = Number(process.env['HTTP_FUZZ_RUNS'] ?? 300);
-/** The longest that etcd lets a request wait, and a little. */
+/** etcd's longest request timeout, plus a margin. */
 const ANSWER_MICROS = 15_000 * MS;
 const CLIENT = 77;
 
@@ -170,7 +170,7 @@ const request: fc.Arbitrary<Request> = fc.record({
   body,
 });
 
-/** Sends requests one after the other and holds that each is answered. */
+/** Sends the requests in sequence and asserts that each gets a response. */
 function holdsAgainst(requests: readonly Request[], profile: '3.4.23' | '3.5'): void {
   const c = new TestCluster({ nodes: 1, config: { profile } }).boot();
   for (const [i, one] of requests.entries()) {
@@ -178,8 +178,8 @@ function holdsAgainst(requests: readonly Request[], profile: '3.4.23' | '3.5'): 
     c.calls.set(`${CLIENT}/${i + 1}`, { messages: [], end: undefined, endedAt: 0, untaken: 0 });
     c.item(0, { type: 'http', id, ...one, cause: NO_EVENT });
     const end = c.now + ANSWER_MICROS;
-    // A stream has its head, everything else its end; a watch for nothing and a lock that is held wait silently, as
-    // etcd's do.
+    // Streams only need a response head, and other requests must complete. As in etcd, an empty
+    // watch or a contended lock waits silently.
     const isWaiting =
       /\/(watch|lease\/keepalive|lock\/lock|election\/(campaign|observe))$|[?&]wait=|[?&]stream=/.test(
         one.target,
@@ -190,18 +190,21 @@ function holdsAgainst(requests: readonly Request[], profile: '3.4.23' | '3.5'): 
     if (!isWaiting) expect(c.record(id).end, `${one.method} ${one.target}`).toBeDefined();
     c.item(0, { type: 'call-cancel', id, cause: NO_EVENT });
   }
-  // Only the removal of the one member may stop it, and etcd refuses that.
+  // Only removing the sole member could stop it, and etcd rejects that.
   expect(c.status(0).role).toBe('leader');
   expect(c.slots[0]?.halt).toBeUndefined();
 }
 
-describe('anything over HTTP', () => {
-  it.each(['3.4.23', '3.5'] as const)('is answered, and the member goes on (%s)', (profile) => {
-    fc.assert(
-      fc.property(fc.array(request, { minLength: 1, maxLength: 6 }), (requests) =>
-        holdsAgainst(requests, profile),
-      ),
-      { seed: SEED, numRuns: RUNS, endOnFailure: false },
-    );
-  });
+describe('arbitrary HTTP requests', () => {
+  it.each(['3.4.23', '3.5'] as const)(
+    'get a response and leave the member running (%s)',
+    (profile) => {
+      fc.assert(
+        fc.property(fc.array(request, { minLength: 1, maxLength: 6 }), (requests) =>
+          holdsAgainst(requests, profile),
+        ),
+        { seed: SEED, numRuns: RUNS, endOnFailure: false },
+      );
+    },
+  );
 });

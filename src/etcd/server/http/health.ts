@@ -1,5 +1,5 @@
 /**
- * The pages that tell whether a member is well: /health, and in later 3.5 /livez and /readyz
+ * Health endpoints: /health, plus /livez and /readyz in later 3.5 releases
  * (server/etcdserver/api/etcdhttp/health.go).
  */
 
@@ -17,15 +17,18 @@ import { requestRead } from '#etcd/server/kv/read-index.ts';
 import { proposeV2 } from '#etcd/server/proposals/propose-v2.ts';
 import { servesV2, versionRules } from '#etcd/server/contract/versions.ts';
 
-/** A health probe of 3.4 waits this long for the log, µs. */
+/** Timeout of a 3.4 health check that goes through the log, in µs. */
 const HEALTH_MICROS = 1_000_000;
 
-/** What a probe asks: any key, by a read as clients do. */
+/** The probe request: an ordinary client read of any one key. */
 const PROBE = RangeRequest.encode(
   RangeRequest.create({ key: utf8('\0'), rangeEnd: utf8('\0'), keysOnly: true, limit: 1n }),
 ).finish();
 
-/** The values of a parameter of a query. @param query with its `?`, or '' */
+/**
+ * Returns all values of a query parameter.
+ * @param query the query string including `?`, or ''
+ */
 function valuesOf(query: string, name: string): readonly string[] {
   const values: string[] = [];
   for (const part of query.slice(1).split('&')) {
@@ -35,11 +38,14 @@ function valuesOf(query: string, name: string): readonly string[] {
   return values;
 }
 
-/** Alarms and a missing leader answer at once; else 3.4 asks through the log, 3.5 by a read. */
+/**
+ * Serves /health. An alarm or a missing leader fails immediately. Otherwise, 3.4 checks through the
+ * log and 3.5 performs a read.
+ */
 export function serveHealth(server: ServerState, id: CallId, query: string, event: EventId): void {
   const { healthIsRead } = versionRules(server.config);
   const isOlder = !healthIsRead;
-  // With the v2 API 3.5 too asks through the log.
+  // With the v2 API enabled, 3.5 also goes through the log.
   const goesThroughLog = isOlder || servesV2(server.config);
   const excluded = new Set(valuesOf(query, 'exclude'));
   const alarm = server.machine.alarms.list().find(({ type }) => !excluded.has(alarmName(type)));
@@ -61,7 +67,8 @@ export function serveHealth(server: ServerState, id: CallId, query: string, even
   open(server, id, { kind: 'health', started: false }, event);
   if (!goesThroughLog) return requestRead(server, id, PROBE, event);
   proposeV2(server, { type: 'call', call: id }, { Method: 'QGET', path: '' }, event);
-  // It is given up earlier than other requests; those that wait are kept in the order of their deadlines.
+  // Health checks time out sooner than other requests, and the pending list must stay sorted by
+  // deadline.
   const deadline = simTime(server.out.now + HEALTH_MICROS);
   const later = server.forwarded.findIndex((waiting) => waiting.deadline > deadline);
   server.forwarded.splice(later < 0 ? server.forwarded.length : later, 0, { call: id, deadline });
@@ -72,10 +79,13 @@ const open = (server: ServerState, id: CallId, http: HttpCall, event: EventId): 
 
 const LIVE = ['serializable_read'] as const;
 const READY = ['data_corruption', 'serializable_read', 'linearizable_read'] as const;
-/** From 3.6 on. */
+/** Added in 3.6. */
 const NON_LEARNER = 'non_learner';
 
-/** The checks behind a path; undefined if it is no probe. A path below names one of them. */
+/**
+ * Returns the checks for a probe path, or undefined for any other path. A subpath selects a single
+ * check.
+ */
 export function probeChecks(server: ServerState, path: string): readonly string[] | undefined {
   const match = /^\/(livez|readyz)(?:\/([a-z_]+))?$/.exec(path);
   if (match === null) return undefined;
@@ -86,7 +96,10 @@ export function probeChecks(server: ServerState, path: string): readonly string[
   return checks.includes(one) ? [one] : undefined;
 }
 
-/** /livez and /readyz: a line for each check if asked with `verbose` or if one fails, then `ok`. */
+/**
+ * Serves /livez and /readyz. Writes one line per check if `verbose` is set or a check fails,
+ * followed by `ok`.
+ */
 export function serveProbe(
   server: ServerState,
   id: CallId,

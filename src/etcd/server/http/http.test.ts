@@ -31,7 +31,7 @@ const names = (answer: Answer): readonly string[] => answer.headers.map(([name])
 const alone = (profile: '3.4.23' | '3.5' = '3.4.23'): TestCluster =>
   new TestCluster({ nodes: 1, config: { profile } }).boot();
 
-describe('a date in a header', () => {
+describe('httpDate', () => {
   it.each([
     [0, 'Thu, 01 Jan 1970 00:00:00 GMT'],
     [951_827_696_000, 'Tue, 29 Feb 2000 12:34:56 GMT'],
@@ -42,7 +42,7 @@ describe('a date in a header', () => {
   });
 });
 
-describe('plain pages', () => {
+describe('non-gateway endpoints', () => {
   const c = alone();
 
   it.each([
@@ -60,7 +60,7 @@ describe('plain pages', () => {
     expect([answer.status, answer.body]).toEqual([status, body]);
   });
 
-  it('tells its ports apart by the host', () => {
+  it('distinguishes client and peer ports by the Host header', () => {
     const [url = ''] = c.slots[0]?.config.peerUrls ?? [];
     const answer = ask(c, 'GET', '/members', '', [['Host', url.replace('http://', '')]]);
     expect(answer.body).toMatch(/^\[\{"id":\d+,"peerURLs":/);
@@ -68,11 +68,11 @@ describe('plain pages', () => {
     expect(ask(c, 'GET', '/members').status).toBe(404);
   });
 
-  it('counts in /metrics what it knows', () => {
+  it('reports member state in /metrics', () => {
     expect(ask(c, 'GET', '/metrics').body).toContain('\netcd_server_has_leader 1\n');
   });
 
-  it('asks for its health through the log in 3.4, by a read in 3.5', () => {
+  it('checks health through the log in 3.4 and with a read in 3.5', () => {
     const newer = alone('3.5');
     const index = (one: TestCluster): number => one.status(0).applied;
     const before = [index(c), index(newer)];
@@ -81,7 +81,7 @@ describe('plain pages', () => {
     expect([index(c), index(newer)]).toEqual([(before[0] ?? 0) + 1, before[1]]);
   });
 
-  it('is not healthy without a leader', () => {
+  it('reports unhealthy without a leader', () => {
     const three = new TestCluster({ nodes: 3, config: { profile: '3.4.23' } }).boot();
     three.kill(1);
     three.kill(2);
@@ -101,7 +101,7 @@ describe('plain pages', () => {
 describe('the gateway', () => {
   const c = alone();
 
-  it('answers a call with its length, a failed one in chunks with a trailer', () => {
+  it('sends Content-Length on success and a chunked response with a trailer on failure', () => {
     const done = ask(c, 'POST', '/v3/kv/put', '{"key":"YQ==","value":"MQ=="}');
     expect(done.status).toBe(200);
     expect(names(done).slice(3)).toEqual([
@@ -123,14 +123,14 @@ describe('the gateway', () => {
     ]);
   });
 
-  it('refuses what is no JSON before it reaches a service', () => {
+  it('rejects invalid JSON before it reaches a service', () => {
     const answer = ask(c, 'POST', '/v3/kv/put', '{"key":');
     expect(answer.status).toBe(400);
     expect(names(answer).slice(3)).toEqual(['Content-Type', 'Date', 'Content-Length']);
     expect(ask(c, 'POST', '/v3/watch', '{"create_request":').status).toBe(500);
   });
 
-  it('streams a watch line by line until the client goes, also over a restart of the page', () => {
+  it('streams a watch line by line until the client disconnects, even across a checkpoint restore', () => {
     const id = c.http(0, 'POST', '/v3/watch', '{"create_request":{"key":"Zm9v"}}');
     c.run(10 * MS);
     c.swap(0);
@@ -147,7 +147,7 @@ describe('the gateway', () => {
     expect(c.record(id).messages).toHaveLength(2);
   });
 
-  it('takes several requests of one stream', () => {
+  it('accepts multiple requests on one stream', () => {
     const id = c.http(
       0,
       'POST',
@@ -163,7 +163,7 @@ describe('the gateway', () => {
     expect(c.record(id).end).toBeUndefined();
   });
 
-  it('ends a keep-alive after the answer', () => {
+  it('ends a keep-alive stream after the response', () => {
     ask(c, 'POST', '/v3/lease/grant', '{"ID":7,"TTL":100}');
     expect(ask(c, 'POST', '/v3/lease/keepalive', '{"ID":7}').body).toMatch(
       /^\{"result":\{.*"ID":"7","TTL":"100"\}\}\n$/,
@@ -172,7 +172,7 @@ describe('the gateway', () => {
 });
 
 describe('auth over the gateway', () => {
-  it('lets in with a token, and nobody without', () => {
+  it('accepts a valid token and rejects a missing or invalid one', () => {
     const c = alone();
     const post = (path: string, body: object, token = ''): Answer =>
       ask(

@@ -26,7 +26,7 @@ const post = (c: TestCluster, path: string, body: string): void => {
 };
 
 describe('/metrics', () => {
-  it('counts the same requests as 3.4.23 was seen to count them', () => {
+  it('matches the counts recorded from etcd 3.4.23 for the same requests', () => {
     const c = new TestCluster({ nodes: 1, config: { profile: '3.4.23' } }).boot();
     post(c, 'lease/grant', '{"TTL":100,"ID":7}');
     post(c, 'kv/put', '{"key":"YQ==","value":"YmI="}');
@@ -68,7 +68,7 @@ describe('/metrics', () => {
     expect(seen.map(([name]) => [name, metrics.get(name)])).toEqual(seen);
   });
 
-  it('shows the flushes of the log in their buckets, and what goes to and comes from the peers', () => {
+  it('reports WAL fsync buckets and peer traffic', () => {
     const c = new TestCluster({ nodes: 3 }).boot();
     for (const slot of c.slots) slot.saveMicros = 3 * MS;
     c.run(200 * MS);
@@ -100,20 +100,20 @@ it.each([
   [0.001, '0.001'],
   [6.5e-6, '6.5e-06'],
   [-1, '-1'],
-])('%d is %s', (value, text) => {
+])('goFloat formats %d as %s', (value, text) => {
   expect(goFloat(value)).toBe(text);
 });
 
-describe('what dashboards of 3.5 ask for', () => {
+describe('metrics used by 3.5 dashboards', () => {
   const put = (c: TestCluster, key: string) => c.call(c.leader, KVService.Put, { key: utf8(key) });
 
-  it('is there: calls by method and code, requests of clients', () => {
+  it('include client requests and gRPC calls by method and code', () => {
     const c = new TestCluster({ nodes: 3 }).boot();
     put(c, 'a');
     put(c, '');
     const watch = c.open(c.leader, WatchService.Watch, { requestUnion: undefined });
     c.run(1000 * MS);
-    c.swap(c.leader); // a checkpoint keeps the counts
+    c.swap(c.leader); // The counts survive a checkpoint.
     const labels = 'grpc_method="Put",grpc_service="etcdserverpb.KV",grpc_type="unary"}';
     const metrics = metricsOf(c, c.leader);
     expect(metrics.get(`grpc_server_started_total{${labels}`)).toBe(2);
@@ -133,7 +133,7 @@ describe('what dashboards of 3.5 ask for', () => {
     expect(c.record(watch).end).toBeUndefined();
   });
 
-  it('has no names that are long gone', () => {
+  it('omit names removed in 3.5', () => {
     const names = [...metricsOf(new TestCluster({ nodes: 1 }).boot()).keys()];
     expect(
       names.filter((name) => /^etcd_debugging_mvcc_(put|delete|txn|db_total_size)/.test(name)),
@@ -142,7 +142,7 @@ describe('what dashboards of 3.5 ask for', () => {
   });
 });
 
-it('a member that was stored before rare things were counted goes on, and counts them', () => {
+it('a member restored from an older checkpoint without rare-event metrics starts counting them', () => {
   const c = new TestCluster({ nodes: 1 });
   c.run(2500 * MS);
   const stored = fromBase64(FORM_14);
@@ -161,7 +161,7 @@ it('a member that was stored before rare things were counted goes on, and counts
   });
 });
 
-it('a leader tells which peer it lost, as 3.5.16 does', () => {
+it('a leader reports a disconnected peer as 3.5.16 does', () => {
   const c = new TestCluster({ nodes: 3 }).boot();
   c.kill((c.leader + 1) % 3);
   c.run(500 * MS);

@@ -1,6 +1,7 @@
 /**
- * `/metrics` in Prometheus' text form: etcd's names, for what means something here. Left out are those of Go's runtime
- * and of the process, of the proxy, and of code paths that are not modelled. The help texts are our own.
+ * `/metrics` in the Prometheus text format, using etcd's names for the metrics that apply to the
+ * simulator. Omits metrics for the Go runtime, the process, the proxy and unmodeled code paths. The
+ * help strings are our own.
  */
 
 import { quotaOf, settingsOf } from '#etcd/server/contract/settings.ts';
@@ -30,7 +31,7 @@ import { wallMicrosOf } from '#etcd/server/contract/time-of-day.ts';
 type Kind = 'gauge' | 'counter' | 'histogram';
 
 interface Sample {
-  /** With its braces, or ''. */
+  /** Label set including braces, or ''. */
   readonly labels: string;
   readonly value: number;
 }
@@ -42,7 +43,9 @@ interface Metric {
   readonly samples: readonly Sample[];
 }
 
-/** A number as Prometheus' Go library prints it: with an exponent from seven digits on. */
+/**
+ * Formats a number as the Prometheus Go client does, using an exponent for seven or more digits.
+ */
 export function goFloat(value: number): string {
   if (value === 0) return '0';
   const exponent = Math.floor(Math.log10(Math.abs(value)));
@@ -60,11 +63,13 @@ const gauge = (name: string, help: string, value: number, labels?: string): Metr
 });
 const flag = (on: boolean): number => (on ? 1 : 0);
 
-/** What a process takes without keys, and for each byte of its database: measured with 10,000 keys of a kilobyte. */
+/**
+ * Baseline process memory, and memory per database byte. Measured with 10,000 keys of 1 KB each.
+ */
 const BARE_PROCESS_BYTES = 31_600_000;
 const PROCESS_PART = 3;
 
-/** Counters of the member by etcd's names. */
+/** Maps etcd's metric names to the member's counters. */
 const COUNTED: readonly (readonly [name: string, counter: Counter, help: string])[] = [
   ['etcd_debugging_lease_granted_total', 'leasesGranted', 'Leases granted.'],
   ['etcd_debugging_lease_renewed_total', 'leasesRenewed', 'Keep-alives that the leader took.'],
@@ -107,7 +112,7 @@ const COUNTED: readonly (readonly [name: string, counter: Counter, help: string]
   ],
 ];
 
-/** @param label of what it is, such as `To="…"`, or '' */
+/** @param label a label such as `To="…"`, or '' */
 function samplesOf(
   { counts, count, sumMicros }: Histogram,
   bounds: readonly number[],
@@ -137,7 +142,7 @@ const histogram = (
   samples: samplesOf(observed, bounds),
 });
 
-/** By the probes of each member. */
+/** Returns peer round-trip times, as measured by the member's probes. */
 const roundTrips = (server: ServerState): Metric => ({
   name: 'etcd_network_peer_round_trip_time_seconds',
   type: 'histogram',
@@ -147,7 +152,7 @@ const roundTrips = (server: ServerState): Metric => ({
     .flatMap(([id, trips]) => samplesOf(trips, TRIP_BUCKETS_MICROS, `To="${formatId(id)}"`)),
 });
 
-/** How long entries took to apply (from 3.5 on) and ranges to read (3.6). */
+/** Returns histograms of apply duration (3.5 and later) and range duration (3.6). */
 function workMetrics({ metrics, config }: ServerState): readonly Metric[] {
   const { hasOlderMetrics, measuresGates } = versionRules(config);
   const applies: Sample[] = [];
@@ -188,7 +193,7 @@ function workMetrics({ metrics, config }: ServerState): readonly Metric[] {
 
 const KINDS = { unary: 'unary', 'server-stream': 'server_stream', bidi: 'bidi_stream' } as const;
 
-/** What the gRPC library counts: each method that was called, each code that was given. */
+/** Returns the gRPC library's counters, by method and status code. */
 function callMetrics(server: ServerState): readonly Metric[] {
   const calls = [...server.metrics.calls].sort(([a], [b]) => (a < b ? -1 : 1));
   const labelsOf = (path: string, code?: number): string => {
@@ -251,17 +256,17 @@ function callMetrics(server: ServerState): readonly Metric[] {
   ];
 }
 
-/** Names that 3.5 has no more. */
+/** Metrics removed in 3.5. */
 const OLDER: ReadonlySet<string> = new Set(
   ['put_total', 'delete_total', 'txn_total', 'db_total_size_in_bytes'].map(
     (name) => `etcd_debugging_mvcc_${name}`,
   ),
 );
 
-/** What 3.6 measures no more. */
+/** Metric removed in 3.6. */
 const ENDED = 'etcd_debugging_mvcc_range_total';
 
-/** What 3.6 measures besides. */
+/** Returns the metrics added in 3.6. */
 function newerMetrics(server: ServerState): readonly Metric[] {
   if (!versionRules(server.config).measuresGates) return [];
   const settings = settingsOf(server.config);
@@ -325,7 +330,10 @@ const perPeer = (
     .sort((a, b) => (a.labels < b.labels ? -1 : 1)),
 });
 
-/** Deviation: followers exchange nothing here, so one does not count that it lost another. */
+/**
+ * Deviation: simulated followers exchange no messages, so they do not count disconnects from each
+ * other.
+ */
 function connectionMetrics(server: ServerState): readonly Metric[] {
   const { metrics } = server;
   const pair = `Local="${formatId(server.self)}",Remote`;
@@ -563,7 +571,7 @@ function metricsOf(server: ServerState): readonly Metric[] {
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** The whole page, by name; each metric with its help and type. */
+/** Renders the `/metrics` page, sorted by name, with HELP and TYPE lines. */
 export function metricsText(server: ServerState): string {
   const text = ({ name, type, help, samples }: Metric): string =>
     `# HELP ${name} ${help}\n# TYPE ${name} ${type}\n${samples.map(({ labels, value }) => `${name}${labels} ${goFloat(value)}\n`).join('')}`;

@@ -1,7 +1,7 @@
 /**
- * What a member does for another that asks by HTTP: promotes a learner, hashes its keys, renews a lease or tells what
- * is left of it. Deviation: where etcd's handler panics and drops the connection (every refusal of a hash in 3.4, an
- * empty question at `/leases/internal`), there is an answer here.
+ * Peer HTTP endpoints for learner promotion, HashKV, lease renewal and lease TTL. Deviation: these
+ * return a response where etcd's handler panics and drops the connection (any hash error in 3.4, or
+ * an empty request to `/leases/internal`).
  */
 
 import {
@@ -36,7 +36,7 @@ import type { LeaseQuestion } from '#etcd/server/state/waits.ts';
 
 export const PROMOTE_PATH = '/members/promote/';
 const UNREADABLE = 'error unmarshalling request';
-/** Go's longest duration, s: what is left of a lease at a member that does not lead. */
+/** Go's maximum duration in seconds, which non-leaders report as a lease's remaining TTL. */
 const FOREVER_SECONDS = 9_223_372_036n;
 
 const refuse = (
@@ -47,7 +47,7 @@ const refuse = (
   headers: readonly Header[] = [],
 ): void => sendPlainError(server, ask.item.id, framingOf(ask, status, headers), text, ask.event);
 
-/** Goes on as a call of that method, which gRPC's checks and counters do not see. */
+/** Opens a call to `method`, bypassing the gRPC checks and counters. */
 function open(
   server: ServerState,
   { item, event: cause }: ParsedHttpRequest,
@@ -74,7 +74,7 @@ function open(
   return call;
 }
 
-/** The id is decimal here. */
+/** Serves a promotion request. The member ID in the path is decimal. */
 export function servePromotion(server: ServerState, ask: ParsedHttpRequest): void {
   if (isRefused(server, ask, 'POST')) return;
   const id = ask.path.slice(PROMOTE_PATH.length);
@@ -87,7 +87,10 @@ export function servePromotion(server: ServerState, ask: ParsedHttpRequest): voi
   );
 }
 
-/** As Go's own JSON reads it: a name in any case, and a bare whole number. */
+/**
+ * Parses the revision as Go's encoding/json does: a case-insensitive field name and an unquoted
+ * integer.
+ */
 function revisionIn(body: Bytes): number | undefined {
   const scanned = scanJsonTexts(fromUtf8(body));
   const node = scanned.type === 'ok' && scanned.nodes.length === 1 ? scanned.nodes[0] : undefined;
@@ -140,7 +143,7 @@ function questionIn({ path, item }: ParsedHttpRequest): LeaseQuestion | undefine
   }
 }
 
-/** Who is asked here does not ask the leader in turn. */
+/** Serves a peer's lease request without forwarding it to the leader. */
 export function serveLease(server: ServerState, ask: ParsedHttpRequest): void {
   if (ask.item.method !== 'POST') return refuse(server, ask, 405, 'Method Not Allowed');
   const question = questionIn(ask);

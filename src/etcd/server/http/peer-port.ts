@@ -1,6 +1,6 @@
 /**
- * What members ask each other by HTTP, for whoever asks at that port. Raft's own messages travel otherwise here
- * (`src/etcd/server/loop`).
+ * HTTP endpoints on the peer port, available to any caller. Simulated Raft messages do not use them
+ * (see `src/etcd/server/loop`).
  */
 
 import { rfc3339 } from '#etcd/v2store/event.ts';
@@ -61,7 +61,10 @@ export function servePeer(server: ServerState, ask: ParsedHttpRequest): void {
   else serveOthers(server, ask);
 }
 
-/** Raft's paths take messages of members: to anybody else they say what is missing. */
+/**
+ * Serves the remaining peer paths. The Raft paths only accept member traffic, so other callers get
+ * etcd's error responses.
+ */
 function serveOthers(server: ServerState, ask: ParsedHttpRequest): void {
   const { path, item, event } = ask;
   const own: Header = ['X-Etcd-Cluster-Id', formatId(server.clusterId)];

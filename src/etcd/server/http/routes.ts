@@ -1,6 +1,6 @@
 /**
- * HTTP requests to a member: version, health, metrics, the JSON gateway; what else is asked for is not found, in Go's
- * words.
+ * Routes HTTP requests to version, health, metrics and the JSON gateway. Any other path gets Go's
+ * 404 response.
  */
 
 import { simTime } from '#base/brand.ts';
@@ -39,7 +39,7 @@ import { serveV2 } from '#etcd/server/v2/routes.ts';
 import { gatewayOf, servesV2, versionRules } from '#etcd/server/contract/versions.ts';
 import { metricsUrlsOf } from '#etcd/server/contract/settings.ts';
 
-/** An HTTP request. Before this member serves, that of a client waits. */
+/** Handles an HTTP request. Client requests wait until the member is serving. */
 export function onHttp(server: ServerState, item: HttpItem): void {
   const isPeer = cameTo(server, item, [...server.config.peerUrls, ...server.config.listenPeerUrls]);
   if (!server.loop.isServing && !isPeer) {
@@ -74,7 +74,10 @@ export function onHttp(server: ServerState, item: HttpItem): void {
   else serveClient(server, ask);
 }
 
-/** All ports lead to this member; the request's host tells which was meant. */
+/**
+ * Reports whether the request was addressed to one of `urls`. All ports share one handler, so the
+ * Host header identifies the port.
+ */
 function cameTo(server: ServerState, item: HttpItem, urls: readonly string[]): boolean {
   const host = headerOf(item, 'host');
   const portOf = (text: string): string => /:(\d+)\/*$/.exec(text)?.[1] ?? '';
@@ -86,7 +89,7 @@ function cameTo(server: ServerState, item: HttpItem, urls: readonly string[]): b
   );
 }
 
-/** A path without empty, `.` and `..` segments, as Go's mux wants it. */
+/** Removes empty, `.` and `..` segments, as Go's ServeMux does. */
 function cleanPath(path: string): string {
   const out: string[] = [];
   for (const segment of path.split('/')) {
@@ -109,8 +112,8 @@ function redirect(server: ServerState, ask: ParsedHttpRequest, to: string): void
 }
 
 /**
- * What Go's server says to a target that it cannot read, before any handler: no date, no length, and the connection
- * ends.
+ * Rejects a malformed request target as Go's server does before any handler runs: with no date or
+ * length, closing the connection.
  */
 function refuseTarget(server: ServerState, { id, cause }: HttpItem): void {
   const headers: readonly Header[] = [
@@ -140,7 +143,7 @@ function serveClient(server: ServerState, ask: ParsedHttpRequest): void {
   } else serveMonitoring(server, ask, !servesV2(server.config));
 }
 
-/** Health and metrics: all that a port of `--listen-metrics-urls` has. */
+/** Serves health and metrics, the only endpoints on a `--listen-metrics-urls` port. */
 function serveMonitoring(server: ServerState, ask: ParsedHttpRequest, withProbes: boolean): void {
   const { path, item, event } = ask;
   const checks =
@@ -168,7 +171,7 @@ const FLOW_NAMES = {
   snapshot: 'StateSnapshot',
 } as const;
 
-/** As etcd's Raft library writes it. */
+/** Formats the Raft status as etcd's Raft library does. */
 function raftStatus(server: ServerState): string {
   const { id, term, vote, commit, lead, role, applied, progressById, transferee } = basicStatusOf(
     coreOf(server),
@@ -183,7 +186,7 @@ function raftStatus(server: ServerState): string {
   );
 }
 
-/** 3.4's log level, which can be set and changes nothing here. */
+/** Serves 3.4's log level endpoint. The level is validated but has no effect. */
 function serveLogLevel(server: ServerState, ask: ParsedHttpRequest): void {
   const { item, event } = ask;
   const scanned = scanJson(fromUtf8(item.body));
@@ -214,7 +217,7 @@ function serveLogLevel(server: ServerState, ask: ParsedHttpRequest): void {
 
 const LOG_LEVELS = /^(?:c|critical|[0-5]|e|error|w|warning|n|notice|i|info|d|debug|t|trace)$/i;
 
-/** A number of hours, minutes, seconds, milli-, micro- or nanoseconds, as gRPC writes it. */
+/** gRPC timeout format: a number followed by a unit, from hours to nanoseconds. */
 const GRPC_TIMEOUT = /^[-+]?\d{1,18}[HMSmun]$/;
 const UNIT_MICROS: Readonly<Record<string, number>> = {
   H: 3.6e9,
@@ -225,7 +228,10 @@ const UNIT_MICROS: Readonly<Record<string, number>> = {
   n: 0.001,
 };
 
-/** A certificate's name is nothing to the gateway, which asks the server in its own. */
+/**
+ * The gateway calls the server under its own identity, so it cannot use a client certificate's
+ * common name.
+ */
 const NAMELESS =
   'CommonName of client sending a request against gateway will be ignored and not used as expected';
 
@@ -246,8 +252,8 @@ function serveGateway(server: ServerState, ask: ParsedHttpRequest): void {
     else refuseCall(server, ask, { code: Code.NotFound, message: 'Not Found' });
     return;
   }
-  // The gateway's way around clients that can only send forms: it reads the form for itself, so that a POST of one has
-  // no body.
+  // Method override for clients that can only send forms. The gateway consumes the form, so the
+  // resulting POST has no body.
   const isForm =
     item.method === 'POST' &&
     headerOf(item, 'content-type') === 'application/x-www-form-urlencoded';
@@ -266,7 +272,7 @@ function serveGateway(server: ServerState, ask: ParsedHttpRequest): void {
     });
     return;
   }
-  // 0 is no limit.
+  // 0 means no timeout.
   const micros = Number(timeout.slice(0, -1)) * (UNIT_MICROS[timeout.slice(-1)] ?? 0);
   if (micros !== 0 && micros < 1) return refuseCall(server, ask, DEADLINE_EXCEEDED);
   openGatewayCall(
@@ -279,7 +285,8 @@ function serveGateway(server: ServerState, ask: ParsedHttpRequest): void {
 }
 
 /**
- * The values of a body one after the other: a stream's client may say several things. A broken one takes what is left.
+ * Splits a body into consecutive JSON values, since a streaming client can send several. A
+ * malformed value consumes the rest.
  */
 function jsonValues(text: string): readonly string[] {
   const values: string[] = [];
@@ -302,7 +309,7 @@ function jsonValues(text: string): readonly string[] {
   return rest.trim() === '' ? values : [...values, rest];
 }
 
-/** The gateway's own refusal, before there is a call. */
+/** Sends a gateway error before any call is opened. */
 function refuseCall(
   server: ServerState,
   { item, event }: ParsedHttpRequest,
@@ -328,7 +335,8 @@ function openGatewayCall(server: ServerState, ask: ParsedHttpRequest, method: Me
       ? messageFromProtoJson(type, json, gateway === '3.5 of Debian')
       : messageFromJson(type, json);
   const decoded = read(method.requestType, first);
-  // The newer gateway opens a stream of two directions before it reads, and goes on without what it cannot read.
+  // The newer gateway opens a bidirectional stream before reading, and keeps it open if the body is
+  // malformed.
   const isPassedOver = isNewer && method.kind === 'bidi' && decoded.type === 'error';
   if (decoded.type === 'error' && !isPassedOver) {
     const error = {
@@ -346,7 +354,7 @@ function openGatewayCall(server: ServerState, ask: ParsedHttpRequest, method: Me
   const body = isUnsaid ? EMPTY_BYTES : method.request.encode(decoded.message).finish();
   const trailers = isNewer && /trailers/i.test(headerOf(item, 'te')) ? { takesTrailers: true } : {};
   const http = { kind: isStream ? 'stream' : 'unary', started: false, ...trailers } as const;
-  // What says nothing but defaults is empty on the wire, and still is a message.
+  // A message with only default values is empty on the wire but must still be delivered.
   const isEmptyMessage = method.kind === 'bidi' && body.length === 0 && !isUnsaid;
   const requireLeader = headerOf(item, 'grpc-metadata-hasleader') === 'true';
   openCall(
@@ -366,7 +374,7 @@ function openGatewayCall(server: ServerState, ask: ParsedHttpRequest, method: Me
     onClientItem(server, { type: 'call-message', id: item.id, body, cause: event });
   for (const value of isPassedOver ? [] : more) {
     const next = read(method.requestType, value);
-    if (next.type === 'error') break; // the gateway stops reading there, and the stream goes on
+    if (next.type === 'error') break; // The gateway stops reading, but the stream stays open.
     onClientItem(server, {
       type: 'call-message',
       id: item.id,
@@ -374,12 +382,12 @@ function openGatewayCall(server: ServerState, ask: ParsedHttpRequest, method: Me
       cause: event,
     });
   }
-  // The gateway has sent all that it has to say.
+  // The gateway has no more requests to send.
   if (method === LeaseService.LeaseKeepAlive)
     onClientItem(server, { type: 'call-half-close', id: item.id, cause: event });
 }
 
-/** Takes up what came before this member served. */
+/** Processes the requests that arrived before the member was serving. */
 export function releaseHeld(server: ServerState): void {
   if (!server.loop.isServing || server.held.length === 0) return;
   for (const item of server.held.splice(0)) {

@@ -3,7 +3,7 @@ import { Calls } from '#etcd/server/state/calls.ts';
 import { NO_EVENT, simTime } from '#base/brand.ts';
 import { Reader, Writer } from '#base/codec.ts';
 
-it('a stored call keeps its deadline and its wish for trailers', () => {
+it('a restored call keeps its deadline and trailer preference', () => {
   const call = {
     id: { client: 1, call: 2 },
     method: '/m',

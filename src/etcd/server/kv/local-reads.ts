@@ -1,6 +1,5 @@
 /**
- * Reads from this member's own state, once nothing stands against them: ranges, read-only transactions, the list of
- * members.
+ * Serves ranges, read-only transactions and member lists from local state once it is safe to read.
  */
 
 import {
@@ -24,7 +23,7 @@ import { spoiltRange } from '#etcd/server/kv/planted-faults.ts';
 import { warnOfSlowRead } from '#etcd/server/logging/slow-request.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 
-/** Does what a waiting read asked for, and answers it. */
+/** Executes a pending read and sends the response. */
 export function serveRead(server: ServerState, read: CallRead): void {
   const { call: id, body, event: cause } = read;
   const call = server.calls.get(id);
@@ -83,7 +82,7 @@ const spoiltIfBroken = (
 ): RangeResponse =>
   server.config.broken.length === 0 ? response : spoiltRange(server, request, response, id.call);
 
-/** While the backend is busy a read waits (apply/queue.ts). */
+/** Queues the read if the backend is busy (apply/queue.ts). */
 function isHeldUp(server: ServerState, read: CallRead): boolean {
   if (server.loop.backend.type === 'idle') return false;
   server.loop.blockedReads.push(read);

@@ -1,7 +1,7 @@
 /**
- * Faults towards clients that a run can have on purpose, to prove that each promise is looked at: what a member says on
- * watches and reads, and bits that rot in its store. Each is a rule of `#base/broken-rule.ts`; nothing here happens
- * in a real run.
+ * Deliberate client-visible bugs that prove each guarantee is checked: wrong watch and read
+ * responses, and bit rot in the store. Each is a rule in `#base/broken-rule.ts`, and none is active
+ * in a normal run.
  */
 
 import type {
@@ -19,7 +19,7 @@ import type { ServerState } from '#etcd/server/state/server-state.ts';
 
 type Answer = Partial<WatchResponse> & Pick<WatchResponse, 'events'>;
 
-/** What is sent in the place of an answer of a watch. */
+/** Returns the corrupted responses to send in place of a watch response. */
 export function spoiltWatch(server: ServerState, answer: Answer): readonly Answer[] {
   const revision = Number(answer.header?.revision ?? 0n);
   const { events } = answer;
@@ -56,7 +56,7 @@ const earlierEvents = ({ machine: { kv } }: ServerState, revision: number) =>
     }),
   );
 
-/** What is answered in the place of a range: another value, or what was true some revisions ago. */
+/** Corrupts a range response with wrong values or data from an earlier revision. */
 export function spoiltRange(
   server: ServerState,
   request: RangeRequest,
@@ -86,22 +86,23 @@ export function spoiltRange(
 const STALE_BY = 20;
 
 /**
- * etcd's issue 17529, brought back on purpose: a watcher whose history was compacted, and whose stream has no room to
- * be told so, is moved on to the newest revision. It hears neither of the events in between nor of its end.
+ * Deliberately reintroduces etcd issue 17529. A compacted watcher whose stream is too full for the
+ * cancellation skips to the latest revision. It receives neither the missed events nor the
+ * cancellation.
  */
 export function skipSlow({ machine: { kv } }: ServerState): void {
   for (const watcher of kv.unsyncedWithoutRoom()) {
     if (watcher.minRevision >= kv.compactRevision) continue;
     watcher.minRevision = kv.currentRevision + 1;
-    // The next pass finds it ahead of the store.
+    // The next sync pass will find it ahead of the store.
     watcher.restored = true;
   }
 }
 
-/** How many revisions back a value rots. */
+/** Age of the value to corrupt, in revisions. */
 const ROT_AGE = 20;
 
-/** Changes a value of the past that no newer read shows, in the store of one member. */
+/** Corrupts a historical value in one member's store. Reads at newer revisions do not show it. */
 export function rotHistory(server: ServerState): void {
   if (!isRuleDisabled(server.config, 'rot-history') || !server.config.name.endsWith('2')) return;
   const { kv } = server.machine;
@@ -109,6 +110,6 @@ export function rotHistory(server: ServerState): void {
   if (old === undefined || old.tombstone || (kv.get(old.key)?.modRevision ?? 0) === old.modRevision)
     return;
   const rotten: Partial<StoredRevision> = { value: utf8('rotten') };
-  Object.assign(old, rotten); // the record in the store itself
+  Object.assign(old, rotten); // `old` is the stored record, not a copy.
   kv.size.altered(old);
 }

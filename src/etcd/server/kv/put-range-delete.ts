@@ -1,6 +1,7 @@
 /**
- * Puts, deletes and ranges on the state machine, with etcd's answers (server/etcdserver/apply.go). A request that is
- * refused here is refused by every member alike, after its entry was committed.
+ * Applies puts, deletes and ranges to the state machine, with etcd's responses
+ * (server/etcdserver/apply.go). Errors here occur after the entry is committed, so every member
+ * rejects the request the same way.
  */
 
 import { applied, type Applied, refused } from '#etcd/server/responses/applied.ts';
@@ -32,7 +33,7 @@ export interface LeaseLookup {
   has(id: LeaseId): boolean;
 }
 
-/** Where a range reads: the store, or an open transaction. */
+/** Source for a range read: the store or an open transaction. */
 export interface ReadView {
   range(request: EngineRange): RangeResult | MvccError;
 }
@@ -50,21 +51,24 @@ const refuseMissingKey = (view: ReadView, r: PutRequest): ApiError | undefined =
 const refuseMissingLease = (r: PutRequest, leases: LeaseLookup): ApiError | undefined =>
   r.lease !== 0n && !leases.has(leaseId(r.lease)) ? ERRORS.LeaseNotFound : undefined;
 
-/** Why a put cannot be done now. Of two reasons etcd names the lease. */
+/**
+ * Returns the error for a put that cannot be applied. As in etcd, a missing lease takes precedence
+ * over a missing key.
+ */
 export const refusePut = (
   view: ReadView,
   r: PutRequest,
   leases: LeaseLookup,
 ): ApiError | undefined => refuseMissingLease(r, leases) ?? refuseMissingKey(view, r);
 
-/** The same for a put in a transaction, where etcd names the key. */
+/** Validates a put in a transaction, where a missing key takes precedence. */
 export const refusePutInTxn = (
   view: ReadView,
   r: PutRequest,
   leases: LeaseLookup,
 ): ApiError | undefined => refuseMissingKey(view, r) ?? refuseMissingLease(r, leases);
 
-/** Puts a key in an open transaction that {@link refusePut} let through. */
+/** Applies a put in an open transaction. The request must have passed {@link refusePut}. */
 export function putIn(txn: WriteTxn, r: PutRequest): PutResponse {
   const before = r.ignoreValue || r.ignoreLease ? current(txn, r.key) : undefined;
   const value = r.ignoreValue && before !== undefined ? before.value : r.value;
@@ -76,7 +80,7 @@ export function putIn(txn: WriteTxn, r: PutRequest): PutResponse {
   };
 }
 
-/** Deletes an interval in an open transaction. */
+/** Deletes a key range in an open transaction. */
 export function deleteIn(txn: WriteTxn, r: DeleteRangeRequest): DeleteRangeResponse {
   const old = txn.deleteRange(r.key, r.rangeEnd);
   return {

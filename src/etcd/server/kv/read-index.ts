@@ -1,7 +1,7 @@
 /**
- * Linearizable reads by ReadIndex (server/etcdserver/v3_server.go, linearizableReadLoop): ask the leader for an index
- * that is safe, wait until it is applied here, read. Asked again every 500 ms; given up after the request timeout or
- * when the leader changes.
+ * Linearizable reads using ReadIndex (linearizableReadLoop in server/etcdserver/v3_server.go). The
+ * member requests a read index from the leader, waits until it has applied that index, then reads.
+ * The request is retried every 500 ms and fails on timeout or when the leader changes.
  */
 
 import { ERRORS, type ApiError } from '#etcd/api/errors.ts';
@@ -20,16 +20,16 @@ import { coreOf, requestTimeoutMicros, type ServerState } from '#etcd/server/sta
 import { warnOfSlowRead } from '#etcd/server/logging/slow-request.ts';
 import type { PendingRead } from '#etcd/server/state/reads.ts';
 
-/** Time after which the question is asked again, µs. */
+/** ReadIndex retry interval, in µs. */
 export const READ_INDEX_RETRY_MICROS = 500_000;
 
-/** Big-endian, where the codec is little-endian. */
+/** The context is big-endian, but the codec is little-endian. */
 const contextOf = (requestId: bigint): Bytes => new Writer(8).u64(requestId).finish().toReversed();
 
 const requestOf = (context: Bytes): bigint =>
   context.length === 8 ? new Reader(context.toReversed()).u64() : 0n;
 
-/** A call joins the next round. */
+/** Queues a call for the next ReadIndex round. */
 export function requestRead(server: ServerState, call: CallId, body: Bytes, cause: EventId): void {
   const { reads } = server;
   const request = reads.nextRequestId;
@@ -42,7 +42,8 @@ export function requestRead(server: ServerState, call: CallId, body: Bytes, caus
 }
 
 /**
- * Starts a round if reads wait and none is under way. Called once in a step, so that the reads of one instant share it.
+ * Starts a round if reads are waiting and none is in flight. Called once per step, so that reads
+ * from the same step share a round.
  */
 export function startReadRound(server: ServerState): void {
   const { reads } = server;
@@ -59,11 +60,12 @@ export function startReadRound(server: ServerState): void {
     deadline: simTime(now + requestTimeoutMicros(server)),
   };
   server.raft.readIndex(contextOf(requestId));
-  // Another member is asked, and the core says nothing of it: its question comes from the newest read of the round.
+  // The core emits no event when it forwards the request to the leader, so use the newest read in
+  // the round as the cause.
   if (coreOf(server).lead !== server.self) server.out.lastRaft = batch.at(-1)?.event;
 }
 
-/** The core names an index that is safe. */
+/** Handles a read index confirmed by the core. */
 export function onReadState(server: ServerState, state: ReadState, cause: EventId): void {
   const { reads } = server;
   const { phase } = reads;
@@ -87,7 +89,7 @@ export function onReadState(server: ServerState, state: ReadState, cause: EventI
   onAppliedForReads(server);
 }
 
-/** Serves the round whose index is applied now. */
+/** Serves the current round once its read index is applied. */
 export function onAppliedForReads(server: ServerState): void {
   const { phase } = server.reads;
   if (phase.type !== 'applying' || server.machine.appliedIndex < phase.index) return;
@@ -110,20 +112,26 @@ function onConfirmed(server: ServerState, read: PendingRead, event: EventId): vo
   }
 }
 
-/** The leader changed: the index asked for may never come (etcd: ErrLeaderChanged). */
+/**
+ * Fails the pending round on a leader change, since its read index may never arrive (etcd's
+ * ErrLeaderChanged).
+ */
 export function onLeaderChangedForReads(server: ServerState, cause: EventId): void {
   const { phase } = server.reads;
   if (phase.type === 'asking') failRound(server, phase.batch, ERRORS.LeaderChanged, cause);
   else if (phase.type === 'idle') server.reads.nextRequestId = server.ids.next();
 }
 
-/** Asks again: the first commit of a leader's term has made an answer possible (etcd 3.5). */
+/**
+ * Retries ReadIndex after the first commit of a leader's term, when the leader becomes able to
+ * respond (etcd 3.5).
+ */
 export function askAgain(server: ServerState): void {
   const { phase } = server.reads;
   if (phase.type === 'asking') server.raft.readIndex(contextOf(phase.requestId));
 }
 
-/** Retries and gives up. */
+/** Retries or times out the pending round. */
 export function onReadTimers(server: ServerState, cause: EventId): void {
   const { phase } = server.reads;
   if (phase.type !== 'asking') return;
@@ -144,7 +152,7 @@ export function onReadTimers(server: ServerState, cause: EventId): void {
   }
 }
 
-/** When {@link onReadTimers} has something to do. */
+/** Returns the next time that {@link onReadTimers} needs to run. */
 export function nextReadTimer(server: ServerState): SimTime | undefined {
   const { phase } = server.reads;
   return phase.type === 'asking' ? simTime(Math.min(phase.retryAt, phase.deadline)) : undefined;

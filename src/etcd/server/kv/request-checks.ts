@@ -1,4 +1,7 @@
-/** What etcd refuses before it proposes or reads anything (server/etcdserver/api/v3rpc/key.go). */
+/**
+ * Request validation that etcd performs before proposing or reading
+ * (server/etcdserver/api/v3rpc/key.go).
+ */
 
 import { ERRORS, type ApiError, Code } from '#etcd/api/errors.ts';
 import type { VersionRules } from '#etcd/server/contract/versions.ts';
@@ -13,7 +16,7 @@ import {
   type TxnRequest,
 } from '#etcd/api/gen/rpc.ts';
 
-/** Why a request is refused; undefined if it is well-formed. */
+/** A validation error, or undefined if the request is well-formed. */
 export type Refusal = ApiError | undefined;
 
 const INVALID_SORT: ApiError = {
@@ -44,7 +47,7 @@ export function checkPut(r: PutRequest): Refusal {
 export const checkDelete = (r: DeleteRangeRequest): Refusal =>
   r.key.length === 0 ? ERRORS.EmptyKey : undefined;
 
-/** @param maxOps `--max-txn-ops`; nested transactions have what their parents leave */
+/** @param maxOps `--max-txn-ops`; nested transactions get the budget left by their parents */
 export function checkTxn(r: TxnRequest, maxOps: number, rules: VersionRules): Refusal {
   const refusal = checkTxnShape(r, maxOps, rules);
   if (refusal !== undefined) return refusal;
@@ -75,6 +78,6 @@ function checkOp(op: RequestOp, maxOps: number, rules: VersionRules): Refusal {
     case 'requestTxn':
       return checkTxnShape(op.request.value, maxOps, rules);
     case undefined:
-      return ERRORS.KeyNotFound; // an empty operation, in etcd's words
+      return ERRORS.KeyNotFound; // etcd's error for an empty operation.
   }
 }

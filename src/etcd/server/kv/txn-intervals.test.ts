@@ -17,7 +17,7 @@ const txn = (success: readonly RequestOp[], failure: readonly RequestOp[] = []):
   request: { type: 'requestTxn', value: TxnRequest.create({ success, failure }) },
 });
 
-describe('writes of one branch overlap', () => {
+describe('hasOverlappingWrites', () => {
   it.each([
     ['a key put twice', [put('a'), put('a')], true],
     ['two keys', [put('a'), put('b')], false],

@@ -1,7 +1,7 @@
 /**
- * Whether one branch of a transaction would write a key twice: two puts, or a put inside a deleted interval
- * (v3rpc/key.go, checkIntervals). Puts in the two branches of a nested transaction may name the same key, since only
- * one of them happens. Deletes may overlap.
+ * Detects whether one branch of a transaction writes a key twice, through two puts or a put inside
+ * a deleted range (checkIntervals in v3rpc/key.go). The two branches of a nested transaction may
+ * put the same key, since only one runs. Deletes may overlap.
  */
 
 import type { RequestOp } from '#etcd/api/gen/rpc.ts';
@@ -17,12 +17,12 @@ export const hasOverlappingWrites = (ops: readonly RequestOp[]): boolean =>
   writesOf(ops) === undefined;
 
 /**
- * etcd's interval tree takes the one zero byte that means "everything from the key on" as an end before the key: it
- * holds nothing (recorded).
+ * A range end of one zero byte means "all keys from here", but etcd's interval tree treats it as
+ * ending before the key, so the interval is empty (confirmed by recording).
  */
 const isFromKey = (rangeEnd: Bytes): boolean => rangeEnd.length === 1 && rangeEnd[0] === 0;
 
-/** What the operations write; undefined if they overlap. */
+/** Collects the operations' writes. Returns undefined if they overlap. */
 function writesOf(ops: readonly RequestOp[]): Writes | undefined {
   const deletes: KeyRange[] = [];
   for (const { request } of ops) {

@@ -1,7 +1,7 @@
 /**
- * Transactions on the state machine (server/etcdserver/apply.go): the comparisons choose the path through all nested
- * transactions before anything is written, then the operations of that path happen in order, at one revision. An
- * operation that cannot be done refuses the whole transaction.
+ * Applies transactions to the state machine (server/etcdserver/apply.go). The comparisons select a
+ * path through all nested transactions before anything is written. The operations on that path then
+ * run in order, at a single revision. If any is invalid, the whole transaction is rejected.
  */
 
 import { applied, type Applied, refused } from '#etcd/server/responses/applied.ts';
@@ -32,26 +32,29 @@ import {
 } from '#etcd/server/kv/put-range-delete.ts';
 import { revisionHeader } from '#etcd/server/responses/kv-messages.ts';
 
-/** Which branch a transaction takes, and those nested in that branch, in order. */
+/** The branch that a transaction takes, and the paths of its nested transactions in order. */
 interface TxnPath {
   readonly succeeded: boolean;
   readonly nested: readonly TxnPath[];
 }
 
 /**
- * True if it only reads: then it needs no entry of the log. A nested transaction counts as a write, whatever is in it,
- * as in etcd.
+ * Reports whether a transaction only reads and so needs no log entry. As in etcd, a nested
+ * transaction always counts as a write.
  */
 export const isReadOnlyTxn = (r: TxnRequest): boolean =>
   [...r.success, ...r.failure].every(({ request }) => request?.type === 'requestRange');
 
-/** True if all its operations are reads that ask for the member's own, maybe stale, state. */
+/** Reports whether every operation is a serializable (local, possibly stale) read. */
 export const isSerializableTxn = (r: TxnRequest): boolean =>
   [...r.success, ...r.failure].every(
     ({ request }) => request?.type === 'requestRange' && request.value.serializable,
   );
 
-/** Applies a transaction. @param openTxn opens the store's write transaction */
+/**
+ * Applies a transaction.
+ * @param openTxn opens the store's write transaction
+ */
 export function applyTxn(
   store: MvccStore,
   openTxn: () => WriteTxn,
@@ -103,11 +106,14 @@ function holdsFor(c: Compare, kv: KeyValue | undefined): boolean {
     case Compare_CompareResult.LESS:
       return order < 0;
     default:
-      return true; // etcd refuses only by the relations that it knows
+      return true; // etcd only fails comparisons whose operator it recognizes.
   }
 }
 
-/** How the key compares to the wanted value; a value of another kind than the target counts as absent. */
+/**
+ * Compares the key's target field with the expected value. An expected value of the wrong kind is
+ * treated as unset.
+ */
 function orderOf(c: Compare, kv: KeyValue | undefined): number {
   const want = c.targetUnion;
   const number = (
@@ -131,11 +137,14 @@ function orderOf(c: Compare, kv: KeyValue | undefined): number {
     case Compare_CompareTarget.LEASE:
       return number('lease', kv?.lease ?? 0n);
     default:
-      return 0; // likewise for a target
+      return 0; // An unknown target compares as equal.
   }
 }
 
-/** Why an operation on the path cannot be done: puts first, then ranges, as etcd checks them. */
+/**
+ * Returns the first error among the operations on the path. Like etcd, checks puts first, then
+ * ranges.
+ */
 function refuseOps(
   store: MvccStore,
   r: TxnRequest,

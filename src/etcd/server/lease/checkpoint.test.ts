@@ -9,10 +9,10 @@ import { MS, TestCluster } from '#etcd/server/testing/cluster.ts';
 const SECOND = 1000 * MS;
 const MINUTE = 60 * SECOND;
 const TTL = 1000n;
-/** Fewer ticks in long tests: half a second, and five of an election. */
+/** A 500 ms heartbeat and a 5 s election timeout reduce the number of ticks in long tests. */
 const SLOW = { heartbeatMicros: 500 * MS, electionMicros: 5 * SECOND };
 
-/** A cluster with a lease of 1000 s that is `age` µs old. */
+/** Creates a cluster with a 1000 s lease that is `age` µs old. */
 function aged(settings: MemberConfig['settings'], age: number, config: Partial<MemberConfig> = {}) {
   const c = new TestCluster({
     nodes: 3,
@@ -27,7 +27,7 @@ function aged(settings: MemberConfig['settings'], age: number, config: Partial<M
 const left = (c: TestCluster): number =>
   Number(c.call(c.leader, LeaseService.LeaseTimeToLive, { ID: 7n }).response?.TTL ?? -1n);
 
-/** Another member leads. */
+/** Forces a leader change. */
 function replaceLeader(c: TestCluster): void {
   const { leader } = c;
   c.kill(leader);
@@ -36,15 +36,15 @@ function replaceLeader(c: TestCluster): void {
   c.run(SECOND);
 }
 
-describe('what a new leader gives a lease that is 11 minutes old', () => {
-  it('is its full time without checkpoints', () => {
+describe('TTL of an 11-minute-old lease under a new leader', () => {
+  it('is the full TTL without checkpoints', () => {
     const { c } = aged({}, 11 * MINUTE);
     replaceLeader(c);
     expect(left(c)).toBeGreaterThan(990);
   });
 
   it.each(['3.4.23', '3.5'] as const)(
-    'is what was left at the last checkpoint, ten minutes after the grant, in %s',
+    'is the remainder at the last checkpoint, ten minutes after the grant, in %s',
     (profile) => {
       const { c } = aged({ leaseCheckpoint: true }, 11 * MINUTE, { profile });
       expect(left(c)).toBe(340);
@@ -54,7 +54,7 @@ describe('what a new leader gives a lease that is 11 minutes old', () => {
     },
   );
 
-  it('is its full time again once it was renewed', () => {
+  it('is the full TTL after a renewal', () => {
     const { c, leader } = aged({ leaseCheckpoint: true }, 11 * MINUTE);
     c.http((leader + 1) % 3, 'POST', '/v3/lease/keepalive', '{"ID":7}');
     c.run(SECOND);
@@ -69,7 +69,7 @@ describe('what a new leader gives a lease that is 11 minutes old', () => {
     ['3.6', false, true],
     ['3.4.23', true, false],
   ] as const)(
-    'after all were restarted depends on what is stored: %s, persist %s',
+    'survives a cluster restart only if checkpoints are persisted: %s, persist %s',
     (profile, leaseCheckpointPersist, isStored) => {
       const { c } = aged({ leaseCheckpoint: true, leaseCheckpointPersist }, 11 * MINUTE, {
         profile,
@@ -83,7 +83,7 @@ describe('what a new leader gives a lease that is 11 minutes old', () => {
     },
   );
 
-  it('is not stored by members of 3.6 while their cluster is of 3.5', () => {
+  it('is not persisted by 3.6 members while the cluster version is 3.5', () => {
     const { c } = aged({ leaseCheckpoint: true }, 6 * MINUTE, { profile: '3.5' });
     c.slots.forEach((_, i) => c.kill(i));
     for (const [i, slot] of c.slots.slice(0, 2).entries()) {
@@ -97,9 +97,10 @@ describe('what a new leader gives a lease that is 11 minutes old', () => {
 });
 
 describe('a renewal that clears a checkpoint', () => {
-  it('is answered when the clearing is applied, and not before', () => {
+  it('responds only after the cleared checkpoint is applied', () => {
     const { c, leader } = aged({ leaseCheckpoint: true }, 11 * MINUTE);
-    c.isCut = (from, to) => from !== leader && to === leader; // nobody confirms what the leader proposes
+    // The leader's proposals are not acknowledged.
+    c.isCut = (from, to) => from !== leader && to === leader;
     const call = c.http(leader, 'POST', '/v3/lease/keepalive', '{"ID":7}');
     c.run(200 * MS);
     expect(c.record(call).messages).toEqual([]);
@@ -110,7 +111,7 @@ describe('a renewal that clears a checkpoint', () => {
     expect(left(c)).toBeGreaterThan(990);
   });
 
-  it('answers the requests of a stream in their order', () => {
+  it('keeps the responses on a stream in request order', () => {
     const { c, leader } = aged({ leaseCheckpoint: true }, 11 * MINUTE);
     c.call(leader, LeaseService.LeaseGrant, { ID: 8n, TTL: 100n });
     const call = c.open(leader, LeaseService.LeaseKeepAlive, { ID: 7n });
@@ -133,24 +134,24 @@ describe('a renewal that clears a checkpoint', () => {
 });
 
 describe('checkpoints', () => {
-  it('are made every five minutes of leases with more than that left, and of no others', () => {
+  it('are taken every five minutes, only for leases with more than five minutes left', () => {
     const { c, leader } = aged({ leaseCheckpoint: true }, 0);
     c.call(leader, LeaseService.LeaseGrant, { ID: 8n, TTL: 300n });
     c.run(4 * MINUTE + 58 * SECOND);
     const before = c.status(leader).applied;
-    c.run(4 * SECOND); // 7 is checkpointed, 8 expires
+    c.run(4 * SECOND); // Lease 7 is checkpointed and lease 8 expires.
     expect(c.status(leader).applied).toBe(before + 2);
     c.run(4 * MINUTE + 50 * SECOND);
     expect(c.status(leader).applied).toBe(before + 2);
     c.run(10 * SECOND);
     expect(c.status(leader).applied).toBe(before + 3);
-    c.run(6 * MINUTE); // no more: 400 s were left, then 100
+    c.run(6 * MINUTE); // The last checkpoint: 400 s were left, and now only 100 s are.
     expect(c.status(leader).applied).toBe(before + 4);
     c.run(2 * MINUTE);
     expect(c.call(leader, LeaseService.LeaseLeases, {}).response?.leases).toEqual([]);
   });
 
-  it('are part of a member’s encoding', () => {
+  it('survive serializing and restoring a member', () => {
     const { c, leader } = aged({ leaseCheckpoint: true }, 4 * MINUTE);
     c.swap(leader);
     c.run(2 * MINUTE);

@@ -1,24 +1,26 @@
 /**
- * Whether a leader may decide about leases by itself. One whose loop stood still, for instance on a slow disk, may have
- * been deposed without knowing: it would end leases that its successor has renewed, and renew those that its successor
- * lets end (etcd issue 15247; 3.4.23 does). 3.5 makes sure by a ReadIndex first (3.5.13), unless its loop has ticked
- * lately (3.5.16: asking for each renewal cost half of the throughput). So one that is merely cut off still decides,
- * until it steps down.
+ * Leadership confirmation for lease decisions. A stalled leader, for example on a slow disk, may
+ * have been deposed without knowing it. It could revoke leases that its successor renewed, or renew
+ * leases that its successor expires (etcd issue 15247, which affects 3.4.23).
+ *
+ * Since 3.5.13, the leader first confirms its leadership with ReadIndex. 3.5.16 skips this if the
+ * loop ticked recently, because confirming every renewal halved throughput. A leader that is only
+ * partitioned therefore keeps deciding until it steps down.
  */
 
 import type { EventId } from '#base/brand.ts';
 import { coreOf, isLeader, type ServerState } from '#etcd/server/state/server-state.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 
-/** Ticks without which a loop counts as standing still (EtcdServer.isActive). */
+/** Number of missed ticks after which the loop counts as stalled (EtcdServer.isActive). */
 const ACTIVE_TICKS = 3;
 
-/** Whether it need not ask before it decides. */
+/** Reports whether the leader can skip leadership confirmation. */
 export const isSureToLead = (server: ServerState): boolean =>
   !versionRules(server.config).confirmsLeadership ||
   server.out.now < server.loop.tickedAt + ACTIVE_TICKS * server.config.heartbeatMicros;
 
-/** The index that was asked for is applied here: whether this member leads. */
+/** Reports whether this member is still the leader. Called once the read index is applied. */
 export function stillLeads(server: ServerState, cause: EventId): boolean {
   if (isLeader(server)) return true;
   server.out.log(
@@ -29,7 +31,7 @@ export function stillLeads(server: ServerState, cause: EventId): boolean {
   return false;
 }
 
-/** Nobody confirmed it. */
+/** Logs that leadership could not be confirmed. */
 export function logLeadershipUnknown(server: ServerState, error: string, cause: EventId): void {
   server.out.log('leadership-unknown', { error }, cause);
 }

@@ -16,18 +16,18 @@ const messages = (c: TestCluster): readonly string[] =>
     .flatMap((block) => decodeTrace(block))
     .flatMap((event) => (event.type === 'log' ? [event.message] : []));
 
-/** Asks a member to renew lease 7. */
+/** Sends a keep-alive for lease 7 to a member. */
 const renew = (c: TestCluster, i: number): CallId =>
   c.open(i, LeaseService.LeaseKeepAlive, LeaseKeepAliveRequest.create({ ID: 7n }));
 
 const ttls = (c: TestCluster, call: CallId): readonly number[] =>
   c.record(call).messages.map((body) => Number(LeaseKeepAliveResponse.decode(body).TTL));
 
-/** What a member knows of lease 7. */
+/** Reports whether a member has lease 7. */
 const isThere = (c: TestCluster, i: number): boolean =>
   (c.call(i, LeaseService.LeaseLeases, {}).response?.leases ?? []).some(({ ID }) => ID === 7n);
 
-/** A leader that nobody hears, and that has not stepped down yet. */
+/** Sets up a partitioned leader that has not stepped down yet. */
 function cutOff(profile: Profile, micros: number) {
   const c = new TestCluster({ nodes: 3, config: { profile, electionMicros: 3 * SECOND } }).boot();
   const { leader } = c;
@@ -40,7 +40,7 @@ function cutOff(profile: Profile, micros: number) {
   return { c, leader, grown: c.status(leader).lastIndex - before };
 }
 
-/** A leader whose loop hangs in a flush, and another that was elected meanwhile and has renewed the lease. */
+/** Sets up an old leader stalled in fsync, and a new leader that has since renewed the lease. */
 function hanging(profile: Profile) {
   const c = new TestCluster({ nodes: 3, config: { profile } }).boot();
   const { leader: old } = c;
@@ -61,7 +61,7 @@ function hanging(profile: Profile) {
   return { c, old, leader };
 }
 
-/** Time passes, and the lease is renewed at the leader. */
+/** Advances time while renewing the lease on the leader every second. */
 function pass(c: TestCluster, leader: number, seconds: number): void {
   for (let n = 0; n < seconds; n++) {
     c.run(SECOND);
@@ -70,15 +70,15 @@ function pass(c: TestCluster, leader: number, seconds: number): void {
   c.run(100 * MS);
 }
 
-describe('a lease whose time is over', () => {
-  it.each(PROFILES)('is ended by its leader (%s)', (profile) => {
+describe('an expired lease', () => {
+  it.each(PROFILES)('is revoked by the leader (%s)', (profile) => {
     const c = new TestCluster({ nodes: 3, config: { profile } }).boot();
     c.call(c.leader, LeaseService.LeaseGrant, { ID: 7n, TTL: 2n });
     c.run(3 * SECOND);
     expect(isThere(c, 0)).toBe(false);
   });
 
-  it('is not ended by a leader of 3.5 that hung and was deposed meanwhile; a swap of the member changes nothing', () => {
+  it('is not revoked by a stalled, deposed 3.5 leader, even across a checkpoint restore', () => {
     const { c, old, leader } = hanging('3.5');
     pass(c, leader, 6);
     c.swap(old);
@@ -93,22 +93,22 @@ describe('a lease whose time is over', () => {
     );
   });
 
-  it('is ended by one of 3.4.23 all the same (etcd issue 15247)', () => {
+  it('is revoked by a stalled, deposed 3.4.23 leader (etcd issue 15247)', () => {
     const { c, leader } = hanging('3.4.23');
     pass(c, leader, 16);
     expect(isThere(c, leader)).toBe(false);
   });
 
   it.each(PROFILES)(
-    'is proposed to be ended by one that is cut off and whose loop ticks (%s)',
+    'is proposed for revocation by a partitioned leader that is still ticking (%s)',
     (profile) => {
       expect(cutOff(profile, 2 * SECOND).grown).toBeGreaterThan(0);
     },
   );
 });
 
-describe('a lease that is renewed at its leader', () => {
-  it('is not renewed by one of 3.5 that hung and was deposed meanwhile: the client is told to go elsewhere', () => {
+describe('lease renewal on the leader', () => {
+  it('is rejected by a stalled, deposed 3.5 leader', () => {
     const { c, old, leader } = hanging('3.5');
     const call = renew(c, old);
     c.item(old, {
@@ -127,17 +127,17 @@ describe('a lease that is renewed at its leader', () => {
     });
     const again = renew(c, old);
     c.run(SECOND);
-    expect(ttls(c, again)).toEqual([6]); // it asks the leader now
+    expect(ttls(c, again)).toEqual([6]); // It now forwards to the new leader.
   });
 
-  it('is renewed by one of 3.4.23 that does not know that it was deposed', () => {
+  it('is accepted by a 3.4.23 leader that does not know it was deposed', () => {
     const { c, old } = hanging('3.4.23');
     const call = renew(c, old);
     c.run(100 * MS);
     expect(ttls(c, call)).toEqual([6]);
   });
 
-  it('is renewed by one of 3.5 that hung and still leads, when that is confirmed, one request after the other', () => {
+  it('is served in order by a stalled 3.5 leader once its leadership is confirmed', () => {
     const c = new TestCluster({
       nodes: 3,
       config: { profile: '3.5', electionMicros: 10 * SECOND },
@@ -165,7 +165,7 @@ describe('a lease that is renewed at its leader', () => {
   });
 
   it.each(PROFILES)(
-    'is renewed by one that is cut off and whose loop ticks: it asks nobody (%s)',
+    'is accepted without confirmation by a partitioned leader that is still ticking (%s)',
     (profile) => {
       const { c, leader } = cutOff(profile, SECOND / 2 + 2 * SECOND);
       const call = renew(c, leader);
@@ -175,7 +175,7 @@ describe('a lease that is renewed at its leader', () => {
     },
   );
 
-  it('is not waited for when the client goes', () => {
+  it('is dropped when the client cancels', () => {
     const { c, old } = hanging('3.5');
     const call = renew(c, old);
     c.run(100 * MS);

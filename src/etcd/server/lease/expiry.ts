@@ -1,11 +1,11 @@
-/** The leader's revoking of leases whose time is over. */
+/** Revocation of expired leases by the leader. */
 
 import type { EventId, LeaseId } from '#base/brand.ts';
 import { isSureToLead } from '#etcd/server/lease/confirm-leadership.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { proposeOwn } from '#etcd/server/proposals/propose.ts';
 
-/** Ends leases whose time is over, at once or when the leadership is confirmed. */
+/** Revokes expired leases, confirming leadership first if necessary. */
 export function revokeExpired(
   server: ServerState,
   leases: readonly LeaseId[],
@@ -16,7 +16,7 @@ export function revokeExpired(
   else server.reads.next.push({ type: 'revoke', leases, event: cause, since: server.out.now });
 }
 
-/** This member leads. */
+/** Proposes revoking the leases. This member must be the leader. */
 export function revoke(server: ServerState, leases: readonly LeaseId[], cause: EventId): void {
   for (const id of leases) {
     server.metrics.add('leasesExpired');
@@ -24,7 +24,7 @@ export function revoke(server: ServerState, leases: readonly LeaseId[], cause: E
   }
 }
 
-/** It does not lead, or does not know. The leases are looked at again (Lessor's retry). */
+/** Skips revocation when leadership is lost or unconfirmed. The lessor retries the leases later. */
 export function ignoreRevoke(server: ServerState, cause: EventId): void {
   server.out.log('revoke-ignored', { 'local-member-id': server.self }, cause);
 }

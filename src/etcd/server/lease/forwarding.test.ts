@@ -15,8 +15,8 @@ function keepAlive(c: TestCluster, i: number, body: string) {
   return { record, lines: () => fromUtf8(concatBytes(record.messages)).trim().split('\n') };
 }
 
-describe('questions about leases at a follower', () => {
-  it('a keep-alive of the gateway ends with its last answer, as on the leader', () => {
+describe('lease requests on a follower', () => {
+  it('end a gateway keep-alive stream after the last response, as on the leader', () => {
     const { c, follower, leader } = boot();
     const asked = [follower, leader].map((i) => keepAlive(c, i, '{"ID":7}{"ID":8}'));
     c.run(50 * MS);
@@ -29,7 +29,7 @@ describe('questions about leases at a follower', () => {
     }
   });
 
-  it('wait for a leader and are asked of the new one', () => {
+  it('wait for a new leader and are forwarded to it', () => {
     const { c, leader, follower } = boot();
     c.kill(leader);
     c.run(20 * MS);
@@ -46,7 +46,7 @@ describe('questions about leases at a follower', () => {
     expect([record.end?.code, c.record(left).end?.code]).toEqual([0, 0]);
   });
 
-  it('end with "no leader" when the time of a request is over', () => {
+  it('fail with "no leader" after the request timeout', () => {
     const { c, leader, follower, other } = boot();
     c.kill(leader);
     c.kill(other);
@@ -61,8 +61,8 @@ describe('questions about leases at a follower', () => {
   });
 });
 
-describe('a leader that has yet to apply what is committed', () => {
-  /** The leader is defragmented, which holds up what it applies; meanwhile a follower has answered a grant. */
+describe('a leader with committed but unapplied entries', () => {
+  /** Defragmentation blocks the leader's applies while a follower acknowledges a lease grant. */
   function lagging() {
     const { c, leader, follower, other } = boot();
     for (let i = 0; i < 400; i++)
@@ -75,7 +75,7 @@ describe('a leader that has yet to apply what is committed', () => {
     return { c, leader, other };
   }
 
-  it('answers a renewal and a question once it has applied it, its own and those of others; a swap changes nothing', () => {
+  it('serves local and forwarded lease requests after applying, even across a checkpoint restore', () => {
     const { c, leader, other } = lagging();
     const own = keepAlive(c, leader, '{"ID":9}');
     const passedOn = keepAlive(c, other, '{"ID":9}');

@@ -1,7 +1,7 @@
 /**
- * Questions about leases between members: etcd sends them over the peers' HTTP port; here they are peer messages of
- * their own, told from the Raft core's by their first byte. A question that the leader does not answer in time ends as
- * etcd's does.
+ * Forwarding of lease requests between members. etcd sends these over the peer HTTP port. Here they
+ * are separate peer messages, distinguished from Raft messages by their first byte. A request that
+ * the leader does not respond to times out as in etcd.
  */
 
 import type { LeaseFact, LeaseQuestion, LeaseWait } from '#etcd/server/state/waits.ts';
@@ -31,7 +31,7 @@ import {
 } from '#etcd/server/lease/renewal.ts';
 import { coreOf, requestTimeoutMicros, type ServerState } from '#etcd/server/state/server-state.ts';
 
-/** First byte of these messages: no Raft message begins with it. */
+/** Leading byte of lease messages. No Raft message starts with it. */
 export const LEASE_MESSAGE = 0xf0;
 
 type LeaseMessage =
@@ -47,7 +47,7 @@ type LeaseMessage =
       readonly call: CallId;
       readonly fact: LeaseFact;
     }
-  /** The one asked does not lead. */
+  /** The recipient is not the leader. */
   | { readonly type: 'not-leader'; readonly from: NodeId; readonly call: CallId };
 
 const TYPES = ['question', 'answer', 'not-leader'] as const;
@@ -142,7 +142,9 @@ function send(
   server.out.send(to, kind, bytes, event);
 }
 
-/** Asks the leader on behalf of a client, as soon as there is one, until the request's time is over. */
+/**
+ * Forwards a client's request as soon as there is a leader, retrying until the request times out.
+ */
 export function forwardToLeader(
   server: ServerState,
   call: OpenCall,
@@ -157,7 +159,10 @@ export function forwardToLeader(
   askLeader(server, call.event);
 }
 
-/** The leader answers a client of its own; it makes sure that it leads before it renews (EtcdServer.LeaseRenew). */
+/**
+ * Serves a local client on the leader, confirming leadership before a renewal if necessary
+ * (EtcdServer.LeaseRenew).
+ */
 export function answerOwn(
   server: ServerState,
   call: CallId,
@@ -185,7 +190,7 @@ function answerAsLeader(
   if (fact !== undefined) tell(server, call, fact, cause);
 }
 
-/** It is confirmed that this member leads. */
+/** Renews a lease after leadership has been confirmed. */
 export function renewAsLeader(
   server: ServerState,
   call: CallId,
@@ -198,9 +203,12 @@ export function renewAsLeader(
   else forwardToLeader(server, open, { type: 'renew', id });
 }
 
-/** It does not lead, or does not know: the client is to ask another member. */
+/**
+ * Rejects a renewal when leadership is lost or unconfirmed. The client should try a different
+ * member.
+ */
 export function refuseRenewal(server: ServerState, call: CallId, cause: EventId): void {
-  // What the stream asked behind it is not looked at any more.
+  // Drop the later requests on the same stream.
   for (let at = server.forwarded.length; at-- > 0;) {
     const waiting = server.forwarded[at];
     if (waiting !== undefined && callKey(waiting.call) === callKey(call))
@@ -209,19 +217,20 @@ export function refuseRenewal(server: ServerState, call: CallId, cause: EventId)
   fail(server, call, NOT_PRIMARY, cause);
 }
 
-/** What the lessor says is passed on as it is. */
+/** The lessor's error, returned to the client unchanged. */
 export const NOT_PRIMARY = { code: Code.Unknown, message: 'not a primary lessor' };
 
 /**
- * Sends the questions that the present leader has not got; one that has become the leader itself answers. Called with
- * each tick.
+ * Sends pending requests to the current leader, or serves them locally if this member has become
+ * leader. Called on every tick.
  */
 export function askLeader(server: ServerState, cause: EventId): void {
   const { lead } = coreOf(server);
-  const present = server.forwarded.slice(); // an answer takes itself out of the list
+  const present = server.forwarded.slice(); // Copy the list, since serving a request removes it.
   for (const waiting of present) {
     const { question, isSent, call } = waiting;
-    if (question === undefined || isSent === true || isHeldHere(server, call)) continue; // a stream's requests are served one by one
+    // Requests on a stream are served one at a time.
+    if (question === undefined || isSent === true || isHeldHere(server, call)) continue;
     const at = server.forwarded.indexOf(waiting);
     if (server.machine.lessor.isPrimary) {
       server.forwarded.splice(at, 1);
@@ -239,13 +248,13 @@ export function askLeader(server: ServerState, cause: EventId): void {
   }
 }
 
-/** Another leads: what the one before was asked is asked again with the next tick. */
+/** Marks forwarded requests as unsent after a leader change, so that the next tick resends them. */
 export function askAnew(server: ServerState): void {
   for (const [i, waiting] of server.forwarded.entries())
     if (waiting.question !== undefined) server.forwarded[i] = { ...waiting, isSent: false };
 }
 
-/** A client that says no more has its stream ended with the last answer. */
+/** Sends a response, and ends a half-closed stream after its last one. */
 function tell(server: ServerState, id: CallId, fact: LeaseFact, cause: EventId): void {
   tellClient(server, id, fact, cause);
   if (server.calls.get(id)?.halfClosed === true && !isWaiting(server, id))
@@ -253,7 +262,8 @@ function tell(server: ServerState, id: CallId, fact: LeaseFact, cause: EventId):
 }
 
 /**
- * Whether a call waits for the leader's word, for what is committed to be applied, or for a checkpoint to be cleared.
+ * Reports whether a call is waiting for the leader, for committed entries to be applied, or for a
+ * checkpoint to be cleared.
  */
 export const isWaiting = (server: ServerState, id: CallId): boolean =>
   server.forwarded.some(({ call }) => callKey(call) === callKey(id)) || isHeldHere(server, id);
@@ -265,7 +275,7 @@ const isHeldHere = (server: ServerState, id: CallId): boolean =>
   server.proposals.isRenewing(id, server.self) ||
   server.reads.isRenewing(id);
 
-/** What is applied now answers the questions that waited for it. */
+/** Serves the lease requests that were waiting for the applied index to catch up. */
 export function onAppliedForLeases(server: ServerState): void {
   while (
     server.leaseWaits[0] !== undefined &&
@@ -284,7 +294,7 @@ function answerWait(
   const fact = server.machine.lessor.isPrimary
     ? answerAtOnce(server, question, { from, call })
     : 'not-leader';
-  if (fact === undefined) return; // it is told later
+  if (fact === undefined) return; // The response is sent later.
   if (from !== server.self) return reply(server, from, call, fact, cause);
   const open = server.calls.get(call);
   if (fact !== 'not-leader') tell(server, call, fact, cause);
@@ -292,7 +302,10 @@ function answerWait(
   askLeader(server, cause);
 }
 
-/** What is committed was not applied in time. A client of another member is told by that one, whose time goes on. */
+/**
+ * Times out requests waiting for the applied index. A forwarded request returns to its member,
+ * whose own timeout is still running.
+ */
 function giveUpWaits(server: ServerState, cause: EventId): void {
   while (server.leaseWaits[0] !== undefined && server.leaseWaits[0].deadline <= server.out.now) {
     const late = server.leaseWaits.shift();
@@ -318,7 +331,7 @@ function reply(
 
 type Renewal = Extract<Waiter, { readonly type: 'renewal' }>;
 
-/** A checkpoint is cleared: whoever renews the lease hears of it. */
+/** Completes a renewal once its checkpoint has been cleared. */
 export function finishRenewal(
   server: ServerState,
   { from, call, lease }: Renewal,
@@ -332,7 +345,10 @@ export function finishRenewal(
   askLeader(server, cause);
 }
 
-/** It was not cleared in time. A client of another member is told by that one, whose time is over too. */
+/**
+ * Fails a renewal whose checkpoint was not cleared in time. A forwarded renewal times out on its
+ * own member.
+ */
 export function failRenewal(
   server: ServerState,
   { from, call }: Renewal,
@@ -342,7 +358,10 @@ export function failRenewal(
   if (from === server.self) fail(server, call, error, cause);
 }
 
-/** A lease message came. @throws DecodeError */
+/**
+ * Handles a lease message from a peer.
+ * @throws DecodeError
+ */
 export function onLeaseMessage(server: ServerState, bytes: Bytes, cause: EventId): void {
   const message = decode(bytes);
   if (message.type === 'question') {
@@ -350,7 +369,8 @@ export function onLeaseMessage(server: ServerState, bytes: Bytes, cause: EventId
     const fact = server.machine.lessor.isPrimary
       ? answerLeaseQuestion(server, question, { from, call })
       : 'not-leader';
-    if (fact !== undefined) reply(server, from, call, fact, cause); // else it is told later
+    // Otherwise the response is sent later.
+    if (fact !== undefined) reply(server, from, call, fact, cause);
     return;
   }
   const at = server.forwarded.findIndex(
@@ -359,14 +379,14 @@ export function onLeaseMessage(server: ServerState, bytes: Bytes, cause: EventId
   const waiting = server.forwarded[at];
   if (waiting === undefined) return;
   if (message.type === 'not-leader') {
-    server.forwarded[at] = { ...waiting, isSent: false }; // asked again with the next tick
+    server.forwarded[at] = { ...waiting, isSent: false }; // Retry on the next tick.
     return;
   }
   server.forwarded.splice(at, 1);
   tell(server, message.call, message.fact, cause);
 }
 
-/** Gives up what the leader did not answer. */
+/** Times out requests that the leader has not responded to. */
 export function onForwardTimers(server: ServerState, cause: EventId): void {
   giveUpWaits(server, cause);
   while (server.forwarded[0] !== undefined && server.forwarded[0].deadline <= server.out.now) {

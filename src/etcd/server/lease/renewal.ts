@@ -1,6 +1,6 @@
 /**
- * What only the leader's clock decides of a lease: renewals and the time that is left. Asked here or on another
- * member's behalf (forwarding.ts).
+ * Lease renewals and TTL queries, which depend only on the leader's clock. Requests are local or
+ * forwarded by another member (forwarding.ts).
  */
 
 import type { Asker, LeaseFact, LeaseQuestion } from '#etcd/server/state/waits.ts';
@@ -15,10 +15,11 @@ import type { ServerState } from '#etcd/server/state/server-state.ts';
 const APPLY_TIMEOUT_MICROS = 1_000_000;
 
 /**
- * The leader's answer, once all that is committed is applied here: another member may have answered a grant that this
- * one has yet to apply (EtcdServer.waitAppliedIndex). A lease that is not there is renewed to 0 and has -1 left.
- * @returns undefined if it comes later: by `onAppliedForLeases`, or, for a renewal that has to clear a checkpoint, when
- * that is applied
+ * Serves a lease request on the leader once all committed entries are applied. Another member may
+ * have acknowledged a grant that this one has not applied yet (EtcdServer.waitAppliedIndex). An
+ * unknown lease renews to 0 and has a TTL of -1.
+ * @returns undefined if the response is deferred, either to `onAppliedForLeases` or until a
+ * renewal's checkpoint is cleared
  */
 export function answerLeaseQuestion(
   server: ServerState,
@@ -37,8 +38,9 @@ export function answerLeaseQuestion(
 }
 
 /**
- * @returns undefined for a renewal that has to clear a checkpoint: it takes place when that is applied, by
- * {@link renewAfterClearing} (Lessor.Renew)
+ * Serves a lease request without waiting for the applied index.
+ * @returns undefined for a renewal that must clear a checkpoint first, which {@link
+ * renewAfterClearing} completes (Lessor.Renew)
  */
 export function answerAtOnce(
   server: ServerState,
@@ -81,14 +83,14 @@ function renew(server: ServerState, id: bigint): LeaseFact {
 }
 
 /**
- * The clearing of a checkpoint is applied: the renewal that waited for it takes place.
- * @returns undefined if this member does not lead any more. Deviation: etcd's then renews a lease that counts nowhere,
- * and says that it is renewed
+ * Completes a renewal after the entry that clears its checkpoint is applied.
+ * @returns undefined if this member is no longer the leader. Deviation: etcd reports success in
+ * that case, although the renewal has no effect
  */
 export const renewAfterClearing = (server: ServerState, id: bigint): LeaseFact | undefined =>
   server.machine.lessor.isPrimary ? renew(server, id) : undefined;
 
-/** Tells the others through the log how much is left of leases, so many in an entry. */
+/** Proposes the remaining TTLs of leases, in batches of `CHECKPOINT_BATCH` per entry. */
 export function proposeCheckpoints(
   server: ServerState,
   due: readonly LeaseCheckpointView[],
@@ -102,7 +104,7 @@ export function proposeCheckpoints(
   }
 }
 
-/** Passes the leader's word on to the client. */
+/** Sends the leader's result to the client. */
 export function tellClient(server: ServerState, id: CallId, fact: LeaseFact, cause: EventId): void {
   const call = server.calls.get(id);
   if (call === undefined) return;

@@ -1,6 +1,6 @@
 /**
- * Lease calls that do not go through the log: keep-alives and questions for the remaining time, which only the leader's
- * clock decides. Another member passes them on (forwarding.ts).
+ * Lease calls that bypass the log: keep-alives and TTL queries, which depend only on the leader's
+ * clock. Other members forward them (forwarding.ts).
  */
 
 import type { LeaseQuestion } from '#etcd/server/state/waits.ts';
@@ -15,7 +15,7 @@ import type { OpenCall } from '#etcd/server/state/calls.ts';
 import { answerOwn, forwardToLeader, isWaiting } from '#etcd/server/lease/forwarding.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 
-/** Opens the stream, maybe with a first request. */
+/** Opens a keep-alive stream and handles its first request, if any. */
 export function openLeaseKeepAlive(server: ServerState, call: OpenCall, body: Bytes): void {
   if (body.length > 0) leaseKeepAlive(server, call, body);
 }

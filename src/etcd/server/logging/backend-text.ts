@@ -1,4 +1,4 @@
-/** What log lines say of the backend: where it lies, how large it is. */
+/** Log fields for the backend's path and size. */
 
 import { humanBytes } from '#etcd/server/logging/human-bytes.ts';
 import type { MemberConfig } from '#etcd/server/contract/step.ts';
@@ -6,7 +6,7 @@ import type { MemberConfig } from '#etcd/server/contract/step.ts';
 export const backendPath = ({ dataDir }: Pick<MemberConfig, 'dataDir'>): string =>
   `${dataDir}/member/snap/db`;
 
-/** Sizes as numbers and as people read them. */
+/** Returns the size fields, both in bytes and in human-readable form. */
 export const sizeFields = ({
   bytes,
   bytesInUse,

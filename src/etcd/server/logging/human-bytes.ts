@@ -1,6 +1,4 @@
-/** Sizes in the words of etcd's logs. */
-
-/** A size as etcd's logs write it: `20 kB`, `2.1 GB` (thousands, two digits). */
+/** Formats a size as etcd's logs do, in SI units with two significant digits: `20 kB`, `2.1 GB`. */
 export function humanBytes(bytes: number): string {
   const units = ['B', 'kB', 'MB', 'GB', 'TB'];
   let value = bytes;

@@ -1,7 +1,7 @@
 /**
- * Requests as etcd's warnings print them (InternalRaftStringer, LoggableTxnRequest): Go's compact text form of a
- * message, in which a field that has its default is left out and each has a space behind it, but values by their size,
- * never by their content.
+ * Formats requests as etcd's warnings do (InternalRaftStringer, LoggableTxnRequest). This is Go's
+ * compact protobuf text format: default fields are omitted and each field has a trailing space.
+ * Values are shown by size, never by content.
  */
 
 import type {
@@ -15,7 +15,7 @@ import type {
 import type { InternalRaftRequest } from '#etcd/api/gen/raft-internal.ts';
 import type { Bytes } from '#base/bytes.ts';
 
-/** Bytes as protobuf's text form quotes them: what is not printable ASCII in octal. */
+/** Quotes bytes in protobuf text format, escaping anything but printable ASCII in octal. */
 function protoQuote(bytes: Bytes): string {
   let out = '"';
   for (const byte of bytes) {
@@ -31,7 +31,7 @@ const field = (name: string, value: Bytes | bigint | number | boolean): string =
   if (typeof value === 'object') return value.length === 0 ? '' : `${name}:${protoQuote(value)} `;
   return value === false || value === 0n || value === 0 ? '' : `${name}:${value} `;
 };
-/** A field of an enumeration. */
+/** Formats an enum field. */
 const named = (name: string, names: readonly string[], value: number): string =>
   value === 0 ? '' : `${name}:${names[value] ?? value} `;
 
@@ -40,7 +40,7 @@ const SORT_TARGETS = ['KEY', 'VERSION', 'CREATE', 'MOD', 'VALUE'];
 const TARGETS = ['VERSION', 'CREATE', 'MOD', 'VALUE', 'LEASE'];
 const RESULTS = ['EQUAL', 'GREATER', 'LESS', 'NOT_EQUAL'];
 
-/** A range, as a read is complained of. */
+/** Formats a range request for a slow-read warning. */
 export const rangeText = (r: RangeRequest): string =>
   field('key', r.key) +
   field('range_end', r.rangeEnd) +
@@ -67,7 +67,10 @@ const putText = (r: PutRequest): string =>
 const deleteText = (r: DeleteRangeRequest): string =>
   field('key', r.key) + field('range_end', r.rangeEnd) + field('prev_kv', r.prevKv);
 
-/** What hides nothing is printed as the message that it is, with the space behind it. */
+/**
+ * Formats an operation. One with no value to redact is printed as a plain message, with a trailing
+ * space.
+ */
 function opText({ request }: RequestOp): string {
   switch (request?.type) {
     case 'requestPut':
@@ -106,7 +109,7 @@ export const txnText = ({ compare, success, failure }: TxnRequest): string =>
 
 const hex = (id: bigint): string => BigInt.asUintN(64, id).toString(16).padStart(16, '0');
 
-/** Such as `header:<ID:7587855094 > put:<key:"foo" value_size:3 >`. */
+/** Formats a request, for example `header:<ID:7587855094 > put:<key:"foo" value_size:3 >`. */
 export function requestText(r: InternalRaftRequest): string {
   const { header } = r;
   const user =

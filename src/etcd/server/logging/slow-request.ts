@@ -1,7 +1,7 @@
 /**
- * Complaints of requests that took long (server/etcdserver/util.go, warnOfExpensiveRequest): entries on their way into
- * the stores, and reads from their coming to their answer. etcd's texts are the same for both; a prefix tells them
- * apart.
+ * Slow request warnings (warnOfExpensiveRequest in server/etcdserver/util.go). Entries are timed
+ * until they are applied, and reads from arrival to response. etcd uses the same message for both
+ * and distinguishes them by a prefix.
  */
 
 import type { AppliedRequest, RequestResponse } from '#etcd/server/responses/applied.ts';
@@ -37,7 +37,7 @@ interface SlowRequest {
   readonly error: Pick<ApiError, 'message'> | undefined;
 }
 
-/** Whether something that began at `since` has taken long. */
+/** Reports whether work that started at `since` has exceeded the warning threshold. */
 export const isSlow = (server: ServerState, since: SimTime): boolean =>
   server.out.now - since > settingsOf(server.config).warningApplyMicros;
 
@@ -63,19 +63,19 @@ function warnOfSlow(
   );
 }
 
-/** The stores' own errors, before they are made ones of the API. */
+/** Converts an API error message back to the store's internal wording. */
 const innerText = (message: string): string =>
   message
     .replace(/^etcdserver: mvcc:/, 'mvcc:')
     .replace(/^etcdserver: requested lease not found$/, 'lease not found');
 
-/** A request of the log and what came of it. */
+/** An applied request and its outcome. */
 export interface AppliedEntry {
   readonly request: InternalRaftRequest;
   readonly outcome: AppliedRequest['outcome'];
 }
 
-/** An entry was applied: the first one behind a lock that was held. */
+/** Warns about a slow apply. Called for the first entry applied after a held lock. */
 export function warnOfSlowApply(
   server: ServerState,
   since: SimTime,
@@ -106,7 +106,7 @@ const CODECS = {
   alarm: AlarmResponse,
 } as const;
 
-/** At this place etcd's answers have the revision in their header and nothing else yet. */
+/** At this point in etcd, the response header contains only the revision. */
 const withRevision = <R extends object>(server: ServerState, response: R): R => ({
   ...response,
   header: ResponseHeader.create({ revision: BigInt(server.machine.kv.currentRevision) }),
@@ -118,7 +118,10 @@ function applyResult(server: ServerState, response: RequestResponse): string {
   return `size:${codec.encode(withRevision(server, response.value)).finish().length}`;
 }
 
-/** A read is answered. @param method of KV: Range or Txn; others are not complained of */
+/**
+ * Warns if a completed read was slow.
+ * @param method KV Range or Txn; other methods are ignored
+ */
 export function warnOfSlowRead(
   server: ServerState,
   since: SimTime,
@@ -149,7 +152,7 @@ export function warnOfSlowRead(
       'response' in outcome
         ? txnResult(TxnResponse.create(withRevision(server, outcome.response)))
         : '';
-    // 3.4 calls a transaction a range here.
+    // 3.4 labels a read-only transaction as a range.
     const prefix = versionRules(server.config).hasNewMethods
       ? 'read-only txn '
       : 'read-only range ';

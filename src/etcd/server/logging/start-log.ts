@@ -1,6 +1,6 @@
 /**
- * What a member's log says of its start besides the core's lines (embed/etcd.go, etcdserver/server.go): its settings,
- * its backend, its listeners.
+ * Startup log lines other than the Raft core's (embed/etcd.go, etcdserver/server.go): settings,
+ * backend and listeners.
  */
 
 import type { Serializable } from '#base/serializable.ts';
@@ -25,7 +25,7 @@ import {
 } from '#etcd/server/contract/settings.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 
-/** Files of a kind that etcd keeps (`--max-snapshots`, `--max-wals`). */
+/** Number of snapshot and WAL files that etcd retains (`--max-snapshots`, `--max-wals`). */
 const KEPT_FILES_MAX = 5;
 const PURGE_INTERVAL = '30s';
 const U32_MAX = 4_294_967_295;
@@ -49,7 +49,7 @@ function compactionFields({
   };
 }
 
-/** Settings of discovery by an etcd of version 3, which nothing here uses. */
+/** v3 discovery settings, which the simulator does not use. */
 const DISCOVERY: Readonly<Record<string, Serializable>> = {
   'discovery-token': '',
   'discovery-endpoints': '',
@@ -65,7 +65,7 @@ const DISCOVERY: Readonly<Record<string, Serializable>> = {
   'discovery-user': '',
 };
 
-/** The feature gates that were given, by name. */
+/** Formats the explicitly set feature gates, sorted by name. */
 function gatesOf({ settings = {} }: MemberConfig): string {
   const gates = {
     CompactHashCheck: settings.compactHashCheck,
@@ -82,8 +82,8 @@ function gatesOf({ settings = {} }: MemberConfig): string {
 }
 
 /**
- * The long line with every setting. Deviation: Go's version, the commit and the processors are those of the reference
- * runs.
+ * Returns the fields of the line that lists every setting. Deviation: the Go version, commit and
+ * CPU counts are copied from the reference runs.
  */
 function settingFields(
   config: MemberConfig,
@@ -160,7 +160,7 @@ function settingFields(
   };
 }
 
-/** The first lines, up to the opened backend. */
+/** Logs the first startup lines, up to opening the backend. */
 export function logBegin(config: MemberConfig, out: Outbox, isInitialized: boolean): void {
   out.log('configuring-peer-listeners', { 'listen-peer-urls': config.listenPeerUrls });
   logCertificates(config, out, 'peer', isInitialized);
@@ -171,15 +171,15 @@ export function logBegin(config: MemberConfig, out: Outbox, isInitialized: boole
   out.log('opened-backend', { path: backendPath(config), took: '0s' });
 }
 
-/** @param index applied when the database was written last */
+/** @param index the applied index when the database was last written */
 export function logConsistentIndex(config: MemberConfig, out: Outbox, index: number): void {
   if (versionRules(config).logsBootstrap) out.log('restored-index', { index });
 }
 
-/** What there is of a member before its core. */
+/** The server state that exists before the Raft core is created. */
 type Found = Pick<ServerState, 'config' | 'info' | 'out' | 'machine' | 'self' | 'clusterId'>;
 
-/** How 3.6 tells what it makes a member of. */
+/** Logs 3.6's bootstrap steps. */
 export function logBootstrap(server: Found): void {
   if (!versionRules(server.config).logsBootstrap) return;
   server.out.log('bootstrapping-cluster');
@@ -188,7 +188,10 @@ export function logBootstrap(server: Found): void {
   server.out.log('bootstrapping-raft');
 }
 
-/** What was found in a data directory. @param bytes of the snapshot's file, if there is one */
+/**
+ * Logs the state recovered from the data directory.
+ * @param bytes size of the snapshot file, if there is one
+ */
 export function logRecovered(
   config: MemberConfig,
   out: Outbox,
@@ -232,7 +235,10 @@ function logCompactRevision(out: Outbox, revision: number): void {
   out.log('compact-revision-restored', bucket);
 }
 
-/** What 3.6 says of a member besides. @param who how the line calls it */
+/**
+ * Returns the `is-learner` field that 3.6 adds to log lines about a member.
+ * @param who the field name prefix
+ */
 export const learnerField = (
   config: MemberConfig,
   who: string,
@@ -243,7 +249,7 @@ export const learnerField = (
 const knownVersion = (server: Found): string | undefined =>
   (knownDatabase(server, 0) ?? server.machine.cluster).version?.replace(/\.\d+$/, '');
 
-/** The members and the version that are known before the log is applied. */
+/** Logs the members and cluster version known before the log is applied. */
 function logKnownCluster(server: Found): void {
   const { config, out, machine } = server;
   const members =
@@ -266,7 +272,7 @@ function logKnownCluster(server: Found): void {
   if (version !== undefined) out.log('version-from-store', { 'cluster-version': version });
 }
 
-/** After the core: the store, the quota, and that it starts. */
+/** Logs the lines that follow the core's: the store, the quota and the server start. */
 export function logStores(server: ServerState): void {
   const { config, out } = server;
   const { kv } = server.machine;
@@ -296,11 +302,11 @@ function logQuota(config: MemberConfig, out: Outbox): void {
   out.log(config.quotaBackendBytes === 0 ? 'quota-default' : 'quota-set', fields);
 }
 
-/** What runs beside the server from then on. */
+/** Logs the listeners and background tasks. */
 export function logListeners(server: ServerState): void {
   const { config, out } = server;
   const isNewer = versionRules(config).hasNewMethods;
-  // The peers' port of 3.6 speaks no gRPC.
+  // 3.6 does not serve gRPC on the peer port.
   if (isNewer && !versionRules(config).logsBootstrap)
     out.log('grpc-status', { service: '', status: 'SERVING' });
   const purged = [
@@ -331,7 +337,7 @@ export function logListeners(server: ServerState): void {
   }
 }
 
-/** The member is published, and serves its clients. */
+/** Logs that the member has been published and is serving clients. */
 export function logServing({ config, out }: ServerState): void {
   const isNewer = versionRules(config).hasNewMethods;
   if (isNewer) {

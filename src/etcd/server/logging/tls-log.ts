@@ -1,4 +1,4 @@
-/** What a member's log says of TLS: at its start, and of connections that came to nothing. */
+/** TLS log lines for startup and rejected connections. */
 
 import type { Serializable } from '#base/serializable.ts';
 import type { InboxItem, MemberConfig } from '#etcd/server/contract/step.ts';
@@ -33,7 +33,7 @@ const portTls = (s: ServerSettings, kind: PortKind): PortTls =>
         isAuto: s.peerAutoTls === true,
       };
 
-/** What a port was given; undefined if nothing. */
+/** Returns a port's TLS settings, or undefined if it has none. */
 function tlsOf(config: MemberConfig, kind: PortKind): PortTls | undefined {
   const tls = portTls(settingsOf(config), kind);
   return tls.cert === undefined && tls.key === undefined && !tls.isAuto ? undefined : tls;
@@ -41,11 +41,11 @@ function tlsOf(config: MemberConfig, kind: PortKind): PortTls | undefined {
 
 const isSecure = (url: string): boolean => url.startsWith('https://');
 
-/** Whether a client's port speaks TLS at an address. */
+/** Reports whether a client URL is served over TLS. */
 export const isServedSecurely = (config: MemberConfig, url: string): boolean =>
   isSecure(url) && tlsOf(config, 'client') !== undefined;
 
-/** A port's certificates, and what is made of them. Those of `--auto-tls` lie in the data directory. */
+/** Logs a port's TLS configuration. `--auto-tls` certificates are stored in the data directory. */
 export function logTls(config: MemberConfig, out: Outbox, kind: PortKind): void {
   const tls = tlsOf(config, kind);
   const urls = kind === 'peer' ? config.listenPeerUrls : config.listenClientUrls;
@@ -68,7 +68,10 @@ export function logTls(config: MemberConfig, out: Outbox, kind: PortKind): void 
   });
 }
 
-/** Before the server is set up: certificates that it makes itself, and those that a plain port has no use for. */
+/**
+ * Logs generated certificates and certificates ignored by a plaintext port. Runs before server
+ * setup.
+ */
 export function logCertificates(
   config: MemberConfig,
   out: Outbox,
@@ -98,7 +101,7 @@ export function logCertificates(
 
 type ComplaintItem = Extract<InboxItem, { readonly type: 'complaint' }>;
 
-/** 3.4 does not tell its ports apart. */
+/** Logs a failed connection. 3.4 uses the same message for client and peer ports. */
 export function logComplaint(
   config: MemberConfig,
   out: Outbox,

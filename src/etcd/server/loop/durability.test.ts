@@ -14,8 +14,8 @@ const value = (c: TestCluster, i: number, key: string): string | undefined => {
 const level = (c: TestCluster): boolean =>
   new Set(c.slots.map((s) => s.status?.applied)).size === 1 && c.leader >= 0;
 
-describe('what was acknowledged', () => {
-  it('is there after all members lost power', () => {
+describe('acknowledged writes', () => {
+  it('survive power loss on all members', () => {
     const c = new TestCluster({ nodes: 3 }).boot();
     for (let i = 0; i < 20; i++) expect(put(c, i % 3, `k${i}`).code).toBe(0);
     for (let i = 0; i < 3; i++) c.kill(i, { powerLoss: true });
@@ -24,12 +24,12 @@ describe('what was acknowledged', () => {
     c.until(() => level(c) && c.status(0).revision === 21);
     c.run(100 * MS);
     for (let i = 0; i < 20; i++) expect(value(c, 0, `k${i}`)).toBe('v');
-    // A restarted cluster elects anew and publishes its members again.
+    // A restarted cluster holds a new election and republishes its members.
     expect(c.status(0).term).toBe(3);
     expect(c.status(0).applied).toBe(8 + 20 + 1 + 3);
   });
 
-  it('survives the leader', () => {
+  it('survive the loss of the leader', () => {
     const c = new TestCluster({ nodes: 3 }).boot();
     put(c, 0, 'a', '1');
     const old = c.leader;
@@ -44,7 +44,7 @@ describe('what was acknowledged', () => {
     expect(value(c, old, 'b')).toBe('2');
   });
 
-  it('may be lost by a member that acknowledges before it flushes', () => {
+  it('can be lost if a member acknowledges before fsync', () => {
     const c = new TestCluster({ nodes: 1, config: { broken: ['ack-before-flush'] } }).boot();
     for (const slot of c.slots) slot.saveMicros = 50 * MS;
     put(c, 0, 'a');
@@ -56,7 +56,7 @@ describe('what was acknowledged', () => {
 });
 
 describe('snapshots', () => {
-  it('bring back a member whose entries the others have dropped', () => {
+  it('catch up a member whose missing entries were compacted', () => {
     const c = new TestCluster({
       nodes: 3,
       config: { snapshotCount: 10, snapshotCatchUpEntries: 2 },
@@ -72,7 +72,7 @@ describe('snapshots', () => {
     const kinds = c.trace.flatMap((block) => decodeTrace(block)).map((e) => e.type);
     expect(kinds).toContain('snapshot-applied');
     expect(kinds).toContain('log-compacted');
-    // And it restarts from the snapshot that it was given.
+    // It can also restart from the snapshot it received.
     c.kill(lagging, { powerLoss: true });
     c.start(lagging);
     c.until(() => level(c));
@@ -80,7 +80,7 @@ describe('snapshots', () => {
     expect(value(c, lagging, 'k59')).toBe('v');
   });
 
-  it('and the log behind them restore a single member', () => {
+  it('restore a single member together with the subsequent log', () => {
     const c = new TestCluster({
       nodes: 1,
       config: { snapshotCount: 5, snapshotCatchUpEntries: 2, walSegmentBytes: 512 },
@@ -101,7 +101,7 @@ describe('a slow disk', () => {
       .flatMap((block) => decodeTrace(block))
       .filter((e) => e.type === 'tick-lost').length;
 
-  it("costs the leader its ticks and its leadership with etcd's loop", () => {
+  it('makes the leader miss ticks and lose leadership with synchronous writes', () => {
     const c = new TestCluster({ nodes: 3 }).boot();
     const old = c.leader;
     const slow = c.slots[old];
@@ -114,21 +114,21 @@ describe('a slow disk', () => {
     expect(c.leader).not.toBe(old);
   });
 
-  it('does not with asynchronous storage writes', () => {
+  it('does not affect the leader with asynchronous writes', () => {
     const c = new TestCluster({ nodes: 3, config: { storage: 'async' } }).boot();
     const old = c.leader;
     const slow = c.slots[old];
     if (slow === undefined) throw new Error('no leader');
     slow.saveMicros = 5000 * MS;
     const from = c.trace.length;
-    expect(put(c, old, 'a').code).toBe(0); // a majority has it
+    expect(put(c, old, 'a').code).toBe(0); // A quorum has the entry.
     c.run(4000 * MS);
     expect(lostTicks(c, from)).toBe(0);
     expect(c.leader).toBe(old);
   });
 });
 
-it('asynchronous storage writes keep what was acknowledged', () => {
+it('asynchronous storage writes preserve acknowledged data', () => {
   const c = new TestCluster({ nodes: 3, config: { storage: 'async' } }).boot();
   for (let i = 0; i < 20; i++) expect(put(c, i % 3, `k${i}`).code).toBe(0);
   for (let i = 0; i < 3; i++) c.kill(i, { powerLoss: true });
@@ -136,7 +136,7 @@ it('asynchronous storage writes keep what was acknowledged', () => {
   c.until(() => level(c) && c.status(0).revision === 21);
 });
 
-it("a corrupted log is refused in etcd's words", () => {
+it("a corrupted WAL fails startup with etcd's error", () => {
   const c = new TestCluster({ nodes: 1 }).boot();
   put(c, 0, 'a');
   c.kill(0);
@@ -150,7 +150,7 @@ it("a corrupted log is refused in etcd's words", () => {
 
 describe('a failing disk', () => {
   it.each(['fsync', 'full', 'io'] as const)(
-    'stops the member at once, before it acknowledges anything: %s',
+    'halts the member before it acknowledges anything: %s',
     (fault) => {
       const c = new TestCluster({ nodes: 1 }).boot();
       const slot = c.slots[0];

@@ -1,7 +1,9 @@
 /**
- * Messages on their way to peers (server/etcdserver/raft.go, processMessages): of several acknowledgements only the
- * last is sent, nothing to removed members, a snapshot carries the state as it is now, and a leader notices when its
- * heartbeats are late.
+ * Sends Raft messages to peers (processMessages in server/etcdserver/raft.go).
+ * - Only the last of several acknowledgments is sent.
+ * - Messages to removed members are dropped.
+ * - A snapshot message carries the current state.
+ * - The leader logs late heartbeats.
  */
 
 import type { EventId } from '#base/brand.ts';

@@ -1,6 +1,6 @@
 /**
- * The end of a step: what watchers are to hear goes out, and the member's own calls (inner-calls.ts) go on until none
- * can.
+ * End-of-step work: delivers watch events and runs the member's internal calls (inner-calls.ts)
+ * until none can make progress.
  */
 
 import { drive } from '#etcd/server/loop/storage-loop.ts';
@@ -12,7 +12,7 @@ import { armTimers, armVictims } from '#etcd/server/loop/timers.ts';
 import { deliverV2Watches } from '#etcd/server/v2/keys.ts';
 import { deliverWatches } from '#etcd/server/watch/streams.ts';
 
-/** Ends as soon as every inner call waits for something that only a later step can bring. */
+/** Runs until every internal call is waiting for a later step. */
 export function settle(server: ServerState): void {
   for (;;) {
     armTimers(server);
@@ -26,7 +26,10 @@ export function settle(server: ServerState): void {
   }
 }
 
-/** Hands replies to their recipes and makes the calls that follow. @returns whether there was anything */
+/**
+ * Passes replies to their recipes and makes the resulting calls.
+ * @returns whether any work was done
+ */
 function runInner(server: ServerState): boolean {
   const replies = server.out.takeInner();
   for (const reply of replies) {

@@ -1,11 +1,12 @@
 /**
- * etcd's storage loop (server/etcdserver/raft.go): take what the core has ready, save it, send it, apply it. A leader
- * sends while its own save runs, a follower answers after it; until a save is complete nothing more is taken and ticks
- * are lost. With `storage: 'async'` the core hands its writes to an append thread instead, several may be under way,
- * and nothing waits that need not.
+ * etcd's storage loop (server/etcdserver/raft.go): take a Ready from the core, then save, send and
+ * apply it. A leader sends while its own save is in flight, and a follower responds after its save.
+ * Until the save completes, no further Ready is taken and ticks are dropped. With `storage:
+ * 'async'`, the core hands writes to an append thread instead, so several can be in flight and only
+ * dependent work waits.
  *
- * A save is written when it is submitted and flushed in the step that completes it, before anything that depends on it
- * leaves.
+ * A save is written when submitted. It is fsynced in the step that completes it, before any
+ * dependent message is sent.
  */
 
 import { formatId } from '#etcd/server/contract/ids.ts';
@@ -35,15 +36,15 @@ import {
   snapshotIfDue,
 } from '#etcd/server/snapshot/raft-snapshots.ts';
 
-/** A flush of the write-ahead log that takes longer is complained of, µs. */
+/** WAL fsync duration above which a warning is logged, in µs. */
 const FSYNC_WARNING_MICROS = 1_000_000;
 
 const isAsync = (server: ServerState): boolean => server.config.storage === 'async';
-/** Whether etcd's loop stands still. */
+/** Reports whether the synchronous loop is blocked on a save. */
 const isBlocked = (server: ServerState): boolean =>
   !isAsync(server) && server.loop.saves.length > 0;
 
-/** Does everything that can be done without waiting. */
+/** Processes Readys until there are none left or the loop blocks. */
 export function drive(server: ServerState): void {
   for (;;) {
     proposeQueued(server);
@@ -63,14 +64,17 @@ function handleCommon(server: ServerState, ready: Ready): void {
   for (const state of ready.readStates) onReadState(server, state, cause);
 }
 
-/** Answers must not leave before what they promise is durable, whoever sends them. */
+/**
+ * Reports whether a message must wait until the state it acknowledges is durable. This also applies
+ * to leaders.
+ */
 const isPromise = ({ type }: Message): boolean =>
   type === 'MsgAppResp' || type === 'MsgVoteResp' || type === 'MsgPreVoteResp';
 
 function handleSync(server: ServerState, ready: Ready): void {
   handleCommon(server, ready);
   const cause = server.out.lastRaft ?? server.out.cause;
-  // A leader's appends and its own write go in parallel (dissertation §10.2.1).
+  // A leader replicates in parallel with its own write (dissertation §10.2.1).
   const leads = isLeader(server);
   if (leads) {
     hitCrashPoint(server, 'raftBeforeLeaderSend');
@@ -130,7 +134,7 @@ function applyAsync(
   scheduleApply(server, entries, commitCause(server, cause), responses);
 }
 
-/** Writes to the WAL; what needs a flush is completed by the world. */
+/** Writes to the WAL. If the write needs an fsync, the simulator completes it later. */
 function submit(
   server: ServerState,
   what: Pick<PendingSave, 'entries' | 'hardState' | 'snapshot' | 'messages' | 'committed'>,
@@ -184,17 +188,18 @@ function submit(
   return save;
 }
 
-/** Whether it is its cluster's only voter. */
+/** Reports whether the cluster has a single voter. */
 const isAlone = (server: ServerState): boolean => coreOf(server).config.voters.length === 1;
 
-/** The world says that a write is durable: it really is flushed now. */
+/** Handles the simulator's completion of a write by performing the actual flush. */
 export function onSaved(server: ServerState, op: number): void {
   if (onBackendSaved(server, op)) return;
   hitCrashPoint(server, 'walBeforeSync');
   server.disk.flush();
   hitCrashPoint(server, 'walAfterSync');
   const save = server.loop.saves.find((s) => s.op === op);
-  if (save === undefined) return; // acknowledged too early on purpose, or another target's
+  // Either deliberately acknowledged early, or a write to a different target.
+  if (save === undefined) return;
   const event = server.out.emit('save-completed', { op });
   noteFsync(server, save, event);
   save.isDone = true;
@@ -202,7 +207,7 @@ export function onSaved(server: ServerState, op: number): void {
   else complete(server, save, event);
 }
 
-/** etcd complains of a flush of more than a second. */
+/** Records an fsync's duration. Like etcd, warns if it took more than a second. */
 function noteFsync(server: ServerState, { snapshot, since }: PendingSave, event: EventId): void {
   const took = server.out.now - since;
   server.metrics.observe(snapshot === undefined ? 'walFsync' : 'snapshotFsync', took);
@@ -226,13 +231,13 @@ function complete(server: ServerState, save: PendingSave, cause: EventId): void 
   server.loop.saves.shift();
   hitCrashPoint(server, 'raftAfterSave');
   if (save.snapshot !== undefined) {
-    applyWaiting(server); // what was committed before it
+    applyWaiting(server); // Apply the entries committed before the snapshot first.
     installSnapshot(server, save.snapshot, cause);
   }
   server.log.append(save.entries);
   if (save.hardState !== undefined) server.log.setHardState(save.hardState);
   scheduleApply(server, save.committed, cause);
-  // What a leader sends here are promises that it makes itself, in etcd with the rest.
+  // A leader only sends its own acknowledgments here. etcd sends those with its other messages.
   if (save.messages.length > 0 && !isLeader(server))
     hitCrashPoint(server, 'raftBeforeFollowerSend');
   sendMessages(
@@ -245,14 +250,16 @@ function complete(server: ServerState, save: PendingSave, cause: EventId): void 
   if (!isAsync(server)) server.raft.advance();
 }
 
-/** The clock's tick, or what a blocked loop makes of it: a ticker holds one and loses the rest. */
+/**
+ * Handles a clock tick. While the loop is blocked, the ticker buffers one tick and drops the rest.
+ */
 export function onTick(server: ServerState): void {
   if (!isBlocked(server)) return tick(server);
   if (server.loop.isTickHeld) server.out.emit('tick-lost', { op: server.loop.saves[0]?.op ?? 0 });
   server.loop.isTickHeld = true;
 }
 
-/** A held tick passes as soon as the loop goes on. */
+/** Delivers the buffered tick once the loop is unblocked. */
 export function releaseTick(server: ServerState): void {
   if (!server.loop.isTickHeld || isBlocked(server)) return;
   server.loop.isTickHeld = false;
@@ -264,19 +271,22 @@ function tick(server: ServerState): void {
   server.loop.tickedAt = server.out.now;
 }
 
-/** Lets ticks pass at once, as etcd does for a member that has just started. */
+/** Fast-forwards ticks, as etcd does for a member that has just started. */
 export function forwardTicks(server: ServerState, ticks: number): void {
   for (let i = 0; i < ticks; i++) tick(server);
 }
 
-/** The time of the next tick after `now`, in phase with the last one: a ticker that was held up does not catch up. */
+/**
+ * Schedules the next tick in phase with the previous one. A delayed ticker skips missed ticks
+ * instead of catching up.
+ */
 export function nextTickAfter(server: ServerState): void {
   const { heartbeatMicros } = server.config;
   const missed = Math.floor((server.out.now - server.loop.nextTickAt) / heartbeatMicros);
   server.loop.nextTickAt = simTime(server.loop.nextTickAt + (missed + 1) * heartbeatMicros);
 }
 
-/** The election timer begins anew now and fires after so many ticks; for a leader nothing changes. */
+/** Resets the election timer to fire after `ticks`. Has no effect on a leader. */
 export function setElectionTimer(server: ServerState, ticks: number): void {
   const core = coreOf(server);
   if (core.role.type === 'leader') return;
@@ -285,7 +295,7 @@ export function setElectionTimer(server: ServerState, ticks: number): void {
   server.loop.nextTickAt = simTime(server.out.now + server.config.heartbeatMicros);
 }
 
-/** The event that committed what is applied now. */
+/** Returns the event that committed the entries being applied. */
 const commitCause = (server: ServerState, cause: EventId): EventId =>
   server.loop.commitEvent === NO_EVENT ? cause : server.loop.commitEvent;
 
@@ -299,7 +309,7 @@ export const tickFields = (server: ServerState, ticks: number) => ({
   'election-timeout': goDuration(server.config.electionMicros),
 });
 
-/** With peers the connections are looked at first. */
+/** Fast-forwards election ticks for a member with peers, which first waits for its connections. */
 export function onForwardTimer(server: ServerState): void {
   const { loop, out } = server;
   if (loop.forwardTicksAt === 0 || out.now < loop.forwardTicksAt) return;

@@ -1,6 +1,6 @@
 /**
- * Everything in a member that happens at a time: ticks, timeouts, retries, background work. All times are of the
- * member's own clock.
+ * All of a member's timers: ticks, timeouts, retries and background work. Times use the member's
+ * own clock.
  */
 
 import { proposeCheckpoints } from '#etcd/server/lease/renewal.ts';
@@ -29,10 +29,10 @@ import { isRuleDisabled } from '#etcd/server/contract/broken-rules.ts';
 import { skipSlow } from '#etcd/server/kv/planted-faults.ts';
 import { onProgressTimers } from '#etcd/server/watch/streams.ts';
 
-/** While the backend is busy, its next commit is tried again after this time, µs. */
+/** Delay before retrying a commit while the backend is busy, in µs. */
 const BUSY_RETRY_MICROS = 1000;
 
-/** Does what is due. */
+/** Runs all timers that are due. */
 export function onTimers(server: ServerState): void {
   const { now, cause } = server.out;
   onCheckTimers(server);
@@ -83,7 +83,7 @@ export function onTimers(server: ServerState): void {
   if (server.loop.backendCommitAt > 0 && now >= server.loop.backendCommitAt) commitBackend(server);
 }
 
-/** Sets the timers of background work that this step has made necessary. */
+/** Schedules the background work that this step made necessary. */
 export function armTimers(server: ServerState): void {
   const { kv } = server.machine;
   const { now } = server.out;
@@ -98,7 +98,10 @@ export function armTimers(server: ServerState): void {
     server.loop.backendCommitAt = simTime(now + backendBatchMicros);
 }
 
-/** Victims whose stream has room again wait for their next turn; a stream that nobody reads wakes nobody. */
+/**
+ * Schedules a retry for victim watchers whose stream has room again. A stream that is not being
+ * read schedules nothing.
+ */
 export function armVictims(server: ServerState): void {
   if (server.loop.victimsAt === 0 && server.machine.kv.victimsHaveRoom)
     server.loop.victimsAt = simTime(server.out.now + millis(VICTIM_PAUSE_MILLIS));
@@ -118,14 +121,14 @@ function onLeaseTimer(server: ServerState): void {
   proposeCheckpoints(server, server.machine.lessor.takeCheckpoints(now), cause);
 }
 
-/** The earlier of two times, of which the second may not be set. */
+/** Returns the earlier of two times, ignoring `time` if it is unset. */
 const sooner = (at: number, time: SimTime | undefined): number =>
   time !== undefined && time > 0 && time < at ? time : at;
 
-/** When the member wants to be woken. */
+/** Returns the member's next wake-up time. */
 export function nextWake(server: ServerState): SimTime {
   const { loop, checks } = server;
-  // A member that compares its data first does nothing else; what has been due meanwhile is done afterwards.
+  // Nothing else runs during the initial corruption check. Timers that come due run afterward.
   if (isBeforeStart(server))
     return simTime(Math.max(checks.round?.deadline ?? 0, server.out.now + 1));
   let at: number = sooner(loop.nextTickAt, loop.forwardTicksAt);

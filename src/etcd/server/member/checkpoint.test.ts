@@ -4,7 +4,7 @@ import { KVService, LeaseService, WatchService } from '#etcd/api/rpc.ts';
 import { concatBytes, equalBytes, utf8 } from '#base/bytes.ts';
 import { MS, TestCluster } from '#etcd/server/testing/cluster.ts';
 
-/** One thing done to the cluster; members and times are taken modulo. */
+/** An action on the cluster. Members and times wrap around. */
 type Action =
   | { readonly type: 'put'; readonly member: number; readonly key: number }
   | {
@@ -123,7 +123,7 @@ function request(c: TestCluster, a: Extract<Action, { key: number }>): void {
 
 describe('a member restored from its checkpoint', () => {
   it.each(['sync', 'async'] as const)(
-    'behaves as the one that was saved, at any time, with %s storage',
+    'behaves like the original at any point with %s storage',
     (storage) => {
       fc.assert(
         fc.property(

@@ -1,5 +1,5 @@
 /**
- * A running member as bytes: everything but its disk, its configuration and how it was started. A restored member
+ * Serializes a running member, except for its disk, configuration and start info. A restored member
  * behaves identically.
  */
 
@@ -59,24 +59,24 @@ import { V2Calls } from '#etcd/server/state/v2-calls.ts';
 import { PeerStats } from '#etcd/server/state/v2-stats.ts';
 
 /**
- * What is written now, and the first that can be read: see "What is stored" in ARCHITECTURE.md before you change a
- * field.
+ * Oldest readable and current format versions. See "What is stored" in ARCHITECTURE.md before
+ * changing a field.
  */
 const FORM = { oldest: 10, newest: 15 };
-/** The first in which metrics count calls. */
+/** First format with per-method call metrics. */
 const WITH_CALLS = 11;
-/** The first that knows of members with other versions. */
+/** First format with mixed-version clusters. */
 const WITH_VERSIONS = 12;
-/** The first in which metrics have the times of requests. */
+/** First format with request duration metrics. */
 const WITH_WORK = 13;
-/** The first in which calls have deadlines and take trailers, and the loop knows what it recovered. */
+/** First format with call deadlines, trailers and the recovered commit index. */
 const WITH_HEADERS = 14;
-/** The first with calls at the peer port, metrics of what is rare, and the peers that are apart. */
+/** First format with peer port calls, rare-event metrics and disconnected peers. */
 const WITH_RARE = 15;
 
 /**
- * @param blocks gets most of the log and the store, in blocks that are the same objects each time; undefined: all is in
- * the result
+ * @param blocks receives most of the log and store as blocks whose identity is stable across saves;
+ * if omitted, everything is in the result
  */
 export function saveParts(server: ServerState, blocks?: Bytes[]): Bytes {
   const w = new Writer(8192);
@@ -105,8 +105,8 @@ export function saveParts(server: ServerState, blocks?: Bytes[]): Bytes {
   server.checks.save(w);
   server.v2.save(w);
   server.v2Stats.save(w);
-  // Inbox items are plain data; their type has no index signature.
-  writeList(w, server.held, (out, item) => out.bytes(encodePlain(item as unknown as Serializable))); // see above
+  // Inbox items are plain data, but their type has no index signature.
+  writeList(w, server.held, (out, item) => out.bytes(encodePlain(item as unknown as Serializable)));
   writeList(w, server.forwarded, (out, f) =>
     out
       .varint(f.call.client)
@@ -116,10 +116,10 @@ export function saveParts(server: ServerState, blocks?: Bytes[]): Bytes {
       .bytes(encodePlain(f.question ?? null))
       .bool(f.isSent ?? false),
   );
-  // Waits are plain data; their type has no index signature.
+  // Lease waits are plain data, but their type has no index signature.
   writeList(w, server.leaseWaits, (out, wait) =>
     out.bytes(encodePlain(wait as unknown as Serializable)),
-  ); // see above
+  );
   writeList(w, server.transfers, writeTransfer);
   writeList(w, server.loop.memberVersions, (out, { id, version }) => out.u64(id).text(version));
   w.bool(server.loop.isSnapshotForced).varint(server.loop.recoveredCommit);
@@ -194,9 +194,11 @@ export function restoreParts(
     checks: CorruptionChecks.restore(r),
     v2: V2Calls.restore(r),
     v2Stats: PeerStats.restore(r),
-    held: readList(r, (inner) => decodePlain(inner.copy()) as unknown as InboxItem), // what saveParts wrote
+    // Written by `saveParts`.
+    held: readList(r, (inner) => decodePlain(inner.copy()) as unknown as InboxItem),
     forwarded: readList(r, readForwarded),
-    leaseWaits: readList(r, (inner) => decodePlain(inner.copy()) as unknown as LeaseWait), // what saveParts wrote
+    // Written by `saveParts`.
+    leaseWaits: readList(r, (inner) => decodePlain(inner.copy()) as unknown as LeaseWait),
     transfers: readList(r, readTransfer),
     halt: undefined,
   });
@@ -216,7 +218,7 @@ export function restoreParts(
 function readForwarded(r: Reader): ForwardedCall {
   const waiting = { call: { client: r.varint(), call: r.varint() }, deadline: simTime(r.varint()) };
   const promote = nodeId(r.u64());
-  const question = decodePlain(r.copy()) as LeaseQuestion | null; // what saveParts wrote
+  const question = decodePlain(r.copy()) as LeaseQuestion | null; // Written by `saveParts`.
   const isSent = r.bool();
   if (question !== null) return { ...waiting, question, isSent };
   return promote === NO_NODE ? waiting : { ...waiting, promote };
@@ -303,7 +305,7 @@ function blockDigest(block: Bytes): Bytes {
   return digest;
 }
 
-/** SHA-256 of {@link saveParts} and of its blocks' own, hex. */
+/** Returns the hex SHA-256 of the {@link saveParts} output and the digests of its blocks. */
 export function digestOf(server: ServerState): string {
   const blocks: Bytes[] = [];
   const hash = sha256.create().update(saveParts(server, blocks));

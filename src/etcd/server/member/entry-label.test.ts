@@ -10,7 +10,7 @@ it.each([
   ['a\x01b', 'a\ufffdb=running'],
   ['/registry/pods/default/web-1', '/registry…/default/web-1=running'],
   [`/${'键'.repeat(60)}/😀`, `/${'键'.repeat(8)}…${'键'.repeat(12)}/😀=running`],
-])('the label of a put keeps the end of its key: %s', (key, label) => {
+])("a put's label keeps the end of a long key: %s", (key, label) => {
   const data = InternalRaftRequest.encode(
     InternalRaftRequest.create({
       put: PutRequest.create({ key: utf8(key), value: utf8('running') }),

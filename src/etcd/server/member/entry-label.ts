@@ -1,4 +1,4 @@
-/** What an entry says, in a few letters, for the log matrix. */
+/** Short labels for log entries in the log matrix. */
 
 import { InternalRaftRequest } from '#etcd/api/gen/raft-internal.ts';
 import { WireError } from '#etcd/api/wire.ts';
@@ -21,7 +21,10 @@ function shortText(bytes: Bytes): string {
   return text.length > TEXT_MAX ? `${text.slice(0, TEXT_MAX - 1)}…` : text;
 }
 
-/** Letters that a long key keeps of its beginning; the rest is its end, in which keys of one prefix differ. */
+/**
+ * Number of leading characters kept from a long key. The rest of the label shows the end, where
+ * keys with a common prefix differ.
+ */
 const KEY_HEAD = 9;
 
 function shortKey(key: Bytes): string {
@@ -38,7 +41,10 @@ const SIGNS = {
   'update-node': '~',
 } as const;
 
-/** Kind and label of an entry. @param nameOf a member's name, '' if it is not known */
+/**
+ * Returns an entry's kind and label.
+ * @param nameOf returns a member's name, or '' if unknown
+ */
 export function describeEntry(
   entry: Entry,
   nameOf: (id: bigint) => string,

@@ -21,8 +21,8 @@ function halted(error: unknown) {
   return { halt, lines };
 }
 
-describe('the end of a member', () => {
-  it('by a failed assertion: its log ends with it, and its trace leads back to what it was doing', () => {
+describe('haltOf', () => {
+  it('logs a failed assertion last and links it to its cause', () => {
     const { halt, lines } = halted(new AssertionError('entry 3 is applied after 5'));
     expect(lines).toMatchObject([
       { message: 'entry 3 is applied after 5', cause: CAUSE, level: 4 },
@@ -38,7 +38,7 @@ describe('the end of a member', () => {
     ['wal/0.wal', 'save-failed'],
     ['snap/1.snap', 'save-snapshot-failed'],
     ['', 'commit-failed'],
-  ] as const)('by its disk, at %j, in the words of etcd', (file, line) => {
+  ] as const)("logs etcd's fatal message for a disk error on %j", (file, line) => {
     const { halt, lines } = halted(new DiskError('full', 'write: no space left on device', file));
     expect(lines).toMatchObject([
       { line: LOG_LINES[line].id, message: LOG_LINES[line].message, level: 4 },
@@ -47,7 +47,7 @@ describe('the end of a member', () => {
   });
 
   it.each([new StartError('walpb: crc mismatch'), new DecodeError('short')])(
-    'by a refused start: %s',
+    'logs a startup failure: %s',
     (error) => {
       const { halt, lines } = halted(error);
       expect(lines.map((l) => l.message)).toEqual(['failed to start etcd', 'discovery failed']);
@@ -55,7 +55,7 @@ describe('the end of a member', () => {
     },
   );
 
-  it('at a crash point it says nothing more; a defect of the host is no end of a member', () => {
+  it('logs nothing at a crash point and rethrows unexpected errors', () => {
     const { halt, lines } = halted(new CrashPointReached('raftBeforeSave'));
     expect(lines).toEqual([]);
     expect(halt).toMatchObject({

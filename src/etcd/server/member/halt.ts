@@ -1,4 +1,4 @@
-/** Why a member stops by itself, and what its log says last, in etcd's words. */
+/** Converts errors to a member's halt reason and writes etcd's final log lines. */
 
 import { AssertionError } from '#base/assert.ts';
 import { DecodeError } from '#base/codec.ts';
@@ -9,13 +9,13 @@ import type { LogLineName } from '#etcd/server/contract/log-lines.ts';
 import type { Outbox } from '#etcd/server/state/outbox.ts';
 import { StartError } from '#etcd/server/start/checks.ts';
 
-/** How the text of an assertion begins that was made to fail (`play crash`): no defect. */
+/** Message prefix of an assertion failure forced by `play crash`, which is not a bug. */
 export const FORCED_FAILURE = 'forced by play crash';
 
-/** @throws the error itself if it is no reason for a member to stop but a defect of the host */
+/** @throws the original error if it indicates a bug in the host instead of a member failure */
 export function haltOf(error: unknown, out: Outbox): Halt {
   const cause = out.lastRaft ?? out.cause;
-  // A process that is killed says nothing more.
+  // A killed process logs nothing.
   if (error instanceof CrashPointReached)
     return { type: 'crash-point', message: error.message, event: cause };
   if (error instanceof AssertionError)
@@ -32,12 +32,12 @@ export function haltOf(error: unknown, out: Outbox): Halt {
     };
   if (!(error instanceof StartError) && !(error instanceof DecodeError)) throw error;
   const { message } = error;
-  // The words of etcd's command for any failure of the server.
+  // The etcd command logs these lines for any server failure.
   out.log('failed-to-start', { error: message }, cause);
   return { type: 'start', message, event: out.log('start-failed', { error: message }, cause) };
 }
 
-/** Which of etcd's fatal lines a failed operation of the disk ends in. */
+/** Returns etcd's fatal log line for a disk error. */
 function lineOf({ file }: DiskError): LogLineName {
   if (file === '') return 'commit-failed';
   return file.includes('snap/') ? 'save-snapshot-failed' : 'save-failed';

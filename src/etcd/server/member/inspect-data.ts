@@ -1,6 +1,6 @@
 /**
- * What the page's data views ask of a member: changes of keys with what was before, users and roles, the v2 tree.
- * Nothing is changed.
+ * Read-only queries for the data views: key history with previous values, users and roles, and the
+ * v2 tree.
  */
 
 import { Permission_Type } from '#etcd/api/gen/auth.ts';
@@ -19,13 +19,13 @@ import { quotaOf, settingsOf } from '#etcd/server/contract/settings.ts';
 import { wallNanos } from '#etcd/server/contract/time-of-day.ts';
 import { KEYS } from '#etcd/server/state/v2-store.ts';
 
-/** Changes that one question looks through at most. */
+/** Maximum number of changes scanned per query. */
 const SCANNED_MAX = 10_000;
-/** Main revisions read at a time. */
+/** Number of main revisions read at a time. */
 const WINDOW = 500;
 const V2_NODES_MAX = 2000;
 
-/** Walks back through the store's changes, a window of revisions at a time. */
+/** Scans the store's changes backward, one window of revisions at a time. */
 export function keyChangesAnswer(
   server: ServerState,
   question: Extract<InspectQuery, { type: 'key-changes' }>,
@@ -126,7 +126,9 @@ export function v2KeysAnswer(server: ServerState): V2KeysAnswer {
   };
 }
 
-/** The quota in force, bytes; -1 if there is none: plain data has no infinity. */
+/**
+ * Returns the effective quota in bytes, or -1 if disabled, since plain data cannot hold Infinity.
+ */
 export function quotaShown(server: ServerState): number {
   const quota = quotaOf(server.config);
   return quota === Infinity ? -1 : quota;

@@ -1,4 +1,4 @@
-/** Answers to {@link InspectQuery}s; see inspection.ts for what each one is. */
+/** Handles each {@link InspectQuery}. See inspection.ts for the result types. */
 
 import { logIndex } from '#base/brand.ts';
 import { keyToBytes } from '#etcd/mvcc/keys/byte-key.ts';
@@ -31,12 +31,15 @@ import { ALARM_NAMES, dbSizeOf } from '#etcd/server/backend/maintenance.ts';
 import { databaseFile } from '#etcd/server/snapshot/stream.ts';
 import { coreOf, type ServerState } from '#etcd/server/state/server-state.ts';
 
-/** Cells in one answer at most. */
+/** Maximum number of log entries per result. */
 export const CELLS_MAX = 10_000;
 
 type Answer<T> = { readonly [K in keyof T]: T[K] } & { readonly [key: string]: Serializable };
-/** The answer types are plain data; an interface has no index signature, which is all that the compiler misses. */
-const plain = <T extends object>(answer: T): Answer<T> => answer as Answer<T>; // see above
+/**
+ * The result types are plain data, but interfaces have no index signature, so the compiler needs a
+ * cast.
+ */
+const plain = <T extends object>(answer: T): Answer<T> => answer as Answer<T>;
 
 export function inspect(server: ServerState, question: InspectQuery): Serializable {
   switch (question.type) {
@@ -69,7 +72,7 @@ export function inspect(server: ServerState, question: InspectQuery): Serializab
     case 'database':
       return databaseFile(server);
     case 'files':
-      return undefined; // the host's to answer
+      return undefined; // Served by the host.
     case 'metrics':
       return { text: metricsText(server) };
     case 'digest':
@@ -161,8 +164,8 @@ function entriesOf(server: ServerState, from: number, to: number): readonly Entr
 }
 
 /**
- * A configuration change for each first member, the leader's empty entry, a publish for each, the cluster version: as
- * far as applied.
+ * Returns the last bootstrap index present in the log. Bootstrap writes a configuration change and
+ * a publish per initial member, the leader's empty entry and the cluster version.
  */
 function bootstrapEnd(server: ServerState): number {
   const members = server.config.initialCluster.length;

@@ -9,8 +9,8 @@ const put = (c: TestCluster, i: number, key: string, value: string) =>
 const get = (c: TestCluster, i: number, key: string, serializable = false) =>
   c.call(i, KVService.Range, { key: utf8(key), serializable });
 
-describe('a fresh cluster', () => {
-  it('of one member reaches Raft index 4 as etcd does', () => {
+describe('a new cluster', () => {
+  it('reaches Raft index 4 with one member, as etcd does', () => {
     const c = new TestCluster({ nodes: 1 }).boot();
     expect(c.status(0)).toMatchObject({
       role: 'leader',
@@ -22,7 +22,7 @@ describe('a fresh cluster', () => {
     expect(formatId(c.status(0).id)).toBe('8e9e05c52164694d');
   });
 
-  it('of three members elects a leader, publishes, and reaches Raft index 8', () => {
+  it('elects a leader, publishes and reaches Raft index 8 with three members', () => {
     const c = new TestCluster({ nodes: 3 }).boot();
     expect(c.leader).toBeGreaterThanOrEqual(0);
     for (let i = 0; i < 3; i++)
@@ -38,8 +38,8 @@ describe('a fresh cluster', () => {
   });
 });
 
-describe('keys', () => {
-  it('are put and read through leader and followers, at revisions from 2 on', () => {
+describe('writes', () => {
+  it('can be made and read through any member, starting at revision 2', () => {
     const c = new TestCluster({ nodes: 3 }).boot();
     for (let i = 0; i < 3; i++) {
       const { response } = put(c, i, 'foo', `v${i}`);
@@ -60,7 +60,7 @@ describe('keys', () => {
     }
   });
 
-  it('have a status beside them', () => {
+  it('are reflected in Status', () => {
     const c = new TestCluster({ nodes: 1 }).boot();
     put(c, 0, 'a', 'b');
     expect(c.call(0, MaintenanceService.Status, {}).response).toMatchObject({

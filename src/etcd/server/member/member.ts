@@ -1,6 +1,7 @@
 /**
- * One etcd member: a pure step machine over its parts. It owns all its state; the world gives it time, messages and
- * completions and takes what comes out. A failed assertion or a failing disk ends it, visibly.
+ * One etcd member, implemented as a pure step machine that owns all of its state. The simulator
+ * supplies time, messages and I/O completions and collects the output. A failed assertion or disk
+ * error halts the member and is reported in the output.
  */
 
 import { AssertionError, unreachable } from '#base/assert.ts';
@@ -63,11 +64,11 @@ import { nextWake, onTimers } from '#etcd/server/loop/timers.ts';
 
 export class Member {
   readonly #parts: ServerState;
-  /** Set when it has stopped: it must not be stepped again. */
+  /** Set once the member has halted. It must not be stepped again. */
   #halted = false;
-  /** The membership that the world was told last, and what had changed in it by then. */
+  /** The membership last reported to the simulator, and its change count at that time. */
   #told: { readonly cluster: Membership; readonly changes: number } | undefined;
-  /** What the facts of the database rested on when the world was told them last. */
+  /** The inputs of the database metadata last reported to the simulator. */
   #toldOfDatabase:
     | (Pick<DatabaseFacts, 'snapshotIndex' | 'version'> & Pick<ServerState['machine'], 'confState'>)
     | undefined;
@@ -77,8 +78,8 @@ export class Member {
   }
 
   /**
-   * Starts a member on its disk: bootstraps on an empty one, recovers on another. The output is that of its first step;
-   * with `halt` set it could not start, and there is no member.
+   * Starts a member, bootstrapping on an empty disk and recovering otherwise. Returns the output of
+   * the first step. If startup fails, `halt` is set and `member` is undefined.
    */
   static start(
     config: MemberConfig,
@@ -100,7 +101,11 @@ export class Member {
     }
   }
 
-  /** Brings back a member from {@link save}'s bytes, on a disk as it was then. @throws DecodeError */
+  /**
+   * Restores a member from the output of {@link save}. The disk must be in the state it had at that
+   * time.
+   * @throws DecodeError
+   */
   static restore(
     config: MemberConfig,
     info: StartInfo,
@@ -111,20 +116,18 @@ export class Member {
     const member = new Member(
       restoreParts(config, info, folderDisk(disk, config.folder), bytes, blocks),
     );
-    // The world knows both already.
+    // The simulator already has both, so mark them as reported.
     member.#toldCluster();
     member.#toldDatabase();
     return member;
   }
 
-  /** Takes one instant's items, in order, and gives out what they cause. */
+  /** Processes one step's inbox items in order and returns the resulting output. */
   step(input: StepInput): StepOutput {
     return this.#run(input);
   }
 
-  /**
-   * What it draws from now on comes from another seed: its election timeouts. The one that runs stays as it was drawn.
-   */
+  /** Reseeds future election timeouts. The current timeout is unchanged. */
   reseed(seed: number): void {
     const { config, raft } = this.#parts;
     raft.settings.prng.load(createPrng(seed, `election/${config.name}`).save());
@@ -134,12 +137,12 @@ export class Member {
     return inspect(this.#parts, question);
   }
 
-  /** @param blocks gets most of the log and the store; undefined: all is in the result */
+  /** @param blocks receives most of the log and store; if omitted, everything is in the result */
   save(blocks?: Bytes[]): Bytes {
     return saveParts(this.#parts, blocks);
   }
 
-  /** SHA-256 of the whole state, hex. */
+  /** Returns the hex SHA-256 of the entire state. */
   digest(): string {
     return digestOf(this.#parts);
   }
@@ -176,7 +179,7 @@ export class Member {
     };
   }
 
-  /** What the world has to be told of the cluster; undefined if it knows. */
+  /** Returns the membership if it changed since it was last reported. */
   #toldCluster(): RemoteCluster | undefined {
     const { cluster } = this.#parts.machine;
     if (this.#told?.cluster === cluster && this.#told.changes === cluster.changes) return undefined;
@@ -184,7 +187,10 @@ export class Member {
     return remoteView(this.#parts);
   }
 
-  /** The same of the database. Each change of members that is applied makes another `confState`, a refused one too. */
+  /**
+   * Returns the database metadata if it changed since it was last reported. Every applied
+   * membership change creates a new `confState`, even a rejected one.
+   */
   #toldDatabase(): DatabaseFacts | undefined {
     const { cluster, confState, appliedIndex: applied } = this.#parts.machine;
     const { snapshotIndex } = this.#parts.loop;
@@ -207,7 +213,9 @@ export class Member {
   }
 }
 
-/** Applies what is known to be committed; then its data may have to be compared before it goes on. */
+/**
+ * Applies the entries known to be committed, then starts the initial corruption check if enabled.
+ */
 function begin(server: ServerState): void {
   drive(server);
   server.machine.lessor.forgetUnstored();
@@ -293,26 +301,29 @@ function takeItem(server: ServerState, item: InboxItem): void {
   }
 }
 
-/** What an assertion says that was made to fail: like the others, what it found. */
+/**
+ * Returns the default message of a forced assertion failure, which reports current state as real
+ * assertions do.
+ */
 const appliedSoFar = (server: ServerState): string =>
   `applied ${server.machine.appliedIndex} of ${coreOf(server).log.committed} committed entries`;
 
-/** The cluster as `/members` on the peers' port tells it. */
+/** Returns the cluster as reported by `/members` on the peer port. */
 const remoteView = ({ clusterId, machine }: ServerState): RemoteCluster => ({
   id: formatId(clusterId),
   members: machine.cluster.list().map((member) => ({ ...member, id: formatId(member.id) })),
 });
 
-/** What etcd says when the process at the other end of a stream is gone. */
+/** Returns etcd's log fields for a stream whose remote process has exited. */
 const brokenPeer = (peer: NodeId) => ({
   'peer-id': formatId(peer),
   error: `failed to read ${formatId(peer)} on stream Message (unexpected EOF)`,
 });
 
-/** The core's messages, by their first byte; the members' own have greater ones. */
+/** Identifies Raft messages by their first byte. Other peer messages use higher values. */
 const isRaftMessage = (bytes: Bytes): boolean => (bytes[0] ?? 0) < LEASE_MESSAGE;
 
-/** A malformed message is dropped, as a broken stream would be. */
+/** Handles a peer message. A malformed one is dropped, like a broken stream. */
 function onPeerMessage(
   server: ServerState,
   bytes: Bytes,
@@ -328,14 +339,14 @@ function onPeerMessage(
     }
     if (inner[0] === CHECK_MESSAGE)
       return onCheckMessage(server, decodeCheck(inner), server.out.cause);
-    if (isBeforeStart(server)) return; // its Raft does not run yet
+    if (isBeforeStart(server)) return; // Raft is not running yet.
     if (inner[0] === LEASE_MESSAGE) return onLeaseMessage(server, inner, server.out.cause);
     if (inner[0] === VERSION_MESSAGE) return onVersionMessage(server, inner, server.out.cause);
     if (inner[0] === PROMOTE_MESSAGE)
       return onPromoteMessage(server, inner, server.out.cause, promoteFor);
     const message = decodeMessage(inner);
     server.metrics.received(message.from, bytes.length);
-    if (message.to !== server.self) return; // for another that had this address
+    if (message.to !== server.self) return; // Addressed to a previous member at this address.
     if (server.machine.cluster.isRemoved(message.from))
       return refuseRemoved(server, message.from, server.out.cause);
     const isExpected = isLeader(server) || coreOf(server).lead === message.from;
@@ -375,7 +386,7 @@ function statusOf(server: ServerState): MemberStatus {
   };
 }
 
-/** The status of a member that could not start. */
+/** Status of a member that failed to start. */
 const NO_STATUS: MemberStatus = {
   id: NO_NODE,
   role: 'follower',

@@ -1,4 +1,4 @@
-/** In whose name a call comes, and the errors of those who are nobody. */
+/** Resolves the user making a request and builds authentication errors. */
 
 import { CERTIFICATE_MARK } from '#etcd/server/contract/step.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
@@ -11,7 +11,7 @@ type WhoAsks =
   | { readonly ok: true; readonly info: AuthInfo }
   | { readonly ok: false; readonly error: ApiError };
 
-/** Who a call comes from. */
+/** Returns the authenticated user of a call. */
 export function whoAsks(server: ServerState, call: Pick<OpenCall, 'token'>): WhoAsks {
   const { auth } = server.machine;
   if (call.token === '') return { ok: true, info: NOBODY };
@@ -20,7 +20,7 @@ export function whoAsks(server: ServerState, call: Pick<OpenCall, 'token'>): Who
     return { ok: true, info: auth.isEnabled ? { username, revision: auth.revision } : NOBODY };
   }
   if (!auth.isEnabled) {
-    // 3.4 looks at a token even then, and knows none.
+    // 3.4 checks the token even with auth disabled, and always rejects it.
     return versionRules(server.config).looksAtTokensWhileOff
       ? { ok: false, error: ERRORS.InvalidAuthToken }
       : { ok: true, info: NOBODY };
@@ -36,5 +36,8 @@ const BARE = new Map<ApiError, ApiError>([
   [ERRORS.InvalidAuthToken, unknownError('auth: invalid auth token')],
 ]);
 
-/** An error of users and roles as a server gives it that forgets to turn it into one for clients. */
+/**
+ * Returns the raw form of an auth error, as sent by etcd handlers that do not convert it to a gRPC
+ * error.
+ */
 export const bareAuthError = (error: ApiError): ApiError => BARE.get(error) ?? error;

@@ -1,5 +1,3 @@
-/** Puts requests of the v2 API on their way through the log. */
-
 import { bytesOfText } from '#base/bytes.ts';
 import { InternalRaftRequest, Request } from '#etcd/api/gen/raft-internal.ts';
 import type { EventId } from '#base/brand.ts';
@@ -7,14 +5,14 @@ import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { register } from '#etcd/server/proposals/propose.ts';
 import type { Waiter } from '#etcd/server/state/proposals.ts';
 
-/** Fields of a request, with texts instead of bytes. */
+/** Fields of a v2 request, with strings instead of bytes. */
 export interface V2Fields extends Partial<Omit<Request, 'ID' | 'Path' | 'Val' | 'PrevValue'>> {
   readonly path: string;
   readonly value?: string;
   readonly prevValue?: string;
 }
 
-/** Puts a v2 request on its way through the log. */
+/** Proposes a v2 request. */
 export function proposeV2(
   server: ServerState,
   waiter: Waiter,

@@ -1,4 +1,7 @@
-/** Requests into the log: registered, proposed when there is a leader, given up after the request timeout. */
+/**
+ * Proposals are registered, submitted to Raft once there is a leader, and failed after the request
+ * timeout.
+ */
 
 import { bareAuthError, whoAsks } from '#etcd/server/proposals/caller-identity.ts';
 import { InternalRaftRequest, RequestHeader } from '#etcd/api/gen/raft-internal.ts';
@@ -16,7 +19,8 @@ import type { Proposal, Waiter } from '#etcd/server/state/proposals.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 
 /**
- * Committed entries that may wait to be applied before writes are refused (etcd's maxGapBetweenApplyAndCommitIndex).
+ * Maximum number of committed but unapplied entries before writes are rejected (etcd's
+ * maxGapBetweenApplyAndCommitIndex).
  */
 export const APPLY_GAP_MAX = 5000;
 
@@ -45,10 +49,10 @@ export function register(
   });
 }
 
-/** The request of a call on its way to the log, without its header. */
+/** A Raft request without its ID and header. */
 export type RequestBody = Partial<Omit<InternalRaftRequest, 'ID' | 'header'>>;
 
-/** Proposes what a call asks for, or refuses it as etcd does (processInternalRaftRequestOnce). */
+/** Proposes a client request, or rejects it as etcd does (processInternalRaftRequestOnce). */
 export function proposeCall(
   server: ServerState,
   call: CallId,
@@ -59,14 +63,15 @@ export function proposeCall(
 }
 
 /**
- * Tags of the requests in InternalRaftRequest whose bodies go into the log as the client sent them: field number times
- * 8, plus 2.
+ * Protobuf tags (field number * 8 + 2) of the InternalRaftRequest fields whose bodies are logged
+ * exactly as the client sent them.
  */
 const BODY_TAGS = { put: 34, deleteRange: 42, txn: 50 } as const;
 const HEADER_TAG = 802;
 
 /**
- * The same for the frequent requests, without encoding again what was checked: it is half of a leader's work for a put.
+ * Fast path of {@link proposeCall} for frequent requests. Reuses the validated body, since
+ * re-encoding it is half of a leader's work for a put.
  */
 export function proposeBody(
   server: ServerState,
@@ -104,7 +109,7 @@ function proposeEncoded(
   const who =
     open === undefined || isLogin ? ({ ok: true, info: NOBODY } as const) : whoAsks(server, open);
   if (!who.ok) {
-    // 3.4's alarm handler gives its errors as they are.
+    // 3.4's alarm handler returns errors unconverted.
     const isBare =
       open?.method === MaintenanceService.Alarm.path &&
       !versionRules(server.config).alarmErrorsHaveCodes;
@@ -120,7 +125,10 @@ function proposeEncoded(
   register(server, { id, waiter: { type: 'call', call }, data }, cause);
 }
 
-/** Proposes something of the member's own. @param waiter who is to hear of its end */
+/**
+ * Proposes an internal request.
+ * @param waiter is notified of the outcome
+ */
 export function proposeOwn(
   server: ServerState,
   body: RequestBody,
@@ -147,8 +155,8 @@ const encodeRequest = (id: bigint, body: RequestBody, { username, revision }: Au
   ).finish();
 
 /**
- * Hands what waits to the core, all together: one entry each, one message to each peer. Without a leader they go on
- * waiting, as etcd's node takes no proposal then.
+ * Submits all queued proposals as a batch, with one entry each and one message per peer. Without a
+ * leader they stay queued, since etcd's node accepts no proposals then.
  */
 export function proposeQueued(server: ServerState): void {
   if (!server.proposals.hasQueued) return;
@@ -157,7 +165,7 @@ export function proposeQueued(server: ServerState): void {
   const queued = server.proposals.takeQueued();
   if (queued.length === 0) return;
   const { cause } = server.out;
-  server.out.cause = queued[0]?.event ?? cause; // what the core says of it comes from the request
+  server.out.cause = queued[0]?.event ?? cause; // Attribute the core's events to the request.
   const error = server.raft.proposeBatch(queued.map(({ entry, data }) => ({ type: entry, data })));
   server.out.cause = cause;
   if (error !== undefined) {
@@ -171,7 +179,7 @@ export function proposeQueued(server: ServerState): void {
     const fields = { client, call, request: id, forwarded: lead !== server.self, to: lead };
     const event = server.out.emit('request-proposed', fields, proposal.event);
     server.proposals.retrace(id, event);
-    // The core says nothing of what it hands on: the message that carries it comes from here.
+    // The core emits no event for a forwarded proposal, so this event is the cause of the message.
     if (lead !== server.self) server.out.lastRaft = event;
   }
 }

@@ -1,4 +1,7 @@
-/** Auth calls: proposed like any write, questions included; a password is checked here and never enters the log. */
+/**
+ * Auth RPCs. They are proposed like writes, even read-only ones. Passwords are checked locally and
+ * never enter the log.
+ */
 
 import * as rpc from '#etcd/api/gen/rpc.ts';
 import { AuthService } from '#etcd/api/rpc.ts';
@@ -19,14 +22,14 @@ const proposing =
   (server, call, body) =>
     proposeCall(server, call.id, toRequest(body), call.event);
 
-/** What the entry carries instead of the password. */
+/** Replaces the password with its hash for the log entry. */
 function hashed<
   R extends { readonly name: string; readonly password: string; readonly hashedPassword: string },
 >(r: R): R {
   return { ...r, password: '', hashedPassword: passwordHash(r.name, r.password) };
 }
 
-/** 3.4 has no such method. */
+/** 3.4 does not have this method. */
 const authStatus: Handler = (server, call) => {
   if (!versionRules(server.config).hasNewMethods)
     fail(
@@ -41,7 +44,7 @@ const authStatus: Handler = (server, call) => {
   else proposeCall(server, call.id, { authStatus: rpc.AuthStatusRequest.create({}) }, call.event);
 };
 
-/** Handlers by path. */
+/** Handlers by gRPC method path. */
 export const AUTH_HANDLERS: readonly (readonly [string, Handler])[] = [
   [
     AuthService.AuthEnable.path,

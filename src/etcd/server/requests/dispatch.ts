@@ -1,6 +1,7 @@
 /**
- * Clients' calls (server/etcdserver/api/v3rpc): checked, then read here, proposed, or answered from what this member
- * knows. A method that no server has, or that is not built yet, answers Unimplemented.
+ * Dispatches client calls (server/etcdserver/api/v3rpc). Each is validated, then read locally,
+ * proposed, or served from the member's state. Unknown and unimplemented methods return
+ * Unimplemented.
  */
 
 import type { EventId } from '#base/brand.ts';
@@ -66,7 +67,7 @@ import {
 type CallItem = Extract<InboxItem, { type: 'call' }>;
 type Handler = (server: ServerState, call: OpenCall, body: Bytes) => void;
 
-/** A client's item. Before this member serves, it waits. */
+/** Handles client input, or queues it until the member is serving. */
 export function onClientItem(
   server: ServerState,
   item: Extract<
@@ -103,7 +104,10 @@ export function onClientItem(
   }
 }
 
-/** A call begins. @param http how it is answered, if it came over HTTP */
+/**
+ * Opens a call.
+ * @param http the response mode, if the call arrived over HTTP
+ */
 export function openCall(
   server: ServerState,
   { id, method, body, token, cause, requireLeader = false }: CallItem,
@@ -150,7 +154,10 @@ export function openCall(
   });
 }
 
-/** A learner serves nothing but its status and reads of its own (v3rpc's interceptor). */
+/**
+ * Rejects calls that a learner does not serve (v3rpc's interceptor). It mainly serves Status and
+ * serializable reads.
+ */
 function refuseForLearner(server: ServerState, { method, http }: OpenCall, body: Bytes): Refusal {
   if (
     server.machine.cluster.get(server.self)?.isLearner !== true ||
@@ -176,13 +183,13 @@ function isSerializableRange(body: Bytes): boolean {
   }
 }
 
-/** A body that is not the method's message is refused as gRPC does. */
+/** Runs a handler, rejecting an undecodable body as gRPC does. */
 function guarded(server: ServerState, call: OpenCall, run: () => void): void {
   try {
     run();
   } catch (error) {
     if (!(error instanceof WireError)) throw error;
-    // What is no message mostly ends too early, and Go says no more of it.
+    // Malformed input usually ends early, and Go reports no further detail.
     fail(
       server,
       call.id,
@@ -193,7 +200,7 @@ function guarded(server: ServerState, call: OpenCall, run: () => void): void {
   }
 }
 
-/** The key that a request is about, for the trace: field 1 of ranges, puts and deletes. */
+/** Extracts a request's key for the trace. It is field 1 of ranges, puts and deletes. */
 function keyOf(method: string, body: Bytes): Bytes {
   if (!KEYED.has(method) || body[0] !== 0x0a) return NO_KEY;
   const length = body[1] ?? 0;
@@ -227,7 +234,7 @@ export const DEADLINE_EXCEEDED = {
   message: 'context deadline exceeded',
 };
 
-/** Ends the calls whose `Grpc-Timeout` is over. What they proposed may still be applied. */
+/** Fails calls whose `Grpc-Timeout` has expired. Their proposals may still be applied. */
 export function onCallDeadlines(server: ServerState): void {
   for (const call of server.calls.overdue(server.out.now)) {
     fail(server, call.id, DEADLINE_EXCEEDED, call.event);
@@ -248,7 +255,7 @@ function dropWork(server: ServerState, call: OpenCall, cause: EventId): void {
   if (call.http?.kind === 'v2') dropV2(server, id);
 }
 
-/** Refuses, or says that there is nothing to refuse. */
+/** Fails the call if there is an error, and returns whether it did. */
 function isRefused(server: ServerState, call: OpenCall, refusal: Refusal | ApiError): boolean {
   if (refusal !== undefined) fail(server, call.id, refusal, call.event);
   return refusal !== undefined;
@@ -319,7 +326,7 @@ function memberList(server: ServerState, call: OpenCall, body: Bytes): void {
   else answerMembers(server, call.id, call.event);
 }
 
-/** Only a user who may do everything, once auth is on. */
+/** Wraps a handler to require root permissions when auth is enabled. */
 const guardedMaintenance =
   (handler: Handler): Handler =>
   (server, call, body) => {

@@ -43,8 +43,8 @@ const cancel = (c: TestCluster, id: CallId, i = 0): void => {
 };
 const isOpen = (c: TestCluster, id: CallId): boolean => c.record(id).end === undefined;
 
-describe('the Lock service, as 3.4.23 was seen to answer', () => {
-  it('gives the lock to whoever made the first key, again to the same lease, at the same revision', () => {
+describe('the Lock service (as recorded from 3.4.23)', () => {
+  it('grants the lock to the first key, and again to the same lease at the same revision', () => {
     const c = boot();
     const first = c.call(0, LockService.Lock, { name: utf8('lk'), lease: A });
     const again = c.call(0, LockService.Lock, { name: utf8('lk'), lease: A });
@@ -59,7 +59,7 @@ describe('the Lock service, as 3.4.23 was seen to answer', () => {
     ]);
   });
 
-  it('lets the next one wait until the key before its own is deleted', () => {
+  it('blocks a waiter until the preceding key is deleted', () => {
     const c = boot();
     c.call(0, LockService.Lock, { name: utf8('lk'), lease: A });
     const waiting = opened(c, 0, LockService.Lock, { name: utf8('lk'), lease: B });
@@ -70,7 +70,7 @@ describe('the Lock service, as 3.4.23 was seen to answer', () => {
     expect(keys(c)).toEqual(['lk/1235']);
   });
 
-  it('takes the place away from a client that stopped waiting', () => {
+  it('deletes the key of a waiter that cancels', () => {
     const c = boot();
     c.call(0, LockService.Lock, { name: utf8('lk'), lease: A });
     const waiting = opened(c, 0, LockService.Lock, { name: utf8('lk'), lease: B });
@@ -78,7 +78,7 @@ describe('the Lock service, as 3.4.23 was seen to answer', () => {
     expect(keys(c)).toEqual(['lk/1234']);
   });
 
-  it('without a lease takes one of 60 seconds, which nobody keeps alive', () => {
+  it('grants a 60-second lease without keep-alives if none is given', () => {
     const c = boot();
     expect(c.call(0, LockService.Lock, { name: utf8('lk') }).code).toBe(0);
     expect(keys(c)).toHaveLength(1);
@@ -90,7 +90,7 @@ describe('the Lock service, as 3.4.23 was seen to answer', () => {
     ['3.4.23', 0, ''],
     ['3.5', UNKNOWN, 'mutex: session is expired'],
   ] as const)(
-    '%s: a waiter whose own key went while it waited ends with %d %s',
+    '%s: a waiter whose key was deleted while waiting ends with %d %s',
     (profile, code, message) => {
       const c = boot(profile);
       c.call(0, LockService.Lock, { name: utf8('lk'), lease: A });
@@ -110,12 +110,12 @@ describe('the Lock service, as 3.4.23 was seen to answer', () => {
       'etcdserver: requested lease not found',
     ],
     ['no key to unlock', LockService.Unlock, {}, 'etcdserver: key is not provided'],
-  ] as const)('%s: the inner error comes as Unknown', (_, method, fields, message) => {
+  ] as const)('%s: returns the underlying error as Unknown', (_, method, fields, message) => {
     const { code, message: text } = ask(method, fields);
     expect([code, text]).toEqual([UNKNOWN, message]);
   });
 
-  it('works through a follower, over a change of leaders, with a checkpoint between', () => {
+  it('works through a follower across a leader change and a checkpoint restore', () => {
     const c = boot('3.5', 3);
     const leader = c.leader;
     const [follower = 0, other = 0] = [0, 1, 2].filter((i) => i !== leader);
@@ -134,7 +134,7 @@ describe('the Election service', () => {
   const campaign = (c: TestCluster, lease: bigint, value: string) =>
     c.call(0, ElectionService.Campaign, { name: utf8('el'), lease, value: utf8(value) });
 
-  it('elects the first; a second campaign of the same lease proclaims its value', () => {
+  it('elects the first candidate and treats a repeat campaign with the same lease as a proclaim', () => {
     const c = boot();
     const first = campaign(c, A, 'v1').response;
     const second = campaign(c, A, 'v2').response;
@@ -151,7 +151,7 @@ describe('the Election service', () => {
     ]).toEqual(['v2', 2n, 3n]);
   });
 
-  it('observes the leader, his words, and the next one with the revision of that moment', () => {
+  it('streams the leader, its proclaimed values and its successor with the current revision', () => {
     const c = boot();
     const observer = opened(c, 0, ElectionService.Observe, { name: utf8('el') });
     const { leader } = campaign(c, A, 'v1').response ?? {};
@@ -185,7 +185,7 @@ describe('the Election service', () => {
     cancel(c, observer);
   });
 
-  it('a candidate that stops waiting withdraws', () => {
+  it('withdraws a candidate that cancels', () => {
     const c = boot();
     campaign(c, A, 'v1');
     const waiting = opened(c, 0, ElectionService.Campaign, {
@@ -212,7 +212,7 @@ describe('the Election service', () => {
     expect([answer.code, answer.message]).toEqual([UNKNOWN, message]);
   });
 
-  it('is there in the gateway too; failures are 500 with code 2', () => {
+  it('is available through the gateway and reports failures as 500 with code 2', () => {
     const c = boot('3.4.23');
     const ask = (path: string, body: string) => {
       const record = c.record(c.http(0, 'POST', path, body));

@@ -1,4 +1,4 @@
-/** Calls of the Lock and Election services: each begins a recipe (lock-protocol.ts). */
+/** Lock and Election RPCs. Each starts a recipe (lock-protocol.ts). */
 
 import * as election from '#etcd/api/gen/election.ts';
 import * as lock from '#etcd/api/gen/lock.ts';
@@ -18,7 +18,7 @@ type Handler = (server: ServerState, call: OpenCall, body: Bytes) => void;
 const inSession = (server: ServerState, call: OpenCall, fields: Partial<Recipe>): void =>
   openSession(server, newRecipe(call, 'session', fields), call.event);
 
-/** What the client was told of its leadership. */
+/** Starts a session from the leader key that the client received. */
 function ofLeader(
   server: ServerState,
   call: OpenCall,
@@ -42,7 +42,7 @@ function ofLeader(
     });
 }
 
-/** Handlers by path. */
+/** Handlers by gRPC method path. */
 export const CONCURRENCY_HANDLERS: readonly (readonly [string, Handler])[] = [
   [
     LockService.Lock.path,

@@ -1,7 +1,7 @@
 /**
- * etcd's Lock and Election services (server/etcdserver/api/v3lock, v3election) as recipes of ordinary calls: take a
- * place in line, wait until the one before it is deleted, and so on until nobody is before. What an inner call fails
- * with reaches the client as Unknown with its text.
+ * etcd's Lock and Election services (server/etcdserver/api/v3lock, v3election), built as recipes of
+ * ordinary calls: create a key in the queue, then wait for each earlier key to be deleted until
+ * none is left. Errors from internal calls reach the client as Unknown with the original message.
  */
 
 import type { LeaderResponse } from '#etcd/api/gen/election.ts';
@@ -34,12 +34,12 @@ import {
 } from '#etcd/server/requests/recipe-requests.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 
-/** A session made without a lease of the caller's gets one of so many seconds, which nobody keeps alive. */
+/** TTL of the lease granted when the caller provides none. It is never renewed. */
 const SESSION_TTL_SECONDS = 60n;
 
 const isLock = ({ method }: Pick<Recipe, 'method'>): boolean => method === LockService.Lock.path;
 
-/** The recipe's next step. */
+/** Issues the internal call for the recipe's next step. */
 function next<Request>(
   server: ServerState,
   recipe: Omit<Recipe, 'waitsFor'>,
@@ -51,7 +51,7 @@ function next<Request>(
   server.inner.ask({ ...recipe, step }, method, request, cause);
 }
 
-/** Begins where the session is known. */
+/** Starts a recipe once its session's lease is known. */
 export function enter(server: ServerState, recipe: Omit<Recipe, 'waitsFor'>, cause: EventId): void {
   const key = placeKey(recipe.name, recipe.lease);
   switch (recipe.method) {
@@ -95,10 +95,10 @@ export function enter(server: ServerState, recipe: Omit<Recipe, 'waitsFor'>, cau
   }
 }
 
-/** A reply to the call that a recipe waits for. */
+/** Advances a recipe with a reply to its pending call. */
 export function advance(server: ServerState, recipe: Recipe, reply: InnerReply): void {
   if (reply.type === 'end') {
-    if (reply.code === Code.OK) return; // its message came before
+    if (reply.code === Code.OK) return; // The response message was already handled.
     server.inner.end(recipe, false, reply.event);
     failRecipe(server, recipe, reply.message, reply.event);
     return;
@@ -136,11 +136,11 @@ function onAnswer(server: ServerState, recipe: Recipe, body: Bytes, event: Event
       return onQuestion(server, recipe, body, event);
     case 'observe-find':
       return onLeaderFound(server, recipe, rpc.RangeResponse.decode(body), event);
-    default: // release and withdraw: nobody waits any more
+    default: // No client waits for a release or withdraw.
   }
 }
 
-/** The first range among a transaction's responses, from a position on. */
+/** Returns the range response at index `at` of a transaction, if there is one. */
 function rangeAt({ responses }: rpc.TxnResponse, at: number): rpc.RangeResponse | undefined {
   const response = responses[at]?.response;
   return response?.type === 'responseRange' ? response.value : undefined;
@@ -213,8 +213,8 @@ function onPlaceBefore(
     );
     return;
   }
-  // A campaign answers with the header of its transaction. 3.5 looks whether a lock's own key outlived the wait; 3.4
-  // does not.
+  // A campaign responds with its transaction's header. 3.5 verifies that a lock's own key survived
+  // the wait, but 3.4 does not.
   if (!isLock(recipe)) win(server, recipe, event);
   else if (!versionRules(server.config).verifiesLocks) win(server, { ...recipe, header }, event);
   else
@@ -300,8 +300,8 @@ function onWatch(
 }
 
 /**
- * Observe: the present leader, or the first that comes, then every word of his until his key is deleted; then the next
- * one.
+ * Streams the current leader, or the first to be elected, and each value it proclaims. When its key
+ * is deleted, continues with the next leader.
  */
 export const observe = (
   server: ServerState,
@@ -393,10 +393,10 @@ function tell(server: ServerState, id: CallId, response: LeaderResponse, event: 
 }
 
 function failRecipe(server: ServerState, recipe: Recipe, message: string, event: EventId): void {
-  // A lock whose wait has failed gives its place up.
+  // A lock whose wait failed leaves the queue.
   if (isLock(recipe) && (recipe.step === 'wait-deleted' || recipe.step === 'find-before'))
     release(server, recipe, event);
-  // An observer's stream just ends (seen on 3.4.23 without permission).
+  // An observer's stream ends without an error (observed on 3.4.23 when permission is denied).
   const isObserver = recipe.method === ElectionService.Observe.path;
   fail(
     server,
@@ -418,7 +418,7 @@ const release = (server: ServerState, recipe: Recipe, event: EventId): void =>
 const withdraw = (server: ServerState, recipe: Recipe, event: EventId): void =>
   next(server, recipe, 'withdraw', KVService.Txn, resignTxn(recipe.key, recipe.revision), event);
 
-/** The client has gone: its place in line is given up, if it is known to have one. */
+/** Cleans up after a canceled call by deleting its queue key, if it is known to have one. */
 export function abandonRecipe(server: ServerState, call: CallId, event: EventId): void {
   const recipe = server.inner.recipeFor(call);
   if (recipe === undefined || recipe.step === 'release' || recipe.step === 'withdraw') return;
@@ -429,7 +429,7 @@ export function abandonRecipe(server: ServerState, call: CallId, event: EventId)
     withdraw(server, recipe, event);
 }
 
-/** What a session of the caller's lease begins with: nothing, or a lease of its own. */
+/** Opens a session with the caller's lease, or grants a new lease if there is none. */
 export function openSession(
   server: ServerState,
   recipe: Omit<Recipe, 'waitsFor'>,

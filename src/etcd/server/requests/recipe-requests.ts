@@ -1,6 +1,6 @@
 /**
- * The requests that etcd's recipes for locks and elections are made of (client/v3/concurrency). A place in the line is
- * the key `name/lease`, and who made his first has the lock.
+ * Requests used by etcd's lock and election recipes (client/v3/concurrency). Each waiter creates
+ * the key `name/lease`, and the oldest key holds the lock.
  */
 
 import {
@@ -18,20 +18,20 @@ import {
 import { concatBytes, EMPTY_BYTES, utf8, type Bytes } from '#base/bytes.ts';
 
 const SLASH = Uint8Array.of(0x2f);
-/** What sorts right after `name/` and all that begins with it. */
+/** The byte after `/`, which ends the range of keys with the prefix `name/`. */
 const AFTER_SLASH = Uint8Array.of(0x30);
 
-/** The key of a place: the lease in hex. */
+/** Returns a waiter's key: `name/` followed by the lease ID in hex. */
 export const placeKey = (name: Bytes, lease: bigint): Bytes =>
   concatBytes([name, SLASH, utf8(lease < 0n ? `-${(-lease).toString(16)}` : lease.toString(16))]);
 
-/** The interval of all places. */
+/** Returns the key range of all waiters. */
 export const placesOf = (name: Bytes): { readonly key: Bytes; readonly rangeEnd: Bytes } => ({
   key: concatBytes([name, SLASH]),
   rangeEnd: concatBytes([name, AFTER_SLASH]),
 });
 
-/** The place that was made first: the owner. */
+/** Builds a request for the oldest key, which is the owner's. */
 export const ownerRange = (name: Bytes): RangeRequest =>
   RangeRequest.create({
     ...placesOf(name),
@@ -40,7 +40,7 @@ export const ownerRange = (name: Bytes): RangeRequest =>
     sortTarget: RangeRequest_SortTarget.CREATE,
   });
 
-/** The last place made before a revision: the one to wait for. */
+/** Builds a request for the newest key created before `revision`, which is the one to wait for. */
 export const placeBefore = (name: Bytes, revision: bigint): RangeRequest =>
   RangeRequest.create({
     ...placesOf(name),
@@ -63,7 +63,10 @@ const putOp = (key: Bytes, value: Bytes, lease: bigint): RequestOp => {
   return { request: { type: 'requestPut', value: put } };
 };
 
-/** Takes a place if there is none, else reads it; a lock also asks for the owner in the same transaction. */
+/**
+ * Builds a transaction that creates the waiter's key, or reads it if it exists. For a lock, it also
+ * reads the owner.
+ */
 export function takePlace(key: Bytes, value: Bytes, lease: bigint, ownerOf?: Bytes): TxnRequest {
   const owner = ownerOf === undefined ? [] : [rangeOp(ownerRange(ownerOf))];
   return TxnRequest.create({
@@ -81,7 +84,7 @@ const createdAt = (key: Bytes, revision: bigint): TxnRequest['compare'][number] 
   rangeEnd: EMPTY_BYTES,
 });
 
-/** A new value for the place, if it still is the one made at `revision`. */
+/** Builds a transaction that updates the key if its create revision is still `revision`. */
 export const proclaimTxn = (
   key: Bytes,
   revision: bigint,
@@ -90,7 +93,7 @@ export const proclaimTxn = (
 ): TxnRequest =>
   TxnRequest.create({ compare: [createdAt(key, revision)], success: [putOp(key, value, lease)] });
 
-/** Gives the place up, if it still is the one made at `revision`. */
+/** Builds a transaction that deletes the key if its create revision is still `revision`. */
 export const resignTxn = (key: Bytes, revision: bigint): TxnRequest =>
   TxnRequest.create({
     compare: [createdAt(key, revision)],
@@ -104,7 +107,7 @@ export const resignTxn = (key: Bytes, revision: bigint): TxnRequest =>
     ],
   });
 
-/** One watcher on a stream of its own. */
+/** Builds the request for a single watcher on its own stream. */
 export const watchFrom = (
   startRevision: bigint,
   key: Bytes,

@@ -44,7 +44,7 @@ const story = (c: TestCluster, id: CallId): string[] =>
     ),
   );
 
-describe('requests that etcd refuses', () => {
+describe('invalid requests', () => {
   const c = new TestCluster({ nodes: 1 }).boot();
 
   it.each([
@@ -106,7 +106,7 @@ describe('requests that etcd refuses', () => {
     expect(call()).toMatchObject({ code, message });
   });
 
-  it('two puts of one key, and too many operations, in a transaction', () => {
+  it('rejects a transaction with duplicate puts or too many operations', () => {
     const op = {
       request: {
         type: 'requestPut' as const,
@@ -121,7 +121,7 @@ describe('requests that etcd refuses', () => {
     ).toBe('etcdserver: too many operations in txn request');
   });
 
-  it('a method that is not there', () => {
+  it('rejects an unknown method', () => {
     const id = c.open(
       0,
       { path: '/etcdserverpb.KV/Nothing', request: KVService.Put.request },
@@ -134,7 +134,7 @@ describe('requests that etcd refuses', () => {
     });
   });
 
-  it('bytes that are no message', () => {
+  it('rejects a malformed message', () => {
     const request = {
       ...KVService.Put.request,
       encode: () => WatchRequest.encode(WatchRequest.create()).string('\u0001'),
@@ -196,7 +196,7 @@ describe('a transaction', () => {
 });
 
 describe('a watch', () => {
-  it('hears of changes through any member, in order, and of history', () => {
+  it('delivers live and historical events in order on any member', () => {
     const c = new TestCluster({ nodes: 3 }).boot();
     const follower = (c.leader + 1) % 3;
     const live = watch(c, follower, { key: utf8('k'), rangeEnd: utf8('l'), prevKv: true });
@@ -220,7 +220,7 @@ describe('a watch', () => {
     );
   });
 
-  it('is cancelled, and ends where history was compacted away', () => {
+  it('can be canceled and ends if its start revision was compacted', () => {
     const c = new TestCluster({ nodes: 1 }).boot();
     for (let i = 0; i < 5; i++) put(c, 0, 'k', `${i}`);
     expect(c.call(0, KVService.Compact, { revision: 4n }).code).toBe(0);
@@ -242,7 +242,7 @@ describe('a watch', () => {
     expect(heard(c, live)).toMatchObject([{ created: true }, { canceled: true, watchId: 0n }]);
   });
 
-  it('goes on over a snapshot that replaces the store', () => {
+  it('continues after a snapshot replaces the store', () => {
     const c = new TestCluster({
       nodes: 3,
       config: { snapshotCount: 10, snapshotCatchUpEntries: 2 },
@@ -259,7 +259,7 @@ describe('a watch', () => {
 });
 
 describe('without a quorum', () => {
-  it("writes and reads time out with etcd's texts", () => {
+  it("writes and reads time out with etcd's error messages", () => {
     const c = new TestCluster({ nodes: 3, config: { preVote: true } }).boot();
     const leader = c.leader;
     c.isCut = (from, to) => from === leader || to === leader;
@@ -271,7 +271,7 @@ describe('without a quorum', () => {
     );
     const began = c.now;
     c.run(8000 * MS);
-    // The leader stepped down meanwhile and knows no other.
+    // The leader has stepped down and knows of no successor.
     expect(c.record(write)).toMatchObject({
       end: { code: UNAVAILABLE, message: 'etcdserver: request timed out' },
       endedAt: began + 7000 * MS,
@@ -280,18 +280,18 @@ describe('without a quorum', () => {
       end: { code: UNAVAILABLE, message: 'etcdserver: request timed out' },
       endedAt: began + 7000 * MS,
     });
-    // Begun without a leader, it never reached the log.
+    // A write that starts without a leader never reaches the log.
     const late = c.open(leader, KVService.Put, KVService.Put.request.create({ key: utf8('b') }));
     c.run(7100 * MS);
     expect(c.record(late).end).toEqual({ code: 4, message: 'context deadline exceeded' });
-    // A serializable read needs nobody.
+    // A serializable read needs no quorum.
     expect(c.call(leader, KVService.Range, { key: utf8('a'), serializable: true }).code).toBe(0);
     expect(c.call(leader, MaintenanceService.Status, {}).response?.errors).toEqual([
       'etcdserver: no leader',
     ]);
   });
 
-  it('answers carry the term of the entry that was applied last, whatever term a lone member has come to', () => {
+  it("responses carry the last applied term, even after an isolated member's term grows", () => {
     const c = new TestCluster({ nodes: 3, config: { preVote: false } }).boot();
     const lone = c.leader;
     const applied = c.status(lone).term;
@@ -309,7 +309,7 @@ describe('without a quorum', () => {
     });
   });
 
-  it('a read that waits for a leader that changes is told so', () => {
+  it('a pending read fails when the leader changes', () => {
     const c = new TestCluster({ nodes: 3 }).boot();
     const old = c.leader;
     c.isCut = (from, to) => from === old || to === old;
@@ -323,7 +323,7 @@ describe('without a quorum', () => {
     });
   });
 
-  it('a started member serves nobody before it has published itself', () => {
+  it('a restarted member does not serve clients until it has published its attributes', () => {
     const c = new TestCluster({ nodes: 3 }).boot();
     for (let i = 0; i < 3; i++) c.kill(i);
     c.start(0);
@@ -341,7 +341,7 @@ describe('without a quorum', () => {
 });
 
 describe('leases', () => {
-  it('expire on the leader and take their keys with them, in one revision', () => {
+  it('expire on the leader and delete their keys in a single revision', () => {
     const c = new TestCluster({ nodes: 3 }).boot();
     const follower = (c.leader + 1) % 3;
     const grant = c.call(follower, LeaseService.LeaseGrant, { TTL: 3n }).response;
@@ -376,7 +376,7 @@ describe('leases', () => {
     });
   });
 
-  it('live longer when the leader changes, and the shortest is 2 s', () => {
+  it('are extended by a leader change and have a minimum TTL of 2 s', () => {
     const c = new TestCluster({ nodes: 3 }).boot();
     const grant = c.call(0, LeaseService.LeaseGrant, { TTL: 1n, ID: 77n }).response;
     expect(grant).toMatchObject({ TTL: 2n, ID: 77n });
@@ -395,7 +395,7 @@ describe('leases', () => {
 });
 
 describe('maintenance', () => {
-  it('gives equal hashes on all members', () => {
+  it('returns the same hash on all members', () => {
     const c = new TestCluster({ nodes: 3 }).boot();
     for (let i = 0; i < 10; i++) put(c, i % 3, `k${i % 4}`, `${i}`);
     c.run(200 * MS);
@@ -403,7 +403,7 @@ describe('maintenance', () => {
     expect(new Set(hashes).size).toBe(1);
   });
 
-  it('hands the leadership over', () => {
+  it('transfers leadership', () => {
     const c = new TestCluster({ nodes: 3 }).boot();
     const old = c.leader;
     const target = (old + 1) % 3;
@@ -417,7 +417,7 @@ describe('maintenance', () => {
     expect(c.leader).toBe(target);
   });
 
-  it('raises NOSPACE when the quota is reached, and refuses writes until it is disarmed', () => {
+  it('raises NOSPACE at the quota and rejects writes until it is disarmed', () => {
     const c = new TestCluster({ nodes: 1, config: { quotaBackendBytes: 200_000 } }).boot();
     let answer = put(c, 0, 'a');
     for (let i = 0; i < 100 && answer.code === 0; i++) {

@@ -17,7 +17,7 @@ function watch(c: TestCluster, i: number, requireLeader: boolean): CallId {
   );
 }
 
-/** Three members of which only one is left; it is never the leader. */
+/** Sets up a three-member cluster in which only one follower is still running. */
 function lonely(): {
   readonly c: TestCluster;
   readonly left: number;
@@ -36,7 +36,7 @@ function lonely(): {
 }
 
 describe('a member without a leader', () => {
-  it('ends the watches that need one after three election timeouts, and no others', () => {
+  it('ends only the watches that require a leader, after three election timeouts', () => {
     const { c, left, watches, since } = lonely();
     const [needs, needsNot] = watches.map((id) => c.record(id));
     c.run(1900 * MS);
@@ -47,7 +47,7 @@ describe('a member without a leader', () => {
     expect(c.now - since).toBeLessThanOrEqual(3000 * MS);
   });
 
-  it('refuses new calls that need one at once', () => {
+  it('immediately rejects new calls that require a leader', () => {
     const { c, left } = lonely();
     const calls = [
       watch(c, left, true),
@@ -62,7 +62,7 @@ describe('a member without a leader', () => {
     expect(calls.map((id) => c.record(id).end)).toEqual([NO_LEADER, NO_LEADER]);
   });
 
-  it('keeps the watches when a leader comes in time', () => {
+  it('keeps watches open if a leader is elected in time', () => {
     const { c, left, watches } = lonely();
     c.run(500 * MS);
     for (const i of [0, 1, 2]) if (i !== left) c.start(i);

@@ -1,6 +1,7 @@
 /**
- * Calls with the metadata `hasleader` (clientv3.WithRequireLeader; server/etcdserver/api/v3rpc/interceptor.go): refused
- * while this member knows no leader; an open stream ends when there was none at three looks in a row, one each election
+ * Calls with `hasleader` metadata (clientv3.WithRequireLeader;
+ * server/etcdserver/api/v3rpc/interceptor.go). They are rejected while this member has no leader.
+ * Open streams end after three consecutive checks find no leader. Checks run once per election
  * timeout, counted from the member's start.
  */
 
@@ -12,17 +13,20 @@ import type { OpenCall } from '#etcd/server/state/calls.ts';
 import { coreOf, type ServerState } from '#etcd/server/state/server-state.ts';
 import { closeWatchStream } from '#etcd/server/watch/streams.ts';
 
-/** Looks without a leader after which streams are ended (maxNoLeaderCnt). */
+/** Number of consecutive checks without a leader before streams end (maxNoLeaderCnt). */
 const LOOKS = 3;
 
-/** Why a call may not begin. */
+/** Returns an error if the call requires a leader and there is none. */
 export const refuseWithoutLeader = (
   server: ServerState,
   call: Pick<OpenCall, 'requireLeader'>,
 ): ApiError | undefined =>
   call.requireLeader === true && coreOf(server).lead === NO_NODE ? ERRORS.NoLeader : undefined;
 
-/** When the streams that need a leader end, if none comes; 0: there is a leader, or no such stream. */
+/**
+ * Returns when streams that require a leader will end unless one is elected, or 0 if there is a
+ * leader or no such stream.
+ */
 export function noLeaderAt(server: ServerState): SimTime {
   const { leaderLostAt, knownLead } = server.loop;
   if (knownLead !== NO_NODE || !server.calls.someRequireLeader) return simTime(0);
@@ -31,7 +35,7 @@ export function noLeaderAt(server: ServerState): SimTime {
   return simTime(server.info.now + (looksBefore + LOOKS) * electionMicros);
 }
 
-/** Ends the streams whose time has come. */
+/** Ends the streams that require a leader once the timer expires. */
 export function onNoLeaderTimer(server: ServerState, cause: EventId): void {
   const at = noLeaderAt(server);
   if (at === 0 || server.out.now < at) return;

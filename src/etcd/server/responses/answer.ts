@@ -1,4 +1,4 @@
-/** Answers to clients: etcd's response headers, and the trace events that say what became of a call. */
+/** Client responses, with etcd's response headers and trace events for each call's outcome. */
 
 import type { ResponseHeader } from '#etcd/api/gen/rpc.ts';
 import type { ApiError } from '#etcd/api/errors.ts';
@@ -13,15 +13,18 @@ import { INNER_CLIENT } from '#etcd/server/state/outbox.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { codeOf } from '#etcd/server/contract/versions.ts';
 
-/** A response whose header is still to be filled in. */
+/** A response whose header may not be filled in yet. */
 export type Headed = { readonly header: ResponseHeader | undefined };
 
-/** The part of a method that an answer needs. */
+/** The part of a method descriptor needed to encode a response. */
 export interface Answering<Response> {
   readonly response: Pick<MessageCodec<Response>, 'encode'>;
 }
 
-/** The header of an answer of this member. @param revision 0n: the store's present one */
+/**
+ * Builds this member's response header.
+ * @param revision 0n for the store's current revision
+ */
 export const headerOf = (server: ServerState, revision: bigint): ResponseHeader => ({
   clusterId: server.clusterId,
   memberId: server.self,
@@ -29,13 +32,13 @@ export const headerOf = (server: ServerState, revision: bigint): ResponseHeader 
   raftTerm: BigInt(server.machine.appliedTerm),
 });
 
-/** The header of calls that etcd answers without looking at the store: its revision stays 0. */
+/** Builds a header with revision 0, for calls that etcd serves without reading the store. */
 export const headerWithoutRevision = (server: ServerState): ResponseHeader => ({
   ...headerOf(server, 0n),
   revision: 0n,
 });
 
-/** Answers a unary call and ends it. Nothing happens if the client has gone. */
+/** Responds to a unary call and ends it. Does nothing if the call is already closed. */
 export function answer<Response extends Headed>(
   server: ServerState,
   id: CallId,
@@ -55,7 +58,7 @@ export function answer<Response extends Headed>(
   );
 }
 
-/** The same for the few answers that etcd gives without a header. */
+/** Responds without filling in a header, as etcd does for a few methods. */
 export function answerBare<Response extends Headed>(
   server: ServerState,
   id: CallId,
@@ -97,12 +100,15 @@ function sendMessage(server: ServerState, id: CallId, body: Bytes, event: EventI
   server.out.reply({ type: 'message', id, body }, event);
 }
 
-/** Whether the gRPC server sees a call: those of the gateway go through it too. */
+/**
+ * Reports whether a call passes through the gRPC server and so counts in its metrics. This includes
+ * gateway calls.
+ */
 export const isCounted = ({ id, http }: Pick<OpenCall, 'id' | 'http'>): boolean =>
   id.client !== INNER_CLIENT &&
   (http === undefined || http.kind === 'unary' || http.kind === 'stream');
 
-/** Ends a call with an error. Nothing happens if the client has gone. */
+/** Ends a call with an error. Does nothing if the call is already closed. */
 export function fail(
   server: ServerState,
   id: CallId,
@@ -124,7 +130,7 @@ export function fail(
   server.calls.close(id);
 }
 
-/** One response on a stream that stays open. */
+/** Sends one response on an open stream. */
 export function stream<Response extends object>(
   server: ServerState,
   call: OpenCall,
@@ -132,7 +138,8 @@ export function stream<Response extends object>(
   response: Response,
   event: EventId,
 ): void {
-  const now = server.calls.get(call.id) ?? call; // its head may have been sent meanwhile
+  // Reload the call, since its HTTP head may have been sent.
+  const now = server.calls.get(call.id) ?? call;
   if (isCounted(call)) server.metrics.callsOf(call.method).sent++;
   if (now.http !== undefined) return httpMessage(server, now, now.http, response, event);
   const body = method.response.encode(response).finish();

@@ -1,4 +1,4 @@
-/** What applying an entry gives. */
+/** Result types for applying a log entry. */
 
 import type { V2Result } from '#etcd/v2store/store.ts';
 import type { Bytes } from '#base/bytes.ts';
@@ -16,7 +16,7 @@ import type { CallId } from '#etcd/server/contract/step.ts';
 import type { EventId } from '#base/brand.ts';
 import type { ApiError } from '#etcd/api/errors.ts';
 
-/** What applying gives: the response as the state machine makes it, or etcd's error. */
+/** The state machine's response, or etcd's error. */
 export type Applied<T> =
   | { readonly ok: true; readonly response: T }
   | { readonly ok: false; readonly error: ApiError };
@@ -25,14 +25,17 @@ export const applied = <T>(response: T): Applied<T> => ({ ok: true, response });
 
 export const refused = (error: ApiError): Applied<never> => ({ ok: false, error });
 
-/** How an entry's call is answered, where it waits. */
+/** Sends the response for an applied entry to the waiting call. */
 export type SendAnswer = (server: ServerState, call: CallId, cause: EventId) => void;
 
 export type RequestResponse =
   | { readonly type: 'put'; readonly value: PutResponse }
   | { readonly type: 'delete'; readonly value: DeleteRangeResponse }
   | { readonly type: 'txn'; readonly value: TxnResponse }
-  /** `waitsFor`: the answer is held back until the physical pass of this revision is over; 0: it is not. */
+  /**
+   * `waitsFor` delays the response until physical compaction of that revision finishes. 0 means no
+   * delay.
+   */
   | { readonly type: 'compact'; readonly value: CompactionResponse; readonly waitsFor: number }
   | { readonly type: 'lease-grant'; readonly value: LeaseGrantResponse }
   | { readonly type: 'lease-revoke'; readonly value: LeaseRevokeResponse }
@@ -42,7 +45,7 @@ export type RequestResponse =
   | { readonly type: 'downgrade' }
   | { readonly type: 'nothing' };
 
-/** What an entry did: a short word and the first key, for the trace, and the answer. */
+/** The outcome of an entry, with a short label and its first key for the trace. */
 export interface AppliedRequest {
   readonly what: string;
   readonly key: Bytes | undefined;

@@ -1,6 +1,6 @@
 /**
- * Answers to calls that came over HTTP: the gateway's JSON for unary calls and streams (grpc-gateway v1), and the
- * health probe's verdict.
+ * Responses to HTTP calls: the gateway's JSON for unary calls and streams (grpc-gateway v1), and
+ * health check results.
  */
 
 import { Code, type ApiError } from '#etcd/api/errors.ts';
@@ -32,7 +32,7 @@ const JSON_TYPE: Header = ['Content-Type', 'application/json'];
 const GRPC_TYPE: Header = ['Grpc-Metadata-Content-Type', 'application/grpc'];
 const TRAILER: Header = ['Trailer', 'Grpc-Trailer-Content-Type'];
 
-/** A response of a call, on its way to a client that speaks HTTP. */
+/** Sends a response message to an HTTP client. */
 export function httpMessage(
   server: ServerState,
   call: OpenCall,
@@ -58,7 +58,7 @@ export function httpMessage(
       ? messageToProtoJson(type, response, isSpaced)
       : messageToJson(type, response);
     const chunked = http.takesTrailers === true;
-    // Only earlier ones of version 2 say how long an answer is, however long.
+    // Only early v2 gateways set Content-Length regardless of size.
     sendWhole(
       server,
       call.id,
@@ -74,7 +74,7 @@ export function httpMessage(
   server.out.reply({ type: 'http-body', id: call.id, body, last: false }, event);
 }
 
-/** The end of a call: nothing more for a unary one that was answered. */
+/** Ends an HTTP call. Sends nothing for a unary call that already succeeded. */
 export function httpEnd(
   server: ServerState,
   call: OpenCall,
@@ -86,7 +86,7 @@ export function httpEnd(
   const gateway = gatewayOf(server.config);
   if (http.kind === 'health') {
     if (code === 0) return;
-    // 3.5 names the read that failed.
+    // 3.5 reports the failed read as the reason.
     sendHealth(server, call, `RANGE ERROR:${error.message}`, event);
     return;
   }
@@ -140,7 +140,9 @@ export function httpEnd(
   );
 }
 
-/** Who is not known is told how to be. */
+/**
+ * Returns the newer gateway's error headers, which include Www-Authenticate for Unauthenticated.
+ */
 export const newerErrorHeaders = ({
   code,
   message,
@@ -149,7 +151,7 @@ export const newerErrorHeaders = ({
 
 interface StreamHead {
   readonly status: number;
-  /** A message of the stream comes with it. */
+  /** Whether a stream message follows the head. */
   readonly hasMessage: boolean;
 }
 
@@ -162,8 +164,8 @@ function openStream(
 ): void {
   if (http.started) return;
   server.calls.open({ ...call, http: { ...http, started: true } });
-  // A call that ended without a message never sent the metadata that this header comes from; the newer gateway then has
-  // no type to tell either.
+  // A call that ends without a message never sends the metadata for this header. The newer gateway
+  // then omits Content-Type as well.
   const isEmpty = !hasMessage && status === 200 && isGateway2(gatewayOf(server.config));
   sendHead(
     server,
@@ -174,7 +176,10 @@ function openStream(
   );
 }
 
-/** What /livez and /readyz say: the lines if one failed or all are wanted, and `ok` behind. */
+/**
+ * Sends the /livez or /readyz response: the check lines on failure or if verbose, followed by `ok`
+ * on success.
+ */
 export function sendProbe(
   server: ServerState,
   call: Pick<OpenCall, 'id'>,
@@ -197,7 +202,10 @@ export function sendProbe(
   );
 }
 
-/** What a health probe says. @param reason why not; undefined: healthy */
+/**
+ * Sends the /health response.
+ * @param reason why the member is unhealthy, or undefined if it is healthy
+ */
 export function sendHealth(
   server: ServerState,
   call: Pick<OpenCall, 'id'>,

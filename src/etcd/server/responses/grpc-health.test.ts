@@ -7,13 +7,14 @@ it.each([
   [true, [[1, 2, 1], [2], [1]]],
   [false, [[1], [1], [1]]],
 ])(
-  'a member that defragments says NOT_SERVING if it was told to: %s',
+  'a defragmenting member reports NOT_SERVING only with stopGrpcOnDefrag: %s',
   (stopGrpcOnDefrag, expected) => {
     const c = new TestCluster({
       nodes: 1,
       config: { profile: '3.6', settings: { stopGrpcOnDefrag } },
     }).boot();
-    const ask = (path: string) => c.open(0, { ...MaintenanceService.Status, path }, {}); // its request is empty too
+    // Health requests are empty, like Status requests.
+    const ask = (path: string) => c.open(0, { ...MaintenanceService.Status, path }, {});
     const watch = ask(HEALTH_WATCH);
     c.run(200 * MS);
     c.swap(0);

@@ -1,6 +1,6 @@
 /**
- * The health service of gRPC (grpc.health.v1), which etcd has beside its own: probes of Kubernetes and balancing
- * clients ask it. It speaks of the server as a whole, and knows no service by name.
+ * The standard gRPC health service (grpc.health.v1), which etcd offers for Kubernetes probes and
+ * load-balancing clients. It reports on the whole server and recognizes no service names.
  */
 
 import { Code } from '#etcd/api/errors.ts';
@@ -43,10 +43,10 @@ export function checkHealth(server: ServerState, call: OpenCall, request: Bytes)
 export function watchHealth(server: ServerState, call: OpenCall, request: Bytes): void {
   if (!namesService(request)) return send(server, call, statusOf(server), call.event);
   send(server, call, STATUS.serviceUnknown, call.event);
-  server.calls.close(call.id); // the stream stays open for its client, but nothing more will be said on it
+  server.calls.close(call.id); // The stream stays open for the client, but nothing more is sent.
 }
 
-/** A defragmentation has begun or ended. */
+/** Notifies health watchers that a defragmentation started or ended. */
 export function tellHealthWatchers(server: ServerState, cause: EventId): void {
   if (stopsOnDefrag(server))
     for (const call of server.calls.ofMethod(HEALTH_WATCH))

@@ -1,4 +1,7 @@
-/** HTTP answers framed as Go's server and etcd's handlers frame them: order of headers, date, length or chunks. */
+/**
+ * Frames HTTP responses as Go's server and etcd's handlers do: header order, date, and
+ * Content-Length or chunked encoding.
+ */
 
 import type { EventId } from '#base/brand.ts';
 import { EMPTY_BYTES, utf8, type Bytes } from '#base/bytes.ts';
@@ -13,7 +16,10 @@ const DAYS = ['Thu', 'Fri', 'Sat', 'Sun', 'Mon', 'Tue', 'Wed'];
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 const two = (n: number): string => `${n}`.padStart(2, '0');
 
-/** A time as HTTP writes it: `Mon, 01 Jan 2024 00:00:00 GMT`. @param millis Unix milliseconds, not negative */
+/**
+ * Formats an HTTP date, such as `Mon, 01 Jan 2024 00:00:00 GMT`.
+ * @param millis non-negative Unix milliseconds
+ */
 export function httpDate(millis: number): string {
   const seconds = Math.floor(millis / 1000);
   const days = Math.floor(seconds / 86_400);
@@ -23,34 +29,37 @@ export function httpDate(millis: number): string {
   return `${DAYS[days % 7] ?? ''}, ${two(day)} ${MONTHS[month - 1] ?? ''} ${year} ${time} GMT`;
 }
 
-/** What the client port adds to every answer. */
+/** Headers added to every response on the client port. */
 const CORS: readonly Header[] = [
   ['Access-Control-Allow-Headers', 'accept, content-type, authorization'],
   ['Access-Control-Allow-Methods', 'POST, GET, OPTIONS, PUT, DELETE'],
   ['Access-Control-Allow-Origin', '*'],
 ];
 
-/** Go's server knows the length of an answer that fits its buffer; a longer one goes in chunks. */
+/** Go's server sets Content-Length if the response fits in this buffer, and chunks it otherwise. */
 const BUFFER_BYTES = 2048;
 
-/** How an answer is framed besides its body. */
+/** Status, headers and encoding options of a response. */
 export interface Framing {
   readonly status: number;
   /** Set explicitly by the handler; sent sorted by name. */
   readonly headers?: readonly Header[];
-  /** The type that Go finds out by itself when the handler set none: it comes last. */
+  /** Content type that Go sniffs when the handler sets none. Sent as the last header. */
   readonly detected?: string;
-  /** The handler says how long it is, whatever the length. */
+  /** Whether the handler sets Content-Length itself, regardless of size. */
   readonly tellsLength?: boolean;
-  /** In chunks, whatever the length. */
+  /** Forces chunked encoding, regardless of size. */
   readonly chunked?: boolean;
   /** The peer port adds no CORS headers. */
   readonly isPeer?: boolean;
-  /** An answer to HEAD has the headers alone. */
+  /** A response to HEAD has no body. */
   readonly isHead?: boolean;
 }
 
-/** Sends the head of an answer. @param length of the body; undefined: chunks */
+/**
+ * Sends a response's status and headers.
+ * @param length the body length, or undefined for chunked encoding
+ */
 export function sendHead(
   server: ServerState,
   id: CallId,
@@ -73,8 +82,8 @@ export function sendHead(
           a < b ? -1 : a > b ? 1 : 0,
         ),
         ['Date', httpDate(now)],
-        // Nothing is said of a length where there is no body by the status, or where HEAD would have had chunks or a
-        // page of a redirect.
+        // Omit the length for a status without a body, and for HEAD if the response would be
+        // chunked or a redirect page.
         ...(tellsLength ||
         status === 204 ||
         (framing.isHead === true && (status === 301 || length === undefined))
@@ -91,7 +100,7 @@ export function sendHead(
   );
 }
 
-/** Sends a whole answer. */
+/** Sends a complete response. */
 export function sendWhole(
   server: ServerState,
   id: CallId,
@@ -109,7 +118,7 @@ export function sendWhole(
   );
 }
 
-/** A plain error as Go's http.Error writes it. @param extra headers that sort before Content-Type */
+/** Sends a plain-text error, as Go's http.Error does. */
 export function sendPlainError(
   server: ServerState,
   id: CallId,

@@ -1,4 +1,4 @@
-/** An HTTP request with its target taken apart, and the answers that all handlers share. */
+/** Parsed HTTP requests, and responses shared by all handlers. */
 
 import type { EventId } from '#base/brand.ts';
 import type { InboxItem } from '#etcd/server/contract/step.ts';
@@ -10,14 +10,17 @@ export type HttpItem = Extract<InboxItem, { type: 'http' }>;
 export interface ParsedHttpRequest {
   readonly item: HttpItem;
   readonly event: EventId;
-  /** Without escapes. */
+  /** Percent-decoded path. */
   readonly path: string;
-  /** With its `?`, or ''. */
+  /** Query string including `?`, or ''. */
   readonly query: string;
   readonly isPeer: boolean;
 }
 
-/** The value of a request's header, '' without one. @param name in lower case */
+/**
+ * Returns a request header's value, or '' if it is absent.
+ * @param name the lowercase header name
+ */
 export const headerOf = ({ headers }: Pick<HttpItem, 'headers'>, name: string): string =>
   headers.find(([key]) => key.toLowerCase() === name)?.[1] ?? '';
 
@@ -32,7 +35,7 @@ export const framingOf = (
   isHead: item.method === 'HEAD',
 });
 
-/** Refuses another method than those that a handler allows. */
+/** Responds with 405 if the method is not allowed, and returns whether it did. */
 export function isRefused(
   server: ServerState,
   ask: ParsedHttpRequest,

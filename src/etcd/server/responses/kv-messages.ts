@@ -1,4 +1,4 @@
-/** Between the engine's records (numbers) and etcd's messages (64-bit fields). */
+/** Conversions between the engine's records (numbers) and etcd's messages (64-bit fields). */
 
 import { Event_EventType, type Event, type KeyValue as KeyValueMessage } from '#etcd/api/gen/kv.ts';
 import {
@@ -13,7 +13,10 @@ import type { MvccError } from '#etcd/mvcc/errors.ts';
 import type { RangeRequest as EngineRange, RangeResult } from '#etcd/mvcc/range.ts';
 import type { KeyValue, WatchEvent } from '#etcd/mvcc/keys/record.ts';
 
-/** A header with only a revision: what etcd's state machine gives; the rest is filled in when the call is answered. */
+/**
+ * Builds a header with only a revision, as etcd's state machine does. The other fields are filled
+ * in when the response is sent.
+ */
 export const revisionHeader = (revision: number): ResponseHeader => ({
   clusterId: 0n,
   memberId: 0n,
@@ -69,7 +72,7 @@ export const toRangeResponse = (result: RangeResult): RangeResponse => ({
   count: BigInt(result.count),
 });
 
-/** The engine's failures as a client sees them. */
+/** Converts an engine error to an API error. */
 export function toApiError(error: MvccError): ApiError {
   switch (error.type) {
     case 'compacted':

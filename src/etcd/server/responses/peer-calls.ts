@@ -1,4 +1,4 @@
-/** Answers to calls that came by HTTP to the peer port: promotions and questions about leases. */
+/** Responses to promotion and lease requests on the peer HTTP port. */
 
 import { Code, ERRORS, type ApiError } from '#etcd/api/errors.ts';
 import {
@@ -18,12 +18,12 @@ import type { CallId } from '#etcd/server/contract/step.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 
-/** At `/leases/internal`, question and answer are the first field of a message of their own: its tag. */
+/** Tag of field 1 in the messages that wrap `/leases/internal` requests and responses. */
 export const WRAPPED = 0x0a;
 
 const PROTOBUF_TYPE: Header = ['Content-Type', 'application/protobuf'];
 
-/** The members, as one tells them to another. */
+/** Sends the member list in the peer port's JSON format. */
 export function sendMembers(
   server: ServerState,
   call: CallId,
@@ -60,7 +60,7 @@ function leaseBody(method: string, response: object): Bytes | undefined {
     .finish();
 }
 
-/** @param response of the gRPC call that does the same */
+/** @param response the response of the equivalent gRPC call */
 export function answerPeerCall(
   server: ServerState,
   { id, method }: OpenCall,
@@ -75,14 +75,14 @@ export function answerPeerCall(
   else sendWhole(server, id, { status: 200, headers: [PROTOBUF_TYPE], isPeer: true }, body, event);
 }
 
-/** Refusals of a promotion that have a status of their own. */
+/** Promotion errors that have a specific HTTP status. */
 const REFUSALS: ReadonlyMap<string, readonly [status: number, text: string]> = new Map([
   [ERRORS.MemberNotFound.message, [404, 'membership: ID not found']],
   [ERRORS.MemberNotLearner.message, [412, 'membership: can only promote a learner member']],
   [ERRORS.MemberLearnerNotReady.message, [412, ERRORS.MemberLearnerNotReady.message]],
 ]);
 
-/** Nothing more is sent for a call that was answered. */
+/** Ends a peer call. Sends nothing if it already succeeded. */
 export function endPeerCall(
   server: ServerState,
   { id, method }: OpenCall,

@@ -1,4 +1,4 @@
-/** What a call of the v2 API gets whose request came to nothing. */
+/** Error responses for failed v2 API calls. */
 
 import type { ApiError } from '#etcd/api/errors.ts';
 import type { EventId } from '#base/brand.ts';
@@ -9,7 +9,7 @@ import { sendKeyError, sendMessage } from '#etcd/server/responses/v2.ts';
 import type { V2Call } from '#etcd/server/state/v2-calls.ts';
 import { failMemberChange } from '#etcd/server/responses/v2-members.ts';
 
-/** A call's request was not applied, in time or at all. */
+/** Fails a v2 call whose request timed out or was not applied. */
 export function failV2(
   server: ServerState,
   open: OpenCall,

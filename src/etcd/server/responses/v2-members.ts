@@ -1,4 +1,4 @@
-/** Answers of `/v2/members`. */
+/** Responses for `/v2/members`. */
 
 import type * as rpc from '#etcd/api/gen/rpc.ts';
 import { ERRORS, type ApiError } from '#etcd/api/errors.ts';
@@ -14,13 +14,16 @@ import type { V2Call } from '#etcd/server/state/v2-calls.ts';
 
 type MemberLike = Pick<rpc.Member, 'ID' | 'name' | 'peerURLs' | 'clientURLs'>;
 
-/** A member as the API prints it. */
+/** Formats a member as v2 API JSON. */
 export const memberJson = ({ ID, name, peerURLs, clientURLs }: MemberLike): string => {
   const list = (urls: readonly string[]): string => `[${urls.map(goJsonString).join(',')}]`;
   return `{"id":"${formatId(ID)}","name":${goJsonString(name)},"peerURLs":${list(peerURLs)},"clientURLs":${list(clientURLs)}}`;
 };
 
-/** The change is applied. @param response of the v3 call */
+/**
+ * Responds after a membership change is applied.
+ * @param response the response of the v3 call
+ */
 export function sendMemberResponse(
   server: ServerState,
   call: OpenCall,
@@ -29,7 +32,8 @@ export function sendMemberResponse(
 ): void {
   server.v2.take(call.id);
   if ('member' in response && response.member !== undefined) {
-    const { member } = response as rpc.MemberAddResponse; // the only response that has one
+    // Only MemberAddResponse has a `member` field.
+    const { member } = response as rpc.MemberAddResponse;
     const body =
       member === undefined ? '' : `${memberJson({ ...member, name: '', clientURLs: [] })}\n`;
     sendWhole(
@@ -44,7 +48,7 @@ export function sendMemberResponse(
 
 type Failure = Pick<ApiError, 'code' | 'message'>;
 
-/** The change is refused; what etcd has no status for is an internal error. */
+/** Reports a rejected membership change. Errors that etcd does not map to a status become 500. */
 export function failMemberChange(
   server: ServerState,
   id: CallId,

@@ -1,5 +1,5 @@
 /**
- * Answers of the v2 API: events and errors as etcd frames them, and what becomes of a call whose request went through
+ * v2 API responses: events and errors in etcd's format, and completion of calls that went through
  * the log.
  */
 
@@ -23,7 +23,10 @@ export const clusterHeader = (server: ServerState): Header => [
   formatId(server.clusterId),
 ];
 
-/** What an answer about the store says of it. @param index the store's */
+/**
+ * Returns the headers that describe the store's state.
+ * @param index the store's index
+ */
 export const storeHeaders = (server: ServerState, index: number): readonly Header[] => [
   JSON_TYPE,
   clusterHeader(server),
@@ -38,7 +41,7 @@ interface KeyAnswer {
   readonly noValue: boolean;
 }
 
-/** Puts the end of a request into the trace. @returns its event */
+/** Traces the end of a request and returns the event. */
 export const traceAnswer = (
   server: ServerState,
   { client, call }: CallId,
@@ -52,7 +55,7 @@ export const traceAnswer = (
     cause,
   );
 
-/** Answers a request on the keys. */
+/** Sends the result of a `/v2/keys` request. */
 export function sendKeyResult(
   server: ServerState,
   id: CallId,
@@ -84,7 +87,7 @@ export function sendKeyResult(
   sendWhole(server, id, framing, `${eventJson(event, KEYS, noValue)}\n`, traced);
 }
 
-/** Answers a request on the keys with an error. */
+/** Sends an error for a `/v2/keys` request. */
 export function sendKeyError(
   server: ServerState,
   id: CallId,
@@ -102,10 +105,12 @@ export function sendKeyError(
   sendWhole(server, id, { status: v2Status(error), headers, isHead }, `${body}\n`, traced);
 }
 
-/** One event of a watch. */
+/** Encodes a watch event as one line. */
 export const eventLine = (event: V2Event) => utf8(`${eventJson(event, KEYS)}\n`);
 
-/** An error of the other handlers: JSON with a message, no newline. */
+/**
+ * Sends an error for handlers other than `/v2/keys`, as a JSON message with no trailing newline.
+ */
 export function sendMessage(
   server: ServerState,
   id: CallId,
@@ -124,13 +129,13 @@ export function sendMessage(
   );
 }
 
-/** The client has gone. */
+/** Cleans up a v2 call after its client disconnects. */
 export function dropV2(server: ServerState, id: CallId): void {
   const state = server.v2.take(id);
   if (state?.type === 'watch') server.machine.v2.hub.remove(state.watcher);
 }
 
-/** Puts the beginning of a request into the trace. @returns its event */
+/** Traces the start of a request and returns the event. */
 export const traceRequest = (
   server: ServerState,
   { item, event }: ParsedHttpRequest,

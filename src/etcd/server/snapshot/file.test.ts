@@ -10,7 +10,7 @@ const image = utf8('the image');
 const file = encodeSnapshotFile(encodeDatabase(image, 20_480));
 
 describe('a snapshot file', () => {
-  it('has the size of the database and 32 bytes of hash, as etcd writes it', () => {
+  it('consists of the database and a 32-byte hash, as in etcd', () => {
     expect(file.length).toBe(20_480 + 32);
     expect(decodeSnapshotFile(file)).toEqual({
       type: 'snapshot',
@@ -20,13 +20,13 @@ describe('a snapshot file', () => {
     });
   });
 
-  it('is at least as large as what it holds', () => {
+  it('grows to fit its image', () => {
     const large = new Uint8Array(10_000).fill(7);
     const read = decodeSnapshotFile(encodeSnapshotFile(encodeDatabase(large, 4096)));
     expect(read).toMatchObject({ type: 'snapshot', image: large });
   });
 
-  it('is refused when a byte of it has changed, unless the check is skipped', () => {
+  it('is rejected if corrupted, unless the hash check is skipped', () => {
     const broken = file.slice();
     broken[5000] = 1;
     expect(decodeSnapshotFile(broken)).toMatchObject({
@@ -36,7 +36,7 @@ describe('a snapshot file', () => {
     expect(decodeSnapshotFile(broken, true)).toMatchObject({ type: 'snapshot' });
   });
 
-  it('is refused without its hash, unless the check is skipped', () => {
+  it('is rejected without a hash, unless the hash check is skipped', () => {
     const bare = file.subarray(0, 20_480);
     expect(decodeSnapshotFile(bare)).toEqual({
       type: 'error',
@@ -50,7 +50,7 @@ describe('a snapshot file', () => {
     ['a few bytes', utf8('abc')],
     ['zeros', new Uint8Array(4096)],
     ['a cut-off file', concatBytes([encodeDatabase(new Uint8Array(5000), 0).subarray(0, 1024)])],
-  ])('%s is no database', (_, bytes) => {
+  ])('reports an invalid database for %s', (_, bytes) => {
     expect(decodeSnapshotFile(bytes, true)).toEqual({ type: 'error', message: 'invalid database' });
   });
 });

@@ -1,8 +1,8 @@
 /**
- * A snapshot of the backend as a file: what Maintenance.Snapshot streams, `etcdctl snapshot save` keeps and a restore
- * reads. As etcd's it is the database, a whole number of pages, and the SHA-256 of it behind; a copy of the database
- * itself lacks the hash. Inside our pages lies the state machine's image (image.ts) instead of bolt's tree; zeros fill
- * up to the size that bolt's file would have.
+ * Backend snapshot files, as streamed by Maintenance.Snapshot, written by `etcdctl snapshot save`
+ * and read by a restore. As in etcd, a file is the database (a whole number of pages) followed by
+ * its SHA-256. A plain copy of the database has no hash. The pages hold the state machine image
+ * (image.ts) instead of a bolt tree, zero-padded to the size that bolt's file would have.
  */
 
 import { sha256 } from '@noble/hashes/sha2.js';
@@ -12,13 +12,16 @@ import { DecodeError, Reader, Writer } from '#base/codec.ts';
 const MAGIC = utf8('etcd playground db\n');
 const PAGE_BYTES = 4096;
 /**
- * bolt's files are whole sectors; with the hash behind, 32 bytes are left over (that is how etcd sees that there is
- * one).
+ * bolt files are a whole number of sectors, so etcd detects an appended hash by the 32 leftover
+ * bytes.
  */
 const SECTOR_BYTES = 512;
 const HASH_BYTES = 32;
 
-/** The database file of an image. @param bytes the least size: bolt's file would have it */
+/**
+ * Encodes an image as a database file.
+ * @param bytes the minimum size, which is the size that bolt's file would have
+ */
 export function encodeDatabase(image: Bytes, bytes: number): Bytes {
   const head = new Writer(image.length + 64).raw(MAGIC).bytes(image).finish();
   const size = Math.ceil(Math.max(head.length, bytes) / PAGE_BYTES) * PAGE_BYTES;
@@ -27,7 +30,7 @@ export function encodeDatabase(image: Bytes, bytes: number): Bytes {
   return database;
 }
 
-/** A database with its hash: a whole snapshot file. */
+/** Appends the hash to a database to form a snapshot file. */
 export const encodeSnapshotFile = (database: Bytes): Bytes =>
   concatBytes([database, sha256(database)]);
 
@@ -38,12 +41,12 @@ export type SnapshotFile =
       readonly databaseBytes: number;
       readonly hasHash: boolean;
     }
-  /** `message` in etcd's words. */
+  /** `message` matches etcd's error text. */
   | { readonly type: 'error'; readonly message: string };
 
 /**
- * Reads a snapshot file, or a bare database.
- * @param skipHashCheck `--skip-hash-check`: a file without a hash, or with a wrong one, is taken
+ * Reads a snapshot file or a bare database.
+ * @param skipHashCheck `--skip-hash-check`, which accepts a missing or incorrect hash
  */
 export function decodeSnapshotFile(file: Bytes, skipHashCheck = false): SnapshotFile {
   const hasHash = file.length % SECTOR_BYTES === HASH_BYTES;
@@ -71,5 +74,5 @@ export function decodeSnapshotFile(file: Bytes, skipHashCheck = false): Snapshot
   }
 }
 
-/** A byte slice as Go prints it with %v. */
+/** Formats a byte slice like Go's %v. */
 const goBytes = (bytes: Bytes): string => `[${[...bytes].join(' ')}]`;

@@ -1,6 +1,6 @@
 /**
- * The state machine as bytes: what a Raft snapshot carries from member to member and what lies in snapshot files. Equal
- * states, equal bytes.
+ * Serialization of the state machine for Raft snapshots and snapshot files. Equal states produce
+ * identical bytes.
  */
 
 import { logIndex, simTime, term } from '#base/brand.ts';
@@ -24,14 +24,17 @@ import { settingsOf } from '#etcd/server/contract/settings.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import { freshV2Store, NAMESPACES } from '#etcd/server/state/v2-store.ts';
 
-/** As for a member's checkpoint; it is also the form of snapshots on a member's disk. */
+/** Versioned like member checkpoints. This is also the format of snapshots on a member's disk. */
 const FORM = { oldest: 6, newest: 6 };
 
-/** The store of 3.6 is that of 3.5. With etcd's issue 18089 brought back on purpose, it compacts as 3.4.23's did. */
+/**
+ * Returns the store's MVCC profile. 3.6 uses the 3.5 store. With etcd issue 18089 deliberately
+ * reintroduced, it compacts like 3.4.23.
+ */
 export const storeProfile = (config: MemberConfig): MvccProfile =>
   isRuleDisabled(config, 'compact-tombstone') || config.profile === '3.4.23' ? '3.4.23' : '3.5';
 
-/** @param clusterVersion undefined while there is none */
+/** @param clusterVersion undefined until the cluster version is set */
 export function checkpointing(config: MemberConfig, clusterVersion?: string): Checkpointing {
   const { leaseCheckpoint, leaseCheckpointPersist } = settingsOf(config);
   if (!leaseCheckpoint) return 'off';
@@ -41,7 +44,7 @@ export function checkpointing(config: MemberConfig, clusterVersion?: string): Ch
   return isKnownToAll || (leaseCheckpointPersist && storesCheckpoints) ? 'persisted' : 'on';
 }
 
-/** The state of a member that has applied nothing. */
+/** Creates an empty state machine. */
 export function freshMachine(config: MemberConfig): StateMachine {
   const lessor = new Lessor(config.electionMicros, checkpointing(config));
   return {
@@ -59,7 +62,8 @@ export function freshMachine(config: MemberConfig): StateMachine {
 }
 
 /**
- * @param what `replicated`: what all members share; `all`: this member's own clockwork too, for checkpoints
+ * @param what `replicated` writes the state shared by all members; `all` adds member-local state
+ * for checkpoints
  * @param blocks see {@link encodeStore}
  */
 export function writeMachine(
@@ -95,7 +99,7 @@ export function readMachine(r: Reader, config: MemberConfig, blocks?: BlockSourc
   const v2 = readV2Store(r, NAMESPACES);
   const read = decodeStore(r.copy(), lessor, blocks);
   const profile = storeProfile(config);
-  // It may come from a member of another version.
+  // The image may come from a member with a different version.
   const state = read.profile === profile ? read : { ...read, profile };
   const kv = new WatchableStore({ profile, leases: lessor }, state);
   return {
@@ -112,14 +116,17 @@ export function readMachine(r: Reader, config: MemberConfig, blocks?: BlockSourc
   };
 }
 
-/** A snapshot's data. */
+/** Encodes the state machine as snapshot data. */
 export function encodeImage(machine: StateMachine): Bytes {
   const w = new Writer(4096);
   writeMachine(w, machine, 'replicated');
   return w.finish();
 }
 
-/** Reads a snapshot's data. @throws DecodeError */
+/**
+ * Decodes snapshot data.
+ * @throws DecodeError
+ */
 export function decodeImage(bytes: Bytes, config: MemberConfig): StateMachine {
   const r = new Reader(bytes);
   const machine = readMachine(r, config);
@@ -127,12 +134,15 @@ export function decodeImage(bytes: Bytes, config: MemberConfig): StateMachine {
   return machine;
 }
 
-/** Replaces the state machine by a snapshot's. Watchers stay and go through history again from where they were. */
+/**
+ * Replaces the state machine with a snapshot. Watchers are kept and resync from their current
+ * positions.
+ */
 export function installImage(server: ServerState, data: Bytes): void {
   const { kv, ...rest } = decodeImage(data, server.config);
   server.machine.kv.replaceState(kv.state());
   if (isRuleDisabled(server.config, 'watch-back-in-time')) forgetFuture(server);
-  // Watchers of the v2 store stay where they are, and hear of what comes after the snapshot: etcd has the same gap.
+  // v2 watchers are kept but only receive events after the snapshot. etcd has the same gap.
   rest.v2.hub.takeWatchers(server.machine.v2.hub);
   Object.assign(server.machine, rest);
   server.machine.kv.interruptCompactions();
@@ -140,8 +150,8 @@ export function installImage(server: ServerState, data: Bytes): void {
 }
 
 /**
- * Broken on purpose (etcd issue 15271): a watcher that waits for a later revision than the snapshot's is told of
- * everything after the snapshot.
+ * Deliberately reintroduces etcd issue 15271: a watcher waiting for a future revision receives
+ * every event after the snapshot.
  */
 function forgetFuture(server: ServerState): void {
   const next = server.machine.kv.currentRevision + 1;

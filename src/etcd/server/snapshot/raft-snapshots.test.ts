@@ -8,7 +8,7 @@ it.each([
   ['3.5', false],
   ['3.6', true],
 ] as const)(
-  'a member of %s that lags needs a snapshot before the first snapshot file: %s',
+  'whether a lagging %s member needs a snapshot before any snapshot file exists: %s',
   (profile, needsOne) => {
     const c = new TestCluster({ nodes: 3, config: { profile, snapshotCatchUpEntries: 10 } }).boot();
     const { leader } = c;

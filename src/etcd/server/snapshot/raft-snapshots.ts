@@ -1,7 +1,7 @@
 /**
- * Raft snapshots (server/etcdserver): taken every `--snapshot-count` applied entries, with the log compacted behind
- * them; sent to a follower whose entries are gone, always with the state as it is at that moment; installed by
- * replacing the whole state machine.
+ * Raft snapshots (server/etcdserver). A member takes one every `--snapshot-count` applied entries
+ * and then compacts its log. A follower whose missing entries were compacted is sent the current
+ * state, which replaces its entire state machine.
  */
 
 import { logIndex, type EventId, type LogIndex, type NodeId } from '#base/brand.ts';
@@ -15,12 +15,12 @@ import { encodeImage, installImage } from '#etcd/server/snapshot/image.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 
-/** Takes a snapshot if enough was applied since the last one. */
+/** Takes a snapshot if enough entries were applied since the last one. */
 export function snapshotIfDue(server: ServerState): void {
   const { machine, loop, config } = server;
   if (machine.appliedIndex - loop.snapshotIndex <= config.snapshotCount && !loop.isSnapshotForced)
     return trimIfDue(server);
-  // Entries may be applied before they are in the stable log here: the snapshot waits for them.
+  // Entries can be applied before they reach the local stable log, so wait for them.
   if (server.log.lastIndex() >= machine.appliedIndex) takeSnapshot(server);
 }
 
@@ -49,9 +49,9 @@ export function takeSnapshot(
     confState: machine.confState,
     data,
   });
-  // The copy in memory is only a mark: what is sent is made when it is sent.
+  // The in-memory snapshot is only a marker. The data is generated when it is sent.
   const created = server.log.createSnapshot(index, machine.confState, EMPTY_BYTES);
-  // A forced one may come at the index at which the log was last shortened.
+  // A forced snapshot can have the same index as the last in-memory trim.
   const isMarked =
     !created.ok &&
     created.error === 'snapshot-out-of-date' &&
@@ -71,7 +71,10 @@ export function takeSnapshot(
 /** etcd's memorySnapshotCount. */
 const TRIM_ENTRIES = 100;
 
-/** Between two snapshot files 3.6 keeps only the entries that slow followers may need. */
+/**
+ * Trims the in-memory log between snapshot files. 3.6 keeps only the entries that slow followers
+ * may need.
+ */
 function trimIfDue(server: ServerState): void {
   if (!versionRules(server.config).trimsLogInMemory) return;
   const { appliedIndex: index, confState } = server.machine;
@@ -94,25 +97,25 @@ function saveFile(server: ServerState, { index, term, data }: Snapshot): number 
   return bytes + markBytes;
 }
 
-/** Drops the entries behind a snapshot but for those that slow followers may still need. */
+/** Drops the entries covered by a snapshot, except those that slow followers may still need. */
 function compactLog(
   server: ServerState,
   index: LogIndex,
   cause: EventId,
   kept = server.config.snapshotCatchUpEntries,
 ): void {
-  // etcd's first one drops at least the first entry, however many it keeps.
+  // etcd's first compaction drops at least the first entry, however many it retains.
   const upTo = logIndex(Math.max(1, index - kept));
   if (upTo < server.log.firstIndex()) return;
   const error = server.log.compact(upTo);
   assert(error === undefined, () => `compaction of the log at ${upTo}: ${error}`);
   server.out.emit('log-compacted', { index: upTo }, cause);
-  // At debug level in 3.6.
+  // 3.6 logs this at debug level.
   if (!versionRules(server.config).logsBootstrap)
     server.out.log('compacted-raft-log', { 'compact-index': upTo }, cause);
 }
 
-/** What a follower that is too far behind gets instead of entries: everything applied until now. */
+/** Creates a snapshot of everything applied so far, for a follower that is too far behind. */
 export function snapshotToSend(server: ServerState, to: NodeId, cause: EventId): Snapshot {
   const { machine } = server;
   const data = encodeImage(machine);
@@ -129,7 +132,10 @@ export function snapshotToSend(server: ServerState, to: NodeId, cause: EventId):
   };
 }
 
-/** Writes a snapshot that came from the leader; durable with the save that it belongs to. @returns bytes */
+/**
+ * Writes a snapshot received from the leader. It becomes durable with the enclosing save.
+ * @returns the number of bytes written
+ */
 export function saveReceivedSnapshot(server: ServerState, snapshot: Snapshot): number {
   const mark = { index: snapshot.index, term: snapshot.term };
   return (
@@ -137,7 +143,7 @@ export function saveReceivedSnapshot(server: ServerState, snapshot: Snapshot): n
   );
 }
 
-/** A received snapshot is durable: it replaces the state and the log. */
+/** Replaces the state machine and log once a received snapshot is durable. */
 export function installSnapshot(server: ServerState, snapshot: Snapshot, cause: EventId): void {
   const { index, term, confState } = snapshot;
   server.out.log(

@@ -1,6 +1,6 @@
 /**
- * What `etcdctl snapshot status` says of a file (etcdutl/snapshot): a hash over every bucket, the newest revision, the
- * number of pairs, the size.
+ * Result of `etcdctl snapshot status` (etcdutl/snapshot): a hash of all buckets, the latest
+ * revision, the key count and the size.
  */
 
 import type { Bytes } from '#base/bytes.ts';
@@ -15,14 +15,17 @@ import { OLDEST_STORAGE } from '#etcd/server/state/server-state.ts';
 export type SnapshotStatus =
   | {
       readonly type: 'status';
-      /** CRC-32C over names, keys and values of all buckets, unlike Hash with the consistent index. */
+      /**
+       * CRC-32C of the names, keys and values of all buckets. Unlike Hash, it includes the
+       * consistent index.
+       */
       readonly hash: number;
       readonly revision: number;
-      /** Pairs in all buckets. */
+      /** Number of key-value pairs in all buckets. */
       readonly totalKeys: number;
-      /** Bytes of the database. */
+      /** Database size in bytes. */
       readonly totalSize: number;
-      /** What 3.6 looks at besides. */
+      /** Fields added in 3.6. */
       readonly newer?: {
         readonly version: string;
         readonly keysHash:
@@ -33,9 +36,9 @@ export type SnapshotStatus =
   | { readonly type: 'error'; readonly message: string };
 
 /**
- * Looks at a file, with or without its hash, which is not checked here.
- * @param config whose profile and timing the image is read with
- * @param at up to which revision 3.6 hashes the keys; 0: all
+ * Computes the status of a snapshot file. A trailing hash is optional and is not verified.
+ * @param config supplies the profile and timing used to read the image
+ * @param at the revision up to which 3.6 hashes keys, or 0 for all
  */
 export function snapshotStatus(file: Bytes, config: MemberConfig, at = 0): SnapshotStatus {
   const read = decodeSnapshotFile(file, true);
@@ -68,7 +71,7 @@ export function snapshotStatus(file: Bytes, config: MemberConfig, at = 0): Snaps
         }
       : toApiError(hashed).message;
   const { version = '' } = machine.cluster;
-  // 3.6 counts the keys that exist. A database of 3.5 does not say its version.
+  // 3.6 counts live keys. A 3.5 database does not record its version.
   const keys = kv.range({ key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0), countOnly: true });
   return {
     ...status,

@@ -22,7 +22,7 @@ function snapshot(c: TestCluster): { readonly file: Bytes; readonly remaining: r
 const configOf = (c: TestCluster) => c.slots[0]?.config ?? expect.fail('no slot');
 
 describe('Maintenance.Snapshot', () => {
-  it('streams the database in pieces of 32 KiB, with what is left, and the hash last', () => {
+  it('streams the database in 32 KiB chunks with the remaining size, then the hash', () => {
     const c = new TestCluster({ nodes: 1 }).boot();
     c.call(0, KVService.Put, { key: utf8('big'), value: new Uint8Array(100_000) });
     c.run(200 * MS);
@@ -38,14 +38,14 @@ describe('Maintenance.Snapshot', () => {
     expect(decodeSnapshotFile(file)).toMatchObject({ type: 'snapshot', databaseBytes: size });
   });
 
-  it('holds what snapshot status of 3.4.23 tells: newest revision, pairs of all buckets, size', () => {
+  it("matches the revision, key count and size from 3.4.23's snapshot status", () => {
     const c = new TestCluster({ nodes: 1, config: { profile: '3.4.23' } }).boot();
     for (const key of ['a', 'b', 'c']) c.call(0, KVService.Put, { key: utf8(key) });
     c.call(0, KVService.DeleteRange, { key: utf8('b') });
     c.call(0, LeaseService.LeaseGrant, { ID: 5n, TTL: 60n });
     c.run(200 * MS);
-    // Four changes, a lease, and one pair each in auth, cluster, members and meta. The hash is what the real one
-    // printed.
+    // Four changes, a lease, and one pair each in auth, cluster, members and meta. The hash comes
+    // from real etcd.
     expect(snapshotStatus(snapshot(c).file, configOf(c))).toEqual({
       type: 'status',
       hash: 0xa6c930ae,
@@ -55,7 +55,7 @@ describe('Maintenance.Snapshot', () => {
     });
   });
 
-  it('tells that a file is no database', () => {
+  it('reports an invalid database', () => {
     const c = new TestCluster({ nodes: 1 });
     expect(snapshotStatus(utf8('nothing'), configOf(c))).toEqual({
       type: 'error',
@@ -71,6 +71,6 @@ it.each([
   [20_480, '20 kB'],
   [3_026_944, '3.0 MB'],
   [2_147_483_648, '2.1 GB'],
-])('%d bytes are %s in the logs', (bytes, text) => {
+])('humanBytes formats %d as %s', (bytes, text) => {
   expect(humanBytes(bytes)).toBe(text);
 });

@@ -1,5 +1,5 @@
 /**
- * Maintenance.Snapshot: the database as it is now, in pieces, then its hash
+ * Maintenance.Snapshot streams the current database in chunks, followed by its hash
  * (server/etcdserver/api/v3rpc/maintenance.go).
  */
 
@@ -27,11 +27,11 @@ function versionField(server: ServerState): Readonly<Record<string, string>> {
   return version === undefined ? {} : { 'storage-version': version };
 }
 
-/** The database as it lies on the disk. */
+/** Returns the contents of the database file. */
 export const databaseFile = (server: ServerState): Bytes =>
   encodeDatabase(encodeImage(server.machine), dbSizeOf(server).total);
 
-/** Takes the picture that is sent; the pieces follow as the client takes them. */
+/** Captures the snapshot to send. Chunks are sent as the client reads them. */
 export function sendSnapshot(server: ServerState, call: OpenCall): void {
   const file = encodeSnapshotFile(databaseFile(server));
   server.out.log(
@@ -42,7 +42,7 @@ export function sendSnapshot(server: ServerState, call: OpenCall): void {
   server.snapshots.add({ call: call.id, file, sent: 0 });
 }
 
-/** Sends pieces of the snapshots as far as their clients take them. */
+/** Sends snapshot chunks as far as each client's flow control allows. */
 export function deliverSnapshots(server: ServerState): void {
   for (const sending of server.snapshots.all()) {
     const call = server.calls.get(sending.call);
@@ -51,7 +51,7 @@ export function deliverSnapshots(server: ServerState): void {
   }
 }
 
-/** @returns whether that was the last one */
+/** @returns whether this was the last chunk */
 function sendPiece(server: ServerState, call: OpenCall, sending: Sending): boolean {
   const { file, sent } = sending;
   const total = file.length - HASH_BYTES;

@@ -1,6 +1,6 @@
 /**
- * `play trim`: takes a snapshot and frees the log behind it, in memory and on disk. Deviation: etcd has no such
- * operation. It limits its log by the number of entries, whatever their size.
+ * `play trim`: takes a snapshot and frees the log behind it, in memory and on disk. Deviation: etcd
+ * has no such operation. It limits its log by the number of entries, whatever their size.
  */
 
 import { logIndex } from '#base/brand.ts';
@@ -13,7 +13,10 @@ const KEPT_BYTES = 4 * 1024 * 1024;
 /** Bytes of applied entries that a leader keeps while a follower still needs them. */
 const CATCH_UP_BYTES = 128 * 1024 * 1024;
 
-/** Does nothing if no entry was applied since the last snapshot, or if applied entries are still being saved. */
+/**
+ * Does nothing if no entry was applied since the last snapshot, or if applied entries are still
+ * being saved.
+ */
 export function trimLog(server: ServerState): void {
   const { appliedIndex } = server.machine;
   if (appliedIndex <= server.loop.snapshotIndex || server.log.lastIndex() < appliedIndex) return;

@@ -1,6 +1,7 @@
 /**
- * The first entries of a new cluster (etcd's startNode, raft's bootstrap): one configuration change for each member,
- * ids ascending, at term 1, all committed. Every member writes the same ones, so that the clusters' logs begin equal.
+ * Initial entries of a new cluster (etcd's startNode, raft's bootstrap): one committed
+ * configuration change per member at term 1, in ascending ID order. Every member writes the same
+ * entries, so all logs start out identical.
  */
 
 import { logIndex, NO_NODE, term } from '#base/brand.ts';
@@ -11,7 +12,7 @@ import { bootstrapMembers } from '#etcd/server/contract/ids.ts';
 import { encodeMember } from '#etcd/server/state/membership.ts';
 import type { MemberConfig } from '#etcd/server/contract/step.ts';
 
-/** What a member of a new cluster has on its disk before it does anything. */
+/** Initial on-disk state of a member of a new cluster. */
 export interface Bootstrap {
   readonly entries: readonly Entry[];
   readonly hardState: HardState;

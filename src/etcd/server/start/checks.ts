@@ -1,7 +1,7 @@
 /**
- * What etcd checks before a member without data starts (server/config, server/etcdserver/bootstrap.go): its own place
- * in `--initial-cluster`, and what the running cluster says, if one answers. All refusals are {@link StartError}s in
- * etcd's words.
+ * etcd's checks before a member with no data starts (server/config,
+ * server/etcdserver/bootstrap.go). They validate its `--initial-cluster` entry and compare it with
+ * the running cluster, if one responds. Failures throw {@link StartError} with etcd's message.
  */
 
 import { nodeId, type NodeId } from '#base/brand.ts';
@@ -19,18 +19,18 @@ import {
   type ClusterId,
 } from '#etcd/server/contract/ids.ts';
 
-/** A member cannot start; `message` in etcd's words. */
+/** A startup failure. `message` matches etcd's error text. */
 export class StartError extends Error {
   override readonly name = 'StartError';
 }
 
-/** Who a member is, fixed when its data directory is begun. */
+/** Member and cluster IDs, fixed when the data directory is created. */
 export interface Identity {
   readonly self: NodeId;
   readonly clusterId: ClusterId;
 }
 
-/** `--initial-cluster` as etcd prints it: members by name, one entry for each URL. */
+/** Formats `--initial-cluster` as etcd does: sorted by name, with one entry per URL. */
 const clusterText = (cluster: readonly InitialMember[]): string =>
   cluster
     .toSorted((a, b) => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0))
@@ -59,7 +59,10 @@ function refuseDuplicates({ initialCluster }: MemberConfig): void {
     throw new StartError(`initial cluster ${clusterText(initialCluster)} has duplicate url`);
 }
 
-/** A member of a new cluster: its ids come from `--initial-cluster` alone. @throws StartError */
+/**
+ * Derives the identity of a member of a new cluster from `--initial-cluster`.
+ * @throws StartError
+ */
 export function identityOfNew(config: MemberConfig, remote: RemoteCluster | undefined): Identity {
   const own = ownEntry(config);
   refuseDuplicates(config);
@@ -70,8 +73,8 @@ export function identityOfNew(config: MemberConfig, remote: RemoteCluster | unde
   if (duplicate !== undefined)
     throw new StartError(`member exists with identical ID ${formatId(duplicate)}`);
   const self = memberIdOf(own.peerUrls, token);
-  // A member that has told the cluster of its clients ran before; with an empty disk it would forget its votes
-  // (isMemberBootstrapped).
+  // A member with published client URLs has run before. Starting it on an empty disk would lose its
+  // votes (isMemberBootstrapped).
   const known = remote?.members.find(({ id }) => id === formatId(self));
   if (known !== undefined && known.clientUrls.length > 0)
     throw new StartError(`member ${formatId(self)} has already been bootstrapped`);
@@ -92,7 +95,10 @@ function mismatchText({ name, peerUrls }: MemberConfig, own: InitialMember): str
     : `--initial-advertise-peer-urls has ${extra.join(',')} but missing from --initial-cluster=${own.peerUrls.map((url) => `${name}=${url}`).join(',')} ${resolved}`;
 }
 
-/** A member that joins a running cluster: the cluster says who it is, by its peer URLs. @throws StartError */
+/**
+ * Looks up a joining member's identity in the running cluster by its peer URLs.
+ * @throws StartError
+ */
 export function identityOfJoining(
   config: MemberConfig,
   remote: RemoteCluster | undefined,
@@ -122,7 +128,7 @@ export function identityOfJoining(
   return { self: nodeId(BigInt(`0x${self?.id ?? '0'}`)), clusterId: BigInt(`0x${remote.id}`) };
 }
 
-/** A cluster as Go prints it with %s. */
+/** Formats a cluster like Go's %s. */
 const remoteText = ({ id, members }: RemoteCluster): string =>
   `{ClusterID:${id} Members:[${members.map(memberText).join(' ')}] RemovedMemberIDs:[]}`;
 const memberText = ({ id, name, peerUrls, clientUrls, isLearner }: RemoteMember): string =>

@@ -1,6 +1,6 @@
 /**
- * What a member starts from: the log that it finds in its data directory, or the one that it begins there
- * (server/etcdserver, bootstrap and recovery).
+ * Creates or recovers a member's data directory at startup (bootstrap and recovery in
+ * server/etcdserver).
  */
 
 import { logIndex, term } from '#base/brand.ts';
@@ -23,7 +23,7 @@ import { logRecovered } from '#etcd/server/logging/start-log.ts';
 import { standaloneEntries } from '#etcd/server/start/force-new-cluster.ts';
 import { identityOfJoining, identityOfNew, StartError } from '#etcd/server/start/checks.ts';
 
-/** What lay on the disk, or was put there. */
+/** State loaded from disk, or newly written to it. */
 export interface Stored {
   readonly wal: Wal;
   readonly log: MemoryStorage;
@@ -43,8 +43,8 @@ function storageOf(
 }
 
 /**
- * A data directory is begun: with the first entries of a new cluster, or empty, to be filled by the cluster that is
- * joined.
+ * Creates a data directory, with bootstrap entries for a new cluster or an empty log when joining
+ * an existing one.
  * @throws StartError
  */
 export function begin(config: MemberConfig, { remote }: StartInfo, disk: Disk): Stored {
@@ -67,7 +67,10 @@ export function begin(config: MemberConfig, { remote }: StartInfo, disk: Disk): 
   };
 }
 
-/** A data directory is taken up again. @throws StartError in the log's words */
+/**
+ * Recovers state from an existing data directory.
+ * @throws StartError with the WAL's error message
+ */
 export function recover(config: MemberConfig, disk: Disk, out: Outbox): Stored {
   const { file, broken } = loadNewestSnapshot(disk, snapshotMarks(disk));
   const path = (name: string): string => `${config.dataDir}/member/${name}`;
@@ -77,21 +80,22 @@ export function recover(config: MemberConfig, disk: Disk, out: Outbox): Stored {
   const opened = openWal(disk, mark, config.walSegmentBytes);
   if (opened.type === 'wal-failure') throw new StartError(opened.message);
   if (opened.tornFile !== undefined) {
-    // etcd's repair: the record that the power loss cut short was never acknowledged.
+    // etcd repairs the WAL, since a record torn by power loss was never acknowledged.
     out.log('repairing', { path: path(opened.tornFile) });
     out.log('repaired', { path: path(opened.tornFile), error: 'unexpected EOF' });
     out.log('repaired-wal', { error: 'unexpected EOF' });
   }
-  // Deviation: etcd does not flush what it finds. A process that died between writing and flushing leaves bytes that
-  // the next one reads, counts as saved and acknowledges; a loss of power then takes them (found by chaos, 5 members,
-  // seed 1018).
+  // Deviation: etcd does not fsync recovered data. If a process dies between write and fsync, its
+  // successor reads those bytes, treats them as durable and acknowledges them. A later power loss
+  // then loses them (found by chaos testing, 5 members, seed 1018).
   disk.flush();
   const machine = file === undefined ? freshMachine(config) : decodeImage(file.data, config);
   if (isRuleDisabled(config, 'revision-regression')) forgetNewestRevision(machine.kv.state());
   const log = new MemoryStorage();
   if (file !== undefined)
     log.applySnapshot({ ...mark, confState: machine.confState, data: EMPTY_BYTES });
-  // A snapshot is only taken of what is committed, also where the hard state that says so was not written again.
+  // A snapshot only covers committed entries, even if the hard state was not rewritten to record
+  // that.
   const state = { ...opened.state, commit: logIndex(Math.max(opened.state.commit, mark.index)) };
   logRecovered(config, out, machine, state.commit, file?.data.length);
   if (!config.forceNewCluster) {
@@ -112,8 +116,8 @@ export function recover(config: MemberConfig, disk: Disk, out: Outbox): Stored {
 }
 
 /**
- * Broken on purpose (etcd issue 17780): the revision is that of the newest change found, which a compaction may have
- * taken away.
+ * Deliberately reintroduces etcd issue 17780: the revision is restored from the newest stored
+ * change, although compaction may have removed a newer one.
  */
 function forgetNewestRevision(kv: StoreState): void {
   kv.currentRevision =

@@ -1,8 +1,8 @@
 /**
- * `--force-new-cluster` (server/etcdserver, restartAsStandaloneNode): what is committed in a data directory goes on as
- * a cluster of one. Uncommitted entries are thrown away, and configuration changes that remove all other members are
- * written behind the rest and counted as committed. For a quorum that is lost for good: whatever the lost members alone
- * had committed is lost too.
+ * `--force-new-cluster` (restartAsStandaloneNode in server/etcdserver) restarts a data directory as
+ * a single-member cluster. It discards uncommitted entries, then appends configuration changes that
+ * remove all other members and marks them committed. It is meant for permanent quorum loss. Entries
+ * committed only on the lost members are lost too.
  */
 
 import { logIndex, type NodeId } from '#base/brand.ts';
@@ -20,20 +20,20 @@ import { encodeMember } from '#etcd/server/state/membership.ts';
 import type { Outbox } from '#etcd/server/state/outbox.ts';
 import type { StateMachine } from '#etcd/server/state/server-state.ts';
 
-/** What etcd gives a member of whose addresses nothing is known. */
+/** etcd's default peer URLs for a member whose addresses are unknown. */
 const UNKNOWN_PEER_URLS = ['http://localhost:2380', 'http://localhost:7001'];
 
 export interface Standalone {
-  /** Entries that were committed. */
+  /** The committed entries. */
   readonly kept: readonly Entry[];
-  /** Configuration changes behind them; committed. */
+  /** Configuration changes appended after them, treated as committed. */
   readonly added: readonly Entry[];
 }
 
 /**
- * The log of a cluster of one.
- * @param state commit index: at least that of the snapshot that the machine comes from
- * @param entries the log behind that snapshot
+ * Builds the log of a single-member cluster.
+ * @param state its commit index must be at least the index of the state machine's snapshot
+ * @param entries the log after that snapshot
  */
 export function standaloneEntries(
   state: HardState,

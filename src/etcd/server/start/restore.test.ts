@@ -11,7 +11,7 @@ const PLAIN: RestoreOptions = { skipHashCheck: false, bumpRevision: 0, markCompa
 const put = (c: TestCluster, key: string, value: string) =>
   c.call(c.leader, KVService.Put, { key: utf8(key), value: utf8(value) });
 
-/** A snapshot file of a cluster with three keys, one of them under a lease. */
+/** Writes three keys, one attached to a lease, and returns a snapshot file. */
 function snapshotOf(c: TestCluster): Bytes {
   c.call(c.leader, LeaseService.LeaseGrant, { TTL: 100n, ID: 7n });
   put(c, 'a', '1');
@@ -40,7 +40,7 @@ function diskOf(file: Bytes, config: MemberConfig, options = PLAIN): MemoryDisk 
   return disk;
 }
 
-/** A cluster whose members start on restored directories. */
+/** Starts a cluster from restored data directories. */
 function restoredCluster(file: Bytes, nodes: number, options = PLAIN): TestCluster {
   const c = new TestCluster({ nodes, config: { initialClusterToken: 'restored' } });
   for (const [i, slot] of c.slots.entries()) {
@@ -54,10 +54,10 @@ function restoredCluster(file: Bytes, nodes: number, options = PLAIN): TestClust
   return c;
 }
 
-describe('a data directory that was restored from a snapshot', () => {
+describe('restoreSnapshot', () => {
   const file = snapshotOf(new TestCluster({ nodes: 3 }).boot());
 
-  it('starts a new cluster with new ids, the old keys and the old revision', () => {
+  it('starts a cluster with new IDs and the original keys and revision', () => {
     const c = restoredCluster(file, 3);
     const range = c.call(0, KVService.Range, { key: utf8('\0'), rangeEnd: utf8('\0') });
     expect(
@@ -75,9 +75,10 @@ describe('a data directory that was restored from a snapshot', () => {
     expect(put(c, 'd', '4').code).toBe(0);
   });
 
-  it('has files, ids and a first index as etcdctl 3.4.23 gave them for the same flags', () => {
+  it('produces the same files, IDs and first index as etcdctl 3.4.23', () => {
     const config: MemberConfig = {
-      ...(new TestCluster({ nodes: 1 }).slots[0]?.config ?? ({} as never)), // there is one
+      // The cluster always has one member.
+      ...(new TestCluster({ nodes: 1 }).slots[0]?.config ?? ({} as never)),
       name: 'm1',
       peerUrls: ['http://127.0.0.1:21110'],
       initialCluster: [
@@ -99,7 +100,7 @@ describe('a data directory that was restored from a snapshot', () => {
     ]);
   });
 
-  it('goes on at a greater revision, with everything before it compacted, if that is asked for', () => {
+  it('bumps the revision and marks earlier ones compacted when requested', () => {
     const c = restoredCluster(file, 1, {
       skipHashCheck: false,
       bumpRevision: 1_000_000,
@@ -141,7 +142,7 @@ describe('a data directory that was restored from a snapshot', () => {
       },
       /^expected sha256 \[.*\], got \[.*\]$/,
     ],
-  ] as const)('is not made of %s', (_, damage, message) => {
+  ] as const)('rejects %s', (_, damage, message) => {
     const [slot] = new TestCluster({ nodes: 1 }).slots;
     if (slot === undefined) throw new Error('a slot');
     const restored = restoreSnapshot(damage(file), slot.config, PLAIN);
@@ -151,7 +152,7 @@ describe('a data directory that was restored from a snapshot', () => {
     });
   });
 
-  it('is not made for a member that the initial cluster does not name', () => {
+  it('rejects a member that is not in the initial cluster', () => {
     const [slot] = new TestCluster({ nodes: 1 }).slots;
     if (slot === undefined) throw new Error('a slot');
     expect(restoreSnapshot(file, { ...slot.config, name: 'zz' }, PLAIN)).toEqual({

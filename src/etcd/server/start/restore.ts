@@ -1,8 +1,8 @@
 /**
- * A data directory out of a snapshot file (etcdutl snapshot restore): the keys, leases, users and alarms of the
- * snapshot in a new cluster, whose members are those of `--initial-cluster`. Each member is restored from the same file
- * and starts with an equal state; nothing of the old cluster's log, members or ids is left, so that none of its members
- * can take part.
+ * Builds a data directory from a snapshot file (etcdutl snapshot restore). The snapshot's keys,
+ * leases, users and alarms move to a new cluster defined by `--initial-cluster`. Every member is
+ * restored from the same file and starts with the same state. The old log, membership and IDs are
+ * discarded, so old members cannot participate.
  */
 
 import { logIndex, NO_NODE, term } from '#base/brand.ts';
@@ -22,16 +22,16 @@ import { decodeSnapshotFile, encodeDatabase } from '#etcd/server/snapshot/file.t
 import { identityOfNew, StartError } from '#etcd/server/start/checks.ts';
 
 export interface RestoreOptions {
-  /** `--skip-hash-check`: a copy of a member's database has no hash. */
+  /** `--skip-hash-check`, needed for a copy of a member's database, which has no hash. */
   readonly skipHashCheck: boolean;
   /**
-   * `--bump-revision`: the newest revision is greater by so much than in the snapshot, so that no client sees a
-   * revision twice; from 0.
+   * `--bump-revision`: a non-negative amount added to the snapshot's revision so that clients never
+   * see a revision twice.
    */
   readonly bumpRevision: number;
   /**
-   * `--mark-compacted`: everything up to the newest revision counts as compacted, so that watchers do not go on over
-   * the gap.
+   * `--mark-compacted`: marks everything up to the latest revision as compacted so that watchers
+   * cannot resume across the gap.
    */
   readonly markCompacted: boolean;
 }
@@ -39,22 +39,23 @@ export interface RestoreOptions {
 export type RestoredDirectory =
   | {
       readonly type: 'restored';
-      /** Files of the data directory, by their names on a member's disk. */
+      /** Files of the data directory, named as on a member's disk. */
       readonly files: readonly { readonly name: string; readonly bytes: Bytes }[];
-      /** What the real one has as `snap/db`; a member reads `files` alone. */
+      /** Contents of real etcd's `snap/db`. A simulated member only reads `files`. */
       readonly database: Bytes;
       readonly clusterId: ClusterId;
-      /** The new cluster's members, ascending by id. */
+      /** The new cluster's members, sorted by ID. */
       readonly members: readonly ClusterMember[];
-      /** The newest of the snapshot. */
+      /** The snapshot's latest revision. */
       readonly revision: number;
     }
-  /** `message` in etcd's words. */
+  /** `message` matches etcd's error text. */
   | { readonly type: 'error'; readonly message: string };
 
 /**
- * Why the flags of a restore cannot be: it is asked before the snapshot is looked at.
- * @param config as for a member of a new cluster
+ * Validates the restore flags before the snapshot is read, returning an error message if they are
+ * invalid.
+ * @param config the configuration of a member of the new cluster
  */
 export function refuseRestore(config: MemberConfig): string | undefined {
   try {
@@ -67,9 +68,9 @@ export function refuseRestore(config: MemberConfig): string | undefined {
 }
 
 /**
- * Makes a member's data directory out of a snapshot file.
- * @param file what `etcdctl snapshot save` keeps
- * @param config the member as it will be started: its name, its peer URLs, the initial cluster and its token
+ * Builds a member's data directory from a snapshot file.
+ * @param file the output of `etcdctl snapshot save`
+ * @param config the member's startup configuration: name, peer URLs, initial cluster and token
  */
 export function restoreSnapshot(
   file: Bytes,
@@ -117,7 +118,7 @@ export function restoreSnapshot(
     const bytes = disk.read(name);
     return bytes === undefined ? [] : [{ name, bytes }];
   });
-  // The database keeps its storage version, while the new cluster has no version yet.
+  // The database keeps its storage version, although the new cluster has no version yet.
   if ((machine.cluster.version ?? '') > OLDEST_STORAGE) cluster.version = machine.cluster.version;
   const database = encodeDatabase(
     cluster.version === undefined ? data : encodeImage(restored),
@@ -135,7 +136,7 @@ function imageOf(image: Bytes, config: MemberConfig): StateMachine | undefined {
   }
 }
 
-/** The keys stay what they are; only the count of revisions goes on further up. */
+/** Advances the revision counter without changing any keys. */
 function bumpRevision(
   { kv }: StateMachine,
   { bumpRevision: by, markCompacted }: RestoreOptions,

@@ -1,6 +1,6 @@
 /**
- * Starting a member (server/etcdserver): what lies in its data directory, or is begun there (data-directory.ts), gets a
- * Raft core and a storage loop, and the member tells the cluster of itself.
+ * Member startup (server/etcdserver). Recovers or creates the data directory (data-directory.ts),
+ * sets up the Raft core and storage loop, and publishes the member's attributes.
  */
 
 import { AutoCompactor } from '#etcd/server/state/compactor.ts';
@@ -64,15 +64,18 @@ import { PeerStats } from '#etcd/server/state/v2-stats.ts';
 import { hasUserKeys, lookUpCluster } from '#etcd/server/state/v2-store.ts';
 
 /**
- * Time after which a started member with peers lets most of its election timeout pass at once (etcd polls its
- * connections that often), µs.
+ * Delay before a member with peers fast-forwards most of its election timeout, in µs. etcd polls
+ * its connections at this interval.
  */
 const FORWARD_DELAY_MICROS = 50_000;
-/** Limits of the core as etcd sets them. */
+/** Raft limits, matching etcd's. */
 const MESSAGE_BYTES_MAX = 1024 * 1024;
 const INFLIGHT_MESSAGES_MAX = 512;
 
-/** The core's settings. @param out where its events go */
+/**
+ * Returns the Raft core's configuration.
+ * @param onEvent receives the core's events
+ */
 export function raftSettings(
   config: MemberConfig,
   self: NodeId,
@@ -93,7 +96,10 @@ export function raftSettings(
   };
 }
 
-/** Puts the core's events into the trace. @param owner its loop is set as soon as there is one */
+/**
+ * Returns a callback that writes the core's events to the trace.
+ * @param owner its `loop` is set once the loop state exists
+ */
 export function raftEventSink(
   out: Outbox,
   owner: { readonly loop: LoopState | undefined },
@@ -126,7 +132,7 @@ const freshLoop = (config: MemberConfig, info: StartInfo, machine: StateMachine)
     victimsAt: simTime(0),
     compactionSince: info.now,
     backendCommitAt: simTime(0),
-    // A compaction whose physical pass was not finished goes on (etcd's restore schedules it again).
+    // Resume an unfinished physical compaction, as etcd does on restore.
     compactionAt: simTime(machine.kv.isCompacting ? info.now : 0),
     backend: IDLE,
     applyQueue: [],
@@ -162,7 +168,10 @@ function checkStorageVersion(config: MemberConfig, { migratedTo }: StartInfo, ou
   refuseBootstrap(out, error);
 }
 
-/** Starts a member on its disk. @throws StartError when etcd would refuse to start */
+/**
+ * Starts a member from its disk.
+ * @throws StartError if etcd would fail to start
+ */
 export function startParts(
   config: MemberConfig,
   info: StartInfo,
@@ -268,7 +277,8 @@ export function startParts(
     halt: undefined,
   });
   logStores(server);
-  // Its peers tell etcd's at once; a removed member asks nothing of anybody here.
+  // In etcd, peers immediately notify a removed member. Here it never contacts them, so it
+  // schedules its own stop.
   if (machine.cluster.isRemoved(id)) loop.stopAt = simTime(info.now + STOP_DELAY_MICROS);
   adjustTicks(server);
   logListeners(server);
@@ -276,7 +286,10 @@ export function startParts(
   return server;
 }
 
-/** Lets most of the first election timeout pass at once: nobody is there to wait for (etcd's adjustTicks). */
+/**
+ * Fast-forwards most of the first election timeout, since there is no leader to wait for (etcd's
+ * adjustTicks).
+ */
 function adjustTicks(server: ServerState): void {
   const members = Math.max(server.machine.cluster.size, server.config.initialCluster.length);
   if (members > 1) {

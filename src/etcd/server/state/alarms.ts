@@ -1,4 +1,4 @@
-/** Alarms of the cluster as the log says: NOSPACE and CORRUPT, each with the member that it is about. */
+/** Replicated cluster alarms (NOSPACE and CORRUPT), each with the ID of the affected member. */
 
 import { AlarmType } from '#etcd/api/gen/rpc.ts';
 import type { Reader, Writer } from '#base/codec.ts';
@@ -12,36 +12,36 @@ export interface Alarm {
 const ALARMS: ReadonlySet<AlarmType> = new Set([AlarmType.NOSPACE, AlarmType.CORRUPT]);
 
 /**
- * What is refused where entries are applied: nothing; what may grow, under NOSPACE; every change, under CORRUPT. etcd
- * keeps one such applier: a new kind of alarm puts its own in place of the other's, and the end of either kind takes
- * away both, until the next start.
+ * Which requests are rejected at apply time: none, those that can grow the database (NOSPACE), or
+ * all changes (CORRUPT). etcd has only one such applier. A new alarm type replaces it, and clearing
+ * either type removes it until the next start.
  */
 export type Refusing = 'nothing' | 'growth' | 'changes';
-/** Added to what is refused in a checkpoint. */
+/** Flag added to the encoded `refusing` value in a checkpoint. */
 const PAST_AUTH = 8;
 const REFUSING: readonly Refusing[] = ['nothing', 'growth', 'changes'];
 
-/** Mutable; owned by the state machine. At most one of each type for a member. */
+/** Mutable and owned by the state machine. Holds at most one alarm of each type per member. */
 export class Alarms {
   #alarms: Alarm[] = [];
   #refusing: Refusing = 'nothing';
   #isPastAuth = false;
 
-  /** Not part of the replicated state: a restart makes it anew from the alarms. */
+  /** Not replicated. A restart recomputes it from the alarms. */
   get refusing(): Refusing {
     return this.#refusing;
   }
 
   /**
-   * Whether nobody's permissions are asked where entries are applied. The applier of an alarm that is raised while etcd
-   * runs stands on the backend's instead of the one that checks them, in 3.4 and 3.5; that of an alarm found at the
-   * start, or in a snapshot, stands on both.
+   * Whether permission checks are bypassed at apply time. In 3.4 and 3.5, the applier for an alarm
+   * raised at runtime wraps the backend applier instead of the auth applier. The applier for an
+   * alarm found at startup or in a snapshot wraps both.
    */
   get isPastAuth(): boolean {
     return this.#isPastAuth;
   }
 
-  /** Of a type (NONE: all), by type and member. */
+  /** Returns alarms of one type (all for NONE), sorted by type and member. */
   list(type: AlarmType = AlarmType.NONE): readonly Alarm[] {
     return this.#alarms.filter((a) => type === AlarmType.NONE || a.type === type);
   }
@@ -50,7 +50,7 @@ export class Alarms {
     return this.#alarms.some((a) => a.type === type);
   }
 
-  /** @returns false if it was raised already */
+  /** @returns false if the alarm was already active */
   raise(alarm: Alarm): boolean {
     if (this.#alarms.some((a) => a.type === alarm.type && a.memberId === alarm.memberId))
       return false;
@@ -65,7 +65,7 @@ export class Alarms {
     return true;
   }
 
-  /** @returns the alarm that was there */
+  /** @returns the removed alarm, if it was active */
   disarm(alarm: Alarm): Alarm | undefined {
     const found = this.#alarms.find((a) => a.type === alarm.type && a.memberId === alarm.memberId);
     this.#alarms = this.#alarms.filter((a) => a !== found);
@@ -76,7 +76,7 @@ export class Alarms {
     return found;
   }
 
-  /** @param what `replicated`: what all members share; `all`: for checkpoints */
+  /** @param what `replicated` writes the state shared by all members; `all` is for checkpoints */
   save(w: Writer, what: 'replicated' | 'all'): void {
     w.varint(this.#alarms.length);
     for (const { memberId, type } of this.#alarms) w.u64(memberId).varint(type);
@@ -90,9 +90,9 @@ export class Alarms {
   /** @throws DecodeError */
   static restore(r: Reader): Alarms {
     const alarms = new Alarms();
-    // A client may raise an alarm of any number.
+    // A client can raise an alarm with any type number.
     for (let n = r.varint(); n > 0; n--)
-      alarms.raise({ memberId: r.u64(), type: r.varint() as AlarmType }); // see above
+      alarms.raise({ memberId: r.u64(), type: r.varint() as AlarmType });
     alarms.#refusing = alarms.has(AlarmType.CORRUPT)
       ? 'changes'
       : alarms.has(AlarmType.NOSPACE)

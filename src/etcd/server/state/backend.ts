@@ -1,7 +1,7 @@
 /**
- * The backend as something that takes time (mvcc/backend): while a commit is on its way to the disk, or the file is
- * being defragmented, etcd holds the locks of the backend, so that nothing is applied and nothing read. Raft goes on
- * meanwhile: a slow backend makes slow answers, not elections.
+ * Backend work that takes time (mvcc/backend). During a commit or defragmentation, etcd holds the
+ * backend locks, which blocks applies and reads. Raft keeps running, so a slow backend causes slow
+ * responses but not elections.
  */
 
 import { simTime, type SimTime } from '#base/brand.ts';
@@ -9,7 +9,7 @@ import type { CallId } from '#etcd/server/contract/step.ts';
 
 export type BackendWork =
   | { readonly type: 'idle' }
-  /** The disk operation `op` is under way since then. */
+  /** Waiting for disk operation `op`. */
   | { readonly type: 'committing'; readonly op: number; readonly since: SimTime }
   | {
       readonly type: 'defragmenting';
@@ -20,11 +20,14 @@ export type BackendWork =
 
 export const IDLE: BackendWork = { type: 'idle' };
 
-/** Rewriting the file takes so long for each MiB in use, µs: about what bolt does on a good disk. */
+/** Defragmentation time per MiB in use, in µs. Roughly matches bolt on a fast disk. */
 const DEFRAGMENT_MICROS_PER_MIB = 20_000;
-/** Opening, renaming and syncing the new file, µs. */
+/** Fixed cost of opening, renaming and syncing the new file, in µs. */
 const DEFRAGMENT_MICROS_MIN = 5000;
 
-/** When a defragmentation that begins now will be over. @param bytes in use */
+/**
+ * Returns when a defragmentation that starts now will finish.
+ * @param bytes the database size in use
+ */
 export const defragmentedAt = (now: SimTime, bytes: number): SimTime =>
   simTime(now + DEFRAGMENT_MICROS_MIN + Math.round((DEFRAGMENT_MICROS_PER_MIB * bytes) / 2 ** 20));

@@ -1,20 +1,20 @@
 /**
- * The open calls of clients. Plain data; bounded by the clients, whose own number of open calls is bounded by the
- * world.
+ * Open client calls, as plain data. The simulator limits the number of open calls per client, which
+ * bounds this state.
  */
 
 import { eventIdFromNumber, simTime, type EventId, type SimTime } from '#base/brand.ts';
 import type { Reader, Writer } from '#base/codec.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 
-/** How a call that came over HTTP is answered. */
+/** Response state of a call that arrived over HTTP. */
 export interface HttpCall {
   readonly kind: 'unary' | 'stream' | 'health' | 'probe' | 'v2' | 'peer';
-  /** The head of the answer is sent. */
+  /** Whether the response head has been sent. */
   readonly started: boolean;
   /** `TE: trailers`. */
   readonly takesTrailers?: boolean;
-  /** Of a probe: whether it wants all lines, and those of the checks that are done. */
+  /** For a probe: whether verbose output was requested, and the lines of the completed checks. */
   readonly verbose?: boolean;
   readonly lines?: readonly string[];
 }
@@ -23,11 +23,11 @@ export interface OpenCall {
   readonly id: CallId;
   /** gRPC path. */
   readonly method: string;
-  /** The auth token it came with, or ''. */
+  /** The request's auth token, or ''. */
   readonly token: string;
   /** The trace event of its arrival. */
   readonly event: EventId;
-  /** The client says no more. */
+  /** Whether the client has finished sending. */
   readonly halfClosed?: boolean;
   /** Metadata `hasleader: true`. */
   readonly requireLeader?: boolean;
@@ -36,36 +36,36 @@ export interface OpenCall {
 }
 
 /**
- * Bytes of a stream's answers that may be on their way without having been taken: gRPC-Go's write quota of 64 KiB in
- * the server and the receiver's window of 65,535 bytes. Beyond it a sender waits, so a slow client costs a member no
- * more than that.
+ * Maximum unread response bytes on a stream: gRPC-Go's 64 KiB server write quota plus the
+ * receiver's 65,535-byte window. Beyond this the sender waits, which bounds the cost of a slow
+ * client.
  */
 export const SEND_WINDOW_BYTES = 64 * 1024 + 65_535;
 
 const KINDS = ['unary', 'stream', 'health', 'probe', 'v2', 'peer'] as const;
 
-/** One text per call id. */
+/** Returns a unique map key for a call ID. */
 export const callKey = (id: CallId): string => `${id.client}/${id.call}`;
 
-/** Mutable; owned by the member. */
+/** Mutable and owned by the member. */
 export class Calls {
   readonly #open = new Map<string, OpenCall>();
   readonly #requiringLeader = new Set<string>();
-  /** Bytes sent on streams that their clients have not taken. */
+  /** Bytes sent on each stream that the client has not read yet. */
   readonly #untaken = new Map<string, number>();
-  /** When calls with a `Grpc-Timeout` end. */
+  /** Deadlines of calls with a `Grpc-Timeout`. */
   readonly #deadlines = new Map<string, SimTime>();
 
   get size(): number {
     return this.#open.size;
   }
 
-  /** Whether any open call needs a leader. */
+  /** Whether any open call requires a leader. */
   get someRequireLeader(): boolean {
     return this.#requiringLeader.size > 0;
   }
 
-  /** Open calls that need a leader, in the order of their opening. */
+  /** Returns the open calls that require a leader, oldest first. */
   requiringLeader(): readonly OpenCall[] {
     return [...this.#requiringLeader].flatMap((key) => this.#open.get(key) ?? []);
   }
@@ -91,12 +91,12 @@ export class Calls {
     this.#deadlines.delete(key);
   }
 
-  /** Gives a call a deadline, if it is still open. */
+  /** Sets a call's deadline if it is still open. */
   limit(id: CallId, at: SimTime): void {
     if (this.#open.has(callKey(id))) this.#deadlines.set(callKey(id), at);
   }
 
-  /** 0: no call has one. */
+  /** The earliest deadline, or 0 if there is none. */
   get nextDeadline(): SimTime {
     return simTime(this.#deadlines.size === 0 ? 0 : Math.min(...this.#deadlines.values()));
   }
@@ -108,13 +108,13 @@ export class Calls {
     );
   }
 
-  /** An answer went out on a stream. */
+  /** Records bytes sent on a stream. */
   sent(id: CallId, bytes: number): void {
     const key = callKey(id);
     this.#untaken.set(key, (this.#untaken.get(key) ?? 0) + bytes);
   }
 
-  /** A client has taken some of what was sent. */
+  /** Records bytes read by the client. */
   taken(id: CallId, bytes: number): void {
     const key = callKey(id);
     const left = (this.#untaken.get(key) ?? 0) - bytes;
@@ -122,7 +122,10 @@ export class Calls {
     else this.#untaken.delete(key);
   }
 
-  /** Whether a stream takes another answer now; the last one may go beyond its window, as with gRPC's quota. */
+  /**
+   * Reports whether a stream can accept another response. As with gRPC's quota, the last response
+   * may exceed the window.
+   */
   hasRoom(id: CallId): boolean {
     return this.#untaken.size === 0 || (this.#untaken.get(callKey(id)) ?? 0) < SEND_WINDOW_BYTES;
   }
@@ -147,7 +150,10 @@ export class Calls {
     }
   }
 
-  /** @param hasHeaders whether the form has what the gateway's headers ask for @throws DecodeError */
+  /**
+   * @param hasHeaders whether the format includes trailers and deadlines
+   * @throws DecodeError
+   */
   static restore(r: Reader, hasHeaders: boolean): Calls {
     const calls = new Calls();
     for (let n = r.varint(); n > 0; n--) {

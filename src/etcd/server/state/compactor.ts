@@ -1,4 +1,4 @@
-/** Where automatic compaction stands (backend/auto-compaction.ts). */
+/** State of automatic compaction (backend/auto-compaction.ts). */
 
 import type { AutoCompaction } from '#etcd/server/contract/settings.ts';
 import type { Reader, Writer } from '#base/codec.ts';
@@ -8,25 +8,25 @@ const REVISION_INTERVAL_MICROS = 300 * MICROS_PER_SECOND;
 
 export const HOUR_MICROS = 3600 * MICROS_PER_SECOND;
 
-/** Looks in a period. */
+/** Number of revision samples per period. */
 const LOOKS = 10;
 
-/** Mutable; owned by the member. Bounded: a note for each look within the period. */
+/** Mutable and owned by the member. Holds one revision per sample in the retention period. */
 export class AutoCompactor {
-  /** When it looks next; 0: it is off. */
+  /** Time of the next sample, or 0 if disabled. */
   at: SimTime;
-  /** Revisions at the last looks, oldest first; the first is the one to compact. */
+  /** Sampled revisions, oldest first. The first is the next compaction target. */
   notes: number[];
   /** The last revision that was compacted. */
   lastRevision = 0;
   lastSuccess: SimTime;
-  /** Before the first compaction a whole period passes, afterwards at most an hour. */
+  /** The first compaction waits a full retention period. Later ones wait at most an hour. */
   isFirst = true;
-  /** The revision that is being compacted, and since when; 0: none. */
+  /** The revision being compacted (0 if none), and when it was requested. */
   asked = 0;
   askedAt: SimTime = simTime(0);
 
-  /** @param revision of the store now */
+  /** @param revision the store's current revision */
   constructor(now: SimTime, settings: AutoCompaction, revision: number) {
     this.notes = [revision];
     this.at = settings.mode === 'off' ? simTime(0) : simTime(now + pauseOf(settings));
@@ -58,7 +58,7 @@ export class AutoCompactor {
   }
 }
 
-/** µs between two looks. */
+/** Returns the sampling interval in µs. */
 export function pauseOf(settings: AutoCompaction): number {
   if (settings.mode !== 'periodic') return REVISION_INTERVAL_MICROS;
   return Math.max(1, Math.floor(Math.min(settings.retentionMicros, HOUR_MICROS) / LOOKS));

@@ -1,37 +1,37 @@
-/** Where a member stands with comparing its data to its peers' (corruption-check.ts). Plain data in an encoding. */
+/** State of a member's corruption checks (corruption-check.ts), encoded as plain data. */
 
 import { type NodeId, simTime, type SimTime } from '#base/brand.ts';
 import type { Reader, Writer } from '#base/codec.ts';
 import { decodePlain, encodePlain, type Serializable } from '#base/serializable.ts';
 
-/** A comparison under way. */
+/** A hash comparison in progress. */
 export interface CheckRound {
-  /** `compaction`: of a hash that a compaction made. */
+  /** `compaction` compares a hash stored by a compaction. */
   readonly kind: 'initial' | 'periodic' | 'compaction';
-  /** When it began; its peers' answers carry it. */
+  /** Start time, which peers echo in their responses. */
   readonly since: SimTime;
-  /** When nobody is waited for any more. */
+  /** When to stop waiting for responses. */
   readonly deadline: SimTime;
-  /** This member's hash, and at which revision it was taken. */
+  /** This member's hash and the revision at which it was computed. */
   readonly own: {
     readonly hash: number;
     readonly revision: number;
     readonly compactRevision: number;
   };
   readonly waitsFor: readonly NodeId[];
-  /** At most one of each peer. */
+  /** At most one per peer. */
   readonly answers: readonly CheckAnswer[];
 }
 
-/** The hash that a compaction made on its way: of what was there up to its revision. */
+/** Hash of the data up to a compaction's revision, computed during that compaction. */
 interface StoredHash {
   readonly revision: number;
   readonly hash: number;
-  /** The compaction before it, -1 for none. */
+  /** Revision of the previous compaction, or -1 if none. */
   readonly compactRevision: number;
 }
 
-/** What was written before there were hashes is the round alone. */
+/** Serialized state. The format from before stored hashes contains only the round. */
 type Saved =
   | CheckRound
   | null
@@ -42,25 +42,25 @@ type Saved =
       readonly checked?: number;
     };
 
-/** So many are kept. */
+/** Number of compaction hashes retained. */
 const HASHES_MAX = 10;
 
-/** Mutable; owned by the member. */
+/** Mutable and owned by the member. */
 export class CorruptionChecks {
-  /** The check before the start is wanted and has not begun. */
+  /** Whether the initial check is enabled and has not started. */
   isInitialDue = false;
-  /** When the leader's next check is due; 0: never. */
+  /** Time of the leader's next periodic check, or 0 if disabled. */
   at: SimTime = simTime(0);
   round: CheckRound | undefined = undefined;
-  /** Of the newest compactions of this process, the oldest first. */
+  /** Hashes of this process's most recent compactions, oldest first. */
   hashes: readonly StoredHash[] = [];
 
-  /** When the hashes are compared next; 0: never. */
+  /** Time of the next compaction hash check, or 0 if disabled. */
   compactAt: SimTime = simTime(0);
-  /** The newest revision whose hash is the same everywhere. */
+  /** The newest revision whose hash matched on all members. */
   checked = 0;
 
-  /** A compaction has ended whose hash stands for everything since the one before. */
+  /** Stores the hash of a finished compaction, which covers everything since the previous one. */
   keepHash(hash: StoredHash): void {
     this.hashes = [...this.hashes, hash].slice(-HASHES_MAX);
   }
@@ -71,7 +71,8 @@ export class CorruptionChecks {
     const { hashes, compactAt, checked } = this;
     const more = compactAt === 0 ? {} : { compactAt, checked };
     const state = isPlain ? (this.round ?? null) : { round: this.round ?? null, hashes, ...more };
-    w.bytes(encodePlain(state as unknown as Serializable)); // plain data; its types have no index signature
+    // Plain data, but its types have no index signature.
+    w.bytes(encodePlain(state as unknown as Serializable));
   }
 
   /** @throws DecodeError */
@@ -79,7 +80,7 @@ export class CorruptionChecks {
     const checks = new CorruptionChecks();
     checks.isInitialDue = r.bool();
     checks.at = simTime(r.varint());
-    const state = decodePlain(r.copy()) as unknown as Saved; // what save wrote
+    const state = decodePlain(r.copy()) as unknown as Saved; // Written by `save`.
     const isWhole = state !== null && 'hashes' in state;
     checks.round = (isWhole ? state.round : state) ?? undefined;
     checks.hashes = isWhole ? state.hashes : [];
@@ -92,9 +93,9 @@ export class CorruptionChecks {
 export interface CheckQuestion {
   readonly type: 'question';
   readonly from: NodeId;
-  /** When the round began, by the asker's clock: its name. */
+  /** The round's start time on the requester's clock, which identifies the round. */
   readonly since: SimTime;
-  /** Up to which the hash is wanted. */
+  /** The revision to hash up to. */
   readonly revision: number;
 }
 
@@ -102,13 +103,16 @@ export interface CheckAnswer {
   readonly type: 'answer';
   readonly from: NodeId;
   readonly since: SimTime;
-  /** `future`: it is not that far; `compacted`: the revision is gone; `unsettled`: its compaction is not finished. */
+  /**
+   * `future`: the revision has not been reached. `compacted`: it was compacted. `unsettled`:
+   * physical compaction is still running.
+   */
   readonly outcome: 'hash' | 'future' | 'compacted' | 'unsettled';
-  /** Unsigned 32-bit; 0 where there is none. */
+  /** Unsigned 32-bit hash, or 0 if there is none. */
   readonly hash: number;
-  /** Of its store when it answered. */
+  /** The responder's current revision. */
   readonly revision: number;
   readonly compactRevision: number;
-  /** Its applied index when it answered. */
+  /** The responder's applied index. */
   readonly applied: number;
 }

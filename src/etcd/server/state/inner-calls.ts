@@ -1,8 +1,8 @@
 /**
- * Calls that a member makes of itself. etcd's Lock and Election services are clients of the server that they live in:
- * what they do is a recipe of ordinary calls, one after the other. Here a recipe is plain data (its step and what it
- * knows), its calls have the client number {@link INNER_CLIENT}, and what is answered to them waits here until the
- * recipe goes on (loop/settle.ts).
+ * Calls that a member makes to itself. etcd's Lock and Election services are clients of their own
+ * server and run recipes, which are sequences of ordinary calls. Here a recipe is plain data (its
+ * current step and state). Its calls use the client number {@link INNER_CLIENT}, and their replies
+ * are queued until the recipe advances (loop/settle.ts).
  */
 
 import type { ResponseHeader } from '#etcd/api/gen/rpc.ts';
@@ -16,7 +16,10 @@ import { callKey, type OpenCall } from '#etcd/server/state/calls.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import { INNER_CLIENT, type InnerReply } from '#etcd/server/state/outbox.ts';
 
-/** What a recipe waits for. `release` and `withdraw` tidy up behind a client that has gone. */
+/**
+ * The call that a recipe is waiting for. `release` and `withdraw` clean up after a client that has
+ * disconnected.
+ */
 export type Step =
   | 'session'
   | 'acquire'
@@ -31,7 +34,7 @@ export type Step =
   | 'observe-first'
   | 'observe-leader';
 
-/** Plain data. */
+/** State of a running lock or election recipe, as plain data. */
 export interface Recipe {
   /** The client's call, its method and token. */
   readonly call: CallId;
@@ -39,19 +42,19 @@ export interface Recipe {
   readonly token: string;
   readonly event: EventId;
   readonly step: Step;
-  /** Name of the lock or election, without the `/` behind. */
+  /** Name of the lock or election, without the trailing `/`. */
   readonly name: Bytes;
   readonly lease: bigint;
   readonly value: Bytes;
-  /** The key that stands for this client's place, and the revision at which it was made. */
+  /** This client's key in the queue, and its create revision. */
   readonly key: Bytes;
   readonly revision: bigint;
   readonly header: ResponseHeader | undefined;
-  /** Number of the inner call that it waits for. */
+  /** Number of the pending internal call. */
   readonly waitsFor: number;
 }
 
-/** A call that is to be made, or given up. */
+/** An internal call to open or cancel. */
 export type InnerAsk =
   | {
       readonly type: 'call';
@@ -66,15 +69,16 @@ export type InnerAsk =
 const innerId = (call: number): CallId => ({ client: INNER_CLIENT, call });
 
 /**
- * Mutable; owned by the member. Bounded by the clients' open calls: each has at most one recipe, and a recipe one call.
+ * Mutable and owned by the member. Each open client call has at most one recipe, and each recipe
+ * has one pending call.
  */
 export class InnerCalls {
-  /** By the number of the inner call that each waits for. */
+  /** Keyed by the number of each recipe's pending call. */
   readonly #recipes = new Map<number, Recipe>();
   #asks: InnerAsk[] = [];
   #lastCall = 0;
 
-  /** Makes the next call of a recipe, which then waits for it. */
+  /** Queues a recipe's next call and marks the recipe as waiting for it. */
   ask<Request>(
     recipe: Omit<Recipe, 'waitsFor'>,
     method: Method<Request>,
@@ -94,23 +98,23 @@ export class InnerCalls {
     });
   }
 
-  /** Keeps a recipe that goes on waiting, with what it learned. */
+  /** Stores the updated state of a recipe that is still waiting. */
   keep(recipe: Recipe): void {
     this.#recipes.set(recipe.waitsFor, recipe);
   }
 
-  /** Ends a recipe's wait; a call still open is given up. */
+  /** Ends a recipe's wait and cancels its call if that is still open. */
   end(recipe: Recipe, isOpen: boolean, cause: EventId): void {
     this.#recipes.delete(recipe.waitsFor);
     if (isOpen) this.#asks.push({ type: 'call-cancel', id: innerId(recipe.waitsFor), cause });
   }
 
-  /** Whose call a reply belongs to; undefined if it was given up. */
+  /** Returns the recipe waiting for a reply, or undefined if it was canceled. */
   recipeOf({ id }: Pick<InnerReply, 'id'>): Recipe | undefined {
     return this.#recipes.get(id.call);
   }
 
-  /** The recipe that serves a client's call. */
+  /** Returns the recipe serving a client's call. */
   recipeFor(call: CallId): Recipe | undefined {
     for (const recipe of this.#recipes.values())
       if (callKey(recipe.call) === callKey(call)) return recipe;
@@ -123,24 +127,25 @@ export class InnerCalls {
     return asks;
   }
 
-  /** Between steps nothing is left to be asked. */
+  /** The call queue is always empty between steps, so it is not saved. */
   save(w: Writer): void {
     w.varint(this.#lastCall).varint(this.#recipes.size);
-    // A recipe is plain data; its type has no index signature.
+    // A recipe is plain data, but its type has no index signature.
     for (const recipe of this.#recipes.values())
-      w.bytes(encodePlain(recipe as unknown as Serializable)); // see above
+      w.bytes(encodePlain(recipe as unknown as Serializable));
   }
 
   /** @throws DecodeError */
   static restore(r: Reader): InnerCalls {
     const inner = new InnerCalls();
     inner.#lastCall = r.varint();
-    for (let n = r.varint(); n > 0; n--) inner.keep(decodePlain(r.copy()) as unknown as Recipe); // what save wrote
+    // Written by `save`.
+    for (let n = r.varint(); n > 0; n--) inner.keep(decodePlain(r.copy()) as unknown as Recipe);
     return inner;
   }
 }
 
-/** A recipe at its beginning. */
+/** Creates a recipe at its first step. */
 export const newRecipe = (
   call: OpenCall,
   step: Step,
@@ -161,7 +166,7 @@ export const newRecipe = (
 });
 const NOTHING: Bytes = new Uint8Array(0);
 
-/** The header of an inner answer. */
+/** Returns the header of an internal response, which must have one. */
 export const headerIn = (response: {
   readonly header: ResponseHeader | undefined;
 }): ResponseHeader => assertDefined(response.header, () => 'an answer without a header');

@@ -1,7 +1,7 @@
 /**
- * The members of the cluster as the applied log says (server/etcdserver/api/membership): from the configuration
- * changes' contexts and the attributes that each member publishes of itself. Ids of removed members are kept forever:
- * they may never come back.
+ * Cluster membership according to the applied log (server/etcdserver/api/membership), built from
+ * configuration change contexts and published attributes. IDs of removed members are kept forever
+ * so that they cannot rejoin.
  */
 
 import { nodeId, type NodeId } from '#base/brand.ts';
@@ -11,7 +11,7 @@ import { compareIds } from '#etcd/server/contract/ids.ts';
 
 export interface ClusterMember {
   readonly id: NodeId;
-  /** Empty until it has published itself. */
+  /** Empty until the member has published its attributes. */
   readonly name: string;
   readonly peerUrls: readonly string[];
   readonly clientUrls: readonly string[];
@@ -40,14 +40,17 @@ function readMember(r: Reader): ClusterMember {
   return { id, name, isLearner, peerUrls: readTexts(r), clientUrls: readTexts(r) };
 }
 
-/** A member as the context of a configuration change. */
+/** Encodes a member as the context of a configuration change. */
 export function encodeMember(member: ClusterMember): Bytes {
   const w = new Writer(64);
   writeMember(w, member);
   return w.finish();
 }
 
-/** Reads {@link encodeMember}'s bytes. @throws DecodeError */
+/**
+ * Decodes the output of {@link encodeMember}.
+ * @throws DecodeError
+ */
 export function decodeMember(bytes: Bytes): ClusterMember {
   const r = new Reader(bytes);
   const member = readMember(r);
@@ -56,26 +59,30 @@ export function decodeMember(bytes: Bytes): ClusterMember {
 }
 
 /**
- * Stands between the version and that of a downgrade, where one is enabled: without one the form is as it always was.
+ * Separates the cluster version from the downgrade target. Without a downgrade, the encoding is
+ * unchanged from older formats.
  */
 const DOWNGRADE_MARK = ' to ';
 
-/** Mutable; owned by the member, changed only by applying entries. */
+/** Mutable and owned by the member. Changes only when entries are applied. */
 export class Membership {
   readonly #members = new Map<NodeId, ClusterMember>();
   readonly #removed = new Set<NodeId>();
   #changes = 0;
-  /** Cluster version such as `3.5.0`; undefined until the leader has set it. */
+  /** Cluster version, such as `3.5.0`. Undefined until the leader sets it. */
   version: string | undefined;
-  /** The version that the cluster is on its way back to, such as `3.5.0`. */
+  /** Target version of the downgrade in progress, such as `3.5.0`. */
   downgradeTo: string | undefined;
 
-  /** Counts up whenever a member comes, goes or changes. No part of the state: it begins anew with each process. */
+  /**
+   * Incremented whenever a member is added, removed or updated. Not saved, so it resets with each
+   * process.
+   */
   get changes(): number {
     return this.#changes;
   }
 
-  /** Ascending by id. */
+  /** Returns the members sorted by ID. */
   list(): readonly ClusterMember[] {
     return [...this.#members.values()].sort((a, b) => compareIds(a.id, b.id));
   }
@@ -88,7 +95,7 @@ export class Membership {
     return this.#members.size;
   }
 
-  /** Ascending. */
+  /** Returns the removed IDs in ascending order. */
   removed(): readonly NodeId[] {
     return [...this.#removed].sort(compareIds);
   }
@@ -108,7 +115,7 @@ export class Membership {
     this.#removed.add(id);
   }
 
-  /** What a member says of itself; of an unknown or removed one nothing is kept. */
+  /** Stores a member's published attributes. Ignores unknown and removed members. */
   publish(id: NodeId, name: string, clientUrls: readonly string[]): void {
     const member = this.#members.get(id);
     if (member !== undefined) this.put({ ...member, name, clientUrls });

@@ -1,12 +1,12 @@
 /**
- * What a member counts for `/metrics`, from its start on: a restart counts from zero, as a process does. Counters only;
- * everything else on the page is read from the state when it is asked for.
+ * Counters for `/metrics`. They reset on restart, as in a real process. All other metrics are read
+ * from the member's state on request.
  */
 
 import { nodeId, type NodeId } from '#base/brand.ts';
 import type { Reader, Writer } from '#base/codec.ts';
 
-/** In the order of their encoding. */
+/** The order determines the encoding. */
 const COUNTERS = [
   'slowApplies',
   'proposalsFailed',
@@ -35,25 +35,25 @@ export type Counter = (typeof COUNTERS)[number];
 const HISTOGRAMS = ['walFsync', 'backendCommit', 'snapshotFsync'] as const;
 type HistogramName = (typeof HISTOGRAMS)[number];
 
-/** Upper bounds in µs: from 1 ms on, each twice the last, as etcd's histograms of disks have them. */
+/** Bucket upper bounds in µs, doubling from 1 ms like etcd's disk histograms. */
 export const BUCKETS_MICROS: readonly number[] = Array.from(
   { length: 14 },
   (_, i) => 1000 * 2 ** i,
 );
 
-/** Bounds of round trips: from 0.1 ms on. */
+/** Round-trip bucket bounds, doubling from 0.1 ms. */
 export const TRIP_BUCKETS_MICROS: readonly number[] = Array.from(
   { length: 16 },
   (_, i) => 100 * 2 ** i,
 );
 
-/** Bounds of applying and reading: from 0.1 ms on. */
+/** Apply and read bucket bounds, doubling from 0.1 ms. */
 export const WORK_BUCKETS_MICROS: readonly number[] = Array.from(
   { length: 20 },
   (_, i) => 100 * 2 ** i,
 );
 
-/** Bounds of the histograms that have their own. */
+/** Bounds for histograms with custom buckets. */
 export const OWN_BUCKETS_MICROS = {
   defragment: Array.from({ length: 13 }, (_, i) => 100_000 * 2 ** i),
   leaseTtl: Array.from({ length: 24 }, (_, i) => 1_000_000 * 2 ** i),
@@ -62,7 +62,7 @@ const RARE = ['defragment', 'leaseTtl'] as const;
 type RareName = (typeof RARE)[number];
 
 export interface Histogram {
-  /** Observations up to each bound, the greater ones not included. */
+  /** Cumulative number of observations at or below each bound. */
   readonly counts: readonly number[];
   readonly count: number;
   readonly sumMicros: number;
@@ -110,49 +110,55 @@ function readPerPeer(r: Reader, ...all: readonly Map<NodeId, number>[]): void {
     for (let n = r.varint(); n > 0; n--) counts.set(nodeId(r.u64()), r.varint());
 }
 
-/** What became of the calls of one method. */
+/** Call counts for one gRPC method. */
 export interface MethodCounts {
   started: number;
   received: number;
   sent: number;
-  /** By code. */
+  /** Keyed by status code. */
   readonly handled: Map<number, number>;
 }
 
-/** Mutable; owned by the member. */
+/** Mutable and owned by the member. */
 export class Metrics {
   readonly #counters = new Map<Counter, number>();
   readonly #histograms = new Map<HistogramName, Observed>();
-  /** Calls of clients by the path of their method. */
+  /** Client calls, keyed by method path. */
   readonly calls = new Map<string, MethodCounts>();
-  /** How long it takes to a peer and back. */
+  /** Round-trip times per peer. */
   readonly roundTrips = new Map<NodeId, Observed>();
-  /** How long requests took, by etcd's name of the operation. */
+  /** Request durations, keyed by etcd's operation name. */
   readonly succeeded = new Map<string, Observed>();
   readonly failed = new Map<string, Observed>();
   /** Bytes sent to and received from each peer. */
   readonly sentTo = new Map<NodeId, number>();
   readonly receivedFrom = new Map<NodeId, number>();
 
-  /** How often the connection to a peer broke, and how often a message did not get there. */
+  /** Number of disconnects and failed sends per peer. */
   readonly disconnects = new Map<NodeId, number>();
   readonly sendFailures = new Map<NodeId, number>();
   readonly rare = {
     defragment: fresh(OWN_BUCKETS_MICROS.defragment),
     leaseTtl: fresh(OWN_BUCKETS_MICROS.leaseTtl),
   };
-  /** Learners that this member promoted as the leader. */
+  /** Number of learners that this member promoted as leader. */
   promotions = 0;
-  /** When the last compaction ended, Unix seconds. */
+  /** When the last compaction finished, in Unix seconds. */
   compactedAt = 0;
 
-  /** A peer cannot be reached. @param wasActive until now it could */
+  /**
+   * Records a failed send.
+   * @param wasActive whether the peer was reachable until now
+   */
   missed(peer: NodeId, wasActive: boolean): void {
     this.sendFailures.set(peer, (this.sendFailures.get(peer) ?? 0) + 1);
     if (wasActive) this.disconnects.set(peer, (this.disconnects.get(peer) ?? 0) + 1);
   }
 
-  /** The sum stops where whole numbers do: one lease may last for centuries. */
+  /**
+   * Records an observation. The sum is capped at the maximum safe integer, since one lease can last
+   * centuries.
+   */
   observeRare(name: RareName, micros: number): void {
     const histogram = this.rare[name];
     observeIn(histogram, OWN_BUCKETS_MICROS[name], micros);
@@ -175,7 +181,7 @@ export class Metrics {
     this.receivedFrom.set(from, (this.receivedFrom.get(from) ?? 0) + bytes);
   }
 
-  /** Something took so long, µs. */
+  /** Records a duration in µs. */
   observe(name: HistogramName, micros: number): void {
     const histogram = this.#histograms.get(name) ?? fresh();
     this.#histograms.set(name, histogram);
@@ -190,20 +196,20 @@ export class Metrics {
     return counts;
   }
 
-  /** A call has ended. */
+  /** Records a completed call. */
   handled(method: string, code: number): void {
     const { handled } = this.callsOf(method);
     handled.set(code, (handled.get(code) ?? 0) + 1);
   }
 
-  /** A probe came back. */
+  /** Records a probe's round-trip time. */
   wentRound(peer: NodeId, micros: number): void {
     const trips = this.roundTrips.get(peer) ?? fresh(TRIP_BUCKETS_MICROS);
     this.roundTrips.set(peer, trips);
     observeIn(trips, TRIP_BUCKETS_MICROS, micros);
   }
 
-  /** A request was applied, or a range read. Only waiting takes virtual time. */
+  /** Records the duration of an apply or range read. Only waiting consumes virtual time. */
   worked(operation: string, isOk: boolean, micros: number): void {
     const all = isOk ? this.succeeded : this.failed;
     const times = all.get(operation) ?? fresh(WORK_BUCKETS_MICROS);
@@ -236,9 +242,9 @@ export class Metrics {
   }
 
   /**
-   * @param hasCalls what was written before calls and round trips were counted has none
-   * @param hasWork the same for the times of requests
-   * @param hasRare the same for lost peers, promotions and what else is rare
+   * @param hasCalls whether the format includes call counts and round trips
+   * @param hasWork whether it includes request durations
+   * @param hasRare whether it includes disconnects, promotions and other rare events
    * @throws DecodeError
    */
   static restore(r: Reader, hasCalls = true, hasWork = true, hasRare = true): Metrics {

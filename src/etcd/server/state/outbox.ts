@@ -1,6 +1,6 @@
 /**
- * What a step gives out, collected while it runs, with the trace events that explain it. Every event takes as its cause
- * either the one given or the current one: the inbox item that is being handled, or what that led to inside the member.
+ * Collects a step's output and trace events. An event's cause is either passed explicitly or
+ * defaults to the current cause: the inbox item being handled, or an event that followed from it.
  */
 
 import { NO_EVENT, type EventId, type NodeId, type SimTime } from '#base/brand.ts';
@@ -12,7 +12,7 @@ import { sealEnvelope } from '#etcd/server/contract/envelope.ts';
 import type { ClusterId } from '#etcd/server/contract/ids.ts';
 import { LOG_LEVELS, LOG_LINES, type LogLineName } from '#etcd/server/contract/log-lines.ts';
 
-/** A reply without the event that explains it. */
+/** A reply without its trace event. */
 export type ReplyBody =
   | { readonly type: 'message'; readonly id: CallId; readonly body: Bytes }
   | { readonly type: 'end'; readonly id: CallId; readonly code: number; readonly message: string }
@@ -29,15 +29,14 @@ export type ReplyBody =
       readonly last: boolean;
     };
 
-/** The client number of the member's own calls (inner-calls.ts); actors count from 1. */
+/** Client number for the member's internal calls (inner-calls.ts). Real actors start at 1. */
 export const INNER_CLIENT = 0;
 
-/** A reply to one of the member's own calls. */
+/** A reply to an internal call. */
 export type InnerReply = Extract<ReplyBody, { type: 'message' | 'end' }> & {
   readonly event: EventId;
 };
 
-/** What was collected. */
 export interface OutboxContent {
   readonly messages: readonly OutMessage[];
   readonly replies: readonly Reply[];
@@ -46,7 +45,7 @@ export interface OutboxContent {
   readonly nextEvent: number;
 }
 
-/** Mutable; owned by the member. Bounded by what one step can cause. */
+/** Mutable and owned by the member. Holds at most one step's output. */
 export class Outbox {
   readonly #trace: TraceWriter;
   #messages: OutMessage[] = [];
@@ -55,15 +54,18 @@ export class Outbox {
   #saves: SaveRequest[] = [];
   /** The member's clock in this step. */
   now: SimTime;
-  /** By how much the time of day is off, µs (see time-of-day.ts). */
+  /** Wall-clock error in µs (see `wallMicrosOf`). */
   wallOffset = 0;
-  /** What an event without an explicit cause comes from. */
+  /** Default cause for events. */
   cause: EventId = NO_EVENT;
-  /** Stands on every message to a peer. */
+  /** Prefixed to every peer message. */
   clusterId: ClusterId = 0n;
   /** The last entry applied in this step. */
   lastApplied: EventId | undefined = undefined;
-  /** The last event of the Raft core in this step, or what it hands on without a word: what its messages come from. */
+  /**
+   * The cause of outgoing Raft messages: the core's last event in this step, or a request that it
+   * forwarded without emitting one.
+   */
   lastRaft: EventId | undefined = undefined;
 
   constructor(actor: number, nextEvent: number, now: SimTime) {
@@ -80,7 +82,11 @@ export class Outbox {
     return this.#trace.emit(type, this.now, cause, fields);
   }
 
-  /** A line of etcd's log. @param text the line's own text where it names members; its id stays */
+  /**
+   * Writes an etcd log line.
+   * @param text overrides the message, for example to include member IDs; the line ID stays the
+   * same
+   */
   log(
     line: LogLineName,
     fields: { readonly [key: string]: Serializable } = {},
@@ -113,7 +119,7 @@ export class Outbox {
     else this.#replies.push(whole);
   }
 
-  /** Takes the replies to the member's own calls, in order. */
+  /** Removes and returns the replies to internal calls, in order. */
   takeInner(): readonly InnerReply[] {
     const inner = this.#inner;
     this.#inner = [];
@@ -124,7 +130,7 @@ export class Outbox {
     this.#saves.push(request);
   }
 
-  /** Takes everything and begins anew. */
+  /** Returns the collected output and resets the outbox. */
   take(): OutboxContent {
     const content = {
       messages: this.#messages,

@@ -1,39 +1,46 @@
 /**
- * What a member knows of its connections to peers, as etcd's peer status: active since when, and when something was
- * heard last. It decides which of etcd's timeout texts a client gets. Sizes are bounded by the membership.
+ * Connection state per peer, like etcd's peer status: when it became active and when its last
+ * message arrived. Determines which timeout error a client gets. Bounded by the membership size.
  */
 
 import { nodeId, simTime, type NodeId, type SimTime } from '#base/brand.ts';
 import type { Reader, Writer } from '#base/codec.ts';
 import { compareIds } from '#etcd/server/contract/ids.ts';
 
-/** Silence after which a connection that carries heartbeats counts as broken (rafthttp's ConnReadTimeout), µs. */
+/**
+ * Idle time after which a connection that carries heartbeats counts as broken, in µs (rafthttp's
+ * ConnReadTimeout).
+ */
 export const CONNECTION_SILENCE_MICROS = 5_000_000;
 
-/** Members of other clusters, or removed ones, that are remembered. */
+/** Maximum number of rejected peers (removed or from other clusters) to remember. */
 const REFUSED_MAX = 64;
 
 interface PeerState {
   isActive: boolean;
   activeSince: SimTime;
   heardAt: SimTime;
-  /** When a heartbeat was sent to it last; 0 before the first. */
+  /** Time of the last heartbeat sent to this peer, or 0 if none. */
   beatAt: SimTime;
 }
 
-/** Mutable; owned by the member. */
+/** Mutable and owned by the member. */
 export class Peers {
   readonly #peers = new Map<NodeId, PeerState>();
-  /** Members that are not listened to, and of which the log has told. At most {@link REFUSED_MAX}. */
+  /** Rejected peers that have already been logged, up to {@link REFUSED_MAX}. */
   readonly #refused = new Set<NodeId>();
-  /** To whom there was no connection when the world told last: all that a follower knows of other followers. */
+  /**
+   * Peers that the simulator last reported as disconnected. This is a follower's only information
+   * about other followers.
+   */
   apart: readonly NodeId[] = [];
 
   /**
-   * A message came.
-   * @param wasExpected one of the two leads, so that they talk all the time. Two followers exchange nothing here, while
-   * etcd's keep a connection open: their silence is no break, and of a first word they are taken to be connected as
-   * long as this member is to anybody.
+   * Records a message from a peer.
+   * @param wasExpected whether either side is the leader, so that traffic is continuous. Simulated
+   * followers exchange no messages, whereas etcd's keep a connection open. Silence between
+   * followers is therefore not a disconnect, and their connection is assumed to be as old as this
+   * member's oldest one.
    * @returns true if the peer was inactive
    */
   heard(id: NodeId, now: SimTime, wasExpected: boolean): boolean {
@@ -59,7 +66,10 @@ export class Peers {
     return !wasActive;
   }
 
-  /** The connection is refused or broken. @returns true if the peer was active */
+  /**
+   * Records a refused or broken connection.
+   * @returns true if the peer was active
+   */
   lost(id: NodeId): boolean {
     const peer = this.#peers.get(id);
     if (peer === undefined || !peer.isActive) return false;
@@ -67,7 +77,10 @@ export class Peers {
     return true;
   }
 
-  /** A member that must not be listened to sends, or does not listen. @returns true the first time */
+  /**
+   * Records that a peer was rejected or has rejected this member.
+   * @returns true the first time
+   */
   refuse(id: NodeId): boolean {
     if (this.#refused.has(id) || this.#refused.size >= REFUSED_MAX) return false;
     this.#refused.add(id);
@@ -78,7 +91,7 @@ export class Peers {
     this.#peers.delete(id);
   }
 
-  /** Whether it was heard, and no break was reported since. */
+  /** Reports whether a message has arrived from the peer with no disconnect reported since. */
   isOpen(id: NodeId): boolean {
     return this.#peers.get(id)?.isActive === true;
   }
@@ -88,13 +101,18 @@ export class Peers {
     return peer !== undefined && peer.isActive && now - peer.heardAt <= CONNECTION_SILENCE_MICROS;
   }
 
-  /** Whether the connection has stood without a break since `since` (etcd's isConnectedSince). */
+  /**
+   * Reports whether the connection has been continuously active since `since` (etcd's
+   * isConnectedSince).
+   */
   isConnectedSince(id: NodeId, since: SimTime, now: SimTime): boolean {
     const peer = this.#peers.get(id);
     return this.isActive(id, now) && peer !== undefined && peer.activeSince < since;
   }
 
-  /** Of these, the one whose connection has stood longest; undefined if none stands. */
+  /**
+   * Returns the peer in `ids` that has been connected longest, or undefined if none is connected.
+   */
   longestConnected(ids: readonly NodeId[], now: SimTime): NodeId | undefined {
     const since = (id: NodeId): number => this.#peers.get(id)?.activeSince ?? 0;
     return ids
@@ -103,8 +121,8 @@ export class Peers {
   }
 
   /**
-   * Notes a heartbeat to a peer.
-   * @returns by how much it is later than `periodMaxMicros` after the last one; 0 if it is not
+   * Records a heartbeat sent to a peer.
+   * @returns how far the gap since the previous heartbeat exceeds `periodMaxMicros`, or 0
    */
   beat(id: NodeId, now: SimTime, periodMaxMicros: number): number {
     const peer = this.#peers.get(id);
@@ -114,7 +132,7 @@ export class Peers {
     return Math.max(late, 0);
   }
 
-  /** Heartbeats begin anew: this member is no leader any more. */
+  /** Resets heartbeat tracking when this member stops being leader. */
   forgetBeats(): void {
     for (const peer of this.#peers.values()) peer.beatAt = simTime(0);
   }

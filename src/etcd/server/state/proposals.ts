@@ -1,9 +1,10 @@
 /**
- * Requests on their way through the log: registered by their id, found again when their entry is applied, given up
- * after etcd's request timeout. While there is no leader they wait here, since etcd's node takes no proposal then;
- * afterwards they wait in the log.
+ * Pending proposals, registered by ID, resolved when their entry is applied, and failed after
+ * etcd's request timeout. Without a leader they stay queued here, since etcd's node accepts no
+ * proposals then.
  *
- * Plain data, no callbacks, so that a checkpoint can carry them. Bounded by the clients: each call has at most one.
+ * This is plain data with no callbacks so that it can be checkpointed. Each client call has at most
+ * one proposal.
  */
 
 import {
@@ -19,18 +20,21 @@ import type { Reader, Writer } from '#base/codec.ts';
 import { extended } from '#base/serializable.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 
-/** Who waits: a client's call, or the member itself. */
+/** The party waiting for a proposal's outcome: a client call or the member itself. */
 export type Waiter =
   | { readonly type: 'call'; readonly call: CallId }
   | { readonly type: 'publish' }
   | { readonly type: 'cluster-version' }
-  /** Another member asked for it on behalf of a call of its own. */
+  /** A request forwarded by another member for one of its calls. */
   | { readonly type: 'peer'; readonly from: NodeId; readonly call: CallId }
-  /** Nobody waits for the outcome: lease expiry, alarms raised by the quota. */
+  /** No waiter, as for lease expiry and quota alarms. */
   | { readonly type: 'nobody' }
-  /** The compaction that the leader asks for by itself. */
+  /** The leader's automatic compaction. */
   | { readonly type: 'compactor' }
-  /** A renewal of a lease that first has to clear a checkpoint: of this member's client, or of a client of `from`. */
+  /**
+   * A lease renewal that must clear a checkpoint first. `from` is the member with the client's
+   * call, possibly this one.
+   */
   | {
       readonly type: 'renewal';
       readonly from: NodeId;
@@ -43,7 +47,7 @@ export interface Proposal {
   readonly waiter: Waiter;
   readonly startedAt: SimTime;
   readonly deadline: SimTime;
-  /** The trace event that the outcome comes from: received, then proposed. */
+  /** The trace event that causes the outcome: first the request's arrival, then its proposal. */
   readonly event: EventId;
   readonly entry: 'EntryNormal' | 'EntryConfChange';
   readonly data: Bytes;
@@ -59,11 +63,14 @@ const WAITERS = [
   'renewal',
 ] as const;
 
-/** Mutable; owned by the member. */
+/** Mutable and owned by the member. */
 export class Proposals {
-  /** In order of registration, which is the order of their deadlines, because all have the same timeout. */
+  /**
+   * In registration order, which is also deadline order because all proposals have the same
+   * timeout.
+   */
   readonly #byId = new Map<bigint, Proposal>();
-  /** Registered and not yet handed to the core, oldest first. */
+  /** Proposals not yet submitted to the core, oldest first. */
   #queue: Proposal[] = [];
 
   add(proposal: Proposal): void {
@@ -79,43 +86,43 @@ export class Proposals {
     return this.#byId.size;
   }
 
-  /** Takes those that are to be proposed now; the ones given up meanwhile are left out. */
+  /** Drains the queue, skipping proposals that were dropped while queued. */
   takeQueued(): readonly Proposal[] {
     const queued = this.#queue.filter((p) => this.#byId.has(p.id));
     this.#queue = [];
     return queued;
   }
 
-  /** Puts back what the core did not take. */
+  /** Requeues proposals that the core did not accept. */
   requeue(proposals: readonly Proposal[]): void {
     this.#queue = [...proposals, ...this.#queue];
   }
 
-  /** Ends the wait for an id. */
+  /** Removes and returns a pending proposal. */
   take(id: bigint): Proposal | undefined {
     const proposal = this.#byId.get(id);
     if (proposal !== undefined) this.#byId.delete(id);
     return proposal;
   }
 
-  /** The event that led to a proposal, as it was replaced by its proposing. */
+  /** Replaces a proposal's causal event once it has been proposed. */
   retrace(id: bigint, event: EventId): void {
     const proposal = this.#byId.get(id);
     if (proposal !== undefined) this.#byId.set(id, extended(proposal, { event }));
   }
 
-  /** Whether it was not yet handed to the core. */
+  /** Reports whether a proposal has yet to be submitted to the core. */
   isQueued(id: bigint): boolean {
     return this.#queue.some((p) => p.id === id);
   }
 
-  /** When the next one is to be given up. */
+  /** Returns the earliest deadline. */
   nextDeadline(): SimTime | undefined {
     for (const proposal of this.#byId.values()) return proposal.deadline;
     return undefined;
   }
 
-  /** Those whose time is over, still registered. */
+  /** Returns the expired proposals without removing them. */
   expired(now: SimTime): readonly Proposal[] {
     const late: Proposal[] = [];
     for (const proposal of this.#byId.values()) {
@@ -125,7 +132,7 @@ export class Proposals {
     return late;
   }
 
-  /** The id under which a call waits. */
+  /** Returns the ID of a call's pending proposal. */
   idOfCall(call: CallId): bigint | undefined {
     for (const { id, waiter } of this.#byId.values()) {
       if (
@@ -138,7 +145,7 @@ export class Proposals {
     return undefined;
   }
 
-  /** Whether a renewal on a stream of this member's client waits for the log. */
+  /** Reports whether a local client's stream has a renewal waiting on the log. */
   isRenewing(call: CallId, self: NodeId): boolean {
     for (const { waiter } of this.#byId.values()) {
       if (waiter.type !== 'renewal' || waiter.from !== self) continue;

@@ -1,6 +1,7 @@
 /**
- * The state of etcd's loop for linearizable reads: one question for a safe index at a time serves all reads that came
- * before it was asked; those that come meanwhile wait for the next. Plain data. reads.ts drives it.
+ * State of etcd's linearizable read loop, as plain data. One ReadIndex request is in flight at a
+ * time and serves all reads that arrived before it was sent. Later reads wait for the next round.
+ * Driven by kv/read-index.ts.
  */
 
 import {
@@ -20,24 +21,24 @@ import type { CallId } from '#etcd/server/contract/step.ts';
 
 interface Waiting {
   readonly event: EventId;
-  /** When it came. */
+  /** Arrival time. */
   readonly since: SimTime;
 }
 
-/** A call that waits for its read. */
+/** A client's pending read. */
 export interface CallRead extends Waiting {
   readonly type: 'call';
   readonly call: CallId;
   readonly body: Bytes;
 }
 
-/** Leases that end when it is confirmed that this member leads. */
+/** Leases to revoke once leadership is confirmed. */
 interface RevokeRead extends Waiting {
   readonly type: 'revoke';
   readonly leases: readonly LeaseId[];
 }
 
-/** A lease of a client of this member that is renewed when it is confirmed that it leads. */
+/** A local client's lease to renew once leadership is confirmed. */
 interface RenewRead extends Waiting {
   readonly type: 'renew';
   readonly call: CallId;
@@ -50,7 +51,7 @@ const TYPES = ['call', 'revoke', 'renew'] as const;
 
 export type ReadPhase =
   | { readonly type: 'idle' }
-  /** A safe index was asked for; the leader's answer carries `requestId`. */
+  /** Waiting for the leader's ReadIndex response, which carries `requestId`. */
   | {
       readonly type: 'asking';
       readonly requestId: bigint;
@@ -58,7 +59,7 @@ export type ReadPhase =
       readonly deadline: SimTime;
       readonly batch: readonly PendingRead[];
     }
-  /** The index is known, and not yet applied here. */
+  /** Waiting for the read index to be applied locally. */
   | {
       readonly type: 'applying';
       readonly requestId: bigint;
@@ -91,7 +92,10 @@ export function readRead(r: Reader): PendingRead {
 const writeLease = (w: Writer, id: LeaseId): Writer => w.u64(BigInt.asUintN(64, id));
 const readLease = (r: Reader): LeaseId => leaseId(BigInt.asIntN(64, r.u64()));
 
-/** A read of a call that waits for the backend; see {@link readRead}. @throws DecodeError */
+/**
+ * Decodes a client read that is blocked on the backend. See {@link readRead}.
+ * @throws DecodeError
+ */
 export function readCallRead(r: Reader): CallRead {
   const read = readRead(r);
   if (read.type !== 'call') throw new DecodeError(`a ${read.type} does not wait for the backend`);
@@ -101,19 +105,19 @@ export function readCallRead(r: Reader): CallRead {
 const isOf = (read: PendingRead, { client, call }: CallId): boolean =>
   read.type !== 'revoke' && read.call.client === client && read.call.call === call;
 
-/** Mutable; owned by the member. Bounded by the clients' open calls. */
+/** Mutable and owned by the member. Bounded by the open client calls. */
 export class ReadLoop {
   phase: ReadPhase = { type: 'idle' };
   /** Reads for the next round. */
   next: PendingRead[] = [];
-  /** The id that the next round asks with: drawn when the round before it ended, as etcd does. */
+  /** Request ID of the next round. As in etcd, it is generated when the previous round ends. */
   nextRequestId: bigint;
 
   constructor(nextRequestId: bigint) {
     this.nextRequestId = nextRequestId;
   }
 
-  /** A client has gone: its read is not waited for any more. */
+  /** Drops the pending reads of a canceled call. */
   drop(call: CallId): void {
     const isOther = (read: PendingRead): boolean => !isOf(read, call);
     this.next = this.next.filter(isOther);
@@ -121,7 +125,7 @@ export class ReadLoop {
       this.phase = { ...this.phase, batch: this.phase.batch.filter(isOther) };
   }
 
-  /** Whether a call renews a lease, and waits for it to be confirmed that this member leads. */
+  /** Reports whether a call has a lease renewal waiting for leadership confirmation. */
   isRenewing(call: CallId): boolean {
     const isRenewal = (read: PendingRead): boolean => read.type === 'renew' && isOf(read, call);
     return (

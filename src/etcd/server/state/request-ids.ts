@@ -1,16 +1,17 @@
 /**
- * etcd's generator of request and lease ids (pkg/idutil): 2 bytes of the member's id, then a 48-bit suffix that starts
- * at 40 bits of Unix milliseconds and an 8-bit counter and grows by one with each id. Ids of a restarted member differ
- * from its earlier ones as long as it drew fewer than 256 ids a millisecond.
+ * etcd's request and lease ID generator (pkg/idutil). An ID is 2 bytes of the member ID followed by
+ * a 48-bit suffix. The suffix starts as 40 bits of Unix milliseconds and an 8-bit counter, and
+ * increments with each ID. IDs stay unique across restarts as long as the member generated fewer
+ * than 256 per millisecond.
  */
 
 const SUFFIX_BITS = 48n;
 const SUFFIX_MASK = (1n << SUFFIX_BITS) - 1n;
 const MILLIS_MASK = (1n << 40n) - 1n;
-/** Lease ids are positive in a signed 64-bit field. */
+/** Lease IDs must be positive as signed 64-bit integers. */
 const LEASE_MASK = (1n << 63n) - 1n;
 
-/** Mutable; owned by the member. */
+/** Mutable and owned by the member. */
 export class RequestIds {
   readonly #prefix: bigint;
   #suffix: bigint;
@@ -20,7 +21,7 @@ export class RequestIds {
     this.#suffix = suffix;
   }
 
-  /** @param unixMillis the time of day at which the member starts */
+  /** @param unixMillis the wall-clock time at which the member starts */
   static create(member: bigint, unixMillis: number): RequestIds {
     return new RequestIds(
       (member & 0xffffn) << SUFFIX_BITS,
@@ -28,7 +29,7 @@ export class RequestIds {
     );
   }
 
-  /** Continues from {@link save}. */
+  /** Restores a generator from the output of {@link save}. */
   static restore(member: bigint, suffix: bigint): RequestIds {
     return new RequestIds((member & 0xffffn) << SUFFIX_BITS, suffix);
   }
@@ -38,7 +39,7 @@ export class RequestIds {
     return this.#prefix | this.#suffix;
   }
 
-  /** An id for a lease; never 0. */
+  /** Returns a nonzero lease ID. */
   nextLease(): bigint {
     let id = 0n;
     while (id === 0n) id = this.next() & LEASE_MASK;

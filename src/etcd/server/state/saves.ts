@@ -1,4 +1,4 @@
-/** A write to the WAL between its submission and its completion, with everything that waits for it. Plain data. */
+/** An in-flight WAL write and everything that depends on it, as plain data. */
 
 import { eventIdFromNumber, simTime, type EventId, type SimTime } from '#base/brand.ts';
 import type { Reader, Writer } from '#base/codec.ts';
@@ -20,18 +20,20 @@ import {
 import type { HardState, Snapshot } from '#etcd/raft/state.ts';
 
 export interface PendingSave {
-  /** 0 for a write that needs no flush but has to wait behind others. */
+  /** 0 for a write that needs no fsync but must wait behind earlier writes. */
   readonly op: number;
   readonly entries: readonly Entry[];
   readonly hardState: HardState | undefined;
   readonly snapshot: Snapshot | undefined;
-  /** To be sent, or stepped if to this member, when it is durable. */
+  /**
+   * Messages to send once the write is durable. Those addressed to this member are stepped locally.
+   */
   readonly messages: readonly Message[];
-  /** To be applied when it is durable: only together with a snapshot. */
+  /** Entries to apply once the write is durable. Only set together with a snapshot. */
   readonly committed: readonly Entry[];
   /** The trace event of its submission. */
   readonly event: EventId;
-  /** Its completion was told, and an earlier write's was not. */
+  /** Whether the write has completed. It may still be waiting for earlier writes. */
   isDone: boolean;
   /** When it was submitted. */
   readonly since: SimTime;

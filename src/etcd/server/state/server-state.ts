@@ -1,6 +1,6 @@
 /**
- * The pieces of one running member. The files beside this one are functions over them, one concept each; member.ts owns
- * them. All state of a member is in here, and checkpoint.ts encodes it.
+ * All state of a running member. The other server modules are functions over this state, one
+ * concept each. member.ts owns it and checkpoint.ts encodes it.
  */
 
 import type { AutoCompactor } from '#etcd/server/state/compactor.ts';
@@ -51,8 +51,8 @@ import type { RequestIds } from '#etcd/server/state/request-ids.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 
 /**
- * What applying the log has made: equal on all members that have applied the same entries. Replaced as a whole by an
- * installed snapshot.
+ * The replicated state machine, identical on all members that have applied the same entries.
+ * Installing a snapshot replaces it entirely.
  */
 export interface StateMachine {
   readonly kv: WatchableStore;
@@ -64,11 +64,11 @@ export interface StateMachine {
   confState: ConfState;
   appliedIndex: LogIndex;
   appliedTerm: Term;
-  /** The last entry that changed the keys. */
+  /** Index of the last entry that changed the keyspace. */
   changedIndex: LogIndex;
 }
 
-/** A state machine whose fields lie in one order in memory, however it came about ({@link partsOf}). */
+/** Copies a state machine with a fixed property order (see {@link partsOf}). */
 export const machineOf = (from: StateMachine): StateMachine => ({
   kv: from.kv,
   cluster: from.cluster,
@@ -82,77 +82,96 @@ export const machineOf = (from: StateMachine): StateMachine => ({
   changedIndex: from.changedIndex,
 });
 
-/** What the storage loop remembers between steps. Times are of the member's clock, µs; 0 is "not set". */
+/**
+ * Storage loop state that persists between steps. Times are in µs on the member's clock, and 0
+ * means unset.
+ */
 export interface LoopState {
   nextTickAt: SimTime;
-  /** When the core last heard of a tick; the start before the first. */
+  /** Time of the last tick delivered to the core, or the start time before the first. */
   tickedAt: SimTime;
-  /** A tick came while a save blocked the loop; a ticker holds one and loses the rest. */
+  /**
+   * Whether a tick arrived while a save blocked the loop. The ticker buffers one and drops the
+   * rest.
+   */
   isTickHeld: boolean;
-  /** When the election ticks of a started member with peers are advanced (etcd's adjustTicks). */
+  /**
+   * When to fast-forward the election ticks of a newly started member with peers (etcd's
+   * adjustTicks).
+   */
   forwardTicksAt: SimTime;
   /** Number of the last disk operation. */
   lastOp: number;
-  /** Writes under way, oldest first: at most one with etcd's loop. */
+  /** In-flight writes, oldest first. The synchronous loop has at most one. */
   saves: PendingSave[];
-  /** Commit index as the last Ready told it. */
+  /** Commit index as of the last Ready. */
   knownCommit: LogIndex;
-  /** The trace event of the last advance of the commit index; 0 before the first. */
+  /** Trace event of the last commit index advance, or 0 if none. */
   commitEvent: EventId;
-  /** Leader as the last Ready told it. */
+  /** Leader as of the last Ready. */
   knownLead: NodeId;
-  /** When there was a leader last; the start if there was none. */
+  /** When the leader was lost, or the start time if there has been none. */
   leaderLostAt: SimTime;
-  /** How often a leader has appeared. */
+  /** Number of leader changes seen. */
   leaderChanges: number;
-  /** When this member became leader last; 0 if never. */
+  /** When this member last became leader, or 0 if never. */
   electedAt: SimTime;
   /** Applied index of the last Raft snapshot. */
   snapshotIndex: LogIndex;
-  /** Clients are answered from the moment when the member's own publishing is applied. */
+  /** Whether the member serves clients, which it does once its published attributes are applied. */
   isServing: boolean;
-  /** When to try again to set the cluster version. */
+  /** When to next check the cluster version. */
   versionCheckAt: SimTime;
-  /** When unsynced watchers are looked after again; 0: there are none. */
+  /** When to next sync unsynced watchers, or 0 if there are none. */
   watchSyncAt: SimTime;
   /**
-   * When watchers whose batch did not fit their stream are tried again; 0: there are none, or their streams are still
-   * full.
+   * When to retry victim watchers, whose batch did not fit in their stream. 0 if there are none or
+   * their streams are still full.
    */
   victimsAt: SimTime;
-  /** When what changed is written to the backend; 0: nothing changed. */
+  /** When to commit pending changes to the backend, or 0 if there are none. */
   backendCommitAt: SimTime;
-  /** When the next batch of a compaction's physical pass is due. */
+  /** When the next batch of physical compaction is due. */
   compactionAt: SimTime;
-  /** When that pass began. */
+  /** When the current physical compaction started. */
   compactionSince: SimTime;
-  /** What holds the backend's locks. */
+  /** The work currently holding the backend locks. */
   backend: BackendWork;
-  /** Committed entries that wait for the backend, oldest first; beyond a gap of 5000 entries writes are refused. */
-  applyQueue: ApplyJob[];
-  /** Reads that wait for the backend; bounded by the open calls. */
-  blockedReads: CallRead[];
-  /** Calls that wait for the physical pass of a compaction. */
-  compactWaits: CompactWait[];
-  /** When the lessor looks for expired leases again. */
-  leaseCheckAt: SimTime;
-  /** When a member that was removed stops: a second later, so that the others still hear of it. */
-  stopAt: SimTime;
-  /** When the leader looks for expired keys of the v2 store; 0: none is to expire, or another member leads. */
-  syncAt: SimTime;
-  /** Where the process is to die the next time that it comes there. */
-  armed: CrashPoint | undefined;
   /**
-   * What the members have said since the leader asked for their versions last; empty while it does not wait for any.
+   * Committed entries waiting for the backend, oldest first. Writes are rejected once the gap
+   * exceeds 5000 entries.
    */
+  applyQueue: ApplyJob[];
+  /** Reads waiting for the backend. Bounded by the open calls. */
+  blockedReads: CallRead[];
+  /** Calls waiting for physical compaction to finish. */
+  compactWaits: CompactWait[];
+  /** When the lessor next checks for expired leases. */
+  leaseCheckAt: SimTime;
+  /**
+   * When a removed member stops. This is delayed by a second so that its peers learn of the
+   * removal.
+   */
+  stopAt: SimTime;
+  /**
+   * When the leader next checks for expired v2 keys. 0 if no key expires or this member is not the
+   * leader.
+   */
+  syncAt: SimTime;
+  /** The crash point at which the process is armed to crash. */
+  armed: CrashPoint | undefined;
+  /** Versions reported since the leader's last poll. Empty when no poll is pending. */
   memberVersions: readonly { readonly id: NodeId; readonly version: string }[];
-  /** A Raft snapshot is due whatever was applied: an older release cannot read what lies before it. */
+  /**
+   * Forces a Raft snapshot regardless of the applied count, because an older release cannot read
+   * the earlier log.
+   */
   isSnapshotForced: boolean;
-  /** The commit index that was on the disk at the start: entries up to it are applied again. */
+  /** Commit index on disk at startup. Entries up to it are replayed. */
   recoveredCommit: number;
 }
 
-/** A loop state whose fields lie in one order in memory, however it came about ({@link partsOf}). */
+/** Copies a loop state with a fixed property order (see {@link partsOf}). */
 export const loopOf = (from: LoopState): LoopState => ({
   nextTickAt: from.nextTickAt,
   tickedAt: from.tickedAt,
@@ -187,7 +206,7 @@ export const loopOf = (from: LoopState): LoopState => ({
   recoveredCommit: from.recoveredCommit,
 });
 
-/** A compaction with `physical`, accepted at `revision`. */
+/** A compaction request with `physical` set, waiting for `revision` to be compacted. */
 export interface CompactWait {
   readonly call: CallId;
   readonly revision: number;
@@ -207,7 +226,7 @@ export interface ServerState {
   readonly proposals: Proposals;
   readonly reads: ReadLoop;
   readonly calls: Calls;
-  /** Calls that it makes of itself, for the Lock and Election services. */
+  /** Internal calls for the Lock and Election services. */
   readonly inner: InnerCalls;
   readonly watches: WatchStreams;
   readonly snapshots: SnapshotStreams;
@@ -221,24 +240,24 @@ export interface ServerState {
   readonly machine: StateMachine;
   readonly loop: LoopState;
   /**
-   * Calls that came before the member serves; bounded by HELD_ITEMS_MAX, beyond which they are dropped like connections
-   * of a full backlog.
+   * Requests received before the member is serving. Those beyond `HELD_ITEMS_MAX` are dropped, like
+   * connections to a full listen backlog.
    */
   readonly held: InboxItem[];
-  /** Lease calls that wait for the leader's word, oldest first; bounded by the open calls. */
+  /** Lease calls waiting for the leader's response, oldest first. Bounded by the open calls. */
   readonly forwarded: ForwardedCall[];
-  /** Oldest first; bounded by the open calls of all members. */
+  /** Oldest first. Bounded by the open calls of all members. */
   readonly leaseWaits: LeaseWait[];
   /** Bounded by the open calls. */
   readonly transfers: LeaderTransfer[];
-  /** Set once: the member stops after this step. */
+  /** Once set, the member stops after this step. */
   halt: Halt | undefined;
 }
 
 /**
- * The parts of a member with their fields in one order in memory, started or restored: compiled code that meets another
- * order is thrown away and compiled again, which made the first seeks of a process several times as slow as the later
- * ones.
+ * Copies server state with a fixed property order, so that started and restored members have the
+ * same object shape. A different shape deoptimizes compiled code, which made the first seeks in a
+ * process several times slower.
  */
 export const partsOf = (from: ServerState): ServerState => ({
   config: from.config,
@@ -275,36 +294,42 @@ export const partsOf = (from: ServerState): ServerState => ({
 
 export const HELD_ITEMS_MAX = 4096;
 
-/** The core's state, for cheap reads. */
+/** Returns the Raft core's state, for cheap reads. */
 export const coreOf = (server: ServerState): RaftState => server.raft.core;
 export const isLeader = (server: ServerState): boolean => coreOf(server).role.type === 'leader';
 
-/** µs: five seconds for disks and networks, and two elections (etcd's ReqTimeout). */
+/**
+ * Returns the request timeout in µs: five seconds for disk and network plus two election timeouts
+ * (etcd's ReqTimeout).
+ */
 export const requestTimeoutMicros = (server: ServerState): number =>
   5_000_000 + 2 * server.config.electionMicros;
 
-/** The modelled server version. */
 export const serverVersion = (server: Pick<ServerState, 'config'>): string =>
   versionRules(server.config).serverVersion;
 
-/** What a database that does not say its version is read as. */
+/** Storage version assumed for a database that does not record one. */
 export const OLDEST_STORAGE = '3.5.0';
 
 /**
- * Of which version the form of this member's database is: it follows the cluster's version at once. Undefined before
- * there is one.
+ * Returns the database's storage version, which immediately follows the cluster version. Undefined
+ * until there is one.
  */
 export function storageVersion(server: ServerState): string | undefined {
   const { version } = server.machine.cluster;
   if (version === undefined || !versionRules(server.config).hasStorageVersion) return undefined;
-  return version < OLDEST_STORAGE ? OLDEST_STORAGE : version; // 3.6 is the newest here, so that texts compare as versions
+  // String comparison is safe because 3.6 is the newest version modeled.
+  return version < OLDEST_STORAGE ? OLDEST_STORAGE : version;
 }
 
-/** The cluster version that a leader sets. */
+/** Returns the cluster version that this member sets as leader. */
 export const clusterVersion = (server: ServerState): string =>
   versionRules(server.config).clusterVersion;
 
-/** What a member of 3.6 found in its database at its start, if the entry at `index` had been applied to that. */
+/**
+ * Returns the database metadata that a 3.6 member loaded at startup, if it already reflects the
+ * entry at `index`.
+ */
 export function knownDatabase(
   { config, info: { database } }: Pick<ServerState, 'config' | 'info'>,
   index: number,

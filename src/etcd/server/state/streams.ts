@@ -1,5 +1,6 @@
 /**
- * Calls that stay open and send: watches, snapshots. Mutable; owned by the member, bounded by its clients' open calls.
+ * Server-streaming calls: watches and snapshots. Mutable, owned by the member and bounded by the
+ * open client calls.
  */
 
 import type { Bytes } from '#base/bytes.ts';
@@ -10,16 +11,19 @@ import { simTime, type SimTime } from '#base/brand.ts';
 
 export interface ClientStream {
   readonly call: CallId;
-  /** The store's id of the stream. */
+  /** The stream's ID in the store. */
   readonly stream: number;
-  /** Watchers that want progress: true if nothing was sent since the last look. */
+  /**
+   * Watchers that requested progress notifications. The value is true if nothing was sent since the
+   * last check.
+   */
   readonly progress: Map<number, boolean>;
   progressAt: SimTime;
-  /** Watchers whose large responses come in pieces. */
+  /** Watchers whose large responses are fragmented. */
   readonly fragments: Set<number>;
 }
 
-/** Mutable; owned by the member. Bounded by the clients' open calls. */
+/** Mutable and owned by the member. Bounded by the open client calls. */
 export class WatchStreams {
   readonly #byCall = new Map<string, ClientStream>();
   readonly #byStream = new Map<number, ClientStream>();
@@ -80,14 +84,17 @@ export class WatchStreams {
   }
 }
 
-/** A snapshot on its way: the file as bolt's read transaction would keep it, and how far it is. */
+/**
+ * A snapshot being streamed: the file as bolt's read transaction would see it, and the number of
+ * bytes sent.
+ */
 export interface Sending {
   readonly call: CallId;
   readonly file: Bytes;
   sent: number;
 }
 
-/** Mutable; owned by the member. One for each open call of Maintenance.Snapshot. */
+/** Mutable and owned by the member. Has one entry per open Maintenance.Snapshot call. */
 export class SnapshotStreams {
   readonly #sending = new Map<string, Sending>();
 
@@ -95,7 +102,7 @@ export class SnapshotStreams {
     this.#sending.set(callKey(sending.call), sending);
   }
 
-  /** Its client has gone, or has it all. */
+  /** Removes a stream that has finished or whose client disconnected. */
   remove(call: CallId): void {
     this.#sending.delete(callKey(call));
   }

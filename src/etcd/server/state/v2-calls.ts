@@ -1,7 +1,4 @@
-/**
- * What is remembered of open calls of the v2 API, beside the call itself. Plain data; bounded by the clients' open
- * calls.
- */
+/** Extra state for open v2 API calls, as plain data. Bounded by the open client calls. */
 
 import type { Reader, Writer } from '#base/codec.ts';
 import type { Bytes } from '#base/bytes.ts';
@@ -11,13 +8,13 @@ import { callKey } from '#etcd/server/state/calls.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 
 export type V2Call =
-  /** A request on the keys, on its way through the log. */
+  /** A `/v2/keys` request going through the log. */
   | { readonly type: 'keys'; readonly noValue: boolean }
-  /** A watcher of the store that this call waits for. */
+  /** A call waiting on a store watcher. */
   | { readonly type: 'watch'; readonly watcher: number; readonly stream: boolean }
-  /** A change of the membership. `memberId` is the one that the path names. */
+  /** A membership change. `memberId` comes from the path. */
   | { readonly type: 'members'; readonly method: string; readonly memberId: bigint }
-  /** A request on users and roles, with what the store answered so far. */
+  /** A user or role request, with the store's results so far. */
   | {
       readonly type: 'auth';
       readonly request: AuthRequest;
@@ -25,7 +22,7 @@ export type V2Call =
       readonly results: readonly V2Result[];
     };
 
-/** A request to `/v2/auth`, as it came. */
+/** An unparsed request to `/v2/auth`. */
 export interface AuthRequest {
   readonly method: string;
   readonly path: string;
@@ -33,9 +30,9 @@ export interface AuthRequest {
   readonly body: Bytes;
 }
 
-/** Mutable; owned by the member. */
+/** Mutable and owned by the member. */
 export class V2Calls {
-  /** etcd looks once in a member's life whether the directories of users and roles are there. */
+  /** etcd checks only once per process that the user and role directories exist. */
   hasAuthDirectories = false;
   readonly #open = new Map<string, V2Call>();
   readonly #watches = new Map<string, CallId>();
@@ -56,15 +53,15 @@ export class V2Calls {
     return call;
   }
 
-  /** The calls that watch, in the order of their coming. */
+  /** Returns the watch calls in arrival order. */
   watches(): readonly CallId[] {
     return this.#watches.size === 0 ? [] : [...this.#watches.values()];
   }
 
   save(w: Writer): void {
     const rows = [...this.#open].map(([key, call]) => ({ key, call, id: this.#watches.get(key) }));
-    // Calls are plain data; their type has no index signature.
-    w.bool(this.hasAuthDirectories).bytes(encodePlain(rows as unknown as Serializable)); // see above
+    // Calls are plain data, but their type has no index signature.
+    w.bool(this.hasAuthDirectories).bytes(encodePlain(rows as unknown as Serializable));
   }
 
   /** @throws DecodeError */
@@ -75,7 +72,7 @@ export class V2Calls {
       key: string;
       call: V2Call;
       id: CallId | undefined;
-    }[]; // what save wrote
+    }[]; // Written by `save`.
     for (const { key, call, id } of rows) {
       calls.#open.set(key, call);
       if (id !== undefined) calls.#watches.set(key, id);

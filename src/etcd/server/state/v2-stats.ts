@@ -1,7 +1,7 @@
 /**
- * What `/v2/stats/self` and `/v2/stats/leader` tell of the traffic between members (etcdserver/api/v2stats). Rates are
- * those of the last 200 appends. A follower's latency is here the virtual time from an append to the first answer after
- * it; etcd measures how long it takes to write the append to the connection.
+ * Peer traffic statistics for `/v2/stats/self` and `/v2/stats/leader` (etcdserver/api/v2stats).
+ * Rates cover the last 200 appends. Follower latency is the virtual time from an append to the next
+ * response, whereas etcd measures how long it takes to write the append to the connection.
  */
 
 import { nodeId, type NodeId, type SimTime, simTime } from '#base/brand.ts';
@@ -10,9 +10,9 @@ import { readList, writeList } from '#etcd/raft/codec/state-codec.ts';
 import { compareIds } from '#etcd/server/contract/ids.ts';
 import type { Moment } from '#etcd/server/contract/time-of-day.ts';
 
-/** Appends from which rates are computed. */
+/** Number of recent appends used to compute rates. */
 const QUEUE_MAX = 200;
-/** After such a silence the rates are 0, µs. */
+/** Idle time after which rates drop to 0, in µs. */
 const SILENCE_MICROS = 1_000_000;
 const MICROS_PER_SECOND = 1_000_000;
 
@@ -21,27 +21,27 @@ interface Append {
   readonly bytes: number;
 }
 
-/** What a leader knows of a follower; latencies in ms. */
+/** A leader's statistics for one follower. Latencies are in ms. */
 export interface FollowerStats {
   current: number;
   average: number;
-  /** Mean of the squares, for the deviation. */
+  /** Mean of the squared latencies, for the standard deviation. */
   averageSquare: number;
   minimum: number;
   maximum: number;
   fail: number;
   success: number;
-  /** When the oldest append was sent that is not answered; 0: all are. */
+  /** Send time of the oldest unacknowledged append, or 0 if there is none. */
   sentAt: SimTime;
 }
 
-/** Appends a second and bytes a second. */
+/** Appends per second and bytes per second. */
 export interface Rates {
   readonly packages: number;
   readonly bandwidth: number;
 }
 
-/** Go prints the greatest double where nothing was measured. */
+/** The minimum latency that etcd reports before any measurement. */
 const MINIMUM_START = 2 ** 63;
 
 class Traffic {
@@ -71,9 +71,9 @@ class Traffic {
   }
 }
 
-/** Mutable; owned by the member. Bounded by the membership. */
+/** Mutable and owned by the member. Bounded by the membership size. */
 export class PeerStats {
-  /** When the member started, and since when it has known the leader. */
+  /** When the member started, and when it learned of the current leader. */
   readonly startedAt: Moment;
   leaderSince: Moment = { at: simTime(0), wallOffset: 0 };
   readonly received = new Traffic();
@@ -84,19 +84,19 @@ export class PeerStats {
     this.startedAt = startedAt;
   }
 
-  /** An append came. */
+  /** Records a received append. */
   onReceived(bytes: number, at: SimTime): void {
     this.received.add({ at, bytes });
   }
 
-  /** An append leaves. */
+  /** Records a sent append. */
   onSent(to: NodeId, bytes: number, at: SimTime): void {
     this.sent.add({ at, bytes });
     const follower = this.#follower(to);
     if (follower.sentAt === 0) follower.sentAt = at;
   }
 
-  /** An append was answered. */
+  /** Records an append response. */
   onAnswered(from: NodeId, at: SimTime): void {
     const follower = this.#follower(from);
     if (follower.sentAt === 0) return;
@@ -112,7 +112,7 @@ export class PeerStats {
     follower.averageSquare = squares / follower.success;
   }
 
-  /** A peer could not be reached. */
+  /** Records that a peer was unreachable. */
   onFailed(id: NodeId): void {
     const follower = this.#follower(id);
     if (follower.sentAt !== 0) follower.fail++;
@@ -136,7 +136,7 @@ export class PeerStats {
     return fresh;
   }
 
-  /** Of a peer, whether or not anything was sent to it. */
+  /** Returns a peer's statistics, even if nothing was sent to it. */
   of(id: NodeId): Readonly<FollowerStats> {
     return this.#follower(id);
   }

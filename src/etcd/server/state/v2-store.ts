@@ -1,7 +1,7 @@
 /**
- * The member's v2 store: its namespaces, its clock, and what the cluster itself keeps in it. As in etcd the membership
- * lives there too, so that members, their attributes and the cluster's version raise its index: a user's first write on
- * one fresh member has index 4.
+ * The member's v2 store: its namespaces, clock and cluster metadata. As in etcd, membership is
+ * stored here too, so members, attributes and the cluster version advance the index. The first user
+ * write on a new single-member cluster has index 4.
  */
 
 import { FOREVER, V2Store, type V2Result } from '#etcd/v2store/store.ts';
@@ -11,38 +11,38 @@ import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { wallNanos } from '#etcd/server/contract/time-of-day.ts';
 
 const CLUSTER = '/0';
-/** Where users' keys are. */
+/** Namespace for user keys. */
 export const KEYS = '/1';
 export const NAMESPACES: readonly string[] = [CLUSTER, KEYS];
-/** Where each member says its name. */
+/** Directory of member attributes. */
 export const MEMBERS = `${CLUSTER}/members`;
 const REMOVED = `${CLUSTER}/removed_members`;
-/** Where the leader says the cluster's version. */
+/** Key that holds the cluster version. */
 export const VERSION_KEY = `${CLUSTER}/version`;
 export const ATTRIBUTES = 'attributes';
 const RAFT_ATTRIBUTES = 'raftAttributes';
 
-/** The store of a member that has applied nothing. */
+/** Creates an empty v2 store. */
 export const freshV2Store = (): V2Store => new V2Store(NAMESPACES);
 
 const lookUp = (store: V2Store, path: string): V2Result =>
   store.get(path, { recursive: true, sorted: true }, 0n);
 
 /**
- * etcd reads the members, and if there are any those that were removed, before each change of the membership: its
- * counters of reads show it.
+ * Reads the members and, if there are any, the removed members. etcd does this before each
+ * membership change, which affects its read counters.
  */
 export function lookUpMembers(store: V2Store): void {
   if (lookUp(store, MEMBERS).ok) lookUp(store, REMOVED);
 }
 
-/** Whether somebody keeps keys in the v2 API, or did. */
+/** Reports whether the v2 store has user keys, current or left over. */
 export function hasUserKeys(store: V2Store): boolean {
   const found = lookUp(store, KEYS);
   return found.ok && (found.event.node.nodes ?? []).length > 0;
 }
 
-/** What an etcd that restarts looks up in its store. */
+/** Performs the reads that etcd makes on restart. */
 export function lookUpCluster(store: V2Store): void {
   lookUpMembers(store);
   lookUp(store, VERSION_KEY);
@@ -53,7 +53,7 @@ const pathOfMember = ({ id }: Pick<ClusterMember, 'id'>): string => `${MEMBERS}/
 const raftAttributes = ({ peerUrls, isLearner }: ClusterMember): string =>
   `{"peerURLs":${JSON.stringify(peerUrls)}${isLearner ? ',"isLearner":true' : ''}}`;
 
-/** A member is added. */
+/** Stores a new member. */
 export const keepAdded = (server: ServerState, member: ClusterMember): V2Result =>
   server.machine.v2.create(
     `${pathOfMember(member)}/${RAFT_ATTRIBUTES}`,
@@ -62,7 +62,7 @@ export const keepAdded = (server: ServerState, member: ClusterMember): V2Result 
     wallNanos(server),
   );
 
-/** A member's peer URLs, or whether it votes, changed. */
+/** Stores a change to a member's peer URLs or learner status. */
 export const keepChanged = (server: ServerState, member: ClusterMember): V2Result =>
   server.machine.v2.update(
     `${pathOfMember(member)}/${RAFT_ATTRIBUTES}`,
@@ -71,7 +71,7 @@ export const keepChanged = (server: ServerState, member: ClusterMember): V2Resul
     wallNanos(server),
   );
 
-/** A member is removed. */
+/** Records a member's removal. */
 export function keepRemoved(server: ServerState, id: bigint): void {
   const { v2 } = server.machine;
   const now = wallNanos(server);
@@ -79,6 +79,6 @@ export function keepRemoved(server: ServerState, id: bigint): void {
   v2.create(`${REMOVED}/${formatId(id)}`, false, file(''), now);
 }
 
-/** A member published itself, or a leader the cluster's version. */
+/** Stores a member's published attributes or the cluster version. */
 export const keepSet = (server: ServerState, path: string, value: string): V2Result =>
   server.machine.v2.set(path, file(value), wallNanos(server));

@@ -1,4 +1,7 @@
-/** What waits in a member: for entries to be applied, for a lease, for another leader. Plain data. */
+/**
+ * Pending work in a member: entries to apply, lease requests and leadership transfers. All plain
+ * data.
+ */
 
 import type { Bytes } from '#base/bytes.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
@@ -6,21 +9,21 @@ import type { Message } from '#etcd/raft/message.ts';
 import type { Entry } from '#etcd/raft/log/entry.ts';
 import type { EventId, LogIndex, NodeId, SimTime } from '#base/brand.ts';
 
-/** Entries committed together. Plain data. */
+/** A batch of entries committed together. */
 export interface ApplyJob {
   readonly entries: readonly Entry[];
-  /** What the core is told when they are applied (asynchronous storage). */
+  /** Messages for the core once the entries are applied (asynchronous storage). */
   readonly responses: readonly Message[];
   readonly cause: EventId;
   readonly since: SimTime;
 }
 
-/** A call that waits until `target` leads. */
+/** A call waiting for `target` to become leader. */
 export interface LeaderTransfer {
   readonly call: CallId;
   readonly target: NodeId;
   readonly startedAt: SimTime;
-  /** When the member looks again. */
+  /** Time of the next poll. */
   readonly lookAt: SimTime;
 }
 
@@ -28,7 +31,7 @@ export type LeaseQuestion =
   | { readonly type: 'renew'; readonly id: bigint }
   | { readonly type: 'remaining'; readonly id: bigint; readonly withKeys: boolean };
 
-/** What the leader knows of a lease. */
+/** The leader's result for a lease request. */
 export type LeaseFact =
   | { readonly type: 'renewed'; readonly id: bigint; readonly ttl: bigint }
   | {
@@ -39,27 +42,27 @@ export type LeaseFact =
       readonly keys: readonly Bytes[];
     };
 
-/** Who asks: a member, for a call of a client of its own. */
+/** The member and client call that a request came from. */
 export interface Asker {
   readonly from: NodeId;
   readonly call: CallId;
 }
 
-/** A question that waits until what was committed when it came is applied here. */
+/** A lease request waiting for the applied index to reach the commit index at its arrival. */
 export interface LeaseWait extends Asker {
   readonly question: LeaseQuestion;
   readonly index: LogIndex;
-  /** Given up then (etcd's applyTimeout). */
+  /** When the request times out (etcd's applyTimeout). */
   readonly deadline: SimTime;
 }
 
-/** A call that waits for the leader's word. */
+/** A call waiting for the leader's response. */
 export interface ForwardedCall {
   readonly call: CallId;
   readonly deadline: SimTime;
-  /** What is asked of the leader about a lease, and whether the present one was asked. */
+  /** The lease request, and whether it was sent to the current leader. */
   readonly question?: LeaseQuestion;
   readonly isSent?: boolean;
-  /** The learner that the leader was asked to promote. */
+  /** The learner to promote. */
   readonly promote?: NodeId;
 }

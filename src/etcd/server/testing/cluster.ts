@@ -1,6 +1,6 @@
 /**
- * A small world for tests of members: fixed latencies, memory disks, clients without a network. Not the playground's
- * world (src/sim), so that members can be tested without it.
+ * A minimal cluster for member tests, with fixed latencies, in-memory disks and directly connected
+ * clients. Lets members be tested without the full simulator (src/sim).
  */
 
 import { nodeId, NO_EVENT, simTime, type NodeId } from '#base/brand.ts';
@@ -29,16 +29,16 @@ export interface ClusterOptions {
   readonly latency?: number;
 }
 
-/** What a client has been told on a call. */
+/** Everything a client has received on a call. */
 export interface CallRecord {
-  /** Messages, or pieces of an HTTP body. */
+  /** Messages, or chunks of an HTTP body. */
   readonly messages: Bytes[];
-  /** Of an HTTP answer. */
+  /** Status and headers of an HTTP response. */
   head?: { readonly status: number; readonly headers: readonly (readonly [string, string])[] };
   end: { readonly code: number; readonly message: string } | undefined;
-  /** When it ended, µs. */
+  /** End time in µs. */
   endedAt: number;
-  /** Bytes of answers that the member has not heard of that they were taken. */
+  /** Response bytes not yet acknowledged to the member. */
   untaken: number;
 }
 
@@ -50,13 +50,13 @@ interface Slot {
   wakeAt: number | undefined;
   nextEvent: number;
   incarnation: number;
-  /** How it was started last. */
+  /** Start info of the latest incarnation. */
   info: StartInfo | undefined;
   status: MemberStatus | undefined;
   halt: Halt | undefined;
-  /** µs of one save. */
+  /** Duration of a save, in µs. */
   saveMicros: number;
-  /** µs of one commit of the backend. */
+  /** Duration of a backend commit, in µs. */
   backendMicros: number;
 }
 
@@ -93,22 +93,21 @@ const DEFAULTS = {
   broken: [],
 } as const satisfies Partial<MemberConfig>;
 
-/** Mutable; owned by a test. */
 export class TestCluster {
   readonly slots: Slot[] = [];
   readonly calls = new Map<string, CallRecord>();
-  /** Every trace block, in order, by slot. */
+  /** Every member's trace blocks, in order. */
   readonly trace: Bytes[] = [];
   now = 0;
   readonly #latency: number;
   #events: Event[] = [];
   #seq = 0;
   #nextCall = 1;
-  /** What members that are started hear from their peers of the cluster. */
+  /** The cluster information that starting members get from their peers. */
   remote: RemoteCluster | undefined = undefined;
-  /** Whether a message from one slot to another is lost. */
+  /** Whether messages from one member to another are dropped. */
   isCut: (from: number, to: number) => boolean = () => false;
-  /** Whether clients take what streams send them. */
+  /** Whether clients read their streams. */
   isReading = true;
 
   constructor({ nodes, config = {}, latency = 2 * MS }: ClusterOptions) {
@@ -182,7 +181,10 @@ export class TestCluster {
     else slot.disk.flush();
   }
 
-  /** Replaces a member by a restored copy of itself. @param stored its checkpoint in an earlier form */
+  /**
+   * Replaces a member with a copy restored from its checkpoint.
+   * @param stored a checkpoint in an older format to restore instead
+   */
   swap(i: number, stored?: Bytes): void {
     const slot = this.#slot(i);
     if (slot.member === undefined || slot.info === undefined) return;
@@ -277,7 +279,7 @@ export class TestCluster {
     }
   }
 
-  /** Plays one instant. */
+  /** Runs one step. */
   instant(): void {
     const times = [...this.#events.map((e) => e.at), ...this.slots.flatMap((s) => s.wakeAt ?? [])];
     if (times.length === 0) return;
@@ -311,7 +313,10 @@ export class TestCluster {
     this.now = end;
   }
 
-  /** Runs until a condition holds. @throws after `within` µs */
+  /**
+   * Runs until a condition holds.
+   * @throws after `within` µs
+   */
   until(holds: () => boolean, within = 20_000 * MS): void {
     const end = this.now + within;
     while (!holds()) {
@@ -320,7 +325,7 @@ export class TestCluster {
     }
   }
 
-  /** Boots until every member serves. */
+  /** Runs until every member is serving. */
   boot(): this {
     const applied = this.slots.length === 1 ? 4 : 2 * this.slots.length + 2;
     this.until(() => this.slots.every((slot) => (slot.status?.applied ?? 0) >= applied));
@@ -339,7 +344,7 @@ export class TestCluster {
     record.untaken = 0;
   }
 
-  /** Clients read on. */
+  /** Makes clients resume reading their streams. */
   readOn(i: number): void {
     this.isReading = true;
     for (const [key, record] of this.calls) {
@@ -413,7 +418,7 @@ export class TestCluster {
     return record;
   }
 
-  /** Makes a unary call and waits for its end. */
+  /** Makes a unary call and waits for it to complete. */
   call<Request, Response>(
     i: number,
     method: {

@@ -1,4 +1,4 @@
-/** The checkpoint of a single member of a test cluster, 2.5 s old and with one put, as form 14 wrote it. */
+/** A format 14 checkpoint of a single-member test cluster after 2.5 s and one put. */
 export const FORM_14 = [
   'Dk1pZCHFBZ6OMow6ThkY+M1QoMuYAQAAAAAAAAAABQD0UcKMAAAAAL0D0AqUWgUCTWlkIcUFno4FlAMBAk1pZCHFBZ6OBQAAAAAAAAAABgAAAAABAQEzCAAQABjN0pGL',
   '0riBz44BIiJNaWQhxQWejgAAARVodHRwOi8vbG9jYWxob3N0OjIzODAAAAICAAACA34IgoDQj6WY46ZpEnIIgoDQj6WY46ZpEgNQVVQaJi8wL21lbWJlcnMvOGU5ZTA1',

@@ -1,4 +1,4 @@
-/** Applies requests of the v2 API that come from the log (server/etcdserver/apply_v2.go). */
+/** Applies v2 API requests from the log (server/etcdserver/apply_v2.go). */
 
 import { textOfBytes } from '#base/bytes.ts';
 import type { Request } from '#etcd/api/gen/raft-internal.ts';
@@ -13,12 +13,12 @@ import { wallNanos } from '#etcd/server/contract/time-of-day.ts';
 import { keepSet, VERSION_KEY } from '#etcd/server/state/v2-store.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 
-/** The leader removes what has expired this often, µs. */
+/** Interval at which the leader removes expired keys, in µs. */
 const SYNC_MICROS = 500_000;
 
 /**
- * What an entry did: a short word and the key, for the trace; the result for whoever waits, undefined where nobody
- * does.
+ * The outcome of a v2 entry: a short label and key for the trace, and the result for a waiting
+ * call, if any.
  */
 export interface V2Applied {
   readonly what: string;
@@ -27,7 +27,7 @@ export interface V2Applied {
 }
 
 /**
- * Applies a request of the log. What members say of themselves, and the cluster's version, change the membership too.
+ * Applies a v2 request. Published attributes and the cluster version also update the membership.
  */
 export function applyV2(server: ServerState, r: Request): V2Applied {
   const path = textOfBytes(r.Path);
@@ -63,7 +63,7 @@ export function applyV2(server: ServerState, r: Request): V2Applied {
 const isPlainSet = (r: Request): boolean =>
   r.PrevExist === undefined && r.PrevIndex === 0n && r.PrevValue.length === 0;
 
-/** @returns undefined for a request that answers nothing */
+/** @returns undefined for a request that has no result */
 function changeStore(server: ServerState, r: Request, path: string): V2Result | undefined {
   const { v2 } = server.machine;
   const now = wallNanos(server);
@@ -101,7 +101,10 @@ function changeStore(server: ServerState, r: Request, path: string): V2Result | 
   }
 }
 
-/** While a key is to expire, the leader's ticker runs; its phase is the member's start. */
+/**
+ * Runs the leader's sync ticker while any key has a TTL. Ticks are aligned to the member's start
+ * time.
+ */
 export function armSync(server: ServerState): void {
   const { loop, info, out } = server;
   if (!isLeader(server) || server.machine.v2.expiring.size === 0) loop.syncAt = simTime(0);
@@ -111,7 +114,10 @@ export function armSync(server: ServerState): void {
     );
 }
 
-/** The ticker's tick: every member removes, at this entry, what has expired by the leader's clock. */
+/**
+ * Proposes a SYNC entry. When applying it, every member removes the keys that have expired by the
+ * leader's clock.
+ */
 export function onSyncTimer(server: ServerState, cause: EventId): void {
   if (server.loop.syncAt === 0 || server.out.now < server.loop.syncAt) return;
   server.loop.syncAt = simTime(0);

@@ -1,6 +1,7 @@
 /**
- * Who may use the v2 API (etcdserver/api/v2http/client_auth.go). Without a name it is the guest, where auth is enabled.
- * Users and roles are looked up here with each request, which the counters of reads show, as etcd's do.
+ * Access control for the v2 API (etcdserver/api/v2http/client_auth.go). With auth enabled, an
+ * anonymous request uses the guest role. Users and roles are read locally on every request, which
+ * affects the read counters as in etcd.
  */
 
 import { passwordHash } from '#etcd/auth/auth-store.ts';
@@ -18,13 +19,16 @@ import {
 } from '#etcd/server/v2/auth-store.ts';
 import { wallNanos } from '#etcd/server/contract/time-of-day.ts';
 
-/** A read of the member's own store. */
+/** Reads from the member's local store. */
 export const askHere = (
   server: ServerState,
   { path }: Extract<StoreAsk, { type: 'get' }>,
 ): V2Result => server.machine.v2.get(path, { recursive: false, sorted: false }, wallNanos(server));
 
-/** Runs questions that need only what this member has. */
+/**
+ * Runs a sequence of store requests using only local reads. Returns `fallback` if it attempts a
+ * write.
+ */
 function runHere<T>(server: ServerState, asking: Asking<T>, fallback: T): T {
   let step = asking.next();
   while (step.done !== true) {
@@ -34,7 +38,10 @@ function runHere<T>(server: ServerState, asking: Asking<T>, fallback: T): T {
   return step.value;
 }
 
-/** The user of a request's basic authentication; undefined if there is none, or the password is wrong. */
+/**
+ * Returns the user for a Basic authorization header, or undefined if it is missing or the password
+ * is wrong.
+ */
 function* userOf(authorization: string): Asking<V2User | undefined> {
   const encoded = /^basic (.*)$/i.exec(authorization)?.[1];
   const decoded = encoded === undefined ? undefined : fromBase64(encoded);
@@ -48,7 +55,7 @@ function* userOf(authorization: string): Asking<V2User | undefined> {
     : undefined;
 }
 
-/** Whether a request comes from root, or nobody asks. */
+/** Reports whether the request has the root role or auth is disabled. */
 export function* isRoot(authorization: string): Asking<boolean> {
   if (!(yield* isEnabled())) return true;
   const user = yield* userOf(authorization);
@@ -58,7 +65,7 @@ export function* isRoot(authorization: string): Asking<boolean> {
 interface KeyUse {
   readonly authorization: string;
   readonly method: string;
-  /** As it was sent, without `/v2/keys`. */
+  /** The key as sent, without the `/v2/keys` prefix. */
   readonly key: string;
   readonly recursive: boolean;
 }
@@ -77,10 +84,10 @@ function* mayUse({ authorization, method, key, recursive }: KeyUse): Asking<bool
   return false;
 }
 
-/** Whether a request may change the cluster. */
+/** Reports whether a request may change the cluster. */
 export const mayAdminister = (server: ServerState, authorization: string): boolean =>
   runHere(server, isRoot(authorization), false);
 
-/** Whether a request may use a key. */
+/** Reports whether a request may access a key. */
 export const mayUseKey = (server: ServerState, use: KeyUse): boolean =>
   runHere(server, mayUse(use), false);

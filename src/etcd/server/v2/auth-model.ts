@@ -1,12 +1,11 @@
 /**
- * Users and roles of the v2 API (etcdserver/api/v2auth): their JSON forms, permissions, and what grants and revocations
- * make of them.
+ * v2 users and roles (etcdserver/api/v2auth): JSON encoding, permissions, grants and revocations.
  */
 
 import { goTextJson } from '#etcd/v2store/go-text.ts';
 import { scanJson, type JsonNode } from '#etcd/api/json/scan.ts';
 
-/** What a role may do with keys: patterns, of which one that ends with `*` means all that begins so. */
+/** Key patterns that a role can read and write. A trailing `*` matches any key with that prefix. */
 export interface KeyPatterns {
   readonly read: readonly string[] | undefined;
   readonly write: readonly string[] | undefined;
@@ -21,7 +20,7 @@ export interface V2Role {
 
 export interface V2User {
   readonly user: string;
-  /** A password in a request, its hash in the store; '' for none. */
+  /** The plaintext password in a request, or its hash in the store. Empty if unset. */
   readonly password: string;
   readonly roles: readonly string[] | undefined;
   readonly grant: readonly string[];
@@ -31,7 +30,10 @@ export interface V2User {
 export const ROOT_NAME = 'root';
 export const GUEST_NAME = 'guest';
 const ALL: KeyPatterns = { read: ['/*'], write: ['/*'] };
-/** Roles that nobody made: root, always; guest, when auth is enabled without one. */
+/**
+ * Creates a built-in role with full access. Root always exists, and guest is created if missing
+ * when auth is enabled.
+ */
 export const roleOfAll = (role: string): V2Role => ({
   role,
   permissions: ALL,
@@ -48,7 +50,7 @@ export const roleJson = ({ role, permissions: { read, write } }: V2Role): string
 export const userJson = ({ user, password, roles }: V2User): string =>
   `{"user":${goTextJson(user)}${password === '' ? '' : `,"password":${goTextJson(password)}`},"roles":${listJson(roles)}}`;
 
-/** A JSON value that is not what Go's structure wants. */
+/** Thrown when a JSON value does not match the Go struct's type. */
 class Mismatch extends Error {}
 
 const fieldOf = (node: JsonNode, name: string): JsonNode | undefined => {
@@ -81,7 +83,7 @@ function patternsAt(node: JsonNode, name: string): KeyPatterns | undefined {
   return { read: textsAt(kv, 'read'), write: textsAt(kv, 'write') };
 }
 
-/** Reads a text by a reader of its parts; undefined for what Go does not decode. */
+/** Parses JSON with `read`. Returns undefined for input that Go would fail to decode. */
 function parse<T>(text: string, read: (node: JsonNode) => T): T | undefined {
   const scanned = scanJson(text);
   if (scanned.type === 'error') return undefined;
@@ -113,7 +115,7 @@ export const parseUser = (text: string): V2User | undefined =>
 export const isEmpty = (patterns: KeyPatterns | undefined): boolean =>
   (patterns?.read ?? []).length + (patterns?.write ?? []).length === 0;
 
-/** Whether a role covers a key, or with `recursive` all keys below it. */
+/** Reports whether a role can access a key or, with `recursive`, every key below it. */
 export function covers(
   { role, permissions }: V2Role,
   key: string,
@@ -127,12 +129,14 @@ export function covers(
   );
 }
 
-/** A list after a grant and a revocation, or the one that was already granted. */
+/** The list after applying grants and revocations, or the first duplicate grant. */
 type Changed =
   | { readonly ok: true; readonly list: readonly string[] }
   | { readonly ok: false; readonly duplicate: string };
 
-/** What is granted must be new; what is revoked may be missing. */
+/**
+ * Applies grants and revocations. Granting a duplicate fails, but revoking a missing item does not.
+ */
 export function changeList(
   list: readonly string[],
   grant: readonly string[],

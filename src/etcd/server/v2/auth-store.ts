@@ -1,6 +1,7 @@
 /**
- * What etcd does with users and roles of the v2 API (etcdserver/api/v2auth): a sequence of requests to the store, under
- * `/2`. Each function here yields its requests and is given their results; who runs it is v2/auth.ts.
+ * v2 user and role operations (etcdserver/api/v2auth), each a sequence of store requests under
+ * `/2`. Every function is a generator that yields requests and receives their results. v2/auth.ts
+ * drives them.
  */
 
 import { passwordHash } from '#etcd/auth/auth-store.ts';
@@ -20,7 +21,7 @@ import {
   type V2User,
 } from '#etcd/server/v2/auth-model.ts';
 
-/** A request to the store: here, or with `quorum` and for all changes through the log. */
+/** A store request. Plain reads are local. Quorum reads and all writes go through the log. */
 export type StoreAsk =
   | { readonly type: 'get'; readonly path: string; readonly quorum: boolean }
   | {
@@ -32,10 +33,10 @@ export type StoreAsk =
     }
   | { readonly type: 'delete'; readonly path: string };
 
-/** A sequence of requests that ends with a value. */
+/** A generator that yields store requests and returns a value. */
 export type Asking<T> = Generator<StoreAsk, T, V2Result>;
 
-/** etcd's refusal with its status, or the store's own. */
+/** An etcd auth error with its HTTP status, or a store error. */
 export type Refusal =
   | { readonly ok: false; readonly status: number; readonly message: string }
   | { readonly ok: false; readonly error: V2Error };
@@ -54,7 +55,10 @@ function* get(path: string, quorum: boolean): Asking<V2Result> {
   return yield { type: 'get', path: `${ROOT}${path}`, quorum };
 }
 
-/** Makes the directories once in a member's life, before anything is changed. @returns what stands against it */
+/**
+ * Creates the auth directories before the first write in a process.
+ * @returns the failed result, if any
+ */
 function* ensure(ensured: boolean): Asking<V2Result | undefined> {
   if (ensured) return undefined;
   for (const dir of ['', '/users/', '/roles/']) {
@@ -94,7 +98,7 @@ const isMissing = (result: V2Result): boolean =>
   !result.ok && result.error.code === V2Code.KeyNotFound;
 const exists = (result: V2Result): boolean => !result.ok && result.error.code === V2Code.NodeExist;
 
-/** Whether users and roles count. */
+/** Reports whether v2 auth is enabled. */
 export function* isEnabled(): Asking<boolean> {
   const result = yield* get('/enabled', false);
   return result.ok && result.event.node.value === 'true';
@@ -114,7 +118,7 @@ export function* getUser(name: string, quorum = false): Asking<Outcome<V2User>> 
   return ok(withRoot(user));
 }
 
-/** The root user has the root role, whatever was said. */
+/** Ensures that the root user always has the root role. */
 const withRoot = (user: V2User): V2User =>
   user.user !== ROOT_NAME || user.roles?.includes(ROOT_NAME) === true
     ? user
@@ -136,7 +140,7 @@ export function* getRole(name: string, quorum = false): Asking<Outcome<V2Role>> 
 const namesIn = (nodes: readonly NodeView[] | undefined): readonly string[] =>
   (nodes ?? []).map(({ key }) => key.slice(key.lastIndexOf('/') + 1));
 
-/** Names of all users or roles, sorted; the root role is always there. */
+/** Returns the sorted names of all users or roles. The root role is always included. */
 export function* allNames(kind: 'users' | 'roles'): Asking<Outcome<readonly string[]>> {
   const always = kind === 'roles' ? [ROOT_NAME] : [];
   const result = yield* get(`/${kind}/`, false);
@@ -168,7 +172,7 @@ export function* updateUser(user: V2User, ensured: boolean): Asking<Outcome<V2Us
     return refuse(409, `Revoking ungranted role ${missing} for user ${user.user}`);
   const password = user.password === '' ? before.password : passwordHash(user.user, user.password);
   const changed: V2User = { ...before, password, roles: roles.list };
-  // A password is always new: etcd's hash of it has a salt.
+  // Setting a password always counts as a change, because etcd salts the hash.
   if (user.password === '' && userJson(changed) === userJson(before))
     return refuse(400, 'User not updated. Use grant/revoke/password to update the user.');
   const result = yield* put(`/users/${user.user}`, userJson(changed), true, ensured);

@@ -1,7 +1,7 @@
 /**
- * `/v2/auth` (etcdserver/api/v2http/client_auth.go). A request asks the store several times, partly through the log:
- * what it was told so far is kept with the call, and with each new answer it begins anew and passes over what it knows.
- * So a checkpoint can carry it.
+ * `/v2/auth` (etcdserver/api/v2http/client_auth.go). A request makes several store requests, some
+ * through the log. Results so far are saved with the call. On each new result, the handler restarts
+ * and replays the saved ones, which keeps the state serializable for checkpoints.
  */
 
 import { goTextJson } from '#etcd/v2store/go-text.ts';
@@ -30,7 +30,7 @@ import * as store from '#etcd/server/v2/auth-store.ts';
 import type { AuthRequest, V2Call } from '#etcd/server/state/v2-calls.ts';
 import { proposeV2 } from '#etcd/server/proposals/propose-v2.ts';
 
-/** What a request is answered with; a text without a status is an error's. */
+/** The response to an auth request. */
 type Reply =
   | { readonly type: 'json'; readonly status: number; readonly body: string }
   | { readonly type: 'refused'; readonly refusal: store.Refusal }
@@ -53,7 +53,7 @@ type Route =
   | { readonly type: 'one'; readonly kind: 'users' | 'roles'; readonly name: string }
   | { readonly type: 'invalid' };
 
-/** @returns undefined for a path that nobody serves */
+/** @returns undefined for an unknown path */
 function routeOf(path: string): Route | undefined {
   if (path === '/v2/auth/enable') return { type: 'enable' };
   const kind = /^\/v2\/auth\/(users|roles)(?:\/|$)/.exec(path)?.[1];
@@ -63,7 +63,10 @@ function routeOf(path: string): Route | undefined {
   return more.length > 0 ? { type: 'invalid' } : { type: 'one', kind, name };
 }
 
-/** Serves a request on users, roles and whether they count. @returns false if the path is another */
+/**
+ * Serves a request for users, roles or the auth status.
+ * @returns false if the path is not an auth route
+ */
 export function serveAuth(server: ServerState, ask: ParsedHttpRequest): boolean {
   const route = routeOf(ask.path);
   if (route === undefined) return false;
@@ -99,7 +102,7 @@ export function serveAuth(server: ServerState, ask: ParsedHttpRequest): boolean 
 
 type AuthCall = Extract<V2Call, { type: 'auth' }>;
 
-/** Goes on as far as the answers lead. */
+/** Runs the handler until it finishes or needs a result from the log. */
 export function continueAuth(
   server: ServerState,
   call: OpenCall,
@@ -129,7 +132,7 @@ export function continueAuth(
     const result = known ?? (step.value.type === 'get' ? askHere(server, step.value) : undefined);
     if (result === undefined) return;
     results[i] = result;
-    // The last of etcd's directories is made, or was there: it will not look again.
+    // The last auth directory entry now exists, so etcd does not check again.
     if (step.value.type === 'put' && !step.value.prevExist && step.value.path.endsWith('/enabled'))
       server.v2.hasAuthDirectories = true;
     step = run.next(result);
@@ -213,7 +216,7 @@ function* listRoles(): store.Asking<Reply> {
   return json(`{"roles":[${roles.join(',')}]}`);
 }
 
-/** A user with the roles themselves instead of their names. */
+/** Formats a user with full roles instead of role names. */
 function* userWithRoles(name: string): store.Asking<string | store.Refusal> {
   const user = yield* store.getUser(name);
   if (!user.ok) return user;

@@ -1,6 +1,6 @@
 /**
- * `/v2/keys` (etcdserver/api/v2http/client.go): reads here, writes and quorum reads through the log, watches until an
- * event comes.
+ * `/v2/keys` (etcdserver/api/v2http/client.go). Plain reads are local, writes and quorum reads go
+ * through the log, and watches wait for an event.
  */
 
 import type { EventId } from '#base/brand.ts';
@@ -102,7 +102,10 @@ function serveKeyRequest(
   }
 }
 
-/** When a key made now is to go, Unix nanoseconds as Go computes them: beyond int64 they wrap. */
+/**
+ * Returns the expiration time for a TTL starting now, in Unix nanoseconds. Overflows wrap at int64,
+ * as in Go.
+ */
 const expirationOf = (server: ServerState, ttl: bigint | undefined): bigint =>
   ttl === undefined
     ? 0n
@@ -159,7 +162,7 @@ function watch(
     http: { kind: 'v2', started: true },
   });
   server.v2.set(id, { type: 'watch', watcher: result.watcher.id, stream });
-  // The head goes at once, so that the client knows that it waits.
+  // Send the head immediately so that the client knows the watch is established.
   sendHead(
     server,
     id,
@@ -169,7 +172,7 @@ function watch(
   );
 }
 
-/** Delivers what happened to the keys that calls watch. */
+/** Delivers pending events to v2 watch calls. */
 export function deliverV2Watches(server: ServerState): void {
   for (const id of server.v2.watches()) {
     const state = server.v2.get(id);

@@ -1,6 +1,6 @@
 /**
- * `/v2/members` (etcdserver/api/v2http/client.go): lists members, and changes the membership by the same calls as the
- * v3 API.
+ * `/v2/members` (etcdserver/api/v2http/client.go). Lists members and changes the membership using
+ * the v3 handlers.
  */
 
 import * as rpc from '#etcd/api/gen/rpc.ts';
@@ -58,7 +58,7 @@ function read(server: ServerState, ask: ParsedHttpRequest, rest: string): void {
   } else sendMessage(server, ask.item.id, 404, 'Not found', ask.event);
 }
 
-/** The peer URLs of a request's body; undefined after a refusal. */
+/** Parses the peer URLs in the request body. On failure, sends an error and returns undefined. */
 function urlsOf(
   server: ServerState,
   { item, event }: ParsedHttpRequest,
@@ -77,7 +77,7 @@ type Urls =
   | { readonly ok: true; readonly urls: readonly string[] }
   | { readonly ok: false; readonly message: string };
 
-/** Reads `{"peerURLs":[…]}`, with Go's errors. */
+/** Parses `{"peerURLs":[…]}`, with Go's error messages. */
 function readUrls(body: Bytes): Urls {
   const scanned = scanWholeJson(fromUtf8(body));
   if (scanned.type === 'error') return { ok: false, message: scanned.message };
@@ -107,7 +107,7 @@ const PATHS: ReadonlyMap<string, string> = new Map([
   ['DELETE', ClusterService.MemberRemove.path],
 ]);
 
-/** Goes on as the v3 API's call does; its answer comes back to this file. */
+/** Delegates to the v3 handler, whose result is sent as a v2 response. */
 function callCluster(
   server: ServerState,
   ask: ParsedHttpRequest,
@@ -140,7 +140,7 @@ function add(server: ServerState, ask: ParsedHttpRequest): void {
     );
 }
 
-/** DELETE and PUT of a member that the path names. */
+/** Handles DELETE and PUT for the member named in the path. */
 function change(server: ServerState, ask: ParsedHttpRequest, name: string): void {
   const { item, event } = ask;
   if (name === '') {

@@ -1,4 +1,4 @@
-/** The paths of the v2 API (`--enable-v2`) and who serves them. */
+/** Routes for the v2 API (`--enable-v2`). */
 
 import {
   framingOf,
@@ -15,7 +15,10 @@ import { serveStats } from '#etcd/server/v2/stats.ts';
 const isUnder = (path: string, root: string): boolean =>
   path === root || path.startsWith(`${root}/`);
 
-/** Serves a request of the v2 API. @returns false if it is none */
+/**
+ * Serves a v2 API request.
+ * @returns false if the path is not a v2 route
+ */
 export function serveV2(server: ServerState, ask: ParsedHttpRequest): boolean {
   const { path } = ask;
   if (isUnder(path, '/v2/keys')) serveKeys(server, ask);
@@ -28,7 +31,7 @@ export function serveV2(server: ServerState, ask: ParsedHttpRequest): boolean {
   return true;
 }
 
-/** The client URLs of all members, as text. */
+/** Serves the client URLs of all members as plain text. */
 function serveMachines(server: ServerState, ask: ParsedHttpRequest): void {
   if (isRefused(server, ask, 'GET', 'HEAD')) return;
   const urls = server.machine.cluster.list().flatMap(({ clientUrls }) => clientUrls);

@@ -17,7 +17,7 @@ import { JSON_TYPE, sendMessage } from '#etcd/server/responses/v2.ts';
 const stamp = (server: ServerState, moment: Moment): string =>
   rfc3339(nanosOfMicros(wallMicrosOf(server.config, moment)));
 
-/** A duration as Go prints it, of whole µs. */
+/** Formats whole microseconds as a Go duration. */
 function goDuration(micros: number): string {
   const trim = (value: number, digits: number): string =>
     digits === 0 ? `${value}` : `${Number(value.toFixed(digits))}`;
@@ -33,7 +33,7 @@ function goDuration(micros: number): string {
     : `${Math.floor(minutes / 60)}h${minutes % 60}m${tail}`;
 }
 
-/** A double as Go's encoding/json writes it. */
+/** Formats a float as Go's encoding/json does. */
 function goFloat(value: number): string {
   const size = Math.abs(value);
   if (value !== 0 && (size < 1e-6 || size >= 1e21))
@@ -85,7 +85,7 @@ function leaderJson(server: ServerState): string {
   return `{"leader":"${formatId(server.self)}","followers":{${followers.join(',')}}}`;
 }
 
-/** @param name after `/v2/stats/` */
+/** @param name the path segment after `/v2/stats/` */
 export function serveStats(
   server: ServerState,
   ask: ParsedHttpRequest,

@@ -1,5 +1,3 @@
-/** What a call of the v2 API gets whose request was applied. */
-
 import type { EventId } from '#base/brand.ts';
 import type { V2Result } from '#etcd/v2store/store.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
@@ -7,7 +5,7 @@ import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { sendKeyResult } from '#etcd/server/responses/v2.ts';
 import { continueAuth } from '#etcd/server/v2/auth.ts';
 
-/** A call's request was applied. */
+/** Completes or continues a v2 call after its request is applied. */
 export function answerV2(
   server: ServerState,
   open: OpenCall,

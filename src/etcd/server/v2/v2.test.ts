@@ -13,7 +13,7 @@ const cluster = (nodes: number, more: object = {}): TestCluster =>
     config: { profile: '3.4.23', settings: { enableV2: true }, ...more },
   }).boot();
 
-/** Asks, and waits for the end of the answer. */
+/** Sends a request and waits for the complete response. */
 function ask(
   c: TestCluster,
   method: string,
@@ -29,13 +29,13 @@ function ask(
 }
 
 describe('the v2 API', () => {
-  it('is not there unless it was switched on', () => {
+  it('is disabled by default', () => {
     const c = new TestCluster({ nodes: 1, config: { profile: '3.4.23' } }).boot();
     for (const path of ['/v2/keys/a', '/v2/members', '/v2/stats/self', '/v2/auth/enable'])
       expect(ask(c, 'GET', path)).toMatchObject({ status: 404, body: '404 page not found\n' });
   });
 
-  it('takes a write at any member and tells it to all; the membership has taken the first seven indexes of three', () => {
+  it('replicates a write from any member, at index 8 in a three-member cluster', () => {
     const c = cluster(3);
     const follower = (c.leader + 1) % 3;
     const other = (c.leader + 2) % 3;
@@ -55,7 +55,7 @@ describe('the v2 API', () => {
     );
   });
 
-  it('answers a watch from the member that it came to, and forgets it when the client goes', () => {
+  it('serves a watch locally and removes it when the client disconnects', () => {
     const c = cluster(3);
     const follower = (c.leader + 1) % 3;
     const id = c.http(follower, 'GET', '/v2/keys/a?wait=true', '', FORM);
@@ -76,7 +76,7 @@ describe('the v2 API', () => {
     expect(ask(c, 'GET', '/v2/stats/store', '', FORM, follower).body).toContain('"watchers":0');
   });
 
-  it('lets a key go at the leader’s next look after its time, on all members at one entry', () => {
+  it("expires a key on all members at the leader's next sync", () => {
     const c = cluster(3);
     ask(c, 'PUT', '/v2/keys/a', 'value=1&ttl=1');
     c.run(1600 * MS);
@@ -87,7 +87,7 @@ describe('the v2 API', () => {
     );
   });
 
-  it('says 300 when the log gives no answer in time', () => {
+  it('returns error 300 when a proposal times out', () => {
     const c = cluster(3);
     const leader = c.leader;
     c.isCut = () => true;
@@ -99,7 +99,7 @@ describe('the v2 API', () => {
     );
   });
 
-  it('survives a restart, and comes to a member that was away in a snapshot', () => {
+  it('survives a restart and reaches a lagging member by snapshot', () => {
     const c = cluster(3, { snapshotCount: 5, snapshotCatchUpEntries: 1 });
     const away = (c.leader + 1) % 3;
     c.kill(away);
@@ -117,7 +117,7 @@ describe('the v2 API', () => {
     expect(ask(c, 'GET', '/v2/keys/?recursive=true', '', FORM, away).body).toBe(wanted);
   });
 
-  it('lets nobody but a user with the role use a key, once auth is enabled', () => {
+  it('restricts keys by role once auth is enabled', () => {
     const c = cluster(1);
     const user = (text: string): Headers => [...FORM, ['Authorization', `Basic ${btoa(text)}`]];
     ask(c, 'PUT', '/v2/auth/users/root', '{"user":"root","password":"pw"}', JSON_BODY);
@@ -221,8 +221,8 @@ const request = fc.record({
   ),
 });
 
-describe('whatever is asked', () => {
-  it('a name that is no UTF-8 is the same after a checkpoint, and is written as Go does', () => {
+describe('arbitrary v2 requests', () => {
+  it('keep an invalid UTF-8 name across a checkpoint and format it as Go does', () => {
     const [original, swapped] = [cluster(1), cluster(1)].map((c, i) => {
       const id = c.http(0, 'DELETE', '/v2/auth/roles/%ff');
       c.run(1 * MS);
@@ -239,7 +239,7 @@ describe('whatever is asked', () => {
     );
   });
 
-  it('the leader looks for what has ended at the times that its start gave, a restored one too', () => {
+  it("expire keys on a schedule aligned to the leader's start, even after a restore", () => {
     const [original, swapped] = [cluster(1), cluster(1)].map((c, i) => {
       if (i === 1) c.swap(0);
       c.run(3 * MS);
@@ -250,7 +250,7 @@ describe('whatever is asked', () => {
     expect(equalBytes(swapped ?? new Uint8Array(0), original ?? new Uint8Array(0))).toBe(true);
   });
 
-  it('no member stops, every request gets a head, and a restored member goes on as the one that was saved', () => {
+  it('always get a response, never halt the member, and behave the same after a restore', () => {
     fc.assert(
       fc.property(
         fc.array(

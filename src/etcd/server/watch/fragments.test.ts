@@ -25,8 +25,8 @@ function responses(fragment: boolean) {
     .map((body) => ({ size: body.length, ...WatchService.Watch.response.decode(body) }));
 }
 
-describe('a watcher that asked for fragments', () => {
-  it('gets a large response in pieces below the limit, all but the last marked, nothing lost', () => {
+describe('watch fragmentation', () => {
+  it('splits a large response into fragments below the limit and marks all but the last', () => {
     const pieces = responses(true);
     expect(pieces.map((piece) => [piece.fragment, piece.events.length])).toEqual([
       [true, 3],
@@ -48,7 +48,7 @@ describe('a watcher that asked for fragments', () => {
     ]);
   });
 
-  it('without asking gets it whole', () => {
+  it('sends the whole response unless fragments are requested', () => {
     expect(responses(false).map(({ fragment, events }) => [fragment, events.length])).toEqual([
       [false, 8],
       [false, 1],

@@ -1,7 +1,7 @@
 /**
- * Large watch responses in pieces, for watchers that asked for it (sendFragments of
- * server/etcdserver/api/v3rpc/watch.go): each piece is smaller than the limit or has one event, and all but the last
- * say that more of the same response follows.
+ * Splits large watch responses for watchers that request fragmentation (sendFragments in
+ * server/etcdserver/api/v3rpc/watch.go). Each fragment is below the limit or has a single event.
+ * All but the last have `fragment` set.
  */
 
 import { Event } from '#etcd/api/gen/kv.ts';
@@ -9,16 +9,16 @@ import type { WatchResponse } from '#etcd/api/gen/rpc.ts';
 import { WatchService } from '#etcd/api/rpc.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 
-/** What etcd allows above the request limit in one message. */
+/** Overhead that etcd allows per message above the request limit. */
 const GRPC_OVERHEAD_BYTES = 512 * 1024;
 
-/** A response's size above which it is cut. */
+/** Returns the size above which a response is fragmented. */
 export const fragmentLimit = ({ config }: Pick<ServerState, 'config'>): number =>
   config.maxRequestBytes + GRPC_OVERHEAD_BYTES;
 
 type Response = Partial<WatchResponse> & { readonly events: readonly Event[] };
 
-/** @param limit bytes */
+/** @param limit the size limit in bytes */
 export function fragmentsOf(whole: Response, limit: number): readonly Response[] {
   const { events } = whole;
   if (events.length < 2) return [whole];
@@ -40,6 +40,6 @@ export function fragmentsOf(whole: Response, limit: number): readonly Response[]
   return pieces;
 }
 
-/** A message inside another: its tag and length before it. */
+/** Returns the size of an embedded message, including its tag and length prefix. */
 const framed = (bytes: number): number =>
   bytes + 1 + (bytes < 0x80 ? 1 : bytes < 0x4000 ? 2 : bytes < 0x20_0000 ? 3 : 4);

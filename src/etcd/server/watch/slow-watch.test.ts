@@ -38,14 +38,14 @@ const revisions = (from: number, to: number) =>
 const states = (c: TestCluster): readonly string[] => {
   const answer = c.slots[0]?.member?.inspect({ type: 'watchers' }) as
     | { readonly watchers: readonly { readonly state: string }[] }
-    | undefined; // its answer
+    | undefined; // The result type of the `watchers` query.
   return answer?.watchers.map(({ state }) => state) ?? [];
 };
 
 const single = (): TestCluster => new TestCluster({ nodes: 1 }).boot();
 
 describe('a client that does not read its watch stream', () => {
-  it('gets what its window takes and no more: what follows fills the buffer of 128, and then its watcher is a victim', () => {
+  it('receives one window, then fills the 128-slot buffer and becomes a victim', () => {
     const c = single();
     const call = watch(c);
     c.isReading = false;
@@ -65,7 +65,7 @@ describe('a client that does not read its watch stream', () => {
     expect(states(c)).toEqual(['victim']);
   });
 
-  it('hears of everything once and in order when it reads on: the victim is unsynced, then synced', () => {
+  it('receives every event once and in order after resuming, going from victim to unsynced to synced', () => {
     const c = single();
     const call = watch(c);
     c.isReading = false;
@@ -81,7 +81,7 @@ describe('a client that does not read its watch stream', () => {
     expect(heard(c, call)).toEqual(revisions(2, 254));
   });
 
-  it('is the same after a checkpoint at any of these times', () => {
+  it('behaves the same after a checkpoint restore at any stage', () => {
     const run = (swaps: boolean): string => {
       const c = single();
       const swap = (): void => {
@@ -103,7 +103,7 @@ describe('a client that does not read its watch stream', () => {
     expect(run(true)).toBe(run(false));
   });
 
-  it('does not hold up others', () => {
+  it('does not block other watchers', () => {
     const c = single();
     const slow = watch(c);
     c.isReading = false;
@@ -116,7 +116,7 @@ describe('a client that does not read its watch stream', () => {
     expect(heard(c, quick)).toEqual(revisions(2, 202));
   });
 
-  it('is told that its history is gone, after what was on its way', () => {
+  it('receives the compaction error after the events already in flight', () => {
     const c = single();
     const call = watch(c);
     c.isReading = false;
@@ -131,7 +131,7 @@ describe('a client that does not read its watch stream', () => {
   });
 });
 
-it('the gateway’s watch has a window too', () => {
+it('gateway watches are also flow-controlled', () => {
   const c = single();
   const call = c.http(
     0,
@@ -154,7 +154,7 @@ it('the gateway’s watch has a window too', () => {
   expect(found).toEqual(revisions(2, 201));
 });
 
-it('a v2 stream that nobody reads is closed once it is 100 events behind, as etcd’s channel is', () => {
+it('an unread v2 stream is closed once it is 100 events behind, as in etcd', () => {
   const c = new TestCluster({ nodes: 1, config: { settings: { enableV2: true } } }).boot();
   const call = c.http(0, 'GET', '/v2/keys/a?wait=true&stream=true');
   c.run(10 * MS);
@@ -174,7 +174,7 @@ it('a v2 stream that nobody reads is closed once it is 100 events behind, as etc
   expect(c.record(call).messages.length).toBeLessThan(150);
 });
 
-it('a snapshot goes out as its client takes it, as it was when it was asked for', () => {
+it("a snapshot streams the state at request time, at the client's reading speed", () => {
   const c = single();
   put(c, 100);
   c.run(200 * MS);

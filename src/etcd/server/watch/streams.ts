@@ -1,6 +1,6 @@
 /**
- * Watch streams of clients (server/etcdserver/api/v3rpc/watch.go): each is one call with any number of watchers on one
- * stream of the store. What the store has for a stream is delivered at the end of each step.
+ * Client watch streams (server/etcdserver/api/v3rpc/watch.go). Each is one call with any number of
+ * watchers, backed by one store stream. Buffered responses are delivered at the end of each step.
  */
 
 import type { ClientStream } from '#etcd/server/state/streams.ts';
@@ -48,7 +48,7 @@ export function closeWatchStream(server: ServerState, call: CallId): void {
   if (closed !== undefined) server.machine.kv.stream(closed.stream).close();
 }
 
-/** A request on an open stream. */
+/** Handles a request on an open watch stream. */
 export function watchMessage(server: ServerState, call: OpenCall, body: Bytes): void {
   const client = server.watches.ofCall(call.id);
   if (client === undefined) return;
@@ -66,7 +66,7 @@ export function watchMessage(server: ServerState, call: OpenCall, body: Bytes): 
       return;
     }
     case 'progressRequest':
-      // 3.4 answers at once, whether or not the watchers have caught up.
+      // 3.4 responds immediately, even if the watchers are not synced.
       if (versionRules(server.config).progressIsImmediate) progressNow(server, call);
       else stream.requestProgressAll(versionRules(server.config).progressWaitsForStart);
       return;
@@ -189,8 +189,8 @@ function cancelled(
 }
 
 /**
- * Delivers what the store has for the streams, as far as their clients take it; the rest stays in their buffers, and
- * full ones make victims.
+ * Delivers buffered responses as far as flow control allows. The rest stay buffered, and watchers
+ * on a full buffer become victims.
  */
 export function deliverWatches(server: ServerState): void {
   const { kv } = server.machine;
@@ -206,7 +206,8 @@ export function deliverWatches(server: ServerState): void {
 }
 
 /**
- * Whether the client takes another answer now; one of the member's own watches waits for the client that it works for.
+ * Reports whether the client can accept another response. An internal watch uses the window of the
+ * client that it serves.
  */
 function hasRoom(server: ServerState, { id }: OpenCall): boolean {
   if (id.client !== INNER_CLIENT) return server.calls.hasRoom(id);
@@ -247,7 +248,7 @@ function deliver(
   for (const piece of pieces) respondTo(server, call, piece, event);
 }
 
-/** Progress notices for the watchers that asked for them and heard nothing. */
+/** Sends progress notifications to idle watchers that requested them. */
 export function onProgressTimers(server: ServerState): void {
   for (const client of server.watches.all()) {
     if (server.out.now < client.progressAt) continue;

@@ -1,7 +1,7 @@
 /**
- * What a piece of code allocates on the JavaScript heap. Node has no counter of allocations, so the growth of the heap
- * is read over a few calls right after a collection: too few for the young generation (1 MiB at first) to be collected
- * in between.
+ * Measures JavaScript heap allocation. Node has no allocation counter, so this reads heap growth
+ * over a few calls right after a GC. The calls must be few enough that the young generation
+ * (initially 1 MiB) is not collected in between.
  */
 
 import { setFlagsFromString } from 'node:v8';
@@ -13,10 +13,10 @@ function exposedGc(): () => void {
   setFlagsFromString('--expose-gc');
   const gc: unknown = runInNewContext('gc');
   if (typeof gc !== 'function') throw new Error('this Node cannot be asked to collect garbage');
-  return gc as () => void; // V8's own function; nothing describes it
+  return gc as () => void; // V8's `gc` function has no type declaration.
 }
 
-/** Growth of the heap over `calls` calls, after a collection. */
+/** Returns the heap growth over `calls` calls, starting after a GC. */
 function growthOf(gc: () => void, calls: number, run: () => void): number {
   gc();
   const before = process.memoryUsage().heapUsed;
@@ -25,9 +25,10 @@ function growthOf(gc: () => void, calls: number, run: () => void): number {
 }
 
 /**
- * Bytes that a call of `run` allocates, sampled several times. What an empty loop seems to allocate is taken off.
- * @param calls calls in one sample: as many as stay below 256 KiB, a quarter of the smallest young generation
- * @throws Error if every sample was cut by a collection
+ * Returns samples of the bytes allocated per call of `run`, minus the overhead of an empty loop.
+ * @param calls calls per sample; together they must allocate less than 256 KiB, a quarter of the
+ * smallest young generation
+ * @throws Error if a GC interrupted every sample
  */
 export function allocatedBytes(calls: number, run: () => void): number[] {
   const gc = exposedGc();

@@ -1,6 +1,6 @@
 /**
- * Chromium for benchmarks, and the harness of the browser tests in it: runs as fast as they can, without the page
- * around them.
+ * Launches Chromium for benchmarks and loads the browser test harness, which runs simulations at
+ * full speed without the UI.
  */
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -16,24 +16,27 @@ const executable = [
   '/usr/bin/chromium-headless-shell',
 ].find((path) => path !== undefined && existsSync(path));
 
-/** How it is launched. */
+/** Chromium launch options. */
 export const CHROMIUM = {
   args: CHROMIUM_FLAGS,
   ...(executable === undefined ? {} : { executablePath: executable }),
 };
 
-/** Serves a site, which is built if it is missing. */
+/** Serves a site, building it first if needed. */
 export async function serve(config: string, built: string): Promise<PreviewServer> {
   if (!existsSync(built)) await build({ configFile: config, logLevel: 'warn' });
   const server = await preview({ configFile: config, preview: { port: 4300, strictPort: false } });
-  // A benchmark that fails does not close it, and must end all the same.
+  // A failed benchmark never closes the server, and the process must still exit.
   server.httpServer.unref();
   return server;
 }
 
 export const addressOf = (server: PreviewServer): string => server.resolvedUrls?.local[0] ?? '';
 
-/** The harness's answer to `load`; the harness belongs to the tests, so its types are not known here. */
+/**
+ * Schema of the harness's response to `load`. The harness is test code, so its types are not
+ * available here.
+ */
 const Answer = v.variant('type', [
   v.object({ type: v.literal('ok'), answer: v.looseObject({ perSecond: v.number() }) }),
   v.object({ type: v.literal('failed'), message: v.string() }),
@@ -47,12 +50,15 @@ interface Load {
 }
 
 interface Harness {
-  /** Requests a second to three members, each in a worker of its own or all in one. @throws Error if the run fails */
+  /**
+   * Measures requests per second against three members, in separate workers or a single one.
+   * @throws Error if the run fails
+   */
   readonly load: (workers: boolean, load: Load) => Promise<number>;
   readonly close: () => Promise<void>;
 }
 
-/** In a persistent profile: private windows write more slowly. */
+/** Opens the harness in a persistent profile, since private windows write more slowly. */
 export async function openHarness(): Promise<Harness> {
   const config = 'e2e/harness/vite.config.ts';
   await build({ configFile: config, logLevel: 'warn' });

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { rowOf } from '#node/bench/measure/bench-row.ts';
 
-describe('a benchmark row', () => {
-  it('takes the middle of an odd number of measurements', () => {
+describe('rowOf', () => {
+  it('takes the median of an odd number of samples', () => {
     expect(rowOf('x', 'ms', [5, 1, 3])).toEqual({
       name: 'x',
       unit: 'ms',
@@ -12,7 +12,7 @@ describe('a benchmark row', () => {
     });
   });
 
-  it('takes the mean of the two middle ones of an even number', () => {
+  it('averages the middle two of an even number of samples', () => {
     expect(rowOf('x', 'ms', [4, 1, 3, 2], 'warm')).toEqual({
       name: 'x',
       unit: 'ms',
@@ -23,7 +23,7 @@ describe('a benchmark row', () => {
     });
   });
 
-  it('refuses to sum up nothing', () => {
+  it('throws if there are no samples', () => {
     expect(() => rowOf('x', 'ms', [])).toThrow('x: no measurement');
   });
 });

@@ -1,9 +1,11 @@
-/** What a benchmark hands to the driver, and how repeated measurements become one row. */
+/** Benchmark result rows and aggregation of repeated measurements. */
 
-/** One line of the benchmark table. `low` and `high` are the least and the greatest of the repetitions. */
+/**
+ * One row of the benchmark table. `low` and `high` are the minimum and maximum across repetitions.
+ */
 export interface Row {
   readonly name: string;
-  /** Of `median`, `low` and `high`, such as `puts/s`, `ms`, `virtual s / s`. */
+  /** Unit of `median`, `low` and `high`, such as `puts/s`, `ms` or `virtual s / s`. */
   readonly unit: string;
   readonly median: number;
   readonly low: number;
@@ -11,14 +13,14 @@ export interface Row {
   readonly note?: string;
 }
 
-/** The shape of a file in src/node/bench. */
+/** Exports of a benchmark module in src/node/bench. */
 export interface BenchModule {
   readonly rows: () => Promise<readonly Row[]> | readonly Row[];
 }
 
 /**
- * Sums up repeated measurements of one thing.
- * @throws RangeError if there is none
+ * Summarizes repeated measurements as one row.
+ * @throws RangeError if there are no samples
  */
 export function rowOf(name: string, unit: string, samples: readonly number[], note?: string): Row {
   const sorted = samples.toSorted((a, b) => a - b);

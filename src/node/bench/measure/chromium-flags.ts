@@ -1,4 +1,7 @@
-/** How tests and benchmarks start Chromium: also as root, without a graphics card, and asking no other host. */
+/**
+ * Chromium flags for tests and benchmarks. They allow running as root and without a GPU, and
+ * disable background network traffic.
+ */
 export const CHROMIUM_FLAGS = [
   '--no-sandbox',
   '--disable-gpu',
@@ -9,5 +12,5 @@ export const CHROMIUM_FLAGS = [
   '--disable-sync',
 ];
 
-/** Raster in one thread and in whole tiles: screenshots come out the same. */
+/** Rasterizes whole tiles on a single thread so that screenshots are deterministic. */
 export const SAME_PICTURES = ['--disable-partial-raster', '--num-raster-threads=1'];

@@ -19,8 +19,8 @@ const task = (ts: number, dur: number, tid = 1) => ({
 });
 const trace = (events: readonly object[]): string => JSON.stringify({ traceEvents: events });
 
-describe('frame times', () => {
-  it('sums the tasks between two frames of the thread that draws most', () => {
+describe('frameTimes', () => {
+  it('sums the tasks between frames on the thread with the most frames', () => {
     const events = [
       frame(0),
       task(100, 3000),
@@ -34,14 +34,14 @@ describe('frame times', () => {
     expect(frameTimes(trace(events))).toMatchObject({ work: 5, gap: 16, perSecond: 62.5 });
   });
 
-  it('takes callbacks that follow at once for one frame', () => {
+  it('counts back-to-back callbacks as one frame', () => {
     expect(frameTimes(trace([frame(0), frame(1500), frame(16_000)]))).toMatchObject({
       work: 0,
       gap: 16,
     });
   });
 
-  it('sees a frame that took too long', () => {
+  it('detects slow frames', () => {
     const frames = Array.from({ length: 20 }, (_, i) => [
       frame(i * 16_000),
       task(i * 16_000 + 1, i === 7 || i === 9 ? 40_000 : 1000),
@@ -49,7 +49,7 @@ describe('frame times', () => {
     expect(frameTimes(trace(frames)).work).toBe(40);
   });
 
-  it('refuses what is no trace', () => {
+  it('throws on input that is not a trace', () => {
     expect(() => frameTimes('{}')).toThrow('traceEvents');
   });
 });

@@ -1,4 +1,4 @@
-/** Reads a Chromium trace: how much the page's main thread worked for each frame, and how far apart the frames were. */
+/** Extracts main-thread work per frame and the gaps between frames from a Chromium trace. */
 import * as v from 'valibot';
 
 const TraceEvents = v.object({
@@ -16,7 +16,7 @@ const TraceEvents = v.object({
 
 const MICROS = 1000;
 
-/** The value below which 95 % of the samples lie; 0 without samples. */
+/** Returns the 95th percentile, or 0 if there are no samples. */
 function p95(samples: readonly number[]): number {
   const sorted = samples.toSorted((a, b) => a - b);
   return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * 0.95))] ?? 0;
@@ -28,18 +28,18 @@ interface Span {
 }
 
 export interface FrameTimes {
-  /** 95th percentiles, ms. */
+  /** 95th percentiles, in ms. */
   readonly work: number;
   readonly gap: number;
-  /** Frames a second over the whole trace. */
+  /** Average frame rate over the whole trace. */
   readonly perSecond: number;
 }
 
 /**
  * @param json a trace with the categories `toplevel` and `devtools.timeline`
- * @returns 95th percentiles over the frames, in ms: the main thread's tasks from one frame's callbacks to the next
- * frame's, and the gap between these
- * @throws ValiError if it is no trace
+ * @returns the 95th percentiles of main-thread task time per frame and of the gap between frames,
+ * in ms
+ * @throws ValiError if the input is not a trace
  */
 export function frameTimes(json: string): FrameTimes {
   const { traceEvents } = v.parse(TraceEvents, JSON.parse(json));
@@ -56,7 +56,7 @@ export function frameTimes(json: string): FrameTimes {
       tasksByThread.set(thread, tasks);
     }
   }
-  // The page's main thread is the one that drew most frames.
+  // The page's main thread is the one with the most frames.
   const [thread = '', starts = []] =
     [...framesByThread].sort(([, a], [, b]) => b.length - a.length)[0] ?? [];
   const frames = distinctFrames(starts);
@@ -83,7 +83,10 @@ export function frameTimes(json: string): FrameTimes {
   };
 }
 
-/** Several callbacks of one frame follow each other within a few milliseconds; the first one begins the frame. */
+/**
+ * Returns frame start times, treating callbacks within a few milliseconds of each other as one
+ * frame.
+ */
 function distinctFrames(starts: readonly number[]): readonly number[] {
   const frames: number[] = [];
   for (const ts of starts.toSorted((a, b) => a - b)) {

@@ -1,12 +1,12 @@
 /**
- * The heap of a page and of all its workers, those that workers began included, after a collection of garbage: by
- * Chromium's debugging protocol.
+ * Measures the post-GC heap of a page and all its workers, including nested ones, using the Chrome
+ * DevTools Protocol.
  */
 
 import type { Browser, CDPSession } from '@playwright/test';
 import * as v from 'valibot';
 
-/** Bytes that one thread holds: objects, what the browser holds for them, and buffers. */
+/** Memory used by one thread, in bytes: JavaScript objects, embedder objects and buffers. */
 export interface HeapPart {
   /** File name of the worker's script, or `page`. */
   readonly name: string;
@@ -26,10 +26,15 @@ const Reply = v.looseObject({
   error: v.optional(v.looseObject({ message: v.string() })),
 });
 
-/** Collections in a row: one leaves what finalizers and weak references still hold. */
+/**
+ * Number of consecutive GCs. A single one leaves objects held by finalizers and weak references.
+ */
 const COLLECTIONS = 2;
 
-/** Talks to every page and worker below one address. Mutable: a target that it meets is attached to once. */
+/**
+ * Reads the heap of every page and worker under a URL. Attaches to each target once and reuses the
+ * session.
+ */
 export class HeapUsage {
   readonly #session: CDPSession;
   readonly #address: string;
@@ -53,7 +58,7 @@ export class HeapUsage {
     return new HeapUsage(await browser.newBrowserCDPSession(), address);
   }
 
-  /** What each of them holds now, garbage collected. */
+  /** Forces GC and returns each target's heap usage. */
   async read(): Promise<readonly HeapPart[]> {
     const { targetInfos } = await this.#session.send('Target.getTargets', { filter: [{}] });
     const ours = targetInfos.filter(
@@ -95,7 +100,7 @@ export class HeapUsage {
   }
 }
 
-/** Bytes of all of it. */
+/** Returns the total bytes across all threads. */
 export function heapBytes(parts: readonly HeapPart[]): number {
   return parts.reduce(
     (sum, { objects, embedder, buffers }) => sum + objects + embedder + buffers,

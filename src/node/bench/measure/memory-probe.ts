@@ -1,4 +1,7 @@
-/** Preloaded into a child process with `--expose-gc`. Answers each message with the memory that the process uses. */
+/**
+ * Preloaded into a child process with `--expose-gc`. Answers each message with the memory that the
+ * process uses.
+ */
 
 /** In bytes. */
 export interface MemoryReading {

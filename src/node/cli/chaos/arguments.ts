@@ -1,11 +1,11 @@
-/** The arguments of `npm run chaos`. */
+/** Argument parsing for `npm run chaos`. */
 
 import { parseMicros } from '#terminal/text/duration.ts';
 import { FAULT_MIXES } from '#analysis/chaos/fault-plans/mix.ts';
 import { BROKEN_RULES, type BrokenRule } from '#base/broken-rule.ts';
 import { PROFILE_CHOICE, profileOf, type EtcdVersion } from '#base/etcd-version.ts';
 
-/** A search that can find nothing is not begun. */
+/** Error for a rule that no cluster run can violate, so the search is not started. */
 const NO_WHOLE_CLUSTER =
   '--break ignore-outgoing: etcd’s server proposes no joint change, so no run of a whole cluster can show it. ' +
   'The search over bare cores does, and prints a shortened script: npx vitest run src/etcd/raft/membership/joint-quorum.test.ts';
@@ -15,19 +15,19 @@ export const USAGE = `usage: npm run chaos -- --seeds A..B --nodes N --for 60s [
 export interface ChaosArguments {
   readonly first: number;
   readonly last: number;
-  /** Undefined where a rule is broken and its recipe says how many. */
+  /** Undefined uses the default, or the broken rule's recipe. */
   readonly nodes: number | undefined;
   readonly micros: number;
   readonly broken: BrokenRule | undefined;
-  /** Undefined: the default one, or the recipe's. */
+  /** Undefined uses the default mix, or the recipe's. */
   readonly mix: string | undefined;
-  /** Undefined: they alternate. */
+  /** Undefined alternates between versions. */
   readonly profile: EtcdVersion | undefined;
-  /** Threads; undefined: one for each core. */
+  /** Number of parallel jobs. Defaults to one per core. */
   readonly jobs: number | undefined;
-  /** Shorten what is found to a scenario. */
+  /** Whether to shrink violations to a short scenario. */
   readonly shrinks: boolean;
-  /** Where each run is written as a scenario; undefined: nowhere. */
+  /** If set, each run is written to this folder as a scenario. */
   readonly folder: string | undefined;
 }
 
@@ -48,7 +48,10 @@ function readFlags(args: readonly string[]): ReadonlyMap<string, string> | strin
   return flags;
 }
 
-/** A whole number from a flag within limits; undefined without the flag. */
+/**
+ * Parses an integer flag from 1 to `max`. Returns an error message if it is invalid, or undefined
+ * if it is absent.
+ */
 function countOf(
   flags: ReadonlyMap<string, string>,
   name: string,
@@ -62,7 +65,7 @@ function countOf(
     : `--${name}: from 1 to ${max}, not ${text}`;
 }
 
-/** The arguments, or what is wrong with them. */
+/** Parses the arguments, or returns an error message. */
 export function readArguments(args: readonly string[]): ChaosArguments | string {
   const flags = readFlags(args);
   if (typeof flags === 'string') return flags;
@@ -103,7 +106,7 @@ export function readArguments(args: readonly string[]): ChaosArguments | string 
   };
 }
 
-/** The command that plays one seed again. */
+/** Returns the command that replays one seed. */
 export function replayCommand(a: ChaosArguments, seed: number): string {
   const nodes = a.nodes === undefined ? '' : ` --nodes ${a.nodes}`;
   const rule = a.broken === undefined ? '' : ` --break ${a.broken}`;

@@ -1,6 +1,7 @@
 /**
- * Seeds over processes, one for each core. Reports come in the order of the seeds, whichever process is quicker.
- * (Threads would do as well, but those of Node 20 do not load TypeScript; a forked process has the loader of this one.)
+ * Distributes seeds over one process per core and reports the results in seed order. Uses processes
+ * because Node 20 worker threads cannot load TypeScript, whereas a forked process inherits this
+ * one's loader.
  */
 
 import { fork, type ChildProcess } from 'node:child_process';
@@ -12,9 +13,9 @@ import type { ChaosArguments } from '#node/cli/chaos/arguments.ts';
 import { runSeed, type SeedReport } from '#node/cli/chaos/seed-run.ts';
 
 /**
- * Plays all seeds.
- * @param report called once for each, in the order of the seeds; false ends it early
- * @throws Error if a process dies
+ * Runs all seeds.
+ * @param report called for each seed in order; return false to stop early
+ * @throws Error if a worker process dies
  */
 export async function runSeeds(
   args: ChaosArguments,
@@ -25,7 +26,7 @@ export async function runSeeds(
     for (let seed = args.first; seed <= args.last; seed++) if (!report(runSeed(args, seed))) return;
     return;
   }
-  // A source beside the source, a bundle beside the bundle.
+  // Use this file's extension, so that it works both from source and as a bundle.
   const entry = fileURLToPath(new URL(`./seed-worker${extname(import.meta.url)}`, import.meta.url));
   const children = Array.from({ length: jobs }, () => fork(entry, { serialization: 'advanced' }));
   try {
@@ -35,7 +36,7 @@ export async function runSeeds(
   }
 }
 
-/** Gives each process a seed, and the next one when it has answered. */
+/** Sends each process a seed, and another whenever it reports a result. */
 function deal(
   children: readonly ChildProcess[],
   args: ChaosArguments,
@@ -54,7 +55,7 @@ function deal(
         reject(new Error(`a process of the chaos runner ended: ${signal ?? code ?? ''}`)),
       );
       child.on('message', (message) => {
-        const done = message as SeedReport; // what seed-worker.ts sends
+        const done = message as SeedReport; // seed-worker.ts only sends reports.
         waiting.set(done.seed, done);
         for (
           let one = waiting.get(nextReport);

@@ -1,4 +1,6 @@
-/** One seed of `npm run chaos`, as plain data in and out, so that a thread can do it. */
+/**
+ * Runs one seed of `npm run chaos`. Input and output are plain data so that it can run in a worker.
+ */
 
 import { BREAK_RECIPES, breakPlan } from '#analysis/chaos/break-recipes.ts';
 import { runChaos, type ChaosCounts, type ChaosPlan } from '#analysis/chaos/run.ts';
@@ -15,11 +17,11 @@ import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 export interface SeedReport extends ChaosCounts {
   readonly seed: number;
   readonly violations: readonly string[];
-  /** A short scenario that shows the first of them; undefined where none could be made. */
+  /** A short scenario that reproduces the first violation, if one could be generated. */
   readonly scenario: string | undefined;
-  /** The whole run as a scenario, where that is asked for and can be. */
+  /** The whole run as a scenario, if requested and representable. */
   readonly run: string | undefined;
-  /** Nothing but members that come back disturbed its leaders. */
+  /** Whether the only disruption to leaders came from rejoining members. */
   readonly isCalm: boolean;
   readonly coverage: readonly (readonly [string, number])[];
 }
@@ -50,7 +52,7 @@ function planOf(
   );
 }
 
-/** Plays one seed; a violation is shortened to a scenario. */
+/** Runs one seed and shrinks the first violation to a scenario. */
 export function runSeed(args: ChaosArguments, seed: number): SeedReport {
   const plan = planOf(args, seed);
   const coverage = new Coverage();

@@ -1,5 +1,6 @@
 /**
- * A process of `npm run chaos`: gets its arguments first, then seeds one at a time, and answers each with its report.
+ * Worker process for `npm run chaos`. Receives the arguments, then one seed at a time, and replies
+ * with a report for each.
  */
 
 import type { ChaosArguments } from '#node/cli/chaos/arguments.ts';
@@ -11,5 +12,5 @@ process.on('message', (message: ChaosArguments | number) => {
   if (typeof message !== 'number') args = message;
   else if (args !== undefined) process.send?.(runSeed(args, message));
 });
-// It ends with who started it.
+// Exit when the parent process does.
 process.on('disconnect', () => process.exit(0));

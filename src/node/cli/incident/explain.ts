@@ -1,4 +1,7 @@
-/** An incident in sentences: each event, why each leader was followed by another, and what remains in doubt. */
+/**
+ * Explains an incident in prose: its events, the cause of each leader change, and any remaining
+ * uncertainty.
+ */
 
 import { eventLine } from '#analysis/incident/event-line.ts';
 import type { Incident } from '#analysis/incident/incident.ts';

@@ -1,4 +1,7 @@
-/** A recorded incident as people have its logs: from journals, containers and collectors, and searched by grep. */
+/**
+ * Converts recorded incident logs to the formats that users have: journals, containers, log
+ * collectors and grep output.
+ */
 
 import { plainLogs, type Recording } from '#node/cli/incident/recorded.ts';
 import type { GivenLog } from '#analysis/incident/log/read-logs.ts';
@@ -6,10 +9,10 @@ import { utf8 } from '#base/bytes.ts';
 
 interface TimedLine {
   readonly member: string;
-  /** As ISO 8601; of a line without a time, that of the one before it. */
+  /** ISO 8601 time. A line without one inherits the previous line's. */
   readonly time: string;
   readonly text: string;
-  /** From 1. */
+  /** 1-based line number. */
   readonly number: number;
 }
 
@@ -28,7 +31,7 @@ function linesOf({ logs }: Recording): readonly (readonly TimedLine[])[] {
   });
 }
 
-/** A file for each member. */
+/** Writes one file per member. */
 const files =
   (write: (line: TimedLine) => string) =>
   (recording: Recording): readonly GivenLog[] =>
@@ -37,7 +40,7 @@ const files =
       bytes: utf8(lines.map((line) => `${write(line)}\n`).join('')),
     }));
 
-/** All members in one file, in order of time. */
+/** Writes all members' lines to one file, sorted by time. */
 const together =
   (write: (line: TimedLine) => string) =>
   (recording: Recording): readonly GivenLog[] => {
@@ -45,7 +48,7 @@ const together =
     return [{ name: 'all.log', bytes: utf8(lines.map((line) => `${write(line)}\n`).join('')) }];
   };
 
-/** `Dec 18 22:25:31`, as syslog has it. */
+/** Formats a syslog timestamp, such as `Dec 18 22:25:31`. */
 function syslogTime(time: string): string {
   const [, month, day, clock] = new Date(`${time.slice(0, 19)}Z`).toUTCString().replace(/^\w+, (\d+) (\w+) \d+ (\S+) GMT$/, ' $2 $1 $3').split(' '); // prettier-ignore
   return `${month} ${String(Number(day)).padStart(2)} ${clock}`;
@@ -60,7 +63,7 @@ const journalEntry = ({ member, time, text }: TimedLine): Readonly<Record<string
   MESSAGE: text,
 });
 
-/** As `jq -cS` writes a line. */
+/** Sorts a line's fields like `jq -cS`. */
 const withSortedFields = (text: string): string =>
   JSON.stringify(
     JSON.parse(text),

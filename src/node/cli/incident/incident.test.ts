@@ -1,4 +1,4 @@
-/** `npm run incident`, and its scenarios in the simulated cluster. */
+/** Tests `npm run incident` and runs its scenarios in the simulator. */
 import { describe, expect, it } from 'vitest';
 
 import { explain } from '#node/cli/incident/explain.ts';
@@ -29,7 +29,7 @@ const LOG =
 const incident = tellAll([{ name: 'db-1.log', bytes: utf8(LOG) }]);
 
 describe('an incident', () => {
-  it('comes again in the simulated cluster, with other names and terms from 2 on', () => {
+  it('is reproduced in the simulator with renamed members and terms starting at 2', () => {
     const scenario = playableScenario(incident, englishIncident.notes);
     const text =
       scenario.type === 'ok' ? scenario.text : englishIncident.noScenario(scenario.reason);
@@ -37,7 +37,7 @@ describe('an incident', () => {
     expect(text).toContain('add 5 to get the terms in the logs');
     expect(text).toMatch(/play kill etcd-\d\n/);
     expect(playedFailure(text)).toBe(undefined);
-    // The expectations hold the run: another leader would fail.
+    // The scenario's expectations are enforced, so a different leader fails.
     expect(playedFailure(text.replace(/leader = etcd-\d/, 'leader = etcd-9'))).not.toBe(undefined);
   });
 
@@ -53,7 +53,7 @@ describe('an incident', () => {
 
 describe('a recorded incident', () => {
   it.each(recordings.map((recording) => [recording.name, recording] as const))(
-    'comes to the same leaders in the simulated cluster: %s',
+    'produces the same leaders in the simulator: %s',
     (_name, recording) => {
       const scenario = playableScenario(tellAll(plainLogs(recording)), englishIncident.notes);
       const text =

@@ -1,5 +1,6 @@
 /**
- * Recorded incidents of real clusters: what the logs tell is what was done, in every form in which people have logs.
+ * Checks that analyzing the logs of real incidents recovers the injected faults, in every supported
+ * log format.
  */
 import { gzipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
@@ -15,7 +16,7 @@ import { nonEmpty } from '#base/testing/non-empty.ts';
 
 const told = new Map<Recording, Incident>();
 
-/** What the logs tell as they were recorded: every other form is held against it. */
+/** Analyzes the unmodified logs, as the baseline for every other format. */
 function toldPlainly(recording: Recording): Incident {
   const incident = told.get(recording) ?? tellAll(plainLogs(recording));
   told.set(recording, incident);
@@ -25,7 +26,10 @@ function toldPlainly(recording: Recording): Incident {
 const leadersOf = ({ events }: Incident): readonly string[] =>
   events.flatMap(({ what, term, member }) => (what === 'leader' ? [`${term} ${member}`] : []));
 
-/** Everything but leaders, which are seen only when they serve clients; in the words of both. */
+/**
+ * Returns all events except leader changes, which are only seen once the leader serves clients.
+ * Formatted for comparison with the recording.
+ */
 const doneTo = ({ events }: Incident): readonly string[] =>
   events.flatMap(({ what, member, alarm, state }) =>
     what === 'leader' ? [] : [[what, member, alarm, state].filter(Boolean).join(' ')],
@@ -39,17 +43,15 @@ const trulyDone = ({ events }: Recording): readonly string[] =>
   );
 
 /**
- * Milliseconds by which a time may be off; who was cut off is heard of up to ten seconds after the network is mended.
+ * Time tolerances in ms. A partitioned member can take up to ten seconds to reconnect after the
+ * network heals.
  */
 const CLOSE = 1500;
 const HEARD_AGAIN = 12_000;
 
 const linesOf = (incident: Incident): readonly string[] => incident.events.map(eventLine);
 
-/**
- * The second lines of one log that has all members' lines in order of time; a line without a time follows the one
- * before it.
- */
+/** Merges all members' logs by time. A line without a time follows the previous line. */
 function byTime({ logs }: Recording): string {
   const all = logs.flatMap(({ text }) => {
     let time = '';
@@ -123,9 +125,9 @@ const JSON_RECORDINGS = nonEmpty(
   'incidents with JSON logs',
 );
 
-describe('the logs of a real incident', () => {
+describe('real incident logs', () => {
   it.each(recordings.map((recording) => [recording.name, recording] as const))(
-    'tell what was done: %s',
+    'yield the recorded events: %s',
     (_name, recording) => {
       const incident = toldPlainly(recording);
       expect(leadersOf(incident)).toEqual(
@@ -150,7 +152,7 @@ describe('the logs of a real incident', () => {
     },
   );
 
-  it.each([...CHANGED, ...FORMS])('tell the same %s', (_name, form) => {
+  it.each([...CHANGED, ...FORMS])('yield the same events %s', (_name, form) => {
     for (const recording of recordings)
       expect(linesOf(tellAll(form(recording))), recording.name).toEqual(
         linesOf(toldPlainly(recording)),
@@ -166,17 +168,17 @@ describe('the logs of a real incident', () => {
     'kubectl-logs.log kubectl-logs-previous.log',
     'mixed-by-time.log',
     'mixed-one-after-another.log',
-    // Lines that are cut have lost a leader or its name, which another member knows.
+    // Truncated lines lose a leader or its name, so another member's log supplies it.
     'cut-every-line.log journalctl-etcd-1.log',
     'cut-first-and-last-line.log journalctl-etcd-1.log',
     'journalctl-pager-cut.log journalctl-etcd-1.log',
-  ])('tell the leaders and the kill as pasted: %s', (names) => {
+  ])('yield the leaders and the kill from pasted text: %s', (names) => {
     const incident = tellAll(names.split(' ').map(pastedLog));
     expect(leadersOf(incident)).toEqual(['2 etcd-2', '3 etcd-1']);
     expect(doneTo(incident).filter((done) => !done.startsWith('start'))).toEqual(['kill etcd-2']);
   });
 
-  it('tell the same in one file by time, where lines have a time', () => {
+  it('yield the same events when timestamped lines are merged into one file', () => {
     for (const recording of JSON_RECORDINGS) {
       const mixed = tellAll([{ name: 'all.log', bytes: utf8(byTime(recording)) }]);
       const plain = toldPlainly(recording);
@@ -185,7 +187,7 @@ describe('the logs of a real incident', () => {
     }
   });
 
-  it('name the leader of before where the beginning is missing', () => {
+  it('identify the earlier leader when the start of the logs is missing', () => {
     expect.hasAssertions();
     for (const recording of recordings.filter(
       ({ events }) => events.filter(({ what }) => what === 'leader').length > 1,
@@ -204,7 +206,7 @@ describe('the logs of a real incident', () => {
         recording.events.filter(({ what }) => what === 'kill').length === recording.members.length
       )
         continue;
-      // Without its start a member may have no name, and is called by its id.
+      // Without its startup lines, a member may be identified only by its ID.
       const named = leadersOf(tellAll(late)).map((leader) =>
         recording.members.reduce((text, { id, name }) => text.replace(id, name), leader),
       );
@@ -212,7 +214,7 @@ describe('the logs of a real incident', () => {
     }
   });
 
-  it('are put right where a clock was wrong', () => {
+  it('are corrected for clock skew', () => {
     for (const recording of JSON_RECORDINGS) {
       const wrong = recording.logs[1]?.member;
       const shifted = each(recording, (text, member) =>

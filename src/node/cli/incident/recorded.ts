@@ -1,4 +1,7 @@
-/** Loads the incidents in `testdata/real-logs`: the logs of real clusters, and the faults that were injected. */
+/**
+ * Loads the incidents in `testdata/real-logs`: the logs of real clusters, and the faults that were
+ * injected.
+ */
 
 import { readdirSync, readFileSync } from 'node:fs';
 
@@ -27,7 +30,7 @@ export interface Recording {
 
 function readRecording(name: string): Recording {
   const folder = new URL(`${name}/`, FOLDER);
-  // As the recorder writes it.
+  // The recorder writes this format.
   const truth = JSON.parse(readFileSync(new URL('truth.json', folder), 'utf8')) as Pick<
     Recording,
     'version' | 'members' | 'events'
@@ -43,7 +46,10 @@ function readRecording(name: string): Recording {
   return { name, version: truth.version, members: truth.members, events: truth.events, logs };
 }
 
-/** One folder for each incident; that of pasted forms has one incident many times. */
+/**
+ * Each folder holds one incident. The folder of pasted forms is skipped because it repeats a single
+ * incident.
+ */
 export const recordings: readonly Recording[] = nonEmpty(
   readdirSync(FOLDER).filter((name) => /^\d\d-/.test(name) && !name.includes('pasted')),
   'recorded incidents',
@@ -52,7 +58,7 @@ export const recordings: readonly Recording[] = nonEmpty(
 export const plainLogs = ({ logs }: Pick<Recording, 'logs'>): readonly GivenLog[] =>
   logs.map(({ member, text }) => ({ name: `${member}.log`, bytes: utf8(text) }));
 
-/** One of the forms in which people paste the logs of a leader that was killed. */
+/** Loads one pasted form of the logs of a leader kill. */
 export const pastedLog = (name: string): GivenLog => ({
   name,
   bytes: new Uint8Array(readFileSync(new URL(`21-pasted-forms/${name}`, FOLDER))),

@@ -1,4 +1,7 @@
-/** Logs of etcd 3.4.23 and 3.5.16 while a cluster was repaired: members replaced, a new cluster forced, a restore. */
+/**
+ * Uses logs from etcd 3.4.23 and 3.5.16 during cluster recovery: replacing members, forcing a new
+ * cluster and restoring a snapshot.
+ */
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
@@ -17,7 +20,8 @@ function tell(name: string): Incident {
       new URL(`../../../../testdata/incidents/recoveries/${name}.json.gz`, import.meta.url),
     ),
   ).toString();
-  return tellAll(plainLogs(JSON.parse(text) as Pick<Recording, 'logs'>)); // as it was written
+  // The fixture has this shape.
+  return tellAll(plainLogs(JSON.parse(text) as Pick<Recording, 'logs'>));
 }
 
 function failureOf(incident: Incident): string | undefined {
@@ -36,18 +40,18 @@ const lifeOf = (name: string): string =>
     .flatMap(({ what, member }) => (member === name && what !== 'leader' ? what : []))
     .join(' ');
 
-it('a member of 3.4 that is replaced under its name is one member', () => {
+it('treats a 3.4 member replaced under the same name as one member', () => {
   expect(replaced.lanes).toHaveLength(3);
   expect(lifeOf('etcd-2')).toBe(
     'start kill start kill start stop member-remove member-add start kill',
   );
 });
 
-it('who is killed while it is frozen does not thaw', () => {
+it('reports no thaw for a member killed while frozen', () => {
   expect(lifeOf('etcd-3')).toBe('start freeze kill start stop start');
 });
 
-it('a part is played with the members, the leader and the faults that it begins with', () => {
+it('replays a part from its initial members, leader and faults', () => {
   const begins = replaced.events.filter(
     ({ what }, at) => what === 'member-remove' || replaced.events[at - 1]?.what === 'member-add',
   );
@@ -59,13 +63,13 @@ it('a part is played with the members, the leader and the faults that it begins 
   }
 });
 
-it('a new cluster that is forced is told so, and played with those who are added again', () => {
+it('detects a forced new cluster and replays it with the re-added members', () => {
   const grown = tell('grown-3.4');
   expect(grown.successions.map(({ cause }) => cause.type)).toEqual(['first', 'forced']);
   expect(failureOf(grown)).toBeUndefined();
 });
 
-it('terms that come again after a restore have their own leaders, move no clock, and are a part of their own', () => {
+it('treats terms repeated after a restore as a separate part with its own leaders and no clock shift', () => {
   const restored = tell('restored');
   expect(leadersOf(restored)).toBe('etcd-1 2, etcd-1 3, etcd-2 4, etcd-2 5, etcd-3 2, etcd-1 3');
   expect(restored.clocks.map(({ shift }) => shift)).toEqual([0, 0, 0]);

@@ -1,4 +1,7 @@
-/** The scenario of an incident, with a seed by which it comes out: another member may be faster by chance. */
+/**
+ * Generates an incident's scenario and searches for a seed that reproduces it, since a different
+ * member can win an election by chance.
+ */
 
 import type { Incident } from '#analysis/incident/incident.ts';
 import {
@@ -14,7 +17,7 @@ import { playScenarioSync } from '#sim/scenario/driver.ts';
 
 const silent = (): void => undefined;
 
-/** What went otherwise than the scenario expects. */
+/** Runs a scenario and returns its first failed expectation, if any. */
 export function playedFailure(text: string): string | undefined {
   const { failure } = playScenarioSync(
     {

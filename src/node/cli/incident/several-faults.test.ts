@@ -1,7 +1,7 @@
 /**
- * Clusters of etcd 3.4.23 and 3.5.16 with one fault after another. Each file of `testdata` has the logs, what was done,
- * and the leaders that the members named when asked. They ran on one busy machine; a cut is a relay that held bytes
- * back.
+ * Uses etcd 3.4.23 and 3.5.16 clusters that went through a series of faults. Each `testdata` file
+ * has the logs, the injected faults and the leaders that the members reported. The clusters ran on
+ * one busy machine, with partitions created by a relay that held back traffic.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
@@ -16,13 +16,14 @@ import { nonEmpty } from '#base/testing/non-empty.ts';
 
 const FOLDER = new URL('../../../../testdata/incidents/faults/', import.meta.url);
 
+// The fixture has this shape.
 const read = (file: string): Recording =>
-  JSON.parse(gunzipSync(readFileSync(new URL(file, FOLDER))).toString()) as Recording; // as it was written
+  JSON.parse(gunzipSync(readFileSync(new URL(file, FOLDER))).toString()) as Recording;
 
 const textOf = ({ what, member, term }: Omit<TrueEvent, 't'>): string =>
   `${what === 'restart' ? 'start' : what} ${member} ${term ?? ''}`.trim();
 
-/** A follower that was frozen, of which no log has a line. */
+/** Events that appear in no log, such as a frozen follower. */
 const UNSEEN: Readonly<Record<string, readonly string[]>> = {
   'majority-lost': ['freeze etcd-1', 'thaw etcd-1'],
 };
@@ -35,12 +36,12 @@ describe.each(nonEmpty(readdirSync(FOLDER), 'recordings').map(read))(
       .map(textOf)
       .filter((text) => UNSEEN[recording.name]?.includes(text) !== true);
 
-    it('tell what was done, and nothing else', () => {
+    it('yield exactly the recorded events', () => {
       expect(incident.events.map(textOf).toSorted()).toEqual(done.toSorted());
       expect(incident.successions.filter(({ cause }) => cause.type === 'silent')).toEqual([]);
     });
 
-    it('come to the same leaders in the simulated cluster', () => {
+    it('produce the same leaders in the simulator', () => {
       const scenario = playableScenario(incident, englishIncident.notes);
       const text =
         scenario.type === 'ok' ? scenario.text : englishIncident.noScenario(scenario.reason);
@@ -55,7 +56,7 @@ describe.each(nonEmpty(readdirSync(FOLDER), 'recordings').map(read))(
   },
 );
 
-it('the log of one member suggests no cut where a leader handed over', () => {
+it("does not infer a partition from a leadership transfer in a single member's log", () => {
   expect.hasAssertions();
   for (const log of plainLogs(read('rolling-restart.json.gz')))
     expect(
@@ -66,7 +67,7 @@ it('the log of one member suggests no cut where a leader handed over', () => {
     ).toEqual([]);
 });
 
-it('an hour of faults is told in full, and is shown and played in parts', () => {
+it('reports an hour of faults in full and splits it into replayable parts', () => {
   const recording = read('many-faults.json.gz');
   const later = (text: string, round: number): string =>
     text
@@ -79,7 +80,7 @@ it('an hour of faults is told in full, and is shown and played in parts', () => 
     text: Array.from({ length: 20 }, (_, round) => later(text, round)).join(''),
   }));
   const incident = tellAll(plainLogs({ ...recording, logs }));
-  // Between two rounds all three members are killed.
+  // All three members are killed between rounds.
   expect(incident.events).toHaveLength(20 * recording.events.length + 19 * 3);
   const parts = partBegins(incident).map((_, part) => partOf(incident, part));
   expect(parts).toHaveLength(3);
@@ -89,7 +90,7 @@ it('an hour of faults is told in full, and is shown and played in parts', () => 
   });
 });
 
-it('a member that is replaced under its name is played', () => {
+it('replays a member replaced under the same name', () => {
   const recording = read('rolling-restart.json.gz');
   const logs = recording.logs.map(({ member, text }) => ({
     member,

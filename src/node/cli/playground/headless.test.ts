@@ -28,7 +28,7 @@ beforeEach(() => {
 });
 afterEach(() => vi.restoreAllMocks());
 
-/** Runs a command line of `etcd-playground --headless`, on free ports. */
+/** Runs `etcd-playground --headless` with these arguments on free ports. */
 function run(...args: readonly string[]): Promise<number> {
   const read = readArguments(['--headless', '--nodes', '1', '--client-port', '0', ...args]);
   if (read.type !== 'headless') throw new Error(JSON.stringify(read));
@@ -65,8 +65,8 @@ describe.each(['--save', '--trace'])('the file of %s', (flag) => {
   });
 });
 
-describe('the exit code of a headless cluster', () => {
-  it('is that of the command, and the run is saved with what the command did', async () => {
+describe('headless exit code', () => {
+  it("matches the command's exit code, and the saved run includes the command's writes", async () => {
     const saved = join(folder, 'saved.play');
     expect(await run('--save', saved, '--', process.execPath, '-e', PUT)).toBe(3);
     const trace = /trace sha256 (\w+)/.exec(said)?.[1];
@@ -86,7 +86,7 @@ describe('the exit code of a headless cluster', () => {
     ]).toEqual([undefined, trace, 2]);
   });
 
-  it('is that of an npm script, which Windows starts through a .cmd shim', async () => {
+  it('matches the exit code of an npm script, which Windows starts through a .cmd shim', async () => {
     script('package.json', JSON.stringify({ scripts: { test: 'node check.mjs' } }));
     script(
       'check.mjs',
@@ -107,7 +107,7 @@ describe('the exit code of a headless cluster', () => {
     ).toBe(5);
   });
 
-  it('is 1 if a line of the file fails, which ends the command', async () => {
+  it('is 1 if a scenario line fails, and the command is terminated', async () => {
     const file = script('failing.play', 'play until leader\netcdctl get a\n  expect something\n');
     expect(await run(file, '--', process.execPath, '-e', WAIT)).toBe(1);
     expect(said).toContain('expected "something" in the output');
@@ -167,7 +167,7 @@ describe('the exit code of a headless cluster', () => {
     expect(said).toContain(message);
   });
 
-  it('is 1 where a port is taken, and the command is not begun', async () => {
+  it('is 1 if a port is in use, and the command is not started', async () => {
     const taken = createServer();
     await new Promise<void>((resolve) => taken.listen(0, '127.0.0.1', resolve));
     const address = taken.address();
@@ -178,7 +178,7 @@ describe('the exit code of a headless cluster', () => {
   });
 
   it.each(['--trace', '--save'])(
-    'is 1 at once where the file of %s cannot be written',
+    'is 1 immediately if the %s file is not writable',
     async (flag) => {
       for (const file of [join(folder, 'missing', 'file'), folder]) {
         expect(await run(flag, file)).toBe(1);
@@ -187,7 +187,7 @@ describe('the exit code of a headless cluster', () => {
     },
   );
 
-  it('is 1 for a file that cannot be read, and 127 for a command that is not there', async () => {
+  it('is 1 for an unreadable file and 127 for a missing command', async () => {
     expect(await run(join(folder, 'nothing.play'))).toBe(1);
     expect(await run('--', join(folder, 'nothing'))).toBe(127);
     expect(await run('--', 'no-such-command')).toBe(127);
@@ -197,7 +197,10 @@ describe('the exit code of a headless cluster', () => {
 });
 
 describe('--client-port with a scenario file', () => {
-  /** The last expectation fails, which ends the run at a fixed virtual time, so that its hash is reproducible. */
+  /**
+   * The last expectation fails, which ends the run at a fixed virtual time, so that its hash is
+   * reproducible.
+   */
   async function hashOf(lines: string, port: number): Promise<string | undefined> {
     said = '';
     expect(
@@ -233,7 +236,7 @@ describe('--client-port with a scenario file', () => {
   });
 });
 
-it('refuses to save a scenario that exceeds the limits of the reader', () => {
+it('rejects a scenario that is too large to be read back', () => {
   expect(whyUnreadable('é'.repeat(32 * 1024 * 1024))).toBeUndefined();
   expect(whyUnreadable('a'.repeat(32 * 1024 * 1024 + 1))).toBe(
     'a line can have at most 33554432 characters',

@@ -1,4 +1,7 @@
-/** `etcd-playground --headless`: the cluster, what is printed of it, the command beside it, and the exit code. */
+/**
+ * `etcd-playground --headless`: runs a cluster and an optional child command, prints a report and
+ * determines the exit code.
+ */
 
 import {
   accessSync,
@@ -41,7 +44,7 @@ function readFile(file: string): string | undefined {
   return undefined;
 }
 
-/** Checked at the start, so that a long run does not end without its file. */
+/** Checks an output file up front, so that a long run does not fail only when it is saved. */
 function isWritable(file: string | undefined): boolean {
   if (file === undefined) return true;
   try {
@@ -60,8 +63,8 @@ function isWritable(file: string | undefined): boolean {
 }
 
 /**
- * Applies `--client-port` to the host's ports only. The exception is a scenario that names those ports: its commands
- * run inside the simulation, so the simulated members must have the same ports.
+ * Applies `--client-port` to the host's ports only. The exception is a scenario that names those
+ * ports: its commands run inside the simulation, so the simulated members must have the same ports.
  */
 async function choosePorts(
   { cluster: given }: HeadlessArguments,
@@ -84,7 +87,7 @@ export async function runHeadless(given: HeadlessArguments): Promise<number> {
   if (text === undefined || ![given.trace, given.save].every(isWritable)) return 1;
   const ports = await choosePorts(given, text);
   const descriptor = given.trace === undefined ? undefined : openSync(given.trace, 'w');
-  // What the command beside it prints stands alone on standard output.
+  // Leave stdout to the child command, if there is one.
   const print = (said: string): void =>
     void (given.command.length > 0 ? process.stderr : process.stdout).write(said);
   const exports = [given.trace, given.save].filter((file) => file !== undefined);
@@ -133,9 +136,10 @@ export async function runHeadless(given: HeadlessArguments): Promise<number> {
       await Promise.race([beside.done, sleep(CTRL_C_MILLIS, undefined, { ref: false })]);
     await beside?.end();
     beside = undefined;
-    // The exit code of a command that was killed here does not count.
+    // Ignore the command's exit code if we killed it.
     if (!reportRun(given, text, end, print)) return wasEnded ? 1 : code || 1;
-    // A signal is the normal way to stop a cluster, but a command that was cut short has not passed.
+    // A signal is the normal way to stop a cluster, but a command that was cut short has not
+    // passed.
     const isCutShort = signal !== undefined && (given.command.length > 0 || signal === 'SIGPIPE');
     return code || (isCutShort ? signalExitCode(signal) : 0);
   } catch (error) {

@@ -1,4 +1,7 @@
-/** The events that stop a headless cluster from outside: a signal, or an output stream that was closed. */
+/**
+ * The events that stop a headless cluster from outside: a signal, or an output stream that was
+ * closed.
+ */
 
 import { setImmediate } from 'node:timers/promises';
 

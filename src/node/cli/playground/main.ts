@@ -1,4 +1,4 @@
-/** What `etcd-playground` and `npm start` both run. */
+/** Shared entry point of `etcd-playground` and `npm start`. */
 
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -14,7 +14,8 @@ const packageFolder = (): string => findPackageFolder(dirname(fileURLToPath(impo
 
 function version(): string {
   const text = readFileSync(join(packageFolder(), 'package.json'), 'utf8');
-  return (JSON.parse(text) as { readonly version: string }).version; // our own package.json
+  // This is our own package.json.
+  return (JSON.parse(text) as { readonly version: string }).version;
 }
 
 const BUILT: PageSource = {
@@ -23,7 +24,7 @@ const BUILT: PageSource = {
   port: 5170,
 };
 
-/** @returns the exit code */
+/** Runs the CLI and returns the exit code. */
 export async function main(args: readonly string[], page: PageSource = BUILT): Promise<number> {
   const read = readArguments(args, process.env);
   switch (read.type) {

@@ -2,7 +2,8 @@ import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
 /**
- * Returns the nearest folder with a package.json. The sources and the bundle are at different depths below it.
+ * Returns the nearest folder with a package.json. The sources and the bundle are at different
+ * depths below it.
  * @throws Error if there is none
  */
 export function findPackageFolder(

@@ -1,9 +1,10 @@
 /**
  * Finds and ends the processes that a command started, on POSIX systems.
  *
- * Node can give a child its own process group only together with a new session, which takes the terminal away from it.
- * Instead, the command gets a unique environment variable. Its descendants inherit it, so they can be found even after
- * their parent has exited or they have left the process group.
+ * Node can give a child its own process group only together with a new session, which takes the
+ * terminal away from it. Instead, the command gets a unique environment variable. Its descendants
+ * inherit it, so they can be found even after their parent has exited or they have left the process
+ * group.
  */
 
 import { spawnSync } from 'node:child_process';
@@ -77,7 +78,9 @@ function send(pids: Iterable<number>, signal: NodeJS.Signals): void {
   }
 }
 
-/** Returns a new name for the variable that marks a tree. Names differ, so that trees can be nested. */
+/**
+ * Returns a new name for the variable that marks a tree. Names differ, so that trees can be nested.
+ */
 export const newTreeMarker = (): string => `ETCD_PLAYGROUND_${randomUUID().replaceAll('-', '')}`;
 
 /** Returns the running processes that are marked or already known, with their descendants. */
@@ -92,8 +95,8 @@ function findTree(marker: string, known: ReadonlySet<number>): ReadonlySet<numbe
 }
 
 /**
- * Sends SIGTERM to a tree, and SIGKILL to the processes that outlive the grace period. Yields the milliseconds to
- * sleep, so that it can also run in an `exit` handler.
+ * Sends SIGTERM to a tree, and SIGKILL to the processes that outlive the grace period. Yields the
+ * milliseconds to sleep, so that it can also run in an `exit` handler.
  * @param root the command itself, if it is still running
  */
 export function* endTree(

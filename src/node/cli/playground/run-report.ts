@@ -20,7 +20,10 @@ function isExpectation(line: string): boolean {
   );
 }
 
-/** Prints where the scenario stopped. Returns true if the rest of it was merely scheduled for later. */
+/**
+ * Prints where the scenario stopped. Returns true unless a condition was still pending or an
+ * expectation went unchecked.
+ */
 function reportUnfinished(
   file: string,
   text: string,
@@ -45,7 +48,10 @@ function reportUnfinished(
   return problems.length === 0;
 }
 
-/** Writes the run as a scenario file, unless it could not be replayed. Returns whether it was written. */
+/**
+ * Writes the run as a scenario file, unless it could not be replayed. Returns whether it was
+ * written.
+ */
 function saveRun(file: string, sim: Simulator): boolean {
   const script = sim.isRecorded ? runScript(sim) : undefined;
   const problem =
@@ -57,7 +63,11 @@ function saveRun(file: string, sim: Simulator): boolean {
   return problem === undefined;
 }
 
-/** @param text the scenario @returns whether the run passed */
+/**
+ * Reports the outcome and saves the run if requested.
+ * @param text the scenario source
+ * @returns whether the run passed
+ */
 export function reportRun(
   { file, save }: HeadlessArguments,
   text: string,

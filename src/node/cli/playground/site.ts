@@ -1,4 +1,4 @@
-/** `etcd-playground`: serves the page, says where it is, and opens it in the browser. */
+/** `etcd-playground`: serves the page, prints its URL and opens it in the browser. */
 
 import { readFileSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
@@ -17,10 +17,13 @@ import { freeClientPort } from '#node/server/ports/free-ports.ts';
 import { serveSite, type OpenPageFiles, type ServedSite } from '#node/server/page/site.ts';
 import { PageConnection } from '#node/server/page/page-connection.ts';
 
-/** Where the page comes from, and its usual address. A browser stores runs by that address, so it never changes. */
+/**
+ * Source of the page's files and its default address. The address must never change, because
+ * browsers store saved runs per origin.
+ */
 export interface PageSource {
   readonly openFiles: OpenPageFiles;
-  /** What 127.0.0.1 is called in it. */
+  /** Host name used for 127.0.0.1 in the URL. */
   readonly loopback: string;
   readonly port: number;
 }
@@ -29,7 +32,7 @@ const EXIT_DELAY_MILLIS = 500;
 const LOCAL = /^http:\/\/(?:127\.0\.0\.1|localhost|\[::1\]):/;
 const EVERYWHERE = new Set(['0.0.0.0', '::']);
 
-/** Addresses under which the page is reached; the first one is that of this machine itself. */
+/** Returns the URLs of the page, starting with the one for the local machine. */
 function addressesOf(host: string, port: number, loopback: string): readonly string[] {
   const names = EVERYWHERE.has(host)
     ? [
@@ -69,7 +72,10 @@ const stopped = (): Promise<void> =>
       process.once(signal, () => resolve());
   });
 
-/** What the command line says of a cluster, as a page would. @throws Error if a file cannot be read */
+/**
+ * Converts the CLI's connection flags to the query that the page would send.
+ * @throws Error if a file cannot be read
+ */
 function queryOf(
   endpoints: readonly string[],
   { cacert, cert, key, user = '', password = '' }: SiteArguments['access'] = {},
@@ -90,13 +96,16 @@ function queryOf(
   };
 }
 
-/** @throws Error if something is no certificate or key */
+/**
+ * Creates a reader for a remote cluster.
+ * @throws Error if a certificate or key is invalid
+ */
 function readerFor(query: AttachQuery, mayWrite: boolean): RealClusterReader {
   const user = query.user === '' ? undefined : { name: query.user, password: query.password };
   return readerFrom(readEndpoints(query.endpoints, query), readAccess(query), user, mayWrite);
 }
 
-/** What the user can do with the page. */
+/** Returns the startup message that describes how to use the page. */
 function introduction(
   { attach, write }: SiteArguments,
   hasClientPorts: boolean,
@@ -119,7 +128,8 @@ export async function runSite(
   version: string,
 ): Promise<number> {
   const wanted = given.port ?? port;
-  // A copy of a real cluster keeps off the usual ports: that cluster may have them, and its clients dial them.
+  // A simulated copy of a remote cluster avoids the default ports, because the remote cluster and
+  // its clients may be using them.
   const wantedClientPort = given.clientPort ?? (given.attach === undefined ? undefined : 0);
   const clientPort =
     wantedClientPort === 0 ? await freeClientPort(HOST_PORTS_MAX) : wantedClientPort;
@@ -162,7 +172,7 @@ export async function runSite(
   })
     .flatMap(([name, value]) => (value === undefined ? [] : `${name}=${value}`))
     .join('&');
-  // Only a page on this machine has the client ports.
+  // Client ports are only available to a page on the local machine.
   const address = LOCAL.test(plain) ? `${plain}?${query}` : plain;
   const done = stopped();
   console.log(
@@ -182,7 +192,8 @@ export async function runSite(
   await done;
   await connection.close();
   await site.close();
-  // grpc-js cannot abort a TCP connect, so an unreachable member would keep the process alive for minutes.
+  // grpc-js cannot abort a TCP connect, so an unreachable member would keep the process alive for
+  // minutes.
   setTimeout(() => process.exit(), EXIT_DELAY_MILLIS).unref();
   return 0;
 }

@@ -1,9 +1,12 @@
-/** Puts an output in the order in which it was recorded: what real etcd prints in any order is sorted on both sides. */
+/**
+ * Normalizes output for comparison with a recording. Output that etcd prints in arbitrary order is
+ * sorted on both sides.
+ */
 
 import { scanJson, type JsonNode } from '#etcd/api/json/scan.ts';
 import type { Flag } from '#node/conformance/etcd/transcript.ts';
 
-/** Applies the flags of a step to one stream of its output. */
+/** Applies a step's sort flags to one of its output streams. */
 export function canonical(output: string, flags: ReadonlySet<Flag>): string {
   let text = output.replaceAll('\r', '');
   if (flags.has('sortlines')) text = sortLines(text);
@@ -21,8 +24,9 @@ export function canonical(output: string, flags: ReadonlySet<Flag>): string {
 const BLANK_BEHIND = /("(?:[^"\\]|\\\\.)*")|([,:]) +(?=["{\\[0-9tfn-])/g;
 
 /**
- * The newer gateway puts blanks behind separators in some builds and not in others: the recorder took them out of lines
- * that are one JSON object, and out of a text with escaped quotes too.
+ * Removes spaces after JSON separators, as the recorder does, because only some builds of the newer
+ * gateway emit them. Applies to lines that consist of one JSON object, including those with escaped
+ * quotes.
  */
 export const withoutBlanks = (text: string): string =>
   text.replace(/^\{".*\}[ \t]*$/gm, (line) =>
@@ -32,7 +36,7 @@ export const withoutBlanks = (text: string): string =>
     ),
   );
 
-/** The client library's own log lines are no part of what etcdctl says. */
+/** Removes the client library's log lines, which are not part of etcdctl's own output. */
 export const withoutClientLog = (text: string): string =>
   text.replace(/^\{"level":"(?:warn|info)".*\n?/gm, '');
 
@@ -105,7 +109,7 @@ const sortLeaseKeys = (text: string): string =>
     )
     .replace(/(?:^"Key" : .*\n){2,}/gm, (rows) => sortLines(rows));
 
-/** Rewrites the first JSON object of a text, keeping every number as it is spelled. */
+/** Transforms the first JSON object in a text, preserving number literals exactly. */
 function overJson(text: string, change: (node: JsonNode) => JsonNode): string {
   const match = /\{".*\}/s.exec(text);
   if (match === null) return text;

@@ -1,13 +1,16 @@
-/** `conformance gateway`: recorded random requests to the JSON gateway, one a line; every response must be equal. */
+/**
+ * `conformance gateway`: replays recorded random requests to the JSON gateway, one per line, and
+ * checks that every response matches.
+ */
 
 import { isRecord } from '#base/serializable.ts';
 import { Lab, labOptions } from '#node/conformance/etcd/lab.ts';
 import { countFiles, filesUnder } from '#node/conformance/etcd/run.ts';
 import type { ConformanceCount } from '#node/conformance/raft/run.ts';
 
-/** A remaining time to live may be this much less than the recorded one, in seconds. */
+/** Allowed difference between the actual and the recorded remaining TTL, in seconds. */
 const TTL_SLACK = 5n;
-/** Fields of a header that recordings lack. */
+/** Header fields that the recordings omit. */
 const LEFT_OUT: ReadonlySet<string> = new Set(['cluster_id', 'member_id', 'raft_term']);
 const PROBLEMS_SHOWN_MAX = 5;
 const STATUS_MARK = '\n#status ';
@@ -26,7 +29,10 @@ function parseRecorded(line: string): Recorded {
   return { path: value['path'], status: value['status'], req: value['req'], resp: value['resp'] };
 }
 
-/** Where two JSON values differ, as a path; undefined if they are equal. */
+/**
+ * Describes the first difference between two JSON values, with its path. Returns undefined if they
+ * are equal.
+ */
 export function difference(expected: unknown, actual: unknown, where = ''): string | undefined {
   if (Array.isArray(expected) && Array.isArray(actual)) {
     if (expected.length !== actual.length)
@@ -55,11 +61,14 @@ export function difference(expected: unknown, actual: unknown, where = ''): stri
     : `${where}: ${JSON.stringify(expected)}, not ${JSON.stringify(actual)}`;
 }
 
-/** The etcd that answered: the folders above the file name it. Without a name it is the first that was recorded. */
+/**
+ * Returns the recorded etcd version from the file's parent folders. Defaults to the first version
+ * that was recorded.
+ */
 const versionOf = (path: string): string =>
   /(?:^|[\\/])(\d+\.\d+\.\d+)(?=[\\/])(?!.*[\\/]\d+\.\d+\.\d+[\\/])/.exec(path)?.[1] ?? '3.4.23';
 
-/** Only version 1 of the gateway says `error` beside the message. */
+/** Detects the gateway version. Only version 1 includes an `error` field next to the message. */
 const gatewayOf = (text: string, version: string): string =>
   version.startsWith('3.4') || text.includes('"resp":{"error":') ? '1' : '2';
 
@@ -116,7 +125,7 @@ function ask(lab: Lab, { path, req, status, resp }: Recorded): string | undefine
   return difference(resp, actual);
 }
 
-/** Replays all recorded sequences of these files and folders. */
+/** Replays every recorded request sequence in these files and folders. */
 export function runGatewayConformance(
   paths: readonly string[],
   out: (line: string) => void,

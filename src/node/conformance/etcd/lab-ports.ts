@@ -1,6 +1,6 @@
 /**
- * Real client ports in front of a {@link Lab}. Virtual time passes only while calls are served and when a recording
- * says so, so that a remaining TTL does not depend on how long this machine takes to start a program.
+ * Exposes a {@link Lab} on real client ports. Virtual time advances only while calls are served or
+ * when the recording requires it, so remaining TTLs do not depend on process startup time.
  */
 
 import type { Lab } from '#node/conformance/etcd/lab.ts';
@@ -9,22 +9,22 @@ import { MemberPorts } from '#node/server/ports/member-ports.ts';
 import { ExternalClients } from '#sim/external-clients/clients.ts';
 import { placesOf } from '#sim/external-clients/places.ts';
 
-/** Virtual time that follows each input: enough for a write to be committed and answered. */
+/** Virtual time to advance after each input, long enough to commit a write and respond. */
 const SERVE_MICROS = 15_000;
 const TICK_MILLIS = 20;
-/** How much faster time passes for a client that only waits. */
+/** Speedup factor while a client is only waiting. */
 const HURRY = 50;
 
-/** Mutable; open until {@link LabPorts.close}. */
+/** Client ports that stay open until {@link LabPorts.close}. Mutable. */
 export class LabPorts {
   readonly #lab: Lab;
   readonly #clients = new ExternalClients();
   readonly #ports: MemberPorts;
   #failure: Error | undefined;
   #serving: NodeJS.Immediate | undefined;
-  /** How often clients have sent something. */
+  /** Number of inputs received from clients. */
   inputs = 0;
-  /** How many connections have sent something. */
+  /** Number of connections that have sent data. */
   connections = 0;
 
   constructor(lab: Lab) {
@@ -33,21 +33,25 @@ export class LabPorts {
     this.#ports = new MemberPorts(this.#backend(), (_port, error) => (this.#failure = error));
   }
 
-  /** Opens the ports of the running members and closes the others. @throws Error if one is taken */
+  /**
+   * Opens the ports of running members and closes the rest.
+   * @throws Error if a port is in use
+   */
   async update(): Promise<void> {
     this.#ports.update(placesOf(this.#lab.sim));
     await this.#ports.opened();
     if (this.#failure !== undefined) throw this.#failure;
   }
 
-  /** Whether the cluster has been given all that was sent. */
+  /** Whether all received input has been submitted to the cluster. */
   get isIdle(): boolean {
     return this.#serving === undefined;
   }
 
   /**
-   * Waits for a command. While a call that it opened is unanswered, virtual time follows the wall clock.
-   * @param mayHurry no client looks at the wall clock, so that time may run ahead of it
+   * Waits for a command. Virtual time follows the wall clock while one of the command's calls is
+   * pending.
+   * @param mayHurry whether virtual time may run ahead because no client depends on the wall clock
    */
   async during<T>(command: Promise<T>, mayHurry = false): Promise<T> {
     const openCalls = () =>
@@ -80,7 +84,7 @@ export class LabPorts {
             this.inputs++;
             this.#serving ??= setImmediate(() => this.#serve());
           },
-          // Submitted with the next input.
+          // The close is submitted along with the next input.
           close: () => line.close(),
           isSilent: () => false,
         };

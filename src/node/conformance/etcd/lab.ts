@@ -1,6 +1,7 @@
 /**
- * A simulated cluster for recorded sessions: commands run as processes of one client, virtual time jumps. Latencies are
- * small, so that a command takes a few milliseconds as on the recorder's machine.
+ * Simulated cluster for replaying recorded sessions. Commands run as processes of a single client,
+ * and virtual time skips ahead. Latencies are low so that a command takes a few milliseconds, as it
+ * did when recorded.
  */
 
 import { lex } from '#terminal/text/lexer.ts';
@@ -15,20 +16,20 @@ import { newRunSpec } from '#sim/run/spec.ts';
 import { isRunning } from '#sim/state/sim-state.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 
-/** What a process said and how it ended. */
+/** Output and exit status of a process. */
 export interface ProcessOutput {
   readonly stdout: string;
   readonly stderr: string;
-  /** As transcripts write it: `1`, `signal INT`, `timeout`. */
+  /** Exit status in transcript notation: `1`, `signal INT` or `timeout`. */
   readonly code: string;
 }
 
-/** Longest virtual time of a command, µs. */
+/** Time limit for a command, in virtual µs. */
 const COMMAND_MICROS_MAX = 60 * MICROS_PER_SECOND;
 const READY_MICROS_MAX = 20 * MICROS_PER_SECOND;
 const MILLI = 1000;
 
-/** Bytes as text; those that are no UTF-8 as `\xNN`, as the recorder writes them. */
+/** Decodes UTF-8, escaping invalid bytes as `\xNN` like the recorder. */
 export function textOf(chunks: readonly Uint8Array[]): string {
   const bytes = Buffer.concat(chunks);
   const text = bytes.toString('utf8');
@@ -50,18 +51,20 @@ interface Streams {
   readonly stderr: Uint8Array[];
 }
 
-/** What a recorded session says of its cluster. */
+/** Cluster settings of a recorded session. */
 export interface RecordedCluster {
   /** `single` or `three`. */
   readonly cluster: string;
-  /** Of etcd, such as `3.5.16`. */
+  /** etcd version, such as `3.5.16`. */
   readonly version: string;
   /** Version of the JSON gateway. */
   readonly gateway: string;
   readonly args: readonly string[];
 }
 
-/** The options of a cluster of the recorder; a text says what is not modelled. */
+/**
+ * Returns the run options for a recorded cluster, or an error message if a setting is not modeled.
+ */
 export function labOptions({
   cluster,
   version,
@@ -93,7 +96,7 @@ export function labOptions({
   return options;
 }
 
-/** Mutable; one for each recorded file. */
+/** Simulated cluster for one recorded file. Mutable. */
 export class Lab {
   readonly #host = createEtcdHost();
   readonly #sim: Simulator;
@@ -118,7 +121,7 @@ export class Lab {
     return this.#sim;
   }
 
-  /** Ends all members. */
+  /** Shuts down all members. */
   dispose(): void {
     this.#host.dispose();
   }
@@ -128,7 +131,10 @@ export class Lab {
     this.#sim.complete(work.map((one) => performWork(this.#host, one)));
   }
 
-  /** Plays until the condition holds. @returns false if it did not within `micros` */
+  /**
+   * Runs the simulation until the condition holds.
+   * @returns false if it did not hold within `micros`
+   */
   #until(condition: () => boolean, micros: number): boolean {
     const end = this.#sim.now + micros;
     while (!condition()) {
@@ -142,12 +148,12 @@ export class Lab {
     return true;
   }
 
-  /** Lets virtual time pass, µs. */
+  /** Advances virtual time by `micros`. */
   pass(micros: number): void {
     this.#until(() => false, Math.round(micros));
   }
 
-  /** @throws Error with the world's refusal */
+  /** @throws Error if the simulator rejects the command */
   #submit(command: SimCommand): void {
     const result = this.#sim.submit(command);
     if (result.type === 'error') throw new Error(result.message);
@@ -155,8 +161,8 @@ export class Lab {
   }
 
   /**
-   * Brings the fresh cluster to where recordings begin: a leader, the cluster version, one health probe for each
-   * member, a whole second.
+   * Brings a new cluster to the state in which recordings start: a leader is elected, the cluster
+   * version is set, each member has been probed for health, and the time is a whole second.
    */
   begin(leader: string | undefined): void {
     if (leader !== undefined) {
@@ -192,7 +198,7 @@ export class Lab {
     throw new Error(`${name} is not healthy`);
   }
 
-  /** Runs a program to its end. */
+  /** Runs a program to completion. */
   run(
     argv: readonly string[],
     stdin = '',
@@ -202,13 +208,19 @@ export class Lab {
     return this.#end(process, COMMAND_MICROS_MAX);
   }
 
-  /** Runs a recorded command. @throws Error if it is no command here */
+  /**
+   * Runs a recorded command line.
+   * @throws Error if it is not a valid simple command
+   */
   command(line: string, stdin = ''): ProcessOutput {
     const { argv, env } = this.#words(line);
     return this.run(argv, stdin, env);
   }
 
-  /** Starts a recorded command; its input stays open after the text. @returns the name of its process */
+  /**
+   * Starts a recorded command and leaves its stdin open after writing `stdin`.
+   * @returns the process name
+   */
   background(line: string, stdin: string): string {
     const { argv, env } = this.#words(line);
     const process = this.#start(argv, undefined, env);
@@ -217,12 +229,15 @@ export class Lab {
     return process;
   }
 
-  /** Starts a program without input. @returns the name of its process, for {@link finish} */
+  /**
+   * Starts a program with empty stdin.
+   * @returns the process name, for {@link finish}
+   */
   launch(argv: readonly string[]): string {
     return this.#start(argv, '', {});
   }
 
-  /** Waits for the end of a process, after a signal if there is one. */
+  /** Sends the signal, if any, and waits for the process to exit. */
   finish(process: string, signal: 'INT' | 'TERM' | undefined): ProcessOutput {
     if (signal !== undefined && !this.#sim.core.exits.has(process))
       this.#submit({ type: 'signal', process, signal });
@@ -281,7 +296,10 @@ export class Lab {
     return { stdout: textOf(streams.stdout), stderr: textOf(streams.stderr), code: words };
   }
 
-  /** Something done to members. @throws Error for an unknown one */
+  /**
+   * Performs an operation on members, such as kill or restart.
+   * @throws Error if the operation is unknown
+   */
   operate([what = '', ...names]: readonly string[]): void {
     switch (what) {
       case 'kill':

@@ -1,8 +1,10 @@
-/** Placeholders of transcripts, `{{type[:lo-hi][ NAME]}}`: what they match, and the names that they bind. */
+/** Matching and binding of transcript placeholders, `{{type[:lo-hi][ NAME]}}`. */
 
 import { patternText } from '#base/text/pattern-text.ts';
 
-/** Values by name; numbers as bigint, so that a hexadecimal and a decimal spelling are one. */
+/**
+ * Bound values by name. Numbers are bigints so that hexadecimal and decimal forms compare equal.
+ */
 export type Bindings = Map<string, bigint | string>;
 
 const PATTERNS: Readonly<Record<string, string>> = {
@@ -34,7 +36,10 @@ function read(type: string, text: string): bigint | string {
   return type === 'decid' || type === 'int' ? BigInt(text) : text;
 }
 
-/** Puts bound values into a command or an input. @throws Error for a name that is not bound */
+/**
+ * Substitutes bound values into a command or its input.
+ * @throws Error if a name is unbound
+ */
 export function substitute(text: string, bindings: Bindings): string {
   return text.replace(PLACEHOLDER, (_, type: string, _lo, _hi, name: string | undefined) => {
     const value = bindings.get(name ?? '');
@@ -51,7 +56,10 @@ interface Hole {
   readonly name: string | undefined;
 }
 
-/** Why an output does not fit; undefined if it does, and its names are bound then. */
+/**
+ * Returns why the output does not match. On a match, binds the placeholder names and returns
+ * undefined.
+ */
 export function mismatch(expected: string, actual: string, bindings: Bindings): string | undefined {
   const holes: Hole[] = [];
   let pattern = '';

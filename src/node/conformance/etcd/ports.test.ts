@@ -1,6 +1,6 @@
 /**
- * The real etcdctl and curl print through the client ports of a cluster what they printed when they spoke to a real
- * etcd.
+ * Checks that the real etcdctl and curl print the same output against the simulator's client ports
+ * as they did against real etcd.
  */
 
 import { spawnSync } from 'node:child_process';
@@ -33,7 +33,10 @@ const SESSIONS: Readonly<Record<string, readonly string[]>> = {
   '3.5.16': [...own('3.5/txn-compare', '3.5/gw-txn'), ...recorded('3.5.16/transcripts')],
 };
 
-/** About how many seconds a session waits, for timeouts of clients and for an etcdctl in the background. */
+/**
+ * Estimates the seconds that a session spends waiting for client timeouts and background etcdctl
+ * processes.
+ */
 function waitOf(file: string): number {
   const text = readFileSync(file, 'utf8');
   return (
@@ -42,12 +45,12 @@ function waitOf(file: string): number {
   );
 }
 
-// They run side by side, and those that wait begin first.
+// Sessions run concurrently, so start the slowest first.
 const CASES = ETCDCTL_RELEASES.flatMap((release) =>
   (SESSIONS[release.version] ?? []).map((file) => ({ release, file, wait: waitOf(file) })),
 ).toSorted((a, b) => b.wait - a.wait);
 
-describe.concurrent('a recorded session through the ports', () => {
+describe.concurrent('recorded sessions over real client ports', () => {
   it('covers every 3.4 and 3.5 session in testdata', () => {
     expect(CASES.filter(({ file }) => file.startsWith(RECORDINGS)).length).toBeGreaterThanOrEqual(
       110,

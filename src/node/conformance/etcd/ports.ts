@@ -1,6 +1,7 @@
 /**
- * `conformance ports`: recorded sessions of etcd, replayed through real client ports by curl and by the real etcdctl of
- * the recorded release. The cluster listens on free ports, which stand for the usual ones in commands and output.
+ * `conformance ports`: replays recorded etcd sessions over real client ports, using curl and the
+ * etcdctl of the recorded release. The cluster listens on free ports, which are mapped to and from
+ * the default ports in commands and output.
  */
 
 import { readFileSync } from 'node:fs';
@@ -28,7 +29,10 @@ import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { freeClientPort, SHORT_PORTS } from '#node/server/ports/free-ports.ts';
 import { ETCDCTL_RELEASES } from '#node/server/testing/etcd-releases.ts';
 
-/** Steps that are not run, with the reason. None of them changes the cluster. `docs/headless.md` lists them too. */
+/**
+ * Skipped steps and the reason for each. None of them modifies the cluster. Also listed in
+ * `docs/headless.md`.
+ */
 const LEFT_OUT: readonly (readonly [RegExp, string])[] = [
   [/^curl [^']*:2[345]80\//, 'peer ports are not open'],
   [
@@ -37,14 +41,14 @@ const LEFT_OUT: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
-/** As the recorder waits after it starts a command in the background, and before a signal. */
+/** The recorder's delays after starting a background command and before sending a signal. */
 const SETTLE_MILLIS = 600;
 const SIGNAL_MILLIS = 400;
-/** How long a background command may take to send its first request, or to print what it was sent. */
+/** Time allowed for a background command to send its first request or print a response. */
 const PATIENCE_MILLIS = 10_000;
-/** In the place of the clients' own timeouts of a few seconds, which a busy machine exceeds. */
+/** Replaces the clients' default timeouts of a few seconds, which a busy machine can exceed. */
 const TIMEOUT_SECONDS = 60;
-/** For a curl that is to print what comes, and then time out. */
+/** Timeout for a curl command that is expected to print its output and then time out. */
 const CURL_SECONDS = 5;
 const POLL_MILLIS = 20;
 const MEMBERS_MAX = 3;
@@ -53,7 +57,10 @@ const USUAL_PORT = 2379;
 const PORT_STEP = 100;
 const ADDRESS = /\b(127\.0\.0\.1|localhost):(\d{4})\b/g;
 
-/** Client ports from another one on. They have as many digits as the usual ones, so that tables come out as wide. */
+/**
+ * Maps between the default client ports and the ones in use. Both have the same number of digits,
+ * so table widths are unaffected.
+ */
 class OtherPorts {
   readonly first: number;
 
@@ -79,11 +86,11 @@ class OtherPorts {
   }
 }
 
-/** Whether the recorded client gave up waiting; 28 is curl's code for that. */
+/** Returns whether the recorded client timed out. Exit code 28 is curl's timeout. */
 const timesOut = ({ stderr, code }: Expected): boolean =>
   stderr.includes('deadline exceeded') || code === '28';
 
-/** The same command, with timeouts that the load of this machine does not reach. */
+/** Returns the command with timeouts long enough for a heavily loaded machine. */
 function patient(given: Invocation, isTimeoutWanted: boolean): Invocation {
   const { program, args, env } = given;
   if (program === 'curl') {
@@ -104,8 +111,8 @@ function patient(given: Invocation, isTimeoutWanted: boolean): Invocation {
 }
 
 /**
- * Waits until the condition holds, or gives up when the program has long been idle: the comparison that follows shows
- * what is missing.
+ * Waits until the condition holds or the program has been idle for too long. In the latter case,
+ * the comparison that follows reports the missing output.
  */
 async function waitFor({ child }: Running, holds: () => boolean): Promise<void> {
   for (
@@ -121,11 +128,11 @@ interface Setup {
   readonly served: LabPorts;
   readonly ports: OtherPorts;
   readonly etcdctl: string;
-  /** The recorder took the newer gateway's blanks out. */
+  /** Whether the recorder stripped the newer gateway's spaces. */
   readonly isCompact: boolean;
 }
 
-/** Mutable; one for each recorded file. */
+/** Replay state for one recorded file. Mutable. */
 class PortSession {
   readonly #setup: Setup;
   readonly #processes = new Processes();
@@ -150,7 +157,7 @@ class PortSession {
       .slice(0, first)
       .map((word) => [word.slice(0, word.indexOf('=')), word.slice(word.indexOf('=') + 1)]);
     const env: Record<string, string> = { ETCDCTL_API: '3' };
-    // etcdctl refuses to be told twice.
+    // etcdctl rejects endpoints given in both a flag and the environment.
     if (!words.some((word) => word.startsWith('--endpoint')))
       env['ETCDCTL_ENDPOINTS'] =
         `${words.includes('ETCDCTL_API=2') ? 'http://' : ''}127.0.0.1:${ports.first}`;
@@ -221,7 +228,7 @@ class PortSession {
     const { lab, served } = this.#setup;
     const before = served.connections;
     const invocation = this.#invocation(command, stdin);
-    // curl sends one request, and has no timeout unless the recording wants one.
+    // curl sends a single request and has no timeout unless the recording sets one.
     const isCurl = invocation.program === 'curl';
     const running = this.#processes.start(isCurl ? invocation : patient(invocation, false));
     this.#background.set(name, running);
@@ -233,7 +240,10 @@ class PortSession {
     lab.pass(SETTLE_MILLIS * 1000);
   }
 
-  /** Time must not jump then: an etcdctl in the background renews its lease by the wall clock. */
+  /**
+   * Whether etcdctl is running in the background. If so, time must not skip ahead, because it
+   * renews its lease by the wall clock.
+   */
   get #isEtcdctlRunning(): boolean {
     const children = Array.from(this.#background.values(), ({ child }) => child);
     return children.some(
@@ -251,7 +261,9 @@ class PortSession {
     }
   }
 
-  /** Until a background command has stopped sending, and not for lack of a processor. */
+  /**
+   * Waits until a background command has stopped sending and is not merely waiting for CPU time.
+   */
   async #untilQuiet({ child }: Running): Promise<void> {
     const { served } = this.#setup;
     for (let quiet = 0; quiet < SETTLE_MILLIS;) {
@@ -262,7 +274,11 @@ class PortSession {
   }
 }
 
-/** @param note is told of each step that is left out. @returns what differs, as lines to print */
+/**
+ * Replays one transcript.
+ * @param note called for each skipped step
+ * @returns the differences, as lines to print
+ */
 async function replay(
   { steps, leader, ...recorded }: Transcript,
   note: (line: string) => void,
@@ -305,7 +321,7 @@ async function replay(
   return problems;
 }
 
-/** Replays all transcripts of these files and folders. */
+/** Replays every transcript in these files and folders. */
 export async function runPorts(
   paths: readonly string[],
   out: (line: string) => void,

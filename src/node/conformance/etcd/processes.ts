@@ -1,4 +1,4 @@
-/** The real programs of a recorded session, in a folder of their own. */
+/** Runs the real programs of a recorded session in a temporary folder. */
 
 import { spawn, type ChildProcess, type ChildProcessWithoutNullStreams } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
@@ -9,11 +9,11 @@ import type { Readable } from 'node:stream';
 
 import { textOf, type ProcessOutput } from '#node/conformance/etcd/lab.ts';
 
-/** Against what hangs. */
+/** Guards against hung commands. */
 const COMMAND_MILLIS_MAX = 180_000;
-/** A Go program that lives for milliseconds starts faster with one thread and no collector. */
+/** A short-lived Go program starts faster with one thread and no garbage collector. */
 const ENVIRONMENT = { PATH: process.env['PATH'], GOMAXPROCS: '1', GOGC: 'off' };
-/** The shell prints it on both streams after a command, followed by the exit code. */
+/** Marker that the shell prints to both streams after a command, followed by the exit code. */
 const END = randomUUID();
 const CODE_DIGITS = 3;
 const INPUT = '.input';
@@ -51,7 +51,10 @@ function readCommand(stream: Readable): Promise<{ readonly text: string; readonl
   });
 }
 
-/** Whether a thread of it runs, or waits for a processor or the disk. Only Linux tells. */
+/**
+ * Returns whether any thread of the process is running or waiting for CPU or disk. Only works on
+ * Linux.
+ */
 export function isBusy({ pid }: ChildProcess): boolean {
   try {
     return readdirSync(`/proc/${pid}/task`).some((task) =>
@@ -62,13 +65,16 @@ export function isBusy({ pid }: ChildProcess): boolean {
   }
 }
 
-/** Mutable; until {@link Processes.end}. */
+/** Child processes of one session. Mutable; call {@link Processes.end} to clean up. */
 export class Processes {
   readonly #folder = mkdtempSync(join(tmpdir(), 'recorded-'));
   readonly #started: ChildProcess[] = [];
   #shell: ChildProcessWithoutNullStreams | undefined;
 
-  /** Runs a program to its end, one at a time. A shell starts it: forking Node costs as much as the program. */
+  /**
+   * Runs a program to completion, one at a time. A persistent shell starts it, because forking Node
+   * costs as much as running the program.
+   */
   async run({ program, args, env, stdin }: Invocation): Promise<ProcessOutput> {
     if (process.platform === 'win32') {
       // Windows has neither sh nor process groups.
@@ -92,7 +98,8 @@ export class Processes {
     );
     const timer = setTimeout(() => {
       this.#shell = undefined;
-      if (shell.pid !== undefined) process.kill(-shell.pid, 'SIGKILL'); // its group, with the program
+      // Kill the whole process group, including the program.
+      if (shell.pid !== undefined) process.kill(-shell.pid, 'SIGKILL');
     }, COMMAND_MILLIS_MAX);
     const [stdout, stderr] = await Promise.all([
       readCommand(shell.stdout),
@@ -101,7 +108,7 @@ export class Processes {
     return { stdout: stdout.text, stderr: stderr.text, code: stdout.code };
   }
 
-  /** Starts a program in the background; its input stays open. */
+  /** Starts a program in the background and leaves its stdin open. */
   start({ program, args, env, stdin }: Invocation): Running {
     const child = spawn(program, args, {
       cwd: this.#folder,
@@ -113,7 +120,7 @@ export class Processes {
     const [stdout, stderr]: [Buffer[], Buffer[]] = [[], []];
     child.stdout.on('data', (data: Buffer) => stdout.push(data));
     child.stderr.on('data', (data: Buffer) => stderr.push(data));
-    child.stdin.on('error', () => undefined); // it has ended without reading
+    child.stdin.on('error', () => undefined); // The process exited without reading its input.
     child.stdin.write(stdin);
     const printed = () => ({ stdout: textOf(stdout), stderr: textOf(stderr) });
     const outcome = new Promise<ProcessOutput>((resolve, reject) => {

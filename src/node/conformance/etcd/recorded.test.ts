@@ -5,12 +5,12 @@ import { filesUnder, runEtcdConformance } from '#node/conformance/etcd/run.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
 
 /**
- * Sessions of etcd 3.4.23 and, in `3.5`, of 3.5.16 that were recorded for what their etcdctl was seen to do where ours
- * did otherwise, or could.
+ * Recorded sessions of etcd 3.4.23 and (in `3.5`) 3.5.16. They cover cases where our etcdctl
+ * differed, or might differ, from the real one.
  */
 const FOLDER = fileURLToPath(new URL('../../../../testdata/transcripts', import.meta.url));
 
-describe('what etcdctl and curl print is what the real ones printed', () => {
+describe('simulated etcdctl and curl match the recorded output', () => {
   it.each(
     nonEmpty(filesUnder(FOLDER, '.txt'), 'sessions').map((path) => [
       path.slice(FOLDER.length + 1),

@@ -4,8 +4,8 @@ import { difference } from '#node/conformance/etcd/gateway.ts';
 import { mismatch, substitute, type Bindings } from '#node/conformance/etcd/placeholders.ts';
 import { replayTranscript } from '#node/conformance/etcd/run.ts';
 
-describe('a replayed session', () => {
-  it('passes when all is as recorded, whoever wrote it', () => {
+describe('replayTranscript', () => {
+  it('passes when all output matches the transcript', () => {
     const session = [
       '@etcd 3.4.23',
       '@cluster single',
@@ -26,7 +26,7 @@ describe('a replayed session', () => {
     expect(replayTranscript(`${session.join('\n')}\n`)).toEqual([]);
   });
 
-  it('shows what differs: output, error, exit status', () => {
+  it('reports differences in output and exit status', () => {
     const problems = replayTranscript('@cluster single\n$ etcdctl put foo bar\n1 ok\n= 3\n').join(
       '\n',
     );
@@ -41,13 +41,13 @@ describe('a replayed session', () => {
     ['a line before any step', '1 text\n', 'before the first step'],
     ['a flag that is not modelled', '@args --no-such-flag\n$ etcdctl version\n', 'not modelled'],
     ['a name that is not bound', '$ etcdctl get {{hexid X}}\n', 'X is not bound'],
-  ])('names %s', (_name, text, problem) => {
+  ])('reports %s', (_name, text, problem) => {
     expect(replayTranscript(text).join('\n')).toContain(problem);
   });
 });
 
 describe('placeholders', () => {
-  it('bind a number once, in two notations', () => {
+  it('bind a number once for both hexadecimal and decimal notation', () => {
     const bindings: Bindings = new Map();
     expect(mismatch('id {{hexid A}}', 'id ff', bindings)).toBeUndefined();
     expect(mismatch('{{decid A}}', '255', bindings)).toBeUndefined();
@@ -55,15 +55,15 @@ describe('placeholders', () => {
     expect(substitute('get {{hexid A}} {{decid A}}', bindings)).toBe('get ff 255');
   });
 
-  it('hold a range, and one value for one name', () => {
+  it('enforce ranges and a single value per name', () => {
     expect(mismatch('{{int:1-5}}', '6', new Map())).toBe('6 is not in 1-5');
     expect(mismatch('{{int A}} {{int A}}', '1 2', new Map())).toBe('A is 1 and 2');
     expect(mismatch('a.c', 'abc', new Map())).toBe('the text differs');
   });
 });
 
-describe('what comes in any order', () => {
-  it('is sorted without touching numbers that no double holds', () => {
+describe('output normalization', () => {
+  it('sorts output without losing the precision of large integers', () => {
     const text =
       '{"members":[{"ID":10276657743932975437,"peerURLs":["b"]},{"ID":2,"peerURLs":["a"]}]}';
     expect(canonical(text, new Set(['sortmembers']))).toBe(
@@ -73,7 +73,7 @@ describe('what comes in any order', () => {
     expect(canonical('attached keys([b a])', new Set(['sortkeys']))).toBe('attached keys([a b])');
   });
 
-  it('and a gateway answer is compared field by field', () => {
+  it('compares gateway responses field by field', () => {
     expect(
       difference({ header: { revision: '1' } }, { header: { revision: '1', member_id: '5' } }),
     ).toBeUndefined();

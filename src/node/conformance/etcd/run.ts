@@ -1,4 +1,4 @@
-/** `conformance etcd`: recorded sessions of real etcd, replayed against the simulated cluster. */
+/** `conformance etcd`: replays recorded sessions of real etcd against the simulated cluster. */
 
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,14 +15,17 @@ import { diffLines } from '#node/conformance/raft/diff.ts';
 import type { ConformanceCount } from '#node/conformance/raft/run.ts';
 import { MICROS_PER_SECOND } from '#base/brand.ts';
 
-/** Differences of one step that are shown; the rest of a file is only counted. */
+/** Limits on the differences shown. Further failing steps are only counted. */
 const STEPS_SHOWN_MAX = 8;
 const LINES_SHOWN_MAX = 40;
-/** A background command settles this long, and a signal comes this long after the step before it, µs. */
+/** Delays after starting a background command and before sending a signal, in µs. */
 const SETTLE_MICROS = 600_000;
 const SIGNAL_MICROS = 400_000;
 
-/** Files with an ending under a path: itself, or those of a folder, sorted. */
+/**
+ * Returns the path itself if it is a file. Otherwise returns the files below it that have this
+ * suffix, sorted.
+ */
 export function filesUnder(path: string, ending: string): string[] {
   if (!statSync(path).isDirectory()) return [path];
   return readdirSync(path)
@@ -38,8 +41,8 @@ const messageOf = (error: unknown): string =>
   error instanceof Error ? error.message : String(error);
 
 /**
- * Replays one transcript's text.
- * @returns what differs, as lines to print; none if it passes
+ * Replays one transcript.
+ * @returns the differences as lines to print, or an empty array if it passes
  */
 export function replayTranscript(text: string): readonly string[] {
   let lab: Lab | undefined;
@@ -63,7 +66,7 @@ class Replay {
   readonly #bindings: Bindings = new Map();
   readonly #background = new Map<string, string>();
 
-  /** @param isCompact the recorder took the newer gateway's blanks out */
+  /** @param isCompact whether the recorder stripped the newer gateway's spaces */
   constructor(lab: Lab, isCompact: boolean) {
     this.#lab = lab;
     this.#isCompact = isCompact;
@@ -142,8 +145,8 @@ class Replay {
 }
 
 /**
- * What differs between an outcome and what was recorded, as lines to print.
- * @param isCompact the recorder took the newer gateway's blanks out
+ * Returns the differences between the actual and the recorded output, as lines to print.
+ * @param isCompact whether the recorder stripped the newer gateway's spaces
  */
 export function differences(
   expected: Expected & { readonly flags: ReadonlySet<Flag> },
@@ -170,13 +173,13 @@ export function differences(
   });
 }
 
-/** What a step does, in a few words. */
+/** Returns a short label for a step. */
 export const headOf = (step: Step): string =>
   'command' in step ? step.command : 'name' in step ? step.name : step.type;
 
 /**
- * Replays all transcripts of these files and folders.
- * @param out receives `FAIL path` and the differences of each that fails
+ * Replays every transcript in these files and folders.
+ * @param out receives `FAIL path` and the differences for each failing transcript
  */
 export function runEtcdConformance(
   paths: readonly string[],
@@ -189,7 +192,7 @@ export function runEtcdConformance(
   );
 }
 
-/** Runs each file's text and counts. */
+/** Runs each file and counts the passes and failures. */
 export function countFiles(
   files: readonly string[],
   run: (text: string, path: string) => readonly string[],

@@ -1,21 +1,21 @@
 /**
- * Reads transcripts of real etcd: headers, then steps with what was printed at each. The format is described beside the
- * recorded data.
+ * Parses transcripts of real etcd: headers, followed by steps and their output. The format is
+ * documented next to the recordings.
  */
 
-/** What a command printed and how it ended, as recorded. */
+/** Recorded output and exit status of a command. */
 export interface Expected {
   readonly stdout: string;
   readonly stderr: string;
-  /** `0`, or `signal INT`; undefined where the transcript does not say. */
+  /** For example, `0` or `signal INT`. Undefined if the transcript omits it. */
   readonly code: string | undefined;
 }
 
-/** How an actual output is put in order before it is compared. */
+/** Sorting to apply to the actual output before comparing it. */
 export type Flag = 'sortlines' | 'sortnodes' | 'sortmembers' | 'sortkeys' | 'sortlist';
 
 interface Place {
-  /** Of its first line, from 1. */
+  /** 1-based number of the step's first line. */
   readonly line: number;
 }
 
@@ -42,16 +42,19 @@ export type Step =
 
 export interface Transcript {
   readonly cluster: string;
-  /** The version that was recorded, such as `3.5.16`. */
+  /** Recorded etcd version, such as `3.5.16`. */
   readonly version: string;
-  /** The version of its JSON gateway where it is not the release's own: 2 in Debian's builds of 3.5. */
+  /**
+   * JSON gateway version. It can differ from the upstream release's: Debian's builds of 3.5 use
+   * version 2.
+   */
   readonly gateway: string;
   readonly args: readonly string[];
   readonly leader: string | undefined;
   readonly steps: readonly Step[];
 }
 
-/** A transcript that does not follow the format. */
+/** Error thrown for a malformed transcript. */
 export class TranscriptError extends Error {}
 
 const FLAGS: ReadonlySet<string> = new Set<Flag>([
@@ -62,7 +65,7 @@ const FLAGS: ReadonlySet<string> = new Set<Flag>([
   'sortlist',
 ]);
 
-/** A step while its lines come in. */
+/** A partially parsed step. */
 interface Draft {
   readonly line: number;
   readonly head: string;
@@ -73,9 +76,12 @@ interface Draft {
   code: string | undefined;
 }
 
-/** @throws TranscriptError */
+/**
+ * Parses a transcript.
+ * @throws TranscriptError if it is malformed
+ */
 export function parseTranscript(text: string): Transcript {
-  // Widened: the lines fill them.
+  // Mutable, so that header lines can override the defaults.
   const header: { -readonly [K in keyof Omit<Transcript, 'steps'>]: Transcript[K] } = {
     cluster: 'single',
     version: '3.4.23',
@@ -90,7 +96,7 @@ export function parseTranscript(text: string): Transcript {
     if (kind === undefined || kind === '#') continue;
     if (kind === '@') {
       const [word = '', ...rest] = line.slice(1).trim().split(/\s+/);
-      if (FLAGS.has(word)) flags.add(word as Flag); // it is one of them
+      if (FLAGS.has(word)) flags.add(word as Flag); // Checked against `FLAGS`.
       else if (word === 'cluster') header.cluster = rest[0] ?? '';
       else if (word === 'etcd') header.version = rest[0] ?? '';
       else if (word === 'gateway') header.gateway = rest[0] ?? '';

@@ -1,4 +1,4 @@
-/** The command that starts nodes, with every setting that scripts can give. */
+/** The `add-nodes` command and all of its options. */
 
 import { logIndex, nodeId, term, type NodeId } from '#base/brand.ts';
 import { utf8 } from '#base/bytes.ts';
@@ -39,7 +39,7 @@ function optionsOf(directive: Directive, readOnly: ReadOnlyOption): NodeOptions 
   };
 }
 
-/** `add-nodes N`: starts nodes, from a snapshot if one is described. */
+/** `add-nodes N`: starts N nodes, from a snapshot if the arguments describe one. */
 export const addNodes: Command = (env, directive) => {
   const count = parseNumber(positionals(directive)[0], directive.command);
   const hasBootstrap = ['voters', 'learners', 'index', 'content'].some(

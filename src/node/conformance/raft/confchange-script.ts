@@ -1,6 +1,6 @@
 /**
- * Scripts about configuration changes alone: `simple`, `enter-joint`, `leave-joint` on one configuration, from an empty
- * one on.
+ * Scripts that test configuration changes in isolation. They apply `simple`, `enter-joint` and
+ * `leave-joint` to a configuration that starts out empty.
  */
 
 import { logIndex, type NodeId } from '#base/brand.ts';
@@ -48,7 +48,7 @@ function change(
   }
 }
 
-/** A runner of such scripts; it keeps the configuration between directives. */
+/** Creates a script runner that keeps the configuration between directives. */
 export function confChangeRunner(): (directive: Directive) => string {
   let config = EMPTY_CONFIGURATION;
   const progress = new Map<NodeId, Progress>();

@@ -1,12 +1,13 @@
-/** A line-by-line difference, for people. */
+/** Human-readable line diff. */
 
-/** Lines of a text, without the last empty one. */
+/** Splits a text into lines, ignoring a trailing newline. */
 const linesOf = (text: string): string[] =>
   (text.endsWith('\n') ? text.slice(0, -1) : text).split('\n');
 
 /**
- * What must be taken away (`-`) from `expected` and added (`+`) to get `actual`, with the common lines around (` `).
- * By a longest common subsequence; beyond a limit the two texts are shown one after the other.
+ * Diffs two texts by longest common subsequence. Lines are prefixed with `-` (only in `expected`),
+ * `+` (only in `actual`) or a space. Above a size limit, the texts are listed one after the other
+ * instead.
  */
 export function diffLines(expected: string, actual: string): string[] {
   const a = linesOf(expected);

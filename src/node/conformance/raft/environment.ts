@@ -1,4 +1,7 @@
-/** The world of interaction scripts: nodes, one queue of messages between them, and one output with a level. */
+/**
+ * Environment for interaction scripts: the nodes, a shared message queue and an output buffer with
+ * a log level.
+ */
 
 import { nodeId } from '#base/brand.ts';
 import { createPrng } from '#base/prng.ts';
@@ -19,16 +22,16 @@ export interface ScriptNode {
   readonly storage: MemoryStorage;
   readonly appendWork: MsgStorageAppend[];
   readonly applyWork: MsgStorageApply[];
-  /** A snapshot for every entry that was applied; the last one is what the node would send. */
+  /** One snapshot per applied entry. The node sends the last one. */
   readonly history: Snapshot[];
 }
 
-/** What nodes are started with, besides what the environment gives. */
+/** Node configuration, except for the fields that the environment supplies. */
 export type NodeOptions = Partial<Omit<RaftConfig, 'id' | 'storage' | 'prng' | 'onEvent'>>;
 
-/** What a command gives back: nothing, or the text of an error that scripts may expect. */
+/** Result of a command: undefined on success, or an error message that a script can expect. */
 export type DirectiveError = string | undefined;
-/** One command of the language. What it prints goes to the environment. */
+/** A script command. It writes its output to the environment. */
 export type Command = (env: Environment, directive: Directive) => DirectiveError;
 
 export class Environment {
@@ -37,7 +40,7 @@ export class Environment {
   level: Level = 'DEBUG';
   #output = '';
 
-  /** Appends text to the output, unless the level forbids all. */
+  /** Appends text to the output unless the log level is `NONE`. */
   write(text: string): void {
     if (this.level !== 'NONE') this.#output += text;
   }
@@ -46,7 +49,7 @@ export class Environment {
     if (LEVELS.indexOf(this.level) <= LEVELS.indexOf(level)) this.write(`${level} ${text}\n`);
   }
 
-  /** Runs something with its output indented by two spaces. */
+  /** Runs a function and indents its output by two spaces. */
   indented(run: () => void): void {
     const outer = this.#output;
     this.#output = '';
@@ -60,26 +63,25 @@ export class Environment {
     this.#output = outer + lines.map((line) => `  ${line}\n`).join('');
   }
 
-  /** Takes what was written. */
+  /** Returns the buffered output and clears it. */
   takeOutput(): string {
     const output = this.#output;
     this.#output = '';
     return output;
   }
 
-  /** The node with this number, from 1. */
+  /** Returns the node with this 1-based ID. */
   node(id: number): ScriptNode {
     const node = this.nodes[id - 1];
     if (node === undefined) throw new ScriptError(`there is no node ${id}`);
     return node;
   }
 
-  /** All numbers of nodes. */
   ids(): number[] {
     return this.nodes.map((_, i) => i + 1);
   }
 
-  /** Adds a node that begins with a snapshot, or with nothing for the empty one. */
+  /** Adds a node that starts from the snapshot, or with no state if the snapshot is empty. */
   addNode(options: NodeOptions, snapshot: Snapshot): void {
     const id = nodeId(BigInt(this.nodes.length + 1));
     const storage = new MemoryStorage();
@@ -102,7 +104,7 @@ export class Environment {
   }
 }
 
-/** The storage, but with the snapshot of the last applied entry. */
+/** Wraps the storage so that `snapshot()` returns the snapshot at the last applied entry. */
 function withHistory(storage: MemoryStorage, history: readonly Snapshot[]): Storage {
   return {
     initialState: () => storage.initialState(),

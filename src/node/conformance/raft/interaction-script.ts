@@ -1,4 +1,4 @@
-/** Scripts that drive whole nodes: every command of the language. */
+/** Commands for interaction scripts, which drive whole nodes. */
 
 import { logIndex, nodeId, NO_NODE, type NodeId } from '#base/brand.ts';
 import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
@@ -95,7 +95,10 @@ const deliverMessages: Command = (env, directive) => {
   return undefined;
 };
 
-/** A command for one node, or with a header and indented for several. */
+/**
+ * Creates a command that runs on each listed node. With several nodes, each one's output is
+ * indented under a header.
+ */
 function forEachNode(header: string, run: (env: Environment, id: number) => void): Command {
   return (env, directive) => {
     const ids = numbersOf(directive);
@@ -112,7 +115,7 @@ function forEachNode(header: string, run: (env: Environment, id: number) => void
   };
 }
 
-/** Sets the level; undefined if there is no such one. */
+/** Sets the log level. Returns an error message if the level is unknown. */
 function setLevel(env: Environment, name: string | undefined): DirectiveError {
   const level: Level | undefined = LEVELS.find((candidate) => candidate === name?.toUpperCase());
   if (level === undefined) return `log levels must be either of [${LEVELS.join(' ')}]`;
@@ -199,7 +202,7 @@ function confChangeOf(directive: Directive): ConfChange {
   return { version: 1, id: 0n, change, context: EMPTY_BYTES };
 }
 
-/** A command that does something to its first node and prints nothing of its own. */
+/** Creates a command that acts on the node in its first argument and prints nothing itself. */
 const onNode =
   (run: (env: Environment, id: number, directive: Directive) => void): Command =>
   (env, directive) => {
@@ -255,7 +258,7 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   }),
 };
 
-/** The `key=value` arguments of the commands that have any. */
+/** Allowed `key=value` arguments by command. */
 const KEYS: Readonly<Record<string, readonly string[]>> = {
   'add-nodes': [
     'voters',
@@ -278,7 +281,7 @@ const KEYS: Readonly<Record<string, readonly string[]>> = {
   'propose-conf-change': ['v1', 'transition'],
 };
 
-/** A runner of such scripts; it keeps the world between directives. */
+/** Creates a script runner that keeps the environment between directives. */
 export function interactionRunner(): (directive: Directive) => string {
   const env = new Environment();
   return (directive) => {

@@ -1,6 +1,6 @@
 /**
- * What scripts do with nodes: handle a Ready, run the storage threads, deliver messages, and all of it until nothing is
- * left to do.
+ * Node processing for scripts: handling a Ready, running the storage threads, delivering messages,
+ * and repeating these until stable.
  */
 
 import { isVoter } from '#etcd/raft/membership/configuration.ts';
@@ -13,10 +13,10 @@ import { isEmptyHardState, type HardState, type Snapshot } from '#etcd/raft/stat
 import type { Environment, ScriptNode } from '#node/conformance/raft/environment.ts';
 import { ScriptError } from '#node/conformance/raft/script.ts';
 
-/** Rounds of {@link stabilize} before it is taken for endless. */
+/** Number of rounds after which {@link stabilize} assumes an infinite loop. */
 const ROUNDS_MAX = 10_000;
 
-/** Handles one Ready of a node. */
+/** Handles a node's next Ready. */
 export function processReady(env: Environment, id: number): void {
   const node = env.node(id);
   const ready = node.raw.ready();
@@ -70,7 +70,7 @@ function writeResponses(env: Environment, responses: readonly Message[]): void {
   env.messages.push(...responses);
 }
 
-/** Does one piece of a node's append work. */
+/** Processes one item of a node's append work. */
 export function processAppendThread(env: Environment, id: number): void {
   const node = env.node(id);
   const work = node.appendWork.shift();
@@ -83,7 +83,7 @@ export function processAppendThread(env: Environment, id: number): void {
   writeResponses(env, work.responses);
 }
 
-/** Does one piece of a node's apply work. */
+/** Processes one item of a node's apply work. */
 export function processApplyThread(env: Environment, id: number): void {
   const node = env.node(id);
   const work = node.applyWork.shift();
@@ -96,7 +96,7 @@ export function processApplyThread(env: Environment, id: number): void {
   writeResponses(env, work.responses);
 }
 
-/** Who gets messages, or loses them. */
+/** A node whose messages are delivered or dropped. */
 export interface Recipient {
   readonly id: number;
   readonly isDropping: boolean;
@@ -105,14 +105,14 @@ export interface Recipient {
 const isLocal = ({ from, to }: Message): boolean =>
   from === to || isStorageThread(from) || isStorageThread(to);
 
-/** True if a message is for this recipient. */
+/** Returns whether a message matches the recipient and type. */
 function isFor(message: Message, recipient: Recipient, type: MessageType | undefined): boolean {
   if (message.to !== BigInt(recipient.id) || (type !== undefined && message.type !== type))
     return false;
   return !(recipient.isDropping && isLocal(message));
 }
 
-/** Delivers or drops queued messages. Returns how many. */
+/** Delivers or drops queued messages and returns their count. */
 export function deliver(
   env: Environment,
   recipients: readonly Recipient[],
@@ -133,7 +133,7 @@ export function deliver(
   return count;
 }
 
-/** Lets these nodes work until none has anything left to do. */
+/** Runs these nodes until none has pending work. */
 export function stabilize(env: Environment, ids: readonly number[]): void {
   for (let round = 0; round < ROUNDS_MAX; round++) {
     if (!stabilizeRound(env, ids)) return;
@@ -175,5 +175,5 @@ function stabilizeRound(env: Environment, ids: readonly number[]): boolean {
   return isBusy;
 }
 
-/** True if the node votes in either half of its own configuration. */
+/** Returns whether the node is a voter in either half of its own configuration. */
 export const isOwnVoter = ({ raw }: ScriptNode): boolean => isVoter(raw.configuration, raw.id);

@@ -1,4 +1,4 @@
-/** Scripts about quorums: `committed` and `vote`. */
+/** Quorum scripts, with the commands `committed` and `vote`. */
 
 import { nodeId, type NodeId } from '#base/brand.ts';
 import { compareIds, sortedIds } from '#etcd/raft/membership/configuration.ts';
@@ -18,7 +18,7 @@ export const QUORUM_COMMANDS: readonly string[] = ['committed', 'vote'];
 interface Halves {
   readonly incoming: readonly NodeId[];
   readonly outgoing: readonly NodeId[];
-  /** Of both halves, in the order of their first mention. */
+  /** IDs from both halves, in order of first appearance. */
   readonly mentioned: readonly NodeId[];
 }
 
@@ -43,7 +43,7 @@ const mismatch = (halves: Halves, values: readonly number[]): string =>
     .map((id) => `${id}:{}`)
     .join(' ')}]: [${values.join(' ')}]`;
 
-/** The description of who has acknowledged what: a bar for each, longer the further it is. */
+/** Renders each voter's acknowledged index as a bar. Higher indexes get longer bars. */
 function describeAcks(halves: Halves, acked: ReadonlyMap<NodeId, number>): string {
   const ids = sortedIds(halves.mentioned);
   const n = ids.length;
@@ -86,7 +86,10 @@ function runCommitted(directive: Directive): string {
   return `${describeAcks(halves, acked)}${index === Infinity ? '∞' : index}\n`;
 }
 
-/** The committed index, with the properties that must hold for any way to look at it. */
+/**
+ * Returns the commit index. Also checks that it is unchanged when the halves are swapped or a
+ * simple configuration is joined with itself.
+ */
 function committedOf({ incoming, outgoing }: Halves, acked: ReadonlyMap<NodeId, number>): number {
   const lookup = (id: NodeId): number | undefined => acked.get(id);
   const index = jointCommitted(incoming, outgoing, lookup);
@@ -127,7 +130,7 @@ function runVote(directive: Directive): string {
   return `${RESULT_TEXTS[result]}\n`;
 }
 
-/** A runner of such scripts. */
+/** Creates a runner for quorum scripts. */
 export function quorumRunner(): (directive: Directive) => string {
   return (directive) => {
     checkKeys(directive, ['cfg', 'cfgj', 'idx', 'votes']);

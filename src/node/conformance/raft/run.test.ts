@@ -7,7 +7,7 @@ import { skipIfMissing } from '#base/testing/skip.ts';
 const UPSTREAM = '../shared/conformance/raft';
 const OWN = 'src/etcd/raft/testdata';
 
-/** Every command of the language and its `key=value` arguments, from etcd-io/raft's description of it. */
+/** Every script command and its `key=value` arguments, as documented by etcd-io/raft. */
 const LANGUAGE: Readonly<Record<string, readonly string[]>> = {
   'add-nodes': [
     'voters',
@@ -58,14 +58,14 @@ const lines = (
   return { out, ...runRaftConformance(paths, (line) => out.push(line)) };
 };
 
-describe('scripts of the core', () => {
-  it('passes our own', () => {
+describe('Raft conformance scripts', () => {
+  it("passes this project's scripts", () => {
     const { out, passed } = lines([OWN]);
     expect(out).toEqual([]);
     expect(passed).toBeGreaterThanOrEqual(9);
   });
 
-  it('use every command of the language, with every argument, in our own', () => {
+  it("covers every command and argument in this project's scripts", () => {
     const used = new Set<string>();
     for (const name of readdirSync(OWN)) {
       for (const { command, args } of parseScript(readFileSync(`${OWN}/${name}`, 'utf8'))) {
@@ -80,7 +80,7 @@ describe('scripts of the core', () => {
     expect(language.filter((word) => !used.has(word))).toEqual([]);
   });
 
-  it("passes etcd-io/raft's byte for byte", (context) => {
+  it('passes the etcd-io/raft scripts byte for byte', (context) => {
     skipIfMissing(context, {
       isMissing: !existsSync(UPSTREAM),
       skipReason: `the third-party scripts of etcd-io/raft are not in ${UPSTREAM}`,
@@ -92,8 +92,8 @@ describe('scripts of the core', () => {
   });
 });
 
-describe('a script that is wrong', () => {
-  it('shows what differs, with the line of the command', () => {
+describe('script errors', () => {
+  it("reports a diff with the command's line number", () => {
     const script =
       '# comment\n\nadd-nodes 1 voters=(1) index=3\n----\nINFO 1 switched to configuration voters=(1)\nINFO nonsense\n';
     const problems = runScript(script);
@@ -166,7 +166,7 @@ describe('a script that is wrong', () => {
     expect(runScript(script)).toContain(line);
   });
 
-  it('stops at an assertion of the core and says it', () => {
+  it('stops at a Raft assertion failure and reports it', () => {
     const script =
       'add-nodes 1 voters=(1) index=3\n----\n\ncompact 1 9\n----\nok\n\ncampaign 1\n----\nok\n';
     const problems = runScript(script);
@@ -174,7 +174,7 @@ describe('a script that is wrong', () => {
     expect(problems.join('\n')).not.toContain('campaign');
   });
 
-  it('names a script without a separator', () => {
+  it('reports a missing separator', () => {
     expect(runScript('campaign 1\n')).toEqual(['ScriptError: line 1: no ---- after campaign 1']);
   });
 });

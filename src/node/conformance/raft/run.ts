@@ -1,4 +1,4 @@
-/** Runs data-driven scripts of etcd-io/raft against this core. */
+/** Runs etcd-io/raft's data-driven scripts against our Raft implementation. */
 
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,13 +8,13 @@ import { interactionRunner } from '#node/conformance/raft/interaction-script.ts'
 import { QUORUM_COMMANDS, quorumRunner } from '#node/conformance/raft/quorum-script.ts';
 import { parseScript, UnknownCommandError, type Directive } from '#node/conformance/raft/script.ts';
 
-/** How many files passed and failed. */
+/** Number of files that passed and failed. */
 export interface ConformanceCount {
   readonly passed: number;
   readonly failed: number;
 }
 
-/** The scripts under a path: itself, or all `.txt` files of a folder, sorted, with its subfolders. */
+/** Returns the path itself if it is a file. Otherwise returns all `.txt` files below it, sorted. */
 function scriptsUnder(path: string): string[] {
   if (!statSync(path).isDirectory()) return [path];
   const names = readdirSync(path).sort();
@@ -25,7 +25,7 @@ function scriptsUnder(path: string): string[] {
   });
 }
 
-/** A script's kind follows from its commands. */
+/** Selects a runner based on the commands that the script uses. */
 function runnerOf(directives: readonly Directive[]): (directive: Directive) => string {
   const uses = (commands: readonly string[]): boolean =>
     directives.some(({ command }) => commands.includes(command));
@@ -37,8 +37,8 @@ const textOf = (error: unknown): string =>
   error instanceof Error ? `${error.name}: ${error.message}` : String(error);
 
 /**
- * Runs one script's text.
- * @returns the differences, as lines to print; none if it passes
+ * Runs one script.
+ * @returns the differences as lines to print, or an empty array if it passes
  */
 export function runScript(text: string): readonly string[] {
   const problems: string[] = [];
@@ -54,7 +54,7 @@ export function runScript(text: string): readonly string[] {
           result.error ?? `line ${directive.line}: ${directive.command}`,
           ...diffLines(directive.expected, actual),
         );
-      if (result.isBroken) break; // the world is in no state to go on with
+      if (result.isBroken) break; // The environment may be inconsistent after an error.
     }
   } catch (error) {
     problems.push(textOf(error));
@@ -62,12 +62,12 @@ export function runScript(text: string): readonly string[] {
   return problems;
 }
 
-/** What a directive came to. */
+/** Outcome of a directive. */
 interface Result {
   readonly text: string;
-  /** What to say of it, besides the difference. */
+  /** Error message to print along with the diff. */
   readonly error?: string;
-  /** Nothing that follows would mean anything. */
+  /** Whether the rest of the script must be skipped. */
   readonly isBroken: boolean;
 }
 
@@ -75,7 +75,8 @@ function attempt(run: (directive: Directive) => string, directive: Directive): R
   try {
     return { text: run(directive), isBroken: false };
   } catch (error) {
-    // A script may expect etcd's words for it, and nothing has changed.
+    // A script may expect etcd's message for this error. No state has changed, so it is safe to
+    // continue.
     if (error instanceof UnknownCommandError)
       return { text: 'unknown command', error: textOf(error), isBroken: false };
     return { text: textOf(error), isBroken: true };
@@ -83,8 +84,8 @@ function attempt(run: (directive: Directive) => string, directive: Directive): R
 }
 
 /**
- * Runs all scripts of these files and folders.
- * @param out receives a line for each failing file, `FAIL path`, and its differences
+ * Runs every script in these files and folders.
+ * @param out receives `FAIL path` and the differences for each failing file
  */
 export function runRaftConformance(
   paths: readonly string[],

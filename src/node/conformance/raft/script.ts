@@ -1,6 +1,6 @@
 /**
- * The file format of data-driven scripts: directives with arguments and input, each with the output that is expected of
- * it.
+ * Parser for data-driven scripts. Each directive has a command, arguments, input and expected
+ * output.
  */
 
 import { parseBool } from '#base/text/go-bool.ts';
@@ -14,21 +14,21 @@ export interface Argument {
 }
 
 export interface Directive {
-  /** Number of the line with the command, from 1. */
+  /** 1-based line number of the command. */
   readonly line: number;
   readonly command: string;
   readonly args: readonly Argument[];
   readonly input: string;
-  /** Each line ended by a line feed. */
+  /** Expected output. Every line ends with a newline. */
   readonly expected: string;
 }
 
-/** A script or a directive that cannot be understood. */
+/** Error thrown for an invalid script or directive. */
 export class ScriptError extends Error {
   override readonly name: string = 'ScriptError';
 }
 
-/** A directive whose command the language does not have. */
+/** Error thrown for a directive with an unknown command. */
 export class UnknownCommandError extends ScriptError {
   override readonly name = 'UnknownCommandError';
 
@@ -37,7 +37,7 @@ export class UnknownCommandError extends ScriptError {
   }
 }
 
-/** Splits at spaces that are outside of parentheses. */
+/** Splits on whitespace outside parentheses. */
 function splitArguments(text: string): string[] {
   const words: string[] = [];
   let word = '';
@@ -57,7 +57,7 @@ function splitArguments(text: string): string[] {
   return words;
 }
 
-/** Splits a list at commas that are outside of inner parentheses. */
+/** Splits a list on commas outside nested parentheses. */
 function splitValues(text: string): string[] {
   if (text.trim() === '') return [];
   const values: string[] = [];
@@ -87,7 +87,7 @@ function parseArgument(word: string): Argument {
   return { key, values: [value], hasValue: true };
 }
 
-/** Reads the lines up to the end of the expected output. Returns it and the line after it. */
+/** Reads the expected output. Returns it with the index of the next line. */
 function readExpected(
   lines: readonly string[],
   from: number,
@@ -95,7 +95,7 @@ function readExpected(
   let i = from;
   const expected: string[] = [];
   if (lines[i] === '----') {
-    // Two separators: blank lines are allowed until two more.
+    // After a double separator, blank lines are allowed until the next double separator.
     i += 1;
     while (i < lines.length && !(lines[i] === '----' && lines[i + 1] === '----'))
       expected.push(lines[i++] ?? '');
@@ -106,7 +106,10 @@ function readExpected(
   return { expected: expected.map((line) => `${line}\n`).join(''), next: i };
 }
 
-/** Reads a script. @throws ScriptError */
+/**
+ * Parses a script.
+ * @throws ScriptError if it is malformed
+ */
 export function parseScript(text: string): Directive[] {
   const lines = text.replaceAll('\r\n', '\n').split('\n');
   const directives: Directive[] = [];
@@ -134,22 +137,24 @@ export function parseScript(text: string): Directive[] {
   return directives;
 }
 
-/** The argument of this name, if there is one. */
 export const argumentOf = ({ args }: Directive, key: string): Argument | undefined =>
   args.find((arg) => arg.key === key);
 
-/** Refuses `key=value` arguments that the command does not have: a misspelt option must not pass for its default. */
+/**
+ * Rejects unknown `key=value` arguments, so that a misspelled option does not silently fall back to
+ * its default.
+ */
 export function checkKeys({ line, command, args }: Directive, known: readonly string[]): void {
   const strange = args.find(({ key, hasValue }) => hasValue && !known.includes(key));
   if (strange !== undefined)
     throw new ScriptError(`line ${line}: ${command} has no argument ${strange.key}`);
 }
 
-/** Arguments without `=`, in order. */
+/** Returns the arguments without `=`, in order. */
 export const positionals = ({ args }: Directive): string[] =>
   args.filter(({ hasValue }) => !hasValue).map(({ key }) => key);
 
-/** The one value of an argument; undefined without the argument. */
+/** Returns the single value of an argument, or undefined if the argument is absent. */
 export function valueOf(directive: Directive, key: string): string | undefined {
   const found = argumentOf(directive, key);
   if (found === undefined) return undefined;
@@ -159,7 +164,7 @@ export function valueOf(directive: Directive, key: string): string | undefined {
   return value;
 }
 
-/** A whole number from 0. */
+/** Parses a non-negative integer. */
 export function parseNumber(text: string | undefined, what: string): number {
   if (text === undefined || !/^\d+$/.test(text))
     throw new ScriptError(
@@ -168,20 +173,20 @@ export function parseNumber(text: string | undefined, what: string): number {
   return Number(text);
 }
 
-/** A flag as Go reads it. */
+/** Parses a boolean using Go's rules. */
 export function parseBoolean(text: string | undefined, what: string): boolean {
   const value = parseBool(text ?? '');
   if (value !== undefined) return value;
   throw new ScriptError(`${what}: ${text ?? 'nothing'} is neither true nor false`);
 }
 
-/** The number given to an argument; undefined without the argument. */
+/** Returns a numeric argument, or undefined if it is absent. */
 export function numberOf(directive: Directive, key: string): number | undefined {
   const value = valueOf(directive, key);
   return value === undefined ? undefined : parseNumber(value, `${directive.command} ${key}`);
 }
 
-/** The flag given to an argument; false without the argument. */
+/** Returns a boolean argument, or false if it is absent. */
 export function flagOf(directive: Directive, key: string): boolean {
   const value = valueOf(directive, key);
   return value !== undefined && parseBoolean(value, `${directive.command} ${key}`);

@@ -18,7 +18,7 @@ afterEach(async () => {
   for (const end of ends.splice(0).toReversed()) await end();
 });
 
-/** The member's id, as soon as it leads. */
+/** Waits for the member to become leader and returns its ID. */
 async function leader(reader: RealClusterReader): Promise<string> {
   for (;;) {
     const { members } = await reader.look();
@@ -27,8 +27,8 @@ async function leader(reader: RealClusterReader): Promise<string> {
   }
 }
 
-describe('the command line', () => {
-  it('names certificates and the user as etcdctl does', () => {
+describe('access flags', () => {
+  it("accepts etcdctl's certificate and user flags", () => {
     expect(
       readArguments([
         '--attach',
@@ -109,7 +109,7 @@ describe('the command line', () => {
       '--user needs a name and a password. Set ETCDCTL_PASSWORD, or use NAME:PASSWORD.',
     ],
     [['--headless', '--cacert', 'x'], '--cacert is nothing for --headless'],
-  ])('says what is wrong: %j', (args, message) => {
+  ])('rejects %j with an explanation', (args, message) => {
     expect(readArguments(args)).toMatchObject({ type: 'error', message });
   });
 });
@@ -124,10 +124,10 @@ it.each([
 });
 
 for (const release of ETCD_RELEASES)
-  describe(`a cluster with users: ${release.title}`, () => {
+  describe(`cluster with authentication: ${release.title}`, () => {
     beforeEach((context) => skipIfMissing(context, release));
 
-    it('is read by who signs in, also when they came later', async () => {
+    it('is readable with credentials, even if authentication is enabled later', async () => {
       const etcd = await startEtcd(1, [], release.program);
       ends.push(etcd.stop);
       const reader = readerFrom(etcd.endpoints, {}, { name: 'root', password: 'p' });
@@ -157,10 +157,10 @@ for (const release of ETCD_RELEASES)
   });
 
 for (const release of ETCD_RELEASES)
-  describe(`a cluster with TLS: ${release.title}`, () => {
+  describe(`cluster with TLS: ${release.title}`, () => {
     beforeEach((context) => skipIfMissing(context, release, OPENSSL));
 
-    it('is read with its authority and a certificate, and says what is missing', async () => {
+    it('is readable with a CA and client certificate, and reports missing TLS settings', async () => {
       const { folder, ...files } = makeCertificates();
       ends.push(() => rmSync(folder, { recursive: true }));
       const etcd = await startEtcd(

@@ -16,7 +16,8 @@ export interface Access {
 const PEM_CERTIFICATE = /-----BEGIN (?:TRUSTED |X509 )?CERTIFICATE-----/;
 
 /**
- * Validates the contents of the files. Node itself ignores a CA file without certificates, and half of a key pair.
+ * Validates the contents of the files. Node itself ignores a CA file without certificates, and half
+ * of a key pair.
  * @throws Error if a setting cannot be used
  */
 export function readAccess({ ca, cert, key }: Pick<AttachQuery, 'ca' | 'cert' | 'key'>): Access {

@@ -28,12 +28,12 @@ afterEach(async () => {
   for (const end of ends.splice(0).toReversed()) await end();
 });
 
-/** A server that is no etcd. */
+/** Starts a plain HTTP server that is not etcd. */
 async function serve(answer: RequestListener): Promise<string> {
   const server = createPlain(answer);
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   ends.push(() => new Promise((resolve) => server.close(resolve)));
-  return `http://127.0.0.1:${(server.address() as AddressInfo).port}`; // it listens at a port
+  return `http://127.0.0.1:${(server.address() as AddressInfo).port}`; // The server listens on TCP.
 }
 
 const post = async (url: string, body: unknown): Promise<unknown> =>
@@ -52,7 +52,7 @@ async function lookUntil(
 }
 
 describe('endpoints', () => {
-  it('are read as etcdctl reads them', () => {
+  it('parses endpoints like etcdctl', () => {
     expect(
       readArguments(['--attach', 'http://10.0.0.5:2379/, b:2479,b:2479,https://[::1]:1']),
     ).toMatchObject({
@@ -72,14 +72,14 @@ describe('endpoints', () => {
     [['--attach', 'http://root:secret@a:1'], 'is no address'],
     [['--attach', 'a:1', '--host', '0.0.0.0'], 'to this machine alone'],
     [['--attach', 'a:1', '--headless'], '--attach is nothing for --headless'],
-  ])('that are none are refused: %j', (args, message) => {
+  ])('rejects invalid arguments: %j', (args, message) => {
     expect(readArguments(args)).toMatchObject({
       type: 'error',
       message: expect.stringContaining(message),
     });
   });
 
-  it('that are no etcd are told apart', async () => {
+  it('reports why each endpoint is not a usable etcd', async () => {
     const page = await serve((_request, response) => void response.end('<p>hello'));
     const old = await serve((request, response) => {
       if (request.url === '/version') response.end('{"etcdserver":"3.3.25","etcdcluster":"3.3.0"}');
@@ -95,7 +95,7 @@ describe('endpoints', () => {
     );
     const rude = createServer((socket) => void socket.destroy());
     await new Promise<void>((resolve) => rude.listen(0, '127.0.0.1', resolve));
-    const rudePort = (rude.address() as AddressInfo).port; // as above
+    const rudePort = (rude.address() as AddressInfo).port; // The server listens on TCP.
     const urls = [
       page,
       old,
@@ -122,7 +122,7 @@ describe('endpoints', () => {
   });
 });
 
-describe('the page of a real cluster', () => {
+describe('remote cluster API', () => {
   const ask = async (
     url: string,
     headers: Readonly<Record<string, string>>,
@@ -132,7 +132,7 @@ describe('the page of a real cluster', () => {
     return [response.status, await response.text()] as const;
   };
 
-  it('is answered if it has the secret, and is of this server', async () => {
+  it('responds only to same-origin requests with the correct secret', async () => {
     const answers = new AttachedAnswers();
     const secret = answers.add(readerFrom([]));
     const site = await serve((request, response) => {
@@ -161,7 +161,7 @@ describe('the page of a real cluster', () => {
     ]);
   });
 
-  it('is given to a page with the secret of the printed address that names a cluster', async () => {
+  it("lets a page with the printed URL's secret attach a cluster", async () => {
     const answers = new AttachedAnswers({
       secret: 'known',
       readerOf: ({ endpoints }) => readerFrom(readEndpoints(endpoints)),
@@ -199,21 +199,21 @@ describe('the page of a real cluster', () => {
       origin: site,
     });
     expect([status, text]).toEqual([200, expect.stringContaining('"kind":"refused"')]);
-    // The one secret opens nothing of the other.
+    // The attach secret does not grant access to an attached cluster.
     expect((await ask(`${site}${ATTACHED_PATH}?secret=known`, { origin: site }))[0]).toBe(403);
   });
 
-  it('gets bytes as they are', () => {
+  it('round-trips binary data', () => {
     const data = { a: [Uint8Array.of(0, 255)], b: 'c' };
     expect(readWithBytes(textWithBytes(data))).toEqual(data);
   });
 });
 
 for (const release of ETCD_RELEASES)
-  describe(`a real cluster: ${release.title}`, () => {
+  describe(`remote cluster: ${release.title}`, () => {
     beforeEach((context) => skipIfMissing(context, release));
 
-    it('tells of its members, and who does not answer; looking changes nothing', async () => {
+    it('reports members and unreachable endpoints without modifying the cluster', async () => {
       const etcd = await startEtcd(3, [], release.program);
       ends.push(etcd.stop);
       const [one = '', two = '', three = ''] = etcd.endpoints;
@@ -235,7 +235,7 @@ for (const release of ETCD_RELEASES)
         quota: 2_147_483_648,
       });
       expect(member('real-1')?.endpoints).toEqual([one]);
-      // It was not given, and so is not asked.
+      // This member's endpoint was not given, so it is not queried.
       expect(member('real-3')).toMatchObject({
         status: undefined,
         endpoints: [],
@@ -259,7 +259,7 @@ for (const release of ETCD_RELEASES)
       });
     });
 
-    it('gives its keys, and the versions of one', async () => {
+    it('returns keys and the history of a key', async () => {
       const etcd = await startEtcd(1, [], release.program);
       ends.push(etcd.stop);
       const [url = ''] = etcd.endpoints;
@@ -329,7 +329,7 @@ for (const release of ETCD_RELEASES)
         ],
       ]);
 
-      // With users, etcd says what is missing in its own words.
+      // With authentication enabled, etcd's own error message is passed through.
       for (const [path, body] of [
         ['user/add', { name: 'root', password: 'p' }],
         ['role/add', { name: 'root' }],
@@ -346,20 +346,21 @@ for (const release of ETCD_RELEASES)
         limit: 10,
       });
       expect(refused.error).toBe('etcdserver: user name is empty');
-      // Newer ones tell nobody else their status either.
+      // Newer releases also require authentication for status requests.
       const { members: known, endpoints } = await reader.look();
       expect(known[0]?.name ?? endpoints[0]?.trouble?.detail).toMatch(
         /^real-1$|^etcdserver: user name is empty$/,
       );
     });
 
-    it('tells of a learner, and of an alarm', async () => {
+    it('reports a learner and an alarm', async () => {
       const etcd = await startEtcd(1, ['--quota-backend-bytes=100000'], release.program);
       ends.push(etcd.stop);
       const [url = ''] = etcd.endpoints;
       const reader = readerFrom([url]);
       await lookUntil(reader, (cluster) => (cluster.members[0]?.status?.leader ?? '') !== '');
-      // Its database grows when it is written, which is only after a while: fast writes alone do not fill it.
+      // The database only grows when it is flushed, which happens after a delay, so fast writes
+      // alone do not fill it.
       const value = base64('x'.repeat(50_000));
       while (
         !JSON.stringify(await post(`${url}/v3/kv/put`, { key: base64('a'), value })).includes(

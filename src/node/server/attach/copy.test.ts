@@ -15,10 +15,10 @@ afterEach(async () => {
 });
 
 for (const release of ETCD_RELEASES)
-  describe(`a copy of a real cluster: ${release.title}`, () => {
+  describe(`copying a remote cluster: ${release.title}`, () => {
     beforeEach((context) => skipIfMissing(context, release));
 
-    it('is a scenario that puts the same keys, up to a limit that is told', async () => {
+    it('creates a scenario that puts the same keys and reports when the size limit is reached', async () => {
       const etcd = await startEtcd(1, [], release.program);
       ends.push(etcd.stop);
       const reader = readerFrom(etcd.endpoints);

@@ -8,8 +8,9 @@ import { commonNameOf, type Access } from '#node/server/attach/access.ts';
 import { askOverHttp } from '#node/server/attach/http.ts';
 
 /**
- * Calls etcd's API over gRPC, and pages such as `/metrics` over HTTP. A call that cannot be delivered over gRPC is sent
- * to the JSON gateway instead. That works behind an HTTP-only proxy, and otherwise yields a precise error code.
+ * Calls etcd's API over gRPC, and pages such as `/metrics` over HTTP. A call that cannot be
+ * delivered over gRPC is sent to the JSON gateway instead. That works behind an HTTP-only proxy,
+ * and otherwise yields a precise error code.
  */
 export function gatewayAsker(access: Access = {}): AskGateway {
   return async (question) => {
@@ -21,7 +22,10 @@ export function gatewayAsker(access: Access = {}): AskGateway {
   };
 }
 
-/** A reader that sends its requests from this process. @param mayWrite allows requests that change the cluster */
+/**
+ * Creates a reader that sends its requests from this process.
+ * @param mayWrite allows requests that modify the cluster
+ */
 export const readerFrom = (
   urls: readonly string[],
   access?: Access,

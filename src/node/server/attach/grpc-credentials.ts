@@ -1,6 +1,6 @@
 /**
- * Channel credentials that keep track of their sockets. Closing a grpc-js channel does not abort a handshake, so with
- * the built-in credentials every poll of a frozen member would leak a socket.
+ * Channel credentials that keep track of their sockets. Closing a grpc-js channel does not abort a
+ * handshake, so with the built-in credentials every poll of a frozen member would leak a socket.
  */
 
 import { once } from 'node:events';

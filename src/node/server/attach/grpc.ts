@@ -1,4 +1,7 @@
-/** Sends gateway requests as gRPC calls, and returns the responses as the JSON that the gateway would have sent. */
+/**
+ * Sends gateway requests as gRPC calls, and returns the responses as the JSON that the gateway
+ * would have sent.
+ */
 
 import { Client, connectivityState, Metadata } from '@grpc/grpc-js';
 
@@ -45,9 +48,10 @@ const TRANSPORT_CODES: ReadonlySet<number> = new Set([
 ]);
 
 /**
- * Makes one call on its own channel. A shared channel would back off after a failure, and so report a member as down
- * after it has recovered.
- * @returns undefined if the endpoint cannot be reached over gRPC, in which case etcd has not received the request
+ * Makes one call on its own channel. A shared channel would back off after a failure, and so report
+ * a member as down after it has recovered.
+ * @returns undefined if the endpoint cannot be reached over gRPC, in which case etcd has not
+ * received the request
  */
 export async function askOverGrpc(
   method: Method,
@@ -89,7 +93,10 @@ async function connect(client: Client, deadline: number): Promise<'ready' | 'fai
 const isGrpc = (metadata: Metadata): boolean =>
   String(metadata.get('content-type')).startsWith('application/grpc');
 
-/** Sends one message and collects the responses. On the wire, every kind of call is a bidirectional stream. */
+/**
+ * Sends one message and collects the responses. On the wire, every kind of call is a bidirectional
+ * stream.
+ */
 function call(
   client: Client,
   method: Method,
@@ -100,7 +107,8 @@ function call(
   const stream = client.makeBidiStreamRequest(
     method.path,
     (message) => Buffer.from(method.request.encode(message).finish()),
-    (bytes) => messageToJson(method.responseType, method.response.decode(bytes) as object), // codecs return objects
+    // Codecs return objects.
+    (bytes) => messageToJson(method.responseType, method.response.decode(bytes) as object),
     Metadata.fromHttp2Headers(token === undefined ? {} : { token }),
     { deadline },
   );

@@ -1,4 +1,7 @@
-/** HTTP requests from Node to an endpoint of a real cluster. Redirects are not followed, and no proxy is used. */
+/**
+ * Sends HTTP requests from Node to a remote cluster's endpoints. Does not follow redirects or use a
+ * proxy.
+ */
 
 import { request as requestPlain } from 'node:http';
 import { request as requestSecure } from 'node:https';
@@ -21,7 +24,10 @@ const TROUBLES: Readonly<Record<string, RemoteFailure>> = {
   ETIMEDOUT: 'silent',
   ERR_TLS_CERT_ALTNAME_INVALID: 'wrong-name',
 };
-/** OpenSSL's reasons are matched in the message, because Node reports many of them under the code EPROTO. */
+/**
+ * OpenSSL's reasons are matched in the message, because Node reports many of them under the code
+ * EPROTO.
+ */
 const CERTIFICATE_ALERT = /alert (?:\w+ certificate|certificate \w+|unknown ca)/;
 const NOT_TLS = /wrong version number|packet length too long/;
 const NOT_TRUSTED = /CERT|SIGNATURE|ISSUER/;
@@ -55,7 +61,8 @@ export function askOverHttp(
         ...(token === undefined ? {} : { authorization: token }),
       },
       signal: AbortSignal.timeout(millis),
-      // No keep-alive: the reset of a pooled connection to a dead member would be taken for a TLS mismatch.
+      // Disable keep-alive. A reset of a pooled connection to a dead member would be mistaken for a
+      // TLS mismatch.
       agent: false,
       ...(isSecure ? access : {}),
     };
@@ -74,7 +81,8 @@ export function askOverHttp(
         });
         response.on('end', () => resolve(arriving.answer(status)));
         response.on('error', fail);
-        // A timeout ends a stream normally. Node reports it on the request, before the response fails.
+        // A timeout ends a stream normally. Node reports it on the request, before the response
+        // fails.
         asked.prependListener('error', (error) => {
           if (until !== undefined && isTimeout(error)) resolve(arriving.answer(status));
         });

@@ -1,6 +1,6 @@
 /**
- * The server's API for pages of real clusters. Attaching needs the secret of the printed address; each attached cluster
- * gets a secret of its own.
+ * Server API for pages that show remote clusters. Attaching requires the secret from the printed
+ * URL, and each attached cluster gets its own secret.
  */
 
 import { randomBytes } from 'node:crypto';
@@ -23,7 +23,7 @@ import type { RealClusterReader } from '#runtime/remote/real-cluster.ts';
 import { refusalOf } from '#node/server/page/access.ts';
 
 const QUESTION_BYTES_MAX = 1024 * 1024;
-/** Beyond it the oldest attached cluster is dropped. */
+/** The oldest attached cluster is dropped when this limit is exceeded. */
 const CLUSTERS_MAX = 16;
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
@@ -73,11 +73,11 @@ function read<T extends v.GenericSchema>(schema: T, text: string): v.InferOutput
   }
 }
 
-/** @returns undefined if the body exceeds the limit */
+/** Reads the request body. Returns undefined if it exceeds the size limit. */
 async function bodyOf(request: IncomingMessage): Promise<string | undefined> {
   const parts: Buffer[] = [];
   let size = 0;
-  // Without an encoding, a request gives buffers.
+  // A request stream without an encoding yields buffers.
   for await (const part of request as AsyncIterable<Buffer>) {
     size += part.length;
     if (size > QUESTION_BYTES_MAX) return undefined;
@@ -87,23 +87,23 @@ async function bodyOf(request: IncomingMessage): Promise<string | undefined> {
 }
 
 interface AttachOptions {
-  /** The secret of the printed address, needed to attach a cluster. */
+  /** Secret from the printed URL, required to attach a cluster. */
   readonly secret: string;
-  /** @throws Error for what is no certificate or key */
+  /** @throws Error if a certificate or key is invalid */
   readonly readerOf: (query: AttachQuery) => RealClusterReader;
 }
 
-/** Handles the pages' requests. Mutable: holds the attached clusters. */
+/** Handles requests from pages and keeps track of the attached clusters. Mutable. */
 export class AttachedAnswers {
   readonly #readers = new Map<string, RealClusterReader>();
   readonly #attaching: AttachOptions | undefined;
 
-  /** @param attaching undefined: no page names a cluster */
+  /** @param attaching if undefined, pages cannot attach clusters */
   constructor(attaching?: AttachOptions) {
     this.#attaching = attaching;
   }
 
-  /** @returns the secret of its page */
+  /** Registers a cluster and returns the secret that grants access to it. */
   add(reader: RealClusterReader): string {
     const secret = randomBytes(16).toString('hex');
     this.#readers.set(secret, reader);
@@ -112,7 +112,7 @@ export class AttachedAnswers {
     return secret;
   }
 
-  /** @returns whether the request was for this API */
+  /** Handles a request. Returns false if it is not for this API. */
   readonly answer = (request: IncomingMessage, response: ServerResponse): boolean => {
     const path = request.url?.split('?')[0];
     if (
@@ -120,7 +120,8 @@ export class AttachedAnswers {
       (path !== ATTACHED_PATH && (path !== ATTACH_PATH || this.#attaching === undefined))
     )
       return false;
-    this.#answer(request, response, path).catch(() => response.destroy()); // the page has gone
+    // The page has disconnected.
+    this.#answer(request, response, path).catch(() => response.destroy());
     return true;
   };
 

@@ -1,6 +1,6 @@
 /**
- * Each release that is modelled answers over its ports as the real one does: what reads real clusters is held against
- * all of them, wherever the tests run.
+ * Tests the remote cluster reader against every simulated release. Their ports behave like real
+ * etcd's, so these tests run without any etcd installed.
  */
 
 import { afterEach, describe, expect, it } from 'vitest';
@@ -18,8 +18,8 @@ afterEach(async () => {
   for (const end of ends.splice(0).toReversed()) await end();
 });
 
-describe.each(PROFILES)('a cluster of %s', (profile) => {
-  it('is read and changed', async () => {
+describe.each(PROFILES)('simulated etcd %s as a remote cluster', (profile) => {
+  it('can be read and modified', async () => {
     const cluster = await testCluster('', { nodes: 1, profile });
     ends.push(() => cluster.stop());
     const [url = ''] = cluster.endpoints;

@@ -16,10 +16,10 @@ afterEach(async () => {
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
 
 for (const release of ETCD_RELEASES)
-  describe(`the data views of a real cluster: ${release.title}`, () => {
+  describe(`data views of a remote cluster: ${release.title}`, () => {
     beforeEach((context) => skipIfMissing(context, release));
 
-    it('have its leases, its users and how many watch', async () => {
+    it('show leases, users and watcher counts', async () => {
       const etcd = await startEtcd(1, [], release.program);
       ends.push(etcd.stop);
       const [url = ''] = etcd.endpoints;
@@ -74,7 +74,7 @@ for (const release of ETCD_RELEASES)
       });
     });
 
-    it('have what the last revisions changed, also after a compaction', async () => {
+    it('show recent changes, including after a compaction', async () => {
       const etcd = await startEtcd(1, [], release.program);
       ends.push(etcd.stop);
       const [url = ''] = etcd.endpoints;

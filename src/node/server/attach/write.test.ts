@@ -16,7 +16,7 @@ afterEach(async () => {
 });
 
 describe('--write', () => {
-  it('is off unless it is said', () => {
+  it('is off by default', () => {
     expect(readArguments(['--attach', 'a:1', '--write'])).toMatchObject({
       type: 'site',
       write: true,
@@ -28,7 +28,7 @@ describe('--write', () => {
     });
   });
 
-  it('is what lets anything but reading through, whatever the page asks', async () => {
+  it('is required for any non-read request, regardless of what the page sends', async () => {
     const heard: string[] = [];
     const server = createServer((request, response) => {
       heard.push(request.url ?? '');
@@ -36,7 +36,8 @@ describe('--write', () => {
     });
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
     ends.push(() => new Promise((resolve) => server.close(resolve)));
-    const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`; // it listens at a port
+    // The server listens on TCP.
+    const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
     const askAll = async (mayWrite: boolean): Promise<readonly string[]> => {
       const reader = readerFrom([url], {}, undefined, mayWrite);
       for (const path of [...GATEWAY_ROUTES.keys(), '/kv/unknown'])
@@ -62,7 +63,7 @@ describe('--write', () => {
     ]);
     expect(await askAll(true)).toHaveLength(GATEWAY_ROUTES.size + 1);
 
-    // A line that the page says was agreed to is no way around it.
+    // Marking a command as confirmed does not bypass the restriction.
     const reader = readerFrom([url]);
     const put = `etcdctl --endpoints=${url.slice(7)} put a b`;
     const answer = await runLine(reader, { type: 'line', line: put, agreed: true });
@@ -84,25 +85,28 @@ describe('--write', () => {
       'etcdctl --endpoints=127.0.0.1:36999 get a',
       '127.0.0.1:36999 is none of the addresses that were given',
     ],
-  ])('takes no more than commands for the cluster that was given: %s', async (line, message) => {
-    const answer = await runLine(readerFrom(['http://127.0.0.1:1'], {}, undefined, true), {
-      type: 'line',
-      line,
-      agreed: true,
-    });
-    expect([answer.code, answer.printed.map(({ text }) => text).join('')]).toEqual([
-      expect.any(Number),
-      expect.stringContaining(message),
-    ]);
-    expect(answer.code).not.toBe(0);
-  });
+  ])(
+    'rejects anything but a supported etcdctl command for the attached cluster: %s',
+    async (line, message) => {
+      const answer = await runLine(readerFrom(['http://127.0.0.1:1'], {}, undefined, true), {
+        type: 'line',
+        line,
+        agreed: true,
+      });
+      expect([answer.code, answer.printed.map(({ text }) => text).join('')]).toEqual([
+        expect.any(Number),
+        expect.stringContaining(message),
+      ]);
+      expect(answer.code).not.toBe(0);
+    },
+  );
 });
 
 for (const release of ETCD_RELEASES)
-  describe(`commands to a real cluster: ${release.title}`, () => {
+  describe(`commands on a remote cluster: ${release.title}`, () => {
     beforeEach((context) => skipIfMissing(context, release));
 
-    it('that change it run when they are agreed to, and print what etcdctl prints', async () => {
+    it('runs writes only once confirmed and prints the same output as etcdctl', async () => {
       const etcd = await startEtcd(3, ['--strict-reconfig-check=false'], release.program);
       ends.push(etcd.stop);
       const reader = readerFrom(etcd.endpoints, {}, undefined, true);

@@ -1,10 +1,10 @@
 /**
- * Go's client of etcd sends the whole address where HTTP/2 wants a host (`:authority: http://127.0.0.1:2379`), and Go's
- * server takes it. Node's HTTP/2 refuses the stream. Nothing here asks for the host, so every one is replaced, on the
- * way in, by one that is as short as can be.
+ * etcd's Go client sends a full URL where HTTP/2 expects a host (`:authority:
+ * http://127.0.0.1:2379`). Go's server accepts this, but Node's rejects the stream. We never use
+ * the host, so every incoming authority is replaced with the shortest possible value.
  *
- * This needs no decoding of the headers, only their lengths (RFC 7541, 6). The client's and the server's tables of
- * headers go on alike: an entry that is shorter here only stays longer.
+ * This only requires header lengths, not full decoding (RFC 7541, section 6). The client's and
+ * server's dynamic tables stay compatible, because a shorter entry is merely evicted later.
  */
 
 import { FRAME_HEAD_BYTES } from '#node/server/grpc/frame-filter.ts';
@@ -12,13 +12,14 @@ import { FRAME_HEAD_BYTES } from '#node/server/grpc/frame-filter.ts';
 const PADDED = 0x08;
 const PRIORITY = 0x20;
 const PRIORITY_BYTES = 5;
-/** `:authority` in the table that every connection begins with. */
+/** Index of `:authority` in the HPACK static table. */
 const AUTHORITY = 1;
-/** The text `x`, its length before it. */
+/** The string `x` with its length prefix. */
 const SHORT = Buffer.from([1, 0x78]);
 
 /**
- * A number with so many bits in its first byte (RFC 7541, 5.1), and where it ends; undefined where the bytes end first.
+ * Reads an HPACK integer with a prefix of `bits` bits (RFC 7541, section 5.1). Returns its value
+ * and end offset, or undefined if it is truncated.
  */
 function readNumber(
   block: Buffer,
@@ -38,7 +39,7 @@ function readNumber(
   return undefined;
 }
 
-/** Where a text ends; undefined where the bytes end first. */
+/** Returns the end offset of an HPACK string, or undefined if it is truncated. */
 function endOfText(block: Buffer, at: number): number | undefined {
   const length = readNumber(block, at, 7);
   return length === undefined || length.end + length.value > block.length
@@ -46,7 +47,10 @@ function endOfText(block: Buffer, at: number): number | undefined {
     : length.end + length.value;
 }
 
-/** A block of headers with another authority; itself if it names none, or is not understood. */
+/**
+ * Replaces the authority in a header block. Returns the block unchanged if it has none or cannot be
+ * parsed.
+ */
 export function withShortAuthority(block: Buffer): Buffer {
   for (let at = 0; at < block.length;) {
     const first = block[at] ?? 0;
@@ -73,7 +77,7 @@ export function rewriteAuthority(frame: Buffer): Buffer {
   const begin =
     FRAME_HEAD_BYTES + (isPadded ? 1 : 0) + ((flags & PRIORITY) === 0 ? 0 : PRIORITY_BYTES);
   const end = frame.length - (isPadded ? (frame[FRAME_HEAD_BYTES] ?? 0) : 0);
-  if (begin > end) return frame; // the server says what is wrong with it
+  if (begin > end) return frame; // Let the HTTP/2 server report the malformed frame.
   const block = withShortAuthority(frame.subarray(begin, end));
   const whole = Buffer.concat([frame.subarray(0, begin), block, frame.subarray(end)]);
   whole.writeUIntBE(whole.length - FRAME_HEAD_BYTES, 0, 3);

@@ -17,9 +17,9 @@ import {
   timeoutMillis,
 } from '#node/server/grpc/headers.ts';
 
-/** By how much etcd lets a gRPC message exceed `--max-request-bytes`. */
+/** Number of bytes by which etcd lets a gRPC message exceed `--max-request-bytes`. */
 const OVERHEAD_BYTES = 512 * 1024;
-/** The longest delay of setTimeout, about 24 days. */
+/** Maximum `setTimeout` delay, about 24 days. */
 const TIMER_MILLIS_MAX = 2 ** 31 - 1;
 const GZIP = 'gzip';
 
@@ -40,9 +40,11 @@ export class GrpcCall {
   readonly #isUnary: boolean;
   #call: Call | undefined;
   #timer: NodeJS.Timeout | undefined;
-  /** For request and response: Go's server compresses if the client does. */
+  /**
+   * Applies to both request and response, because Go's server compresses whenever the client does.
+   */
   #isGzip = false;
-  /** Further messages of the client are ignored. */
+  /** Once set, further client messages are ignored. */
   #isRequestComplete = false;
   #isOver = false;
 
@@ -77,8 +79,8 @@ export class GrpcCall {
       );
     this.#isGzip = encoding === GZIP;
     this.#read();
-    // A stream is opened even without a message, since it may be refused for lack of a leader. Usually the first
-    // message arrives before this runs.
+    // Open the stream even without a message, since it may be rejected when there is no leader.
+    // Usually the first message arrives before this runs.
     if (!this.#isUnary)
       setImmediate(() => {
         if (this.#call === undefined && !this.#isOver) this.#open(EMPTY_BYTES, true);
@@ -117,7 +119,7 @@ export class GrpcCall {
     try {
       this.#message(gunzipSync(body, { maxOutputLength: max }));
     } catch (error) {
-      if (!(error instanceof Error && 'code' in error)) throw error; // not zlib's
+      if (!(error instanceof Error && 'code' in error)) throw error; // Not a zlib error.
       if (error.code === 'ERR_BUFFER_TOO_LARGE')
         this.#end(
           Code.ResourceExhausted,
@@ -133,7 +135,8 @@ export class GrpcCall {
 
   #message(body: Buffer): void {
     if (this.#call === undefined) {
-      // A message with only default values is empty, and still counts in a stream.
+      // A message with only default values encodes to zero bytes, but it still counts as a stream
+      // message.
       const call = this.#open(body, !this.#isUnary);
       if (this.#isUnary) this.#isRequestComplete = true;
       else if (body.length === 0) call.message(body);
@@ -178,7 +181,7 @@ export class GrpcCall {
     return { ':status': status, 'content-type': contentTypeOf(this.#headers) };
   }
 
-  /** Answers with a status, and gives up the call if it is still open. */
+  /** Sends the final status and cancels the call if it is still open. */
   #end(code: number, message: string, httpStatus = 200): void {
     if (this.#isOver) return;
     this.#isOver = true;
@@ -187,7 +190,7 @@ export class GrpcCall {
     this.#call = undefined;
     if (this.#stream.destroyed) return;
     const status = { 'grpc-status': code, 'grpc-message': statusText(message) };
-    // Resets the stream if the client has not ended its side.
+    // Reset the stream if the client has not half-closed it.
     const closeStream = (): void =>
       void setImmediate(() => {
         if (!this.#stream.readableEnded) this.#stream.close();
@@ -202,7 +205,7 @@ export class GrpcCall {
       this.#stream.respond({ ...this.#head(httpStatus), ...status }, { endStream: true });
       closeStream();
     }
-    this.#stream.resume(); // discards further input
+    this.#stream.resume(); // Discard any further input.
   }
 
   #close(): void {

@@ -1,4 +1,6 @@
-/** Rewrites HTTP/2 frames (RFC 9113, section 4.1) on their way between a socket and Node's session. */
+/**
+ * Rewrites HTTP/2 frames (RFC 9113, section 4.1) on their way between a socket and Node's session.
+ */
 
 export const FRAME_HEAD_BYTES = 9;
 export const FrameType = { Data: 0, Headers: 1, Reset: 3 } as const;

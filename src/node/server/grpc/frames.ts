@@ -1,4 +1,4 @@
-/** Messages of gRPC as they lie in the body of an HTTP/2 stream: a flag, a length of four bytes, the message. */
+/** gRPC message framing in an HTTP/2 stream: a flag byte, a four-byte length and the message. */
 
 import type { Bytes } from '#base/bytes.ts';
 
@@ -13,23 +13,23 @@ export function frameMessage(message: Bytes, isCompressed = false): Buffer {
 }
 
 export type ReadFrame =
-  /** `flag` 1: it is compressed. */
+  /** `flag` is 1 for a compressed message. */
   | { readonly type: 'message'; readonly body: Buffer; readonly flag: number }
-  /** Over the limit; what follows is not read. */
+  /** A message over the size limit. The rest of the stream is not read. */
   | { readonly type: 'too-long'; readonly bytes: number };
 
-/** Cuts what arrives into messages. Mutable; one for a stream. */
+/** Splits the incoming bytes of one stream into messages. Mutable. */
 export class FrameReader {
   readonly #max: number;
   #parts: Buffer[] = [];
   #bytes = 0;
 
-  /** @param max bytes of a message */
+  /** @param max maximum message size in bytes */
   constructor(max: number) {
     this.#max = max;
   }
 
-  /** Whether the last bytes are an incomplete message. */
+  /** Whether the buffered bytes form an incomplete message. */
   get hasPartialMessage(): boolean {
     return this.#bytes > 0;
   }
@@ -55,7 +55,7 @@ export class FrameReader {
     return read;
   }
 
-  /** The first piece, at least so long. */
+  /** Returns the first buffered chunk, concatenating all chunks if it is shorter than `bytes`. */
   #joined(bytes: number): Buffer {
     const [first] = this.#parts;
     if (first !== undefined && first.length >= bytes) return first;

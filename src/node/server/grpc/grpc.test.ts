@@ -6,7 +6,7 @@ import { FrameFilter, FrameType } from '#node/server/grpc/frame-filter.ts';
 import { FrameReader, frameMessage } from '#node/server/grpc/frames.ts';
 import { timeoutMillis } from '#node/server/grpc/headers.ts';
 
-describe('the authority of a request', () => {
+describe('authority rewriting', () => {
   const literal = (text: string): Buffer =>
     Buffer.concat([Buffer.from([0x41, text.length]), Buffer.from(text)]);
   const frame = (type: number, flags: number, payload: Buffer): Buffer => {
@@ -14,7 +14,7 @@ describe('the authority of a request', () => {
     return Buffer.concat([head, payload]);
   };
 
-  it('is replaced by a short one, whatever stands around it', () => {
+  it('replaces the authority and preserves the surrounding headers', () => {
     const before = Buffer.from([0x3f, 0x01, 0x83, 0x86, 0x44, 2, 0x2f, 0x61, 0, 1, 0x62, 1, 0x63]);
     const after = Buffer.from([0x7f, 0x02, 1, 0x64]);
     const block = Buffer.concat([before, literal('http://127.0.0.1:2379'), after]);
@@ -23,7 +23,7 @@ describe('the authority of a request', () => {
     expect(withShortAuthority(block.subarray(0, 20))).toEqual(block.subarray(0, 20));
   });
 
-  it('is found in whatever pieces come', () => {
+  it('rewrites the authority regardless of chunk boundaries', () => {
     const preface = Buffer.from('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n');
     const data = frame(0, 0, Buffer.from('data'));
     const headers = (authority: string): Buffer =>
@@ -64,7 +64,7 @@ describe('the authority of a request', () => {
 });
 
 describe('gRPC', () => {
-  it('cuts messages out of whatever pieces come', () => {
+  it('reads messages regardless of chunk boundaries', () => {
     const bytes = Buffer.concat([
       frameMessage(Buffer.from('one')),
       frameMessage(Buffer.alloc(0)),
@@ -81,7 +81,7 @@ describe('gRPC', () => {
     }
   });
 
-  it('tells what is compressed or too long', () => {
+  it('reports compressed and oversized messages', () => {
     expect(new FrameReader(9).add(Buffer.from([1, 0, 0, 0, 1, 0]))).toEqual([
       { type: 'message', body: Buffer.from([0]), flag: 1 },
     ]);
@@ -97,11 +97,11 @@ describe('gRPC', () => {
     ['4999970u', 4999.97],
     ['5', undefined],
     ['999999999S', undefined],
-  ])('reads a timeout: %s', (text, millis) => {
+  ])('parses the timeout %s', (text, millis) => {
     expect(timeoutMillis(text)).toBe(millis);
   });
 
-  it('writes a status message in printable ASCII', () => {
+  it('encodes a status message as printable ASCII', () => {
     expect(statusText('100% of "é"\n')).toBe('100%25 of "%C3%A9"%0A');
   });
 });

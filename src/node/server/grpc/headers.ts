@@ -1,4 +1,4 @@
-/** What the headers of a gRPC call say, and what is wrong with them, in the words of Go's server. */
+/** Parses and validates gRPC request headers, using the Go server's error messages. */
 
 import { goQuote } from '#base/text/go-quote.ts';
 import type { IncomingHttpHeaders } from 'node:http2';
@@ -15,13 +15,13 @@ const UNIT_MILLIS: Readonly<Record<string, number>> = {
   n: 1e-6,
 };
 
-/** The header `grpc-timeout` in milliseconds; undefined if it is none. */
+/** Parses a `grpc-timeout` header into milliseconds. Returns undefined if it is malformed. */
 export function timeoutMillis(text: string): number | undefined {
   const match = /^(\d{1,8})([HMSmun])$/.exec(text);
   return match === null ? undefined : Number(match[1]) * (UNIT_MILLIS[match[2] ?? ''] ?? NaN);
 }
 
-/** What is wrong with a text that {@link timeoutMillis} does not read. */
+/** Returns the error message for a value that {@link timeoutMillis} rejects. */
 function timeoutProblem(text: string): string {
   const found =
     text.length < 2
@@ -38,7 +38,7 @@ export const headerText = (headers: IncomingHttpHeaders, name: string): string =
 };
 
 export interface HeaderRefusal {
-  /** Of HTTP. */
+  /** HTTP status code. */
   readonly status: number;
   readonly code: Code;
   readonly message: string;
@@ -46,13 +46,13 @@ export interface HeaderRefusal {
 
 const CONTENT_TYPE = /^application\/grpc($|[+;])/;
 
-/** The response's content type: that of the request, if it is one of gRPC. */
+/** Returns the response content type, which echoes the request's if that is a gRPC type. */
 export const contentTypeOf = (headers: IncomingHttpHeaders): string => {
   const type = headerText(headers, 'content-type');
   return CONTENT_TYPE.test(type) ? type : 'application/grpc';
 };
 
-/** Why the headers are invalid; undefined if they are valid. */
+/** Returns why the headers are invalid, or undefined if they are valid. */
 export function refuseHeaders(headers: IncomingHttpHeaders): HeaderRefusal | undefined {
   const type = headerText(headers, 'content-type');
   if (!CONTENT_TYPE.test(type))

@@ -1,27 +1,27 @@
 /**
- * Closes connections that ping too often, by the rules of Go's gRPC server with etcd's `--grpc-keepalive-min-time` of 5
- * s.
+ * Closes connections that ping too often, following the Go gRPC server's rules with etcd's
+ * `--grpc-keepalive-min-time` of 5 s.
  */
 
 import type { ServerHttp2Session } from 'node:http2';
 
 const MIN_MILLIS = 5000;
-/** The least interval on a connection without open calls. */
+/** Minimum ping interval on a connection without open calls. */
 const IDLE_MILLIS = 2 * 3_600_000;
 const STRIKES_MAX = 2;
 
-/** Mutable; one for a session. */
+/** Ping rate tracker for one session. Mutable. */
 export class PingLimit {
   #last = -Infinity;
   #strikes = 0;
   #isReset = false;
 
-  /** Data was sent to the client: earlier pings and the next one do not count. */
+  /** Forgives earlier pings and the next one. Called when data is sent to the client. */
   reset(): void {
     this.#isReset = true;
   }
 
-  /** @returns whether this was one too many */
+  /** Records a ping and returns whether the client has exceeded the limit. */
   record(now: number, openCalls: number): boolean {
     const isEarly = now - this.#last < (openCalls === 0 ? IDLE_MILLIS : MIN_MILLIS);
     this.#last = now;

@@ -1,4 +1,7 @@
-/** The HTTP/2 session of one gRPC connection, with the limits of etcd's server in place of Node's defaults. */
+/**
+ * The HTTP/2 session of one gRPC connection, with the limits of etcd's server in place of Node's
+ * defaults.
+ */
 
 import {
   constants,
@@ -42,9 +45,10 @@ const OPTIONS: ServerOptions = {
 /**
  * Serves one connection. The caller passes all of its bytes through `incoming` and `outgoing`.
  *
- * nghttp2 closes a connection whose client resets more than 1,000 streams in a burst, and Node 20 has no option to
- * change that. gRPC cancels calls by resetting them, so the client's RST_STREAM frames never reach nghttp2. We reset
- * those streams from our side instead, and drop the RST_STREAM frames that this produces.
+ * nghttp2 closes a connection whose client resets more than 1,000 streams in a burst, and Node 20
+ * has no option to change that. gRPC cancels calls by resetting them, so the client's RST_STREAM
+ * frames never reach nghttp2. We reset those streams from our side instead, and drop the RST_STREAM
+ * frames that this produces.
  */
 export class GrpcSession {
   readonly #pings = new PingLimit();
@@ -88,14 +92,18 @@ export class GrpcSession {
 
   #receiveReset(frame: Buffer): Buffer | undefined {
     const id = frame.readUInt32BE(STREAM_ID_OFFSET) & 0x7f_ff_ff_ff;
-    if (frame.length !== RESET_FRAME_BYTES || id === 0) return frame; // nghttp2 reports the protocol error
+    // nghttp2 reports the protocol error.
+    if (frame.length !== RESET_FRAME_BYTES || id === 0) return frame;
     const stream = this.#streams.get(id);
     if (stream !== undefined) cancel(stream);
     else if (id > this.#lastStreamId) this.#resetEarly.add(id);
     return undefined;
   }
 
-  /** grpc-go pings throughout a large response to size its window, so each frame of a response excuses a ping. */
+  /**
+   * grpc-go pings throughout a large response to size its window, so each frame of a response
+   * excuses a ping.
+   */
   #sendResponse(frame: Buffer): Buffer {
     this.#pings.reset();
     return frame;
@@ -104,6 +112,7 @@ export class GrpcSession {
 
 function cancel(stream: ServerHttp2Stream): void {
   stream.close(constants.NGHTTP2_CANCEL);
-  // Otherwise the call would stay open until the reset is written, which a frozen connection delays.
+  // Otherwise the call would stay open until the reset is written, which a frozen connection
+  // delays.
   stream.destroy();
 }

@@ -1,15 +1,16 @@
 /**
- * Access check for the server's control requests: they must come from its own page, on this machine, with the secret.
+ * Access check for the server's control requests. They must come from its own page on this machine
+ * and include the secret.
  */
 
 import { timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 
-/** The WebSocket for the calls of outside clients. */
+/** WebSocket path for external client calls. */
 const CLIENTS_PATH = '/clients';
 const LOCAL_HOSTS = ['127.0.0.1', 'localhost', '[::1]'];
 
-/** Why a request for `path` is refused; undefined if it is allowed. */
+/** Returns why a request for `path` is rejected, or undefined if it is allowed. */
 export function refusalOf(
   { url = '', headers }: Pick<IncomingMessage, 'url' | 'headers'>,
   secret: string,
@@ -18,7 +19,7 @@ export function refusalOf(
   const [pathname, query] = url.split('?');
   if (pathname !== path) return { status: '404 Not Found', message: 'there is nothing here' };
   const host = headers.host ?? '';
-  // Against DNS rebinding: only loopback names are accepted.
+  // Accept only loopback names, to prevent DNS rebinding.
   if (!LOCAL_HOSTS.includes(host.replace(/:\d+$/, '')))
     return {
       status: '403 Forbidden',

@@ -21,7 +21,7 @@ afterEach(async () => {
   for (const end of ends.splice(0).toReversed()) await end();
 });
 
-/** A server, and a way to wait for the ports that it tells of. */
+/** Starts a server and records the ports that it reports. */
 async function serve(clientPort = 1) {
   const told: (readonly number[])[] = [];
   const failed: number[] = [];
@@ -57,7 +57,7 @@ const until = async (holds: () => boolean): Promise<void> => {
   while (!holds()) await new Promise((resolve) => setTimeout(resolve, 5));
 };
 
-/** A tab whose cluster has ports of its own; its time passes by itself. */
+/** Starts a tab whose cluster uses the given client port and whose clock advances automatically. */
 async function tab(port: number, secret: string, clientPort: number) {
   const page = await new Page(new FakeStorage()).boot();
   let isOver = false;
@@ -83,8 +83,8 @@ const client = (port: number): GrpcClient => {
 const put = { ...PutRequest.decode(EMPTY_BYTES), key: utf8('a'), value: utf8('b') };
 const get = { ...RangeRequest.decode(EMPTY_BYTES), key: utf8('a') };
 
-describe('a cluster in a tab', () => {
-  it('serves programs of this machine, which are clients of its run', async () => {
+describe('cluster in a tab', () => {
+  it('serves local programs and records them as clients of the run', async () => {
     const port = await freeClientPort(3);
     const { site, told, secret } = await serve(port);
     const { page, socket } = await tab(site.port, secret, port);
@@ -99,14 +99,14 @@ describe('a cluster in a tab', () => {
     expect(page.frame.pace).toEqual({ type: 'fixed', rate: 1 });
     expect(await page.isReproducible()).toBe(true);
 
-    // Who asks while time stands gets the answer when it goes on.
+    // A request made while paused gets its response when the simulation resumes.
     await page.controller.pause();
     const waiting = client(port).ask(KVService.Range, get);
     await until(() => page.notices.some(({ type }) => type === 'clients-wait'));
     await page.controller.play();
     expect((await waiting).status).toBe(0);
 
-    // In the past the servers are others.
+    // Rewinding replaces the servers, which drops existing connections.
     const lost = client(port + 100);
     await lost.ask(KVService.Range, get);
     await page.controller.seek(page.frame.now - 100_000);
@@ -119,7 +119,7 @@ describe('a cluster in a tab', () => {
     expect((await client(port).ask(KVService.Range, get)).status).toBe(-1);
   });
 
-  it('does not offer a port that another program holds, and passes refusals on', async () => {
+  it('skips a port that is in use and forwards rejections to the client', async () => {
     const free = await freeClientPort(2);
     const taken = createServer().listen(free + 100, '127.0.0.1');
     ends.push(() => taken.close());
@@ -153,7 +153,7 @@ describe('a cluster in a tab', () => {
     expect([told, refused]).toEqual([[[port]], [other]]);
   });
 
-  it('gives the ports to the newest tab', async () => {
+  it('hands the ports to the newest tab', async () => {
     const { site, secret } = await serve();
     const first = dial(site.port, secret);
     await new Promise((resolve) => first.on('open', resolve));
@@ -162,7 +162,7 @@ describe('a cluster in a tab', () => {
     expect(await code).toBe(4001);
   });
 
-  it('is not reached from other sites', async () => {
+  it('rejects connections with a wrong secret or origin', async () => {
     const { site, secret } = await serve();
     const refused = (socket: WebSocket): Promise<unknown> =>
       new Promise((resolve) => {
@@ -207,7 +207,7 @@ describe('a cluster in a tab', () => {
       `/other?secret=${SECRET}`,
       'there is nothing here',
     ],
-  ])('says why a page is refused: %j %s', (headers, url, message) => {
+  ])('explains why a page is rejected: %j %s', (headers, url, message) => {
     const refusal = refusalOf({ headers, url }, SECRET);
     if (message === undefined) expect(refusal).toBeUndefined();
     else expect(refusal?.message).toContain(message);

@@ -1,6 +1,6 @@
 /**
- * The WebSocket that connects the client ports of this machine to the tab that runs the cluster. Only the newest tab is
- * connected.
+ * WebSocket that connects this machine's client ports to the tab running the cluster. Only the
+ * newest tab stays connected.
  */
 
 import { randomBytes } from 'node:crypto';
@@ -19,14 +19,16 @@ import { refusalOf } from '#node/server/page/access.ts';
 import { withHostAddresses } from '#node/server/ports/host-addresses.ts';
 import { MemberPorts } from '#node/server/ports/member-ports.ts';
 
-/** Close code for a tab that a newer one replaces: it must not reconnect. */
+/** Close code for a tab that was replaced by a newer one and must not reconnect. */
 const REPLACED = 4001;
 const MALFORMED = 1007;
-/** An answer of 64 MiB, the largest that a member may be told to give, in base64. */
+/**
+ * Fits a base64-encoded response of 64 MiB, the largest that a member can be configured to send.
+ */
 const MESSAGE_BYTES_MAX = 96 * 1024 * 1024;
 
 export interface PageConnectionEvents {
-  /** The ports that are open now; those that another program holds are not among them. */
+  /** Reports the currently open ports, excluding those in use by another program. */
   opened(ports: readonly number[]): void;
   failed(port: number, error: Error): void;
   /** The page asked for ports outside of `--client-port`, which stay closed. */
@@ -57,7 +59,7 @@ export class PageConnection {
     this.#ports = new MemberPorts(backend, (port, error) => events.failed(port, error));
   }
 
-  /** Accepts a page's WebSocket, or responds with the reason for refusing it. */
+  /** Accepts a page's WebSocket, or responds with the reason for rejecting it. */
   upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void {
     const refusal = refusalOf(request, this.secret);
     if (refusal === undefined) {
@@ -69,7 +71,7 @@ export class PageConnection {
     socket.end(`HTTP/1.1 ${refusal.status}\r\n${headers}\r\n\r\n${body}`, () => socket.destroy());
   }
 
-  /** Ends the tab's connection and those of all clients. */
+  /** Closes the tab's connection and all client connections. */
   async close(): Promise<void> {
     this.#tab?.terminate();
     this.#server.close();
@@ -82,7 +84,7 @@ export class PageConnection {
     this.#tab = tab;
     tab.on('message', (data, isBinary) => {
       if (this.#tab !== tab) return;
-      // ws gives one Buffer unless it is told otherwise.
+      // By default, ws delivers each message as a single Buffer.
       const messages =
         isBinary || !Buffer.isBuffer(data) ? undefined : readFromTab(data.toString());
       if (messages === undefined) tab.close(MALFORMED, 'not understood');
@@ -96,7 +98,7 @@ export class PageConnection {
     });
   }
 
-  /** Without a tab there is no cluster: closes all connections and ports. */
+  /** Closes all connections and ports, since there is no cluster without a tab. */
   #closeAll(): void {
     this.#unsent = [];
     for (const listener of Array.from(this.#listeners.values())) listener.ended();

@@ -6,7 +6,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { builtFiles, serveSite } from '#node/server/page/site.ts';
 import { freeClientPort } from '#node/server/ports/free-ports.ts';
 
-it('the built page is served, on the next free port if the wanted one is taken', async () => {
+it('serves the built page on the next free port if the requested one is in use', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'site-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const serve = async (port: number): Promise<number> => {

@@ -1,4 +1,4 @@
-/** The HTTP server of the page. */
+/** HTTP server for the page. */
 
 import { existsSync } from 'node:fs';
 import {
@@ -18,17 +18,20 @@ export interface ServedSite {
   close(): Promise<void>;
 }
 
-/** Serves the page's files: the built ones, or the sources with hot reload. */
+/** Source of the page's files: either the build output or the sources with hot reload. */
 export interface PageFiles {
   readonly serve: RequestListener;
-  /** Whether it handles this WebSocket request itself. */
+  /** Returns whether it handles this WebSocket upgrade itself. */
   readonly ownsUpgrade?: (request: IncomingMessage) => boolean;
   readonly close?: () => Promise<void>;
 }
 
 export type OpenPageFiles = (server: Server) => PageFiles | Promise<PageFiles>;
 
-/** @throws Error if the folder holds no built page */
+/**
+ * Serves the build output in a folder.
+ * @throws Error if the page has not been built
+ */
 export function builtFiles(folder: string): PageFiles {
   if (!existsSync(join(folder, 'index.html')))
     throw new Error('the page has not been built; build it with: npm run build');
@@ -54,10 +57,10 @@ const listen = (server: Server, port: number, host: string): Promise<void> =>
   });
 
 /**
- * Serves the page; where the port is taken, on the next free one.
- * @param upgrade takes a request for another protocol
- * @param answer takes a request that is for no file, and says whether it did
- * @throws Error if the address is none of this machine, or no port is free
+ * Serves the page, using the next free port if `port` is in use.
+ * @param upgrade handles protocol upgrade requests
+ * @param answer handles API requests and returns whether it did
+ * @throws Error if the address is not local to this machine or no port is free
  */
 export async function serveSite(
   openFiles: OpenPageFiles,
@@ -72,7 +75,7 @@ export async function serveSite(
     if (!answer(request, response)) files.serve(request, response);
   });
   server.on('upgrade', (request, socket, head) => {
-    // Node takes its own handler off such a socket, and a reset would end the process.
+    // Node removes its own error handler from upgraded sockets, so a reset would crash the process.
     socket.on('error', () => socket.destroy());
     if (files.ownsUpgrade?.(request) !== true) upgrade(request, socket, head);
   });

@@ -5,12 +5,15 @@ import { createServer, type Server } from 'node:net';
 const HOST = '127.0.0.1';
 const TRIES = 50;
 const STEP = 100;
-/** Below the range of ephemeral ports. */
+/** Stays below the ephemeral port range. */
 const USUAL = { lowest: 20_000, count: 11_000 };
-/** Ports of four digits, like etcd's own. */
+/** Four-digit ports, like etcd's defaults. */
 export const SHORT_PORTS = { lowest: 3000, count: 6000 };
 
-/** The newest ports that this process handed out: one is unbound while its member is dead or has not started. */
+/**
+ * Ports recently handed out by this process. They are excluded because a port is unbound while its
+ * member is down or not yet started.
+ */
 let recent: readonly number[] = [];
 const RECENT_MAX = 500;
 
@@ -24,7 +27,7 @@ const listen = (port: number): Promise<Server | undefined> =>
 const close = (server: Server): Promise<void> =>
   new Promise((resolve) => server.close(() => resolve()));
 
-/** A port that is free together with those of the other members, each 100 above the one before. */
+/** Returns the first of `members` free ports spaced 100 apart. */
 export async function freeClientPort(members: number, { lowest, count } = USUAL): Promise<number> {
   for (let i = 0; i < TRIES; i++) {
     const first = lowest + Math.floor(Math.random() * count);

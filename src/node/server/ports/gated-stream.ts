@@ -1,6 +1,6 @@
 /**
- * A TCP connection whose output can be held back, HTTP/2 pings included, for a frozen member or a client that is cut
- * off. Input still arrives.
+ * TCP connection whose output, including HTTP/2 pings, can be withheld to simulate a frozen member
+ * or a partitioned client. Input still arrives.
  */
 
 import type { Socket } from 'node:net';
@@ -15,7 +15,10 @@ interface Filter {
 export interface Gate {
   /** Whether output must be held back now. */
   readonly isSilent: () => boolean;
-  /** Called when output is held back. The owner calls {@link GatedStream.flush} when the silence may have ended. */
+  /**
+   * Called when output is held back. The owner calls {@link GatedStream.flush} when the silence may
+   * have ended.
+   */
   readonly onHold: () => void;
   readonly filters: { readonly incoming: Filter; readonly outgoing: Filter } | undefined;
 }
@@ -34,7 +37,8 @@ export class GatedStream extends Duplex {
     socket.on('data', (data) => {
       if (!this.#receive(data)) socket.pause();
     });
-    // A graceful close would be held back, and keep the connection's calls and name until the silence ends.
+    // A graceful close would be held back, and keep the connection's calls and name until the
+    // silence ends.
     socket.on('end', () => (gate.isSilent() ? this.destroy() : this.push(null)));
     socket.on('error', (error) => this.destroy(error));
     socket.on('close', () => this.destroy());
@@ -61,7 +65,7 @@ export class GatedStream extends Duplex {
     this.#socket.resume();
   }
 
-  // A stream asks for one write at a time, so there is never more than one to hold.
+  // Streams issue one write at a time, so at most one is ever withheld.
   override _write(chunk: Buffer, _encoding: BufferEncoding, done: Done): void {
     this.#send(chunk, done);
   }

@@ -9,7 +9,10 @@ import { freeClientPort } from '#node/server/ports/free-ports.ts';
 import { ETCDCTL_RELEASES } from '#node/server/testing/etcd-releases.ts';
 import { GrpcClient } from '#node/server/testing/grpc-client.ts';
 
-/** Ends with a cluster of two, one of them added later, and a separate cluster that was started by hand. */
+/**
+ * Ends with a cluster of two, one of them added later, and a separate cluster that was started by
+ * hand.
+ */
 const SCENARIO = `play new --nodes 3
 play new --nodes 1 --seed 7 --enable-v2 --client-port 3379
 play until leader

@@ -1,6 +1,6 @@
 /**
- * Translates between the host's ports and the addresses inside the simulation, so that a run does not depend on
- * `--client-port` and real clients still receive URLs that they can dial.
+ * Translates between the host's ports and the addresses inside the simulation, so that a run does
+ * not depend on `--client-port` and real clients still receive URLs that they can dial.
  */
 
 import { unescape } from 'node:querystring';
@@ -26,7 +26,10 @@ const PORT = /:\d+$/;
 
 const portOf = (endpoint: string): number => Number(PORT.exec(endpoint)?.[0].slice(1));
 
-/** Replaces the client URLs of simulated members with their host URLs. Other URLs are left unchanged. */
+/**
+ * Replaces the client URLs of simulated members with their host URLs. Other URLs are left
+ * unchanged.
+ */
 function hostUrls(urls: readonly string[], addresses: readonly MemberAddress[]): readonly string[] {
   const mapped = urls.map((url) => {
     const port = addresses.find((address) => address.url === url)?.port;
@@ -40,7 +43,8 @@ function grpcRewrite(path: string): Rewrite | undefined {
   const codec = path.startsWith(CLUSTER_SERVICE) ? methodByPath(path)?.response : undefined;
   if (codec === undefined) return undefined;
   return (body, map) => {
-    // Every response of this service lists the members. The `member` of MemberAdd has no client URLs yet.
+    // Every response of this service lists the members. The `member` of MemberAdd has no client
+    // URLs yet.
     const response = codec.decode(body) as Pick<rpc.MemberListResponse, 'members'>;
     const members = response.members.map((member) => ({
       ...member,
@@ -61,7 +65,10 @@ const rewriteJson: Rewrite = (body, map) =>
 const rewriteMachines: Rewrite = (body, map) =>
   utf8(map(fromUtf8(body).split(', ')).toSorted().join(', '));
 
-/** Returns how to rewrite the response, or undefined if it has no client URLs. Keys and values are never touched. */
+/**
+ * Returns how to rewrite the response, or undefined if it has no client URLs. Keys and values are
+ * never touched.
+ */
 function rewriteFor(input: ExternalInput): Rewrite | undefined {
   if (input.do === 'call') return grpcRewrite(input.method);
   if (input.do !== 'http') return undefined;
@@ -83,7 +90,9 @@ function withLength(head: HttpHead, length: number): HttpHead {
   };
 }
 
-/** A member uses the port of the `Host` header to tell its client, peer and metrics listeners apart. */
+/**
+ * A member uses the port of the `Host` header to tell its client, peer and metrics listeners apart.
+ */
 function withHostHeader(input: ExternalInput, from: number, to: number): ExternalInput {
   if (input.do !== 'http') return input;
   const headers = input.headers.map(
@@ -98,7 +107,10 @@ function withHostHeader(input: ExternalInput, from: number, to: number): Externa
   return { ...input, headers };
 }
 
-/** Wraps a backend, which then sees only simulated addresses. @param addresses returns the current mapping */
+/**
+ * Wraps a backend, which then sees only simulated addresses. @param addresses returns the current
+ * mapping
+ */
 export function withHostAddresses(
   backend: Backend,
   addresses: () => readonly MemberAddress[],
@@ -117,7 +129,8 @@ export function withHostAddresses(
       const receive = (call: number, event: CallEvent): void => {
         const open = calls.get(call);
         if (open === undefined) return listener.call(call, event);
-        // The head waits for the body, whose length changes. These responses have a single message or body.
+        // The head waits for the body, whose length changes. These responses have a single message
+        // or body.
         if (event.type === 'http-head') return void (open.head = event);
         calls.delete(call);
         const mapped =

@@ -1,4 +1,7 @@
-/** Forwards HTTP/1 requests (JSON gateway, v2, health, version, metrics) to a member, and its responses back. */
+/**
+ * Forwards HTTP/1 requests (JSON gateway, v2, health, version and metrics) to a member and relays
+ * the responses.
+ */
 
 import type { IncomingMessage, ServerResponse } from 'node:http';
 
@@ -12,17 +15,17 @@ const JSON_BYTES = 64 * 1024;
 
 const TRAILER = 'Grpc-Trailer-Content-Type';
 
-/** A request may name the whole address, as one to a proxy does. */
+/** A request target may be an absolute URL, as in proxy requests. */
 const AUTHORITY = /^https?:\/\/[^/?]*/i;
 
-/** Node keeps the headers as pairs in one list. */
+/** Converts Node's flat list of raw headers to name-value pairs. */
 const pairsOf = (raw: readonly string[]): readonly (readonly [string, string])[] =>
   Array.from(
     { length: raw.length / 2 },
     (_, i) => [raw[2 * i] ?? '', raw[2 * i + 1] ?? ''] as const,
   );
 
-/** Forwards a request when its body is complete. */
+/** Forwards a request once its body is complete. */
 export function serveHttp(
   request: IncomingMessage,
   response: ServerResponse,
@@ -57,7 +60,7 @@ export function serveHttp(
       (event) => respond(response, event, (taken) => call?.take(taken)),
     );
   });
-  response.on('error', () => undefined); // a connection that has gone is told by `close`
+  response.on('error', () => undefined); // Disconnects are handled by the `close` event.
   response.on('close', () => {
     if (!response.writableFinished) call?.cancel();
   });
@@ -66,10 +69,11 @@ export function serveHttp(
 function respond(response: ServerResponse, event: CallEvent, take: (bytes: number) => void): void {
   if (event.type === 'http-head') {
     response.writeHead(event.status, event.headers.flat());
-    // The only trailer that etcd sends: after a failed call of the gateway.
+    // This is the only trailer that etcd sends. It follows a failed gateway call.
     if (event.headers.some(([name, value]) => name === 'Trailer' && value === TRAILER))
       response.addTrailers({ [TRAILER]: 'application/grpc' });
-    // A v2 watch gets its headers at once. A body that follows immediately is sent together with them.
+    // A v2 watch must get its headers right away. Deferring the flush lets an immediate body be
+    // sent with them.
     setImmediate(() => {
       if (!response.writableEnded) response.flushHeaders();
     });
@@ -78,13 +82,13 @@ function respond(response: ServerResponse, event: CallEvent, take: (bytes: numbe
     if (body.length > 0) response.write(body, () => take(body.length));
     if (last) response.end();
   } else if (event.type === 'end') {
-    // Only a limit ends an HTTP call this way.
+    // An HTTP call only ends this way when it hits a limit.
     if (response.headersSent) response.destroy();
     else refuse(response, event.message);
   }
 }
 
-/** RESOURCE_EXHAUSTED in the form of the JSON gateway. */
+/** Responds with RESOURCE_EXHAUSTED in the JSON gateway's format. */
 function refuse(response: ServerResponse, message: string): void {
   response.writeHead(429, { 'Content-Type': 'application/json' });
   response.end(JSON.stringify({ error: message, message, code: Code.ResourceExhausted }));

@@ -1,4 +1,4 @@
-/** A client that reaches a limit is told which. */
+/** Checks that a client that hits a limit gets an error naming that limit. */
 
 import { once } from 'node:events';
 import { connect } from 'node:net';
@@ -42,21 +42,22 @@ async function expectRefusal(port: number, message: string): Promise<void> {
   client.close();
 }
 
-it('a limit of the run reaches the client as the error of its call', async () => {
+it('reports a run limit to the client as a call error', async () => {
   const port = await listen(
     backendThat((listener) => queueMicrotask(() => listener.ended('the run is full'))),
   );
   await expectRefusal(port, 'etcd-playground: the run is full');
 });
 
-it('a connection beyond the limit of a member is refused', async () => {
+it("rejects connections beyond a member's limit", async () => {
   const calls = new EventTarget();
   const port = await listen(
     backendThat(() => void calls.dispatchEvent(new Event('call'))),
     20,
   );
   for (let i = 0; i < 20; i++) {
-    const socket = connect(port, '127.0.0.1').on('error', () => undefined); // reset when the port closes
+    // The socket is reset when the port closes.
+    const socket = connect(port, '127.0.0.1').on('error', () => undefined);
     socket.resume().write('GET /health HTTP/1.1\r\nHost: a\r\n\r\n');
     await once(calls, 'call');
   }
@@ -99,7 +100,7 @@ it.each([
   },
 );
 
-it('a call beyond the limit of a connection is refused until another one ends', () => {
+it("rejects calls beyond a connection's limit until another call ends", () => {
   const connection = new Connection(
     backendThat(() => undefined),
     { endpoint: '', address: '' },
@@ -122,7 +123,7 @@ it('a call beyond the limit of a connection is refused until another one ends', 
   ]);
 });
 
-it('an HTTP request beyond the limit of size is refused', async () => {
+it('rejects an oversized HTTP request', async () => {
   const port = await listen(backendThat(() => undefined));
   const response = await fetch(`http://127.0.0.1:${port}/v3/kv/put`, {
     method: 'POST',

@@ -1,6 +1,6 @@
 /**
- * The client port of a member on this machine. gRPC and HTTP/1 come on the same port, as with etcd: the first bytes of
- * a connection tell which it is.
+ * A member's client port on this machine. As in etcd, gRPC and HTTP/1 share the port, and the
+ * protocol is detected from a connection's first bytes.
  */
 
 import {
@@ -16,18 +16,23 @@ import { GatedStream } from '#node/server/ports/gated-stream.ts';
 import { GrpcSession } from '#node/server/grpc/session.ts';
 import { serveHttp } from '#node/server/ports/http-calls.ts';
 
-/** Only this machine reaches a port. */
+/** Ports are only reachable from this machine. */
 const HOST = '127.0.0.1';
-/** Connections of one port; calls on a further one are refused with the reason. */
+/**
+ * Maximum connections per port. Calls on additional connections are rejected with an explanation.
+ */
 const CONNECTIONS_MAX = 10_000;
 /** The kernel lowers this to its own maximum, which is what Go uses. Node's default is 511. */
 const BACKLOG = 65_535;
-/** What HTTP/2 begins with: `PRI * HTTP/2.0`. No method of HTTP/1 does. */
+/** Start of the HTTP/2 preface, `PRI * HTTP/2.0`. No HTTP/1 method starts this way. */
 const HTTP2_PREFIX = 'PRI';
-/** The limit of Go's HTTP server. */
+/** Matches the limit of Go's HTTP server. */
 const HEADERS_BYTES_MAX = 1024 * 1024;
 
-/** etcd answers these even if the client has closed its sending side, as `nc` does. It cancels other requests. */
+/**
+ * etcd answers these even if the client has closed its sending side, as `nc` does. It cancels other
+ * requests.
+ */
 const PROBE_PATH = /^\/(version|health|metrics)(\?|$)/;
 
 /** Mutable; open until {@link MemberPort.close}. */
@@ -70,14 +75,17 @@ export class MemberPort {
     server.on('connection', (socket) => this.#accept(socket));
   }
 
-  /** Opens a port. @throws Error if somebody else has it */
+  /**
+   * Opens a port.
+   * @throws Error if it is in use
+   */
   static listen(
     port: number,
     backend: Backend,
     connectionsMax = CONNECTIONS_MAX,
   ): Promise<MemberPort> {
     const server = createServer({ noDelay: true, allowHalfOpen: true });
-    // Leaves room for the connections that are being refused; beyond it they are closed at once.
+    // Leave room for connections that are being rejected. Any beyond that are closed immediately.
     server.maxConnections = 2 * connectionsMax;
     return new Promise((resolve, reject) => {
       server.once('error', reject);
@@ -88,7 +96,7 @@ export class MemberPort {
     });
   }
 
-  /** Holds back answers where the member is frozen, or a client is frozen or cut off. */
+  /** Withholds responses if the member is frozen, or if the client is frozen or partitioned. */
   update(isFrozen: boolean): void {
     this.#isFrozen = isFrozen;
     if (isFrozen) return;
@@ -97,7 +105,7 @@ export class MemberPort {
     for (const stream of holding) stream.flush();
   }
 
-  /** Refuses connections from now on, and ends those that there are. */
+  /** Stops listening and closes all open connections. */
   close(): Promise<void> {
     for (const socket of this.#sockets) socket.destroy();
     return new Promise((resolve) => this.#server.close(() => resolve()));
@@ -139,7 +147,7 @@ export class MemberPort {
       filters: session,
     });
     this.#served++;
-    stream.on('error', () => undefined); // `close` follows
+    stream.on('error', () => undefined); // A `close` event follows.
     stream.on('close', () => {
       this.#served--;
       this.#holding.delete(stream);

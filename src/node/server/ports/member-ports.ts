@@ -1,6 +1,6 @@
 /**
- * The client ports of all members: open while a member has a process, at the addresses that the member tells its
- * clients.
+ * Client ports of all members. Each is open at the member's advertised address while its process
+ * exists.
  */
 
 import type { MemberPlace } from '#sim/external-clients/places.ts';
@@ -17,7 +17,7 @@ export class MemberPorts {
   readonly #closing = new Map<number, Promise<void>>();
   #places: readonly MemberPlace[] = [];
 
-  /** @param failed a port could not be opened */
+  /** @param failed called when a port cannot be opened */
   constructor(backend: Backend, failed: (port: number, error: Error) => void) {
     this.#backend = backend;
     this.#failed = failed;
@@ -34,7 +34,10 @@ export class MemberPorts {
     }
   }
 
-  /** Resolves when every port is open that is to be, or has failed. @returns the open ones */
+  /**
+   * Waits until every port has opened or failed.
+   * @returns the open ports
+   */
   async opened(): Promise<readonly number[]> {
     const ports = await Promise.all(this.#ports.values());
     return ports.flatMap((open) => open?.port ?? []).toSorted((a, b) => a - b);
@@ -64,7 +67,7 @@ export class MemberPorts {
     this.#ports.delete(port);
     const open = this.#open.get(port);
     this.#open.delete(port);
-    // One that is open refuses from this moment on.
+    // Close an open port synchronously, so that it refuses connections right away.
     const closed = (
       open === undefined
         ? (opening?.then((later) => later?.close()) ?? Promise.resolve())

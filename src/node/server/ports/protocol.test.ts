@@ -1,4 +1,7 @@
-/** What programs that live on etcd do with gRPC and HTTP beyond plain calls; answers as etcd 3.5.16 gave them. */
+/**
+ * Tests gRPC and HTTP behavior beyond simple calls that real etcd clients rely on. Expected
+ * responses come from etcd 3.5.16.
+ */
 
 import { once } from 'node:events';
 import { connect as connectHttp2, type IncomingHttpHeaders } from 'node:http2';
@@ -28,7 +31,7 @@ const getA = RangeRequest.encode({ ...RangeRequest.decode(EMPTY_BYTES), key: utf
 
 interface Received {
   readonly headers: IncomingHttpHeaders;
-  /** Status and text, wherever they stood. */
+  /** gRPC status and message, from either the headers or the trailers. */
   readonly end: readonly [string | undefined, string | undefined];
   readonly body: Buffer;
 }
@@ -131,13 +134,13 @@ describe('gRPC', () => {
       '12',
       'unknown service grpc.reflection.v1alpha.ServerReflection',
     ],
-  ])('refuses %s, and goes on', async (_name, path, body, headers, http, status, text) => {
+  ])('rejects %s and keeps serving', async (_name, path, body, headers, http, status, text) => {
     const refused = await ask(path, body, headers);
     expect([refused.headers[':status'], ...refused.end]).toEqual([http, status, text]);
     expect((await ask(RANGE, frameMessage(getA))).end).toEqual(['0', '']);
   });
 
-  it('is compressed both ways for who asks so', async () => {
+  it('uses gzip in both directions when the client requests it', async () => {
     const { headers, end, body } = await ask(RANGE, frameMessage(gzipSync(getA), true), {
       'grpc-encoding': 'gzip',
     });
@@ -148,14 +151,14 @@ describe('gRPC', () => {
     expect(RangeResponse.decode(gunzipSync(frame.body)).header?.revision).toBeGreaterThan(0n);
   });
 
-  it('has the health service that probes ask', async () => {
+  it('implements the health service used by probes', async () => {
     const whole = await ask('/grpc.health.v1.Health/Check', frameMessage(EMPTY_BYTES));
     expect([whole.body, whole.end]).toEqual([frameMessage(Buffer.from([8, 1])), ['0', '']]);
     const named = await ask('/grpc.health.v1.Health/Check', frameMessage(Buffer.from('\n\u0001a')));
     expect(named.end).toEqual(['5', 'unknown service']);
   });
 
-  it('refuses a stream on which nothing was said, where a leader is asked for and there is none', async () => {
+  it('rejects a stream with no messages if it requires a leader and there is none', async () => {
     const alone = await testCluster(
       'play until leader\nplay run 100ms\nplay kill 2 3\nplay run 1h',
     );
@@ -167,7 +170,7 @@ describe('gRPC', () => {
     await alone.stop();
   });
 
-  it('renews a lease that is named after its stream was opened', async () => {
+  it('renews a lease whose ID is sent after the stream opens', async () => {
     const client = new GrpcClient(endpoint);
     await client.ask(LeaseService.LeaseGrant, { ID: 7n, TTL: 60n });
     const stream = client.open(LeaseService.LeaseKeepAlive);
@@ -178,9 +181,9 @@ describe('gRPC', () => {
     expect(stream.messages.map(({ TTL }) => TTL)).toEqual([60n]);
   });
 
-  it('sends away who pings all the time', async () => {
+  it('disconnects a client that pings too often', async () => {
     const session = connectHttp2(endpoint);
-    session.on('error', () => undefined); // the connection ends
+    session.on('error', () => undefined); // The server closes the connection.
     const timer = setInterval(() => session.ping(() => undefined), 20);
     const [code, , text] = (await once(session, 'goaway')) as [number, number, Buffer];
     clearInterval(timer);
@@ -188,7 +191,7 @@ describe('gRPC', () => {
     expect([code, text.toString()]).toEqual([11, 'too_many_pings']);
   });
 
-  it('accepts pings while it sends a large response, as Go clients need', async () => {
+  it('accepts pings while sending a large response, as Go clients require', async () => {
     const client = new GrpcClient(endpoint);
     const [key, value] = [utf8('large'), new Uint8Array(1_000_000).fill(120)];
     await client.ask(KVService.Put, { ...PutRequest.decode(EMPTY_BYTES), key, value });
@@ -208,7 +211,7 @@ describe('gRPC', () => {
     expect(sent).toBeGreaterThan(4);
   });
 
-  it('takes many large values at once from one connection', async () => {
+  it('accepts several large values concurrently on one connection', async () => {
     const client = new GrpcClient(endpoint);
     const put = (i: number): PutRequest => ({
       ...PutRequest.decode(EMPTY_BYTES),
@@ -237,13 +240,13 @@ async function say(text: string, until?: RegExp): Promise<string> {
 }
 
 describe('HTTP', () => {
-  it('tells at once that a change of the v2 API is being waited for', async () => {
+  it('sends the headers of a v2 watch immediately', async () => {
     expect(await say('GET /v2/keys/a?wait=true HTTP/1.1\r\nHost: a\r\n\r\n', /\r\n\r\n/)).toMatch(
       /^HTTP\/1.1 200 OK\r\n[^]*X-Etcd-Index: \d+/,
     );
   });
 
-  it('answers requests in a row, and says when it closes', async () => {
+  it('answers pipelined requests and announces when it closes the connection', async () => {
     const heard = await say(
       'POST /v3/kv/range HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n\r\n5\r\n{"key\r\n9\r\n":"YQ=="}\r\n0\r\n\r\n' +
         'GET http://a/version HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n',
@@ -253,7 +256,7 @@ describe('HTTP', () => {
     expect(heard).toContain('"etcdserver"');
   });
 
-  it('closes without a word where TLS is spoken', async () => {
+  it('closes a TLS connection without responding', async () => {
     expect(await say('\u0016\u0003\u0001\u0000')).toBe('');
   });
 });

@@ -1,6 +1,6 @@
 /**
- * Sends the same heavy traffic to real etcd and to the playground, and expects the same outcomes from both.
- * `npm run soak` runs the long version.
+ * Sends the same heavy traffic to real etcd and to the playground, and expects the same outcomes
+ * from both. `npm run soak` runs the long version.
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';

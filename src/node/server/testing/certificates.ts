@@ -1,7 +1,4 @@
-/**
- * An authority, and a certificate of it for this machine that servers and clients can show. Made by openssl, where it
- * is installed.
- */
+/** Generates a CA and a localhost certificate for both servers and clients. Requires openssl. */
 
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, writeFileSync } from 'node:fs';
@@ -16,7 +13,10 @@ export const OPENSSL: Prerequisite = {
   skipReason: 'openssl is not installed',
 };
 
-/** LibreSSL, the openssl of macOS, may write explicit curve parameters by default, which TLS rejects. */
+/**
+ * LibreSSL, which macOS ships as openssl, may write explicit curve parameters by default, and TLS
+ * rejects those.
+ */
 const NEW_KEY = [
   '-newkey',
   'ec',
@@ -34,7 +34,7 @@ export interface Certificates {
   readonly key: string;
 }
 
-/** The caller removes the folder. */
+/** Generates the certificates in a temporary folder, which the caller must remove. */
 export function makeCertificates(commonName = 'own'): Certificates {
   const folder = mkdtempSync(join(tmpdir(), 'certificates-'));
   const file = (name: string): string => join(folder, name);
@@ -46,7 +46,7 @@ export function makeCertificates(commonName = 'own'): Certificates {
   );
   const [ca, caKey, cert, key, request] = ['ca.crt', 'ca.key', 'own.crt', 'own.key', 'own.csr'].map(
     file,
-  ) as [string, string, string, string, string]; // as many
+  ) as [string, string, string, string, string]; // `map` preserves the length.
   openssl(
     'req',
     '-x509',

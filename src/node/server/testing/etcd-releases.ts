@@ -1,12 +1,12 @@
 /**
- * The real etcd and etcdctl programs of this machine: named by `ETCD`, installed, or unpacked by `npm test -- --all`
- * (`tools/install/etcd.mjs`).
+ * Finds the real etcd and etcdctl binaries on this machine: from `ETCD`, on the PATH, or unpacked
+ * by `npm test -- --all` (`tools/install/etcd.mjs`).
  */
 
 import { spawnSync } from 'node:child_process';
 import type { Prerequisite } from '#base/testing/skip.ts';
 
-/** Tests run with each of these, and are skipped for one that is missing. */
+/** Tests run against each of these versions and skip any that are missing. */
 const WANTED = ['3.4.23', '3.5.16'];
 const UNPACKED = ['etcd-3.4.23', 'etcd-3.5.16'].map(
   (name) => `${process.cwd()}/node_modules/.cache/${name}/usr/bin/etcd`,
@@ -15,9 +15,9 @@ const SERVERS = [process.env['ETCD'] ?? [], 'etcd', UNPACKED].flat();
 
 export interface Release extends Prerequisite {
   readonly version: string;
-  /** Empty if it is missing. */
+  /** Path of the binary, or empty if it is missing. */
   readonly program: string;
-  /** For the names of tests; it says why they are skipped. */
+  /** Label for test titles. Includes the reason if the tests are skipped. */
   readonly title: string;
 }
 
@@ -47,7 +47,7 @@ function releasesOf(
   });
 }
 
-/** Those that were found come first, in the order of the places above. */
+/** Available releases come first, in the search order above. */
 export const ETCD_RELEASES = releasesOf('etcd', SERVERS, '--version');
 export const ETCDCTL_RELEASES = releasesOf(
   'etcdctl',

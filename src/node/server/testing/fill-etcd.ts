@@ -40,7 +40,10 @@ export async function putKeys(
 
 type Permission = readonly [type: 'READ' | 'WRITE' | 'READWRITE', key: string, rangeEnd: string];
 
-/** Adds a user with a role of the same name, and enables authentication. root gets the same password. */
+/**
+ * Adds a user with a role of the same name, and enables authentication. root gets the same
+ * password.
+ */
 export async function addRestrictedUser(
   url: string,
   permissions: readonly Permission[],

@@ -1,4 +1,4 @@
-/** A small gRPC client over Node's HTTP/2, for tests: it shows what comes over the wire. */
+/** Minimal gRPC test client over Node's HTTP/2 that exposes the raw responses. */
 
 import {
   connect,
@@ -20,7 +20,7 @@ const MESSAGE_MAX = 64 * 1024 * 1024;
 /** Tests should meet the server's limits, not the client's. */
 const OPTIONS = { maxSessionMemory: 1000, maxSendHeaderBlockLength: MESSAGE_MAX };
 
-/** An open stream of messages. */
+/** An open gRPC stream. */
 export class GrpcStream<Request, Response> {
   readonly stream: ClientHttp2Stream;
   readonly #method: Method<Request, Response>;
@@ -70,7 +70,7 @@ export class GrpcStream<Request, Response> {
     this.stream.write(frameMessage(this.#method.request.encode(request).finish()));
   }
 
-  /** Resolves when so many messages have come, or the stream has ended. */
+  /** Resolves once `count` messages have arrived or the stream has ended. */
   async until(count: number): Promise<void> {
     while (this.messages.length < count && !this.stream.closed)
       await new Promise<void>((resolve) => this.#heard.push(resolve));
@@ -82,7 +82,7 @@ export class GrpcClient {
 
   constructor(endpoint: string) {
     this.session = connect(endpoint, OPTIONS);
-    this.session.on('error', () => undefined); // its calls end too
+    this.session.on('error', () => undefined); // Pending calls end along with the session.
   }
 
   open<Request, Response>(

@@ -16,7 +16,7 @@ export const hasEtcd = DEFAULT_PROGRAM !== '';
 
 export interface RealEtcd {
   readonly endpoints: readonly string[];
-  /** Ends one process. */
+  /** Kills the member at this index. */
   readonly kill: (at: number) => Promise<void>;
   readonly stop: () => Promise<void>;
 }
@@ -28,7 +28,10 @@ const ended = (child: ChildProcess): Promise<void> =>
     child.kill('SIGKILL');
   });
 
-/** Starts a cluster. @param flags further ones for each member */
+/**
+ * Starts a cluster.
+ * @param flags additional flags for every member
+ */
 export async function startEtcd(
   count: number,
   flags: readonly string[] = [],

@@ -1,4 +1,4 @@
-/** A headless cluster for tests, on free ports of this machine. */
+/** Headless test cluster on free local ports. */
 
 import { freeClientPort } from '#node/server/ports/free-ports.ts';
 import { HeadlessCluster, type HeadlessEnd } from '#node/server/headless.ts';
@@ -6,13 +6,16 @@ import type { RunOptionsInput } from '#terminal/sim-command.ts';
 
 export interface TestCluster {
   readonly endpoints: readonly string[];
-  /** What its terminal has shown. */
+  /** Returns the terminal output so far. */
   readonly printed: () => string;
-  /** Ends it; every port is closed then. */
+  /** Stops the cluster and closes all its ports. */
   stop(): Promise<HeadlessEnd>;
 }
 
-/** @param text a scenario file */
+/**
+ * Starts a test cluster.
+ * @param text scenario source
+ */
 export async function testCluster(text = '', cluster: RunOptionsInput = {}): Promise<TestCluster> {
   const nodes = cluster.nodes ?? 3;
   let printed = '';

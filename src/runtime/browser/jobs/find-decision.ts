@@ -1,11 +1,13 @@
-/** The page's side: finds out when an outcome was decided, in an engine of its own, which can be ended at any time. */
+/**
+ * Page-side client that finds an outcome's decision point in a separate, cancelable engine worker.
+ */
 
 import { proxy, releaseProxy, wrap } from 'comlink';
 import type { DecidedAnswer, ReplayedRun } from '#protocol/explain/decided.ts';
 import type { Replayer } from '#runtime/browser/simulation-thread.ts';
 import { startEngine } from '#runtime/browser/start-engine.ts';
 
-/** @param onProgress hears how much of the replays is done, from 0 to 1 */
+/** @param onProgress receives the fraction of replays completed, from 0 to 1 */
 export function findDecision(
   run: ReplayedRun,
   onProgress: (part: number) => void,
@@ -15,7 +17,8 @@ export function findDecision(
   const replayer = wrap<Replayer>(connect());
   const answer = Promise.race([replayer.findDecision(run, proxy(onProgress)), failure]).finally(
     () => {
-      // Held until here: comlink closes the port of a proxy that is collected, also in the middle of a call.
+      // Keep a reference until now. Comlink closes the port of a garbage-collected proxy, even
+      // during a call.
       replayer[releaseProxy]();
       close();
     },

@@ -1,4 +1,7 @@
-/** Judges one history: a search may take seconds, and the cluster goes on meanwhile. */
+/**
+ * Worker that checks one history. The search can take seconds, and the cluster keeps running
+ * meanwhile.
+ */
 
 import { problemText } from '#base/files/problem.ts';
 import { readText } from '#base/files/text.ts';

@@ -1,17 +1,20 @@
-/** Reads the logs of one incident: a day of them takes seconds, and the cluster goes on meanwhile. */
+/**
+ * Worker that parses an incident's logs. A day of logs takes seconds, and the cluster keeps running
+ * meanwhile.
+ */
 
 import { isGzip } from '#base/files/is-gzip.ts';
 import { answerLogs, type IncidentAnswer } from '#analysis/incident/answer.ts';
 import type { GivenLog } from '#analysis/incident/log/read-logs.ts';
 
 export type IncidentNews =
-  /** How much of the files has been read, from 0 to 1. */
+  /** Fraction of the files read, from 0 to 1. */
   | { readonly type: 'progress'; readonly part: number }
   | { readonly type: 'answer'; readonly answer: IncidentAnswer };
 
-/** Milliseconds between two messages of how far it is. */
+/** Minimum interval between progress messages, in milliseconds. */
 const OFTEN = 80;
-/** What a compressed log of etcd becomes, about. */
+/** Approximate compression ratio of an etcd log. */
 const UNPACKED = 12;
 
 const tell = (news: IncidentNews): void => postMessage(news);
@@ -47,7 +50,7 @@ async function read(files: readonly File[]): Promise<IncidentAnswer> {
 onmessage = ({ data }: MessageEvent<readonly File[]>) => {
   void read(data).then(
     (answer) => tell({ type: 'answer', answer }),
-    // Thrown in the worker's own task, so that the page hears of it as of any other failure.
+    // Rethrow in a new task, so that the page receives it as an ordinary worker error.
     (error: unknown) =>
       setTimeout(() => {
         throw error;

@@ -1,4 +1,4 @@
-/** The page's side: judges a drawn state in a worker of its own, which can be ended at any time. */
+/** Page-side client that checks a state sketch's reachability in a separate, cancelable worker. */
 
 import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
 import type { Answer } from '#analysis/reachability/check.ts';

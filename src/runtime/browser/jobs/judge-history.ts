@@ -1,4 +1,4 @@
-/** The page's side: judges a history in a worker of its own, which can be ended at any time. */
+/** Page-side client that checks a history in a separate, cancelable worker. */
 
 import type { HistoryAnswer, HistoryOptions } from '#protocol/explain/client-history.ts';
 import type { HistoryQuestion } from '#runtime/browser/jobs/history-worker.ts';

@@ -1,4 +1,7 @@
-/** Answers whether a drawn state can happen: a search may take seconds, and the cluster goes on meanwhile. */
+/**
+ * Worker that checks whether a state sketch is reachable. The search can take seconds, and the
+ * cluster keeps running meanwhile.
+ */
 
 import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
 import { checkReachability } from '#analysis/reachability/check.ts';

@@ -1,9 +1,9 @@
-/** The page's side: reads logs in a worker of its own, which can be ended at any time. */
+/** Page-side client that parses logs in a separate, cancelable worker. */
 
 import type { IncidentAnswer } from '#analysis/incident/answer.ts';
 import type { IncidentNews } from '#runtime/browser/jobs/incident-worker.ts';
 
-/** @param onProgress hears how much of the files has been read, from 0 to 1 */
+/** @param onProgress receives the fraction of the files read, from 0 to 1 */
 export function readIncident(
   files: readonly File[],
   onProgress: (part: number) => void,

@@ -1,4 +1,4 @@
-/** The page's side: reads a snapshot file in a worker of its own, which can be ended at any time. */
+/** Page-side client that reads a snapshot file in a separate, cancelable worker. */
 
 import type { SnapshotAnswer } from '#protocol/data/snapshot.ts';
 import type { SnapshotQuestion } from '#runtime/browser/jobs/snapshot-worker.ts';
@@ -14,7 +14,7 @@ export function readSnapshot(
       resolve(found);
     };
     worker.onmessage = ({ data }: MessageEvent<SnapshotAnswer>) => done(data);
-    // Most likely there is not enough memory.
+    // The worker most likely ran out of memory.
     worker.onerror = ({ message }) =>
       done({
         type: 'error',

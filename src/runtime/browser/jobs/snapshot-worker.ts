@@ -1,4 +1,7 @@
-/** Reads a snapshot file of a real etcd: one of some hundred MiB takes seconds, and the cluster goes on meanwhile. */
+/**
+ * Worker that reads a real etcd snapshot. A few hundred MiB take seconds, and the cluster keeps
+ * running meanwhile.
+ */
 
 import { isGzip } from '#base/files/is-gzip.ts';
 import { readRealSnapshot } from '#runtime/share/real-snapshot.ts';
@@ -11,11 +14,11 @@ import {
 
 export interface SnapshotQuestion {
   readonly file: File;
-  /** Only keys that begin so; empty: all. */
+  /** Key prefix to copy, or empty for all keys. */
   readonly prefix: string;
 }
 
-/** What a file holds, unpacked by the browser if it is compressed. */
+/** Reads a file's contents, decompressing them if gzipped. */
 async function contentOf(file: File): Promise<Bytes | SnapshotProblem> {
   if (file.size > SNAPSHOT_BYTES_MAX) return 'too-large';
   const mark = new Uint8Array(await file.slice(0, 2).arrayBuffer());

@@ -1,4 +1,4 @@
-/** Asks what can be asked at random instants of a run, and holds each claim of the answers against the run. */
+/** Requests explanations at random times in a run and verifies each claim against the run. */
 
 import type { Prng } from '#base/prng.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
@@ -12,11 +12,11 @@ import type { Witness } from '#runtime/explain/testing/witness.ts';
 import type { RandomRun } from '#runtime/explain/testing/random-run.ts';
 import type { WhyReason } from '#protocol/explain/why.ts';
 
-/** How much was asked and held against runs so far. Mutable. */
+/** Counts of the queries and claims checked so far. Mutable. */
 export class Tally {
   present = 0;
   past = 0;
-  /** How often each kind of question was answered, and each kind of reason given. */
+  /** Counts by question kind and by reason kind. */
   readonly questions = new Map<string, number>();
   readonly claims = new Map<string, number>();
 }
@@ -24,22 +24,27 @@ export class Tally {
 const count = (counts: Map<string, number>, kind: string): void =>
   void counts.set(kind, (counts.get(kind) ?? 0) + 1);
 
-/** How closely a run is questioned. */
+/** Sampling settings for querying a run. */
 export interface Questioning {
-  /** Instants of the present, all over the run. */
+  /** Number of times to query live, spread across the run. */
   readonly present: number;
-  /** Instants of the past, when the run has ended. */
+  /** Number of past times to query after the run has ended. */
   readonly past: number;
-  /** Of what can be asked at an instant, how much is. */
+  /** Fraction of the possible queries to issue at each time. */
   readonly share: number;
-  /** For how many of the questions an earlier instant may be played again; for the others it is forgotten. */
+  /**
+   * Fraction of queries that may replay an earlier time. The others treat it as no longer retained.
+   */
   readonly replayed: number;
 }
 
-/** Virtual µs in which the instants of the past lie: going to each from a checkpoint would cost more than all else. */
+/**
+ * Past times are drawn from a window this long (virtual µs), because replaying each from a
+ * checkpoint would dominate the cost.
+ */
 const PAST_MICROS = 1_000_000;
 
-/** What is said of a run at random instants and is not so. */
+/** Returns the false claims found at random times in a run. */
 export async function liesIn(
   run: RandomRun,
   random: Prng,
@@ -67,7 +72,10 @@ export async function liesIn(
   return found;
 }
 
-/** What is said and is not so. @param q the present of the run, or an instant of its past that is looked at */
+/**
+ * Returns the false claims at one time.
+ * @param context the run's present, or a past time being viewed
+ */
 async function liesAt(
   context: ExplainContext,
   { lab, witness, verdicts }: RandomRun,
@@ -83,7 +91,7 @@ async function liesAt(
   const isSo = (reason: WhyReason): boolean | Promise<boolean> => {
     const { fact, event, of } = reason;
     if (of === undefined) return holds(fact, momentOf(context.now, event));
-    // One of an earlier instant comes again and again, and may need that instant played again.
+    // Cache verdicts about earlier times. They recur often and may require a replay.
     const claim = JSON.stringify(reason);
     const verdict = verdicts.get(claim) ?? holds(fact, momentOf(of, event));
     verdicts.set(claim, verdict);
@@ -107,7 +115,7 @@ async function liesAt(
       count(tally.claims, reason.fact.type);
       if (!(await isSo(reason))) found.push(`${JSON.stringify(reason)}, ${asked}`);
     }
-    // Now and then somebody chooses a reason, and so asks about its event.
+    // Occasionally follow a reason to its event, as a user would.
     const chosen =
       random.nextBelow(8) === 0 ? reasons[random.nextBelow(reasons.length + 1)] : undefined;
     if (chosen?.at !== undefined)
@@ -118,10 +126,11 @@ async function liesAt(
       );
     if (selection?.type === 'request') found.push(...lifeLies(context, selection.id, witness));
   }
-  return [...found, ...pageLies(context.run as LiveRun, momentOf(context.now))]; // LiveRunFixture asks about one that is played
+  // LiveRunFixture always passes a LiveRun.
+  return [...found, ...pageLies(context.run as LiveRun, momentOf(context.now))];
 }
 
-/** Stages of a request's life that did not begin with their event, or had not ended by now. */
+/** Returns the lifecycle stages that do not start at their event or that end in the future. */
 function lifeLies(context: ExplainContext, id: number, witness: Witness): readonly string[] {
   const stages = answers.life(context, id)?.stages ?? [];
   return stages

@@ -3,8 +3,8 @@ import type { Moment } from '#runtime/explain/testing/moment.ts';
 
 export type Kind = WhyFact['type'];
 /**
- * Written from what the words say. The moment is that of which the reason speaks, its event that which the reason
- * names.
+ * Verifies a fact, based on what its displayed text says. The moment has the time that the reason
+ * describes and the event that it refers to.
  */
 type Check<K extends Kind> = (
   fact: Extract<WhyFact, { readonly type: K }>,

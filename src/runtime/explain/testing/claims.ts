@@ -1,4 +1,4 @@
-/** Each kind of reason with what checks it against the run. A kind that has none does not compile. */
+/** A check for each kind of reason. A missing kind is a compile error. */
 
 import type { Claims, Kind } from '#runtime/explain/testing/claim.ts';
 import { ELECTION_CLAIMS } from '#runtime/explain/testing/election-claims.ts';
@@ -18,8 +18,9 @@ const CLAIMS: Claims<Kind> = {
 
 export const REASON_KINDS: readonly string[] = Object.keys(CLAIMS);
 
-/** Whether what a reason says is so. */
+/** Returns whether a fact is true. */
 export function holds(fact: WhyFact, moment: Moment): boolean | Promise<boolean> {
-  const check = CLAIMS[fact.type] as (fact: WhyFact, moment: Moment) => boolean | Promise<boolean>; // the one of its type
+  // The check matches the fact's type.
+  const check = CLAIMS[fact.type] as (fact: WhyFact, moment: Moment) => boolean | Promise<boolean>;
   return check(fact, moment);
 }

@@ -1,4 +1,4 @@
-/** What the reasons about elections say, held against the run. */
+/** Verifies election-related reasons against the run. */
 
 import { simMemberOf, upTo, type Still } from '#runtime/explain/testing/witness.ts';
 import type { Claims } from '#runtime/explain/testing/claim.ts';
@@ -11,7 +11,7 @@ const isOlder = (a: LogPosition, b: LogPosition): boolean =>
 const votersBy = (still: Still, member: string): number =>
   simMemberOf(still, member)?.status?.voters.length ?? 0;
 
-/** Whether a member is silent to another for the reason that is given. */
+/** Returns whether the stated reason explains why one member's messages do not reach another. */
 export function isSilent(m: Moment, member: string, to: string, reason: SilenceReason): boolean {
   switch (reason) {
     case 'dead':
@@ -68,10 +68,10 @@ export const ELECTION_CLAIMS: Claims<
     )
       return false;
     const { term } = told.event;
-    // "About": the first of the ticks may have come just after it heard, and one that a frozen member missed comes at
-    // its thaw.
+    // The duration is approximate. The first tick may have come right after the last message, and a
+    // frozen member gets a missed tick when it thaws.
     const since = clockOf(m, member, told.at) - micros + (2 * micros) / ticks;
-    // Who leads an older term, or was removed, is not heard.
+    // Messages from a removed leader or one with an older term are ignored.
     const last = upTo(m.heard(member), told.at - 1).findLast(({ at, event }) => {
       const sent = m.witness.get(event.sent)?.event;
       return (
@@ -186,7 +186,7 @@ export const ELECTION_CLAIMS: Claims<
       );
   },
   'compared-logs': ({ voter, own, candidate, theirs, behind }, m) => {
-    // Who was thawed may append before and after it votes, all in one instant.
+    // A thawed member may append both before and after it votes, all in one step.
     const appended = m
       .core('entries-appended')
       .findLast(({ actor, place }) => actor === m.actor(voter) && place < (m.told?.place ?? 0));
@@ -261,7 +261,7 @@ export const ELECTION_CLAIMS: Claims<
       );
     });
     if (told === undefined) return isHeard;
-    // An event that is named is the one at which it did so.
+    // If the reason names an event, it must be the one in which the member started following.
     const { event, actor } = told;
     if (event.type !== 'leader-found' && event.type !== 'became-follower') return false;
     return (
@@ -291,21 +291,24 @@ export const ELECTION_CLAIMS: Claims<
     }),
 };
 
-/** Whether a member counted another among its voters. */
+/** Returns whether a member's configuration had another member as a voter. */
 const isVoterOf = (m: Moment, member: string, other: number, at: number): boolean =>
   m.witness.stills(at).every((still) => {
     const id = still.slots.find(({ actor }) => actor === other)?.status?.id;
     return id !== undefined && simMemberOf(still, member)?.status?.voters.includes(id) === true;
   });
 
-/** What a member's clock showed at an instant. */
+/** Returns a member's local clock reading at a given time. */
 function clockOf(m: Moment, member: string, at: number): number {
   const { since, base, rate } = m.witness.stills(at)[0]?.slots.find(({ name }) => name === member)
     ?.clock ?? { since: 0, base: 0, rate: 1 };
   return base + (at - since) * rate;
 }
 
-/** When each voter's election timer fires, if it hears nothing: its next tick, and as many more as it has left. */
+/**
+ * Returns when each voter's election timer will fire unless it is reset: its next tick plus its
+ * remaining ticks.
+ */
 function timersOf(still: Still): readonly { readonly name: string; readonly fires: number }[] {
   return still.slots.flatMap(({ name, life, status, clock, config }) => {
     if (
@@ -321,6 +324,6 @@ function timersOf(still: Still): readonly { readonly name: string; readonly fire
   });
 }
 
-/** How many voters a member's configuration had around an instant. */
+/** Returns a member's voter counts around a given time. */
 const votersAt = (m: Moment, actor: number, at: number): readonly number[] =>
   m.witness.stills(at).map((still) => votersBy(still, m.name(actor)));

@@ -1,4 +1,4 @@
-/** What the reasons about logs and commits say, held against the run. */
+/** Verifies reasons about logs and commits against the run. */
 
 import type { Claims } from '#runtime/explain/testing/claim.ts';
 import { isSilent } from '#runtime/explain/testing/election-claims.ts';
@@ -8,7 +8,7 @@ import type { WhyFact } from '#protocol/explain/why.ts';
 
 const majority = (of: number): number => Math.floor(of / 2) + 1;
 
-/** Whether the last message that carried an entry, or told that it was there, was lost. */
+/** Returns whether the last append of an entry, or its last acknowledgment, was lost. */
 function isLost(m: Moment, { voter, leader, index }: Missing, missed: boolean): boolean {
   const carried = m
     .sent(leader, voter, ['MsgApp'])
@@ -21,7 +21,10 @@ function isLost(m: Moment, { voter, leader, index }: Missing, missed: boolean): 
     .some((end) => end?.type === 'message-lost' && (end.reason === 'dead') === missed);
 }
 
-/** The core hears of a flush late, if its term changed meanwhile. */
+/**
+ * Returns whether a completed save fsynced this index. Raft learns of the fsync late if its term
+ * changed meanwhile.
+ */
 function isFlushOf({ witness }: Moment, completed: Told, index: number): boolean {
   const submitted = witness.get(witness.get(completed.cause)?.cause ?? 0)?.event;
   return (
@@ -32,7 +35,10 @@ function isFlushOf({ witness }: Moment, completed: Told, index: number): boolean
   );
 }
 
-/** Whether a member had an entry on its disk by an instant: it wrote it, read it, or got it with a snapshot. */
+/**
+ * Returns whether a member had an entry on disk by the moment: written, recovered or received in a
+ * snapshot.
+ */
 function hadDurable(m: Moment, member: string, index: number): boolean {
   const actor = m.actor(member);
   return (
@@ -56,7 +62,7 @@ const MISSING: {
   crashed: (m, { voter, leader }) => isSilent(m, voter, leader, 'crashed'),
   frozen: (m, { voter, leader }) => isSilent(m, voter, leader, 'frozen'),
   cut: (m, { voter, leader }) => m.isCut(voter, leader) || m.isCut(leader, voter),
-  // What has come in this instant may not have been read.
+  // A message that arrived in this step may not have been processed yet.
   'on-the-way': (m, { voter, leader }) =>
     [m.sent(leader, voter, ['MsgApp', 'MsgSnap']), m.sent(voter, leader, ['MsgAppResp'])].some(
       (way) => way.findLast((sent) => m.endOf(sent) === undefined) !== undefined,
@@ -105,7 +111,7 @@ export const LOG_CLAIMS: Claims<
   | 'behind'
 > = {
   'will-step-down': ({ member, micros }, m) => {
-    // Unless somebody does something until then.
+    // The prediction only holds if no command intervenes.
     const end = m.at + micros;
     const disturbed = m.witness.trace('command').some(({ at }) => at > m.at && at <= end + 1000);
     if (disturbed || end > m.witness.until - 1000) return true;
@@ -159,7 +165,7 @@ export const LOG_CLAIMS: Claims<
   'other-leader': ({ leader, term }, m) => leads(m, leader, term),
   'leads-elsewhere': ({ leader, term }, m) => leads(m, leader, term),
   'will-be-replaced': async ({ leader, index, ownTerm, theirTerm }, m) => {
-    // What a leader has compacted was applied.
+    // An entry that the leader has compacted must have been applied.
     const compacted = m
       .trace('applied')
       .find(({ event }) => event.index === index && event.term === theirTerm)?.event.term;
@@ -203,7 +209,7 @@ export const LOG_CLAIMS: Claims<
     const later = ['MsgApp', 'MsgSnap']
       .flatMap((message) => m.witness.sentBy(m.actor(leader), message))
       .filter(({ place, event }) => place > told.place && m.idName(event.to) === follower);
-    // Appends that were made before the refusal was read leave together with the new one.
+    // Appends created before the rejection was processed are sent together with the new one.
     const first = Math.min(...later.map(({ at }) => at));
     return (
       later.length === 0 ||

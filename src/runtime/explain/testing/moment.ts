@@ -1,4 +1,4 @@
-/** The instant of which a claim speaks: what had happened by then, and how everything stood. */
+/** The point in time that a claim describes: the events up to then and the state at that time. */
 
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import type { LogAnswer, RaftAnswer } from '#etcd/server/contract/inspection.ts';
@@ -18,15 +18,15 @@ import {
   type Witness,
 } from '#runtime/explain/testing/witness.ts';
 
-/** Asks a member as it was at an instant. */
+/** Queries a member's state at a given time. */
 export type Ask = (at: number, actor: number, question: InspectQuery) => Promise<Serializable>;
 
 export class Moment {
   readonly at: number;
   readonly witness: Witness;
-  /** How everything stood: at an instant that changed something, before it and after it. */
+  /** State snapshots. If a step ran at this time, includes the state both before and after it. */
   readonly stills: readonly Still[];
-  /** The event that the reason names. */
+  /** The event that the reason refers to. */
   readonly told: Told | undefined;
   readonly #ask: Ask;
 
@@ -38,12 +38,12 @@ export class Moment {
     this.#ask = ask;
   }
 
-  /** Whether something was so at this instant. */
+  /** Returns whether a condition held at this time. */
   was(holds: (still: Still) => boolean): boolean {
     return this.stills.some(holds);
   }
 
-  /** Whether a member was as `holds` says. */
+  /** Returns whether a member satisfied a condition at this time. */
   wasSlot(name: string, holds: (slot: SimMemberSnapshot, still: Still) => boolean): boolean {
     return this.was((still) => {
       const slot = simMemberOf(still, name);
@@ -51,7 +51,7 @@ export class Moment {
     });
   }
 
-  /** The number of a member or client by its name; -1 if there is none. */
+  /** Returns the actor number of a member or client, or -1 if the name is unknown. */
   actor(name: string): number {
     const slot = this.stills[0]?.slots.find((each) => each.name === name);
     return slot?.actor ?? this.witness.actorNamed(name);
@@ -61,12 +61,12 @@ export class Moment {
     return this.witness.nameOf(actor);
   }
 
-  /** The name of a member that has this id by now. */
+  /** Returns the name of the member with this ID at this time. */
   idName(id: bigint): string | undefined {
     return this.stills.map((still) => nameOfId(still, id)).find((name) => name !== undefined);
   }
 
-  /** Events up to and with this instant. */
+  /** Returns the events of a type up to and including this time. */
   trace<K extends TraceKind>(type: K): readonly TraceTold<K>[] {
     return upTo(this.witness.trace(type), this.at);
   }
@@ -79,19 +79,19 @@ export class Moment {
     return this.was((still) => isCut(still, this.actor(from), this.actor(to)));
   }
 
-  /** Whether two members ran, and both ways between them were open. */
+  /** Returns whether two members were running and connected in both directions. */
   inTouch(still: Still, a: string, b: string): boolean {
     const [one, other] = [simMemberOf(still, a), simMemberOf(still, b)];
     if (one?.life !== 'up' || other?.life !== 'up') return false;
     return !isCut(still, one.actor, other.actor) && !isCut(still, other.actor, one.actor);
   }
 
-  /** What a leader sent and a member got, in order. */
+  /** Returns the leader messages delivered to a member, in order. */
   heard(member: string): readonly TraceTold<'message-delivered'>[] {
     return upTo(this.witness.heardBy(this.actor(member)), this.at);
   }
 
-  /** Messages between two members, in order. */
+  /** Returns the messages sent from one member to another, in order. */
   sent(
     from: string,
     to: string,
@@ -110,12 +110,12 @@ export class Moment {
       .sort((a, b) => a.place - b.place);
   }
 
-  /** The same with how they ended, if they did by now. */
+  /** Like `sent`, but includes each message's delivery or loss so far. */
   journeys(from: string, to: string, messages: readonly string[]): readonly Journey[] {
     return this.sent(from, to, messages).map((sent) => ({ sent, end: this.endOf(sent) }));
   }
 
-  /** How a message ended: a doubled one with its first arrival. */
+  /** Returns a message's delivery or loss. For a duplicated message, returns its first delivery. */
   endOf(sent: Told): Told | undefined {
     const ends = this.witness
       .effectsOf(sent.id)
@@ -131,14 +131,15 @@ export class Moment {
   }
 
   async raft(name: string): Promise<RaftAnswer | undefined> {
-    return (await this.ask(name, { type: 'raft' })) as unknown as RaftAnswer | undefined; // the member's own type
+    // A `raft` inspection returns this type.
+    return (await this.ask(name, { type: 'raft' })) as unknown as RaftAnswer | undefined;
   }
 
-  /** Term of an entry in the log of a member; undefined if it has none there. */
+  /** Returns the term of an entry in a member's log, or undefined if it is absent. */
   async termAt(name: string, index: number): Promise<number | undefined> {
     const log = (await this.ask(name, { type: 'log', from: index, to: index })) as unknown as
       | LogAnswer
-      | undefined; // as above
+      | undefined; // A `log` inspection returns this type.
     return log?.cells.find((cell) => cell.index === index)?.term;
   }
 }

@@ -1,4 +1,4 @@
-/** What the tape and the headline say at an instant, held against the run. */
+/** Verifies the timeline and headline against the run. */
 
 import { buildFrame } from '#runtime/frame/build.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
@@ -10,13 +10,13 @@ import type { Headline, Remedy } from '#protocol/frame.ts';
 const leads = ({ life, status }: SimMemberSnapshot, term: number): boolean =>
   (life === 'up' || life === 'frozen') && status?.role === 'leader' && status.term === term;
 
-/** Of a band: who leads is leading, and who led was. */
+/** Returns whether a term band's leader is still leader, or was until the band's `leaderTo`. */
 function isTrueBand(
   { term, leader, leaderTo }: Extract<TimelineItem, { readonly type: 'term' }>,
   m: Moment,
 ): boolean {
   if (leader === undefined) return true;
-  // One may win and die at a crash point in one instant.
+  // A member can win and die at a crash point in the same step.
   const won = m
     .core('became-leader')
     .find(({ actor, event }) => actor === m.actor(leader) && event.term === term);
@@ -27,7 +27,7 @@ function isTrueBand(
   );
 }
 
-/** Whether some member could have a majority if `running` did run: itself, and whom it can hear and be heard by. */
+/** Returns whether any member could reach a quorum, in both directions, if `running` were up. */
 function canMeet(still: Still, running: readonly SimMemberSnapshot[]): boolean {
   const opens = (a: SimMemberSnapshot, b: SimMemberSnapshot): boolean =>
     a === b || (!isCut(still, a.actor, b.actor) && !isCut(still, b.actor, a.actor));
@@ -41,7 +41,7 @@ function canMeet(still: Still, running: readonly SimMemberSnapshot[]): boolean {
   });
 }
 
-/** Whether there is a way to a majority that takes this step, and would not do without it. */
+/** Returns whether some way of restoring quorum requires this remedy. */
 function helps(remedy: Remedy, still: Still): boolean {
   const healed: Still = { ...still, sides: [], cut: new Set() };
   const up = still.slots.filter(({ life }) => life === 'up');
@@ -81,7 +81,7 @@ function isTrueHeadline(headline: Headline, m: Moment): boolean {
         const asks = electing.every((name) =>
           up.some((slot) => slot.name === name && /candidate/.test(slot.status?.role ?? '')),
         );
-        // Who has yet to read its configuration cannot be counted.
+        // A member that has not loaded its configuration cannot be counted.
         const isKnown = up.every(({ status }) => (status?.voters.length ?? 0) > 0);
         const isTold = quorumPossible ? !isKnown || canMeet(still, up) : !canMeet(still, up);
         return (
@@ -110,7 +110,7 @@ export function headlineIn(run: LiveRun): Headline {
   return buildFrame(run.sim, facts, time, { messages: [], crowd: [] }, run.details, []).headline;
 }
 
-/** What the page says of itself at the present instant and is not so. */
+/** Returns the false claims in the current timeline and headline. */
 export function pageLies(run: LiveRun, m: Moment): readonly string[] {
   const headline = headlineIn(run);
   const bands = run.tape.items.filter((item) => item.type === 'term');

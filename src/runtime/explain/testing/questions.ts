@@ -1,4 +1,6 @@
-/** What can be asked at an instant of a run, and whether each question is itself true. */
+/**
+ * Generates the selections to explain at a given time, and verifies each explanation's question.
+ */
 
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import type {
@@ -25,16 +27,19 @@ import type { FeedItem } from '#protocol/feed.ts';
 import type { Selection } from '#protocol/selection.ts';
 import type { WhyQuestion } from '#protocol/explain/why.ts';
 
-/** Drawn from the newest tenth of a list, up to `end`, as often as from all of it. */
+/** Samples items before `end`, alternating between the whole list and its newest tenth. */
 function draw<T>(random: Prng, list: readonly T[], count: number, end = list.length): readonly T[] {
   if (end === 0) return [];
   return Array.from({ length: count }, (_, n) => {
     const from = n % 2 === 0 ? 0 : Math.floor(end * 0.9);
-    return list[from + random.nextBelow(end - from)] as T; // within the list
+    return list[from + random.nextBelow(end - from)] as T; // The index is in range.
   });
 }
 
-/** An event of a kind that is drawn first: a vote is as likely as one of the thousand saves. */
+/**
+ * Samples an event by picking its kind first, so that a vote is as likely as one of thousands of
+ * saves.
+ */
 function ofAnyKind(random: Prng, items: readonly FeedItem[]): readonly FeedItem[] {
   const kinds = new Set<string>();
   for (const { fact } of items) kinds.add(fact.type);
@@ -47,8 +52,8 @@ function ofAnyKind(random: Prng, items: readonly FeedItem[]): readonly FeedItem[
 }
 
 /**
- * Everything of a kind is asked about once, of what there are many some that are drawn.
- * @param share of these that is kept, at random; the cluster as a whole is always asked about
+ * Returns selections of every kind, sampling the kinds that have many instances.
+ * @param share fraction of selections to keep. The cluster as a whole is always included.
  */
 export async function selectionsAt(
   { run: shown, now }: ExplainContext,
@@ -104,16 +109,17 @@ export async function selectionsAt(
   ];
 }
 
-/** Entries, a key, a lease and a watch of a member. */
+/** Returns selections for a member's entries, a key, a lease and a watch. */
 async function storedIn(
   shown: ReadableRun,
   { name: member, actor, status }: SimMember,
   random: Prng,
 ): Promise<readonly Selection[]> {
   const last = status?.lastIndex ?? 0;
-  // What is asked for is what is answered.
+  // The caller names the result type that matches its query.
+  // The result type matches the query.
   const ask = async <T>(question: InspectQuery): Promise<T | undefined> =>
-    (await shown.ask(actor, question)) as unknown as T | undefined; // see above
+    (await shown.ask(actor, question)) as unknown as T | undefined;
   const all = new Uint8Array([0]);
   const log = await ask<LogAnswer>({ type: 'log', from: Math.max(1, last - 30), to: last });
   const keys = await ask<KeysAnswer>({
@@ -146,7 +152,7 @@ async function storedIn(
       type: 'lease',
       id: id.toString(16),
     })),
-    // One that nobody granted.
+    // A lease that was never granted.
     ...(random.nextBelow(8) === 0 ? [{ type: 'lease', id: 'abc' } as const] : []),
     ...draw(random, watchers?.watchers ?? [], 1).map(({ client, call, watch }): Selection => ({
       type: 'watch',
@@ -158,7 +164,10 @@ async function storedIn(
   ];
 }
 
-/** Whether what is selected, or what led to it, came no later than the oldest that is in memory (virtual µs). */
+/**
+ * Returns whether the selection or its cause is no newer than the oldest retained event (`since`,
+ * in virtual µs).
+ */
 export function isForgotten(
   selection: Selection | undefined,
   witness: Witness,
@@ -171,7 +180,7 @@ export function isForgotten(
   return told !== undefined && since > 0 && (witness.get(told.cause) ?? told).at <= since;
 }
 
-/** Whether a question is asked of something that is so. */
+/** Returns whether a question's premise is true. */
 export function isTrueQuestion(question: WhyQuestion, m: Moment): boolean {
   switch (question.type) {
     case 'no-leader':

@@ -1,4 +1,7 @@
-/** A run under random faults, played as the page plays it, with a witness of all that happens. */
+/**
+ * A run with random faults, executed as the page would, with an independent record of everything
+ * that happens.
+ */
 
 import { runChaos } from '#analysis/chaos/run.ts';
 import type { FaultMix } from '#analysis/chaos/fault-plans/mix.ts';
@@ -11,18 +14,19 @@ import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 export interface RandomRun {
   readonly lab: LiveRunFixture;
   readonly witness: Witness;
-  /** Of the claims about earlier instants that were held against it. */
+  /** Cached verdicts for claims about earlier times. */
   readonly verdicts: Map<string, boolean | Promise<boolean>>;
   /** Virtual µs. */
   readonly endsAt: number;
 }
 
-/** @param micros virtual time under faults */
+/** @param micros virtual time to run with faults */
 export function randomRun(seed: number, mix: FaultMix, micros: number): RandomRun {
   const random = createPrng(seed, 'why/run');
   const witness = new Witness();
   const plan = seedPlan(seed, [3, 5, 3, 4][random.nextBelow(4)] ?? 3, micros, mix, []);
-  // Requests are most of what a run costs, and faults most of what is asked about: in most runs clients rest longer.
+  // Requests dominate the cost, but most queries are about faults, so clients pause longer in most
+  // runs.
   const rest = [1, 4, 4][random.nextBelow(3)] ?? 1;
   const traffic = plan.traffic && { ...plan.traffic, pauseMs: plan.traffic.pauseMs * rest };
   const sink = { block: (bytes: Uint8Array): void => witness.take(bytes) };

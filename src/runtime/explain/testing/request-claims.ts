@@ -1,4 +1,4 @@
-/** What the reasons about requests, watches, keys and the network say, held against the run. */
+/** Verifies reasons about requests, watches, keys and the network against the run. */
 
 import type { KeysAnswer, LeasesAnswer } from '#etcd/server/contract/inspection.ts';
 import { fromUtf8, utf8 } from '#base/bytes.ts';
@@ -13,7 +13,7 @@ const sorted = (names: readonly string[]): string => [...names].sort().join();
 const applied = (m: Moment, member: string, index: number, count: number): boolean =>
   count < index && m.wasSlot(member, ({ status }) => (status?.applied ?? 0) === count);
 
-/** Whether its program was told to end in the same instant. */
+/** Returns whether the event's process received a signal at the same time. */
 const wasSignalled = (m: Moment, { actor, at }: Told): boolean =>
   m.trace('process-signalled').some((told) => told.actor === actor && told.at === at);
 
@@ -124,20 +124,23 @@ export const REQUEST_CLAIMS: Claims<
       revision: 0,
       limit: 1,
     } as const;
+    // A `keys` inspection returns this type.
     const [found] =
-      ((await m.ask(member, question)) as unknown as KeysAnswer | undefined)?.keys ?? []; // the member's own type
+      ((await m.ask(member, question)) as unknown as KeysAnswer | undefined)?.keys ?? [];
     if (found === undefined) return value === undefined;
     return (
       fromUtf8(found.value) === value && found.modRevision === revision && found.version === version
     );
   },
   'lease-state': async ({ lease, member, keys }, m) => {
-    const answer = (await m.ask(member, { type: 'leases' })) as unknown as LeasesAnswer | undefined; // as above
+    // A `leases` inspection returns this type.
+    const answer = (await m.ask(member, { type: 'leases' })) as unknown as LeasesAnswer | undefined;
     const found = answer?.leases.find(({ id }) => id.toString(16) === lease);
     return found !== undefined && sorted(found.keys.map((key) => fromUtf8(key))) === sorted(keys);
   },
   'lease-gone': async ({ lease, member }, m) => {
-    const answer = (await m.ask(member, { type: 'leases' })) as unknown as LeasesAnswer | undefined; // as above
+    // A `leases` inspection returns this type.
+    const answer = (await m.ask(member, { type: 'leases' })) as unknown as LeasesAnswer | undefined;
     return answer?.leases.every(({ id }) => id.toString(16) !== lease) === true;
   },
 };
@@ -185,7 +188,7 @@ export const NETWORK_CLAIMS: Claims<
     up.every((name) => m.wasSlot(name, ({ life }) => life === 'up')) &&
     down.every((name) => m.was((still) => simMemberOf(still, name)?.life !== 'up')) &&
     m.was((still) => still.slots.some(({ status }) => status?.voters.length === of)),
-  // No member can gather a majority of those that run.
+  // No member can reach a quorum of running voters.
   split: ({ sides, needed }, m) =>
     sides.every((side) => side.length < needed) &&
     m.was((still) => {
@@ -235,7 +238,7 @@ export const NETWORK_CLAIMS: Claims<
   crash: ({ member, reason }, m) =>
     m.wasSlot(member, ({ crash }) => crash === reason) ||
     (m.told?.event.type === 'member-crashed' && m.told.event.reason === reason),
-  // It has its disk, which is sound, and is a member still.
+  // It has an intact disk and is still a member.
   'restart-helps': ({ member }, m) =>
     m.wasSlot(
       member,

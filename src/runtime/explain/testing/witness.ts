@@ -1,6 +1,6 @@
 /**
- * A run as it was: every event of its trace, and how everything stood after every instant. Claims are held against it.
- * It reads the trace and the world by itself, and uses nothing of what answers "why".
+ * Ground truth for verifying claims: every trace event and the state after every step. Reads the
+ * trace and the simulator directly and shares no code with the explainer.
  */
 
 import { eventActor, type NodeId } from '#base/brand.ts';
@@ -18,7 +18,10 @@ import {
   type TraceKind,
 } from '#etcd/trace/event.ts';
 
-/** An event of the world, a member, a client (`E` of the trace) or of a member's core (`E` of Raft). */
+/**
+ * A recorded event. `E` is a trace event (from the simulator, a member or a client) or a Raft
+ * event.
+ */
 export interface Told<E = TraceEvent | RaftEvent> {
   readonly id: number;
   readonly cause: number;
@@ -30,7 +33,7 @@ export interface Told<E = TraceEvent | RaftEvent> {
 export type TraceTold<K extends TraceKind> = Told<Extract<TraceEvent, { readonly type: K }>>;
 export type CoreTold<K extends RaftEventType> = Told<Extract<RaftEvent, { readonly type: K }>>;
 
-/** A member after an instant. */
+/** A member's state after a step. */
 export type SimMemberSnapshot = Readonly<
   Pick<SimMember, 'actor' | 'name' | 'crash' | 'ended' | 'disk' | 'begun' | 'clock' | 'config'>
 > & {
@@ -38,21 +41,21 @@ export type SimMemberSnapshot = Readonly<
   readonly status: MemberStatus | undefined;
 };
 
-/** Everything after an instant. */
+/** The cluster's state after a step. */
 export interface Still {
   readonly at: number;
   readonly slots: readonly SimMemberSnapshot[];
   readonly sides: readonly (readonly number[])[];
-  /** Ways between actors that are cut by themselves, and that lose at random: `from>to`. */
+  /** Links that are individually cut, and links with random loss, as `from>to`. */
   readonly cut: ReadonlySet<string>;
   readonly lossy: ReadonlySet<string>;
 }
 
 const NO_WAYS: ReadonlySet<string> = new Set();
-/** Messages by which a leader is heard. */
+/** Message types that count as contact with a leader. */
 const FROM_LEADER: ReadonlySet<string> = new Set(['MsgApp', 'MsgHeartbeat', 'MsgSnap']);
 
-/** Mutable: it is told of each instant. */
+/** Mutable; must be notified after each step. */
 export class Witness {
   readonly #byId = new Map<number, Told>();
   readonly #trace = new Map<string, Told[]>();
@@ -66,12 +69,12 @@ export class Witness {
   #places = 0;
   #now = 0;
 
-  /** Takes a part of the trace, in order. */
+  /** Records the next block of the trace. */
   take(block: Bytes): void {
     forEachRecord(block, (record) => {
       const event = decodeTraceEvent(record);
       const actor = eventActor(event.id);
-      // Members have clocks of their own, which may be wrong; what they do comes after an event of the world.
+      // Member clocks may be skewed, so use the time of the preceding simulator event.
       if (!isMember(actor)) this.#now = event.at;
       const base = {
         id: event.id,
@@ -100,7 +103,7 @@ export class Witness {
       push(this.#heard, event.to, told);
   }
 
-  /** An instant was played. */
+  /** Records the state after a step. */
   look(at: number, core: SimState): void {
     const ways = (
       holds: (link: ReturnType<SimState['links']['all']>[number]) => boolean,
@@ -148,39 +151,43 @@ export class Witness {
     return this.#names.get(actor) ?? '';
   }
 
-  /** -1 if nobody has that name. */
+  /** Returns the actor with this name, or -1 if there is none. */
   actorNamed(name: string): number {
     return [...this.#names].find((each) => each[1] === name)?.[0] ?? -1;
   }
 
-  /** All events of a type, in order. */
+  /** Returns all events of a type, in order. */
   trace<K extends TraceKind>(type: K): readonly TraceTold<K>[] {
-    return (this.#trace.get(type) ?? []) as unknown as readonly TraceTold<K>[]; // sorted by type above
+    // Events are grouped by type when recorded.
+    return (this.#trace.get(type) ?? []) as unknown as readonly TraceTold<K>[];
   }
 
   core<K extends RaftEventType>(type: K): readonly CoreTold<K>[] {
-    return (this.#core.get(type) ?? []) as unknown as readonly CoreTold<K>[]; // as above
+    // Events are grouped by type when recorded.
+    return (this.#core.get(type) ?? []) as unknown as readonly CoreTold<K>[];
   }
 
-  /** The messages of one type that an actor sent, in order. */
+  /** Returns the messages of one type that an actor sent, in order. */
   sentBy(actor: number, message: string): readonly TraceTold<'message-sent'>[] {
+    // Only `message-sent` events are stored here.
     return (this.#sent.get(`${actor}/${message}`) ??
-      []) as unknown as readonly TraceTold<'message-sent'>[]; // as above
+      []) as unknown as readonly TraceTold<'message-sent'>[];
   }
 
-  /** Arrivals and losses on the way from one actor to another, in order. */
+  /** Returns the deliveries and losses from one actor to another, in order. */
   endedOn(from: number, to: number): readonly TraceTold<'message-delivered' | 'message-lost'>[] {
     return (this.#ended.get(`${from}>${to}`) ?? []) as unknown as readonly TraceTold<
       'message-delivered' | 'message-lost'
-    >[]; // as above
+    >[]; // Only deliveries and losses are stored here.
   }
 
-  /** What a leader sent and an actor got, in order. */
+  /** Returns the leader messages delivered to an actor, in order. */
   heardBy(actor: number): readonly TraceTold<'message-delivered'>[] {
-    return (this.#heard.get(actor) ?? []) as unknown as readonly TraceTold<'message-delivered'>[]; // as above
+    // Only deliveries are stored here.
+    return (this.#heard.get(actor) ?? []) as unknown as readonly TraceTold<'message-delivered'>[];
   }
 
-  /** How everything stood up to an instant: after it, and before it if something happened in it. */
+  /** Returns the state at a time. If a step ran at that time, also returns the state before it. */
   stills(at: number): readonly Still[] {
     const last = countUpTo(this.#stills, at) - 1;
     const [before, after] = [this.#stills[last - 1], this.#stills[last]];
@@ -191,7 +198,7 @@ export class Witness {
         : [after, before];
   }
 
-  /** The end of the trace, which is known before the run is played for the questions. */
+  /** End time of the trace, which is known before the run is replayed for querying. */
   get until(): number {
     return this.#now;
   }
@@ -203,7 +210,7 @@ function push<K>(lists: Map<K, Told[]>, key: K, told: Told): void {
   else list.push(told);
 }
 
-/** How many of a list in the order of time came up to and with an instant. */
+/** Counts the items of a chronological list at or before a time. */
 export function countUpTo(list: readonly { readonly at: number }[], at: number): number {
   let [low, high] = [0, list.length];
   while (low < high) {
@@ -219,7 +226,7 @@ export const upTo = <T extends { readonly at: number }>(
   at: number,
 ): readonly T[] => list.slice(0, countUpTo(list, at));
 
-/** Whether nothing gets from one actor to another. */
+/** Returns whether traffic from one actor to another is blocked. */
 export function isCut({ cut, sides }: Still, from: number, to: number): boolean {
   if (cut.has(`${from}>${to}`)) return true;
   const side = (actor: number): number => sides.findIndex((each) => each.includes(actor));

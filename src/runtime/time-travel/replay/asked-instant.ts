@@ -1,17 +1,17 @@
 /**
- * The run as it stood at an instant that somebody asks about while another is shown. The last one is kept: the page
- * asks again and again.
+ * Replays the run to a time that is queried while a different time is displayed. Caches the last
+ * result, because the UI repeats its queries.
  */
 
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import type { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import { replayTo, type Replay } from '#runtime/time-travel/replay/replica.ts';
 
-/** Mutable; for one run. */
+/** Mutable. One per run. */
 export class AskedInstant {
   #last: { readonly past: CheckpointCache; readonly run: LiveRun } | undefined;
 
-  /** @param at virtual µs, not before the floor of the past */
+  /** @param at time in virtual µs, not before the checkpoint cache's floor */
   async at(at: number, replay: Replay): Promise<LiveRun | undefined> {
     const last = this.#last?.past === replay.past ? this.#last.run : undefined;
     if (last?.playhead === at) return last;

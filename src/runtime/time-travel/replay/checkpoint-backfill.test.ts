@@ -1,4 +1,4 @@
-/** After a reload the past comes back by itself, and nobody who goes somewhere waits for it. */
+/** After a reload, checkpoints are rebuilt in the background without delaying seeks. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { Session } from '#runtime/controller/session.ts';
 import { PAST_APART_MAX } from '#runtime/time-travel/checkpoint-cache.ts';
@@ -23,7 +23,7 @@ async function open(storage: FakeStorage): Promise<Tab> {
   return { session, tab, told };
 }
 
-/** What a tab left after 40 virtual seconds of a cluster under load, paused. */
+/** Storage from a paused tab after 40 virtual seconds under load. */
 const left = new FakeStorage();
 
 beforeAll(async () => {
@@ -51,15 +51,16 @@ function gapsOf({ run, travel }: Session): readonly number[] {
   return times.slice(1).map((at, i) => at - (times[i] ?? 0));
 }
 
-describe('the past after a reload', () => {
-  it('is one checkpoint at first, and is replayed while nobody wants anything, as it was', async () => {
+describe('checkpoint backfill after a reload', () => {
+  it('starts with one checkpoint and rebuilds the rest while idle', async () => {
     const { session, tab, told } = await reopened();
     expect(session.travel.past.times).toHaveLength(1);
     expect(Math.max(...gapsOf(session))).toBeGreaterThan(30 * SECOND);
     expect(
       await tab.passUntil(() => Math.max(...gapsOf(session)) <= PAST_APART_MAX, 600 * SECOND),
     ).toBe(true);
-    // The replay that was begun first goes on to the stored checkpoint, and its last way there is held against that.
+    // The initial replay continues to the stored checkpoint, and its last interval is verified
+    // against it.
     const { run, travel } = session;
     if (run === undefined) throw new Error('no run');
     const [before = 0] = travel.past.times.slice(-2);
@@ -68,7 +69,7 @@ describe('the past after a reload', () => {
     expect(told).toEqual(['restored']);
   });
 
-  it('gives way to whoever goes somewhere, and goes on after it from where it was', async () => {
+  it('yields to a seek and then resumes where it stopped', async () => {
     const { session, tab } = await reopened();
     const { run, travel } = session;
     if (run === undefined) throw new Error('no run');
@@ -84,7 +85,7 @@ describe('the past after a reload', () => {
     expect(travel.looking?.playhead).toBe(2 * SECOND);
   });
 
-  it('is not replayed for another run, nor for a branch that begins before it is there', async () => {
+  it('stops when a new branch starts before it finishes', async () => {
     const { session, tab } = await reopened();
     const { run, travel } = session;
     if (run === undefined) throw new Error('no run');

@@ -1,28 +1,31 @@
 /**
- * After a reload one stored checkpoint is all that memory has of the past: a look far back would replay the run from
- * its beginning while the visitor waits. So what came before that checkpoint, and between it and the present, is
- * replayed while nobody waits for anything, a little at a time, and checkpoints are kept on the way.
+ * Rebuilds in-memory checkpoints after a reload. Only one stored checkpoint survives, so a long
+ * rewind would otherwise replay from the start while the user waits. The periods before and after
+ * that checkpoint are replayed incrementally while idle.
  */
 
 import { PAST_APART_MAX, type CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import { replayTo, type Replay } from '#runtime/time-travel/replay/replica.ts';
 
-/** Time may be running: the run is played in this thread too. */
+/** Throttled, because the live run may be playing in this thread too. */
 const SPEED = { turnMicros: 8_000, restMillis: 16 };
-/** Turns for one run at most, a minute of work: of a longer run the later part is replayed when somebody looks. */
+/**
+ * Maximum replay turns per run, about a minute of work. The rest of a longer run is replayed on
+ * demand.
+ */
 const TURNS_MAX = 7_500;
 
-/** Mutable; one for each thread that replays. */
+/** Mutable. One per replaying thread. */
 export class PastFiller {
   #past: CheckpointCache | undefined;
-  /** Virtual µs up to which is filled; undefined until that is known. */
+  /** End of the range to fill, in virtual µs. Undefined until the first `fill`. */
   #until: number | undefined;
-  /** Up to here all was filled: where checkpoints were thinned out since, they stay so. */
+  /** Time filled so far. Earlier gaps caused by later thinning are not refilled. */
   #reached = 0;
   #turns = 0;
   #isUnderWay = false;
 
-  /** A run came back, and this is what is left of its past. */
+  /** Starts backfilling the cache of a restored run. */
   begin(past: CheckpointCache): void {
     this.#past = past;
     this.#until = undefined;
@@ -30,23 +33,23 @@ export class PastFiller {
     this.#turns = 0;
   }
 
-  /** Another run: there is nothing to fill. */
+  /** Stops backfilling. */
   end(): void {
     this.#past = undefined;
   }
 
   /**
-   * Whether there is something to do in this past. Of a branch that was left the rest is replayed when somebody comes
-   * back to it.
+   * Returns whether this cache needs backfilling. An inactive branch is resumed when the user
+   * switches back to it.
    */
   wants(past: CheckpointCache): boolean {
     return !this.#isUnderWay && this.#past === past;
   }
 
   /**
-   * Goes on from the last checkpoint that was filled in, until all is done or `replay` gets stale; then it is to be
+   * Continues backfilling until it is done or `replay` becomes stale, in which case it should be
    * called again.
-   * @param present virtual µs of the last instant that was played
+   * @param present time of the last step, in virtual µs
    */
   async fill(replay: Replay, present: number): Promise<void> {
     const { past } = replay;
@@ -83,7 +86,7 @@ export class PastFiller {
     }
   }
 
-  /** Where the first stretch ends that is too long to be replayed while somebody waits, virtual µs. */
+  /** Returns the end of the first gap that is too long to replay on demand, in virtual µs. */
   #nextGap(past: CheckpointCache, until: number): number | undefined {
     const times = [past.floor, ...past.times.filter((at) => at > past.floor && at < until), until];
     return times.find((at, i) => at > this.#reached && at - (times[i - 1] ?? at) > PAST_APART_MAX);

@@ -1,4 +1,4 @@
-/** Branches compared: the first event at which they part, and what their members differ in. */
+/** Comparing branches finds the first differing event and the differences in member state. */
 import { describe, expect, it } from 'vitest';
 import { ChunkPool } from '#runtime/time-travel/chunk-pool.ts';
 import {
@@ -49,8 +49,8 @@ const branch = (
 const compare = (a: ComparedBranch, b: ComparedBranch) =>
   compareBranches(environment, newRunSpec(3, defaultRunOptions()), [a, b], () => false);
 
-describe('branches', () => {
-  it('part at the first event that is not the same', async () => {
+describe('compareBranches', () => {
+  it('finds the first event that differs', async () => {
     const first = put(4 * SECOND, 'p/1', 'a', '1');
     const found = await compare(
       branch(1, [first, put(5 * SECOND, 'p/2', 'b', 'left')]),
@@ -84,7 +84,7 @@ describe('branches', () => {
     expect(found?.members).toHaveLength(3);
   });
 
-  it('differ in what their members are', async () => {
+  it('reports differences in member state', async () => {
     const kill: TimedCommand = {
       at: 5 * SECOND,
       command: { type: 'kill', nodes: ['leader'], powerLoss: false },
@@ -99,7 +99,7 @@ describe('branches', () => {
     expect(found?.members.some(({ a, b }) => (b?.term ?? 0) > (a?.term ?? 0))).toBe(true);
   });
 
-  it('are equal as far as both go if nothing was done otherwise', async () => {
+  it('finds no difference if the commands match up to the earlier head', async () => {
     const found = await compare(
       branch(1, [put(7 * SECOND, 'p/1', 'a', '1')]),
       branch(2, [], 6 * SECOND),

@@ -1,7 +1,6 @@
 /**
- * How two branches of a run differ. Both are played side by side from the newest checkpoint before their commands part,
- * and their traces are held against each other, event by event; at the end of the branch that ends first their members
- * are.
+ * Compares two branches of a run. Both are replayed from their last common checkpoint, and their
+ * traces are compared event by event. Member state is compared at the earlier of the two heads.
  */
 
 import { HeadlessRun } from '#runtime/time-travel/replay/headless-run.ts';
@@ -22,7 +21,6 @@ import {
   type MemberComparison,
 } from '#protocol/branch-comparison.ts';
 
-/** One of the two branches. */
 export interface ComparedBranch {
   readonly id: number;
   readonly commands: readonly TimedCommand[];
@@ -31,10 +29,10 @@ export interface ComparedBranch {
   readonly past: CheckpointCache;
 }
 
-/** Keys of a member that are looked at. */
+/** Maximum number of keys compared per member. */
 const KEYS_MAX = 10_000;
 
-/** Compares; undefined if somebody wants something else by now. */
+/** Compares two branches. Returns undefined if the request became stale. */
 export async function compareBranches(
   environment: ReplayEnvironment,
   spec: RunSpec,
@@ -58,19 +56,19 @@ export async function compareBranches(
   return { a: a.id, b: b.id, divergence, at, members: compareMembers(left.run, right.run) };
 }
 
-/** Virtual µs of the first command that only one of them has, or that they have at another time. */
+/** Returns the time of the first command that differs, in virtual µs. */
 function partingOf(a: readonly TimedCommand[], b: readonly TimedCommand[]): number {
   const isSame = (i: number): boolean =>
     equalBytes(
       encodePlain(a[i] as unknown as Serializable),
       encodePlain(b[i] as unknown as Serializable),
-    ); // commands are plain data
+    ); // Commands are plain data.
   let i = 0;
   while (i < a.length && i < b.length && isSame(i)) i++;
   return Math.min(a[i]?.at ?? Infinity, b[i]?.at ?? Infinity);
 }
 
-/** A branch that is being played, with the part of its trace that was not compared yet. */
+/** A branch being replayed, with the trace records not yet compared. */
 class Side {
   readonly run: HeadlessRun;
   #records: Bytes[] = [];
@@ -91,7 +89,7 @@ class Side {
     });
   }
 
-  /** The next record, played up to `limit` if need be; undefined if there is none. */
+  /** Returns the next record, running up to `limit` if necessary, or undefined if there is none. */
   peek(limit: number): Bytes | undefined {
     while (this.#next >= this.#records.length) {
       this.#records = [];
@@ -117,7 +115,7 @@ class Side {
 
 type Divergence = BranchComparison['divergence'];
 
-/** Records compared between two looks at the clock. */
+/** Number of records compared before yielding. */
 const RECORDS_A_TURN = 5000;
 
 async function firstDifference(
@@ -138,7 +136,7 @@ async function firstDifference(
   }
 }
 
-/** Both came to the limit with equal traces. */
+/** Compares the remaining records after both sides reached the limit with equal traces. */
 const rest = (left: Side, right: Side): Divergence => {
   const [a, b] = [left.peek(-1), right.peek(-1)];
   return a === undefined && b === undefined ? undefined : { a: left.line(a), b: right.line(b) };
@@ -176,7 +174,7 @@ function stateOf(run: HeadlessRun, actor: number): ComparedMember | undefined {
   };
 }
 
-/** What is there by name, in order. A member that does not run says nothing. */
+/** Ordered values by name. Empty for a member that is not running. */
 type Named = ReadonlyMap<string, string>;
 
 function entriesOf(run: HeadlessRun, actor: number): Named {
@@ -184,7 +182,7 @@ function entriesOf(run: HeadlessRun, actor: number): Named {
     type: 'log',
     from: 0,
     to: Number.MAX_SAFE_INTEGER,
-  }) as unknown as LogAnswer | undefined; // what inspect.ts gives
+  }) as unknown as LogAnswer | undefined; // The result type of a `log` query (see inspect.ts).
   return new Map(
     answer?.cells.map((cell) => [`${cell.index}`, `term ${cell.term}: ${entryText(cell)}`]),
   );
@@ -195,7 +193,8 @@ const entryText = ({ kind, label }: Pick<LogAnswer['cells'][number], 'kind' | 'l
 
 function keysOf(run: HeadlessRun, actor: number): Named {
   const all = { key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0), revision: 0, limit: KEYS_MAX };
-  const answer = run.ask(actor, { type: 'keys', ...all }) as unknown as KeysAnswer | undefined; // what inspect.ts gives
+  // The result type of a `keys` query (see inspect.ts).
+  const answer = run.ask(actor, { type: 'keys', ...all }) as unknown as KeysAnswer | undefined;
   return new Map(
     answer?.keys.map(({ key, value, modRevision, version, lease }) => {
       const leased = lease === 0n ? '' : `, lease ${BigInt.asUintN(64, lease).toString(16)}`;
@@ -207,7 +206,7 @@ function keysOf(run: HeadlessRun, actor: number): Named {
   );
 }
 
-/** Text, or hex of what is none. */
+/** Formats bytes as text, or as hex if they are not valid UTF-8. */
 function textOf(bytes: Bytes): string {
   const text = fromUtf8(bytes);
   return text.includes('\ufffd') ? toHex(bytes) : text;

@@ -1,6 +1,6 @@
 /**
- * A run played in this thread without anybody looking: from a checkpoint or from its beginning, as far as it is told,
- * with commands of its own if wanted. What comes of "what if" is asked of it; nothing that is shown or stored changes.
+ * Replays a run in this thread with no UI, from a checkpoint or from the start, optionally with
+ * extra commands. Used for what-if queries. It never affects displayed or stored state.
  */
 
 import type { ReplayEnvironment } from '#runtime/time-travel/replay/replica.ts';
@@ -18,29 +18,32 @@ import type { RunSpec } from '#sim/run/spec.ts';
 import { Simulator, type SubmitResult } from '#sim/simulator/simulator.ts';
 import type { MemoryDisk } from '#etcd/wal/memory-disk.ts';
 
-/** Wall µs of play after which others get their turn. */
+/** Wall time to run before yielding, in µs. */
 const TURN_MICROS = 40_000;
 
 export interface HeadlessSetup {
   readonly environment: ReplayEnvironment;
-  /** The commands that lie behind the fork are left out of it. */
+  /** Excludes the commands after the fork. */
   readonly spec: RunSpec;
   /** Checkpoints of the same branch. */
   readonly past: CheckpointCache;
-  /** Gets the trace as it is written, from the first instant after {@link HeadlessRun.begunAt} on. */
+  /** Receives trace blocks, starting with the first step after {@link HeadlessRun.begunAt}. */
   readonly onTrace?: (block: Bytes) => void;
   readonly isStale?: () => boolean;
 }
 
-/** Mutable; owned by who asked for it. */
+/** Mutable. Owned by its creator. */
 export class HeadlessRun {
   readonly sim: Simulator;
-  /** Virtual µs of the checkpoint that it began from; -1: from nothing. */
+  /** Time of the starting checkpoint in virtual µs, or -1 if it started from scratch. */
   readonly begunAt: number;
   readonly #host: InProcessHost<MemberMachine, MemoryDisk>;
   readonly #setup: HeadlessSetup;
 
-  /** Begins at the newest checkpoint that is not later than `at` (virtual µs). @throws DecodeError */
+  /**
+   * Starts from the latest checkpoint at or before `at` (virtual µs).
+   * @throws DecodeError
+   */
   constructor(at: number, setup: HeadlessSetup) {
     const { environment, spec, past, onTrace } = setup;
     this.#setup = setup;
@@ -58,17 +61,19 @@ export class HeadlessRun {
         : restoreCheckpoint(simSetup, base.checkpoint, this.#host);
   }
 
-  /** Time of the next instant, if one comes. */
+  /** Time of the next step, if any. */
   get nextAt(): number | undefined {
     return this.sim.nextStepAt();
   }
 
-  /** Plays the next instant. */
   runNextStep(): void {
     runNextStep(this.sim, this.#host);
   }
 
-  /** Plays all instants up to and with `at`. @returns false if it got stale on the way */
+  /**
+   * Runs all steps up to and including `at`.
+   * @returns false if the request became stale
+   */
   async playTo(at: number): Promise<boolean> {
     const reached = await this.#play(at, () => false);
     if (reached === 'stale') return false;
@@ -77,9 +82,9 @@ export class HeadlessRun {
   }
 
   /**
-   * Plays until a condition holds, looked at now and after each instant.
-   * @param limit virtual µs
-   * @returns whether it holds; undefined if it got stale
+   * Runs until a condition holds, checking it now and after each step.
+   * @param limit time limit in virtual µs
+   * @returns whether it holds, or undefined if the request became stale
    */
   async advanceTo(condition: Condition, limit: number): Promise<boolean | undefined> {
     const end = await this.#play(limit, () => this.#holds(condition));
@@ -114,12 +119,12 @@ export class HeadlessRun {
     return 'limit';
   }
 
-  /** Does something to it; what the run would have done later is left out. */
+  /** Submits a command, discarding the run's later commands. */
   submit(command: SimCommand): SubmitResult {
     return this.sim.submit(command);
   }
 
-  /** Asks a member; undefined if it does not run. */
+  /** Queries a member. Returns undefined if it is not running. */
   ask(actor: number, question: InspectQuery): Serializable {
     const life = this.sim.core.slots[actor - 1]?.life;
     return life === 'up' || life === 'frozen' ? this.#host.inspect(actor, question) : undefined;

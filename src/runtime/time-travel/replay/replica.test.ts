@@ -1,4 +1,4 @@
-/** A replay that is not the run that was played is found out. */
+/** A replay that diverges from the original run must be detected. */
 import { describe, expect, it } from 'vitest';
 import { ChunkPool } from '#runtime/time-travel/chunk-pool.ts';
 import { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
@@ -31,7 +31,7 @@ const ENVIRONMENT = {
   memberKind: ETCD_KIND,
 };
 
-/** A run of 18 s with checkpoints, and what a replay of it is told. */
+/** Creates an 18 s run with checkpoints, and collects the mismatches that its replays report. */
 async function played() {
   const told: string[] = [];
   const past = CheckpointCache.begin(new ChunkPool());
@@ -46,7 +46,7 @@ async function played() {
     isStale: () => false,
     onDiffers: (detail) => told.push(detail),
   };
-  // As the present run does it: its trace is marked as it is played.
+  // Record trace marks along the way, as the live run does.
   const half = await replayTo(3 * SECOND, replay);
   if (half !== undefined) past.marks.note(half.played, () => half.sim.traceHash().hash);
   const marked = await replayTo(11 * SECOND, { ...replay, known: half });
@@ -60,7 +60,7 @@ const other = (replay: Replay): Replay => ({
 });
 
 describe('a replay', () => {
-  it('of the run as it was differs nowhere', async () => {
+  it('reports no mismatch for the original run', async () => {
     const { replay, past, told } = await played();
     expect(past.times.length).toBeGreaterThanOrEqual(2);
     const gap = past.takeUnproved(past.times[0] ?? 0);
@@ -72,14 +72,15 @@ describe('a replay', () => {
     expect(past.takeUnproved(past.times[0] ?? 0)).toBeUndefined();
   });
 
-  it('that has another trace where it was marked is told of', async () => {
+  it('reports a hash mismatch at a trace mark', async () => {
     const { replay, past, told } = await played();
     const mark = past.marks.after(10 * SECOND);
-    await replayTo(mark?.at ?? 0, other(replay)); // no checkpoint lies between the put and the mark
+    // There is no checkpoint between the put and the mark.
+    await replayTo(mark?.at ?? 0, other(replay));
     expect(told).toEqual([expect.stringContaining(`up to ${mark?.at} µs`)]);
   });
 
-  it('that leads to other members than the next checkpoint has is told of', async () => {
+  it('reports members whose state differs from the next checkpoint', async () => {
     const { replay, past, told } = await played();
     const gap = past.takeUnproved(past.times.findLast((time) => time < 10 * SECOND) ?? 0);
     if (gap !== undefined) await proveGap(gap, other(replay));
@@ -89,8 +90,8 @@ describe('a replay', () => {
   });
 });
 
-describe('marks of a trace', () => {
-  it('lie an interval apart, are forked with their branch, and are bounded: the older half grows sparse', () => {
+describe('TraceMarks', () => {
+  it('spaces marks by an interval, forks with the branch and thins the older half when full', () => {
     const marks = new TraceMarks();
     for (let at = 0; at < 20_000 * SECOND; at += SECOND / 10) marks.note(at, () => `${at}`);
     const all: number[] = [];
@@ -104,7 +105,7 @@ describe('marks of a trace', () => {
     expect(marks.after(4)?.hash).not.toBe('earlier than the last');
   });
 
-  it('are missed by a run that is another there, or that has no such instant', () => {
+  it('reports a mark whose hash differs or whose step is skipped', () => {
     const marks = new TraceMarks([{ at: SECOND, hash: 'a' }]);
     expect(marks.missed(-1, SECOND - 1, () => 'b')).toBeUndefined();
     expect(marks.missed(5, SECOND, () => 'a')).toBeUndefined();

@@ -1,6 +1,6 @@
 /**
- * A run at an instant of its past, replayed in this thread from the nearest checkpoint: for looking. It touches no
- * worker and no file, and what its programs print was printed when the instant was the present.
+ * Replays a run to a past time in this thread, from the nearest checkpoint, for viewing. It uses no
+ * workers or storage. Program output is discarded because it was already shown.
  */
 
 import type { Environment } from '#runtime/workers/environment.ts';
@@ -16,25 +16,30 @@ import { encodePlain } from '#base/serializable.ts';
 import { restoreInfo } from '#sim/simulator/checkpoint.ts';
 import type { RunSpec } from '#sim/run/spec.ts';
 
-/** How a replay shares its thread: wall µs after which others get their turn, and wall ms that they have at least. */
+/**
+ * How a replay shares its thread: the wall µs it runs before yielding, and the minimum wall ms it
+ * then pauses.
+ */
 export interface ReplaySpeed {
   readonly turnMicros: number;
   readonly restMillis: number;
 }
 
-/** Of a replay for which somebody waits. */
+/** Speed of a replay that the user is waiting for. */
 const AWAITED: ReplaySpeed = { turnMicros: 40_000, restMillis: 0 };
 
-/** A replay empties the feed once in this many virtual µs. */
+/** Interval at which a replay drains the feed, in virtual µs. */
 const FEED_MICROS = 3_000_000;
 
-/** What a replay needs of its environment. */
 export type ReplayEnvironment = Pick<
   Environment,
   'now' | 'after' | 'programs' | 'shell' | 'memberKind'
 >;
 
-/** The run as a checkpoint has it, or at its beginning. @throws DecodeError */
+/**
+ * Creates a replica from a checkpoint, or at the start of the run.
+ * @throws DecodeError
+ */
 async function replicaAt(
   environment: ReplayEnvironment,
   spec: RunSpec,
@@ -73,27 +78,27 @@ async function replicaAt(
   return run;
 }
 
-/** What {@link replayTo} needs besides the time. */
+/** Options for {@link replayTo}. */
 export interface Replay {
   readonly environment: ReplayEnvironment;
   readonly spec: RunSpec;
-  /** Where to begin, and where checkpoints that the replay passes are kept. */
+  /** Provides the starting checkpoint and receives new ones. */
   readonly past: CheckpointCache;
-  /** A replica of the same branch that may be played on. */
+  /** An existing replica of the same branch that can be continued. */
   readonly known: LiveRun | undefined;
-  /** Ignores checkpoints after this instant (virtual µs). */
+  /** Ignores checkpoints after this time (virtual µs). */
   readonly startBy?: number | undefined;
-  /** Somebody wants something else by now. Asked once after each turn. */
+  /** Returns whether the request has been superseded. Checked after each turn. */
   readonly isStale: () => boolean;
-  /** Somebody waits for it, if nothing else is said. */
+  /** Defaults to the speed for a waiting user. */
   readonly pace?: ReplaySpeed;
-  /** A replay is not what was played: `detail` says where. */
+  /** Called when the replay diverges from the original run. `detail` says where. */
   readonly onDiffers?: (detail: string) => void;
 }
 
 /**
- * Whether a replay comes out as the run was played: from the checkpoint at `from` on to the next one, at `to` (virtual
- * µs), where every member's whole state is compared with the recorded one, by digest.
+ * Verifies a replay against the original run. Replays from the checkpoint at `from` to the next one
+ * at `to` (virtual µs) and compares each member's state digest with the recorded one.
  */
 export async function proveGap(
   { from, to }: { readonly from: number; readonly to: number },
@@ -102,7 +107,8 @@ export async function proveGap(
   const { environment, spec, past, onDiffers } = replay;
   const recorded = past.nearest(to);
   const base = from < 0 ? undefined : past.nearest(from);
-  if (recorded?.at !== to || (from >= 0 && base?.at !== from)) return; // thinned out meanwhile
+  // One of the checkpoints has been evicted.
+  if (recorded?.at !== to || (from >= 0 && base?.at !== from)) return;
   const replayed = await playOn(await replicaAt(environment, spec, base), to, replay);
   if (replayed === undefined) return;
   const kept = await replicaAt(environment, spec, recorded);
@@ -118,7 +124,10 @@ export async function proveGap(
   }
 }
 
-/** The run at `at` (virtual µs): all instants up to and with it played. Undefined if it got stale on the way. */
+/**
+ * Returns the run after all steps up to and including `at` (virtual µs), or undefined if the
+ * request became stale.
+ */
 export async function replayTo(at: number, replay: Replay): Promise<LiveRun | undefined> {
   const { environment, spec, past, known } = replay;
   const start = Math.min(at, replay.startBy ?? at);
@@ -132,8 +141,8 @@ export async function replayTo(at: number, replay: Replay): Promise<LiveRun | un
 }
 
 /**
- * Plays a replica on up to and with `at`; undefined if it got stale on the way. Where the trace was marked, it has to
- * be the same.
+ * Advances a replica up to and including `at`, verifying trace marks along the way. Returns
+ * undefined if the request became stale.
  */
 async function playOn(
   run: LiveRun,
@@ -150,7 +159,7 @@ async function playOn(
     const before = run.played;
     await run.runNextStep();
     run.terminals.take();
-    // The feed skips details once too much is waiting to be taken, and no frame takes it during a replay.
+    // The feed skips details once its backlog is too large, and no frame drains it during a replay.
     if (Math.floor(before / FEED_MICROS) !== Math.floor(run.played / FEED_MICROS)) run.feed.take();
     const missed = past.marks.missed(before, run.played, () => run.sim.traceHash().hash);
     if (missed !== undefined)

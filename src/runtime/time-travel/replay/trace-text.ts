@@ -1,4 +1,4 @@
-/** One event of the trace as a reader's line: who, what kind, and its fields as text. */
+/** Formats a trace event for display, with its actor, kind and fields. */
 
 import { simCommandLine } from '#terminal/sim-command-line.ts';
 import type { SimCommand } from '#terminal/sim-command.ts';
@@ -9,10 +9,13 @@ import { decodeEvent } from '#etcd/raft/codec/event-codec.ts';
 import { decodeTraceEvent } from '#etcd/trace/event.ts';
 import type { TraceLine } from '#protocol/branch-comparison.ts';
 
-/** Characters of one value. */
+/** Maximum length of a formatted value. */
 const VALUE_MAX = 200;
 
-/** @param record one record of the trace, without its length. @param nameOf names an actor by its number */
+/**
+ * @param record a trace record without its length prefix
+ * @param nameOf returns the name of an actor number
+ */
 export function traceLine(record: Bytes, nameOf: (actor: number) => string): TraceLine {
   const { type, id, cause, at, ...fields } = decodeTraceEvent(record);
   const actor = eventActor(id);
@@ -22,7 +25,8 @@ export function traceLine(record: Bytes, nameOf: (actor: number) => string): Tra
     return { ...own, kind, fields: textsOf(said, nameOf) };
   }
   if (type === 'command' && 'command' in fields && fields.command instanceof Uint8Array) {
-    const command = decodePlain(fields.command) as unknown as SimCommand; // the world wrote it
+    // Encoded by the simulator.
+    const command = decodePlain(fields.command) as unknown as SimCommand;
     return { ...own, kind: type, fields: [['line', simCommandLine(command) ?? command.type]] };
   }
   const more: readonly (readonly [string, string])[] =

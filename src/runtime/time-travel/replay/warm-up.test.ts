@@ -7,7 +7,7 @@ import type { StoredCheckpoint } from '#runtime/run/stored-run.ts';
 const SECOND = 1_000_000;
 const EMPTY = new Uint8Array(0);
 
-/** Only its time counts here. */
+/** A stub checkpoint. Only its time matters. */
 const checkpoint = (at: number): StoredCheckpoint => ({
   at,
   checkpoint: { world: EMPTY, members: [] },
@@ -15,9 +15,9 @@ const checkpoint = (at: number): StoredCheckpoint => ({
 });
 
 /**
- * Plays a run with a checkpoint every three virtual seconds.
- * @param bytesOf of trace that a second makes
- * @returns where ways were warmed up from, in virtual seconds
+ * Simulates a run with a checkpoint every three virtual seconds.
+ * @param bytesOf returns the trace bytes produced in a given second
+ * @returns the start of each warm-up replay, in virtual seconds
  */
 function warmedUp(
   warmUp: WarmUp,
@@ -36,22 +36,22 @@ function warmedUp(
   return froms;
 }
 
-describe('warmUps', () => {
-  it('are the first three ways of a calm run, once in a thread', () => {
+describe('WarmUp', () => {
+  it('replays the first three intervals of an idle run, once per thread', () => {
     const warmUp = new WarmUp();
     expect(warmedUp(warmUp, 3600, () => 5000)).toEqual([-1, 3, 6]);
     expect(warmedUp(warmUp, 3600, () => 5000)).toEqual([]);
   });
 
-  it('are ways of busy time too, whenever the trace has doubled', () => {
+  it('replays a busy interval each time the trace doubles', () => {
     const froms = warmedUp(new WarmUp(), 600, (second) => (second < 100 ? 5000 : 36_000));
     expect(froms.slice(0, 3)).toEqual([-1, 3, 6]);
-    // Busy from 99 s on: from there, and from where the trace has twice the bytes that it had at the end of the last
-    // one.
+    // The run is busy from 99 s. Warm-ups start there and whenever the trace has doubled since the
+    // previous one ended.
     expect(froms.slice(3)).toEqual([99, 117, 153, 225, 369]);
   });
 
-  it('end, however long a run is busy', () => {
+  it('limits the number of replays in a long busy run', () => {
     expect(warmedUp(new WarmUp(), 20_000, (second) => 20_000 * second).length).toBeLessThanOrEqual(
       13,
     );

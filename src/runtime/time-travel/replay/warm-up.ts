@@ -1,28 +1,31 @@
 /**
- * Which ways from a checkpoint to the next are replayed before anybody looks back: a thread that has not replayed such
- * a way before takes three to five times as long for it, and nobody waits for these. The first few of a run are the
- * start of the members, their election and quiet time; of a busy run one is replayed whenever its trace has doubled,
- * since what its members hold has grown too.
+ * Chooses checkpoint intervals to replay in the background before the user rewinds. The first
+ * replay of each kind of workload in a thread is three to five times slower. The first few
+ * intervals cover startup, the election and idle time. In a busy run, another is replayed each time
+ * the trace doubles, because member state has grown too.
  */
 
 import type { Playing } from '#runtime/time-travel/checkpoint-spacing.ts';
 import type { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 
-/** Ways from the beginning of a run on. */
+/** Number of intervals replayed from the start of a run. */
 const FIRST = 3;
-/** Bytes of trace in a virtual second from which on a run is busy: an idle cluster of seven members makes 8 KiB. */
+/**
+ * Trace bytes per virtual second at which a run counts as busy. An idle seven-member cluster
+ * produces 8 KiB.
+ */
 const BUSY_RATE = 16 * 1024;
-/** Ways of busy time that are replayed at most, whatever runs there are. */
+/** Maximum number of busy intervals replayed, across all runs. */
 const BUSY_MAX = 10;
 const MICROS = 1_000_000;
 
-/** Mutable; one for each thread that replays, whatever runs it has. */
+/** Mutable. One per replaying thread, shared by all of its runs. */
 export class WarmUp {
   #first = 0;
   #busy = 0;
-  /** Bytes of trace that a busy run must have had before it is looked at again. */
+  /** Trace size at which a busy run gets its next warm-up. */
   #nextBytes = 0;
-  /** As of the newest checkpoint that was seen: the branch, its time, and the trace of the run then. */
+  /** The branch, time and trace size as of the latest checkpoint seen. */
   #seen:
     | {
         readonly past: CheckpointCache;
@@ -33,9 +36,8 @@ export class WarmUp {
     | undefined;
 
   /**
-   * The run went on.
-   * @returns the time of a checkpoint (-1: the beginning of the run) from which the way to the next is to be replayed
-   * now
+   * Called as the run advances.
+   * @returns the start of the interval to replay now (-1 for the start of the run), if any
    */
   next({ played, sim: { traceBytes } }: Playing, past: CheckpointCache): number | undefined {
     const at = past.times.at(-1);

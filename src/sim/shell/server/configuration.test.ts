@@ -1,4 +1,7 @@
-/** Flags, variables and configuration files as people write them; the texts are those of real etcd 3.5.16. */
+/**
+ * Tests for typical flags, environment variables and configuration files. Expected messages come
+ * from etcd 3.5.16.
+ */
 
 import { expect, it } from 'vitest';
 import { ShellFixture } from '#sim/testing/shell-fixture.ts';
@@ -29,7 +32,7 @@ it.each([
   ['log-outputs: stderr', 'log-outputs of type []string); this member does'],
   ['backend-batch-interval: 1s', 'of type time.Duration); this member does'],
   ['auto-tls: true', '# etcd itself reads auto-tls only in client-transport-security'],
-])('a file with %j', (text, said) => {
+])('handles a configuration file containing %j', (text, said) => {
   expect(withFile(text)).toContain(said);
 });
 
@@ -37,7 +40,7 @@ it.each([
   "--listen-metrics-urls ''",
   "--advertise-client-urls 'http://127.0.0.1:2379, http://localhost:2379'",
   '--initial-cluster default=http://localhost:2380,',
-])('%s starts without a remark', (flags) => {
+])('%s starts without a playground note', (flags) => {
   const log = withFlags(flags);
   expect(log).toContain(STARTED);
   expect(log).not.toContain('# ');
@@ -54,18 +57,18 @@ it.each([
   ['--listen-metrics-urls http://127.0.0.1:2379', 'listen tcp 127.0.0.1:2379: bind'],
   ['--enable-v2 --v2-deprecation gone', '--enable-v2 and --v2-deprecation=gone'],
   ['--initial-advertise-peer-urls http://127.0.0.1:2480', '--initial-cluster has default='],
-])('%s starts, and says that etcd would not', (flags, error) => {
+])('%s starts with a note that real etcd would fail', (flags, error) => {
   const log = withFlags(flags);
   expect(log).toContain(`# etcd itself would not start (${error}`);
   expect(log).toContain(STARTED);
 });
 
-it('the log goes to each output, and a file keeps what it had', () => {
+it('logs to every output and appends to an existing file', () => {
   expect(withFlags('--log-outputs stdout,kept > out') + withFile('log-outputs: [kept]')).toBe('');
   expect(lab.line(`grep -c '${STARTED}' out kept`).stdout).toBe('out:1\nkept:2\n');
 });
 
-it('the process tells of its variables, its directory and its listeners', () => {
+it('logs environment variables, the data directory and listeners', () => {
   const log = logOf('timeout 0.1 etcd 2> first; ETCD_MAX_TXN_OPS=9 timeout 0.1 etcd');
   expect(log).toMatch(
     /^.*"ETCD_MAX_TXN_OPS","variable-value":"9".*\n.*single port.*\n.*Running: .*\n.*was empty.*\n.*been already/,
@@ -75,7 +78,7 @@ it('the process tells of its variables, its directory and its listeners', () => 
   );
 });
 
-it('etcdctl warns of a misspelt variable, and restores with the flags of etcdutl', () => {
+it("etcdctl warns about a misspelled variable and accepts etcdutl's restore flags", () => {
   const one = new ShellFixture();
   expect(one.line('ETCDCTL_API=3 ETCDCTL_ENDPOINT=x etcdctl snapshot save s').stderr).toMatch(
     /^.*"unrecognized environment variable","environment-variable":"ETCDCTL_ENDPOINT=x"\}\n$/,
@@ -90,11 +93,11 @@ it('etcdctl warns of a misspelt variable, and restores with the flags of etcdutl
   );
 });
 
-it('the command line is logged before it is refused', () => {
+it('logs the command line before rejecting it', () => {
   expect(withFlags('--heartbeat-interval 0')).toMatch(/"Running: ".*\n.*failed to verify flags/);
 });
 
-it('peers are served where the member listens, and client URLs are told in order', () => {
+it('serves peers on the listen URL and sorts client URLs', () => {
   const flags =
     '--listen-peer-urls http://0.0.0.0:2480 --advertise-client-urls http://localhost:2379,http://127.0.0.1:2379';
   const { stdout, stderr } = lab.line(

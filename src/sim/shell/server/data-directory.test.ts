@@ -1,4 +1,4 @@
-/** What runbooks do with data directories; each line gave the same with real etcd 3.5.16. */
+/** Common runbook operations on data directories. Each line was verified against etcd 3.5.16. */
 
 import { expect, it } from 'vitest';
 import { ShellFixture } from '#sim/testing/shell-fixture.ts';
@@ -27,19 +27,19 @@ it.each([
   expect(running().line(`${STOP}; ${line}; ${START}; etcdctl get a`).all).toBe(said);
 });
 
-it('a snapshot is saved beside the data of a member that runs', () => {
+it("saves a snapshot into a running member's data directory", () => {
   expect(running().line('etcdctl snapshot save lib/d/s > /dev/null; ls lib/d').all).toBe(
     'member\ns\n',
   );
 });
 
-// Here the playground refuses what a machine would do.
+// A real machine would allow these commands, but the playground rejects them.
 it.each([
   'rm -rf lib',
   'mv lib old',
   `${STOP}; rm -rf lib/d/member/wal`,
   `${STOP}; rm -rf /home/you`,
-])('%s is refused', (line) => {
+])('rejects %s', (line) => {
   const lab = running();
   expect(lab.line(line).code).toBe(1);
   expect(lab.line('ls lib/d/member').stdout).toBe('snap\nwal\n');

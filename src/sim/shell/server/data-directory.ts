@@ -1,4 +1,4 @@
-/** A shell's look into a member's data directory, whether the member runs or not. */
+/** Shell access to the data directory of a running or stopped member. */
 
 import { fileFailure, type FileAnswer } from '#terminal/file-request.ts';
 import type { Task } from '#terminal/shell/task.ts';
@@ -33,7 +33,8 @@ function* databaseOf(place: Place): Task<FileAnswer, JobWait> {
     };
   const data = yield* ask(place, { type: 'database' });
   if (data instanceof Uint8Array) return { type: 'data', data };
-  // What lies on the disk of a member that ended before the run was opened again is known when it runs.
+  // If the member stopped before the run was reopened, its disk contents are unavailable until it
+  // restarts.
   const unknown = `${slot.name} does not run: \`play restart ${slot.name}\` first`;
   return isRunning(slot)
     ? fileFailure('ENOENT')
@@ -42,7 +43,7 @@ function* databaseOf(place: Place): Task<FileAnswer, JobWait> {
 
 function* databaseBytes(place: Place): Task<number, JobWait> {
   const disk = isCurrent(place) ? yield* ask(place, { type: 'disk' }) : undefined;
-  if (disk !== undefined) return (disk as DiskAnswer).dbSize; // what a member answers to `disk`
+  if (disk !== undefined) return (disk as DiskAnswer).dbSize; // A `disk` query returns this type.
   const database = yield* databaseOf(place);
   return database.type === 'data' ? database.data.length : 0;
 }
@@ -52,7 +53,7 @@ function* filesIn(place: Place): Task<DiskAnswer['files'], JobWait> {
     type: 'files',
     folder: folderOf(place.slot, place.directory),
   });
-  const files = (answer ?? []) as DiskAnswer['files']; // what a host answers to `files`
+  const files = (answer ?? []) as DiskAnswer['files']; // A `files` query returns this type.
   const database = { name: nameOnDisk(DATABASE), bytes: yield* databaseBytes(place) };
   return [...files.filter(({ name }) => name !== database.name), database];
 }
@@ -72,7 +73,10 @@ export function* readIn(place: Place, within: string): Task<FileAnswer, JobWait>
   return fileFailure((yield* listIn(place, within)).type === 'names' ? 'EISDIR' : 'ENOENT');
 }
 
-/** Every file by its absolute path. A database that is not known is left out: a member makes its own. */
+/**
+ * Returns every file with its absolute path. Omits an unavailable database, since a member creates
+ * its own.
+ */
 export function* contentOf(place: Place): Task<readonly DirectoryFile[], JobWait> {
   const files: DirectoryFile[] = [];
   for (const { name } of yield* filesIn(place)) {

@@ -1,4 +1,4 @@
-/** `--discovery` and `--discovery-srv`, as etcd 3.5.16 answers them. */
+/** Tests `--discovery` and `--discovery-srv` against the behavior of etcd 3.5.16. */
 
 import { describe, expect, it } from 'vitest';
 import { ShellFixture } from '#sim/testing/shell-fixture.ts';
@@ -8,11 +8,11 @@ const member = (i: number, flags: string, host = '127.0.0.1'): string =>
   `etcd --name m${i} --listen-peer-urls=http://127.0.0.1:${i}2380 --initial-advertise-peer-urls=http://${host}:${i}2380 ` +
   `--listen-client-urls=http://127.0.0.1:${i}2379 --advertise-client-urls=http://${host}:${i}2379 ${flags}`;
 
-describe('discovery by a URL', () => {
+describe('URL discovery', () => {
   const lab = new ShellFixture({ nodes: 1, enableV2: true });
   lab.pass(2000);
 
-  it('needs the size of the cluster', () => {
+  it('requires the cluster size', () => {
     const { stderr, code } = lab.line(member(1, `--discovery ${URL}`));
     expect(code).toBe(1);
     expect(stderr).toContain(
@@ -23,7 +23,7 @@ describe('discovery by a URL', () => {
     );
   });
 
-  it('members wait until all are there, and have the ids of a real cluster', () => {
+  it('waits for all members and assigns the same IDs as real etcd', () => {
     lab.line(`curl -s -XPUT ${URL}/_config/size -d value=3`);
     lab.line(`${member(1, `--discovery ${URL}`)} 2> m1.log &`);
     lab.pass(500);
@@ -47,7 +47,7 @@ describe('discovery by a URL', () => {
     );
   });
 
-  it('a cluster that is full, a member that is known, a start on old data', () => {
+  it('handles a full cluster, a duplicate member and a restart with existing data', () => {
     expect(lab.line(member(4, `--discovery ${URL}`)).stderr).toContain(
       '"msg":"discovery cluster is full, falling back to proxy","fallback-proxy":"proxy","error":"failed to join discovery cluster (discovery: cluster is full)"',
     );
@@ -66,13 +66,13 @@ describe('discovery by a URL', () => {
   it.each([
     [`--discovery ${URL} --initial-cluster m5=http://127.0.0.1:52380`],
     [`--discovery ${URL} --discovery-srv example.com`],
-  ])('%s is one way too many', (flags) => {
+  ])('rejects the conflicting bootstrap flags %s', (flags) => {
     expect(lab.line(member(5, flags)).stderr).toContain(
       'multiple discovery or bootstrap flags are set. Choose one of \\"initial-cluster\\", \\"discovery\\" or \\"discovery-srv\\"',
     );
   });
 
-  it('a URL where nobody answers is asked again, until Ctrl-C', () => {
+  it('retries an unreachable URL until Ctrl-C', () => {
     const { run, printed } = lab.begin(
       member(6, '--discovery http://127.0.0.1:9999/v2/keys/x/y'),
       undefined,
@@ -90,14 +90,14 @@ describe('discovery by a URL', () => {
   });
 });
 
-describe('discovery by the name service', () => {
+describe('DNS SRV discovery', () => {
   const record = (service: string, i: number, port: string): string =>
     `_${service}._tcp.example.com. 300 IN SRV 0 0 ${i}${port} infra${i - 1}.example.com.`;
   const zone = [1, 2, 3]
     .flatMap((i) => [record('etcd-server', i, '2380'), record('etcd-client', i, '2379')])
     .join('\n');
 
-  it('members and clients find each other', () => {
+  it('lets members and clients find the cluster', () => {
     const lab = new ShellFixture({ nodes: 1 });
     lab.line('play kill all');
     expect(lab.line(member(1, '--discovery-srv example.com')).stderr).toContain(
@@ -130,18 +130,18 @@ describe('discovery by the name service', () => {
   });
 });
 
-/** Texts of the source of etcd 3.6. */
-describe('discovery by a token', () => {
+/** Expected messages come from the etcd 3.6 source. */
+describe('token discovery', () => {
   const lab = new ShellFixture({ profile: '3.6' });
   const FLAGS = '--discovery-token tok --discovery-endpoints http://127.0.0.1:2379';
 
-  it('needs the size of the cluster', () => {
+  it('requires a valid size key', () => {
     expect(lab.line(member(1, FLAGS)).stderr).toContain('(discovery: size key not found)');
     lab.line('etcdctl put /_etcd/registry/tok/_config/size 0');
     expect(lab.line(member(1, FLAGS)).stderr).toContain('(discovery: size key is bad)');
   });
 
-  it('waits for all members, also over a restart of the registry, and refuses one more', () => {
+  it('waits for all members across a registry restart and rejects an extra member', () => {
     lab.line(
       `etcdctl put /_etcd/registry/tok/_config/size 2; ${member(1, FLAGS)} 2> m1.log & sleep 1`,
     );

@@ -1,6 +1,6 @@
 /**
- * How a member that is started in a shell finds the others of its cluster: by a URL where they write themselves down,
- * or by records of the name service.
+ * Cluster discovery for a member started from the shell, through either a discovery URL or DNS SRV
+ * records.
  */
 
 import { HOME, resolvePath } from '#terminal/file-request.ts';
@@ -15,12 +15,15 @@ import type { Serializable } from '#base/serializable.ts';
 import { urlAt } from '#sim/state/endpoint.ts';
 import type { Files } from '#sim/state/files.ts';
 
-/** What a search comes to. `lines` are the process's log, `notes` the playground's own words. */
+/**
+ * The outcome of discovery. `lines` is the process log, and `notes` holds the playground's own
+ * messages.
+ */
 export type Search =
   | { readonly type: 'found'; readonly lines: readonly ServerLine[]; readonly flags: LaunchFlags }
   | { readonly type: 'failed'; readonly lines: readonly ServerLine[]; readonly notes: string };
 
-/** Words of the program that asks a registry. */
+/** Returns the command line of the program that queries the discovery registry. */
 export function joinWords(flags: LaunchFlags, { token, endpoints }: Registry): readonly string[] {
   const peerUrls = flags.peerUrls ?? [];
   return [
@@ -33,7 +36,7 @@ export function joinWords(flags: LaunchFlags, { token, endpoints }: Registry): r
   ];
 }
 
-/** `a=http://…,b=http://…`; a name may come more than once. */
+/** Parses `a=http://…,b=http://…`. A name may appear more than once. */
 function clusterOf(text: string): readonly LaunchMember[] {
   const urls = new Map<string, string[]>();
   for (const pair of text.split(',')) {
@@ -43,7 +46,7 @@ function clusterOf(text: string): readonly LaunchMember[] {
   return Array.from(urls, ([name, peerUrls]) => ({ name, peerUrls }));
 }
 
-/** A cluster of whom a registry told, with the token under which it stands there. */
+/** Returns `flags` with the initial cluster and token obtained from the registry. */
 export const joined = (flags: LaunchFlags, token: string, cluster: string): LaunchFlags => ({
   ...flags,
   initialCluster: clusterOf(cluster),
@@ -60,7 +63,7 @@ const line = (
   fields,
 });
 
-/** What etcd says of a registry that did not lead to a cluster. */
+/** Builds the log lines that etcd writes when registry discovery fails. */
 export function joinFailure(
   flags: LaunchFlags,
   { token: name, endpoints, fallback }: Registry,
@@ -106,12 +109,12 @@ export function joinFailure(
   return { type: 'failed', lines, notes: '' };
 }
 
-/** One line of what the program says. */
+/** Parses one line of the discovery program's output. */
 export const wordOf = (text: string): DiscoveryWord | undefined => {
   try {
-    return JSON.parse(text) as DiscoveryWord; // the program writes nothing else
+    return JSON.parse(text) as DiscoveryWord; // The program writes only this type.
   } catch {
-    return undefined; // what a program says that could not be started
+    return undefined; // A program that failed to start prints plain text.
   }
 };
 
@@ -120,7 +123,10 @@ interface Records {
   readonly error: string | undefined;
 }
 
-/** Members by the records of one service. Who listens at an address of one's own is oneself, others are numbered. */
+/**
+ * Lists the members in one service's SRV records. A record that matches a local address gets this
+ * member's name, and the others are numbered.
+ */
 function records(
   flags: LaunchFlags,
   zone: string,
@@ -142,7 +148,7 @@ function records(
   return { found, error: undefined };
 }
 
-/** Looks into the name service. */
+/** Discovers the cluster from DNS SRV records. */
 export function searchRecords(
   flags: LaunchFlags,
   { domain, service }: Extract<Discovery, { readonly type: 'srv' }>,

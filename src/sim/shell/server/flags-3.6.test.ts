@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 
-/** Texts of the source of etcd 3.6.14. */
-describe('the etcd command of 3.6', () => {
+/** Expected messages come from the etcd 3.6.14 source. */
+describe('the etcd 3.6 command', () => {
   const lab = new ShellFixture({ ...defaultRunOptions('3.6'), nodes: 1 });
   lab.line('play kill all; play wipe all');
 
@@ -64,13 +64,13 @@ describe('the etcd command of 3.6', () => {
       1,
       'cannot specify both flags: --experimental-initial-corrupt-check=true and --feature-gates=InitialCorruptCheck=true at the same time',
     ],
-  ])('refuses %s', (line, code, said) => {
+  ])('rejects %s', (line, code, said) => {
     const printed = lab.line(line);
     expect(printed.stderr).toContain(said);
     expect(printed.code).toBe(code);
   });
 
-  it('takes old and new spellings, gates, and a file with them', () => {
+  it('accepts old and new flag names and feature gates, also from a configuration file', () => {
     const started = lab.begin(
       'etcd --experimental-compaction-batch-limit 7 --warning-apply-duration 50ms --feature-gates=AllAlpha=true,StopGRPCServiceOnDefrag=false',
       undefined,
@@ -100,7 +100,7 @@ describe('the etcd command of 3.6', () => {
     });
   });
 
-  it('lists its own flags', () => {
+  it('lists the 3.6 flags in --help', () => {
     const { stdout } = lab.line('etcd --help');
     for (const name of [
       'feature-gates',
@@ -113,14 +113,14 @@ describe('the etcd command of 3.6', () => {
   });
 });
 
-it('3.5 does not know the flags of 3.6', () => {
+it('3.5 rejects 3.6 flags', () => {
   const lab = new ShellFixture({ nodes: 1 });
   expect(lab.line('etcd --feature-gates=LeaseCheckpoint=true').stderr).toContain(
     'flag provided but not defined: -feature-gates\n',
   );
 });
 
-it('a member of 3.6 says how it comes to be, and whether others are learners', () => {
+it('a 3.6 member logs its bootstrap steps and the learner status of added peers', () => {
   const lab = new ShellFixture({ ...defaultRunOptions('3.6'), nodes: 1 });
   lab.line('play kill all; play wipe all');
   const { printed } = lab.begin('etcd --feature-gates LeaseCheckpoint=true', undefined);
@@ -143,7 +143,7 @@ it('a member of 3.6 says how it comes to be, and whether others are learners', (
   expect(places[0]).toBeGreaterThanOrEqual(0);
 });
 
-it('a member of 3.6 does not start with more learners than it allows', () => {
+it('a 3.6 member fails to start with more learners than --max-learners', () => {
   const lab = new ShellFixture({ profile: '3.6' });
   lab.line(
     'play kill all; play wipe all; etcd --max-learners 2 --snapshot-count 1 2> /dev/null & sleep 1',

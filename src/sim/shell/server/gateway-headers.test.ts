@@ -1,4 +1,4 @@
-/** Answers of a real etcd 3.5.16 with version 2 of the gateway. */
+/** Expected responses come from etcd 3.5.16 with version 2 of the gateway. */
 
 import { expect, it } from 'vitest';
 import { ShellFixture } from '#sim/testing/shell-fixture.ts';
@@ -7,7 +7,7 @@ const lab = new ShellFixture({ newerGateway: true });
 const post = (path: string, body: string, header: string): string =>
   lab.line(`curl -si localhost:2379/v3/${path} -d '${body}' -H '${header}'`).stdout;
 
-it('Grpc-Timeout ends a call', () => {
+it('Grpc-Timeout sets the deadline of a call', () => {
   expect(post('kv/range', '{"key":"YQ=="}', 'Grpc-Timeout: 1n')).toMatch(
     /^HTTP\/1.1 504 Gateway Timeout[^]*\{"code":4, "message":"context deadline exceeded"\}$/,
   );
@@ -17,7 +17,7 @@ it('Grpc-Timeout ends a call', () => {
   expect(post('kv/put', '{"key":"YQ=="}', 'Grpc-Timeout: 99999999H')).toContain('200 OK');
 });
 
-it('TE: trailers brings chunks, and a trailer after an error', () => {
+it('TE: trailers enables chunked encoding and adds a trailer after an error', () => {
   expect(post('kv/range', '{"key":"YQ=="}', 'TE: trailers')).toContain(
     'Transfer-Encoding: chunked',
   );
@@ -26,7 +26,7 @@ it('TE: trailers brings chunks, and a trailer after an error', () => {
   );
 });
 
-it('an alarm that names no member is listed without one', () => {
+it('lists an alarm without a member ID if none was given', () => {
   post('maintenance/alarm', '{"action":"ACTIVATE","alarm":"NOSPACE"}', 'Accept: */*');
   expect(lab.line('ETCD_CLIENT_DEBUG=warn etcdctl put a 1').stderr).toContain(
     '"msg":"retrying of unary invoker failed"',
@@ -34,7 +34,7 @@ it('an alarm that names no member is listed without one', () => {
   expect(lab.line('etcdctl alarm disarm').stdout).toBe('alarm:NOSPACE \n');
 });
 
-it('a token may come as metadata', () => {
+it('accepts an auth token as gRPC metadata', () => {
   const token = lab
     .line(`(etcdctl user add root:x; etcdctl auth enable) > /dev/null
     curl -s localhost:2379/v3/auth/authenticate -d '{"name":"root","password":"x"}' | jq -r .token`)

@@ -1,4 +1,7 @@
-/** `etcdctl make-mirror` between two clusters of a run. What comes of it was recorded from etcd 3.5.16. */
+/**
+ * Tests `etcdctl make-mirror` between two clusters in one run. Expected results were recorded from
+ * etcd 3.5.16.
+ */
 
 import { describe, expect, it } from 'vitest';
 import { ShellFixture } from '#sim/testing/shell-fixture.ts';
@@ -8,7 +11,7 @@ const OTHER =
   '--initial-advertise-peer-urls http://127.0.0.1:3380 --initial-cluster other=http://127.0.0.1:3380 2> other.log &';
 const there = 'etcdctl --endpoints=127.0.0.1:3379';
 
-/** A cluster with four keys, and an empty one beside it. */
+/** Creates a cluster with four keys and a second, empty cluster. */
 function twoClusters(options: ConstructorParameters<typeof ShellFixture>[0] = {}): ShellFixture {
   const lab = new ShellFixture({ nodes: 1, ...options });
   lab.line(OTHER);
@@ -69,7 +72,7 @@ describe('make-mirror', () => {
     );
     lab.pass(1000);
     expect(lab.line(`${there} get "" --from-key`).stdout.trimEnd().split('\n')).toEqual(expected);
-    // What was one transaction is one there.
+    // A source transaction is mirrored as a single transaction.
     const last = `${there} get "" --from-key -w json | jq -r '[.kvs[].mod_revision] | max as $m | map(select(. == $m)) | length'`;
     expect(lab.line(last).stdout).toBe(flags.includes('--prefix') ? '2\n' : '3\n');
     lab.pass(30_000);
@@ -79,7 +82,7 @@ describe('make-mirror', () => {
     expect(run.task.code).toBe(130);
   });
 
-  it('waits for a destination that is away, and says what that refuses', () => {
+  it('waits for an unavailable destination and reports its errors', () => {
     const lab = twoClusters();
     const { run } = lab.begin('etcdctl make-mirror 127.0.0.1:3379', undefined);
     lab.pass(1000);
@@ -109,7 +112,7 @@ describe('make-mirror', () => {
     });
   });
 
-  it('3.6 divides what is more than a transaction may hold, and can begin at a revision', () => {
+  it('splits oversized transactions and supports --rev in 3.6', () => {
     const lab = twoClusters({ profile: '3.6' });
     const { run } = lab.begin(
       'etcdctl make-mirror --rev 4 --max-txn-ops 3 127.0.0.1:3379',

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 
-it('a script finds the processes of members, and signals them', () => {
+it('a script can find and signal member processes', () => {
   const lab = new ShellFixture({ nodes: 3 });
   expect(lab.line("ps -ef | awk '/[e]tcd/ {print $2}'").stdout).toBe(
     lab.line('pgrep -x etcd').stdout,

@@ -1,10 +1,10 @@
-/** The members as `ps` shows them. */
+/** Member processes as listed by `ps`. */
 
 import { launchWords } from '#terminal/launch-line.ts';
 import type { MemberProcess } from '#terminal/shell/host.ts';
 import { isRunning, type SimState } from '#sim/state/sim-state.ts';
 
-/** Far above the numbers of a shell's jobs. */
+/** Well above the PIDs of shell jobs. */
 const FIRST_PID = 900_000;
 
 export const memberProcesses = (core: SimState): readonly MemberProcess[] =>

@@ -1,4 +1,4 @@
-/** What real etcd 3.5.16 and 3.4.23 answer at their peer ports. */
+/** Expected responses come from the peer ports of etcd 3.5.16 and 3.4.23. */
 
 import { expect, it } from 'vitest';
 import { ShellFixture } from '#sim/testing/shell-fixture.ts';
@@ -21,17 +21,17 @@ it.each([
     body,
     'error unmarshalling request\n400',
   ]),
-])('the hash for %j', (body, answer) => {
+])('responds to a hashkv request with body %j', (body, answer) => {
   expect(ask(`2380/members/hashkv -XGET -d '${body}'`)).toBe(answer);
 });
 
-it('from 3.5 on another cluster gets no hash', () => {
+it('rejects a hashkv request from a different cluster since 3.5', () => {
   const words = "2380/members/hashkv -XGET -d {} -H 'X-Etcd-Cluster-ID: 12'";
   expect(ask(words)).toBe('cluster ID mismatch\n412');
   expect(ask(words, older)).toMatch(/\}200$/);
 });
 
-it('the leader renews a lease and tells what is left', () => {
+it('the leader renews a lease and reports its remaining TTL', () => {
   expect(ask('2380/leases --data-binary @renew')).toBe('\x10\x05\x18\x64200');
   expect(ask('2380/leases/internal --data-binary @left')).toBe(
     '\n\b\n\0\x10\x05\x18\x63\x20\x64200',
@@ -41,7 +41,7 @@ it('the leader renews a lease and tells what is left', () => {
   expect(ask('2380/leases -d zzz')).toBe('error unmarshalling request\n400');
 });
 
-it('a learner is promoted by its decimal id once it runs, at any member', () => {
+it('any member promotes a running learner by its decimal ID', () => {
   const id = BigInt(`0x${lab.line(`${LEARNER} | awk 'NR == 1 {print $2}'`).stdout}`);
   const promote = (who: bigint | string, port = 2380): string =>
     ask(`${port}/members/promote/${who} -XPOST`);
@@ -60,18 +60,18 @@ it('a learner is promoted by its decimal id once it runs, at any member', () => 
   expect(ask('2480/leases/internal --data-binary @left')).toBe('not a primary lessor\n500');
 });
 
-// Of 3.6 by its source.
+// The 3.6 response comes from its source.
 it.each([
   ['3.5', '{"message":"Internal Server Error"}500'],
   ['3.6', 'membership: ID not found\n404'],
-] as const)('a promotion with the token of root, in %s', (profile, answer) => {
+] as const)('handles a promotion with the root token in %s', (profile, answer) => {
   const at = new ShellFixture({ profile });
   at.line(`etcdctl user add root:x; etcdctl auth enable
     token=$(curl -s localhost:2379/v3/auth/authenticate -d '{"name":"root","password":"x"}' | jq -r .token)`);
   expect(ask('2380/members/promote/1 -XPOST -H "Authorization: $token"', at)).toBe(answer);
 });
 
-it('a member that waits for the others answers already', () => {
+it('a member serves /version while waiting for its peers', () => {
   const at = new ShellFixture();
   at.line(
     'play kill all; etcd --name a --initial-cluster a=http://localhost:2380,b=http://localhost:2480 2> /dev/null & sleep 0.1',
@@ -81,7 +81,7 @@ it('a member that waits for the others answers already', () => {
   );
 });
 
-it('a follower knows that another is down: it adds no member and keeps those that run', () => {
+it('a follower with a down peer refuses to add members or remove healthy ones', () => {
   const at = new ShellFixture({ nodes: 3 });
   at.line('sleep 6');
   const [asked, down] = at.sim.core.slots.filter(({ status }) => status?.role !== 'leader');

@@ -1,4 +1,6 @@
-/** What etcd's process logs around the life of its member: before it starts, and as its listeners close. */
+/**
+ * Log lines that the etcd process writes before its member starts and while its listeners close.
+ */
 
 import type { LaunchFlags } from '#terminal/launch.ts';
 import type { ServerLine } from '#terminal/etcd-flags/start.ts';
@@ -21,7 +23,7 @@ const line = (
 export const runningLine = (args: readonly string[]): ServerLine =>
   line('info', 'Running: ', { args: ['etcd', ...args] });
 
-/** @param isKnown its data directory has a member */
+/** @param isKnown Whether the data directory already contains a member. */
 export function greeting(
   { args, start: { given = [] } }: ServerCommand,
   { name, dataDir = `${name}.etcd` }: LaunchFlags,
@@ -31,7 +33,7 @@ export function greeting(
   const running = runningLine(args);
   if (!isFrom(profile, '3.5')) return [running];
   const isNewer = isFrom(profile, '3.6');
-  // etcd checks its flags twice, and warns each time.
+  // etcd validates its flags twice and warns both times.
   const warnings = given.includes('listen-client-http-urls') ? [] : [line('warn', SINGLE_PORT)];
   if (isNewer && name === 'default') warnings.push(line('warn', DEFAULT_NAME, { name }));
   const lines = [...warnings, running];

@@ -1,4 +1,7 @@
-/** What a member of 3.6 and its etcdctl say while they run; texts of the source of 3.6.14. */
+/**
+ * Tests the runtime output of a 3.6 member and its etcdctl. Expected messages come from the 3.6.14
+ * source.
+ */
 
 import { expect, it } from 'vitest';
 import { ShellFixture } from '#sim/testing/shell-fixture.ts';
@@ -17,7 +20,7 @@ function labWith(flags = '', profile: '3.5' | '3.6' = '3.6'): ShellFixture {
 const logAfter = (lab: ShellFixture, line: string): string =>
   lab.line(`${line}; sleep 1; cat log`).stdout;
 
-it('gates show in the metrics and the log', () => {
+it('feature gates appear in the metrics and the log', () => {
   const gates =
     'LeaseCheckpoint=false,SetMemberLocalAddr=true,StopGRPCServiceOnDefrag=true,TxnModeWriteWithSharedBuffer=false';
   const lab = labWith(`--feature-gates=${gates}`);
@@ -34,13 +37,13 @@ it('gates show in the metrics and the log', () => {
 it.each([
   ['3.5', 0],
   ['3.6', 1],
-] as const)('etcdctl at the peer port of %s ends with %i', (profile, code) => {
+] as const)('etcdctl on the peer port of %s exits with %i', (profile, code) => {
   const lab = labWith('', profile);
   expect(lab.line('etcdctl --endpoints localhost:2380 get a').code).toBe(code);
   expect(lab.line('curl -s localhost:2380/version').stdout).toContain('etcdserver');
 });
 
-it('a stop and a new start have their lines', () => {
+it('logs shutdown and restart', () => {
   const lab = labWith();
   const first = logAfter(lab, STOP);
   expect(first).toMatch(
@@ -57,7 +60,7 @@ it('a stop and a new start have their lines', () => {
   expect(logAfter(lab, learner(1))).toContain('"added member"');
 });
 
-it('learners that are in no snapshot count at a start, and refused ones do not', () => {
+it('startup counts learners missing from the snapshot but ignores rejected ones', () => {
   const lab = labWith('--max-learners 2');
   lab.line(
     `${learner(1)}; ${learner(2)}; ${learner(3)}; ${STOP}; ${start('--data-dir other')}; ${STOP}`,
@@ -72,13 +75,13 @@ it('learners that are in no snapshot count at a start, and refused ones do not',
     ).toBe('3\n');
 });
 
-it('a learner that is behind is not promoted', () => {
+it('a lagging learner is not promoted', () => {
   expect(
     logAfter(labWith(), `etcdctl member promote $(${learner(1)} | awk 'NR == 1 {print $2}')`),
   ).toContain('learner is not ready","learner-ready-percent":0,"ready-percent-threshold":0.9');
 });
 
-it('keys of v2 in a snapshot keep a member from starting, unless the check is skipped', () => {
+it('v2 keys in a snapshot prevent startup unless the check is skipped', () => {
   const lab = labWith('--enable-v2 --snapshot-count 2', '3.5');
   lab.line(
     `curl -XPUT localhost:2379/v2/keys/a -d value=1; for i in 1 2 3 4; do etcdctl put k $i; done; ${STOP}`,
@@ -91,7 +94,7 @@ it('keys of v2 in a snapshot keep a member from starting, unless the check is sk
   expect(lab.line('etcdctl get k').stdout).toBe('k\n4\n');
 });
 
-it('a leader warns of a newer member, again and again', () => {
+it('a leader repeatedly warns about a higher-versioned member', () => {
   const lab = labWith('', '3.5');
   lab.line(`eval "$(${learner(1)} | grep ^ETCD | sed 's/^/export /')"`);
   lab.line(
@@ -108,7 +111,7 @@ it('a leader warns of a newer member, again and again', () => {
   expect(promoted).toMatch(/"promote member","cluster-id":"\w+","local-member-id":"\w+"\}/);
 });
 
-it('both ends log the version of a snapshot', () => {
+it('client and server both log the snapshot version', () => {
   const lab = labWith();
   expect(lab.line('ETCD_CLIENT_DEBUG=info etcdctl snapshot save a').stderr).toMatch(
     /"a.part"[^]*"size":"2\d kB","took":"0s","etcd-version":"3.6.0"[^]*"saved"/,
@@ -131,7 +134,7 @@ it.each([
     "Use '--feature-gates=CompactHashCheck=true' instead",
   ],
   ['--feature-gates LeaseCheckpoint=true', 'Consider enabling feature gate LeaseCheckpointPersist'],
-])('%s brings a warning', (flags, text) => {
+])('%s logs a warning', (flags, text) => {
   expect(logAfter(labWith(flags), 'true')).toContain(text);
 });
 
@@ -139,7 +142,7 @@ it.each([
   ['3.5', 'stdout', false],
   ['3.6', 'stderr', true],
 ] as const)(
-  'etcdctl %s draws its bar on %s; its warnings name the method: %s',
+  'etcdctl %s prints its progress bar to %s (warnings include the method: %s)',
   (profile, stream, isNamed) => {
     const lab = labWith('', profile);
     expect(
@@ -151,7 +154,7 @@ it.each([
   },
 );
 
-it('a warning of etcdctl names both ends of the connection, if there was one', () => {
+it('an etcdctl warning includes both addresses if a connection was established', () => {
   const { stderr } = labWith().line(
     'export ETCD_CLIENT_DEBUG=warn; etcdctl get a --rev 99; etcdctl --endpoints :2380 get a',
   );
@@ -166,7 +169,7 @@ it('a warning of etcdctl names both ends of the connection, if there was one', (
 const migrate = (lab: ShellFixture, to: string, dir = 'default.etcd'): string =>
   lab.line(`etcdutl migrate --data-dir ${dir} --target-version ${to}`).stderr;
 
-it('migrate takes a stopped member back by force, or once a snapshot covers the entries of 3.6', () => {
+it('migrate downgrades a stopped member with --force or once a snapshot covers the 3.6 entries', () => {
   const lab = labWith();
   expect(migrate(lab, '3.5')).toContain('play kill default');
   lab.line(STOP);
@@ -185,19 +188,22 @@ it('migrate takes a stopped member back by force, or once a snapshot covers the 
   expect(logAfter(lab, start())).toContain('Skipping snapshot backend');
 });
 
-it.each(['default.etcd', 'restored'])('%s does not start once it was forced to 3.7', (dir) => {
-  const lab = labWith();
-  lab.line(`etcdctl snapshot save a; etcdutl snapshot restore a --data-dir restored; ${STOP}`);
-  expect(migrate(lab, '3.6', dir)).toContain('up-to-date');
-  expect(migrate(lab, '3.7 --force', dir)).toContain('forcefully set storage version');
-  expect(logAfter(lab, start(`--data-dir ${dir}`))).toMatch(
-    /Failed to validate schema.*3\.7\.0[^]*bootstrap failed/,
-  );
-  expect(migrate(lab, '3.6 --force', dir)).toContain('forcefully set storage version');
-  expect(logAfter(lab, start(`--data-dir ${dir}`))).toContain('ready to serve');
-});
+it.each(['default.etcd', 'restored'])(
+  '%s fails to start after a forced migration to 3.7',
+  (dir) => {
+    const lab = labWith();
+    lab.line(`etcdctl snapshot save a; etcdutl snapshot restore a --data-dir restored; ${STOP}`);
+    expect(migrate(lab, '3.6', dir)).toContain('up-to-date');
+    expect(migrate(lab, '3.7 --force', dir)).toContain('forcefully set storage version');
+    expect(logAfter(lab, start(`--data-dir ${dir}`))).toMatch(
+      /Failed to validate schema.*3\.7\.0[^]*bootstrap failed/,
+    );
+    expect(migrate(lab, '3.6 --force', dir)).toContain('forcefully set storage version');
+    expect(logAfter(lab, start(`--data-dir ${dir}`))).toContain('ready to serve');
+  },
+);
 
-it('a port for metrics has them and the health, and nothing else', () => {
+it('the metrics port serves only metrics and health endpoints', () => {
   const lab = labWith('--listen-metrics-urls http://127.0.0.1:2381');
   const codes = lab.line(
     "for p in metrics health readyz version; do curl -so /dev/null -w '%{http_code} ' localhost:2381/$p; done",
@@ -206,7 +212,7 @@ it('a port for metrics has them and the health, and nothing else', () => {
   expect(lab.line('etcdctl --endpoints :2381 get a').code).toBe(1);
 });
 
-it('the log has the level and the format that were asked for', () => {
+it('honors --log-level and --log-format', () => {
   const log = logAfter(labWith('--log-level warn --log-format console'), 'true');
   expect(log).toMatch(
     /Z\twarn\tit isn't recommended.*\t\{"name": "default"\}\n[^]*Z\twarn\tsimple token/,
@@ -214,7 +220,7 @@ it('the log has the level and the format that were asked for', () => {
   expect(log).not.toContain('info');
 });
 
-it('a data directory is put aside for a restore, and brought back', () => {
+it('a data directory can be moved aside for a restore and moved back', () => {
   const lab = labWith();
   expect(
     lab.line('etcdctl put a 1; etcdctl snapshot save s; etcdctl put a 2; mv default.etcd old').code,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 
-/** A machine whose ports are free: the run's own member was killed. */
+/** Creates a fixture with free ports by killing the run's initial member. */
 function freeLab(options: ConstructorParameters<typeof ShellFixture>[0] = {}): ShellFixture {
   const lab = new ShellFixture({ nodes: 1, ...options });
   lab.line('play kill all; play wipe all');
@@ -18,7 +18,7 @@ const member = (
   `--listen-peer-urls http://127.0.0.1:${i}2380 --initial-advertise-peer-urls http://127.0.0.1:${i}2380 ${more}`;
 
 describe('etcd in a shell', () => {
-  it('starts in the foreground, logs as zap does, serves, and ends with Ctrl-C', () => {
+  it('starts in the foreground, logs in zap format, serves requests, and exits on Ctrl-C', () => {
     const lab = freeLab();
     const { run, printed } = lab.begin('etcd', undefined);
     lab.pass(3000);
@@ -26,7 +26,7 @@ describe('etcd in a shell', () => {
     const said = lines.map(
       (line) =>
         JSON.parse(line) as { readonly msg: string; readonly ts: string; readonly level: string },
-    ); // zap's lines
+    ); // The shape of a zap log line.
     expect(said.map((line) => line.msg)).toEqual(
       expect.arrayContaining([
         'Running: ',
@@ -60,7 +60,7 @@ describe('etcd in a shell', () => {
     expect(again.printed().stderr).toContain('triggering snapshot');
   });
 
-  it('three members by a script, one ended and started with other flags, a fourth added', () => {
+  it('starts three members from a script, restarts one with new flags, and adds a fourth', () => {
     const lab = freeLab();
     lab.line(
       `cat > start.sh <<'EOF'\n${[1, 2, 3].map((i) => `${member(i)} > infra${i}.log 2>&1 &`).join('\n')}\nEOF`,
@@ -90,7 +90,7 @@ describe('etcd in a shell', () => {
       heartbeatMicros: 200_000,
       electionMicros: 2_000_000,
     });
-    lab.pass(5000); // etcd adds nobody until all have been connected for 5 s
+    lab.pass(5000); // etcd only adds a member once all members have been connected for 5 s.
     const added = lab.line('etcdctl member add infra4 --peer-urls=http://127.0.0.1:42380').stdout;
     const variables = added.split('\n').filter((line) => line.startsWith('ETCD_'));
     lab.line(variables.map((line) => `export ${line}`).join('\n'));
@@ -105,7 +105,7 @@ describe('etcd in a shell', () => {
     ).toBe('4\nw\n');
   });
 
-  it('says who has its ports, in etcd’s words and ours', () => {
+  it('reports a port conflict and names the member using the port', () => {
     const lab = new ShellFixture({ nodes: 3 });
     const { stderr, code } = lab.line('etcd');
     expect(code).toBe(1);
@@ -116,7 +116,7 @@ describe('etcd in a shell', () => {
     expect(stderr).toContain('# etcd-1 has that address here');
   });
 
-  it('ends when somebody else ends its member', () => {
+  it('exits when its member is killed externally', () => {
     const lab = freeLab();
     const { run } = lab.begin('etcd --name x1', undefined);
     lab.pass(1000);
@@ -131,7 +131,7 @@ describe('etcd in a shell', () => {
     );
   });
 
-  it('nohup lets it write nohup.out', () => {
+  it('writes to nohup.out under nohup', () => {
     const lab = new ShellFixture({ nodes: 1 }, {}, 100);
     lab.line('play kill all');
     lab.line(
@@ -144,7 +144,7 @@ describe('etcd in a shell', () => {
     expect(lab.line('etcdctl put a 1').stdout).toBe('OK\n');
   });
 
-  it('docker run -d starts one beside the shell, with its log in a file', () => {
+  it('docker run -d starts etcd in the background and logs to a file', () => {
     const lab = freeLab();
     const { stderr, code } = lab.line(
       'docker run -d --name box quay.io/coreos/etcd /usr/local/bin/etcd --name s1 --data-dir /etcd-data --log-level info',
@@ -162,7 +162,7 @@ describe('etcd in a shell', () => {
     expect(lab.line('kill %1; wait; grep -c terminated box.log').stdout).toBe('1\n');
   });
 
-  it('3.4 writes the lines of capnslog', () => {
+  it('3.4 logs in capnslog format', () => {
     const lab = freeLab({ profile: '3.4.23' });
     const { printed } = lab.begin('etcd', undefined);
     lab.pass(2000);
@@ -174,7 +174,7 @@ describe('etcd in a shell', () => {
     );
   });
 
-  it('the log is no part of the run', () => {
+  it('log output does not affect the trace hash', () => {
     const runs = ['etcd 2>/dev/null', 'etcd'].map((line) => {
       const lab = freeLab();
       lab.begin(line, undefined);
@@ -185,10 +185,10 @@ describe('etcd in a shell', () => {
   });
 });
 
-describe('the command line of etcd', () => {
+describe('the etcd command line', () => {
   const lab = freeLab();
 
-  // Asked of etcd 3.4.23.
+  // Verified against etcd 3.4.23.
   it.each([
     ['etcd --nope', 2, 'flag provided but not defined: -nope\nUsage:'],
     ['etcd -name x --nope', 2, 'flag provided but not defined: -nope\n'],
@@ -270,7 +270,7 @@ describe('the command line of etcd', () => {
       1,
       'yaml: line 1: byte 0xe9 is not valid UTF-8. The text is probably in a Windows code page',
     ],
-    // As Windows PowerShell writes it.
+    // The encoding that Windows PowerShell writes.
     [
       "printf '\\xff\\xfen\\x00a\\x00m\\x00e\\x00:\\x00 \\x005\\x00\\n\\x00' > g.yml; etcd --config-file g.yml",
       1,
@@ -351,7 +351,7 @@ describe('the command line of etcd', () => {
       { name: 'c1', dataDir: 'c1.data', snapshotCount: 99 },
     ],
     ['what is idle', 'etcd --name i1 --cert-file=x.pem --logger=zap', { name: 'i1' }],
-  ])('a member is started by %s', (_, line, config) => {
+  ])('starts a member configured with %s', (_, line, config) => {
     const { run, printed } = lab.begin(line, undefined);
     lab.pass(500);
     expect(
@@ -365,7 +365,7 @@ describe('the command line of etcd', () => {
   });
 });
 
-describe('the votes in a log', () => {
+describe('vote logging', () => {
   const votes = (options: ConstructorParameters<typeof ShellFixture>[0]): readonly string[] => {
     const lab = freeLab(options);
     lab.line('etcd 2> log &');
@@ -373,11 +373,11 @@ describe('the votes in a log', () => {
     const lines = lab.line(`grep '"logger":"raft"' log`).stdout.trimEnd().split('\n');
     const texts = lines.map((line) =>
       (JSON.parse(line) as { readonly msg: string }).msg.replace(/^8e9e05c52164694d /, ''),
-    ); // zap's line
+    ); // The shape of a zap log line.
     return texts.filter((text) => /election at|candidate|votes|VoteResp|leader at/.test(text));
   };
 
-  it('a candidate of 3.5 has its own at once', () => {
+  it('a 3.5 candidate records its own vote immediately', () => {
     expect(votes({})).toEqual([
       'is starting a new election at term 1',
       'became pre-candidate at term 1',
@@ -388,7 +388,7 @@ describe('the votes in a log', () => {
     ]);
   });
 
-  it('one of 3.6 counts it like the others', () => {
+  it('a 3.6 candidate counts its own vote like any other', () => {
     expect(votes({ profile: '3.6' })).toContain(
       'has received 1 MsgVoteResp votes and 0 vote rejections',
     );

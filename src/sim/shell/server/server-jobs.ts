@@ -1,6 +1,6 @@
 /**
- * Members that run in a shell as etcd's process would: their log goes where the command's stderr goes, a signal ends
- * them, their end is the command's.
+ * Runs members as etcd processes in a shell. The log goes to the command's stderr, signals stop the
+ * member, and the command exits when the member does.
  */
 
 import * as v from 'valibot';
@@ -42,24 +42,24 @@ import {
   runningLine,
 } from '#sim/shell/server/process-lines.ts';
 
-/** Log of one member that waits to be printed, bytes; the oldest of more is lost. */
+/** Maximum bytes of unprinted log per member. Beyond this, the oldest output is dropped. */
 const LOG_BYTES_MAX = 4 * 1024 * 1024;
 const SIGNAL_NAMES = { INT: 'interrupt', TERM: 'terminated', KILL: 'killed' } as const;
 const SIGNAL_CODES = { INT: 130, TERM: 143, KILL: 137 } as const;
 
-/** A member that runs for this shell. */
+/** A member started by this shell. */
 interface Attached {
   readonly incarnation: number;
-  /** Blocks of its trace that were not printed yet. */
+  /** Trace blocks that have not been printed yet. */
   blocks: Bytes[];
   bytes: number;
   signal: keyof typeof SIGNAL_CODES | undefined;
-  /** It has said that it was asked to end. */
+  /** Whether the shutdown message has been logged. */
   isTold: boolean;
 }
 
 type Write = (sink: Sink, data: Bytes) => Task<void, JobWait>;
-/** Runs a program of the world beside this task; what it says comes down the pipe. */
+/** Runs a simulated program concurrently with this task and returns a pipe with its output. */
 type RunBeside = (argv: readonly string[], group: TaskGroup) => Pipe;
 
 /** Mutable; owned by a shell session. */
@@ -68,9 +68,12 @@ export class ServerJobs {
   readonly #write: Write;
   readonly #beside: RunBeside;
   readonly #attached = new Map<number, Attached>();
-  /** How each command wants its log, by the streams that it writes to. */
+  /** Log style of each command, keyed by its streams. */
   readonly #styles = new WeakMap<Streams, LogStyle>();
-  /** Launches that were submitted: the first words of whoever starts are kept until it is known who that is. */
+  /**
+   * Number of pending launches. Early trace output is buffered until the new member's actor is
+   * known.
+   */
   #starting = 0;
   #early: { readonly actor: number; readonly trace: Bytes }[] = [];
 
@@ -80,7 +83,7 @@ export class ServerJobs {
     this.#beside = beside;
   }
 
-  /** A member wrote into the trace. Cheap while nobody here runs it. */
+  /** Receives a member's trace output. Cheap if this shell did not start the member. */
   trace(actor: number, trace: Bytes): void {
     if (trace.length === 0) return;
     const attached = this.#attached.get(actor);
@@ -88,7 +91,10 @@ export class ServerJobs {
     else if (this.#starting > 0) this.#early.push({ actor, trace });
   }
 
-  /** Starts a member and stays with it until its process ends. @returns its exit code */
+  /**
+   * Starts a member and waits for its process to exit.
+   * @returns The exit code.
+   */
   *run(command: ServerCommand, group: TaskGroup): Task<number, JobWait> {
     const { start } = command;
     const streams = { ...command.streams };
@@ -128,7 +134,7 @@ export class ServerJobs {
     return yield* this.#stay(begun, streams, group);
   }
 
-  /** Finds the other members. A number is the exit code of a search that found none. */
+  /** Discovers the other members. Returns an exit code on failure. */
   *#discover(
     streams: Streams,
     flags: LaunchFlags,
@@ -154,7 +160,9 @@ export class ServerJobs {
     return 1;
   }
 
-  /** Asks a registry, for as long as it takes until all are there. */
+  /**
+   * Queries a discovery registry and waits, without a timeout, until all members have registered.
+   */
   *#join(
     streams: Streams,
     flags: LaunchFlags,
@@ -181,7 +189,7 @@ export class ServerJobs {
     );
   }
 
-  /** Has the world start it. A text says why it does not. */
+  /** Launches the member in the simulator. Returns an error message on failure. */
   *#begin(flags: LaunchFlags): Task<SimMember | string, JobWait> {
     const { core } = this.#sim();
     const directory = dataDirectory(flags.dataDir ?? `${flags.name}.etcd`);
@@ -213,7 +221,7 @@ export class ServerJobs {
     }
   }
 
-  /** Prints a member's log until its process ends. */
+  /** Prints a member's log until its process exits. */
   *#stay(slot: SimMember, streams: Streams, group: TaskGroup): Task<number, JobWait> {
     const attached = this.#attached.get(slot.actor);
     if (attached === undefined) return 1;
@@ -227,7 +235,7 @@ export class ServerJobs {
         ...(signal === 'KILL' ? {} : { term: true }),
       });
     });
-    // In a new world it is no more.
+    // The member is gone once the simulator has been replaced.
     const isHere = (): boolean => this.#sim().core.slots[slot.actor - 1] === slot;
     const isOver = (): boolean =>
       !isRunning(slot) || slot.incarnation !== attached.incarnation || !isHere();
@@ -238,7 +246,7 @@ export class ServerJobs {
       for (let isDone = false; !isDone;) {
         if (!isReady())
           yield { type: 'host', wait: { type: 'process', process, isReady, endless: true } };
-        isDone = isOver(); // before what it said last is printed
+        isDone = isOver(); // Checked before printing, so that the final lines are not lost.
         if (isAsked()) yield* this.#tellEnd(slot, attached, streams);
         yield* this.#writeLog(streams, this.#takeLog(slot, attached, streams));
       }
@@ -249,7 +257,7 @@ export class ServerJobs {
     }
   }
 
-  /** What a process says when it is asked to end. */
+  /** Logs the shutdown messages that follow a signal. */
   *#tellEnd(slot: SimMember, attached: Attached, streams: Streams): Task<void, JobWait> {
     attached.isTold = true;
     const signal = SIGNAL_NAMES[attached.signal ?? 'TERM'];
@@ -266,7 +274,7 @@ export class ServerJobs {
     yield* this.#log(streams, ...clientPortsClosed(slot.config));
   }
 
-  /** The time of day as the member's machine tells it. */
+  /** Returns log options that use the member's own clock. */
   #formOf({ clock, config }: SimMember): LogForm {
     const { epochMillis } = this.#sim().options;
     return { profile: config.profile, epochMillis: epochMillis + Math.floor(clock.offset / 1000) };
@@ -284,8 +292,8 @@ export class ServerJobs {
   }
 
   /**
-   * Its last lines and its exit code. Somebody else's kill is a SIGKILL; a member that was removed ends well, one that
-   * cannot go on with 1.
+   * Logs the final lines and returns the exit code. An external kill counts as SIGKILL, a removed
+   * member exits with 0, and a crashed one with 1.
    */
   *#farewell(
     slot: SimMember,
@@ -332,7 +340,7 @@ export class ServerJobs {
     return code;
   }
 
-  /** The certificates of a port cannot be used. */
+  /** Reports that a listener's certificates are unusable. */
   *#refusePort(
     streams: Streams,
     { kind, message }: NonNullable<ReturnType<typeof portProblem>>,
@@ -386,7 +394,7 @@ export class ServerJobs {
     return this.#writeLog(streams, lines.map((line) => serverLine(form, sim.now, line)).join(''));
   }
 
-  /** To each of `--log-outputs`. Where a file cannot be written, stderr takes its place. */
+  /** Writes to every `--log-outputs` target. Falls back to stderr if a file is not writable. */
   *#writeLog(streams: Streams, text: string): Task<void, JobWait> {
     if (text === '') return;
     for (const path of this.#styles.get(streams)?.outputs ?? ['stderr']) {
@@ -418,7 +426,7 @@ export class ServerJobs {
   }
 }
 
-/** Keeps a block; a member that writes faster than anybody reads loses its oldest lines. */
+/** Buffers a trace block, dropping the oldest blocks when the buffer is full. */
 function keep(attached: Attached, block: Bytes): void {
   attached.blocks.push(block.slice());
   attached.bytes += block.length;
@@ -435,7 +443,7 @@ const whoIs = (
   'advertise-client-urls': member.clientUrls ?? [],
 });
 
-/** etcd's name of the flag that a value of the launch came from, as far as names differ. */
+/** Returns the name of the etcd flag that an invalid launch value came from. */
 function flagOf(issue: v.BaseIssue<unknown>): string {
   const [key = ''] = (issue.path ?? [])
     .filter((step) => step.key !== 'settings')

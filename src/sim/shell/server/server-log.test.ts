@@ -32,8 +32,8 @@ const puts = (from: number, count: number): TimedCommand[] =>
   );
 
 /**
- * The kinds of lines that the members of a run wrote, in the form of the reference. The lines of 3.4 are read as its
- * zap writes them.
+ * Returns the kinds of log lines written during a run, in the format of the reference data. For
+ * 3.4, lines are compared in zap format.
  */
 function kindsOf(
   options: Partial<RunOptions>,
@@ -49,7 +49,7 @@ function kindsOf(
     programs: PROGRAMS,
     sink: {
       block: (bytes: Uint8Array) => (text += logText(form, bytes, 0x47a42fb96a975854n as never)),
-    }, // whose lines they are does not matter here
+    }, // The member ID is irrelevant here.
   });
   advanceTo(sim, createEtcdHost(), simTime(seconds * 1_000_000));
   return new Set(
@@ -64,7 +64,7 @@ function kindOf(line: string, profile: RunOptions['profile']): string {
     logger = '',
     msg,
     ...fields
-  } = JSON.parse(line) as Readonly<Record<string, string>>; // zap's line
+  } = JSON.parse(line) as Readonly<Record<string, string>>; // The shape of a zap log line.
   const message = (msg ?? '')
     .replace(/\b[0-9a-f]{13,16}\b/g, 'ID')
     .replace(/\b\d{15,20}\b/g, 'N')
@@ -78,7 +78,7 @@ function kindOf(line: string, profile: RunOptions['profile']): string {
 
 const messageOf = (kind: string): string => kind.split(' | ')[2] ?? '';
 
-/** What real etcd writes and our members do not, by the beginning of the message, and why. */
+/** Message prefixes that real etcd logs but the simulator does not, with the reason for each. */
 const ABSENT: readonly (readonly [beginning: RegExp, reason: string])[] = [
   [
     / remote peer$|^set message encoder/,
@@ -102,7 +102,7 @@ const ABSENT: readonly (readonly [beginning: RegExp, reason: string])[] = [
 const isAbsent = (kind: string): boolean =>
   ABSENT.some(([beginning]) => beginning.test(messageOf(kind)));
 
-/** Lines with fields or texts that differ for a reason. */
+/** Lines whose fields or text intentionally differ. */
 const DIFFERENT: ReadonlyMap<string, string> = new Map([
   [
     'starting etcd server',
@@ -112,7 +112,7 @@ const DIFFERENT: ReadonlyMap<string, string> = new Map([
 
 function holdAgainst(reference: readonly string[], ours: ReadonlySet<string>): void {
   expect(reference.filter((kind) => !ours.has(kind) && !isAbsent(kind))).toEqual([]);
-  // Of a message that real etcd writes, ours has the same level, logger and fields.
+  // Any message that real etcd also logs must have the same level, logger and fields.
   const known = new Set(reference.map(messageOf));
   const wrong = [...ours].filter(
     (kind) =>
@@ -121,7 +121,7 @@ function holdAgainst(reference: readonly string[], ours: ReadonlySet<string>): v
   expect(wrong).toEqual([]);
 }
 
-it('members of 3.5 write the lines of real etcd 3.5.16: level, logger, text and fields', () => {
+it('3.5 members match etcd 3.5.16 in log level, logger, message and fields', () => {
   const leaderless = kindsOf(
     { nodes: 3, snapshotCount: 20, snapshotCatchUpEntries: 5000, quotaBackendBytes: 16_777_216 },
     [
@@ -158,7 +158,7 @@ it('members of 3.5 write the lines of real etcd 3.5.16: level, logger, text and 
   holdAgainst(REFERENCE_3_5, new Set([...leaderless, ...members]));
 });
 
-it('members of 3.4 write those of real etcd 3.4.23', () => {
+it('3.4 members match the log lines of etcd 3.4.23', () => {
   const ours = kindsOf(
     { nodes: 1, profile: '3.4.23', snapshotCount: 20 },
     [

@@ -1,7 +1,10 @@
 /**
- * The log of a member as its process prints it: zap's JSON in 3.5, capnslog's lines in 3.4. It is made from the trace
- * when somebody reads it and is no part of the run. Named deviations: there is no `caller` (the lines are not of etcd's
- * source); 3.4 has the texts of its zap logger, with their fields behind them.
+ * Formats a member's log as zap JSON (3.5) or capnslog lines (3.4). The log is derived from the
+ * trace on demand and is not part of the run.
+ *
+ * Deviations from etcd:
+ * - There is no `caller` field, because the lines do not come from etcd's source.
+ * - 3.4 uses the messages of its zap logger, followed by their fields.
  */
 
 import type { LogStyle, ServerLine } from '#terminal/etcd-flags/start.ts';
@@ -17,25 +20,33 @@ import { logLine } from '#etcd/raft/text/log-text.ts';
 import { decodeTrace } from '#etcd/trace/event.ts';
 import type { RunOptions } from '#sim/run/options.ts';
 
-/** What lines need to know: the profile decides the form, the epoch what time it is. */
+/**
+ * Log formatting options. The profile selects the format, and the epoch determines the timestamps.
+ */
 export type LogForm = Pick<RunOptions, 'profile' | 'epochMillis'> & LogStyle;
 
 interface Entry {
   readonly level: string;
-  /** `raft` for the core's lines. */
+  /** `raft` for lines from the Raft library. */
   readonly logger: string;
   readonly message: string;
   readonly fields: Readonly<Record<string, Serializable>>;
 }
 
-/** A line that no member wrote. @param at virtual µs */
+/**
+ * Formats a line that does not come from a member's trace.
+ * @param at Virtual time in µs.
+ */
 export const serverLine = (
   form: LogForm,
   at: number,
   { level, message, fields }: ServerLine,
 ): string => lineOf(form, at, { level, logger: '', message, fields });
 
-/** The lines of a block of a member's trace, `''` if it has none. @param id who the member is, for the core's lines */
+/**
+ * Formats the log lines in a block of a member's trace. Returns `''` if there are none.
+ * @param id The member's ID, used in Raft lines.
+ */
 export function logText(form: LogForm, block: Bytes, id: NodeId): string {
   let text = '';
   const isOld = !isFrom(form.profile, '3.6');
@@ -74,8 +85,9 @@ export function logText(form: LogForm, block: Bytes, id: NodeId): string {
 }
 
 /**
- * Up to 3.5 a candidate counts its own vote at once, before it asks others, and does not tell the count.
- * @param isCounted the event is about that vote
+ * Adapts events for 3.5 and earlier, where a candidate records its own vote before requesting
+ * others and does not log that tally.
+ * @param isCounted Whether the event is about the candidate's own vote.
  */
 function withOwnVote(event: RaftEvent, id: NodeId, isCounted: boolean): readonly RaftEvent[] {
   if (isCounted) return [];
@@ -84,7 +96,10 @@ function withOwnVote(event: RaftEvent, id: NodeId, isCounted: boolean): readonly
   return [event, { type: 'vote-received', message, peer: id, rejected: false, term: event.term }];
 }
 
-/** Raft of etcd 3.4 and 3.5 writes the ids of a configuration in decimal, later ones in hex like all others. */
+/**
+ * Converts configuration IDs to decimal, as Raft logs them in etcd 3.4 and 3.5. Later versions use
+ * hex, as for all other IDs.
+ */
 const decimalVoters = (text: string): string =>
   text.replace(/ switched to configuration .*$/, (rest) =>
     rest.replace(/\b[0-9a-f]{1,16}\b(?=[ )])/g, (id) => BigInt(`0x${id}`).toString()),
@@ -130,10 +145,13 @@ function lineOf(
   return `${date} ${time} ${LETTERS[level] ?? 'I'} | etcdserver: ${message}${rest.join('')}\n`;
 }
 
-/** capnslog's letters: what is fatal is critical. */
+/** capnslog level letters. Fatal maps to critical. */
 const LETTERS: Readonly<Record<string, string>> = { info: 'I', warn: 'W', error: 'E', fatal: 'C' };
 
-/** A member's ids are texts in its fields; a number that JSON cannot hold is written whole. */
+/**
+ * Serializes a field value as JSON. Member IDs are already strings, and integers too large for a
+ * JSON number are written in full.
+ */
 function jsonOf(value: Serializable): string {
   if (value === null || value === undefined) return 'null';
   if (typeof value === 'string') return JSON.stringify(value);
@@ -149,7 +167,7 @@ function jsonOf(value: Serializable): string {
 
 const DAY_MILLIS = 86_400_000;
 
-/** Virtual time as a date and a time of day with microseconds, in UTC. */
+/** Converts virtual time to a UTC date and time with microsecond precision. */
 function stampOf(
   epochMillis: number,
   at: number,

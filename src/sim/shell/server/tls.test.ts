@@ -1,4 +1,7 @@
-/** TLS as people meet it: texts are those of etcd 3.5.16, its etcdctl and curl 7.88 with the same files. */
+/**
+ * TLS tests from a user's perspective. Expected messages come from etcd 3.5.16, its etcdctl and
+ * curl 7.88 with the same files.
+ */
 
 import { describe, expect, it } from 'vitest';
 import { ShellFixture } from '#sim/testing/shell-fixture.ts';
@@ -6,7 +9,7 @@ import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 const HTTPS =
   '--listen-client-urls=https://127.0.0.1:2379 --advertise-client-urls=https://127.0.0.1:2379';
 
-/** One member, started with these flags in a folder with certificates. */
+/** Starts one member with the given flags in a directory with certificates. */
 function secureLab(
   flags: string,
   options: ConstructorParameters<typeof ShellFixture>[0] = {},
@@ -28,7 +31,7 @@ function secureLab(
 const CERT = '--cert-file=server.pem --key-file=server-key.pem';
 const ctl = 'etcdctl --endpoints=https://127.0.0.1:2379';
 
-/** What the client's log says of the last connection. */
+/** Returns the last connection error from the client's log. */
 function reason(lab: ShellFixture, line: string): string {
   const { stderr } = lab.line(`${line} --command-timeout=1s`);
   const [first = '{}'] = stderr.split('\n');
@@ -39,7 +42,7 @@ function reason(lab: ShellFixture, line: string): string {
 describe('a member with a certificate', () => {
   const lab = secureLab(CERT);
 
-  it('says so wherever it tells of itself', () => {
+  it('reports TLS in the member list and the log', () => {
     expect(lab.line(`${ctl} --cacert=ca.pem member list`).stdout).toBe(
       '8e9e05c52164694d, started, default, http://localhost:2380, https://127.0.0.1:2379, false\n',
     );
@@ -91,7 +94,7 @@ describe('a member with a certificate', () => {
     );
   });
 
-  it('an authority of the same name and another key is told of', () => {
+  it('reports a CA with the same name but a different key', () => {
     lab.line('mkdir again; cd again; play certs x; cd ..');
     expect(reason(lab, `${ctl} --cacert=again/ca.pem get a`)).toBe(
       `${UNKNOWN} (possibly because of "crypto/rsa: verification error" while trying to verify candidate authority certificate "etcd-ca")`,
@@ -121,7 +124,7 @@ describe('a member with a certificate', () => {
       '--cert=client-key.pem --key=client.pem',
       'tls: failed to find certificate PEM data in certificate input, but did find a private key; PEM inputs may have been switched',
     ],
-  ])('etcdctl %s', (flags, text) => {
+  ])('etcdctl rejects %s', (flags, text) => {
     expect(lab.line(`${ctl} ${flags} get a`)).toMatchObject({
       code: 128,
       stdout: '',
@@ -162,13 +165,13 @@ describe('a member with a certificate', () => {
     expect(stderr.split('\n')[0]).toBe(`curl: (${code}) ${text}`);
   });
 
-  it('logs whom it turned away', () => {
+  it('logs rejected connections', () => {
     const said = lab.line("grep 'rejected connection on client endpoint' log").stdout;
     expect(said).toContain('"error":"remote error: tls: bad certificate"}');
     expect(said).toContain('"error":"tls: first record does not look like a TLS handshake"}');
   });
 
-  it('takes a new certificate without a restart', () => {
+  it('picks up a new certificate without a restart', () => {
     lab.line('cp old.pem server.pem; cp old-key.pem server-key.pem');
     expect(reason(lab, `${ctl} --cacert=ca.pem get a`)).toMatch(
       /x509: certificate has expired or is not yet valid: current time 2024-01-01T00:\d\d:\d\dZ is after 2023-12-31T00:00:0\dZ$/,
@@ -180,7 +183,7 @@ describe('a member with a certificate', () => {
     expect(lab.line(`${ctl} --cacert=ca.pem get a`).stdout).toBe('a\n1\n');
   });
 
-  it('a client whose clock is wrong believes no certificate', () => {
+  it('is rejected by a client with a wrong clock', () => {
     lab.line('play clock you --jump=-960h');
     const { stderr } = lab.line('curl -sS --cacert ca.pem https://127.0.0.1:2379/health');
     expect(stderr).toContain('curl: (60) SSL certificate problem: certificate is not yet valid\n');
@@ -188,7 +191,7 @@ describe('a member with a certificate', () => {
   });
 });
 
-describe('names', () => {
+describe('hostname verification', () => {
   it.each([
     ['named', 'https://127.0.0.1:2379', 'x509: certificate is valid for 10.0.0.1, not 127.0.0.1'],
     [
@@ -206,7 +209,7 @@ describe('names', () => {
       'https://localhost:2379',
       'x509: certificate is valid for a.example.com, b.example.com, not localhost',
     ],
-  ])('a certificate of %s at %s', (name, endpoint, text) => {
+  ])('rejects the %s certificate at %s', (name, endpoint, text) => {
     const lab = secureLab(`--cert-file=${name}.pem --key-file=${name}-key.pem`);
     const prefix =
       'transport: authentication handshake failed: tls: failed to verify certificate: ';
@@ -220,7 +223,7 @@ describe('names', () => {
   });
 });
 
-describe('certificates of clients', () => {
+describe('client certificates', () => {
   const lab = secureLab(`${CERT} --client-cert-auth --trusted-ca-file=ca.pem`);
   const as = (name: string): string =>
     `${ctl} --cacert=ca.pem --cert=${name}.pem --key=${name}-key.pem`;
@@ -246,7 +249,7 @@ describe('certificates of clients', () => {
     expect(lab.line('tail -1 log').stdout).toContain(`"error":"${said}`);
   });
 
-  it('curl shows one, or hears why not', () => {
+  it('curl succeeds with a certificate and gets a TLS alert without one', () => {
     const curl = 'curl -sS --cacert ca.pem https://127.0.0.1:2379/health';
     expect(lab.line(curl).stderr).toBe(
       'curl: (56) OpenSSL SSL_read: OpenSSL/3.0.19: error:0A00045C:SSL routines::tlsv13 alert certificate required, errno 0\n',
@@ -256,7 +259,7 @@ describe('certificates of clients', () => {
     );
   });
 
-  it('with users, the common name is the user', () => {
+  it('the common name identifies the user when auth is enabled', () => {
     lab.line(
       `${as('root')} user add root:pw; ${as('root')} user add client:pw; ${as('root')} auth enable`,
     );
@@ -277,7 +280,7 @@ describe('certificates of clients', () => {
   });
 });
 
-describe('what etcd refuses to start with', () => {
+describe('TLS configuration at startup', () => {
   const lab = new ShellFixture({ nodes: 1 });
   lab.line('play kill all; play wipe all; play certs');
   const PEER =
@@ -307,14 +310,14 @@ describe('what etcd refuses to start with', () => {
       `${PEER} --peer-cert-file=no.pem --peer-key-file=server-key.pem`,
       'open no.pem: no such file or directory',
     ],
-  ])('etcd %s', (flags, text) => {
+  ])('etcd fails to start with %s', (flags, text) => {
     const { stderr, code } = lab.line(`etcd ${flags}`);
     const fatal = stderr.split('\n').find((line) => line.includes('"level":"fatal"')) ?? '{}';
     expect(code).toBe(1);
     expect((JSON.parse(fatal) as { readonly error: string }).error).toBe(text);
   });
 
-  it('a configuration file has a section for it', () => {
+  it('reads client-transport-security from a configuration file', () => {
     lab.line(
       "printf 'name: f\\nlisten-client-urls: https://127.0.0.1:2379\\nadvertise-client-urls: https://127.0.0.1:2379\\nclient-transport-security:\\n  cert-file: server.pem\\n  key-file: server-key.pem\\n' > c.yml",
     );
@@ -324,8 +327,8 @@ describe('what etcd refuses to start with', () => {
   });
 });
 
-describe('certificates that etcd makes itself', () => {
-  it('are believed by nobody who looks', () => {
+describe('--auto-tls certificates', () => {
+  it('are only accepted when verification is skipped', () => {
     const lab = secureLab('--auto-tls');
     expect(lab.line('curl -sS https://127.0.0.1:2379/health').stderr).toContain(
       'curl: (60) SSL certificate problem: self-signed certificate\n',
@@ -340,8 +343,8 @@ describe('certificates that etcd makes itself', () => {
   });
 });
 
-describe('where nobody speaks TLS', () => {
-  it('certificates that are there are used, and those of a runbook passed over', () => {
+describe('members without TLS', () => {
+  it('clients use certificate files that exist and ignore missing runbook paths', () => {
     const lab = new ShellFixture({ nodes: 1 });
     lab.line('play certs');
     expect(reason(lab, `${ctl} --cacert=ca.pem get a`)).toBe(
@@ -352,7 +355,7 @@ describe('where nobody speaks TLS', () => {
       stderr:
         'note: --cacert has no effect here: members speak plain http and are found by --endpoints\n',
     });
-    // Its member is about to start: what the certificates say holds from the first moment on.
+    // The certificates must take effect even while the member is still starting.
     lab.line('play kill all; play wipe all');
     lab.line(`etcd --data-dir d ${HTTPS} ${CERT} 2> log &`);
     expect(lab.line(`${ctl} --cacert=ca.pem put a 1`)).toMatchObject({
@@ -361,7 +364,7 @@ describe('where nobody speaks TLS', () => {
     });
   });
 
-  it('https finds an end of the connection', () => {
+  it('an https client fails with a closed connection', () => {
     const lab = secureLab(
       CERT,
       {},
@@ -380,7 +383,7 @@ describe('where nobody speaks TLS', () => {
   });
 });
 
-describe('members among themselves', () => {
+describe('peer TLS', () => {
   const CLUSTER = [1, 2, 3].map((i) => `m${i}=https://127.0.0.1:${i}2380`).join(',');
   const member = (i: number, certificate: string, more = ''): string =>
     `etcd --name m${i} --listen-client-urls http://127.0.0.1:${i}2379 --advertise-client-urls http://127.0.0.1:${i}2379 ` +
@@ -399,7 +402,7 @@ describe('members among themselves', () => {
   const health =
     'etcdctl --endpoints=127.0.0.1:12379,127.0.0.1:22379,127.0.0.1:32379 endpoint health --command-timeout=1s 2>&1 | grep -c "is healthy"';
 
-  it('form a cluster, and say https of themselves', () => {
+  it('members form a cluster and advertise https URLs', () => {
     const lab = begin(['peer', 'peer', 'peer']);
     expect(lab.line(health).stdout).toBe('3\n');
     expect(
@@ -411,7 +414,7 @@ describe('members among themselves', () => {
     );
   });
 
-  it('one that is added shows the certificates of the others', () => {
+  it('an added member uses the same certificates as the others', () => {
     const lab = begin(['peer', 'peer', 'peer']);
     lab.line(
       'etcdctl --endpoints=127.0.0.1:12379 member add m4 --peer-urls=https://127.0.0.1:42380; play start m4',
@@ -433,7 +436,7 @@ describe('members among themselves', () => {
       'tls: \\"127.0.0.1\\" does not match any of DNSNames [\\"etcd.example.com\\"]',
       'tls: failed to verify certificate: x509: certificate is valid for 10.0.0.1, not 127.0.0.1',
     ],
-  ])('one with a certificate of %s stays outside', (certificate, listener, dialer) => {
+  ])('a member with the %s certificate cannot join', (certificate, listener, dialer) => {
     const lab = begin(['peer', 'peer', certificate]);
     expect(lab.line(health).stdout).toBe('2\n');
     const log = lab.line('cat m1.log m2.log m3.log').stdout;
@@ -445,7 +448,7 @@ describe('members among themselves', () => {
     expect(log).toContain(`"error":"${dialer}"`);
   });
 
-  it('an expired certificate is noticed at the next restart', () => {
+  it('an expired certificate takes effect at the next restart', () => {
     const lab = begin(['short', 'short', 'short']);
     lab.line('play clock all --jump=48h');
     lab.pass(5000);
@@ -459,14 +462,14 @@ describe('members among themselves', () => {
   });
 });
 
-describe('other clients than curl and etcdctl', () => {
+describe('TLS with the v2 etcdctl and HTTPie', () => {
   const lab = secureLab(`${CERT} --client-cert-auth --trusted-ca-file=ca.pem --enable-v2`, {
     enableV2: true,
   });
   const v2 = 'ETCDCTL_API=2 etcdctl --endpoints https://127.0.0.1:2379';
   const mine = '--cert-file client.pem --key-file client-key.pem';
 
-  // Texts and codes of 3.5.16.
+  // Messages and exit codes come from 3.5.16.
   it.each([
     [`${v2} --ca-file ca.pem ${mine} set /a 1`, 0, '1\n'],
     [

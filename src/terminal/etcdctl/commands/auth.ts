@@ -1,4 +1,4 @@
-/** etcdctl auth … and user …. */
+/** The `etcdctl auth` and `etcdctl user` commands. */
 
 import {
   AuthRoleAddRequest,
@@ -52,7 +52,8 @@ function* authEnable(ctx: ScriptContext): Script {
   yield* connect(ctx);
   let result = yield* call(AuthService.AuthEnable, {});
   if (!result.ok && result.error.message === ERRORS.RootRoleNotExist.message) {
-    // etcdctl gives the user root the role root by itself, but gives up if that role is there already.
+    // etcdctl creates the root role and grants it to the root user, but fails if the role already
+    // exists.
     yield* must(AuthService.RoleAdd, AuthRoleAddRequest.create({ name: 'root' }));
     yield* must(
       AuthService.UserGrantRole,
@@ -89,7 +90,7 @@ function* authStatus(ctx: ScriptContext): Script {
   return exit();
 }
 
-/** A new password: asked for twice, or with --interactive=false read from one line. */
+/** Prompts twice for a new password, or reads one line with --interactive=false. */
 function* readPassword(ctx: ScriptContext, name: string): Generator<IoRequest, string, IoResult> {
   if (!flagBool(ctx, 'interactive')) {
     const line = yield { type: 'line' };
@@ -217,7 +218,7 @@ const INTERACTIVE = {
   fallback: 'true',
   usage: 'ask for the password twice; false reads one line',
 } as const;
-/** @param newer whether the modelled release is 3.5 or later */
+/** @param newer Whether the simulated release is 3.5 or later. */
 export const authCommands = (newer: boolean): readonly Command[] => [
   group('auth', 'Turns authentication on and off', [
     leaf('disable', '', 'Turns it off', authDisable),

@@ -1,4 +1,4 @@
-/** etcdctl check …: its subcommands and their flags. */
+/** The subcommands and flags of `etcdctl check`. */
 
 import { datascale, datascaleRun } from '#terminal/etcdctl/commands/check-datascale.ts';
 import { perf, perfRun } from '#terminal/etcdctl/commands/check.ts';

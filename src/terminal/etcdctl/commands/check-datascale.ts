@@ -1,5 +1,6 @@
 /**
- * etcdctl check datascale: writes keys and tells how much more memory a member's process has then, by its own metrics.
+ * `etcdctl check datascale`: writes keys and reports the growth in a member's memory usage,
+ * according to its metrics.
  */
 
 import { PutRequest, RangeRequest } from '#etcd/api/gen/rpc.ts';
@@ -34,7 +35,7 @@ const SCALES: Readonly<Record<string, Scale>> = {
   l: { keys: 1_000_000, clients: 500 },
   xl: { keys: 3_000_000, clients: 1000 },
 };
-/** More are hundreds of megabytes, which a tab does not hold. */
+/** Larger loads need hundreds of megabytes, which is too much for a browser tab. */
 const KEYS_MAX = 10_000;
 const KEY_DIGITS = 256;
 const VALUE = new Uint8Array(1024).fill(120);
@@ -44,19 +45,19 @@ const MICROS = 1e6;
 const METRICS_REQUEST = 1;
 const MEBIBYTE = 1024 * 1024;
 
-/** Keys so far; plain data. */
+/** Write progress, as plain data. */
 type Writing = {
   readonly sent: number;
   readonly done: number;
   readonly ticks: number;
-  /** Bytes before the first. */
+  /** Memory usage before the first write, in bytes. */
   readonly before: number;
   readonly errors: Readonly<Record<string, number>>;
 };
 
 const scaleOf = (ctx: ScriptContext): Scale => SCALES[loadName(ctx)] ?? { keys: 0, clients: 0 };
 
-/** What a member says of its process's memory, bytes. */
+/** Reads the member's resident memory from its metrics, in bytes. */
 function* memoryOf(ctx: ScriptContext): Generator<IoRequest, number, IoResult> {
   const endpoint = (ctx.endpoints[0] ?? '').replace(/^[a-z]+:\/\//, '');
   const headers = [['Host', endpoint] as const];
@@ -114,7 +115,7 @@ export function* datascale(ctx: ScriptContext): Script {
   );
 }
 
-/** Every client writes one key after the other. */
+/** Sends puts so that each client has one in flight. */
 function sendDue(ctx: ScriptContext, data: Writing): Writing {
   const { keys, clients } = scaleOf(ctx);
   let { sent } = data;
@@ -131,7 +132,7 @@ function sendDue(ctx: ScriptContext, data: Writing): Writing {
 }
 
 export function* datascaleRun(ctx: ScriptContext, plain: Serializable): Script {
-  const data = plain as Writing; // only datascale and this phase enter it
+  const data = plain as Writing; // Only `datascale` and this phase enter it.
   const { keys } = scaleOf(ctx);
   const event = yield { type: 'next', lines: false };
   if (event.type === 'signal') return exit(event.signal === 'INT' ? 130 : 143);

@@ -8,7 +8,7 @@ import { arrowLine, barLine } from '#terminal/etcdctl/output/progress-bar.ts';
 import { ok, ScriptedRun, type Answer, type Handler } from '#terminal/testing/scripted-server.ts';
 
 const header = { clusterId: 1n, memberId: 2n, revision: 5n, raftTerm: 2n };
-/** A cluster whose prefix is empty and whose puts are answered as told. */
+/** Fakes a cluster with an empty prefix that responds to puts with `put`. */
 const cluster =
   (put: () => Answer): Handler =>
   (_, method) => {
@@ -27,7 +27,7 @@ const run = (line: string, handler: Handler = cluster(answered)): ScriptedRun =>
 const lastLines = (r: ScriptedRun): string => r.stdout.slice(r.stdout.indexOf('\n') + 1);
 
 describe('check perf', () => {
-  test('a minute of 150 writes a second that are answered passes, and what was written is deleted', () => {
+  test('passes after a minute of 150 writes per second and deletes its keys', () => {
     const r = run('check perf').pass(61_000_000);
     expect([r.code, lastLines(r)]).toEqual([
       0,
@@ -36,7 +36,7 @@ describe('check perf', () => {
     expect(r.calls.filter((c) => c.endsWith(' Put'))).toHaveLength(9000);
     expect(r.calls.at(-1)).toBe('127.0.0.1:2379 DeleteRange');
   });
-  test('no more puts are under way than there are clients, and silence fails', () => {
+  test('limits in-flight puts to the number of clients and fails without responses', () => {
     const r = run(
       'check perf',
       cluster(() => ({ type: 'silence' })),
@@ -50,7 +50,7 @@ describe('check perf', () => {
     expect(lastLines(r)).toContain('FAIL: Throughput too low: 1 writes/s\n');
     expect(lastLines(r)).toMatch(/FAIL\n$/);
   });
-  test('a prefix that has keys is left alone', () => {
+  test('refuses a prefix that already has keys', () => {
     const full: Handler = () =>
       ok(
         KVService.Range,
@@ -69,31 +69,31 @@ describe('check perf', () => {
     ['check perf --load toString', 4, /^Error: unknown load option toString\n$/],
     ['check perf --load xl', 1, /--load=s or --load=m/],
     ['check datascale --load m', 1, /--load=s can be run here/],
-  ])('%s is refused', (line, code, stderr) => {
+  ])('rejects %s', (line, code, stderr) => {
     const r = run(line);
     expect(r.code).toBe(code);
     expect(r.stderr).toMatch(stderr);
   });
-  test('Ctrl-C ends it', () => {
+  test('exits on Ctrl-C', () => {
     expect(run('check perf').pass(5_000_000).signal('INT').code).toBe(130);
   });
 });
 
-// As 3.4.23 prints it into a pipe.
+// Expected output comes from 3.4.23 writing to a pipe.
 test.each([
   [0, '\r 0 / 60    0.00%'],
   [1, '\r 1 / 60    1.67% 00m59s'],
   [58, '\r 58 / 60   96.67% 00m02s'],
   [60, '\r 60 / 60  100.00% 1m0s'],
-])('the bar at %i seconds without a width', (done, line) => {
+])('formats the progress bar at %i seconds without a terminal width', (done, line) => {
   expect(barLine(done, 60, 0)).toBe(line);
 });
-test('the bar fills the terminal', () => {
+test('the progress bar fills the terminal width', () => {
   expect(barLine(30, 60, 80)).toHaveLength('\r'.length + 80);
   expect(barLine(30, 60, 80)).toContain('Boooooo');
   expect(barLine(60, 60, 80)).toMatch(/o! 100\.00% 1m0s$/);
 });
-test('the bar of 3.6 is an arrow, with the speed', () => {
+test('the 3.6 progress bar is an arrow and shows the rate', () => {
   expect([0, 30, 60].map((done) => arrowLine(done, 60, done, 31))).toEqual([
     '\r0 / 60 [__________] 0.00% ? p/s',
     '\r30 / 60 [--->____] 50.00% 1 p/s',

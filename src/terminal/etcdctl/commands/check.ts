@@ -1,6 +1,6 @@
 /**
- * etcdctl check perf: a minute of writes at a given rate, with a progress bar and a verdict. Time is virtual, so is
- * what it measures.
+ * `etcdctl check perf`: writes at a fixed rate for one minute, with a progress bar and a verdict.
+ * All measurements are in virtual time.
  */
 
 import {
@@ -33,7 +33,7 @@ import {
   type ScriptContext,
 } from '#terminal/etcdctl/script.ts';
 
-/** A load of etcdctl: writes a second and clients at once. */
+/** An etcdctl load level: writes per second and concurrent clients. */
 interface Load {
   readonly limit: number;
   readonly clients: number;
@@ -50,7 +50,7 @@ const NAMES: Readonly<Record<string, string>> = {
   large: 'l',
   xLarge: 'xl',
 };
-/** A minute of more is hundreds of megabytes, which a tab does not hold. */
+/** A minute at a higher rate needs hundreds of megabytes, which is too much for a browser tab. */
 const LIMIT_MAX = 1000;
 
 const SECONDS = 60;
@@ -58,12 +58,12 @@ const TICKS_PER_SECOND = 10;
 const TICK_TIMER = 1;
 const KEY_BYTES = 256;
 const VALUE = new Uint8Array(1024).fill(120);
-/** etcdctl's bounds of a good cluster. */
+/** etcdctl's pass thresholds. */
 const RATE_MIN = 0.9;
 const SLOWEST_SECONDS_MAX = 0.5;
 const STDDEV_SECONDS_MAX = 0.1;
 
-/** What was measured so far; plain data. Times in seconds. */
+/** Measurements so far, as plain data. Times are in seconds. */
 type Measure = {
   readonly tick: number;
   readonly sent: number;
@@ -72,11 +72,11 @@ type Measure = {
   readonly sum: number;
   readonly squares: number;
   readonly slowest: number;
-  /** How often each error came. */
+  /** Counts by error message. */
   readonly errors: Readonly<Record<string, number>>;
 };
 
-/** `--load` by its short name. */
+/** Returns the short name of the `--load` value. */
 export function loadName(ctx: ScriptContext): string {
   const name = flagString(ctx, 'load');
   if (Object.hasOwn(NAMES, name)) return NAMES[name] ?? '';
@@ -118,13 +118,13 @@ export function* perf(ctx: ScriptContext): Script {
   } satisfies Measure);
 }
 
-/** The nth put; its key is new. */
+/** Encodes the nth put, which has a unique key. */
 const putOf = (prefix: string, n: number): Uint8Array =>
   PutRequest.encode(
     PutRequest.create({ key: utf8(prefix + String(n).padStart(KEY_BYTES, '0')), value: VALUE }),
   ).finish();
 
-/** Sends what is due; no client sends before its last put is answered. */
+/** Sends the puts that are due, with at most one in flight per client. */
 function sendDue(ctx: ScriptContext, m: Measure): Measure {
   const { limit, clients } = loadOf(ctx);
   if (m.tick >= SECONDS * TICKS_PER_SECOND) return m;
@@ -159,7 +159,7 @@ function tookOne(m: Measure, event: Extract<IoResult, { readonly type: 'called' 
 }
 
 export function* perfRun(ctx: ScriptContext, data: Serializable): Script {
-  const before = data as Measure; // only perf and this phase enter it
+  const before = data as Measure; // Only `perf` and this phase enter it.
   const event = yield { type: 'next', lines: false };
   if (event.type === 'signal') return exit(event.signal === 'INT' ? 130 : 143);
   let m = before;
@@ -176,7 +176,7 @@ export function* perfRun(ctx: ScriptContext, data: Serializable): Script {
   return verdict(ctx, m);
 }
 
-/** Deletes what was written and, if wished, gives its space back. */
+/** Deletes the written keys, then compacts and defragments if requested. */
 export function* cleanUp(ctx: ScriptContext): Generator<IoRequest, void, IoResult> {
   const key = utf8(flagString(ctx, 'prefix'));
   const deleted = yield* must(

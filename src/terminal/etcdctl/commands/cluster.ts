@@ -1,4 +1,4 @@
-/** etcdctl member … and move-leader. */
+/** The `etcdctl member` and `etcdctl move-leader` commands. */
 
 import {
   MemberAddRequest,
@@ -54,7 +54,7 @@ const memberRow = (m: Member): readonly string[] => [
 
 function* list(ctx: ScriptContext): Script {
   const consistency = isFrom(ctx.start.profile, '3.6') ? flagString(ctx, 'consistency') : 'l';
-  // etcdctl names get's flag here, and its default.
+  // etcdctl mistakenly reports the default of get's flag here.
   if (consistency !== 'l' && consistency !== 's')
     fail(Exit.BadFeature, 'unknown consistency flag "l"');
   yield* connect(ctx);
@@ -81,8 +81,8 @@ function* list(ctx: ScriptContext): Script {
 }
 
 /**
- * With --hex, `member list` writes ids in hexadecimal text, and of a member only these fields, also empty ones. 3.5
- * spells the last in its own way.
+ * Builds the JSON for `member list --hex`: IDs as hex strings, and only these member fields, even
+ * if empty. 3.5 spells the last one `clientURLS`.
  */
 function hexMembersJson(ctx: ScriptContext, { header, members }: MemberListResponse): Json {
   const urls = isFrom(ctx.start.profile, '3.6') ? 'clientURLs' : 'clientURLS';
@@ -117,7 +117,7 @@ const printChange = (ctx: ScriptContext, type: string, message: object, simple: 
   else printRest(ctx, format, type, message);
 };
 
-/** Refuses what etcd's URL list refuses. */
+/** Validates URLs as etcd does and returns them sorted. */
 function checkUrls(urls: readonly string[]): readonly string[] {
   const problem = urlProblem(urls);
   return problem === undefined ? urls.toSorted() : fail(Exit.Error, problem);

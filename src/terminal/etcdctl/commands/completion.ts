@@ -1,6 +1,6 @@
 /**
- * `completion SHELL`: the playground's terminal completes by itself, so the script that is printed does nothing, also
- * when it is sourced.
+ * `completion SHELL`. The playground's terminal has built-in completion, so the printed script does
+ * nothing when sourced.
  */
 
 import type { Command } from '#terminal/etcdctl/command.ts';

@@ -1,4 +1,4 @@
-/** etcdctl downgrade …, from 3.6 on: the way back to the version before. */
+/** `etcdctl downgrade` (3.6 and later), which returns a cluster to the previous version. */
 
 import {
   DowngradeRequest,

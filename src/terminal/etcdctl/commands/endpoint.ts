@@ -1,4 +1,4 @@
-/** etcdctl endpoint …. */
+/** The `etcdctl endpoint` commands. */
 
 import {
   AlarmRequest,
@@ -42,7 +42,7 @@ import {
 } from '#terminal/etcdctl/script.ts';
 import { table } from '#terminal/etcdctl/output/table.ts';
 
-/** The given endpoints, or with --cluster the client URLs of all members. */
+/** Returns the given endpoints, or all members' client URLs with --cluster. */
 export function* targets(ctx: ScriptContext): Generator<IoRequest, readonly string[], IoResult> {
   if (!flagBool(ctx, 'cluster')) return ctx.endpoints;
   const result = yield* call(
@@ -65,7 +65,7 @@ interface Health {
 }
 
 function* health(ctx: ScriptContext): Script {
-  // 3.6 lists its members only to a user.
+  // 3.6 requires authentication to list members.
   const logsInFirst = flagBool(ctx, 'cluster') && isFrom(ctx.start.profile, '3.6');
   yield* logsInFirst ? connect(ctx, Exit.Error) : prepare(ctx);
   const all = yield* targets(ctx);
@@ -85,7 +85,7 @@ function* health(ctx: ScriptContext): Script {
   }));
   for (const a of answers) {
     const result = decodeAnswer(KVService.Range, a);
-    // A refused permission still went through consensus.
+    // A permission error still went through consensus.
     const answered = result.ok || result.error.message === 'etcdserver: permission denied';
     const alarms =
       answered && ctx.start.profile !== '3.4.23' ? yield* activeAlarms(a.endpoint) : '';
@@ -101,7 +101,10 @@ function* health(ctx: ScriptContext): Script {
   return exit();
 }
 
-/** Why 3.5 takes a member that answers for unhealthy; '' if it does not. Who may not see the alarms is told of none. */
+/**
+ * Returns the alarms that make 3.5 report a responsive member as unhealthy, or ''. A user without
+ * access to alarms sees none.
+ */
 function* activeAlarms(endpoint: string): Generator<IoRequest, string, IoResult> {
   const request = AlarmRequest.create({
     action: AlarmRequest_AlarmAction.GET,
@@ -122,7 +125,7 @@ const ALARM_NAMES: ReadonlyMap<number, string> = new Map([
 
 function printHealth(ctx: ScriptContext, results: readonly Health[]): void {
   const format = outputFormat(ctx);
-  // 3.4 prints healthy lines on stderr too.
+  // 3.4 prints healthy results to stderr too.
   const old = ctx.start.profile === '3.4.23';
   const out = (text: string): void => (old ? ctx.stderr(text) : ctx.stdout(text));
   if (format === 'simple') {
@@ -161,7 +164,7 @@ function printHealth(ctx: ScriptContext, results: readonly Health[]): void {
   } else notSupported(format);
 }
 
-/** An older client does not know what a newer server tells besides. */
+/** Clears the fields of a newer server that an older client does not know. */
 const asKnown = (ctx: ScriptContext, status: StatusResponse): StatusResponse =>
   isFrom(ctx.start.profile, '3.6')
     ? status
@@ -221,7 +224,7 @@ const NEWER_STATUS_HEADER = [
   'DOWNGRADE ENABLED',
 ];
 
-/** 3.6: what the server is, how full it is, and where it is going. */
+/** Builds a 3.6 status row, which adds storage version, space usage and downgrade state. */
 function newerStatusRow(of: EndpointStatus): readonly string[] {
   const { status: s } = of;
   const [endpoint = '', id = '', version = '', size = '', ...rest] = statusRow(of);
@@ -343,7 +346,7 @@ function* hashkv(ctx: ScriptContext): Script {
   return exit();
 }
 
-/** Flag of the commands that {@link targets} serves. */
+/** The flag for commands that use {@link targets}. */
 export const CLUSTER = {
   name: 'cluster',
   type: 'bool',

@@ -1,4 +1,4 @@
-/** etcdctl put, get, del, compaction. */
+/** The etcdctl put, get, del and compaction commands. */
 
 import type { Bytes } from '#base/bytes.ts';
 import { isFrom, type EtcdVersion } from '#base/etcd-version.ts';

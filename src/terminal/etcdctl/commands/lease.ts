@@ -1,4 +1,4 @@
-/** etcdctl lease …. */
+/** The `etcdctl lease` commands. */
 
 import { goQuoteBytes } from '#base/text/go-quote.ts';
 import { textOfBytes } from '#base/bytes.ts';
@@ -42,7 +42,7 @@ import {
 } from '#terminal/etcdctl/script.ts';
 import type { Serializable } from '#base/serializable.ts';
 
-/** The one argument of a command as a lease id. */
+/** Parses the command's only argument as a lease ID. */
 function leaseArgument(ctx: ScriptContext, missing: string): bigint {
   const [text] = ctx.args;
   if (text === undefined || ctx.args.length !== 1) return fail(Exit.BadArgs, missing);
@@ -52,7 +52,7 @@ function leaseArgument(ctx: ScriptContext, missing: string): bigint {
     : fail(Exit.BadArgs, `bad lease ID arg (${id.message}), expecting ID in Hex`);
 }
 
-/** etcdctl's protobuf of these answers is their header alone. */
+/** Prints only the header, as etcdctl does for these responses in protobuf format. */
 function printHeaderOnly(
   ctx: ScriptContext,
   format: Format,
@@ -165,10 +165,10 @@ function* list(ctx: ScriptContext): Script {
 
 const STREAM = 1;
 const RENEW_TIMER = 1;
-/** How long the client waits before it opens a broken stream again, µs. */
+/** Delay before reopening a broken stream, in µs. */
 const REOPEN_MICROS = 500_000;
 const REOPEN_TIMER = 2;
-/** How often the client looks which leases are due. */
+/** Interval at which the client checks for leases to renew. */
 const LOOK_SECONDS = 0.5;
 
 function* keepAlive(ctx: ScriptContext): Script {
@@ -177,11 +177,12 @@ function* keepAlive(ctx: ScriptContext): Script {
   const renew = LeaseKeepAliveRequest.encode({ ID: id }).finish();
   yield* loginAgain(ctx);
   ctx.open(STREAM, LeaseService.LeaseKeepAlive.path, renew);
-  if (renew.length === 0) ctx.send(STREAM, renew); // no lease: an empty message, which does not open a stream by itself
+  // Lease 0 encodes as an empty message, which `open` does not send.
+  if (renew.length === 0) ctx.send(STREAM, renew);
   return enterPhase('lease keep-alive wait', { id });
 }
 
-/** One event of a running keep-alive, then again. */
+/** Handles one event of a running keep-alive and re-enters the phase. */
 function* keepAliveWait(ctx: ScriptContext, data: Serializable): Script {
   const id =
     typeof data === 'object' && data !== null && 'id' in data && typeof data.id === 'bigint'
@@ -211,7 +212,7 @@ function* keepAliveWait(ctx: ScriptContext, data: Serializable): Script {
   }
   printKeepAlive(ctx, r);
   if (once) return exit();
-  // The client looks every half second for leases of which a third of the TTL has gone by.
+  // Every half second, the client renews leases that have used a third of their TTL.
   ctx.timer(RENEW_TIMER, Math.ceil(Number(r.TTL) / 3 / LOOK_SECONDS) * LOOK_SECONDS * 1_000_000);
   return again;
 }

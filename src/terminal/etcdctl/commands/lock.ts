@@ -1,4 +1,4 @@
-/** etcdctl lock and elect. */
+/** The etcdctl lock and elect commands. */
 
 import { bytesOfText, textOfBytes, type Bytes } from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
@@ -40,7 +40,7 @@ import {
   type Claim,
 } from '#terminal/etcdctl/connection/session.ts';
 
-/** Seconds of an election's session. */
+/** TTL of an election's session, in seconds. */
 const ELECT_TTL = 60n;
 const CHILD = 1;
 
@@ -48,7 +48,7 @@ function* lock(ctx: ScriptContext): Script {
   const [name] = ctx.args;
   if (name === undefined)
     return fail(Exit.BadArgs, 'lock takes a lock name argument and an optional command to execute');
-  // A lock that is held for a short command is given back before its session has logged in.
+  // With a short command, the lock is released before its session has authenticated.
   const lease = yield* openSession(ctx, flagInt(ctx, 'ttl'), ctx.args.length > 1);
   return enterPhase('lock wait', yield* makeClaim(name, lease, new Uint8Array(0)));
 }
@@ -65,7 +65,7 @@ function* elect(ctx: ScriptContext): Script {
   if (proposal !== undefined && listen) fail(Exit.BadArgs, 'proposal given but -l is set');
   const lease = yield* openSession(ctx, ELECT_TTL);
   if (listen) {
-    yield* loginAgain(ctx); // for the stream of the watch
+    yield* loginAgain(ctx); // Authenticates the watch stream.
     return enterPhase('elect observe', {
       prefix: bytesOfText(`${name}/`),
       seen: 0n,
@@ -76,13 +76,13 @@ function* elect(ctx: ScriptContext): Script {
   return enterPhase('lock wait', yield* makeClaim(name, lease, bytesOfText(proposal ?? '')));
 }
 
-/** Looks whether it is our turn. */
+/** Checks whether our claim is now the oldest. */
 function* wait(ctx: ScriptContext, data: Serializable): Script {
   const claim = claimOf(data);
   return enterPhase((yield* isOldest(ctx, claim)) ? 'lock acquired' : 'lock queue', claim);
 }
 
-/** Waits for the claim before ours to go. */
+/** Waits for the preceding claim to be deleted. */
 function* queue(ctx: ScriptContext, data: Serializable): Script {
   const claim = claimOf(data);
   const event = yield { type: 'next', lines: false };
@@ -99,7 +99,7 @@ function* queue(ctx: ScriptContext, data: Serializable): Script {
 function* acquired(ctx: ScriptContext, data: Serializable): Script {
   const claim = claimOf(data);
   const r: RangeResponse = yield* must(KVService.Range, RangeRequest.create({ key: claim.key }));
-  // Who stands for election does not notice yet that the proposal is gone.
+  // An election candidate does not notice yet that its proposal is gone.
   if (r.kvs.length === 0 && !('listen' in ctx.flags)) fail(Exit.Error, 'lock lost on init');
   const [, ...command] = ctx.args;
   if (command.length > 0 && !('listen' in ctx.flags)) {
@@ -115,11 +115,12 @@ function* acquired(ctx: ScriptContext, data: Serializable): Script {
 }
 
 /**
- * Waits for the command that runs under the lock; the session goes on meanwhile. A Ctrl-C reaches the command too, and
- * it is waited for.
+ * Waits for the command that runs under the lock, while keeping the session alive. Ctrl-C also
+ * reaches the command, and this still waits for it to exit.
  */
 function* runUnderLock(ctx: ScriptContext, data: Serializable): Script {
-  const { claim, signalled } = data as { readonly claim: Claim; readonly signalled: boolean }; // only `acquired` and this phase enter it
+  // Only `acquired` and this phase enter it.
+  const { claim, signalled } = data as { readonly claim: Claim; readonly signalled: boolean };
   const event = yield { type: 'next', lines: false };
   if (event.type !== 'child' || event.event.type === 'output') {
     onSessionEvent(ctx, claim.lease, event);
@@ -128,12 +129,12 @@ function* runUnderLock(ctx: ScriptContext, data: Serializable): Script {
   yield* dropClaim(claim);
   const error = childError(ctx.args[1] ?? '', event.event, signalled);
   if (error === undefined) return exit();
-  // Since 3.5 the command's exit code is that of `lock`.
+  // Since 3.5, `lock` exits with the command's exit code.
   const passedOn = ctx.start.profile !== '3.4.23' && event.event.type === 'exit' && !signalled;
   return fail(passedOn && event.event.type === 'exit' ? event.event.code : Exit.Error, error);
 }
 
-/** Holds until a signal. */
+/** Holds the lock until a signal arrives. */
 function* hold(ctx: ScriptContext, data: Serializable): Script {
   const claim = claimOf(data);
   const event = yield { type: 'next', lines: false };
@@ -146,7 +147,7 @@ function* hold(ctx: ScriptContext, data: Serializable): Script {
   return enterPhase('lock hold', claim);
 }
 
-/** `lease`: who only listens has a session too. */
+/** State of `elect --listen`. An observer has a session too, hence `lease`. */
 type Observation = {
   readonly prefix: Bytes;
   readonly seen: bigint;
@@ -154,9 +155,12 @@ type Observation = {
   readonly lease?: bigint;
 };
 
-/** Prints the leader when it changes: the oldest key under the name, looked up again after each change below it. */
+/**
+ * Prints the leader whenever it changes. The leader is the oldest key under the prefix, which is
+ * read again after every change.
+ */
 function* observe(ctx: ScriptContext, data: Serializable): Script {
-  const o = data as Observation; // only elect and this phase enter it
+  const o = data as Observation; // Only `elect` and the observation phases enter it.
   const r: RangeResponse = yield* must(KVService.Range, firstUnder(o.prefix));
   const [leader] = r.kvs;
   const again = (seen: bigint): PhaseResult =>
@@ -179,7 +183,7 @@ function* observe(ctx: ScriptContext, data: Serializable): Script {
 }
 
 function* observeEvents(ctx: ScriptContext, data: Serializable): Script {
-  const o = data as Observation; // as above
+  const o = data as Observation; // Only the observation phases enter it.
   const event = yield { type: 'next', lines: false };
   if (event.type === 'signal') return exit();
   if (o.lease !== undefined) onSessionEvent(ctx, o.lease, event);

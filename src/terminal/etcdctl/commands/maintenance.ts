@@ -1,4 +1,4 @@
-/** etcdctl alarm … and defrag. */
+/** The etcdctl alarm and defrag commands. */
 
 import { isFrom } from '#base/etcd-version.ts';
 import {
@@ -85,7 +85,7 @@ function* alarmDisarm(ctx: ScriptContext): Script {
     );
     lifted.push(...alarms);
   }
-  // The client gathers the answers, and keeps the header of none.
+  // The client merges the responses and drops their headers.
   printAlarms(ctx, { header: undefined, alarms: lifted });
   return exit();
 }
@@ -122,7 +122,7 @@ export const alarmCommand: Command = {
   ],
 };
 
-/** @param newest whether it is 3.6, where etcdutl has what needs no member */
+/** @param newest Whether the release is 3.6, where offline operations moved to etcdutl. */
 export const defragCommand = (newest: boolean): Command => ({
   name: 'defrag',
   use: '',

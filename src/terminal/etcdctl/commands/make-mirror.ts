@@ -1,6 +1,6 @@
 /**
- * `etcdctl make-mirror`: copies the keys of one cluster to another, then what changes of them, until it is stopped.
- * Neither side has a deadline: who does not answer is waited for.
+ * `etcdctl make-mirror`: copies one cluster's keys to another, then mirrors changes until stopped.
+ * Calls to either cluster have no deadline.
  */
 
 import {
@@ -47,20 +47,22 @@ const COUNT_MICROS = 30_000_000;
 const REOPEN_TIMER = 2;
 const REOPEN_MICROS = 500_000;
 const STREAM = 1;
-/** Keys of one read. */
+/** Keys per read. */
 const BATCH = 1000n;
 const FROM_FIRST = new Uint8Array(1);
 
 type KeyValue = RangeResponse['kvs'][number];
 type Event = WatchResponse['events'][number];
 
-/** What of the source was copied; plain data. */
+/** Mirroring progress, as plain data. */
 type Mirror = {
   readonly total: number;
-  /** Changes up to this one are in the copy. */
+  /** Changes up to this revision have been copied. */
   readonly revision: bigint;
 };
-/** Keys that were read and are to be copied, from `at` on, and where the next read begins. */
+/**
+ * Progress of the initial copy: the keys left to write (from `at`) and the start of the next read.
+ */
 type Copying = Mirror & {
   readonly kvs: readonly KeyValue[];
   readonly at: number;
@@ -70,14 +72,14 @@ type Copying = Mirror & {
 
 const prefixOf = (ctx: ScriptContext): Bytes => bytesOfText(flagString(ctx, 'prefix'));
 
-/** A key as it is called at the destination. */
+/** Returns a key's name at the destination. */
 function renamed(ctx: ScriptContext, key: Bytes): Bytes {
   const to = flagString(ctx, 'dest-prefix');
   if (to === '' && !flagBool(ctx, 'no-dest-prefix')) return key;
   return concatBytes([bytesOfText(to), key.subarray(prefixOf(ctx).length)]);
 }
 
-/** A call that is waited for as long as it takes; the count is printed meanwhile. */
+/** Makes a call without a deadline, printing the count periodically while it waits. */
 function* patient<Request, Response>(
   ctx: ScriptContext,
   { total }: Pick<Mirror, 'total'>,
@@ -100,7 +102,7 @@ function printCount(ctx: ScriptContext, total: number): void {
   ctx.timer(COUNT_TIMER, COUNT_MICROS);
 }
 
-/** The user of the other cluster. */
+/** Authenticates with the destination cluster. */
 function* login(ctx: LoginContext): Generator<IoRequest, string, IoResult> {
   const user = flagString(ctx, 'dest-user');
   if (user === '') return '';
@@ -165,9 +167,9 @@ function* makeMirror(ctx: ScriptContext): Script {
 
 const isLogin = (ctx: ScriptContext): ctx is LoginContext => 'setDestination' in ctx;
 
-/** One key, or the next read. */
+/** Copies one key, or reads the next batch. */
 function* copy(ctx: ScriptContext, plain: Serializable): Script {
-  const data = plain as unknown as Copying; // only this file enters the phase
+  const data = plain as unknown as Copying; // Only this file enters the phase.
   const { kvs, at, next: key, revision, more, total } = data;
   const kv = kvs[at];
   if (kv !== undefined) {
@@ -182,7 +184,7 @@ function* copy(ctx: ScriptContext, plain: Serializable): Script {
       ...data,
       at: at + 1,
       total: total + 1,
-    } as unknown as Serializable); // messages are plain
+    } as unknown as Serializable); // Protobuf messages are plain data.
   }
   if (!more) {
     const mirror: Mirror = { total, revision };
@@ -205,7 +207,7 @@ function* copy(ctx: ScriptContext, plain: Serializable): Script {
     at: 0,
     next,
     more: answer.more,
-  } as unknown as Serializable); // messages are plain
+  } as unknown as Serializable); // Protobuf messages are plain data.
 }
 
 function watchFrom(ctx: ScriptContext, { revision }: Mirror): void {
@@ -239,9 +241,9 @@ function operationOf(ctx: ScriptContext, { type, kv }: Event): RequestOp {
       };
 }
 
-/** Waits for changes and makes them at the destination: what was one transaction is one there. */
+/** Waits for changes and applies them at the destination, preserving transaction boundaries. */
 function* follow(ctx: ScriptContext, plain: Serializable): Script {
-  const data = plain as Mirror; // only this file enters the phase
+  const data = plain as Mirror; // Only this file enters the phase.
   const event = yield { type: 'next', lines: false };
   if (event.type === 'signal') return exit(event.signal === 'INT' ? 130 : 143);
   if (event.type === 'timer' && event.timer === COUNT_TIMER) printCount(ctx, data.total);
@@ -250,7 +252,8 @@ function* follow(ctx: ScriptContext, plain: Serializable): Script {
   if (event.type !== 'stream') return enterPhase('make-mirror follow', data);
   const response = WatchResponse.decode(event.body);
   if (response.compactRevision !== 0n) return fail(Exit.Error, ERRORS.Compacted.message);
-  if (response.canceled) return fail(Exit.Error, '<nil>'); // the stream of changes is over, and that is no error to it
+  // The watch ended without an error, so the message is a nil error.
+  if (response.canceled) return fail(Exit.Error, '<nil>');
   let { total, revision } = data;
   const news = response.events.filter(({ kv }) => (kv?.modRevision ?? 0n) > data.revision);
   for (const at of new Set(news.map(({ kv }) => kv?.modRevision ?? 0n))) {
@@ -309,7 +312,7 @@ const FLAGS: readonly FlagSpec[] = [
   { name: 'prefix', type: 'string', fallback: '', usage: 'copy what begins with this' },
 ];
 
-/** From 3.5 on. */
+/** Added in 3.5. */
 const LOGIN_FLAGS: readonly FlagSpec[] = [
   { name: 'dest-password', type: 'string', fallback: '', usage: 'password of --dest-user' },
   {
@@ -320,7 +323,7 @@ const LOGIN_FLAGS: readonly FlagSpec[] = [
   },
 ];
 
-/** From 3.6 on. */
+/** Added in 3.6. */
 const SPEED_FLAGS: readonly FlagSpec[] = [
   {
     name: 'max-txn-ops',

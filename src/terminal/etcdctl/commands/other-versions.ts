@@ -1,27 +1,30 @@
 /**
- * What another release of a program has and this one lacks: a note that says which, for whoever follows a text about
- * the other one.
+ * Builds notes about commands and flags that exist only in a different release, for users following
+ * a guide written for that release.
  */
 
 import { commandAt, type Command } from '#terminal/etcdctl/command.ts';
 import type { Serializable } from '#base/serializable.ts';
 import { releaseOf, type EtcdVersion } from '#base/etcd-version.ts';
 
-/** A program as each release has it. */
+/** A program's command tree for each release. */
 export type Releases = Readonly<Record<EtcdVersion, Command>>;
 
 const api = (profile: string): string => releaseOf(profile).api;
 
-/** How one gets it. @param move the program that does the same in this release, if there is one */
+/**
+ * Explains how to get the missing feature.
+ * @param move The equivalent command in this release, if any.
+ */
 const way = (other: EtcdVersion, profile: string, move: string | undefined): string =>
   move === undefined
     ? `is of etcd ${api(other)}, and this cluster runs ${api(profile)}: \`play new --profile ${other}\` makes one that has it\n`
     : `is of etcd ${api(other)}; in ${api(profile)} it is \`${move}\`\n`;
 
 /**
- * @param words of the command line behind the program's name
- * @param moved which program has a command now, by the command's path
- * @returns '' if no release has it, or this one does
+ * @param words The arguments after the program's name.
+ * @param moved Replacements for moved commands, keyed by command path.
+ * @returns '' if this release has the command or no release does.
  */
 export function noteOnCommand(
   releases: Releases,
@@ -41,7 +44,10 @@ export function noteOnCommand(
   return '';
 }
 
-/** The same for a flag that the command has elsewhere. @param name without its dashes */
+/**
+ * Returns a note about a flag that the command has in a different release.
+ * @param name The flag name without dashes.
+ */
 export function noteOnFlag(
   releases: Releases,
   profile: EtcdVersion,
@@ -57,11 +63,11 @@ export function noteOnFlag(
     : `note: \`--${name}\` of \`${path.join(' ')}\` ${way(other, profile, undefined)}`;
 }
 
-/** A release with something: the usual one if it can be. */
+/** Finds a release that satisfies `has`, preferring the default release. */
 const otherWith = (releases: Releases, has: (root: Command) => boolean): EtcdVersion | undefined =>
   (['3.5', '3.6', '3.4.23'] as const).find((profile) => has(releases[profile]));
 
-/** The release that a running command was started as. */
+/** Returns the release that a running command was started with. */
 export function startedAs(state: Serializable): string {
   const start =
     typeof state === 'object' && state !== null && 'start' in state ? state.start : undefined;

@@ -1,4 +1,4 @@
-/** Commands of etcdctl that belong to no group. */
+/** etcdctl commands that belong to no group. */
 
 import { checkCommand } from '#terminal/etcdctl/commands/check-command.ts';
 import { completionCommand } from '#terminal/etcdctl/commands/completion.ts';

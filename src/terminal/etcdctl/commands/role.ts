@@ -1,4 +1,4 @@
-/** etcdctl role …. */
+/** The `etcdctl role` commands. */
 
 import { goQuoteBytes } from '#base/text/go-quote.ts';
 import { Permission_Type, type Permission } from '#etcd/api/gen/auth.ts';
@@ -89,7 +89,7 @@ const TYPE_NAMES: ReadonlyMap<number, string> = new Map(
   Object.entries(Permission_Type).map(([name, value]) => [value, name]),
 );
 
-/** `k`, `[a, m)`, `[z, <open ended>`. */
+/** Formats a key range as `k`, `[a, m)` or `[z, <open ended>`. */
 function rangeText(key: Bytes, end: Bytes): string {
   if (end.length === 0) return textOfBytes(key);
   return equalBytes(end, OPEN_END)
@@ -106,7 +106,7 @@ const permissionText = (p: Permission): string =>
     ? ` (prefix ${textOfBytes(p.key)})`
     : '');
 
-/** The permissions of a role. */
+/** Prints a role's permissions. */
 export function printRole(ctx: ScriptContext, role: string, r: AuthRoleGetResponse): void {
   const format = outputFormat(ctx);
   if (format === 'json') printMessage(ctx, 'etcdserverpb.AuthRoleGetResponse', r);
@@ -135,7 +135,7 @@ export function printRole(ctx: ScriptContext, role: string, r: AuthRoleGetRespon
 
 const FROM_KEY = { 'from-key': true };
 
-/** Key and end of a permission from the arguments that follow the role. */
+/** Parses a permission's key range from the arguments after the role. */
 function permissionRange(
   ctx: ScriptContext,
   args: readonly string[],
@@ -148,7 +148,7 @@ function permissionRange(
     fail(Exit.BadArgs, 'unexpected endkey argument with --prefix flag');
   if (end !== undefined && fromKey === true)
     fail(Exit.BadArgs, 'unexpected endkey argument with --from-key flag');
-  // A permission has an interval of keys, in which a single zero byte stands for the beginning.
+  // In a permission's key range, a single zero byte means the start of the keyspace.
   return keyRange(
     bytesOfText(key === '' ? '\0' : key),
     bytesOfText(end ?? ''),

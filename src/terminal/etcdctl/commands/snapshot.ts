@@ -1,4 +1,4 @@
-/** etcdctl snapshot …: a member's backend as a file of the machine. */
+/** The `etcdctl snapshot` commands, which work with a member's backend as a local file. */
 
 import type { Serializable } from '#base/serializable.ts';
 import { isFrom, type EtcdVersion } from '#base/etcd-version.ts';
@@ -52,18 +52,22 @@ function* save(ctx: ScriptContext): Script {
     MaintenanceService.Snapshot.path,
     SnapshotRequest.encode(SnapshotRequest.create()).finish(),
   );
-  // The real one has no limit once it is connected; whether it is cannot be seen here before the first piece.
+  // The real etcdctl has no timeout once connected. Here, the first chunk is the only sign of a
+  // connection.
   ctx.timer(DIAL_TIMER, ctx.timeoutMicros);
   return enterPhase('snapshot save pieces', null);
 }
 
-/** Gives up: the part is taken away. */
+/** Removes the .part file and fails. */
 function* abandon(path: string, message: string): Script {
   yield* file({ type: 'remove', path: `${path}.part`, recursive: false });
   return fail(Exit.Interrupted, message);
 }
 
-/** Takes one piece to the file, or the end of them. @param told the version that the last piece had */
+/**
+ * Appends one chunk to the file, or finishes at the end of the stream.
+ * @param told The version reported in the last chunk.
+ */
 function* savePieces(ctx: ScriptContext, told: Serializable): Script {
   const path = ctx.args[0] ?? '';
   const part = `${path}.part`;
@@ -103,14 +107,14 @@ function* savePieces(ctx: ScriptContext, told: Serializable): Script {
   return exit();
 }
 
-/** Since 3.5 the commands that need no member have moved. */
+/** Adds a deprecation notice. In 3.5, offline commands moved to etcdutl. */
 const moved = (name: string, run: (ctx: ScriptContext) => Script) =>
   function* tell(ctx: ScriptContext): Script {
     ctx.stderr(`Deprecated: Use \`etcdutl snapshot ${name}\` instead.\n\n`);
     return yield* run(ctx);
   };
 
-/** The commands that need no member: etcdutl alone has them from 3.6 on. */
+/** Returns the offline commands, which only etcdutl has since 3.6. */
 const fileCommands = (newer: boolean): readonly Command[] => [
   {
     name: 'restore',

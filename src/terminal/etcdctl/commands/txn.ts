@@ -1,4 +1,7 @@
-/** etcdctl txn: comparisons, then two lists of requests, each ended by an empty line of standard input. */
+/**
+ * `etcdctl txn`: reads comparisons and two request lists from standard input, each terminated by an
+ * empty line.
+ */
 
 import { textOfBytes } from '#base/bytes.ts';
 import type { TxnRequest, Compare, RequestOp } from '#etcd/api/gen/rpc.ts';
@@ -19,7 +22,7 @@ import {
 } from '#terminal/etcdctl/script.ts';
 import { parseCompare, parseOperation } from '#terminal/etcdctl/txn-parse.ts';
 
-/** Lines up to an empty one; a line that the input ends in is not taken. */
+/** Parses lines up to an empty one. An unterminated last line is not accepted. */
 function* section<T>(
   ctx: ScriptContext,
   prompt: string,

@@ -1,6 +1,6 @@
 /**
- * etcdctl watch: one or, read from standard input, several watches on one stream. A broken stream is opened again from
- * the revision after the last event, so that none is lost or printed twice.
+ * `etcdctl watch`: one watch, or several read from standard input, on a single stream. A broken
+ * stream resumes at the revision after the last event, so no event is lost or printed twice.
  */
 
 import { bytesOfText, textOfBytes, type Bytes } from '#base/bytes.ts';
@@ -31,28 +31,28 @@ import {
 } from '#terminal/etcdctl/script.ts';
 import { printWatch } from '#terminal/etcdctl/output/watch-print.ts';
 
-/** A watch of this client; plain data. */
+/** One of this client's watches, as plain data. */
 type Watcher = {
   readonly key: Bytes;
   readonly rangeEnd: Bytes;
   readonly prevKv: boolean;
   readonly progress: boolean;
-  /** Where it goes on: events below are old. 0: not known yet. */
+  /** The revision to resume from, or 0 if not known yet. Earlier events are ignored. */
   readonly nextRevision: bigint;
-  /** The member's id of it; undefined until created. */
+  /** The ID assigned by the member. Undefined until the watch is created. */
   readonly id: bigint | undefined;
-  /** The command that runs at each event; empty for none. */
+  /** The command to run for each event. Empty for none. */
   readonly exec: readonly string[];
 };
 
-/** What a running watch keeps from event to event. */
+/** State of a running watch command. */
 type WatchData = {
   readonly watchers: readonly Watcher[];
   readonly inputEnded: boolean;
-  /** Commands started so far. */
+  /** Number of commands started so far. */
   readonly children: number;
 };
-/** Commands that are still to run, one after the other, each with its environment. */
+/** Pending runs of the command, executed in sequence, each with its own environment. */
 type ExecData = {
   readonly next: WatchData;
   readonly command: readonly string[];
@@ -61,7 +61,7 @@ type ExecData = {
 
 const STREAM = 1;
 const REOPEN_TIMER = 1;
-/** The client's pause before it opens a broken stream again, µs. */
+/** Delay before reopening a broken stream, in µs. */
 const REOPEN_MICROS = 100_000;
 
 const FLAGS: readonly FlagSpec[] = [
@@ -83,7 +83,7 @@ const INTERACTIVE_FLAG: FlagSpec = {
   usage: 'read watches from standard input',
 };
 
-/** Why no watch can be made of some words; '' if one can. */
+/** Splits and validates a watch's arguments. `problem` is '' if they are valid. */
 function watchArgs(
   all: readonly string[],
   dash: number,
@@ -111,7 +111,7 @@ const hasTwoEnds = (args: readonly string[], flags: Flags): boolean =>
 
 function makeWatcher(args: readonly string[], flags: Flags, exec: readonly string[]): Watcher {
   const [key = '', end] = args;
-  // Only exactly two arguments make a range; what stands beyond is ignored.
+  // A range needs exactly two arguments. With more, the extra ones are ignored.
   const rangeEnd = args.length === 2 && end !== undefined ? bytesOfText(end) : new Uint8Array(0);
   const { rev } = flags;
   return {
@@ -160,9 +160,9 @@ function* watch(ctx: ScriptContext): Script {
 
 const again = (data: WatchData): PhaseResult => enterPhase('watch events', data);
 
-/** One event of running watches, then again. */
+/** Handles one event of the running watches and re-enters the phase. */
 function* watchEvents(ctx: ScriptContext, plain: Serializable): Script {
-  const data = plain as WatchData; // only this file enters the phase
+  const data = plain as WatchData; // Only this file enters the phase.
   const interactive = flagBool(ctx, 'interactive');
   const event = yield { type: 'next', lines: interactive && !data.inputEnded };
   switch (event.type) {
@@ -207,9 +207,9 @@ function canceled(ctx: ScriptContext, reason: string): never {
   return fail(Exit.Interrupted, 'watch is canceled by the server');
 }
 
-/** A line of `watch -i`: `watch [flags] key [end] [-- command]`, or `progress`. */
+/** Handles a line of `watch -i`: `watch [flags] key [end] [-- command]` or `progress`. */
 function onLine(ctx: ScriptContext, data: WatchData, line: string, end: boolean): PhaseResult {
-  // A line that the end of the input cuts short is not looked at.
+  // An unterminated last line is ignored.
   if (end)
     return fail(
       Exit.InvalidInput,
@@ -250,13 +250,13 @@ function onLine(ctx: ScriptContext, data: WatchData, line: string, end: boolean)
 
 function onResponse(ctx: ScriptContext, data: WatchData, r: WatchResponse): PhaseResult {
   if (r.created) {
-    // Watches are created in the order of the requests.
+    // Watches are created in request order.
     const at = data.watchers.findIndex((w) => w.id === undefined);
     const created = data.watchers[at];
     if (created === undefined) return again(data);
     if (r.canceled) return onCanceled(ctx, data, r, at);
-    // From the revision at which it was made, and not after it: if the stream breaks before an event comes, that
-    // revision's own is told (clientv3/watch.go).
+    // Resume at the creation revision, not after it. If the stream breaks before the first event,
+    // that revision's event is delivered (clientv3/watch.go).
     const nextRevision =
       created.nextRevision === 0n ? (r.header?.revision ?? 0n) : created.nextRevision;
     return again({
@@ -293,7 +293,7 @@ function onResponse(ctx: ScriptContext, data: WatchData, r: WatchResponse): Phas
 function onProgress(ctx: ScriptContext, data: WatchData, r: WatchResponse): PhaseResult {
   const revision = r.header?.revision ?? 0n;
   if (r.watchId !== -1n && !data.watchers.some((w) => w.id === r.watchId)) return again(data);
-  // What concerns the whole stream is told by each of its watches.
+  // A stream-wide notification is printed once per watch.
   const told = r.watchId === -1n ? data.watchers.filter((w) => w.id !== undefined).length : 1;
   ctx.stdout(`progress notify: ${revision}\n`.repeat(told));
   const reached = data.watchers.map((w) =>
@@ -324,9 +324,12 @@ function onCanceled(
   return again({ ...data, watchers: data.watchers.filter((_, i) => i !== at) });
 }
 
-/** Runs the command after `--` for one event; what comes meanwhile waits. One that fails ends the watch. */
+/**
+ * Runs the command after `--` for one event while later events wait. A failing command ends the
+ * watch.
+ */
 function* watchExec(ctx: ScriptContext, plain: Serializable): Script {
-  const { next, command, runs } = plain as ExecData; // only this file enters the phase
+  const { next, command, runs } = plain as ExecData; // Only this file enters the phase.
   const [env, ...rest] = runs;
   if (env === undefined) return again(next);
   const children = next.children + 1;
@@ -342,7 +345,7 @@ function* watchExec(ctx: ScriptContext, plain: Serializable): Script {
   } satisfies ExecData);
 }
 
-/** @param newer whether the modelled release is 3.5 or later */
+/** @param newer Whether the simulated release is 3.5 or later. */
 export const watchCommand = (newer: boolean): Command => ({
   name: 'watch',
   use: '[options] [key or prefix] [range_end] [--] [exec-command arg1 arg2 ...]',

@@ -1,4 +1,4 @@
-/** How Go's os/exec tells of a program that it ran. */
+/** Formats child process errors like Go's os/exec. */
 
 import type { ChildEvent } from '#terminal/program.ts';
 import { goQuote } from '#base/text/go-quote.ts';
@@ -10,9 +10,9 @@ const SIGNALS: ReadonlyMap<number, string> = new Map([
 ]);
 
 /**
- * The error of a run, undefined for a good end.
- * @param program its name
- * @param signalled whether a signal was on its way: an exit of 130 means no other thing then
+ * Returns the error for a finished child, or undefined on success.
+ * @param program The program's name.
+ * @param signalled Whether a signal was sent, in which case exit code 130 is attributed to it.
  */
 export function childError(
   program: string,

@@ -1,6 +1,6 @@
 /**
- * What the Go client logs of a call that failed. etcdctl prints it unless told otherwise; here it is silent until
- * `ETCD_CLIENT_DEBUG` names a level, so that answers are read first.
+ * The Go client's log lines for failed calls. The real etcdctl prints them by default. Here they
+ * are hidden unless `ETCD_CLIENT_DEBUG` sets a level, so that they don't distract from the result.
  */
 
 import { codeName, type ApiError } from '#etcd/api/errors.ts';
@@ -11,7 +11,10 @@ import { isFrom } from '#base/etcd-version.ts';
 
 const LEVELS: ReadonlySet<string> = new Set(['debug', 'info', 'warn']);
 
-/** A time as zap writes it. @param now virtual µs */
+/**
+ * Formats a timestamp like zap.
+ * @param now Virtual time in µs.
+ */
 export function stampOf({ epochMillis }: Pick<ProgramStart, 'epochMillis'>, now: number): string {
   const c = calendar(epochMillis + now / 1000);
   const two = (n: number): string => String(n).padStart(2, '0');
@@ -19,8 +22,9 @@ export function stampOf({ epochMillis }: Pick<ProgramStart, 'epochMillis'>, now:
 }
 
 /**
- * A line for stderr, or ''. What kept a connection from coming about is always said: nothing else does.
- * @param address where the last attempt went to
+ * Returns the stderr line for a failed call, or ''. A failure to establish a connection is always
+ * logged, since nothing else reports it.
+ * @param address The address of the last attempt.
  */
 export function failureLine(
   { start, phase }: Command,
@@ -52,21 +56,21 @@ export function failureLine(
   })}\n`;
 }
 
-/** Whether the steps of a command are logged too. */
+/** Returns whether a command's individual steps are logged too. */
 export const logsSteps = ({ profile, env }: ProgramStart): boolean =>
   isFrom(profile, '3.5') && /^(?:debug|info)$/i.test(env['ETCD_CLIENT_DEBUG'] ?? '');
 
-/** What runs, and with what. */
+/** The running command and its start parameters. */
 interface Command {
   readonly start: ProgramStart;
   readonly phase: string;
 }
 
-/** A call whose time is over between two attempts never had a connection. */
+/** Returns whether the call had a connection. One that timed out between attempts did not. */
 const wasConnected = (call: UnaryCall, error: ApiError): boolean =>
   codeName(error.code) !== 'DeadlineExceeded' || (call.attempt !== 0 && call.failure === undefined);
 
-/** Both ends of the connection as gRPC prints them. The local port is made up. */
+/** Formats both ends of the connection like gRPC. The local port is fake. */
 function peerOf(call: UnaryCall, error: ApiError, address: string): string {
   if (!wasConnected(call, error)) return 'Peer{Addr: <nil>, LocalAddr: <nil>, AuthInfo: <nil>}';
   const remote = address.replace(/^[a-z]+:\/\//, '').replace('localhost', '127.0.0.1');

@@ -1,10 +1,10 @@
 /**
- * One unary call of a Go etcd client, simplified: endpoints in order, fail over on a refused connection, retry what may
- * be retried, give up when the command's timeout passes. Plain data and pure functions; the runner carries out the
- * actions.
+ * A simplified unary call of the Go etcd client. It tries endpoints in order, fails over when a
+ * connection is refused, retries where that is safe, and gives up at the command timeout. These are
+ * pure functions on plain data, and the runner performs the actions.
  *
- * Which calls retry is the client's rule: those that change nothing are repeated on any Unavailable error, those that
- * change something never, since their effect is unknown.
+ * As in the real client, read-only calls are retried on any Unavailable error. Mutating calls are
+ * never retried, because their effect is unknown.
  */
 
 import type { CallManner } from '#terminal/etcdctl/script.ts';
@@ -22,29 +22,32 @@ import type { ConnectionFailure } from '#base/tls/handshake.ts';
 
 /** A call in progress. */
 export interface UnaryCall {
-  /** Names the call among those in progress; its timers are derived from it. */
+  /** Unique among calls in progress. Its timer numbers are derived from this. */
   readonly id: number;
   readonly method: string;
   readonly body: Bytes;
   readonly endpoints: readonly string[];
-  /** Which endpoint is tried now. */
+  /** Index of the endpoint being tried. */
   readonly index: number;
-  /** Endpoints that refused since the last pause. */
+  /** Number of endpoints that refused since the last pause. */
   readonly refused: number;
-  /** 0: a command waits for just this call; otherwise its end comes through `next`, by this number. */
+  /**
+   * 0 if the command blocks on this call. Otherwise, the number under which `next` delivers the
+   * result.
+   */
   readonly lane: number;
-  /** Number of the open attempt; 0 while it waits to retry. */
+  /** Number of the open attempt, or 0 while waiting to retry. */
   readonly attempt: number;
   readonly response: Bytes;
   readonly startedMicros: number;
-  /** How often it was sent again; left out: never. */
+  /** Number of retries. Omitted if there were none. */
   readonly retries?: number;
-  /** Why no connection came about, where somebody listens. */
+  /** The reason a connection to a listening member failed. */
   readonly failure?: ConnectionFailure;
   readonly manner?: CallManner;
 }
 
-/** What to do next with a call. */
+/** The next action for a call. */
 export type CallStep =
   | { readonly type: 'wait'; readonly call: UnaryCall }
   | { readonly type: 'attempt'; readonly call: UnaryCall }
@@ -56,11 +59,11 @@ export type CallStep =
       readonly error: ApiError | undefined;
     };
 
-/** gRPC's first pause before it dials again, µs. */
+/** gRPC's initial reconnect backoff, in µs. */
 export const REDIAL_MICROS = 1_000_000;
-/** The client's pause before a repeated call, µs. */
+/** The client's delay before a retry, in µs. */
 const RETRY_MICROS = 25_000;
-/** How often a call is sent at most. */
+/** Maximum number of attempts per call. */
 const ATTEMPTS_MAX = 100;
 
 const REPEATABLE: ReadonlySet<string> = new Set([
@@ -79,7 +82,7 @@ const REPEATABLE: ReadonlySet<string> = new Set([
   AuthService.RoleList.path,
 ]);
 
-/** A connection that broke under a call. */
+/** The error for a connection that breaks during a call. */
 export const TRANSPORT_CLOSING: ApiError = {
   code: Code.Unavailable,
   message: 'transport is closing',
@@ -100,7 +103,7 @@ function failed(call: UnaryCall, error: ApiError): CallStep {
   return { type: 'done', call, body: EMPTY_BYTES, error };
 }
 
-/** What an event on the open attempt leads to. */
+/** Returns the next action after an event on the open attempt. */
 export function onCallEvent(call: UnaryCall, event: CallEvent): CallStep {
   switch (event.type) {
     case 'message':
@@ -125,7 +128,7 @@ export function onCallEvent(call: UnaryCall, event: CallEvent): CallStep {
   }
 }
 
-/** The command's timeout passed. */
+/** Fails a call at the command timeout. */
 export const onDeadline = (call: UnaryCall): CallStep => ({
   type: 'done',
   call,

@@ -1,5 +1,6 @@
 /**
- * What every command does before its first call: check the output format and the endpoints, log in if a user is given.
+ * Setup before a command's first call: validates the output format and endpoints, and authenticates
+ * if a user is given.
  */
 
 import { AuthenticateRequest, type AuthenticateResponse } from '#etcd/api/gen/rpc.ts';
@@ -33,7 +34,10 @@ import {
 
 const canLogin = (ctx: ScriptContext): ctx is LoginContext => 'setToken' in ctx;
 
-/** Variables that no flag has, such as a misspelt one. 3.6 no longer knows the one that chose the API. */
+/**
+ * Warns about variables that match no flag, such as misspelled ones. In 3.6, this includes
+ * `ETCDCTL_API`.
+ */
 function warnOfVariables(ctx: ScriptContext): void {
   const { start } = ctx;
   if (!isFrom(start.profile, '3.5')) return;
@@ -55,7 +59,10 @@ function warnOfVariables(ctx: ScriptContext): void {
   }
 }
 
-/** Endpoints by the records of a domain. With none left, those of the flag are asked. */
+/**
+ * Discovers endpoints from a domain's SRV records. If none are usable, the caller falls back to
+ * `--endpoints`.
+ */
 function* discovered(
   ctx: ScriptContext,
   domain: string,
@@ -83,7 +90,10 @@ function* discovered(
   return urls('https', secure);
 }
 
-/** `--debug`: the global flags as the variables that they could be. What gRPC logs besides is left out. */
+/**
+ * Prints the global flags as environment variables for `--debug`. gRPC's additional logging is
+ * omitted.
+ */
 function tellSettings(ctx: ScriptContext): void {
   const shown = (value: FlagValue | undefined): string =>
     isList(value)
@@ -116,7 +126,7 @@ const GLOBAL_NAMES = [
   'write-out',
 ] as const;
 
-/** What every command checks before it dials. */
+/** Runs the checks that every command makes before dialing. */
 export function* prepare(ctx: ScriptContext): Generator<IoRequest, void, IoResult> {
   refuseShadowed(ctx);
   warnOfVariables(ctx);
@@ -132,8 +142,8 @@ export function* prepare(ctx: ScriptContext): Generator<IoRequest, void, IoResul
 }
 
 /**
- * Who logs in, by `--user` and `--password`; undefined without a user, and without a password, with which the client
- * does not even try.
+ * Returns the credentials from `--user` and `--password`. Returns undefined if the user or password
+ * is empty, in which case the client does not authenticate.
  */
 function* credentials(
   ctx: ScriptContext,
@@ -151,7 +161,11 @@ function* credentials(
   return password === '' ? undefined : AuthenticateRequest.create({ name, password });
 }
 
-/** Takes the token of a login. Without authentication the client goes on without one. @returns why there is none */
+/**
+ * Stores the token from an authentication response. If auth is disabled, the client continues
+ * without one.
+ * @returns The error message, if authentication failed.
+ */
 function takeToken(ctx: ScriptContext, result: Result<AuthenticateResponse>): string | undefined {
   if (result.ok && canLogin(ctx)) ctx.setToken(result.value.token);
   return result.ok || result.error.message === 'etcdserver: authentication is not enabled'
@@ -159,7 +173,10 @@ function takeToken(ctx: ScriptContext, result: Result<AuthenticateResponse>): st
     : errorText(result.error);
 }
 
-/** Ends the command when it cannot work at all. @param code where the login fails */
+/**
+ * Prepares and authenticates, exiting the command on failure.
+ * @param code Exit code for a failed authentication.
+ */
 export function* connect(
   ctx: ScriptContext,
   code: number = Exit.BadConnection,
@@ -171,7 +188,10 @@ export function* connect(
   if (problem !== undefined) fail(code, problem);
 }
 
-/** Logs in at each endpoint by itself. @returns where that failed, and why */
+/**
+ * Authenticates with each endpoint separately.
+ * @returns Error messages by endpoint.
+ */
 export function* loginAtEach(
   ctx: ScriptContext,
   endpoints: readonly string[],
@@ -195,8 +215,8 @@ export function* loginAtEach(
 }
 
 /**
- * From 3.5 on the client logs in once more for each stream, and at each member that it turns to by itself: entries of
- * the log, each of them.
+ * Authenticates again, as the client does since 3.5 for each stream and each directly dialed
+ * member. Every authentication adds a Raft log entry.
  */
 export function* loginAgain(
   ctx: ScriptContext,

@@ -1,16 +1,16 @@
-/** Passwords that are asked for: the prompt, one line that is not shown, and what hiding it leaves behind. */
+/** Password prompts, including the side effects of hiding the input. */
 
 import { textOfBytes } from '#base/bytes.ts';
 import type { IoResult, IoRequest, ScriptContext } from '#terminal/etcdctl/script.ts';
 
-/** What hiding the input leaves behind: a newline, and off a terminal the complaints of stty. */
+/** Prints the side effects of hidden input: a newline and, without a terminal, stty's errors. */
 function leaveTraces(ctx: ScriptContext): void {
   if (ctx.start.columns === 0)
     ctx.stderr("stty: 'standard input': Inappropriate ioctl for device\n".repeat(2));
   ctx.stdout('\n');
 }
 
-/** Asks for a line; '' at the end of the input. */
+/** Prompts for a hidden line. Returns '' at end of input. */
 export function* readHidden(
   ctx: ScriptContext,
   prompt: string,

@@ -1,4 +1,4 @@
-/** An HTTP request of a client and what became of it. */
+/** A client's HTTP request and its outcome. */
 
 import type { Connection } from '#terminal/program.ts';
 import type { Bytes } from '#base/bytes.ts';
@@ -12,11 +12,11 @@ export interface HttpRequest {
   readonly target: string;
   readonly headers: readonly (readonly [string, string])[];
   readonly body: Bytes;
-  /** How long the head of the response may take, µs; 0: for ever. */
+  /** Timeout for the response headers in µs, or 0 for none. */
   readonly headMicros: number;
-  /** How long all of it may take, µs; 0: for ever. */
+  /** Timeout for the whole request in µs, or 0 for none. */
   readonly totalMicros: number;
-  /** Left out: whatever is spoken there. */
+  /** If omitted, uses whichever protocol the endpoint serves. */
   readonly connection?: Connection;
 }
 
@@ -27,16 +27,16 @@ export type HttpOutcome =
       readonly headers: readonly (readonly [string, string])[];
       readonly body: Bytes;
     }
-  /** Nothing listens there; or, with `why`, the two did not come together. */
+  /** Nothing is listening or, if `why` is set, the connection could not be established. */
   | { readonly type: 'refused'; readonly why?: ConnectionFailure }
-  /** The connection ended early; `begun`: the head had come. */
+  /** The connection closed early. `begun` is set if the headers had arrived. */
   | { readonly type: 'broken'; readonly begun: boolean }
-  /** The head took too long. */
+  /** The response headers timed out. */
   | { readonly type: 'head-timeout' }
-  /** All of it took too long. */
+  /** The whole request timed out. */
   | { readonly type: 'deadline' };
 
-/** A request under way; plain data. */
+/** An in-flight request, as plain data. */
 export interface HttpCall {
   readonly request: number;
   readonly call: number;

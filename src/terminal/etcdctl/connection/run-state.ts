@@ -1,4 +1,4 @@
-/** What a running command consists of: plain data from step to step. */
+/** The state of a running command, kept as plain data between steps. */
 
 import type { Bytes } from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
@@ -16,14 +16,17 @@ import type {
   ScriptContext,
 } from '#terminal/etcdctl/script.ts';
 
-/** A second cluster: where it is, and how one is let in. */
+/** The address and credentials of a second cluster. */
 export interface Destination {
   readonly endpoint: string;
   readonly token: string;
   readonly offer: Offer | 'waived' | undefined;
 }
 
-/** A streaming call; `index` counts the endpoints, `refused` those that refused since the last pause. */
+/**
+ * A streaming call. `index` is the current endpoint, and `refused` counts refusals since the last
+ * pause.
+ */
 export interface Stream {
   readonly stream: number;
   readonly call: number;
@@ -34,7 +37,7 @@ export interface Stream {
   readonly refused: number;
 }
 
-/** All of a running command; plain data. */
+/** The full state of a running command, as plain data. */
 export interface RunnerState extends CommandLine {
   phase: string;
   data: Serializable;
@@ -44,25 +47,25 @@ export interface RunnerState extends CommandLine {
   input: Bytes;
   inputEnded: boolean;
   token: string;
-  /** What the flags about certificates came to; undefined where none asks for TLS. */
+  /** TLS settings from the certificate flags. Undefined if no flag enables TLS. */
   offer?: Offer | 'waived' | undefined;
-  /** Endpoints that the name service told (`--discovery-srv`), in the place of those that were given. */
+  /** Endpoints from `--discovery-srv`, which replace the given ones. */
   found?: readonly string[];
-  /** The other cluster of make-mirror. */
+  /** The destination cluster of make-mirror. */
   destination?: Destination;
-  /** Index of the endpoint that worked last. */
+  /** Index of the last endpoint that worked. */
   pinned: number;
   nextCall: number;
   calls: readonly UnaryCall[];
-  /** Answers of an unfinished `calls`. */
+  /** Responses collected so far for a `calls` request. */
   gathered: readonly CallAnswer[];
   streams: readonly Stream[];
   requests: readonly HttpCall[];
-  /** Answer to a `file` ask. */
+  /** The result of a `file` request. */
   fileAnswer: FileAnswer | undefined;
 }
 
-/** What a script did since its last answer. */
+/** An operation that a script performed since it was last resumed. */
 export type Operation =
   | { readonly type: 'effect'; readonly effect: ProgramEffect }
   | {
@@ -87,12 +90,12 @@ export type Operation =
   | { readonly type: 'found'; readonly endpoints: readonly string[] }
   | { readonly type: 'offer'; readonly offer: Offer | 'waived' | undefined };
 
-/** What a command starts with. */
+/** The parameters for starting a command. */
 export interface Launch extends CommandLine {
   readonly phase: string;
 }
 
-/** A context that can also keep how the command connects, and the token of a login. */
+/** A script context that can also store connection settings and an auth token. */
 export interface LoginContext extends ScriptContext {
   setToken(token: string): void;
   setOffer(offer: Offer | 'waived' | undefined): void;

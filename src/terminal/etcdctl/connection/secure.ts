@@ -1,5 +1,6 @@
 /**
- * How etcdctl connects where members speak TLS: its certificates, and which endpoints they are for (clientv3's rules).
+ * etcdctl's TLS setup: loads certificates and decides which endpoints use them, following
+ * clientv3's rules.
  */
 
 import { readAuthorities, readPair, type Loaded } from '#base/tls/files.ts';
@@ -16,10 +17,10 @@ import {
 } from '#terminal/etcdctl/script.ts';
 import type { Connection } from '#terminal/program.ts';
 
-/** What the flags about certificates come to; plain data. */
+/** TLS settings from the certificate flags, as plain data. */
 export type Offer = Exclude<Connection, 'plain'>;
 
-/** The names of the flags; make-mirror has others for the destination. */
+/** Names of the TLS flags. make-mirror uses different ones for the destination. */
 interface Names {
   readonly cacert: string;
   readonly cert: string;
@@ -29,7 +30,7 @@ interface Names {
 
 const OWN: Names = { cacert: 'cacert', cert: 'cert', key: 'key', insecure: 'insecure-transport' };
 
-/** A file's text; undefined if it is not there and need not be. */
+/** Reads a file's text. Returns undefined if an optional file is missing. */
 function* read(
   path: string,
   isNeeded: boolean,
@@ -46,7 +47,7 @@ function* read(
 const must = <T>(loaded: Loaded<T>): T =>
   loaded.type === 'ok' ? loaded.value : fail(Exit.BadArgs, loaded.message);
 
-/** Says that certificates of a runbook are not used. */
+/** Prints a note that the certificate flags are ignored. */
 function waive(ctx: ScriptContext, names: readonly string[]): 'waived' {
   const list = names.map((name) => `--${name}`).join(', ');
   const verb = names.length === 1 ? 'has' : 'have';
@@ -57,8 +58,8 @@ function waive(ctx: ScriptContext, names: readonly string[]): 'waived' {
 }
 
 /**
- * Reads the files that the flags name. Undefined: no flag asks for TLS. Where no member speaks it, lines of runbooks
- * work without: files that are not there are passed over.
+ * Loads the files named by the TLS flags. Returns undefined if no flag enables TLS. If no member
+ * uses TLS, missing files are ignored so that commands copied from runbooks still work.
  */
 export function* readOffer(
   ctx: ScriptContext,
@@ -97,8 +98,8 @@ const libraryOf = ({ start }: CommandLine): Offer['library'] =>
   start.profile === '3.4.23' ? 'go-1.19' : 'go';
 
 /**
- * Where an endpoint is and how it is spoken to: `http://` never with TLS, `https://` always, and no scheme as the flags
- * say.
+ * Resolves an endpoint's address and connection type. `http://` never uses TLS, `https://` always
+ * does, and without a scheme the flags decide.
  */
 export function dial(
   command: CommandLine,

@@ -1,6 +1,6 @@
 /**
- * The client-side recipes that lock and elect share: a lease kept alive, a key of one's own under a name, and waiting
- * until nobody older is left under it. Ownership goes by the lowest create revision.
+ * Client-side recipes shared by lock and elect: keep a lease alive, create a key under a name, and
+ * wait until no older key remains. The key with the lowest create revision is the owner.
  */
 
 import { bytesOfText, concatBytes, type Bytes } from '#base/bytes.ts';
@@ -34,7 +34,7 @@ import {
   type ScriptContext,
 } from '#terminal/etcdctl/script.ts';
 
-/** A claim under a name; plain data. */
+/** A claim on a lock or election, as plain data. */
 export type Claim = {
   readonly prefix: Bytes;
   readonly key: Bytes;
@@ -48,12 +48,13 @@ const RENEW_TIMER = 1;
 const REOPEN_TIMER = 2;
 const REOPEN_MICROS = 500_000;
 
-/** Reads a claim back from a phase's data. */
-export const claimOf = (data: Serializable): Claim => data as Claim; // only phases of lock and elect get one
+/** Reads a claim from a phase's data. */
+// Only the lock and elect phases call this, and their data is a claim.
+export const claimOf = (data: Serializable): Claim => data as Claim;
 
 const renewal = (lease: bigint): Bytes => LeaseKeepAliveRequest.encode({ ID: lease }).finish();
 
-/** Grants a session's lease and begins to keep it alive. */
+/** Grants a session lease and starts keeping it alive. */
 export function* openSession(
   ctx: ScriptContext,
   ttlSeconds: bigint,
@@ -67,8 +68,8 @@ export function* openSession(
 }
 
 /**
- * Takes an event that belongs to the session.
- * @returns whether the lease is gone
+ * Handles a session event.
+ * @returns Whether the lease is gone.
  */
 export function onSessionEvent(ctx: ScriptContext, lease: bigint, event: IoResult): boolean {
   if (event.type === 'timer') {
@@ -87,7 +88,7 @@ export function onSessionEvent(ctx: ScriptContext, lease: bigint, event: IoResul
   return false;
 }
 
-/** The oldest key under a prefix, or the youngest older than a revision. */
+/** Builds a request for the oldest key under a prefix. */
 export const firstUnder = (prefix: Bytes): RangeRequest =>
   RangeRequest.create({
     key: prefix,
@@ -106,7 +107,7 @@ const lastBefore = (claim: Claim): RangeRequest =>
     maxCreateRevision: claim.revision - 1n,
   });
 
-/** Puts the claim's key unless it is there already. */
+/** Creates the claim's key unless it already exists. */
 export function* makeClaim(
   name: string,
   lease: bigint,
@@ -135,7 +136,7 @@ export function* makeClaim(
 
 /**
  * Looks for an older claim and, if there is one, watches its key.
- * @returns whether the claim has become the oldest
+ * @returns Whether this claim is now the oldest.
  */
 export function* isOldest(
   ctx: ScriptContext,
@@ -156,7 +157,10 @@ export function* isOldest(
   return false;
 }
 
-/** Whether an event says that the watched key is gone, or that the watch is: then look again. */
+/**
+ * Returns whether the watched key was deleted or the watch ended, so that the claims must be
+ * checked again.
+ */
 export function mustLookAgain(event: IoResult): boolean {
   if (event.type === 'stream-end') return event.stream === WATCH_STREAM;
   if (event.type !== 'stream' || event.stream !== WATCH_STREAM) return false;
@@ -164,7 +168,7 @@ export function mustLookAgain(event: IoResult): boolean {
   return r.canceled || r.events.some((e) => e.type === 1);
 }
 
-/** Gives the claim up. */
+/** Releases the claim. */
 export function* dropClaim(claim: Claim): Generator<IoRequest, void, IoResult> {
   yield* must(KVService.DeleteRange, DeleteRangeRequest.create({ key: claim.key }));
 }

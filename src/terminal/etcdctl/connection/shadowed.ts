@@ -1,5 +1,6 @@
 /**
- * etcdctl does not choose between a flag and the variable for it (pkg/flags/flag.go): it ends with a line of its log.
+ * etcdctl exits with a fatal log line if both a flag and its environment variable are set
+ * (pkg/flags/flag.go).
  */
 
 import { variableOf } from '#terminal/etcdctl/flags.ts';
@@ -8,7 +9,7 @@ import { Exit, stop, type ScriptContext } from '#terminal/etcdctl/script.ts';
 import { conflictText } from '#terminal/etcd-flags/failure.ts';
 import { formatDate } from '#terminal/text/dates.ts';
 
-/** Ends the command if a flag and its variable are both given. */
+/** Exits the command if both a flag and its variable are set. */
 export function refuseShadowed({ start, changed, phase, args, flags }: ScriptContext): void {
   const variable = changed.map(variableOf).find((name) => Object.hasOwn(start.env, name));
   if (variable === undefined) return;
@@ -31,8 +32,8 @@ export function refuseShadowed({ start, changed, phase, args, flags }: ScriptCon
 }
 
 /**
- * Where each command of etcdctl 3.5.16 begins to connect: function and line of its file, as a fatal line of its log
- * shows them.
+ * The function and source line where each etcdctl 3.5.16 command connects, as shown in the stack
+ * trace of a fatal log line.
  */
 const PLACES: Readonly<Record<string, string>> = {
   get: 'getCommandFunc get_command.go:64',
@@ -79,7 +80,7 @@ const PLACES: Readonly<Record<string, string>> = {
   'role revoke-permission': 'roleRevokePermissionCommandFunc role_command.go:190',
 };
 
-/** The same for those that do not connect by `mustClientFromCmd`. */
+/** Call sites of commands that don't connect through `mustClientFromCmd`. */
 const OTHER_PLACES: Readonly<Record<string, string>> = {
   'endpoint health': 'epHealthCommandFunc ep_command.go:96',
   'move-leader':
@@ -90,7 +91,7 @@ const OTHER_PLACES: Readonly<Record<string, string>> = {
   'check datascale': 'clientConfigFromCmd global.go:129, newCheckDatascaleCommand check.go:328',
 };
 
-/** The stack as Go's logger writes it, from the check to the start of the program. */
+/** Builds the stack trace that Go's logger prints, from the check up to `main`. */
 function stackOf(command: string): string {
   const other = OTHER_PLACES[command];
   const own =

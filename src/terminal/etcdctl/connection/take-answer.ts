@@ -1,10 +1,10 @@
-/** What a waiting command is given, once it is there. */
+/** Provides results to a waiting command once they are available. */
 
 import { EMPTY_BYTES } from '#base/bytes.ts';
 import type { RunnerState } from '#terminal/etcdctl/connection/run-state.ts';
 import type { IoResult, IoRequest } from '#terminal/etcdctl/script.ts';
 
-/** Takes the answer to an ask out of the state; undefined if it is not there yet. */
+/** Removes and returns the result of an I/O request, or undefined if it is not ready. */
 export function takeAnswer(s: RunnerState, ask: IoRequest): IoResult | undefined {
   switch (ask.type) {
     case 'call': {
@@ -56,7 +56,7 @@ export function takeAnswer(s: RunnerState, ask: IoRequest): IoResult | undefined
   }
 }
 
-/** A whole line, or what is left when the input has ended. */
+/** Takes a complete line, or the remainder at end of input. */
 function takeLine(s: RunnerState): IoResult | undefined {
   const end = s.input.indexOf(10);
   if (end >= 0) {

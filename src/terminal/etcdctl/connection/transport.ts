@@ -1,6 +1,6 @@
 /**
- * The client's side of a command's calls: unary calls with their deadline and failover, streams that dial on, HTTP
- * requests. It owns the numbers of calls and of its timers.
+ * The client transport for a command: unary calls with deadline and failover, streams that keep
+ * redialing, and HTTP requests. It allocates call and timer numbers.
  */
 
 import type { SimTime } from '#base/brand.ts';
@@ -23,17 +23,18 @@ import type { Operation, RunnerState, Stream } from '#terminal/etcdctl/connectio
 import type { IoResult, IoRequest, CallManner } from '#terminal/etcdctl/script.ts';
 
 /**
- * Timers of scripts are below; one for each stream, two for each HTTP request and two for each call in progress above.
+ * Timer number ranges. Script timers come first, followed by one timer per stream, two per HTTP
+ * request and two per unary call.
  */
 const STREAM_TIMERS = 5_000;
 const HTTP_TIMERS = 8_000;
 const CALL_TIMERS = 10_000;
-/** The Go client's own limit on a request. */
+/** The Go client's request size limit. */
 const SEND_BYTES_MAX = 2 << 20;
 
 const endpointsOf = ({ found, endpoints }: RunnerState): readonly string[] => found ?? endpoints;
 
-/** A size that a flag of 3.6 sets. */
+/** Returns the size limit set by a 3.6 flag. */
 function limitOf({ flags }: RunnerState, name: string): number | undefined {
   const bytes = flags[name];
   return typeof bytes === 'bigint' && bytes > 0n ? Number(bytes) : undefined;
@@ -55,7 +56,7 @@ function tooLarge(
   };
 }
 
-/** Works on the state of one step; lives no longer than it. */
+/** Operates on the state of a single step and must not outlive it. */
 export class Transport {
   readonly #state: RunnerState;
   readonly #now: SimTime;
@@ -74,7 +75,7 @@ export class Transport {
     this.#enqueue = enqueue;
   }
 
-  /** Starts what an ask needs. */
+  /** Starts the calls that an I/O request needs. */
   begin(ask: IoRequest): void {
     const s = this.#state;
     if (ask.type === 'call')
@@ -89,7 +90,7 @@ export class Transport {
       for (const endpoint of ask.endpoints) this.startCall(0, ask.method, ask.body, [endpoint], 0);
   }
 
-  /** Starts a call whose end comes through `next`. */
+  /** Starts a call whose result is delivered through `next`. */
   startLane({ lane, method, body, manner }: Extract<Operation, { readonly type: 'call' }>): void {
     const { destination, pinned } = this.#state;
     const endpoints = endpointsOf(this.#state);
@@ -104,7 +105,10 @@ export class Transport {
     );
   }
 
-  /** Starts a unary call. @param lane see {@link UnaryCall} */
+  /**
+   * Starts a unary call.
+   * @param lane See {@link UnaryCall}.
+   */
   startCall(
     lane: number,
     method: string,
@@ -137,7 +141,7 @@ export class Transport {
     this.#carryOut({ type: 'attempt', call });
   }
 
-  /** How the side is let in that a call goes to. */
+  /** Returns the credentials for the cluster that a call goes to. */
   #access({ manner }: UnaryCall): Pick<RunnerState, 'token' | 'offer'> {
     const { destination } = this.#state;
     return manner?.side === 'destination' && destination !== undefined ? destination : this.#state;
@@ -190,7 +194,7 @@ export class Transport {
     else s.gathered = [...s.gathered, answer];
   }
 
-  /** A timer fired, the script's own included. */
+  /** Handles a timer, including the script's own timers. */
   onTimer(timer: number): void {
     const s = this.#state;
     if (timer >= CALL_TIMERS) {
@@ -209,7 +213,7 @@ export class Transport {
     if (stream !== undefined) this.openStream({ ...stream, refused: 0 });
   }
 
-  /** Something happened on a call. */
+  /** Handles an event on a call. */
   onCall(number: number, event: CallEvent): void {
     const s = this.#state;
     const call = s.calls.find((c) => c.attempt === number);
@@ -230,7 +234,7 @@ export class Transport {
     });
   }
 
-  /** Opens a stream, or opens it again. */
+  /** Opens or reopens a stream. */
   openStream(stream: Stream): void {
     const s = this.#state;
     const call = s.nextCall++;
@@ -240,7 +244,7 @@ export class Transport {
       stream.fixed ?? endpointsOf(s)[stream.index % endpointsOf(s).length] ?? '',
     );
     s.streams = [...s.streams.filter((x) => x.stream !== stream.stream), { ...stream, call }];
-    // etcdctl's watches ask for a leader; its keep-alives do not.
+    // etcdctl's watches require a leader, but its keep-alives do not.
     const needs = stream.method === WatchService.Watch.path ? { requireLeader: true } : {};
     this.#emit({
       type: 'open',
@@ -265,7 +269,10 @@ export class Transport {
     this.#state.streams = this.#state.streams.filter((x) => x !== stream);
   }
 
-  /** A stream has no deadline: its client dials on, endpoint after endpoint, with a pause after each round. */
+  /**
+   * Tries the next endpoint. A stream has no deadline, so the client keeps redialing, with a pause
+   * after each round.
+   */
   #onRefused(stream: Stream): void {
     const count = stream.fixed === undefined ? endpointsOf(this.#state).length : 1;
     const moved = {
@@ -279,7 +286,6 @@ export class Transport {
     this.#emit({ type: 'timer', timer: STREAM_TIMERS + stream.stream, afterMicros: REDIAL_MICROS });
   }
 
-  /** Sends an HTTP request. */
   request(request: number, of: HttpRequest): void {
     const s = this.#state;
     const open = s.requests.find((r) => r.request === request);

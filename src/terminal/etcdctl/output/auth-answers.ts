@@ -1,4 +1,4 @@
-/** What the commands of users, roles and authentication share. */
+/** Helpers shared by the user, role and auth commands. */
 
 import type { ResponseHeader } from '#etcd/api/gen/rpc.ts';
 import { goQuote } from '#base/text/go-quote.ts';
@@ -11,7 +11,10 @@ import {
 } from '#terminal/etcdctl/output/display.ts';
 import { Exit, fail, type ScriptContext } from '#terminal/etcdctl/script.ts';
 
-/** A change without a result: its sentence, its JSON, or its header. */
+/**
+ * Prints the response to a change that returns no data: a sentence, JSON or the header, depending
+ * on the format.
+ */
 export function printDone(
   ctx: ScriptContext,
   type: string,
@@ -40,13 +43,13 @@ export function printNames(
   } else printRest(ctx, format, `etcdserverpb.${type}`, r);
 }
 
-/** Exactly so many arguments, or the command ends with its text. */
+/** Returns the arguments, or fails with `text` unless there are exactly `count`. */
 export function exactly(ctx: ScriptContext, count: number, text: string): readonly string[] {
   if (ctx.args.length !== count) fail(Exit.BadArgs, text);
   return ctx.args;
 }
 
-/** A command below a group. */
+/** Defines a subcommand. */
 export const leaf = (
   name: string,
   use: string,
@@ -60,7 +63,7 @@ export const leaf = (
   flags,
   run,
 });
-/** A group of commands. */
+/** Defines a command group. */
 export const group = (name: string, short: string, children: readonly Command[]): Command => ({
   name,
   use: '<subcommand>',

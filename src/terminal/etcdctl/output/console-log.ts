@@ -1,4 +1,4 @@
-/** Lines of the log that etcdutl writes to its standard error, in zap's console form. */
+/** etcdutl's log lines on stderr, in zap's console format. */
 
 import { calendar } from '#terminal/text/dates.ts';
 import type { ScriptContext } from '#terminal/etcdctl/script.ts';
@@ -10,7 +10,7 @@ const shown = (value: Value): string =>
     ? `[${value.map((one) => JSON.stringify(one)).join(',')}]`
     : JSON.stringify(value);
 
-/** @param place file and line in etcd's source, as the real one names them */
+/** @param place The etcd source file and line that the real tool reports. */
 export function logLine(
   ctx: ScriptContext,
   place: string,

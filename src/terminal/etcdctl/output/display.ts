@@ -1,4 +1,4 @@
-/** The output formats (`-w`) and what all printers share. */
+/** Output formats (`-w`) and shared printing helpers. */
 
 import { goQuoteBytes } from '#base/text/go-quote.ts';
 import { concatBytes, utf8, type Bytes } from '#base/bytes.ts';
@@ -19,7 +19,7 @@ import { isFrom } from '#base/etcd-version.ts';
 
 export type Format = 'simple' | 'json' | 'fields' | 'table' | 'protobuf';
 
-/** The format that was asked for; an unknown one ends the command. */
+/** Returns the requested format. Exits the command if it is unknown. */
 export function outputFormat(ctx: ScriptContext): Format {
   const name = flagString(ctx, 'write-out');
   switch (name) {
@@ -34,7 +34,7 @@ export function outputFormat(ctx: ScriptContext): Format {
   }
 }
 
-/** Ends the command: its result has no such format. */
+/** Exits the command because it does not support the format. */
 export const notSupported = (format: Format): never =>
   fail(Exit.BadFeature, `${format} not supported as output format`);
 
@@ -43,9 +43,9 @@ const RESPONSES: ReadonlyMap<string, MessageCodec<unknown>> = new Map(
 );
 
 /**
- * What no printer of its own takes: a response in protobuf's binary form, without a newline; any other format ends the
- * command.
- * @param type full name of the response message, `etcdserverpb.PutResponse`
+ * Handles formats without a dedicated printer. Prints binary protobuf without a newline, and exits
+ * the command for any other format.
+ * @param type Full name of the response message, such as `etcdserverpb.PutResponse`.
  */
 export function printRest(
   ctx: ScriptContext,
@@ -65,18 +65,18 @@ export const printJson = (ctx: ScriptContext, value: Json): void =>
 export const printMessage = (ctx: ScriptContext, type: string, message: object): void =>
   printJson(ctx, messageJson(type, message, ctx.start.profile !== '3.4.23'));
 
-/** A key or a value and a newline, raw or in hex. */
+/** Prints a key or value on one line, raw or in hex. */
 export function printBytes(ctx: ScriptContext, bytes: Bytes): void {
   ctx.stdout(flagBool(ctx, 'hex') ? `${hexBytes(bytes)}\n` : concatBytes([bytes, utf8('\n')]));
 }
 
-/** Key and value on a line each. */
+/** Prints a key and its value on separate lines. */
 export function printKv(ctx: ScriptContext, kv: KeyValue, valueOnly = false): void {
   if (!valueOnly) printBytes(ctx, kv.key);
   printBytes(ctx, kv.value);
 }
 
-/** `"Name" : value` lines. */
+/** Prints a `"Name" : value` line. */
 export const field = (
   ctx: ScriptContext,
   name: string,
@@ -86,7 +86,7 @@ export const field = (
 const hasHexFields = (ctx: ScriptContext): boolean =>
   flagBool(ctx, 'hex') && isFrom(ctx.start.profile, '3.6');
 
-/** The id of a member or cluster, and that of a lease: from 3.6 on `--hex` acts on them. */
+/** Prints a member or cluster ID. Since 3.6, `--hex` applies to these and to lease IDs. */
 export const idField = (ctx: ScriptContext, name: string, id: bigint): void =>
   field(ctx, name, hasHexFields(ctx) ? hexId(id) : id);
 export const leaseField = (ctx: ScriptContext, name: string, id: bigint): void =>
@@ -100,7 +100,10 @@ export function printHeader(ctx: ScriptContext, h: ResponseHeader | undefined): 
   field(ctx, 'RaftTerm', h?.raftTerm ?? 0n);
 }
 
-/** A key-value in fields. @param prefix `Prev` before the names of a previous one */
+/**
+ * Prints a key-value pair in fields format.
+ * @param prefix `Prev` for a previous key-value pair.
+ */
 export function printKvFields(ctx: ScriptContext, prefix: string, kv: KeyValue): void {
   field(ctx, `${prefix}Key`, goQuoteBytes(kv.key));
   field(ctx, `${prefix}CreateRevision`, kv.createRevision);
@@ -112,7 +115,7 @@ export function printKvFields(ctx: ScriptContext, prefix: string, kv: KeyValue):
 
 export const eventName = (event: Event): string => (event.type === 1 ? 'DELETE' : 'PUT');
 
-/** The header's fields, flattened into a JSON object as Go's embedding does. */
+/** Returns the header's fields for flattening into a JSON object, like an embedded Go struct. */
 export function headerEntries(
   h: ResponseHeader | undefined,
 ): readonly (readonly [string, Json | undefined])[] {

@@ -1,4 +1,4 @@
-/** Values as Go prints them: encoding/json, %x of ids, human sizes. */
+/** Formats values like Go: encoding/json, `%x` IDs and human-readable sizes. */
 
 import { toHex, type Bytes } from '#base/bytes.ts';
 import { MESSAGES } from '#etcd/api/gen/schema.ts';
@@ -6,18 +6,18 @@ import { base64 } from '#base/text/base64.ts';
 import { goJsonString } from '#etcd/api/json/encode.ts';
 import type { FieldSchema } from '#etcd/api/schema.ts';
 
-/** Bytes as etcdctl's --hex prints them: `\x66\x6f`. */
+/** Formats bytes like etcdctl's --hex: `\x66\x6f`. */
 export const hexBytes = (bytes: Bytes): string => toHex(bytes).replace(/../g, '\\x$&');
 
-/** An unsigned id as %x prints it. */
+/** Formats an unsigned ID like `%x`. */
 export const hexId = (id: bigint): string => id.toString(16);
-/** A lease id as %016x prints it. */
+/** Formats a lease ID like `%016x`. */
 export const leaseHex = (id: bigint): string =>
   id < 0n ? `-${(-id).toString(16).padStart(15, '0')}` : id.toString(16).padStart(16, '0');
 
 const SIZE_UNITS = ['B', 'kB', 'MB', 'GB', 'TB', 'PB', 'EB'];
 
-/** Bytes with decimal units, two digits below ten: `20 kB`, `3.0 MB`. */
+/** Formats a size in decimal units, with one decimal place below 10: `20 kB`, `3.0 MB`. */
 export function humanSize(bytes: bigint): string {
   const value = Number(bytes);
   if (value < 10) return `${value} B`;
@@ -29,13 +29,13 @@ export function humanSize(bytes: bigint): string {
   return `${scaled < 10 ? scaled.toFixed(1) : roundHalfEven(scaled)} ${SIZE_UNITS[exponent] ?? ''}`;
 }
 
-/** Go's %.0f: a half goes to the even neighbour, so 20480 bytes are 20 kB. */
+/** Rounds half to even like Go's `%.0f`, so that 20480 bytes is 20 kB. */
 function roundHalfEven(value: number): number {
   const low = Math.floor(value);
   return value - low === 0.5 ? low + (low % 2) : Math.round(value);
 }
 
-/** A JSON value with the order of keys kept and numbers of any size. */
+/** A JSON value with ordered keys and arbitrarily large integers. */
 export type Json = string | number | bigint | boolean | null | readonly Json[] | JsonObject;
 export class JsonObject {
   readonly entries: readonly (readonly [string, Json])[];
@@ -43,13 +43,13 @@ export class JsonObject {
     this.entries = entries;
   }
 }
-/** Builds an object; entries of undefined are left out. */
+/** Builds an object, omitting undefined entries. */
 export const jsonObject = (
   ...entries: readonly (readonly [string, Json | undefined])[]
 ): JsonObject =>
   new JsonObject(entries.flatMap(([k, v]) => (v === undefined ? [] : [[k, v] as const])));
 
-/** Prints as Go's encoding/json does: no blanks, `<`, `>` and `&` escaped. */
+/** Serializes like Go's encoding/json: no whitespace, and `<`, `>` and `&` escaped. */
 export function goJson(value: Json): string {
   if (value === null) return 'null';
   if (typeof value === 'string') return goJsonString(value);
@@ -62,10 +62,10 @@ export function goJson(value: Json): string {
 const pascal = (name: string): string => `${name.slice(0, 1).toUpperCase()}${name.slice(1)}`;
 
 /**
- * A message as Go's encoding/json prints etcd's generated structs: zero fields left out, bytes in base64, enums as
- * numbers, a union as an object of its Go names.
- * @param message a generated message of that type
- * @param isNewer 3.5 writes the cases of a union as the .proto files name them
+ * Converts a message as Go's encoding/json does for etcd's generated structs. Zero fields are
+ * omitted, bytes are base64, enums are numbers, and a oneof is an object with Go field names.
+ * @param message A generated message of the given type.
+ * @param isNewer Whether to use the .proto names for oneof cases, as 3.5 does.
  */
 export function messageJson(type: string, message: object, isNewer = false): JsonObject {
   const values: ReadonlyMap<string, unknown> = new Map(Object.entries(message));
@@ -100,7 +100,7 @@ function unionJson(
   ]);
 }
 
-/** Undefined for a zero value. */
+/** Converts a field, returning undefined for a zero value. */
 function fieldJson(field: FieldSchema, value: unknown, isNewer: boolean): Json | undefined {
   if (field.repeated === true)
     return Array.isArray(value) && value.length > 0

@@ -1,4 +1,4 @@
-/** Printers of the key-value responses, also for those inside a transaction. */
+/** Printers for key-value responses, including those inside a transaction. */
 
 import type {
   DeleteRangeResponse,

@@ -1,12 +1,15 @@
 /**
- * The progress bar of etcdctl's checks: ` 30 / 60 Booooom      !  50.00% 00m30s`, written over itself; without a
- * terminal's width it has no bar.
+ * The progress bar of `etcdctl check`, redrawn in place: ` 30 / 60 Booooom ! 50.00% 00m30s`.
+ * Without a terminal width, only the numbers are shown.
  */
 
 import type { ScriptContext } from '#terminal/etcdctl/script.ts';
 import { isFrom } from '#base/etcd-version.ts';
 
-/** Draws the bar. @param passed seconds since the first of the things that are counted; none if seconds are counted */
+/**
+ * Draws the bar.
+ * @param passed Elapsed seconds. Omit it if `done` itself counts seconds.
+ */
 export function showBar(ctx: ScriptContext, done: number, total: number, passed?: number): void {
   const { profile, columns } = ctx.start;
   if (isFrom(profile, '3.6')) ctx.stderr(arrowLine(done, total, passed ?? done, columns));
@@ -25,7 +28,10 @@ export function endBar(ctx: ScriptContext): void {
 
 const COLUMNS_WITHOUT_TERMINAL = 100;
 
-/** The bar of 3.6: `30 / 60 [---->_____] 50.00% 1 p/s`. Without a terminal one state follows the other. */
+/**
+ * Formats the 3.6 bar: `30 / 60 [---->_____] 50.00% 1 p/s`. Without a terminal, updates are
+ * appended rather than redrawn.
+ */
 export function arrowLine(done: number, total: number, passed: number, columns: number): string {
   const before = `${done} / ${total} [`;
   const after = `] ${((100 * done) / total).toFixed(2)}% ${done === 0 || passed === 0 ? '?' : Math.round(done / passed)} p/s`;
@@ -40,9 +46,9 @@ const BAR_COLUMNS_MIN = 4;
 const twoDigits = (n: number): string => String(n).padStart(2, '0');
 
 /**
- * One state of the bar, beginning with a carriage return.
- * @param done seconds that are over, of `total`
- * @param columns width of the terminal, 0 for none
+ * Formats the bar, starting with a carriage return.
+ * @param done Elapsed seconds, out of `total`.
+ * @param columns Terminal width, or 0 without a terminal.
  */
 export function barLine(done: number, total: number, columns: number): string {
   const left = total - done;
@@ -57,7 +63,10 @@ export function barLine(done: number, total: number, columns: number): string {
   return line({ counter, percent, time }, done / total, columns);
 }
 
-/** The same of things that are counted. @param passed seconds since the first */
+/**
+ * Formats the bar for a count of items.
+ * @param passed Elapsed seconds.
+ */
 function countLine(done: number, total: number, passed: number, columns: number): string {
   const counter = ` ${done} / ${total} `;
   const percent = `${((100 * done) / total).toFixed(2).padStart(7)}%`;

@@ -1,4 +1,7 @@
-/** snapshot status and restore, of etcdctl up to 3.4 and of etcdutl: they need no member, only files. */
+/**
+ * The offline snapshot status and restore commands of etcdutl and older etcdctl releases. They work
+ * on files and need no member.
+ */
 
 import type { LaunchMember } from '#terminal/launch.ts';
 import { isFrom } from '#base/etcd-version.ts';
@@ -21,7 +24,7 @@ import {
 } from '#terminal/etcdctl/script.ts';
 import { table } from '#terminal/etcdctl/output/table.ts';
 
-/** Says what a file holds, in the format that was asked for. */
+/** Prints a snapshot file's status in the requested format. */
 export function* status(ctx: ScriptContext): Script {
   const [path] = ctx.args;
   if (path === undefined || ctx.args.length !== 1)
@@ -77,7 +80,7 @@ export function* status(ctx: ScriptContext): Script {
   return exit();
 }
 
-/** `etcdutl hashkv`: what HashKV of a running member says, of a file. */
+/** Implements `etcdutl hashkv`, the offline equivalent of HashKV. */
 export function* hashFile(ctx: ScriptContext): Script {
   const [path] = ctx.args;
   if (path === undefined || ctx.args.length !== 1)
@@ -114,7 +117,6 @@ export function* hashFile(ctx: ScriptContext): Script {
   return exit();
 }
 
-/** Flags of restore. */
 export const RESTORE_FLAGS: readonly FlagSpec[] = [
   {
     name: 'data-dir',
@@ -155,7 +157,7 @@ export const RESTORE_FLAGS: readonly FlagSpec[] = [
   },
 ];
 
-/** From 3.5 on. */
+/** Added in 3.5. */
 export const NEWER_RESTORE_FLAGS: readonly FlagSpec[] = [
   {
     name: 'bump-revision',
@@ -178,7 +180,8 @@ export const NEWER_RESTORE_FLAGS: readonly FlagSpec[] = [
 ];
 
 /**
- * The members that `name=url,name=url` names, in the order of their first mention; URLs that are none end the command.
+ * Parses `name=url,name=url` into members, in order of first mention. Exits the command if a URL is
+ * invalid.
  */
 function parseCluster(text: string): readonly LaunchMember[] {
   const urls = new Map<string, string[]>();
@@ -196,7 +199,7 @@ function checked(urls: readonly string[]): readonly string[] {
   return problem === undefined ? urls.toSorted() : fail(Exit.Error, problem);
 }
 
-/** Makes a data directory of a snapshot; a member that is started on it belongs to a new cluster. */
+/** Restores a snapshot to a data directory. A member started on it belongs to a new cluster. */
 export function* restore(ctx: ScriptContext): Script {
   const [snapshot] = ctx.args;
   if (snapshot === undefined || ctx.args.length !== 1)
@@ -231,7 +234,7 @@ export function* restore(ctx: ScriptContext): Script {
   return answer.type === 'refused' ? fail(Exit.Error, answer.message) : exit();
 }
 
-/** What the log says of a restore, as far as it came. */
+/** Logs the restore steps that were reached. */
 function tellOfRestore(
   ctx: ScriptContext,
   answer: RestoreAnswer,
@@ -271,7 +274,7 @@ function tellOfRestore(
   logLine(ctx, 'snapshot/v3_snapshot.go:293', 'restored snapshot', places);
 }
 
-/** How much of the address space etcdutl keeps for a database. */
+/** The address space that etcdutl reserves for a database. */
 const MAP_BYTES = 10 * 1024 ** 3;
-/** Revisions are plain numbers here, with room for a billion more. */
+/** Revisions are JS numbers here, so this leaves room for a billion more. */
 const BUMP_MAX = 2n ** 52n;

@@ -1,6 +1,6 @@
 /**
- * What `snapshot save` logs, with `ETCD_CLIENT_DEBUG=info`. Deviation: every line has the time at which the command
- * began.
+ * Log output of `snapshot save` with `ETCD_CLIENT_DEBUG=info`. Deviation: every line uses the
+ * command's start time.
  */
 
 import { logsSteps, stampOf } from '#terminal/etcdctl/connection/client-log.ts';

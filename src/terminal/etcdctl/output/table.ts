@@ -1,6 +1,6 @@
-/** Tables as etcdctl draws them: upper-case centred headers, cells aligned to the right. */
+/** Tables in etcdctl's style, with centered uppercase headers and right-aligned cells. */
 
-/** Columns that a text takes in a terminal: wide East Asian characters take two. */
+/** Returns the terminal width of a string. Wide East Asian characters take two columns. */
 function displayWidth(text: string): number {
   let width = 0;
   for (const ch of text)
@@ -13,17 +13,17 @@ function displayWidth(text: string): number {
   return width;
 }
 
-/** A cell that is wider goes on below, where it has blanks. */
+/** Wider cells wrap at spaces. */
 const CELL_WIDTH = 30;
 
 /**
- * Breaks a text at blanks so that the lines differ least from the width: the sum of the squares of what they lack is
- * the smallest. The last one is free.
+ * Wraps text at spaces, minimizing the sum of squared unused width per line. The last line has no
+ * cost.
  */
 function wrapped(text: string): readonly string[] {
   const words = text.split(' ');
   const width = Math.max(CELL_WIDTH, ...words.map(displayWidth));
-  // From the last word on: the best way to go on with a line that begins there.
+  // The best wrapping that starts at each word, computed from the last word backward.
   const best: { readonly cost: number; readonly lines: readonly string[] }[] = [];
   for (let i = words.length - 1; i >= 0; i--) {
     const rest = words.slice(i).join(' ');
@@ -41,7 +41,7 @@ function wrapped(text: string): readonly string[] {
   return best[0]?.lines ?? [text];
 }
 
-/** @param header already in upper case */
+/** @param header Column titles, already uppercase. */
 export function table(header: readonly string[], rows: readonly (readonly string[])[]): string {
   const cells = rows.map((row) =>
     row.map((text) => (displayWidth(text) > CELL_WIDTH ? wrapped(text) : [text])),

@@ -1,4 +1,4 @@
-/** Printers of watch responses. */
+/** Printers for watch responses. */
 
 import { ResponseHeader, type WatchResponse } from '#etcd/api/gen/rpc.ts';
 import {

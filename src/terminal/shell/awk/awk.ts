@@ -1,4 +1,4 @@
-/** awk as POSIX has it. */
+/** Implements POSIX awk. */
 
 import { AwkMachine } from '#terminal/shell/awk/machine.ts';
 import { AwkMemory, type AwkArray } from '#terminal/shell/awk/memory.ts';

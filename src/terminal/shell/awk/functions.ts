@@ -1,4 +1,4 @@
-/** awk's own functions, as far as they need nothing but their arguments. */
+/** Built-in awk functions that depend only on their arguments. */
 
 import { numberOf, textOf, type AwkValue } from '#terminal/shell/awk/values.ts';
 import { regexOf } from '#terminal/shell/regex/regex.ts';
@@ -32,7 +32,10 @@ export const PLAIN_FUNCTIONS: Readonly<Record<string, Plain>> = {
   strtonum: (a) => (/^\s*0[xX]/.test(textOf(a)) ? Number.parseInt(textOf(a), 16) : numberOf(a)),
 };
 
-/** `sub` and `gsub`: the changed text and how often. `&` in what is put there is what was found. */
+/**
+ * Implements `sub` and `gsub`, returning the new text and the replacement count. `&` in the
+ * replacement is the matched text.
+ */
 export function substituted(
   source: string,
   by: string,
@@ -51,7 +54,10 @@ export function substituted(
   return { text: changed, count };
 }
 
-/** gawk's `gensub`, in which `\1` is a group. @param how `g`, or the number of the match */
+/**
+ * Implements gawk's `gensub`, where `\1` refers to a group.
+ * @param how `g`, or the number of the match to replace.
+ */
 export function generallySubstituted(
   source: string,
   by: string,

@@ -1,4 +1,4 @@
-/** Runs an awk program line by line. */
+/** The awk interpreter. */
 
 import {
   generallySubstituted,
@@ -30,24 +30,24 @@ import { regexOf } from '#terminal/shell/regex/regex.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { formatDate } from '#terminal/text/dates.ts';
 
-/** What ends a loop, a function or a line's rules. */
+/** Control flow that exits a loop, a function or the rules for the current record. */
 type Leave =
   | { readonly type: 'next' | 'break' | 'continue' }
   | { readonly type: 'return'; readonly value: AwkValue }
   | undefined;
 
-/** Thrown, since `exit` may stand in a function within an expression. */
+/** Thrown because `exit` can occur in a function called from inside an expression. */
 class AwkExit extends Error {}
 
-/** Rounds of loops and calls of functions: one program holds up everything else. */
+/** Limit on loop iterations and function calls, since a running program blocks everything else. */
 const STEPS_MAX = 5_000_000;
 const DEPTH_MAX = 200;
 const SECONDS_MAX = 1e12;
 
-/** Mutable; lives as long as the program runs. */
+/** Interpreter state for one run of a program. */
 export class AwkMachine<W> {
   readonly #program: AwkProgram;
-  /** The present Unix time. */
+  /** Returns the current Unix time. */
   readonly #seconds: () => number;
   readonly #memory: AwkMemory;
   readonly #streams: AwkStreams<W>;
@@ -70,7 +70,7 @@ export class AwkMachine<W> {
     this.#seconds = seconds;
   }
 
-  /** The whole program; gives its exit code. */
+  /** Runs the program and returns its exit code. */
   *run(): Task<number, W> {
     const { rules } = this.#program;
     let goesOn = (yield* this.#rules('BEGIN')) && rules.some((rule) => rule.when !== 'BEGIN');
@@ -83,7 +83,10 @@ export class AwkMachine<W> {
     return this.#code;
   }
 
-  /** Those of a record, unless `special`. @returns false after `exit` */
+  /**
+   * Runs the `special` rules, or the per-record rules if it is undefined. Returns false after
+   * `exit`.
+   */
   *#rules(special: 'BEGIN' | 'END' | undefined): Task<boolean, W> {
     try {
       for (const rule of this.#program.rules) {
@@ -224,7 +227,8 @@ export class AwkMachine<W> {
       case 'item': {
         const array = this.#memory.array(node.name);
         const key = yield* this.#key(node.index);
-        if (!array.has(key)) array.set(key, undefined); // looking makes it, as awk's `in` can tell
+        // Reading an element creates it, which `in` can observe.
+        if (!array.has(key)) array.set(key, undefined);
         return array.get(key);
       }
       case 'field': {
@@ -276,7 +280,7 @@ export class AwkMachine<W> {
     }
   }
 
-  /** The index of `a[i++] += 1` is worked out once. */
+  /** Resolves the index up front, so that `a[i++] += 1` evaluates it only once. */
   *#settled(to: AwkPlace): Task<AwkPlace, W> {
     return to.type === 'item'
       ? { ...to, index: [{ type: 'string', value: yield* this.#key(to.index) }] }
@@ -328,7 +332,7 @@ export class AwkMachine<W> {
     return holds === true ? 1 : 0;
   }
 
-  /** An expression to match: written between slashes, or a text. */
+  /** Returns the pattern source of a regex literal or a string expression. */
   *#source(node: AwkExpression | undefined): Task<string, W> {
     if (node === undefined) return '';
     return node.type === 'match' ? node.source : textOf(yield* this.#value(node));
@@ -353,7 +357,7 @@ export class AwkMachine<W> {
         const text = textOf(yield* this.#value(first));
         const separator =
           third === undefined ? textOf(this.#memory.plain('FS')) : yield* this.#source(third);
-        // Between slashes one character is an expression too.
+        // In a regex literal, even a single character is a pattern.
         const pieces = split(
           text,
           third?.type === 'match' && /^[. ]$/.test(separator) ? `(${separator})` : separator,
@@ -421,7 +425,7 @@ export class AwkMachine<W> {
       case 'srand':
         this.#random = Math.trunc(numberOf((yield* this.#value(first)) ?? this.#seconds())) || 1;
         return 0;
-      case 'rand': // a run repeats itself exactly
+      case 'rand': // deterministic, so that runs are reproducible
         this.#random = (this.#random * 1_103_515_245 + 12_345) % 2_147_483_648;
         return this.#random / 2_147_483_648;
       default: {
@@ -459,7 +463,7 @@ export class AwkMachine<W> {
       return leave?.type === 'return' ? leave.value : undefined;
     } finally {
       this.#memory.locals = before;
-      // A name that had no value becomes the array that the function made of it.
+      // An unset variable passed as an argument becomes an array if the function used it as one.
       for (const [i, arg] of args.entries()) {
         const made = locals.get(parameters[i] ?? '');
         if (arg.type === 'variable' && made instanceof Map)

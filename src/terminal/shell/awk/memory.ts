@@ -1,4 +1,4 @@
-/** The variables of an awk program, and the record with its fields. */
+/** The variables of an awk program, including the current record and its fields. */
 
 import { trouble, unescape } from '#terminal/shell/awk/tokens.ts';
 import {
@@ -13,7 +13,7 @@ export type AwkArray = Map<string, AwkValue>;
 
 const FIELDS_MAX = 10_000;
 
-/** Mutable; lives as long as the program runs. */
+/** Variable storage for one run of a program. */
 export class AwkMemory {
   readonly globals = new Map<string, AwkValue | AwkArray>([
     ['OFS', ' '],
@@ -23,7 +23,7 @@ export class AwkMemory {
     ['FNR', 0],
     ['SUBSEP', '\u001c'],
   ]);
-  /** Those of the function that runs. */
+  /** Local variables of the current function. */
   locals: Map<string, AwkValue | AwkArray> | undefined;
   line = '';
   fields: AwkValue[] = [];
@@ -62,14 +62,16 @@ export class AwkMemory {
     return made;
   }
 
-  /** Does `name=value` of the command line. @returns whether it is one */
+  /**
+   * Applies a `name=value` command-line assignment. Returns false if the word is not an assignment.
+   */
   define(word: string): boolean {
     const [, name, value = ''] = /^([A-Za-z_]\w*)=(.*)$/s.exec(word) ?? [];
     if (name !== undefined) this.globals.set(name, fromExternal(unescape(value)));
     return name !== undefined;
   }
 
-  /** @param variable has the format of fractions */
+  /** @param variable The variable that holds the format for non-integers. */
   text(value: AwkValue, variable = 'CONVFMT'): string {
     const form =
       typeof value === 'number' && !Number.isInteger(value) ? this.plain(variable) : undefined;

@@ -1,8 +1,8 @@
-/** The language of awk, as POSIX has it. */
+/** Parser for POSIX awk. */
 
 import { awkTokens, KEYWORDS, trouble, type AwkToken } from '#terminal/shell/awk/tokens.ts';
 
-/** What can be assigned to. */
+/** An assignment target. */
 export type AwkPlace =
   | { readonly type: 'variable'; readonly name: string }
   | { readonly type: 'item'; readonly name: string; readonly index: readonly AwkExpression[] }
@@ -42,7 +42,7 @@ export type AwkExpression =
     }
   | { readonly type: 'call'; readonly name: string; readonly args: readonly AwkExpression[] };
 
-/** Where `print` goes: a file, or the input of a command. */
+/** Destination of `print`: a file or a command's stdin. */
 export interface AwkTarget {
   readonly kind: '>' | '>>' | '|';
   readonly name: AwkExpression;
@@ -62,7 +62,7 @@ export type AwkStatement =
       readonly yes: AwkStatement;
       readonly no: AwkStatement | undefined;
     }
-  /** `first` runs before the test is looked at for the first time. */
+  /** If `first` is set, the body runs once before the test (`do … while`). */
   | {
       readonly type: 'while';
       readonly test: AwkExpression;
@@ -86,9 +86,9 @@ export type AwkStatement =
 
 export interface AwkRule {
   readonly when: 'BEGIN' | 'END' | AwkExpression | undefined;
-  /** The last line of a range `from, to`. */
+  /** The end pattern of a range `from, to`. */
   readonly until: AwkExpression | undefined;
-  /** Undefined prints the line. */
+  /** If undefined, the rule prints the record. */
   readonly body: AwkStatement | undefined;
 }
 
@@ -104,7 +104,7 @@ export interface AwkProgram {
 
 const DEPTH_MAX = 100;
 const ASSIGNING = new Set(['=', '+=', '-=', '*=', '/=', '%=', '^=']);
-/** From the loosest to the tightest; a blank stands for two values side by side. */
+/** Operators from lowest to highest precedence. A space represents concatenation. */
 const LEVELS: readonly (readonly string[])[] = [
   ['||'],
   ['&&'],
@@ -123,7 +123,7 @@ class Parser {
   readonly #tokens: readonly AwkToken[];
   #at = 0;
   #depth = 0;
-  /** In the arguments of `print`, where `>` names a file. */
+  /** True inside the arguments of `print`, where `>` is a redirection. */
   #isPrinting = false;
 
   constructor(tokens: readonly AwkToken[]) {
@@ -211,7 +211,7 @@ class Parser {
     return { parameters, body: this.#statement() };
   }
 
-  /** What follows `if (…)`, `else` and the like: perhaps on the next line. */
+  /** Parses the body of `if`, `else` or a loop, which may start on the next line. */
   #inner(): AwkStatement {
     this.#lines();
     return this.#take(';') ? { type: 'block', body: [] } : this.#statement();
@@ -302,7 +302,8 @@ class Parser {
     this.#isPrinting = true;
     let args: AwkExpression[] = [];
     const start = this.#at;
-    // `print (a, b)` is a list; in `print (a) b` the brackets belong to the first value.
+    // `print (a, b)` is an argument list, but in `print (a) b` the parentheses belong to the first
+    // value.
     if (this.#take('(')) {
       args = this.#list(')');
       if (!this.#isAtEnd()) {
@@ -329,7 +330,7 @@ class Parser {
     return value ?? { type: 'number', value: 0 };
   }
 
-  /** Values up to a closing bracket, within which `>` compares. */
+  /** Parses expressions up to a closing bracket. Inside the brackets, `>` is a comparison. */
   #list(end: string): AwkExpression[] {
     const before = this.#isPrinting;
     this.#isPrinting = false;
@@ -391,7 +392,7 @@ class Parser {
     }
   }
 
-  /** Whether a value stands beside the one before it. A sign there is an operator. */
+  /** Returns whether the token starts a concatenated operand. A sign here is a binary operator. */
   #beginsValue(token: AwkToken): boolean {
     if (token.type === 'operator') return ['$', '(', '++', '--'].includes(token.text);
     return token.type !== 'name' || !KEYWORDS.has(token.text);
@@ -466,12 +467,12 @@ class Parser {
     return this.#token?.type === 'name' || this.#is('$') ? placeOf(this.#primary()) : undefined;
   }
 
-  /** What follows a `$`: `$i++` adds to the field, `$-1` is none. */
+  /** Parses the operand of `$`. `$i++` increments the field, and `$-1` is an invalid field. */
   #signed(): AwkExpression {
     return this.#take('-') ? { type: 'minus', of: this.#primary() } : this.#primary();
   }
 
-  /** `(a)`, or `(a, b) in c`. */
+  /** Parses `(a)` or `(a, b) in c`. */
   #group(): AwkExpression {
     const values = this.#list(')');
     const [first] = values;

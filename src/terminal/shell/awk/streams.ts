@@ -1,4 +1,7 @@
-/** What an awk program reads and writes: its input, files and commands. A command runs as a whole, not beside it. */
+/**
+ * I/O for awk: the main input, files and commands. Commands run to completion rather than
+ * concurrently.
+ */
 
 import type { AwkMemory } from '#terminal/shell/awk/memory.ts';
 import type { AwkTarget } from '#terminal/shell/awk/parse.ts';
@@ -13,10 +16,10 @@ import type { Task } from '#terminal/shell/task.ts';
 import { openInputs } from '#terminal/shell/tools/inputs.ts';
 import { bytesOfText, textOfBytes } from '#base/bytes.ts';
 
-/** Lines as they come; for other records the input is read to its end first. */
+/** Record reader. Streams lines, but reads the entire input first for any other separator. */
 class Records {
   readonly #pipe: Pipe;
-  /** The next one last. */
+  /** Buffered records, in reverse order. */
   #ahead: string[] = [];
 
   constructor(pipe: Pipe) {
@@ -34,18 +37,21 @@ class Records {
   }
 }
 
-/** Mutable; lives as long as the program runs. */
+/** Open streams for one run of a program. */
 export class AwkStreams<W> {
   readonly #frame: ExecContext<W>;
   readonly #memory: AwkMemory;
-  /** Files and assignments that are not reached yet. */
+  /** Remaining file and assignment operands. */
   readonly #operands: string[];
   #input: Records | undefined;
   readonly #read = new Map<string, { readonly records: Records; readonly code: number }>();
   readonly #files = new Map<string, Sink>();
-  /** What commands get when they are closed. */
+  /** Buffered input for each command, delivered when the command is closed. */
   readonly #commands = new Map<string, string>();
-  /** Texts for one place in a row are one write: each write to a file is a change of the world. */
+  /**
+   * Consecutive writes to one sink are merged, because each file write changes the simulator's
+   * state.
+   */
   #held: { readonly sink: Sink; text: string } | undefined;
   lacksInput = false;
 
@@ -80,7 +86,7 @@ export class AwkStreams<W> {
     }
   }
 
-  /** The next record of a file or a command; -1 if there is no such file. */
+  /** Returns the next record of a file or command, or -1 if the file does not exist. */
   *read(kind: '<' | '|', name: string): Task<string | undefined | -1, W> {
     yield* this.flush();
     const opened = this.#read.get(name) ?? (yield* this.#open(kind, name));
@@ -135,7 +141,9 @@ export class AwkStreams<W> {
     if (held !== undefined) yield* print(this.#with({ stdout: held.sink }), held.text);
   }
 
-  /** Gives the exit code of a command. A file is begun anew by its next use. */
+  /**
+   * Closes a stream and returns the command's exit code. A closed file is reopened on its next use.
+   */
   *close(name: string): Task<number, W> {
     yield* this.flush();
     const [text, code] = [this.#commands.get(name), this.#read.get(name)?.code];

@@ -1,4 +1,4 @@
-/** The words of an awk program. */
+/** Tokenizer for awk. */
 
 import { textOfBytes } from '#base/bytes.ts';
 import { mergeRawBytes } from '#base/text/byte-escapes.ts';
@@ -6,7 +6,7 @@ import { CommandError } from '#terminal/shell/command-error.ts';
 
 export interface AwkToken {
   readonly type: 'number' | 'string' | 'match' | 'name' | 'call' | 'operator';
-  /** Of a string what it means, of a match its source; a new line is the operator `\n`. */
+  /** The unescaped value of a string, or the source of a regex. A newline is an operator token. */
   readonly text: string;
 }
 
@@ -15,7 +15,7 @@ export const trouble = (message: string): CommandError => new CommandError(`awk:
 const TOKEN =
   /(\d+\.?\d*(?:[eE][+-]?\d+)?|\.\d+(?:[eE][+-]?\d+)?)|([A-Za-z_]\w*)(\(?)|(&&|\|\||==|!=|<=|>=|>>|\+\+|--|\*\*=?|[-+*/%^]=|!~|[-+*/%^<>=!~$(){}[\],;?:|])/y;
 
-/** After these a `/` divides. */
+/** Returns whether a `/` after this token means division. */
 const endsValue = (token: AwkToken | undefined): boolean =>
   token !== undefined &&
   (token.type === 'operator'
@@ -67,7 +67,7 @@ export function awkTokens(text: string): readonly AwkToken[] {
   return out;
 }
 
-/** Where a string or a match ends; within `[…]` a `/` is one of the characters. */
+/** Finds the end of a string or regex literal. Inside `[…]`, `/` is an ordinary character. */
 function closing(text: string, start: number, quote: string): number {
   let isInSet = false;
   for (let at = start + 1; at < text.length && text[at] !== '\n'; at++) {
@@ -92,7 +92,7 @@ const ESCAPES: Readonly<Record<string, string>> = {
   '\\': '\\',
   '/': '/',
 };
-/** An escape that is none stays, for expressions such as `"\."`. */
+/** Expands escape sequences. Unknown ones are preserved for patterns such as `"\."`. */
 export const unescape = (text: string): string =>
   mergeRawBytes(
     text.replace(

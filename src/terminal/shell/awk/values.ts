@@ -1,11 +1,11 @@
-/** Values of awk: texts, numbers, texts of the input that look like numbers, and what was never set. */
+/** awk values: strings, numbers, numeric strings and uninitialized values. */
 
 import { CommandError } from '#terminal/shell/command-error.ts';
 import { regexOf } from '#terminal/shell/regex/regex.ts';
 import { format, general } from '#terminal/shell/tools/format.ts';
 import { textOfBytes } from '#base/bytes.ts';
 
-/** A text that came from outside and looks like a number: compared as one, printed as it was. */
+/** An input string that looks like a number. It compares as a number but prints unchanged. */
 interface Numeric {
   readonly text: string;
   readonly number: number;
@@ -15,7 +15,7 @@ export type AwkValue = string | number | Numeric | undefined;
 
 const NUMBER = /^\s*[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][-+]?\d+)?\s*$/;
 
-/** What a text of the input, of `-v` or of `split` is. */
+/** Converts a string from the input, `-v` or `split` to an awk value. */
 export const fromExternal = (text: string): AwkValue =>
   NUMBER.test(text) ? { text, number: Number(text) } : text;
 
@@ -33,7 +33,7 @@ export function textOf(value: AwkValue): string {
 export const isTrue = (value: AwkValue): boolean =>
   typeof value === 'string' ? value !== '' : numberOf(value) !== 0;
 
-/** Numbers by size, anything else as text. */
+/** Compares numbers numerically and everything else as strings. */
 export function compare(a: AwkValue, b: AwkValue): number {
   if (typeof a !== 'string' && typeof b !== 'string') return numberOf(a) - numberOf(b);
   const [x, y] = [textOf(a), textOf(b)];
@@ -59,7 +59,7 @@ export function calculate(operator: string, a: number, b: number): number {
   }
 }
 
-/** `printf` and `sprintf`: whole numbers of numbers that are none. */
+/** Implements `printf` and `sprintf`. Integer conversions truncate fractional values. */
 export function formatted(values: readonly AwkValue[]): string {
   const [first, ...rest] = values;
   const text = textOf(first);
@@ -83,7 +83,8 @@ export function formatted(values: readonly AwkValue[]): string {
 }
 
 /**
- * Cuts a text as `FS` says: one blank stands for any blanks, one other character for itself, more for an expression.
+ * Splits by the rules of `FS`: a single space matches any run of whitespace, any other single
+ * character is literal, and anything longer is a regex.
  */
 export function split(text: string, separator: string): readonly string[] {
   if (separator === ' ') return text.match(/[^ \t\n]+/g) ?? [];

@@ -1,4 +1,4 @@
-/** `alias` and `unalias`: a word that stands for the beginning of a command. */
+/** The `alias` and `unalias` builtins. */
 
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions } from '#terminal/shell/commands/options.ts';
@@ -35,8 +35,8 @@ export const unalias: ShellCommand = function* (frame, args) {
 };
 
 /**
- * Runs a command with what its first word stands for. That word means itself there, so
- * `alias etcdctl='etcdctl -w table'` ends.
+ * Runs a command after expanding its alias. The alias is disabled while it runs, so `alias
+ * etcdctl='etcdctl -w table'` does not recurse.
  */
 export function* runAlias<W>(
   name: string,

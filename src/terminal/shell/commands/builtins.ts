@@ -1,4 +1,4 @@
-/** Commands that change the shell itself: directories, variables, control. */
+/** Builtins that affect the shell itself: directories, variables and control flow. */
 
 import { CommandError } from '#terminal/shell/command-error.ts';
 import { resolvePath, HOME } from '#terminal/file-request.ts';
@@ -88,7 +88,7 @@ const printenv: ShellCommand = function* (frame, given) {
   return lines.length < args.length ? 1 : 0;
 };
 
-/** Variables (`-v`, `-e`), files (`-G`) or words (`-W`) that begin with a text. */
+/** Lists the variables (`-v`, `-e`), files (`-G`) or words (`-W`) that start with a prefix. */
 const compgen: ShellCommand = function* (frame, args) {
   const { flags, all, rest } = readOptions('compgen', args, 'veG:W:');
   const names = [
@@ -126,7 +126,7 @@ const unset: ShellCommand = function* (frame, args) {
   return 0;
 };
 
-/** Numbers are worked out; the last one says how it went. */
+/** Evaluates arithmetic expressions. The last one determines the exit status. */
 const letNumbers: ShellCommand = function* (frame, args) {
   if (args.length === 0) throw new CommandError('let: expression expected');
   let last = 0;
@@ -146,7 +146,7 @@ const leaveLoop: ShellCommand = ({ state }, args, name) => {
   throw new BreakLoop(levels, name === 'continue');
 };
 
-/** `return` and `exit` leave even if they were given no number. */
+/** Implements `return` and `exit`, which take effect even if the argument is not a number. */
 const leave: ShellCommand = function* (frame, args, name) {
   let code: number;
   try {
@@ -170,7 +170,8 @@ const source: ShellCommand = function* (frame, args, name) {
         })
       : ({ type: 'data', data: yield* readAll(special) } as const);
   if (answer.type !== 'data') {
-    if (/(^|\/)(\.?(bashrc|profile|bash_profile|zshrc))$/.test(file)) return 0; // there is nothing to read again
+    // There is no startup file to reload.
+    if (/(^|\/)(\.?(bashrc|profile|bash_profile|zshrc))$/.test(file)) return 0;
     throw new CommandError(
       `${file}: ${answer.type === 'error' ? sentence(answer.message) : 'cannot be read'}`,
     );
@@ -215,7 +216,7 @@ const history: ShellCommand = function* (frame, args) {
   return 0;
 };
 
-/** `at NODE: etcdctl …`: the member's endpoint goes before the arguments. */
+/** Implements `at NODE: etcdctl …`, which inserts the member's endpoint before the arguments. */
 const at: ShellCommand = function* (frame, args) {
   const [first = '', ...rest] = args;
   const node = /^(.+):$/.exec(first)?.[1];

@@ -1,4 +1,4 @@
-/** Commands that are part of the shell, by name. */
+/** Registry of the commands that the shell implements. */
 
 import { BUILTINS } from '#terminal/shell/commands/builtins.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
@@ -38,7 +38,10 @@ const which = whichCommand(
   (name) => Object.hasOwn(BUILTINS, name),
 );
 
-/** Text tools and wrappers: they could be programs of their own, and are where a program of the world starts one. */
+/**
+ * Text tools and wrappers. They can also run as standalone programs when a simulated program spawns
+ * one.
+ */
 export const TOOLS: Readonly<Record<string, ShellCommand>> = {
   ...LINE_TOOLS,
   ...BYTE_TOOLS,
@@ -68,7 +71,7 @@ export const TOOLS: Readonly<Record<string, ShellCommand>> = {
   which,
   type: which,
   hash: which,
-  // `command NAME` is run by simple.ts.
+  // `command NAME` is handled in simple.ts.
   command: (frame, args, name) =>
     args[0] === '-p' || args[0] === '--'
       ? frame.command(['command', ...args.slice(1)], frame)
@@ -80,14 +83,13 @@ export const TOOLS: Readonly<Record<string, ShellCommand>> = {
   xargs,
 };
 
-/** What changes the shell itself, and members, whom only the terminal can start. */
+/** Builtins that modify the shell, plus `etcd`, since only the terminal can start members. */
 export const SHELL_COMMANDS: Readonly<Record<string, ShellCommand>> = {
   ...BUILTINS,
   ...JOB_COMMANDS,
   etcd: etcdCommand,
 };
 
-/** The command of a name. */
 export function findCommand(name: string): ShellCommand | undefined {
   if (Object.hasOwn(SHELL_COMMANDS, name)) return SHELL_COMMANDS[name];
   return Object.hasOwn(TOOLS, name) ? TOOLS[name] : undefined;

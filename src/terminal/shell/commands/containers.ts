@@ -1,5 +1,6 @@
 /**
- * docker, podman, crictl and kubectl: commands in containers run here, as if inside; everything else explains itself.
+ * Stand-ins for docker, podman, crictl and kubectl. Commands meant for a container run directly in
+ * this shell, and other subcommands print an explanation.
  */
 
 import { unsupported } from '#terminal/shell/commands/options.ts';
@@ -9,13 +10,13 @@ import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { printError, type ExecContext, print } from '#terminal/shell/exec-context.ts';
 import type { Task } from '#terminal/shell/task.ts';
 
-/** Options that take a word. */
+/** Options that take a value. */
 const VALUES = (
   '-e --env -u --user -w --workdir --name -p --publish -v --volume --network --net --mount -h --hostname --ip --entrypoint -l --restart -n --namespace ' +
   '-c --container -f --filter --context --kubeconfig -o --output --selector --label --log-driver --log-opt --cpus --memory -m --runtime-endpoint -r'
 ).split(' ');
 
-/** Skips options before the inner command; `withValue` are those that take a word. */
+/** Skips the options before the inner command. `withValue` lists those that take a value. */
 function withoutOptions(args: readonly string[], withValue: readonly string[]): readonly string[] {
   let i = 0;
   for (let arg = args[i]; arg?.startsWith('-') === true && arg !== '--'; arg = args[i])
@@ -23,7 +24,10 @@ function withoutOptions(args: readonly string[], withValue: readonly string[]): 
   return args.slice(args[i] === '--' ? i + 1 : i);
 }
 
-/** `docker run -d IMAGE etcd …`: beside the shell, its log in a file with the container's name. */
+/**
+ * Implements `docker run -d IMAGE etcd …` as a background job that logs to a file named after the
+ * container.
+ */
 function* detached<W>(
   frame: ExecContext<W>,
   options: readonly string[],
@@ -44,7 +48,10 @@ function* detached<W>(
 
 const isDetach = (word: string): boolean => word === '--detach' || /^-[it]*d[it]*$/.test(word);
 
-/** What a script that looks for a container of etcd is to go on with; undefined where somebody only looks. */
+/**
+ * Returns a container name for scripts that look up the etcd container, or undefined for a
+ * human-readable listing.
+ */
 function found(verb: string, after: readonly string[]): string | undefined {
   if (verb === 'ps' || verb === 'container')
     return after.some((word) => /^-\w*q/.test(word) || word === '--quiet') ? 'etcd' : undefined;
@@ -62,8 +69,8 @@ function found(verb: string, after: readonly string[]): string | undefined {
 }
 
 /**
- * `docker exec X etcdctl …`, `kubectl -n NS exec X -- etcdctl …`, `docker run IMAGE etcd …`: the command itself runs,
- * as if inside.
+ * Handles `docker exec X etcdctl …`, `kubectl -n NS exec X -- etcdctl …` and `docker run IMAGE etcd
+ * …` by running the inner command directly.
  */
 const containers: ShellCommand = function* (frame, words, name) {
   const [verb = '', ...after] = withoutOptions(
@@ -72,7 +79,8 @@ const containers: ShellCommand = function* (frame, words, name) {
   );
   if (verb === 'exec') {
     const inside = withoutOptions(after, VALUES);
-    // A search that found nothing, as in `docker exec $(docker ps …) etcdctl`, leaves out the container.
+    // The container name is missing if a lookup printed nothing, as in `docker exec $(docker ps …)
+    // etcdctl`.
     const rest =
       /(^|\/)(etcdctl|etcdutl|sh|bash)$/.test(inside[0] ?? '') && inside[1] !== '--'
         ? inside

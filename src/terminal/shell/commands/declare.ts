@@ -1,4 +1,6 @@
-/** Commands that declare variables. Arrays are declared before these run (`words/assign.ts`). */
+/**
+ * Builtins that declare variables. Arrays are declared before these run (see `words/assign.ts`).
+ */
 
 import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
@@ -20,7 +22,7 @@ import { quoteWord } from '#base/text/shell-quote.ts';
 
 export const NAME = /^[A-Za-z_][A-Za-z0-9_]*$/;
 
-/** What `declare -p` and `declare -f` print. */
+/** Returns the output of `declare -p` or `declare -f`. */
 function declarationOf<W>(
   state: ShellState<W>,
   name: string,
@@ -38,7 +40,10 @@ function declarationOf<W>(
   return `declare -${array.named ? 'A' : 'a'}${array.isInteger ? 'i' : ''}${array.fixed ? 'r' : ''} ${name}=(${Array.from(array.items, ([key, item]) => `[${key}]=${quote(item)}`).join(' ')})`;
 }
 
-/** `export`, `readonly`, `declare`, `local`: names and values; what bash could do with them beyond that is left out. */
+/**
+ * Implements `export`, `readonly`, `declare` and `local` for names and values. Bash's other
+ * features are not supported.
+ */
 export const exportNames: ShellCommand = function* (frame, args, name) {
   const { state } = frame;
   const { flags, rest: words } = readOptions(name, args, 'aAfFginprxlut');
@@ -82,7 +87,10 @@ export const exportNames: ShellCommand = function* (frame, args, name) {
   return 0;
 };
 
-/** @param name of the command @param word `NAME` or `NAME=value` */
+/**
+ * @param name The command name.
+ * @param word `NAME` or `NAME=value`.
+ */
 function declareOne<W>(
   frame: ExecContext<W>,
   name: string,

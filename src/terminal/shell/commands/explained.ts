@@ -1,6 +1,6 @@
 /**
- * Commands of tutorials for which there is nothing to do here. Each says why in a sentence; that is all that a learner
- * needs to go on.
+ * Stubs for tutorial commands that do not apply here. Each prints a one-line explanation so that
+ * the learner can continue.
  */
 
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
@@ -8,7 +8,10 @@ import { printError } from '#terminal/shell/exec-context.ts';
 
 export const THERE = 'etcd, etcdctl and etcdutl are here already';
 
-/** Names, the sentence (after `NAME: `), and the exit code: 0 where a script can go on as if it were done. */
+/**
+ * Command names, the message (after `NAME: `) and the exit code, which is 0 if a script can safely
+ * continue.
+ */
 const SENTENCES: readonly (readonly [string, string, 0 | 1])[] = [
   ['unzip zip', `nothing to unpack: ${THERE}`, 0],
   ['mkfifo', 'there are no named pipes here: use `|`, `<( )` or a file', 1],

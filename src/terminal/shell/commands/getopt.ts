@@ -1,4 +1,4 @@
-/** `getopt` of util-linux: arguments put in order and quoted, for `eval set --`. */
+/** Implements util-linux `getopt`, which reorders and quotes arguments for `eval set --`. */
 
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions } from '#terminal/shell/commands/options.ts';

@@ -1,4 +1,4 @@
-/** Jobs: `jobs`, `fg`, `bg`, `wait`, `kill`, `disown`. */
+/** Job control: `jobs`, `fg`, `bg`, `wait`, `kill` and `disown`. */
 
 import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
@@ -45,7 +45,7 @@ const fg: ShellCommand = function* (frame, args) {
   if (job === undefined) throw new CommandError(`fg: ${args[0] ?? 'current'}: no such job`);
   yield* print(frame, `${job.text}\n`);
   job.told = true;
-  // A Ctrl-C reaches the job as if it had been started here.
+  // Forward Ctrl-C to the job as if it had been started in the foreground.
   group.processes.set(`job ${job.number}`, (signal) =>
     shared.scheduler.signal(job.group, signal, signal === 'INT' ? 130 : 137),
   );
@@ -98,10 +98,10 @@ const wait: ShellCommand = function* (frame, args) {
   return names.length === 0 ? 0 : (last?.task.code ?? 0);
 };
 
-/** How often `wait -n` looks whether a job has ended. */
+/** Polling interval of `wait -n`. */
 const JOB_LOOKS_MICROS = 10_000;
 
-/** The `play` line that does to a member what a signal does. */
+/** Returns the `play` command equivalent to sending a signal to a member. */
 function playWords(signal: string, member: string): readonly string[] {
   if (signal === 'STOP' || signal === 'TSTP') return ['freeze', member];
   if (signal === 'CONT') return ['thaw', member];
@@ -122,7 +122,7 @@ const kill: ShellCommand = function* (frame, args) {
   if (names.length === 0)
     throw new CommandError('kill: usage: kill [-s sigspec | -signum] pid | %job …', 2);
   const signal = signalName(given, 'kill');
-  // Signal 0 only asks whether the process is there.
+  // Signal 0 only checks that the process exists.
   const isSent = given !== '0';
   let code = 0;
   for (const name of names) {

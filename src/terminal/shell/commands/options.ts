@@ -1,24 +1,25 @@
 /**
- * The one reader of options: what a command does not name here is refused. An option that is named and never read must
- * be harmless by its nature; docs/shell.md says which are, and why.
+ * The option parser shared by all commands. Undeclared options are rejected. An option that is
+ * declared but ignored must be harmless; docs/shell.md lists these and explains why.
  */
 
 import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 
 export interface Options {
-  /** By letter, or by the long name of one that has no letter. */
+  /** Keyed by letter, or by long name for options without one. */
   readonly flags: ReadonlyMap<string, string>;
-  /** Every value of an option that may come several times; `flags` has the last. */
+  /** Returns all values of a repeated option. `flags` holds only the last. */
   readonly all: (letter: string) => readonly string[];
   readonly rest: readonly string[];
 }
 
 /**
- * `-n 3 -r x` with `n:r`.
- * @param letters as getopt has them: one before `:` takes a value, one before `::` may have one glued to it. With `+`
- *   in front the options end at the first other word, as for a command that runs another
- * @param long names between blanks: `lines=n` stands for a letter, `suffix:` takes a value, `color` may have one
+ * Parses options, such as `-n 3 -r x` with the spec `n:r`.
+ * @param letters A getopt spec: `:` marks a required value and `::` an optional attached one. A
+ * leading `+` stops at the first operand, for commands that run another command.
+ * @param long Space-separated long options: `lines=n` is an alias for a letter, `suffix:` requires
+ * a value, and `color` takes an optional one.
  * @throws CommandError
  */
 export function readOptions(
@@ -82,16 +83,16 @@ export function readOptions(
   return { flags: new Map(given), all, rest: [...rest, ...args.slice(at + 1)] };
 }
 
-/** Ends a command that was asked about itself, as scripts do to see whether it is there. */
+/** Ends a command on `--help` or `--version`, which scripts use to check that it exists. */
 export class OwnHelp extends CommandError {}
 
 const needsValue = (form: string): boolean => /\w:$/.test(form);
 
-/** Refuses what the real command can do. */
+/** Creates the error for a feature that only the real command supports. */
 export const unsupported = (tool: string, what: string, instead: string): CommandError =>
   new CommandError(`${tool}: ${what} is not supported here: ${instead}`, 2);
 
-/** A command that has nothing to do here, whichever of its options it gets. */
+/** Creates a no-op command that only validates its options. */
 export const idle = (letters: string, long = ''): ShellCommand =>
   /* eslint-disable-next-line require-yield -- it waits for nothing */
   function* (_frame, args, name) {
@@ -99,7 +100,7 @@ export const idle = (letters: string, long = ''): ShellCommand =>
     return 0;
   };
 
-/** `NAME=value` words in front of a command. */
+/** Splits leading `NAME=value` assignments from a command. */
 export function splitAssignments(args: readonly string[]): {
   readonly env: Readonly<Record<string, string>>;
   readonly argv: readonly string[];

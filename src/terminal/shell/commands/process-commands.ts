@@ -1,4 +1,4 @@
-/** `ps`, `pgrep` and `pidof`: the processes of the members. Those of a shell stand in `jobs`. */
+/** `ps`, `pgrep` and `pidof`, which list member processes. Shell processes are listed by `jobs`. */
 
 import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
@@ -11,7 +11,7 @@ import { SHELL_PID } from '#terminal/shell/state.ts';
 export const membersOf = <W>(frame: ExecContext<W>): readonly MemberProcess[] =>
   frame.state.shared.host.members?.() ?? [];
 
-/** A heading and a row. Times and sizes are not measured. */
+/** Header and row formatter for each output format. Times and sizes are placeholders. */
 const FORMS = {
   user: [
     'USER         PID %CPU %MEM    VSZ   RSS TTY      STAT START   TIME COMMAND',

@@ -1,4 +1,4 @@
-/** `read`: a line of the input, cut into variables. */
+/** The `read` builtin, which splits a line of input into variables. */
 
 import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
@@ -52,7 +52,7 @@ export const read: ShellCommand = function* (frame, args) {
         .slice(0, Number(flags.get('n')))
         .join('')
     : whole;
-  // A terminal gives whole lines here: what was typed behind the characters is dropped.
+  // The terminal delivers whole lines, so typed input beyond the requested characters is dropped.
   const isCut = taken.length < whole.length;
   if (isCut && !frame.streams.typed)
     input.unread(
@@ -80,9 +80,9 @@ export const read: ShellCommand = function* (frame, args) {
 };
 
 /**
- * The fields of a line, of which the last takes all that is left. Blanks of `IFS` separate together, anything else each
- * by itself.
- * @param line its characters, each with the backslash that takes its meaning
+ * Splits a line into fields, with the remainder in the last one. A run of `IFS` whitespace is one
+ * separator, while other `IFS` characters each count separately.
+ * @param line The characters of the line, each including its escaping backslash, if any.
  */
 function fieldsOf(line: readonly string[], separators: string, count: number): readonly string[] {
   const separates = (at: number): boolean =>

@@ -1,4 +1,4 @@
-/** What scripts read their arguments and inputs with: `getopts`, `mapfile`. */
+/** The `getopts` and `mapfile` builtins. */
 
 import { readOptions } from '#terminal/shell/commands/options.ts';
 import { ShellArray } from '#terminal/shell/words/arrays.ts';
@@ -9,7 +9,7 @@ import { putArray, setVariable, variable } from '#terminal/shell/state.ts';
 import { readAll } from '#terminal/shell/streams.ts';
 import { textOfBytes } from '#base/bytes.ts';
 
-/** The next option of the arguments. Where several stand in one word, `OPTPOS` says how far it is read. */
+/** Parses the next option. `OPTPOS` tracks the position within a group of combined options. */
 export const getopts: ShellCommand = function* (frame, args) {
   const { state } = frame;
   const [letters, name, ...given] = args;
@@ -52,7 +52,7 @@ export const getopts: ShellCommand = function* (frame, args) {
   return 0;
 };
 
-/** `mapfile` and `readarray`: the lines of the input as an array. */
+/** Implements `mapfile` and `readarray`, which read input lines into an array. */
 export const mapfile: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions('mapfile', args, 'td:n:s:');
   const end = (flags.get('d') ?? '\n')[0] ?? '\0';

@@ -1,4 +1,4 @@
-/** `etcd`: a member in the foreground of a shell, or beside it with `&`. */
+/** The `etcd` command, which runs a member in the foreground or, with `&`, in the background. */
 
 import { resolvePath } from '#terminal/file-request.ts';
 import { ServerProblem } from '#terminal/etcd-flags/failure.ts';
@@ -16,7 +16,7 @@ import { printError, print, type ExecContext } from '#terminal/shell/exec-contex
 import { environment } from '#terminal/shell/state.ts';
 import { Interrupted, type Task } from '#terminal/shell/task.ts';
 
-/** Subcommands of etcd that are no members. */
+/** etcd subcommands that do not start a member. */
 const PROXIES = new Set(['gateway', 'grpc-proxy']);
 
 export const etcdCommand: ShellCommand = function* (frame, args) {
@@ -50,7 +50,7 @@ export const etcdCommand: ShellCommand = function* (frame, args) {
   }
 };
 
-/** A step that may find a problem instead. */
+/** Runs `step`, converting a `ServerProblem` into a failed start. */
 function orProblem(lines: ServerStart['lines'], step: () => Preparation): Preparation {
   try {
     return step();

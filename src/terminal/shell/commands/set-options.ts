@@ -1,4 +1,4 @@
-/** `set`, `shopt`, `umask` and `ulimit`: the shell's settings and its arguments. */
+/** The `set`, `shopt`, `umask` and `ulimit` builtins. */
 
 import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
@@ -7,7 +7,9 @@ import { printError, print } from '#terminal/shell/exec-context.ts';
 import { PLAIN_AMPERSAND } from '#terminal/shell/words/parameter.ts';
 import { quoteWord } from '#base/text/shell-quote.ts';
 
-/** Names of `-o`, and what they are called here; those without a meaning of their own are accepted. */
+/**
+ * Maps `-o` names to internal option names. Options that have no effect here are still accepted.
+ */
 const NAMES: Readonly<Record<string, string>> = {
   allexport: 'a',
   errexit: 'e',
@@ -68,7 +70,8 @@ export const setOptions: ShellCommand = function* (frame, args) {
           );
         return 0;
       }
-      if (sign === '+' && /^(?:keyword|noexec|onecmd)$/.test(name ?? '')) continue; // they are never on
+      // These options are always off.
+      if (sign === '+' && /^(?:keyword|noexec|onecmd)$/.test(name ?? '')) continue;
       const option =
         name === undefined ? letter : Object.hasOwn(NAMES, name) ? NAMES[name] : undefined;
       if (option === undefined)
@@ -96,12 +99,12 @@ const SHOPT_DONE = [
   'nocasematch',
   'nullglob',
 ];
-/** Aliases are always expanded; the others are about typing, which is the page's. */
+/** Aliases are always expanded, and the other options affect line editing, which the UI handles. */
 const SHOPT_HARMLESS =
   /^(?:expand_aliases|hist\w+|\w+hist|check\w+|\w+spell|\w*comp(?!at)\w*|autocd|huponexit|direxpand|force_fignore|mailwarn|promptvars)$/;
-/** Those that bash has on from the start. */
+/** Options that bash enables by default. */
 const SHOPT_USUAL = /^(?:extquote|globasciiranges|globskipdots|interactive_comments|sourcepath)$/;
-/** They change rare cases only: a script that sets one is told, and goes on. */
+/** Options that affect only rare cases. Setting one prints a notice, and the script continues. */
 const SHOPT_RARE =
   /^(?:compat\d\d|localvar_\w+|assoc_expand_once|cdable_vars|execfail|extdebug|gnu_errfmt|shift_verbose|varredir_close|xpg_echo)$/;
 
@@ -141,7 +144,7 @@ export const shopt: ShellCommand = function* (frame, args) {
   return changes || rest.every(isOn) ? 0 : 1;
 };
 
-/** Only remembered: files have no permissions. */
+/** Stores the mask without applying it, since files have no permissions. */
 export const umask: ShellCommand = function* (frame, args) {
   const [mask] = readOptions('umask', args, '').rest;
   const { state } = frame;
@@ -150,7 +153,7 @@ export const umask: ShellCommand = function* (frame, args) {
   return 0;
 };
 
-/** Only remembered: the machine has limits of its own. */
+/** Stores limits without applying them. The simulated machine has its own. */
 export const ulimit: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions('ulimit', args, 'SHcdefilmnqrstuvx');
   const { state } = frame;

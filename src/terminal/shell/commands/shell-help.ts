@@ -1,4 +1,4 @@
-/** What `help` prints. */
+/** Output of `help`. */
 export const SHELL_HELP = `etcdctl, etcdutl, curl, http     as in etcd's documentation; each has --help
 etcd FLAGS                       a member, until Ctrl-C; etcd --help. play kill all frees the ports of the page's own
 play …                           the world: kill, partition, slow down, let time pass; play help

@@ -1,4 +1,4 @@
-/** `trap`: what a script does when it ends or is interrupted. */
+/** The `trap` builtin and signal handling for scripts. */
 
 import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
@@ -40,15 +40,15 @@ export const signalName = (word: string, tool = 'trap'): string => {
   return name;
 };
 
-/** The exit code of what a signal ends. */
+/** Returns the exit code of a process killed by a signal. */
 export const signalCode = (name: string): number =>
   128 + Number(Object.keys(NUMBERS).find((number) => NUMBERS[number] === name) ?? 0);
 
-/** Programs know three signals; any other ends them as TERM does. */
+/** Programs support only three signals. Any other is delivered as TERM. */
 export const deliveredAs = (name: string): 'INT' | 'KILL' | 'TERM' =>
   name === 'INT' || name === 'KILL' ? name : 'TERM';
 
-/** `kill $$`. @returns whether the script was still there */
+/** Implements `kill $$`. Returns whether the script was still running. */
 export function signalScript<W>({ state }: ExecContext<W>, name: string): boolean {
   const { script } = state;
   if (script === undefined)
@@ -65,7 +65,7 @@ export function signalScript<W>({ state }: ExecContext<W>, name: string): boolea
   return true;
 }
 
-/** Between two commands of a script: the signals that it sent itself take effect. */
+/** Handles signals that a script sent to itself. Called between commands. */
 export function* takeSignals<W>(frame: ExecContext<W>): Task<void, W> {
   const { script, traps } = frame.state;
   if (script?.state !== frame.state) return;
@@ -87,7 +87,7 @@ export const trap: ShellCommand = function* (frame, args) {
     return 0;
   }
   const [text = '', ...names] = words;
-  // `trap INT` and `trap - INT` are the same.
+  // `trap INT` is equivalent to `trap - INT`.
   if (names.length === 0) traps.delete(signalName(text));
   for (const name of names.map((word) => signalName(word))) {
     if (text === '-') traps.delete(name);
@@ -99,8 +99,8 @@ export const trap: ShellCommand = function* (frame, args) {
 };
 
 /**
- * Runs a shell or a subshell to its end, and then what it trapped: a signal, and its exit in any case.
- * @param frame with its own state
+ * Runs a shell or subshell to completion, then its signal trap (if interrupted) and its EXIT trap.
+ * @param frame Must have its own state.
  */
 export function* withTraps<W>(frame: ExecContext<W>, run: () => Task<number, W>): Task<number, W> {
   const { state } = frame;
@@ -123,7 +123,8 @@ export function* withTraps<W>(frame: ExecContext<W>, run: () => Task<number, W>)
     const text = state.traps.get(name);
     state.traps.delete(name);
     if (text === undefined) continue;
-    if (interrupted !== undefined) state.group = state.shared.scheduler.newGroup('trap'); // nothing runs in the group that the signal ended
+    // Nothing can run in the interrupted group.
+    if (interrupted !== undefined) state.group = state.shared.scheduler.newGroup('trap');
     state.status = code;
     try {
       yield* frame.script(text, frame, 'trap');
@@ -136,7 +137,10 @@ export function* withTraps<W>(frame: ExecContext<W>, run: () => Task<number, W>)
   throw code === interrupted.code ? interrupted : new Interrupted(code);
 }
 
-/** Runs a text as a shell of its own, which `$$` means. @param frame with a new state */
+/**
+ * Runs a script in its own shell, which `$$` refers to.
+ * @param frame Must have a fresh state.
+ */
 export function* runScript<W>(frame: ExecContext<W>, text: string, title: string): Task<number, W> {
   const { state } = frame;
   const { group } = state;
@@ -148,14 +152,14 @@ export function* runScript<W>(frame: ExecContext<W>, text: string, title: string
     return code;
   } catch (error) {
     if (!(error instanceof Interrupted && script.hasEnded)) throw error;
-    group.interrupted = undefined; // one of its own jobs ended it: whoever started the script goes on
+    group.interrupted = undefined; // killed by one of its own jobs, so the caller continues
     return error.code;
   } finally {
     script.hasEnded = true;
   }
 }
 
-/** What `exec > >(…)` has begun ends with the script. */
+/** Ends the process substitutions started by `exec > >(…)` when the script exits. */
 function* endLasting<W>(frame: ExecContext<W>): Task<void, W> {
   for (const streams of frame.state.lasting.values()) yield* endFed(streams, frame);
 }

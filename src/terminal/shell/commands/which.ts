@@ -5,7 +5,7 @@ import { readOptions } from '#terminal/shell/commands/options.ts';
 import { printError, print } from '#terminal/shell/exec-context.ts';
 import { resolvePath } from '#terminal/file-request.ts';
 
-/** @param isOwn whether a name is a command of the shell */
+/** @param isOwn Returns whether the shell implements a command. */
 export const whichCommand = (
   isOwn: (name: string) => boolean,
   isBuiltin: (name: string) => boolean,

@@ -20,7 +20,7 @@ import { spanMicros } from '#terminal/shell/tools/span.ts';
 import { EMPTY_BYTES, textOfBytes } from '#base/bytes.ts';
 import { quoteWords } from '#base/text/shell-quote.ts';
 
-/** Runs a command that nobody waits for. */
+/** Runs a command as a disowned background job. */
 const detach = <W>(frame: ExecContext<W>, argv: readonly string[]): Task<number, W> =>
   frame.script(`(${quoteWords(['env', ...argv])} & disown)`, frame, 'sh');
 
@@ -87,14 +87,14 @@ const nohup: ShellCommand = function* (frame, given) {
   });
 };
 
-/** Priorities and buffers are not simulated. */
+/** Creates a wrapper that simply runs its command. Priorities and buffering are not simulated. */
 const passing = (letters: string, long = ''): ShellCommand =>
   function* (frame, args, name) {
     const { rest } = readOptions(name, args, `+${letters}`, long);
     return rest.length === 0 ? 0 : yield* frame.command(rest, frame);
   };
 
-/** A script ends with the command that takes its place. A terminal stays. */
+/** Runs the command and then exits the script. An interactive shell stays open. */
 const exec: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions('exec', args, '+cla:');
   const code = yield* frame.command(
@@ -154,7 +154,7 @@ function* timeout<W>(frame: ExecContext<W>, args: readonly string[]): Task<numbe
   return isLate && sent !== 'KILL' && !flags.has('preserve-status') ? 124 : task.code;
 }
 
-/** Rounds of `watch` where nobody can stop it. */
+/** Iteration limit for `watch`, for cases where it cannot be interrupted. */
 const WATCH_ROUNDS_MAX = 10_000;
 
 const watch: ShellCommand = function* (frame, args) {
@@ -184,7 +184,9 @@ const watch: ShellCommand = function* (frame, args) {
 
 const LOCK_LOOKS_MICROS = 100_000;
 
-/** `flock FILE COMMAND…`, or `flock N` for the file behind a number, until that is closed. */
+/**
+ * Implements `flock FILE COMMAND…` and `flock N`, which locks a file descriptor until it is closed.
+ */
 const flock: ShellCommand = function* (frame, args) {
   const { flags, rest: words } = readOptions(
     'flock',
@@ -228,7 +230,7 @@ const flock: ShellCommand = function* (frame, args) {
   }
 };
 
-/** `sh -c TEXT`, `sh FILE`, `sh` with a script as its input. */
+/** Implements `sh -c TEXT`, `sh FILE`, and `sh` with a script on stdin. */
 function* sh<W>(frame: ExecContext<W>, args: readonly string[], name: string): Task<number, W> {
   const { flags, all, rest } = readOptions(
     name,

@@ -1,4 +1,4 @@
-/** `xargs`: the words of the input as arguments of a command. Commands run one after the other, whatever `-P` says. */
+/** Implements `xargs`. Commands always run sequentially, regardless of `-P`. */
 
 import { readOptions } from '#terminal/shell/commands/options.ts';
 import { printError, type ExecContext } from '#terminal/shell/exec-context.ts';
@@ -12,7 +12,7 @@ import { EMPTY_BYTES, textOfBytes } from '#base/bytes.ts';
 const LONG =
   'null=0 no-run-if-empty=r max-args=n max-procs=P delimiter=d arg-file=a verbose=t replace=i';
 const ARGUMENTS_MAX = 4096;
-/** With a greater exit code it gives up: a command ended with 255, or is not there. */
+/** Any higher exit code stops xargs: a command exited with 255 or was not found. */
 const SOME_FAILED = 123;
 
 const unquoted = (word: string): string => word.replace(/"([^"]*)"|'([^']*)'|\\(.)/g, '$1$2$3');
@@ -31,7 +31,8 @@ export function* xargs<W>(frame: ExecContext<W>, args: readonly string[]): Task<
     ...frame,
     streams: { ...frame.streams, stdin: Pipe.of(EMPTY_BYTES), typed: false },
   };
-  // Only ASCII whitespace separates words: `\s` would also match a byte order mark or a no-break space in a key.
+  // Only ASCII whitespace separates words: `\s` would also match a byte order mark or a no-break
+  // space in a key.
   const wordsOf = (some: string): readonly string[] =>
     (some.match(/(?:"[^"\n]*"|'[^'\n]*'|\\.|[^ \t-\r])+/g) ?? []).map(unquoted);
   const separator = flags.has('0') ? '\0' : delimiter;

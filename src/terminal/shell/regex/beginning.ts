@@ -1,12 +1,12 @@
 /**
- * Where a match can begin, as an expression of JavaScript, whose engine passes over the rest of a text much faster
- * than steps do. It has no loops, so its work at each place is bounded.
+ * Builds a JavaScript regex that finds candidate match positions, since the native engine skips
+ * text much faster than ours. It has no loops, so the work per position is bounded.
  */
 
 import type { Step } from '#terminal/shell/regex/compile.ts';
 
 const LENGTH_MAX = 16;
-/** Alternatives as they are written, and how many more the forks further on may make of them. */
+/** Limits on the initial alternatives and on how many more later forks may add. */
 const FIRST_WAYS_MAX = 1000;
 const MORE_WAYS_MAX = 16;
 const OPTIONAL_MAX = 500;
@@ -16,7 +16,10 @@ interface Way {
   readonly step: Step;
 }
 
-/** The ways that are one character or anchor longer; itself where that cannot be told. */
+/**
+ * Extends a prefix by one character or anchor. Returns it unchanged if the continuations cannot be
+ * determined.
+ */
 function longer(way: Way, anyCase: boolean): readonly Way[] {
   const ways: Way[] = [];
   const steps = new Set([way.step]);
@@ -31,7 +34,10 @@ function longer(way: Way, anyCase: boolean): readonly Way[] {
   return ways;
 }
 
-/** The `.{0,40}` of `.{0,40}word`, with which people look into a long line. */
+/**
+ * Recognizes a leading bounded run, as in `.{0,40}word`, a common way to show context in a long
+ * line.
+ */
 function optionalRun(first: Step, anyCase: boolean): Way | undefined {
   if (
     first.type !== 'fork' ||

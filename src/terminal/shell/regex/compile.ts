@@ -1,4 +1,7 @@
-/** Reads a regular expression into steps. JavaScript's engine is left with single characters and anchors. */
+/**
+ * Compiles a regular expression into steps. JavaScript's engine is used only for single characters
+ * and anchors.
+ */
 
 import {
   characterSource,
@@ -9,15 +12,17 @@ import {
   setSource,
 } from '#terminal/shell/regex/sets.ts';
 
-/** POSIX's extended expressions; awk's, in whose sets a backslash escapes; Perl's, of `grep -P` and jq. */
+/**
+ * POSIX extended, awk (where backslash escapes work in brackets), or Perl (for `grep -P` and jq).
+ */
 export type Dialect = 'posix' | 'awk' | 'perl';
 
 export type Step =
   | { readonly type: 'end' }
   | { readonly type: 'character' | 'anchor'; readonly test: RegExp; readonly next: Step }
-  /** `next` is tried first. A loop ties its ends after it is made. */
+  /** `next` is tried first. For loops, the links are patched after creation. */
   | { readonly type: 'fork'; readonly id: number; next: Step; other: Step }
-  /** Group N lies between the marks 2N and 2N + 1; `again` is a reference to it. */
+  /** Group N spans marks 2N and 2N + 1. `again` is a backreference. */
   | { readonly type: 'mark'; readonly slot: number; readonly next: Step }
   | {
       readonly type: 'again';
@@ -32,10 +37,10 @@ export type Step =
       readonly wanted: boolean;
       readonly next: Step;
     }
-  /** `(?~…)`, for the shell's `!(…)`: any text that `inner` does not match as a whole. */
+  /** `(?~…)`, used for the shell's `!(…)`. Matches any text that `inner` does not match in full. */
   | { readonly type: 'except'; readonly inner: Step; readonly next: Step };
 
-/** A piece of an expression: makes its steps, in front of those that follow. */
+/** A subexpression, which builds its steps in front of `next`. */
 type Part = (next: Step, backwards: boolean) => Step;
 
 const END: Step = { type: 'end' };
@@ -65,7 +70,7 @@ const inRow =
 
 export class Compiled {
   readonly first: Step;
-  /** Of each group, the whole match first. */
+  /** Group names, with the whole match at index 0. */
   readonly names: (string | undefined)[] = [undefined];
   forks = 0;
   hasReferences = false;
@@ -75,7 +80,10 @@ export class Compiled {
   #at = 0;
   #parts = 0;
 
-  /** @param flags `i` and `s` @throws SyntaxError */
+  /**
+   * @param flags `i` and `s`.
+   * @throws SyntaxError
+   */
   constructor(source: string, dialect: Dialect, flags: string, backwards: boolean) {
     this.#source = source;
     this.#dialect = dialect;
@@ -107,7 +115,7 @@ export class Compiled {
       rows.map((row) => row(next, backwards)).reduceRight((other, one) => this.#fork(one, other));
   }
 
-  /** Counts within counts multiply. */
+  /** Enforces the size limit, since nested repetition counts multiply. */
   #counted(part: Part): Part {
     return (next, backwards) => {
       if (++this.#parts > PARTS_MAX) throw new SyntaxError('too big');
@@ -141,7 +149,7 @@ export class Compiled {
     const isPerl = this.#dialect === 'perl';
     const flags = this.#take(/\(\?[is]+\)/y);
     this.#flags += flags?.slice(2, -1) ?? '';
-    // GNU passes over a repetition of nothing.
+    // GNU ignores a quantifier with nothing to repeat.
     if (flags !== undefined || (!isPerl && this.#take(/[*+?]/y) !== undefined))
       return (next) => next;
     const opening = this.#take(/\((?:\?(?:[:~]|<?[=!]|P?<\w+>))?/y);

@@ -1,4 +1,7 @@
-/** Regular expressions of the shell and its tools. Of the leftmost matches POSIX takes the longest, Perl the first. */
+/**
+ * Regular expressions for the shell and its tools. Among leftmost matches, POSIX picks the longest
+ * and Perl the first.
+ */
 
 import { CommandError } from '#terminal/shell/command-error.ts';
 import { beginningOf } from '#terminal/shell/regex/beginning.ts';
@@ -12,7 +15,7 @@ export interface Span {
 }
 
 export interface Match extends Span {
-  /** The whole match first; undefined for one that took no part. */
+  /** Capture groups, with the whole match at index 0. Unmatched groups are undefined. */
   readonly groups: readonly (Span | undefined)[];
 }
 
@@ -30,7 +33,7 @@ export class Regex {
     this.#anyCase = flags.includes('i') || source.startsWith('(?i)');
   }
 
-  /** Of each group. */
+  /** Group names, by index. */
   get names(): readonly (string | undefined)[] {
     return this.#compiled.names;
   }
@@ -51,14 +54,14 @@ export class Regex {
       if (marks === undefined) return;
       const [at = 0, end = 0] = marks;
       const groups = this.names.map((_, i) => spanOf(text, marks[2 * i], marks[2 * i + 1]));
-      // POSIX finds no empty match right behind another one.
+      // POSIX does not allow an empty match directly after another match.
       if (this.#isPerl || end !== before) yield { at, text: text.slice(at, end), groups };
       before = end;
       from = end > at ? end : end + widthAt(text, end);
     }
   }
 
-  /** @param limit how many matches are replaced */
+  /** @param limit Maximum number of replacements. */
   replace(text: string, by: (match: Match) => string, limit = Infinity): string {
     let [out, from, count] = ['', 0, 0];
     for (const match of this.all(text)) {
@@ -69,7 +72,7 @@ export class Regex {
     return out + text.slice(from);
   }
 
-  /** What lies between matches that are not empty. */
+  /** Splits the text on nonempty matches. */
   split(text: string): readonly string[] {
     const pieces: string[] = [];
     let from = 0;
@@ -81,7 +84,10 @@ export class Regex {
     return [...pieces, text.slice(from)];
   }
 
-  /** The lengths of all beginnings of a text that match, ascending; of its ends, with the flag `<`. */
+  /**
+   * Returns the lengths of all matching prefixes in ascending order, or of suffixes with the `<`
+   * flag.
+   */
   lengths(text: string): readonly number[] {
     const origin = this.#backwards ? text.length : 0;
     const ends = new Search(this.#compiled, text, origin, this.#backwards).ends(
@@ -112,11 +118,14 @@ export class Regex {
 const spanOf = (text: string, at: number | undefined, end: number | undefined): Span | undefined =>
   at === undefined ? undefined : { at, text: text.slice(at, end) };
 
-/** Only to save reading them again in a loop; emptied when it is full. */
+/** Cache that avoids recompiling inside loops. Cleared when full. */
 const KNOWN = new Map<string, Regex>();
 const KNOWN_MAX = 64;
 
-/** Undefined for a source that is none. @param flags `i`: any case; `s`: Perl's dot takes a newline; `<`: backwards */
+/**
+ * Compiles a regex, or returns undefined if it is invalid.
+ * @param flags `i` ignores case, `s` lets Perl's dot match a newline, and `<` matches backward.
+ */
 export function tryRegex(source: string, dialect: Dialect, flags = ''): Regex | undefined {
   const key = `${dialect} ${flags} ${source}`;
   if (KNOWN.size >= KNOWN_MAX) KNOWN.clear();
@@ -141,7 +150,10 @@ export function regexOf(source: string, dialect: Dialect = 'posix', flags = ''):
 
 const BASIC_TOKEN = new RegExp(`${POSIX_SET.source}|\\\\?[^]`, 'g');
 
-/** A basic expression (grep, sed without -E) as an extended one: there `\(` groups and `(` is itself. */
+/**
+ * Converts a basic regex (grep, or sed without -E), where `\(` groups and `(` is literal, to an
+ * extended one.
+ */
 export function extendedOf(basic: string): string {
   const tokens = basic.match(BASIC_TOKEN) ?? [];
   const isFirst = (i: number): boolean => i === 0 || /^\\[(|]/.test(tokens[i - 1] ?? '');

@@ -1,38 +1,44 @@
 /**
- * Follows the steps of an expression through a text. It backtracks, but passes each fork only once at each place, so
- * its time is at most that of the text times the expression. References and lookarounds can take more, and no Ctrl-C
- * would reach them: all work is counted.
+ * A backtracking matcher that visits each fork at most once per position, so it runs in O(text ×
+ * pattern). Backreferences and lookarounds can take longer and Ctrl-C cannot interrupt them, so
+ * total work is capped.
  */
 
 import { CommandError } from '#terminal/shell/command-error.ts';
 import type { Compiled, Step } from '#terminal/shell/regex/compile.ts';
 
 const WORK_MAX = 40_000_000;
-/** What costs more than a step: a fork that is remembered with its groups; a search within the search, or memory. */
+/**
+ * Costs relative to one step: memoizing a fork with its groups, and starting a nested search or
+ * allocating memory.
+ */
 const HEAVY_WORK = 200;
 const INNER_WORK = 10;
 const COMPARED_PER_STEP = 16;
 
 export type Marks = readonly (number | undefined)[];
 
-/** Is told where a match ends; says whether that is enough. */
+/** Called with the end of each match. Returns true to stop searching. */
 type Accept = (end: number, marks: Marks) => boolean;
 
-/** UTF-16 units of the character at a place. */
+/** Returns the width of the character at an index, in UTF-16 code units. */
 export const widthAt = (text: string, at: number): number =>
   (text.codePointAt(at) ?? 0) > 0xffff ? 2 : 1;
 
-/** Mutable; for one match. What failed from one beginning is not tried again from the next. */
+/**
+ * State for finding one match. Paths that failed from one start position are not retried from the
+ * next.
+ */
 export class Search {
   readonly #compiled: Compiled;
   readonly #text: string;
   #origin: number;
   readonly #backwards: boolean;
   readonly #work: { done: number };
-  /** A bit for each fork at each distance from the origin. */
+  /** Visited set, with one bit per fork and offset from the origin. */
   #passed: number[] = [];
   #passedWithMarks: Set<string> | undefined;
-  /** With references: where each fork was passed last. */
+  /** The last position at which each fork was visited. Used only with backreferences. */
   #lastPlaces: number[] = [];
 
   constructor(
@@ -58,7 +64,8 @@ export class Search {
   #isFirstPass(fork: number, at: number, marks: Marks): boolean {
     const bit = Math.abs(at - this.#origin) * this.#compiled.forks + fork;
     if (this.#compiled.hasReferences) {
-      // Remembering groups is dear: it is done only where a loop may have come round without moving.
+      // Memoizing groups is expensive, so do it only when a loop may have repeated without
+      // advancing.
       const hasMoved = this.#lastPlaces[fork] !== at;
       this.#lastPlaces[fork] = at;
       if (hasMoved) return true;
@@ -81,7 +88,10 @@ export class Search {
     return new Search(this.#compiled, this.#text, at, backwards, this.#work);
   }
 
-  /** The next beginning. Beyond all that was passed, what lies before needs no memory. */
+  /**
+   * Moves to the next start position, resetting the visited set if all of it is behind that
+   * position.
+   */
   skipTo(at: number): void {
     if ((at - this.#origin) * this.#compiled.forks < 32 * this.#passed.length) return;
     this.#origin = at;
@@ -90,7 +100,7 @@ export class Search {
     this.#passedWithMarks = undefined;
   }
 
-  /** Where a reference to a group ends; undefined if the group's text does not stand there. */
+  /** Matches a backreference and returns its end position, or undefined if it does not match. */
   #afterAgain(
     { slot, anyCase }: Extract<Step, { readonly type: 'again' }>,
     at: number,
@@ -106,7 +116,7 @@ export class Search {
       : undefined;
   }
 
-  /** Every place at which a match from the origin ends. */
+  /** Returns every end position of a match from the origin. */
   ends(first: Step): ReadonlySet<number> {
     const ends = new Set<number>();
     this.follow(first, this.#origin, [], (end) => {
@@ -116,7 +126,10 @@ export class Search {
     return ends;
   }
 
-  /** @returns the marks of the match that was enough @throws CommandError */
+  /**
+   * @returns The marks of the accepted match.
+   * @throws CommandError
+   */
   follow(first: Step, from: number, given: Marks, accept: Accept): Marks | undefined {
     const text = this.#text;
     const ways = [{ step: first, at: from, marks: given }];

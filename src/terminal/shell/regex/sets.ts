@@ -1,6 +1,6 @@
-/** Bracket expressions and escapes, as sources of JavaScript expressions that match one character. */
+/** Translates bracket expressions and escapes into JavaScript patterns that match one character. */
 
-/** `[[:space:]]` and its like. */
+/** POSIX character classes, such as `[[:space:]]`. */
 const CLASSES: Readonly<Record<string, string>> = {
   alpha: 'A-Za-z',
   digit: '0-9',
@@ -17,15 +17,15 @@ const CLASSES: Readonly<Record<string, string>> = {
   word: '\\w',
 };
 
-/** A backslash is itself. A `]` that comes first belongs to the set. */
+/** A POSIX bracket expression. Backslash is literal, and a leading `]` is part of the set. */
 export const POSIX_SET = /\[\^?\]?(?:\[:\w+:\]|\[(?!:\w+:\])|[^[\]])*\]/y;
-/** That of awk and Perl, in which a backslash escapes. */
+/** An awk or Perl bracket expression, where backslash escapes. */
 export const ESCAPING_SET = /\[\^?\]?(?:\[:\w+:\]|\[(?!:\w+:\])|\\[^]|[^[\]\\])*\]/y;
 export const OCTAL = /\\[0-7]{3}/y;
 export const ESCAPE = /\\(?:x[\da-fA-F]{2}|u[\da-fA-F]{4}|c[A-Z]|0[0-7]{0,2}|[pP]\{\w+\}|[^])/uy;
 const ESCAPING_ITEM = new RegExp(`\\[:\\w+:\\]|${OCTAL.source}|${ESCAPE.source}|[^]`, 'gu');
 
-/** @param item a character, or an escape */
+/** @param item A character or an escape sequence. */
 export function characterSource(item: string): string {
   if (/^\\(?:[dDsSwWnrtfv]|[xucpP].+)$/.test(item)) return item;
   const code = /^\\[0-7]/.test(item)
@@ -43,7 +43,7 @@ export function setSource(set: string, escapes: boolean): string {
     item !== undefined && !/^(?:\[:|\\[dsw])/i.test(item);
   const sources = items.map((item, i) => {
     if (item === '-' && endsRange(items[i - 1]) && endsRange(items[i + 1])) return item;
-    if (item === '\\b') return item; // a backspace
+    if (item === '\\b') return item; // backspace
     if (!item.startsWith('[:')) return characterSource(item);
     const name = item.slice(2, -2);
     if (!Object.hasOwn(CLASSES, name)) throw new SyntaxError(item);

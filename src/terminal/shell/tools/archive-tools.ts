@@ -1,4 +1,7 @@
-/** Archives: tar, gzip, gunzip, zcat. What tutorials fetch and unpack is here already. */
+/**
+ * tar, gzip, gunzip and zcat. The binaries that tutorials download and extract are already
+ * installed.
+ */
 
 import { THERE } from '#terminal/shell/commands/explained.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
@@ -22,7 +25,7 @@ const NOTHING_TO_UNPACK = `nothing to unpack: ${THERE}`;
 const BLOCK = 512;
 const UNPACKED_BYTES_MAX = 256 << 20;
 
-/** The same bytes at every run: gzip's time is left out. */
+/** Compresses without a timestamp, so the output is deterministic. */
 const packed = (data: Bytes): Bytes => gzipSync(data, { mtime: 0 });
 
 function unpacked(tool: string, name: string, data: Bytes): Bytes {
@@ -34,7 +37,10 @@ function unpacked(tool: string, name: string, data: Bytes): Bytes {
   );
 }
 
-/** `gzip`, `gunzip` and `zcat`: a file takes the place of the other, unless `-c` or `-k` says otherwise. */
+/**
+ * Implements `gzip`, `gunzip` and `zcat`. The output replaces the input file unless `-c` or `-k` is
+ * given.
+ */
 const gzip: ShellCommand = function* (frame, args, tool) {
   const { flags, rest } = readOptions(
     tool,
@@ -87,7 +93,7 @@ interface Member {
   readonly name: string;
   readonly isFolder: boolean;
   readonly data: Bytes;
-  /** When it was packed. */
+  /** Unix time at which it was archived. */
   readonly seconds?: number;
 }
 
@@ -95,7 +101,7 @@ interface Member {
 const headerChecksum = (header: Bytes): number =>
   header.reduce((sum, byte, i) => sum + (i >= 148 && i < 156 ? 0x20 : byte), 0);
 
-/** One file of an archive, in the form of POSIX (ustar). */
+/** Encodes one archive entry in POSIX ustar format. */
 function memberBytes({ name, isFolder, data }: Member, seconds: number): Bytes {
   const full = isFolder && !name.endsWith('/') ? `${name}/` : name;
   const cut = full.length > 100 ? full.indexOf('/', full.length - 101) : -1;
@@ -147,7 +153,7 @@ function membersOf(archive: Bytes): readonly Member[] {
   return members;
 }
 
-/** A file, or a folder with all that is in it. */
+/** Collects a file, or a directory and its contents, as archive entries. */
 function* gather<W>(
   frame: ExecContext<W>,
   folder: string,
@@ -188,10 +194,10 @@ const LONG =
   'create=c extract=x get=x list=t gzip=z gunzip=z verbose=v file=f directory=C to-stdout=O absolute-names=P strip-components: ' +
   'exclude: remove-files no-same-owner=o preserve-permissions=p overwrite warning:';
 
-/** `tar` with `c`, `x` or `t`, of the files of the machine. */
+/** Implements the `c`, `x` and `t` modes of `tar`. */
 const tar: ShellCommand = function* (frame, args) {
   const [first = '', ...others] = args;
-  // The first word needs no dash.
+  // The dash is optional on the first argument.
   const {
     flags,
     all: each,
@@ -247,7 +253,8 @@ const tar: ShellCommand = function* (frame, args) {
     ? ({ type: 'data', data: yield* readAll(frame.streams.stdin) } as const)
     : yield* ask(frame, { type: 'read', path });
   if (answer.type !== 'data') {
-    // What a tutorial unpacks was never fetched; a backup that is checked has to be there.
+    // Tutorials extract archives that were never downloaded here, but listing one to verify a
+    // backup must fail if it is missing.
     if (flags.has('t'))
       throw new CommandError(`tar: ${file}: Cannot open: No such file or directory`, 2);
     yield* printError(frame, `tar: ${NOTHING_TO_UNPACK}\n`);

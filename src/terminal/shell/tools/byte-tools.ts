@@ -1,4 +1,4 @@
-/** Tools that make bytes: seq, yes, base64. */
+/** Tools that generate or encode data: seq, yes and base64. */
 
 import { CommandError } from '#terminal/shell/command-error.ts';
 import { readOptions } from '#terminal/shell/commands/options.ts';
@@ -12,11 +12,11 @@ import { textOfBytes, type Bytes } from '#base/bytes.ts';
 import { format } from '#terminal/shell/tools/format.ts';
 
 const SEQUENCE_MAX = 1_000_000;
-/** Lines that are said at a time. */
+/** Lines per write. */
 const SEQUENCE_PIECE = 1000;
 
 const seq: ShellCommand = function* (frame, args) {
-  // The options end at the first number, which may be negative.
+  // Options end at the first number, which may be negative.
   const end = args.findIndex(
     (arg, i) => /^-?[\d.]/.test(arg) && !/^-w?[sf]$/.test(args[i - 1] ?? ''),
   );
@@ -59,7 +59,7 @@ const seq: ShellCommand = function* (frame, args) {
   return 0;
 };
 
-/** Says a word again and again, until nobody listens. */
+/** Prints a line repeatedly until the reader closes the pipe. */
 const yes: ShellCommand = function* (frame, args) {
   const { rest } = readOptions('yes', args, '');
   const line = `${rest.length === 0 ? 'y' : rest.join(' ')}\n`;
@@ -75,7 +75,7 @@ const base64Tool: ShellCommand = function* (frame, args) {
   for (const { pipe } of inputs) {
     const data: Bytes = yield* readAll(pipe);
     if (flags.has('d') || flags.has('D')) {
-      // Several values in a row, as `jq -r '.kvs[].key'` gives them.
+      // Accept several concatenated values, as printed by `jq -r '.kvs[].key'`.
       for (const value of textOfBytes(data)
         .replace(flags.has('i') ? /[^A-Za-z\d+/=]/g : /\s/g, '')
         .split(/(?<==)(?!=)/)) {

@@ -1,4 +1,4 @@
-/** `bc` and `expr`: numbers for scripts. bc keeps decimals as POSIX says: a quotient has `scale` of them. */
+/** `bc` and `expr`. bc follows POSIX precision rules: a quotient has `scale` decimal places. */
 
 import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
@@ -9,14 +9,14 @@ import { readAll } from '#terminal/shell/streams.ts';
 import { openInputs } from '#terminal/shell/tools/inputs.ts';
 import { textOfBytes } from '#base/bytes.ts';
 
-/** `units` of 10 to the power of -`scale`. */
+/** The value `units` × 10^-`scale`. */
 interface Decimal {
   readonly units: bigint;
   readonly scale: number;
 }
 
 const SCALE_MAX = 1000;
-/** Digits of a power: more would take forever. */
+/** Maximum digits in the result of `^`, to bound the running time. */
 const POWER_MAX = 10_000;
 const DEPTH_MAX = 100;
 
@@ -56,7 +56,7 @@ class Bc {
     return whole(this.#variables.get(name) ?? { units: 0n, scale: 0 });
   }
 
-  /** What each statement prints. */
+  /** Yields the output of each statement. */
   *lines(): Generator<string> {
     while (this.#at < this.#tokens.length) {
       if (this.#take('\n') || this.#take(';')) continue;
@@ -207,7 +207,7 @@ class Bc {
     }
   }
 
-  /** A product with all its decimals. */
+  /** Multiplies without truncating. */
   #exact(a: Decimal, b: Decimal): Decimal {
     return { units: a.units * b.units, scale: a.scale + b.scale };
   }
@@ -251,7 +251,7 @@ class Bc {
   }
 }
 
-/** The whole part of a square root, by Newton's steps from above. */
+/** Computes the integer square root with Newton's method. */
 function rootOf(value: bigint): bigint {
   if (value < 2n) return value;
   let root = 1n << BigInt((value.toString(2).length + 1) >> 1);
@@ -286,7 +286,7 @@ const LEVELS: readonly (readonly string[])[] = [
 const wrong = (text: string): CommandError => new CommandError(`expr: ${text}`, 2);
 const isWhole = (text: string): boolean => /^-?\d+$/.test(text);
 
-/** `expr` over its words: each operator and operand is one. */
+/** Evaluator for `expr`, where each operator and operand is a separate argument. */
 class Expr {
   readonly #words: readonly string[];
   #at = 0;

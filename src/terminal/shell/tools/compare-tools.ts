@@ -1,4 +1,4 @@
-/** Tools that hold files against each other: diff, comm, join, cmp. */
+/** File comparison tools: diff, comm, join and cmp. */
 
 import { diffArrays, structuredPatch } from 'diff';
 import { CommandError } from '#terminal/shell/command-error.ts';
@@ -17,7 +17,7 @@ interface TwoFiles {
   readonly lines: readonly [readonly string[], readonly string[]];
 }
 
-/** The lines of two files; undefined if one cannot be read, which is said. */
+/** Reads the lines of two files. Prints an error and returns undefined if either is unreadable. */
 function* readBoth<W>(
   frame: ExecContext<W>,
   tool: string,
@@ -46,7 +46,7 @@ const markedLines = (text: string): readonly string[] =>
     i === all.length - 1 && !text.endsWith('\n') ? line + NO_NEWLINE : line,
   );
 
-/** `diff`: what differs; `-u` with the lines around it, `-q` only whether. */
+/** Implements `diff`. `-u` adds context, and `-q` reports only whether the files differ. */
 const diff: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions(
     'diff',
@@ -97,7 +97,7 @@ const diff: ShellCommand = function* (frame, args) {
 
 type Changes = ReturnType<typeof diffArrays<string>>;
 
-/** In the form without options. */
+/** Formats changes in diff's default format. */
 function normal(changes: Changes): string {
   let out = '';
   let [left, right] = [0, 0];
@@ -149,7 +149,10 @@ function unified<W>(frame: ExecContext<W>, { names, lines }: TwoFiles, context: 
   return `--- ${names[0]}\t${time}\n+++ ${names[1]}\t${time}\n${text.join('')}`;
 }
 
-/** `comm`: lines that only the first of two sorted files has, only the second, and both. */
+/**
+ * Implements `comm`, which lists the lines unique to each of two sorted files and those common to
+ * both.
+ */
 const comm: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions('comm', args, '123', 'nocheck-order');
   const both = yield* readBoth(frame, 'comm', rest);
@@ -179,7 +182,7 @@ const comm: ShellCommand = function* (frame, args) {
   return 0;
 };
 
-/** `join`: lines of two sorted files that have a field in common. */
+/** Implements `join`, which merges the lines of two sorted files on a common field. */
 const join: ShellCommand = function* (frame, args) {
   const { flags, all, rest } = readOptions('join', args, 't:1:2:j:a:v:', 'nocheck-order');
   const both = yield* readBoth(frame, 'join', rest);
@@ -213,7 +216,7 @@ const join: ShellCommand = function* (frame, args) {
   return 0;
 };
 
-/** `cmp`: the first byte that differs. */
+/** Implements `cmp`, which reports the first differing byte. */
 const cmp: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions('cmp', args, 's', 'silent=s quiet=s');
   const [left = '', right = '-'] = rest;

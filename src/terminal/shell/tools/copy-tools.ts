@@ -1,4 +1,4 @@
-/** Tools that copy, or put inputs together: dd, paste. */
+/** Tools that copy or merge input: dd and paste. */
 
 import { resolvePath } from '#terminal/file-request.ts';
 import { CommandError } from '#terminal/shell/command-error.ts';
@@ -37,7 +37,7 @@ function sizeOf(name: string, text: string): number {
   return Number(digits) * factor;
 }
 
-/** ` (4.1 MB, 3.9 MiB)`: scripts count the fields of this line. */
+/** Formats sizes as ` (4.1 MB, 3.9 MiB)`. Scripts depend on the number of fields in this line. */
 function roundSizes(bytes: number): string {
   const inUnit = (base: number, small: string, large: string): readonly string[] => {
     const [value, unit] = bytes < base ** 2 ? [bytes / base, small] : [bytes / base ** 2, large];
@@ -48,7 +48,7 @@ function roundSizes(bytes: number): string {
     : ` (${[...inUnit(1000, 'kB', 'MB'), ...inUnit(1024, 'KiB', 'MiB')].join(', ')})`;
 }
 
-/** @param keeps what lies behind the new bytes stays */
+/** @param keeps Whether to preserve the data after the written range. */
 function* writeAt<W>(
   frame: ExecContext<W>,
   name: string,
@@ -132,7 +132,8 @@ const dd: ShellCommand = function* (frame, args) {
 };
 
 /**
- * `paste`: lines of files side by side; `-s` those of each file in one line; each `-` takes its turn at standard input.
+ * Implements `paste`, which joins lines side by side, or each file into one line with `-s`.
+ * Multiple `-` operands read stdin in turn.
  */
 const paste: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions('paste', args, 'sd:', 'serial=s delimiters=d');

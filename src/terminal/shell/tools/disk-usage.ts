@@ -1,4 +1,4 @@
-/** `du` and `df`: the room that files take, in blocks. */
+/** `du` and `df`, which report disk usage in blocks. */
 
 import type { FolderEntry } from '#terminal/file-request.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
@@ -9,7 +9,10 @@ import { scaled, sizeOf } from '#terminal/shell/tools/size-tools.ts';
 import { isExcluded } from '#terminal/shell/words/pattern.ts';
 
 const BLOCK_BYTES = 4096;
-/** Made up, so that a script that wants gigabytes for a snapshot goes on. */
+/**
+ * An arbitrary size, large enough for scripts that check for gigabytes of free space before a
+ * snapshot.
+ */
 const DISK_BYTES = 100 * 1024 ** 3;
 
 const roomOf = (all: readonly { readonly entry: FolderEntry }[], block: number): number =>

@@ -1,4 +1,4 @@
-/** Tools that show bytes: xxd, hexdump, od, strings. */
+/** Tools that dump bytes: xxd, hexdump, od and strings. */
 
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, unsupported, type Options } from '#terminal/shell/commands/options.ts';
@@ -16,7 +16,7 @@ const lettersOf = (row: Bytes): string =>
 const pairsOf = (row: Bytes): string => toHex(row).replace(/../g, ' $&');
 const hexPlace = (at: number): string => at.toString(16).padStart(8, '0');
 
-/** @param showsAll otherwise one star stands for rows that repeat the one before */
+/** @param showsAll If false, repeated rows are collapsed into a single `*`. */
 function rows(
   data: Bytes,
   showsAll: boolean,
@@ -54,7 +54,10 @@ const xxd: Show = (data, flags) => {
   return rows(data, true, hexPlace, show, width);
 };
 
-/** Numbers of some bytes each, the lowest byte first. @param type as od has it: `x1`, `o2`, `u4` */
+/**
+ * Formats a row as little-endian integers.
+ * @param type An od type, such as `x1`, `o2` or `u4`.
+ */
 function numbersOf(row: Bytes, type: string): string {
   const [size, radix] = [Number(type.slice(1) || 4), { x: 16, o: 8 }[type.charAt(0)] ?? 10];
   const digits = (256n ** BigInt(size) - 1n).toString(radix).length;
@@ -131,7 +134,7 @@ const strings: Show = (data, flags) =>
     .flatMap((text) => (text.length >= Number(flags.get('n') ?? '4') ? [`${text}\n`] : []))
     .join('');
 
-/** @param limit the letter that says how many bytes are shown */
+/** @param limit The option letter that limits the number of bytes shown. */
 const dumping = (show: Show, letters: string, limit = ''): ShellCommand =>
   function* (frame, args, name) {
     const { flags, rest } = readOptions(

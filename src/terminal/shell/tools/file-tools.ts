@@ -1,4 +1,4 @@
-/** Tools that change files: rm, mkdir, rmdir, touch, mktemp. */
+/** Tools that modify files: rm, mkdir, rmdir, touch and mktemp. */
 
 import { CommandError } from '#terminal/shell/command-error.ts';
 import {
@@ -21,7 +21,10 @@ import type { Task } from '#terminal/shell/task.ts';
 import { EMPTY_BYTES } from '#base/bytes.ts';
 import { dateOf } from '#terminal/text/date-words.ts';
 
-/** An empty name is no file: `rm -rf "$unset"` must not mean the present folder. */
+/**
+ * Resolves a path. An empty name stays empty, so that `rm -rf "$unset"` does not target the current
+ * directory.
+ */
 export const fullPath = <W>(frame: ExecContext<W>, name: string): string =>
   name === '' ? '' : resolvePath(name, frame.state.cwd);
 
@@ -31,7 +34,7 @@ export function* ask<W>(frame: ExecContext<W>, request: PlainFileRequest): Task<
   return yield* frame.state.shared.host.file(request);
 }
 
-/** Does a request for each name; what fails is said. */
+/** Performs a request for each name and prints any errors. */
 function* each<W>(
   frame: ExecContext<W>,
   names: readonly string[],
@@ -54,7 +57,7 @@ function* agrees<W>(frame: ExecContext<W>, question: string): Task<boolean, W> {
   return /^y/i.test((yield* readLine(frame.streams.stdin))?.text ?? '');
 }
 
-/** `-i` asks, unless `-f` is given too. */
+/** Prompts for confirmation if `-i` is given without `-f`. */
 export function* isAllowed<W>(
   frame: ExecContext<W>,
   flags: Options['flags'],
@@ -111,7 +114,7 @@ const rm: ShellCommand = function* (frame, args) {
   return code;
 };
 
-/** `a`, `a/b` for `a/b`. */
+/** Returns all prefixes of a path, such as `a` and `a/b` for `a/b`. */
 const stepsTo = (name: string): readonly string[] =>
   Array.from(name.matchAll(/[^/]+/g), (part) => name.slice(0, part.index) + part[0]);
 
@@ -144,7 +147,7 @@ const mkdir: ShellCommand = function* (frame, args) {
   );
 };
 
-/** `mkdir -v` names each folder that it makes. */
+/** Implements `mkdir -v`, which prints each directory it creates. */
 function* makeAloud<W>(
   frame: ExecContext<W>,
   names: readonly string[],
@@ -160,7 +163,7 @@ function* makeAloud<W>(
   return code;
 }
 
-/** What the folder above says of a name: only there a folder has a time. */
+/** Looks up a name in its parent's listing, the only place where directories have a timestamp. */
 export function* entryOf<W>(frame: ExecContext<W>, name: string): Task<FolderEntry | undefined, W> {
   if (frame.state.shared.isOfFirstRelease === true) return undefined;
   const path = fullPath(frame, name);
@@ -170,7 +173,10 @@ export function* entryOf<W>(frame: ExecContext<W>, name: string): Task<FolderEnt
     : undefined;
 }
 
-/** Virtual µs of a date in words. @throws CommandError */
+/**
+ * Parses a date string into virtual microseconds.
+ * @throws CommandError
+ */
 export function timeOf<W>(frame: ExecContext<W>, tool: string, text: string): number {
   const { host } = frame.state.shared;
   const millis = dateOf(text, host.epochMillis() + Math.floor(host.now() / 1000));
@@ -181,7 +187,7 @@ export function timeOf<W>(frame: ExecContext<W>, tool: string, text: string): nu
   return (millis - host.epochMillis()) * 1000;
 }
 
-/** Gives a time to a folder, or to a file that was just written. */
+/** Sets the timestamp of a directory or a newly written file. */
 export function* setTime<W>(frame: ExecContext<W>, name: string, at: number): Task<void, W> {
   const entry = yield* entryOf(frame, name);
   if (entry !== undefined)
@@ -192,7 +198,7 @@ export function* setTime<W>(frame: ExecContext<W>, name: string, at: number): Ta
     );
 }
 
-/** @throws CommandError if there is no such file */
+/** @throws CommandError if the file does not exist. */
 export function* changedAt<W>(frame: ExecContext<W>, name: string): Task<number, W> {
   return (yield* walk(frame, name))[0]?.entry.changedAt ?? 0;
 }
@@ -211,7 +217,7 @@ const touch: ShellCommand = function* (frame, args) {
       ?.replace(/^(\d{8})(\d\d)(\d\d)/, '$1 $2:$3')
       .replace('.', ':');
   const other = flags.get('r');
-  // No time of access is kept.
+  // Access times are not stored.
   const isOfAccess = (flags.has('a') || /^[au]/.test(flags.get('time') ?? '')) && !flags.has('m');
   const at =
     text !== undefined
@@ -247,7 +253,10 @@ export interface Walked {
   readonly isEmpty: boolean;
 }
 
-/** Every path below a folder with what it is; folders before what is in them, unless `insideFirst`. */
+/**
+ * Lists a path and everything under it. Directories precede their contents unless `insideFirst` is
+ * set.
+ */
 export function* walk<W>(
   frame: ExecContext<W>,
   name: string,
@@ -278,7 +287,7 @@ export function* walk<W>(
   return insideFirst ? [...inside, itself] : [itself, ...inside];
 }
 
-/** The same for a tool that goes on with its next name: nothing where there is no such file, which is said. */
+/** Like `walk`, but prints an error and returns an empty list if the path does not exist. */
 export function* walkIfThere<W>(
   frame: ExecContext<W>,
   name: string,
@@ -292,7 +301,7 @@ export function* walkIfThere<W>(
   }
 }
 
-/** `mktemp`: the next name that is free. */
+/** Implements `mktemp` using the next unused sequential name. */
 const mktemp: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions('mktemp', args, 'dqup:t', 'suffix: directory=d tmpdir');
   const [template = 'tmp.XXXXXXXXXX'] = rest;
@@ -325,7 +334,7 @@ const mktemp: ShellCommand = function* (frame, args) {
   }
 };
 
-/** `readlink -f` and `realpath`: there are no links, so it is the whole path. */
+/** Implements `readlink -f` and `realpath`. There are no links, so both print the absolute path. */
 const realpath: ShellCommand = function* (frame, args, tool) {
   const { flags, rest } = readOptions(
     tool,

@@ -1,6 +1,6 @@
 /**
- * `find`: tests of names, kinds, sizes and ages, joined by and, or and brackets; `-print`, `-printf`, `-delete` and
- * `-exec`.
+ * Implements `find`: name, type, size and age tests, Boolean operators and parentheses, and
+ * `-print`, `-printf`, `-delete` and `-exec`.
  */
 
 import { CommandError } from '#terminal/shell/command-error.ts';
@@ -27,7 +27,7 @@ const SIZES: Readonly<Record<string, number>> = {
   G: 1024 ** 3,
 };
 
-/** `+5`, `-5`, `5`: more, less, exactly so many. */
+/** Parses a numeric argument: `+5` (more than), `-5` (less than) or `5` (exactly). */
 function counted(option: string, text: string): (value: number) => boolean {
   const [, sign, digits] = /^([-+]?)(\d+)$/.exec(text) ?? [];
   if (digits === undefined)
@@ -37,7 +37,10 @@ function counted(option: string, text: string): (value: number) => boolean {
     sign === '+' ? value > wanted : sign === '-' ? value < wanted : value === wanted;
 }
 
-/** What a test with a word means. @param now virtual µs */
+/**
+ * Builds a test that takes an argument.
+ * @param now Virtual time in microseconds.
+ */
 function testOf(option: string, text: string, now: number): Test | undefined {
   const name = (path: string): Test => {
     const [pattern, plain] = option.startsWith('-i')
@@ -62,7 +65,7 @@ function testOf(option: string, text: string, now: number): Test | undefined {
     case '-ctime':
     case '-mmin': {
       const holds = counted(option, text);
-      // GNU counts a minute that has begun, and a day that is over.
+      // GNU find rounds minutes up and days down.
       const begun = option === '-mmin' && !text.startsWith('-') ? 1 : 0;
       const span = option === '-mmin' ? 60_000_000 : 86_400_000_000;
       return ({ entry }) => holds(Math.floor((now - (entry.changedAt ?? 0)) / span) + begun);
@@ -78,7 +81,7 @@ function testOf(option: string, text: string, now: number): Test | undefined {
   }
 }
 
-/** An action is a test that does something. */
+/** A find expression. Actions are tests with side effects. */
 type Expression =
   | { readonly type: 'test'; readonly test: Test }
   | { readonly type: 'and' | 'or'; readonly parts: readonly Expression[] }
@@ -99,17 +102,17 @@ const EMACS: Readonly<Record<string, string>> = {
 };
 const WORDS_MAX = 1000;
 
-/** Reads the words behind the folders. */
+/** Parser for the expression that follows the starting points. */
 class Reader {
-  /** Depths, which hold wherever they stand. */
+  /** Depth limits, which apply regardless of their position. */
   readonly limits: Test[] = [];
-  /** Of `-exec … +`, which runs once with all names. */
+  /** `-exec … +` commands, each of which runs once with all matching names. */
   readonly batches: { readonly argv: readonly string[]; readonly names: string[] }[] = [];
   readonly #words: string[];
   readonly #now: number;
   #acts = false;
   #regexType = 'emacs';
-  /** Folders that are not looked into. */
+  /** Directories that are not descended into. */
   readonly pruned: string[] = [];
   /** `-quit` was reached. */
   hasQuit = false;
@@ -177,7 +180,7 @@ class Reader {
 
   #regex(flags: string): Expression {
     const text = this.#words.shift() ?? '';
-    // Emacs's are basic ones, but for `+` and `?`.
+    // Emacs syntax is basic regex syntax except for `+` and `?`.
     const basic =
       this.#regexType === 'emacs'
         ? text.replace(/\[[^\]]+\]?|\\?./g, (item) => EMACS[item] ?? item)

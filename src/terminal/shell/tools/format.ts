@@ -1,4 +1,4 @@
-/** What echo and printf print. */
+/** Output formatting for echo and printf. */
 
 import { CommandError } from '#terminal/shell/command-error.ts';
 import { decodeAnsiQuoted } from '#terminal/text/ansi-quote.ts';
@@ -19,7 +19,7 @@ const ESCAPES: Readonly<Record<string, number>> = {
   "'": 39,
 };
 
-/** Escapes as bytes, so that `\xff` is that byte. */
+/** Expands escapes to bytes, so that `\xff` is a single byte. */
 export function unescape(text: string): Bytes {
   const parts: Bytes[] = [];
   let last = 0;
@@ -37,11 +37,14 @@ export function unescape(text: string): Bytes {
   return concatBytes([...parts, bytesOfText(text.slice(last))]);
 }
 
-/** Unlike printf, echo leaves the backslash before a quote, as JSON needs it, and before a number without 0. */
+/**
+ * Unlike printf, echo keeps the backslash before a quote (which JSON needs) and before an octal
+ * number without a leading 0.
+ */
 const keepingBackslashes = (text: string): string =>
   text.replace(/\\./g, (pair) => (/["'1-7]/.test(pair) ? `\\${pair}` : pair));
 
-/** `echo` with `-n`, `-e`, `-E`. */
+/** Returns the output of `echo`, supporting `-n`, `-e` and `-E`. */
 export function echoText(args: readonly string[]): Bytes {
   const end = args.findIndex((a) => !/^-[neE]+$/.test(a));
   const flags = args.slice(0, end < 0 ? args.length : end).join('');
@@ -54,8 +57,8 @@ export function echoText(args: readonly string[]): Bytes {
 }
 
 /**
- * `printf`: the format is used again until all arguments are.
- * @param time what `%(FORMAT)T` makes of seconds
+ * Implements `printf`, reusing the format until all arguments are consumed.
+ * @param time Formats seconds for `%(FORMAT)T`.
  * @throws CommandError
  */
 export function format(
@@ -77,13 +80,14 @@ export function format(
         parts.push(utf8(time(dated, args[at++] ?? '-1')));
         continue;
       }
-      // A star takes its number from the arguments.
+      // `*` takes its value from the arguments.
       const filled = /^%[-+ '0#\d.*]+[a-zA-Z]$/.test(piece)
         ? piece.replaceAll('*', nextNumber)
         : piece;
       const match = /^%([-+ '0#]*)(?!0)(\d*)(?:\.(\d*))?([a-zA-Z%])$/.exec(filled);
       if (match === null) {
-        parts.push(...piece.split(/(?<=\\0[0-7]{2})/).map(unescape)); // in a format, the zero is one of three digits
+        // In a format, the leading zero counts as one of the three digits.
+        parts.push(...piece.split(/(?<=\\0[0-7]{2})/).map(unescape));
         continue;
       }
       const [, flags = '', width = '', precision, kind = ''] = match;
@@ -102,7 +106,7 @@ export function format(
   return concatBytes(parts);
 }
 
-/** `%#x`, `%+d` and `% d`. */
+/** Adds the prefix for `%#x`, `%+d` and `% d`. */
 const signed = (kind: string, flags: string, data: Bytes): Bytes =>
   kind === 'x' && flags.includes('#')
     ? concatBytes([utf8('0x'), data])
@@ -110,11 +114,11 @@ const signed = (kind: string, flags: string, data: Bytes): Bytes =>
       ? concatBytes([utf8(flags.includes('+') ? '+' : ' '), data])
       : data;
 
-/** As C writes it: the exponent has two digits at least. */
+/** Formats in C's scientific notation, with at least two exponent digits. */
 const scientific = (value: number, digits: number): string =>
   value.toExponential(digits).replace(/([-+])(\d)$/, '$10$2');
 
-/** `%f`: a value exactly in the middle goes to the even digit, as in C. */
+/** Implements `%f`, rounding half to even as C does. */
 function fixed(value: number, digits: number): string {
   const [, down] = new RegExp(`^(-?\\d+\\.\\d{${digits}})50*$`).exec(value.toFixed(20)) ?? [];
   return down !== undefined && /[02468]\.?$/.test(down)
@@ -122,7 +126,7 @@ function fixed(value: number, digits: number): string {
     : value.toFixed(Math.min(digits, 100));
 }
 
-/** `%g`: the shorter of both forms, without zeros at the end. */
+/** Implements `%g`: the shorter of the two notations, without trailing zeros. */
 export function general(value: number, digits: number): string {
   const exponent =
     value === 0
@@ -145,7 +149,7 @@ function convert(kind: string, arg: string, precision: string | undefined): Byte
       return unescape(arg);
     case 'q':
       if (arg === '') return utf8("''");
-      // As bash does it: a backslash before what means something.
+      // Like bash, escape special characters with backslashes.
       return bytesOfText(
         /[\0-\x1f\udc80-\udcff]/u.test(arg)
           ? `$'${escaped(arg)}'`
@@ -205,7 +209,7 @@ function numberOf(text: string): bigint {
   throw new CommandError(`printf: ${text}: invalid number`);
 }
 
-/** Half of etcd's ids are negative once they have been through `$(( ))`. */
+/** Converts to uint64. Half of all etcd IDs become negative after passing through `$(( ))`. */
 const unsigned = (text: string): bigint => BigInt.asUintN(64, numberOf(text));
 
 const WIDTH_MAX = 100_000;
@@ -214,8 +218,9 @@ function pad(data: Bytes, flags: string, width: number): Bytes {
   const missing = Math.min(width, WIDTH_MAX) - data.length;
   if (missing <= 0) return data;
   const fill = new Uint8Array(missing).fill(flags.includes('0') && !flags.includes('-') ? 48 : 32);
+  // Zero padding goes after the sign.
   if (fill[0] === 48 && data[0] === 45)
-    return concatBytes([data.subarray(0, 1), fill, data.subarray(1)]); // zeros follow the sign
+    return concatBytes([data.subarray(0, 1), fill, data.subarray(1)]);
   return flags.includes('-')
     ? concatBytes([data, new Uint8Array(missing).fill(32)])
     : concatBytes([fill, data]);

@@ -1,4 +1,4 @@
-/** What the text tools read: the named files, `-` and nothing for standard input. */
+/** Input for text tools: the named files, or stdin for `-` or no operands. */
 
 import { resolvePath } from '#terminal/file-request.ts';
 import { sentence } from '#terminal/shell/words/file-words.ts';
@@ -10,12 +10,12 @@ import type { Task } from '#terminal/shell/task.ts';
 import { textOfBytes } from '#base/bytes.ts';
 
 export interface Input {
-  /** As it was written; `-` for standard input. */
+  /** The name as typed, or `-` for stdin. */
   readonly name: string;
   readonly pipe: Pipe;
 }
 
-/** Opens them; what cannot be opened is said, and counted. */
+/** Opens the inputs, printing an error for each failure and counting them. */
 export function* openInputs<W>(
   frame: ExecContext<W>,
   tool: string,
@@ -46,7 +46,7 @@ export function* openInputs<W>(
   return { inputs, missing };
 }
 
-/** All lines of a text; a last line without a newline counts. */
+/** Splits text into lines, including an unterminated last line. */
 export function linesOf(text: string, end = '\n'): readonly string[] {
   if (text === '') return [];
   const lines = text.split(end);
@@ -54,7 +54,7 @@ export function linesOf(text: string, end = '\n'): readonly string[] {
   return lines;
 }
 
-/** All lines of all inputs. */
+/** Reads all lines from all inputs. */
 export function* readLines<W>(inputs: readonly Input[]): Task<readonly string[], W> {
   const out: string[] = [];
   for (const { pipe } of inputs)

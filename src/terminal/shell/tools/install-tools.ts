@@ -1,4 +1,6 @@
-/** `install` and `ln`. Both copy: files have no owners, permissions or links here. */
+/**
+ * Implements `install` and `ln` as copies, since files here have no owners, permissions or links.
+ */
 
 import { resolvePath } from '#terminal/file-request.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';

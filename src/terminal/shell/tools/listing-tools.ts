@@ -1,4 +1,4 @@
-/** Tools that tell about files: ls, stat. */
+/** Tools that describe files: ls and stat. */
 
 import type { FolderEntry } from '#terminal/file-request.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
@@ -12,7 +12,7 @@ import { sentence } from '#terminal/shell/words/file-words.ts';
 import { calendar, formatDate } from '#terminal/text/dates.ts';
 import { textOfBytes } from '#base/bytes.ts';
 
-/** A folder takes a block. */
+/** A directory occupies one block. */
 const roomOf = ({ folder, bytes }: FolderEntry): number => (folder ? 4096 : bytes);
 
 const ls: ShellCommand = function* (frame, args) {

@@ -1,4 +1,6 @@
-/** Tools about the machine and time: sleep, date, clear, uname, sha256sum and the like. Time is the run's. */
+/**
+ * System and time tools, such as sleep, date, clear, uname and sha256sum. All times are virtual.
+ */
 
 import { CommandError } from '#terminal/shell/command-error.ts';
 import { md5, sha1 } from '@noble/hashes/legacy.js';
@@ -32,7 +34,7 @@ const sleep: ShellCommand = function* (frame, args) {
   return 0;
 };
 
-/** Of `-I` and `--rfc-3339`, by the first letter of their word. */
+/** Formats for `-I` and `--rfc-3339`, keyed by the first letter of the precision. */
 const TIME_FORMS: Readonly<Record<string, string>> = {
   h: 'T%H%:z',
   m: 'T%R%:z',
@@ -78,7 +80,7 @@ const date: ShellCommand = function* (frame, args) {
   return 0;
 };
 
-/** `sha256sum` and its like; `-c` checks what one of them wrote. */
+/** Creates a checksum command such as `sha256sum`. `-c` verifies a checksum file. */
 const sum = (hash: (data: Bytes) => Bytes): ShellCommand =>
   function* (frame, args, tool) {
     const { flags, rest: names } = readOptions(
@@ -113,14 +115,14 @@ const sum = (hash: (data: Bytes) => Bytes): ShellCommand =>
     return code;
   };
 
-/** Says something about the machine. */
+/** Creates a command that prints one line of system information. */
 const says = (text: (flags: Options['flags']) => string, letters = '', long = ''): ShellCommand =>
   function* (frame, args, name) {
     yield* print(frame, `${text(readOptions(name, args, letters, long).flags)}\n`);
     return 0;
   };
 
-/** `nc -z HOST PORT`: whether somebody listens there. */
+/** Implements `nc -z HOST PORT`, which tests whether a port is listening. */
 const nc: ShellCommand = function* (frame, args, name) {
   const { flags, rest } = readOptions(name, args, 'zvn46w:dN');
   const [host, port] = rest;
@@ -176,7 +178,7 @@ const systemText = (flags: Options['flags']): string =>
     )
     .join(' ') || SYSTEM.s;
 
-/** There is no system log: only `-s` shows a message. */
+/** There is no system log, so messages appear only with `-s`. */
 const logger: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions(
     'logger',
@@ -194,7 +196,7 @@ const logger: ShellCommand = function* (frame, args) {
   return 0;
 };
 
-/** Of a terminal without colours, whose cursor cannot be moved. */
+/** Describes a terminal without colors or cursor movement. */
 const tput: ShellCommand = function* (frame, args) {
   const [name = ''] = readOptions('tput', args, 'T:x').rest;
   const number = { cols: frame.state.shared.host.columns || 80, lines: 24, colors: -1 }[name];
@@ -202,7 +204,7 @@ const tput: ShellCommand = function* (frame, args) {
   return 0;
 };
 
-/** The page clears its terminal at this sequence, as terminals do. */
+/** The standard escape sequence for clearing the screen, which the UI terminal honors. */
 const CLEAR = '\u001b[H\u001b[2J';
 
 export const MACHINE_TOOLS: Readonly<Record<string, ShellCommand>> = {
@@ -236,7 +238,7 @@ export const MACHINE_TOOLS: Readonly<Record<string, ShellCommand>> = {
       ),
       name,
     ),
-  // The one user may do everything, and scripts that ask want to hear that.
+  // The only user has full privileges, so report UID 0 to scripts that check for root.
   id: says(
     (flags) => (flags.has('n') ? 'you' : flags.size > 0 ? '0' : 'uid=0(you) gid=0(you)'),
     'ugGnr',

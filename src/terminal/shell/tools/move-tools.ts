@@ -26,7 +26,10 @@ const LONG =
   'target-directory=t no-target-directory=T dereference=L no-dereference=P one-file-system=x link=l symbolic-link=s ' +
   'context=Z sparse reflink no-preserve: remove-destination strip-trailing-slashes copy-contents';
 
-/** Where `cp a b` and `mv a b` put it: into a folder of that name, or under the name. */
+/**
+ * Returns the destination for `cp a b` or `mv a b`: inside `b` if it is a directory, and otherwise
+ * `b` itself.
+ */
 function* target<W>(frame: ExecContext<W>, name: string, to: string): Task<string, W> {
   const there = yield* ask(frame, { type: 'list', path: fullPath(frame, to) });
   return there.type === 'names' && there.folder ? `${to.replace(/\/$/, '')}/${lastName(name)}` : to;
@@ -59,7 +62,10 @@ function* operands<W>(
   return { from: rest.slice(0, -1), to, flags };
 }
 
-/** Whether a file may go to a path: `-n`, `-i` and `-u` keep what is there, `-b` puts it aside. */
+/**
+ * Returns whether the destination may be written. `-n`, `-i` and `-u` can keep an existing file,
+ * and `-b` backs it up.
+ */
 function* makesWay<W>(
   frame: ExecContext<W>,
   flags: Options['flags'],

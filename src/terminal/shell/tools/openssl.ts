@@ -1,6 +1,6 @@
 /**
- * `openssl x509` and `openssl verify`, as runbooks look at certificates, which `play certs` makes; and `rand` and
- * `base64`.
+ * `openssl x509` and `openssl verify`, which runbooks use to inspect certificates (created by `play
+ * certs`), plus `rand` and `base64`.
  */
 
 import { sha1 } from '@noble/hashes/legacy.js';
@@ -32,7 +32,7 @@ const nameText = ({ common, organization }: Name): string =>
     ...(common === '' ? [] : [`CN = ${common}`]),
   ].join(', ');
 
-/** `Dec 22 07:42:55 2026 GMT`. */
+/** Formats a date like `Dec 22 07:42:55 2026 GMT`. */
 function dateText(seconds: number): string {
   const c = calendar(seconds * 1000);
   return `${c.monthName} ${String(c.day).padStart(2)} ${c.hour}:${c.minute}:${c.second} ${c.year} GMT`;
@@ -60,7 +60,7 @@ function whole(c: Certificate): string {
   );
 }
 
-/** What an option prints, by its name. */
+/** Output formatters by option name. */
 const FIELDS: Readonly<Record<string, (c: Certificate) => string>> = {
   subject: (c) => `subject=${nameText(c.subject)}\n`,
   issuer: (c) => `issuer=${nameText(c.issuer)}\n`,
@@ -143,7 +143,7 @@ const ERRORS: Readonly<Partial<Record<CertificateProblem['type'], string>>> = {
   'unknown-authority': 'error 20 at 0 depth lookup: unable to get local issuer certificate',
 };
 
-/** Its options are long ones with one dash. */
+/** Parses openssl's single-dash long options. */
 const optionsOf = (args: readonly string[], names: string): Options =>
   readOptions(
     'openssl',
@@ -186,7 +186,7 @@ function* verify<W>(frame: ExecContext<W>, args: readonly string[]): Task<number
   return code;
 }
 
-/** `rand -hex 16`: what looks like chance. */
+/** Implements `openssl rand` with pseudorandom bytes. */
 function* rand<W>(frame: ExecContext<W>, args: readonly string[]): Task<number, W> {
   const { flags, rest } = optionsOf(args, 'hex base64');
   const count = Number(rest[0]);

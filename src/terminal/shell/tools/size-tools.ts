@@ -1,6 +1,4 @@
-/**
- * Tools about sizes: numfmt writes and reads them, truncate gives one to a file, split cuts a file into pieces of one.
- */
+/** Size-related tools: numfmt, truncate and split. */
 
 import { resolvePath } from '#terminal/file-request.ts';
 import { CommandError } from '#terminal/shell/command-error.ts';
@@ -20,7 +18,10 @@ const UNITS: Readonly<Record<string, number>> = {
   b: 512,
 };
 
-/** `10`, `-1`, `4K`. @throws CommandError */
+/**
+ * Parses a size such as `10`, `-1` or `4K`.
+ * @throws CommandError
+ */
 export function sizeOf(text: string): number {
   const match = /^([+-]?\d+)([kKMGb]?)$/.exec(text);
   if (match === null) throw new CommandError(`invalid number: '${text}'`);
@@ -29,7 +30,7 @@ export function sizeOf(text: string): number {
 
 const POWERS = ['', 'K', 'M', 'G', 'T', 'P', 'E'];
 
-/** Rounded up, with one decimal below 10. */
+/** Formats a human-readable size, rounded up, with one decimal place below 10. */
 export function scaled(value: number, scale: string, decimals?: number): string {
   const base = scale === 'si' ? 1000 : 1024;
   const power = POWERS.findIndex((_, i) => Math.ceil(value / base ** i) < base);
@@ -65,7 +66,7 @@ const numfmt: ShellCommand = function* (frame, args) {
   return 0;
 };
 
-/** More than the machine's files hold. */
+/** Exceeds the capacity of the simulated file system. */
 const FILE_BYTES_MAX = 64 << 20;
 
 const truncate: ShellCommand = function* (frame, args) {

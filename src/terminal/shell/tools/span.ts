@@ -1,8 +1,8 @@
-/** Spans of time as coreutils write them. */
+/** Durations in coreutils syntax. */
 
 import { parseDuration } from '#terminal/text/duration.ts';
 
-/** `5`, `1.5s`, `2m`, `1d`: microseconds, or undefined. */
+/** Parses `5`, `1.5s`, `2m` or `1d` into microseconds. Returns undefined if invalid. */
 export function spanMicros(text: string): number | undefined {
   if (/^(?:\d*\.)?\d+d$/.test(text)) return Number(text.slice(0, -1)) * 86_400_000_000;
   const parsed = parseDuration(/^(?:\d*\.)?\d+$/.test(text) ? `${text}s` : text);

@@ -1,4 +1,4 @@
-/** `wget` for the members' addresses, as images without curl use it. */
+/** Implements `wget` for member URLs, as used in images without curl. */
 
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { THERE } from '#terminal/shell/commands/explained.ts';

@@ -1,4 +1,4 @@
-/** A file as a whole: whether it is there, and writing it at once. */
+/** Helpers to check that a file exists and to write it in one operation. */
 
 import { resolvePath } from '#terminal/file-request.ts';
 import { CommandError } from '#terminal/shell/command-error.ts';

@@ -1,19 +1,18 @@
-/** `$(( … ))`: whole numbers of 64 bits, as in bash and as etcd's ids are. */
+/** Evaluates `$(( … ))` with 64-bit integers, matching bash and the size of etcd IDs. */
 
 import type { ArithmeticExpression } from 'unbash';
 
-/** What is wrong with an expression. */
 export class ArithmeticProblem extends Error {
   override readonly name = 'ArithmeticProblem';
 }
 
 export interface NumberVariables {
-  /** @param index of an item of an array */
+  /** @param index The subscript, for an array element. */
   readonly get: (name: string, index: string | undefined) => string | undefined;
   readonly set: (name: string, index: string | undefined, value: string) => void;
-  /** What a variable's value comes to, which may be an expression. */
+  /** Evaluates a variable's value, which may itself be an expression. */
   readonly worked: (text: string) => bigint;
-  /** The text of a word such as `$x` or `$(…)` in the expression, expanded before. */
+  /** Returns the already expanded text of a word such as `$x` or `$(…)`. */
   readonly word: (node: ArithmeticExpression) => string | undefined;
 }
 
@@ -46,7 +45,7 @@ export function evaluate(
   }
 }
 
-/** An expression as a text again, with its words as they were expanded. */
+/** Formats an expression as text, substituting its expanded words. */
 export function writtenOut(
   node: ArithmeticExpression,
   words: ReadonlyMap<ArithmeticExpression, string>,
@@ -81,7 +80,7 @@ function inBase(digits: string, base: number): bigint {
   return value;
 }
 
-/** By squaring, so that no step grows beyond 64 bits. */
+/** Uses exponentiation by squaring, wrapping each step to 64 bits. */
 function power(base: bigint, exponent: bigint): bigint {
   if (exponent < 0n) throw new ArithmeticProblem('exponent less than 0');
   return exponent === 0n
@@ -103,7 +102,7 @@ function numberOf(text: string, variables: NumberVariables, hops: number): bigin
   return numberOf(variables.get(name, index) ?? '', variables, hops + 1);
 }
 
-/** A variable, or an item of an array. */
+/** A variable or an array element. */
 const PLACE = /^([A-Za-z_]\w*)(?:\[(.+)\])?$/s;
 
 function assignTo(node: ArithmeticExpression, value: bigint, variables: NumberVariables): void {

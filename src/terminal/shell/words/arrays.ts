@@ -1,24 +1,24 @@
 /**
- * Arrays of the shell: those of numbers, which may have gaps, and those of names (`declare -A`). Names stand in the
- * order in which they came, where bash has that of a hash.
+ * Indexed (possibly sparse) and associative (`declare -A`) arrays. Associative keys keep insertion
+ * order, whereas bash uses hash order.
  */
 
 import { CommandError } from '#terminal/shell/command-error.ts';
 
-/** Value of one variable, or of one item, characters. */
+/** Maximum length of a variable or array element, in characters. */
 export const VALUE_LENGTH_MAX = 4 * 1024 * 1024;
-/** Items of one array. */
+/** Maximum number of elements in an array. */
 const ITEMS_MAX = 100_000;
 
-/** Mutable; owned by one shell until it has a subshell, and then copied by whoever changes it first. */
+/** A shell array. It becomes copy-on-write once it is shared with a subshell. */
 export class ShellArray {
   readonly named: boolean;
-  /** Of `declare -r` and `-i`. */
+  /** Set by `declare -r` and `-i`. */
   fixed = false;
   isInteger = false;
-  /** By index as text; those of numbers ascend. */
+  /** Elements by subscript. Indexed arrays are kept in ascending order. */
   readonly #items: Map<string, string>;
-  /** The number after the greatest; 0 of one of names. */
+  /** The highest index plus one, or 0 for an associative array. */
   #next = 0;
   #isShared = false;
 
@@ -32,12 +32,12 @@ export class ShellArray {
     return this.#items;
   }
 
-  /** Another shell sees it too from now on. */
+  /** Marks the array as shared with another shell. */
   share(): void {
     this.#isShared = true;
   }
 
-  /** The array to change: itself, or a copy if others see it. */
+  /** Returns a writable array: this one, or a copy if it is shared. */
   owned(): ShellArray {
     if (!this.#isShared) return this;
     const copy = new ShellArray(this.named, this.#items);
@@ -45,7 +45,10 @@ export class ShellArray {
     return copy;
   }
 
-  /** The index that a number means: a negative one counts from the end. @returns undefined if it is before the first */
+  /**
+   * Resolves an index, counting from the end if it is negative. Returns undefined if that is before
+   * the first element.
+   */
   keyOf(number: number): string | undefined {
     const at = number < 0 ? this.#next + number : number;
     return at < 0 ? undefined : String(at);
@@ -76,7 +79,10 @@ export class ShellArray {
     for (const left of this.#items.keys()) this.#next = Number(left) + 1;
   }
 
-  /** Items after the last. @throws CommandError */
+  /**
+   * Appends elements.
+   * @throws CommandError
+   */
   append(more: readonly string[]): void {
     for (const item of more) this.set(String(this.#next), item);
   }

@@ -1,6 +1,4 @@
-/**
- * Assignments: `a=b`, `a+=b`, arrays as wholes `a=(x [7]=y)` and by item `a[i]=x`; and the commands that declare names.
- */
+/** Assignments (`a=b`, `a+=b`, `a=(x [7]=y)` and `a[i]=x`) and declaration commands. */
 
 import { mergeRawBytes } from '#base/text/byte-escapes.ts';
 import { CommandError, EndingProblem } from '#terminal/shell/command-error.ts';
@@ -29,10 +27,10 @@ export const DECLARING: ReadonlySet<string> = new Set([
   'export',
 ]);
 
-/** Those whose names are the function's own. */
+/** Declaration commands that create function-local variables. */
 export const DECLARING_LOCALLY: ReadonlySet<string> = new Set(['declare', 'typeset', 'local']);
 
-/** In `PATH=$PATH:~/bin` the tilde counts too. */
+/** Expands an assigned value, including a tilde after a colon, as in `PATH=$PATH:~/bin`. */
 function expandAssigned<W>(frame: ExecContext<W>, word: Word): Task<string, W> {
   const withHomes = <T extends { readonly text: string; readonly value: string }>(plain: T): T =>
     plain.text.includes(':~/')
@@ -51,7 +49,7 @@ function expandAssigned<W>(frame: ExecContext<W>, word: Word): Task<string, W> {
   });
 }
 
-/** The text of a plain assignment's value. */
+/** Expands the value of a scalar assignment. */
 export function* assignedText<W>(part: Assignment, frame: ExecContext<W>): Task<string, W> {
   if (part.value.type !== 'Word')
     throw new CommandError(`${part.text}: an array is not handed to a command`);
@@ -60,7 +58,10 @@ export function* assignedText<W>(part: Assignment, frame: ExecContext<W>): Task<
   return yield* expandAssigned(frame, part.value);
 }
 
-/** Does one assignment. @param named what an array that is made by it is */
+/**
+ * Performs an assignment.
+ * @param named Whether a newly created array is associative.
+ */
 export function* assign<W>(part: Assignment, frame: ExecContext<W>, named = false): Task<void, W> {
   const { state } = frame;
   const { name, value, index, append = false } = part;
@@ -105,12 +106,12 @@ function* assignItem<W>(
 }
 
 interface Element {
-  /** Where it goes; undefined: after the last. */
+  /** The subscript, or undefined to append. */
   readonly index: string | undefined;
   readonly texts: readonly string[];
 }
 
-/** `a=(x [i]=y)`. All is expanded before anything is changed. */
+/** Performs `a=(x [i]=y)`. All elements are expanded before the array is modified. */
 function* assignArray<W>(
   name: string,
   value: ArrayValue,
@@ -144,7 +145,7 @@ function* assignArray<W>(
   putArray(frame.state, name, array);
 }
 
-/** `[i]=x` is read as the assignment that it would be behind a name. */
+/** Parses `[i]=x` as an assignment by prepending a dummy name. */
 function placedElement(text: string): { readonly index: Word; readonly value: Word } | undefined {
   const { commands, errors = [] } = parse(`_${text}`);
   const command = commands[0]?.command;
@@ -164,8 +165,8 @@ function placedElement(text: string): { readonly index: Word; readonly value: Wo
 }
 
 /**
- * Does what concerns arrays in `declare -A m=([k]=v)` and the like.
- * @returns the arguments that are left for the command; undefined if all was done
+ * Handles the array arguments of a declaration such as `declare -A m=([k]=v)`.
+ * @returns The remaining arguments, or undefined if all were handled.
  */
 export function* declareArrays<W>(
   command: Command,

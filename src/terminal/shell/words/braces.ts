@@ -1,11 +1,11 @@
-/** `{a,b}` and `{1..5}`: one word becomes several, before anything else is expanded. */
+/** Brace expansion (`{a,b}` and `{1..5}`), which runs before all other expansions. */
 
 import { CommandError } from '#terminal/shell/command-error.ts';
 import { parse, type Word } from 'unbash';
 
 const WORDS_MAX = 100_000;
 
-/** The words that a word with braces stands for; itself if there are none. */
+/** Expands the braces in a word. A word without any is returned unchanged. */
 export function expandBraces(word: Word): readonly Word[] {
   if (word.parts?.some((part) => part.type === 'BraceExpansion') !== true) return [word];
   const texts: string[] = [];
@@ -48,7 +48,7 @@ function spread(word: Word, out: string[]): void {
   }
 }
 
-/** Undefined for `{…}` that is no expansion. */
+/** Returns the alternatives, or undefined if `{…}` is not a brace expansion. */
 function alternatives(text: string): readonly string[] | undefined {
   const inner = text.slice(1, -1);
   const range = /^(-?\d+|[A-Za-z])\.\.(-?\d+|[A-Za-z])(?:\.\.(-?\d+))?$/.exec(inner);
@@ -76,7 +76,7 @@ function sequence(from: string, to: string, step: number): readonly string[] | u
   return out;
 }
 
-/** At commas that stand in no inner braces or quotes. */
+/** Splits on commas outside nested braces and quotes. */
 function splitTop(text: string): readonly string[] {
   const out: string[] = [];
   let depth = 0;

@@ -1,6 +1,6 @@
 /**
- * What looks like chance in a shell: `$RANDOM`, `/dev/urandom`. It follows from the time of the run and from what was
- * drawn before, so the same lines at the same instants of the same run draw the same.
+ * Creates the PRNG behind `$RANDOM` and `/dev/urandom`. It is seeded from the virtual time and the
+ * number of earlier draws, so the same commands at the same times in a run get the same values.
  */
 
 import { createPrng, type Prng } from '#base/prng.ts';
@@ -13,18 +13,17 @@ export function drawing<W>({ drawn, shared }: ShellState<W>): Prng {
   return createPrng(shared.host.now() * 1000 + (drawn.count % 1000), 'shell');
 }
 
-/** `$RANDOM`: 0 to 32767. */
+/** Returns `$RANDOM`, from 0 to 32767. */
 export const randomNumber = <W>(state: ShellState<W>): number => drawing(state).nextBelow(32_768);
 
-/** Files that are there without being any. */
 const DEVICES = new Set(['/dev/zero', '/dev/urandom', '/dev/random']);
 export const isDevice = (path: string): boolean => DEVICES.has(path);
 
-/** What one reader gets of a device before it ends. */
+/** Bytes that one reader gets from a device before EOF. */
 const DEVICE_BYTES_MAX = 16 * 1024 * 1024;
 const PIECE_BYTES = 4096;
 
-/** A device that is read: as much as is taken, up to a limit. */
+/** A device that generates data on demand, up to a limit. */
 export class DevicePipe extends Pipe {
   readonly #random: Prng | undefined;
   #left = DEVICE_BYTES_MAX;

@@ -1,4 +1,7 @@
-/** Expansion of words: braces, variables, `$(…)`, `$((…))`, splitting, file names. In the order of POSIX, 2.6. */
+/**
+ * Word expansion in the order of POSIX section 2.6: braces, variables, `$(…)`, `$((…))`, field
+ * splitting and pathnames.
+ */
 
 import { CommandError, EndingProblem } from '#terminal/shell/command-error.ts';
 import type { ArithmeticExpression, ParameterExpansionPart, Word, WordPart } from 'unbash';
@@ -29,15 +32,15 @@ import type { Task } from '#terminal/shell/task.ts';
 import { decodeAnsiQuoted } from '#terminal/text/ansi-quote.ts';
 import { inSingleQuotes } from '#base/text/shell-quote.ts';
 
-/** Words that one command may grow to. */
+/** Maximum number of words in an expanded command. */
 const FIELDS_MAX = 100_000;
-/** A longer word names no file: it is JSON with a bracket in it, say. */
+/** A longer word cannot be a path. It might be JSON that contains a bracket, for example. */
 const PATH_LENGTH_MAX = 4096;
 
 const isSeparatingBlank = (ch: string | undefined, separators: string): boolean =>
   ch !== undefined && ' \t\n'.includes(ch) && separators.includes(ch);
 
-/** Cuts expanded text into words. */
+/** Splits expanded text into fields. */
 class Fields {
   readonly done: PatternPiece[][] = [];
   #open: PatternPiece[] | undefined;
@@ -46,7 +49,7 @@ class Fields {
     (this.#open ??= []).push({ text, literal });
   }
 
-  /** All as one word, with blanks between the items of an array. */
+  /** Joins all fields into one word, separated by spaces. */
   joined(): readonly PatternPiece[] {
     return this.done.flatMap((field, i) =>
       i === 0 ? field : [{ text: ' ', literal: true }, ...field],
@@ -61,8 +64,8 @@ class Fields {
   }
 
   /**
-   * Text of an unquoted expansion: what separates words is in `IFS`. Blanks do so together, anything else each by
-   * itself.
+   * Splits an unquoted expansion on `IFS`. A run of whitespace is one separator, while other
+   * characters each count separately.
    */
   split(text: string, separators: string): void {
     let piece = '';
@@ -90,7 +93,7 @@ class Fields {
   }
 }
 
-/** All words of a command. */
+/** Expands all words of a command. */
 export function* expandWords<W>(frame: ExecContext<W>, words: readonly Word[]): Task<string[], W> {
   const out: string[] = [];
   for (const word of words) {
@@ -102,12 +105,12 @@ export function* expandWords<W>(frame: ExecContext<W>, words: readonly Word[]): 
   return out;
 }
 
-/** One word where no splitting takes place: an assignment, a redirection's target, `case`. */
+/** Expands a word without field splitting, as in an assignment, a redirection target or `case`. */
 export function* expandOne<W>(frame: ExecContext<W>, word: Word): Task<string, W> {
   return textOf(yield* expandPattern(frame, word));
 }
 
-/** The same with what of it is a pattern. */
+/** Like `expandOne`, but preserves which parts are patterns. */
 export function* expandPattern<W>(
   frame: ExecContext<W>,
   word: Word,
@@ -143,7 +146,9 @@ function* addWord<W>(
   }
 }
 
-/** `~` and `~/…` at the beginning of a word, and in an argument that looks like an assignment: `of=~/x`. */
+/**
+ * Expands `~` and `~/…` at the start of a word, or in an assignment-like argument such as `of=~/x`.
+ */
 function withHome<W>(
   { state }: ExecContext<W>,
   { value, text }: Pick<Word, 'value' | 'text'>,
@@ -153,10 +158,10 @@ function withHome<W>(
   return tilde.test(text) ? value.replace('~', () => variable(state, 'HOME') ?? HOME) : value;
 }
 
-/** What becomes of an expansion's text: words, a piece of a pattern, or just that text. */
+/** How an expansion's result is used: split into fields, as part of a pattern, or literally. */
 type Quoting = 'split' | 'whole' | 'quoted';
 
-/** `${!name}` where the name's value is `a[1]` or `a[@]`: the expansion of that. */
+/** Resolves an indirect `${!name}` whose value is `a[1]` or `a[@]`. */
 function direct<W>({ state }: ExecContext<W>, part: WordPart): WordPart {
   if (part.type !== 'ParameterExpansion' || part.prefix !== '!' || part.index !== undefined)
     return part;
@@ -193,7 +198,8 @@ function* addPart<W>(
     case 'Literal':
     case 'SingleQuoted':
       return fields.add(part.value);
-    case 'AnsiCQuoted': // The parser's value loses bytes that are not UTF-8. As in bash, a NUL ends the string.
+    // The parser's value loses bytes that are not UTF-8. As in bash, a NUL ends the string.
+    case 'AnsiCQuoted':
       return fields.add(decodeAnsiQuoted(part.text.slice(2, -1)).replace(/\0.*/s, ''));
     case 'DoubleQuoted':
     case 'LocaleString': {
@@ -219,12 +225,12 @@ function* addPart<W>(
         part.script === undefined ? '' : frame.stream(part.script, frame, part.operator === '>'),
       );
     case 'BraceExpansion':
-      return fields.add(part.text); // what expandBraces left is no expansion
+      return fields.add(part.text); // anything that expandBraces left is literal
     case 'SimpleExpansion':
       if (isAllArguments(part)) return putEach(frame.state.args);
       return put(specialValue(frame, part.text.slice(1)));
     case 'ParameterExpansion': {
-      // In `${user:+--user "$user"}` the quotes within say what a word is.
+      // In `${user:+--user "$user"}`, the inner quotes control splitting.
       const word = !quoted || isAllItems(part) ? takenWord(frame, part) : undefined;
       if (word !== undefined) {
         if (word.parts === undefined) put(withHome(frame, word, 'whole'));
@@ -249,7 +255,7 @@ function* addPart<W>(
   }
 }
 
-/** Within `[$chars]` and `@($a|b)` variables are expanded and quotes are taken away. */
+/** Expands variables and removes quotes inside `[$chars]` and `@($a|b)`. */
 function* addGlob<W>(
   frame: ExecContext<W>,
   glob: Extract<WordPart, { readonly type: 'Glob' | 'ExtendedGlob' }>,
@@ -267,7 +273,7 @@ function* addGlob<W>(
   addWritten(glob.text.slice(-1));
 }
 
-/** The word of `${a:+word}` or `${a:-word}`, if it is what the expansion comes to. */
+/** Returns the word of `${a:+word}` or `${a:-word}` if the expansion selects it. */
 function takenWord<W>(
   { state }: ExecContext<W>,
   { parameter, prefix, index, operation }: ParameterExpansionPart,
@@ -286,7 +292,7 @@ function takenWord<W>(
   return operation.operator.endsWith(isMissing ? '-' : '+') ? operation.operand : undefined;
 }
 
-/** Of a variable or an argument. */
+/** Returns the value of a variable or positional parameter. */
 const valueOf = <W>(state: ShellState<W>, name: string): string | undefined =>
   name === '0'
     ? state.name
@@ -311,12 +317,14 @@ function addItems(items: readonly string[], fields: Fields): void {
   }
 }
 
-/** `${a[@]}` and, for its indexes, `${!a[@]}`; `${!ETCD_@}` for names. */
+/** Matches `${a[@]}`, `${!a[@]}` (subscripts) and `${!ETCD_@}` (variable names). */
 const isAllItems = (part: ParameterExpansionPart): boolean =>
   (part.index?.text === '@' && part.prefix !== '#') ||
   (part.operation?.type === 'Names' && part.operation.operator === '@');
 
-/** `${@:2}`, `${*%.db}`: the arguments, cut or changed. */
+/**
+ * Matches a slice or transformation of the positional parameters, such as `${@:2}` or `${*%.db}`.
+ */
 const isChangedArguments = (part: ParameterExpansionPart): boolean =>
   (part.parameter === '@' || part.parameter === '*') &&
   part.operation !== undefined &&
@@ -331,7 +339,10 @@ const joinedIfStar = <W>(
 ): readonly string[] =>
   parameter === '*' ? [items.join((variable(frame.state, 'IFS') ?? ' ').slice(0, 1))] : items;
 
-/** What `${a[@]}`, `${a[@]:1:2}`, `${a[@]%.x}`, `${!a[@]}` stand for; a plain variable is an array of one. */
+/**
+ * Expands `${a[@]}`, `${a[@]:1:2}`, `${a[@]%.x}` or `${!a[@]}`. A scalar is treated as a
+ * one-element array.
+ */
 function* itemsOf<W>(
   frame: ExecContext<W>,
   { parameter, prefix, operation }: ParameterExpansionPart,
@@ -340,7 +351,7 @@ function* itemsOf<W>(
   const isArguments = parameter === '@' || parameter === '*';
   const array = isArguments ? undefined : arrayNamed(frame.state, parameter);
   if (prefix === '!') return Array.from(array?.items.keys() ?? []);
-  // A slice of the arguments counts from `$0` on.
+  // Slices of the positional parameters count from `$0`.
   const first = operation?.type === 'Slice' ? [frame.state.name] : [];
   const items = isArguments
     ? [...first, ...frame.state.args]
@@ -371,7 +382,7 @@ function* itemsOf<W>(
   return changed;
 }
 
-/** Of `$name`, `$1`, `$?` and the like. */
+/** Returns the value of a parameter such as `$name`, `$1` or `$?`. */
 export function specialValue<W>(frame: ExecContext<W>, name: string): string {
   const { state } = frame;
   switch (name) {
@@ -448,19 +459,19 @@ function* itemValue<W>(
   );
 }
 
-/** What an index means: of a number its value, else a name. */
+/** Resolves a subscript: arithmetically for an indexed array, and as a string otherwise. */
 export function* itemKey<W>(frame: ExecContext<W>, name: string, index: Word): Task<string, W> {
   return keyIn(frame, name, yield* expandOne(frame, index), arrayNamed(frame.state, name));
 }
 
-/** A number of `$((…))` or `((…))`; words in it are expanded first. */
+/** Evaluates `$((…))` or `((…))` after expanding its words. */
 export function* arithmetic<W>(
   frame: ExecContext<W>,
   expression: ArithmeticExpression,
 ): Task<bigint, W> {
   const words = new Map<ArithmeticExpression, string>();
   yield* gatherWords(frame, expression, words);
-  // What is expanded is text: with `x=1+2`, `$x*3` is 7.
+  // Expansion is textual: with `x=1+2`, `$x*3` is 7.
   const hasOperators = [...words.values()].some((text) =>
     /[-+*/%<>=&|^!~?(]/.test(text.trim().replace(/^[-+](?=\d)|^([^[]*)\[.*\]$/s, '$1')),
   );
@@ -505,7 +516,7 @@ function* gatherWords<W>(
   }
 }
 
-/** The text of a here-document or a here-string's word list. */
+/** Expands word parts as if quoted, as in a here-document or here-string. */
 export function* expandParts<W>(
   frame: ExecContext<W>,
   parts: readonly WordPart[],
@@ -517,7 +528,7 @@ export function* expandParts<W>(
   return textOf(fields.joined());
 }
 
-/** File names that match; the word itself if none does. */
+/** Returns the matching file names, or the word itself if there are none. */
 function* matchNames<W>(
   frame: ExecContext<W>,
   field: readonly PatternPiece[],
@@ -558,7 +569,7 @@ export function* filesMatching<W>(
       for (const { name, folder } of answer.entries) {
         if (!(folder || slashes === '') || !fits(name)) continue;
         next.push(base + name + slashes);
-        if (isDeep && folder) names.push(`${base}${name}/`); // the outer loop comes to it too
+        if (isDeep && folder) names.push(`${base}${name}/`); // the outer loop will visit it too
       }
     }
     names = [...new Set(next)];

@@ -1,5 +1,5 @@
-/** Errors of files as a shell's programs print them. */
+/** Formats file errors the way command-line tools print them. */
 
-/** The words of {@link FileFailure} as coreutils print them: `No such file or directory`. */
+/** Capitalizes a {@link FileFailure} message as coreutils does: `No such file or directory`. */
 export const sentence = (message: string): string =>
   message.slice(0, 1).toUpperCase() + message.slice(1);

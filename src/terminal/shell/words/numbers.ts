@@ -1,4 +1,4 @@
-/** Numbers in a shell whose words are expanded already: `let`, indexes of arrays, and what `$((…))` comes to. */
+/** Arithmetic on already expanded text: `let`, array subscripts and the result of `$((…))`. */
 
 import { CommandError, EndingProblem } from '#terminal/shell/command-error.ts';
 import { parse, type ArithmeticExpression } from 'unbash';
@@ -8,14 +8,14 @@ import type { ShellArray } from '#terminal/shell/words/arrays.ts';
 import type { ExecContext } from '#terminal/shell/exec-context.ts';
 import { arrayNamed, ownArray, setVariable, variable, endingCode } from '#terminal/shell/state.ts';
 
-/** A number in words that are expanded already, such as of `let`. */
+/** Evaluates an already expanded expression, such as an argument of `let`. */
 export const numberIn = <W>(frame: ExecContext<W>, text: string): number =>
   Number(integerIn(frame, text));
 
-/** Indexes, and variables whose values are expressions, within each other. */
+/** Maximum nesting of subscripts and variables whose values are expressions. */
 const NESTING_MAX = 5;
 
-/** The same with all 64 bits. */
+/** Like `numberIn`, but with full 64-bit precision. */
 export function integerIn<W>(frame: ExecContext<W>, text: string, nesting = 0): bigint {
   if (nesting > NESTING_MAX) throw new CommandError(`${text}: expression recursion level exceeded`);
   if (/^\s*[1-9]\d{0,15}\s*$/.test(text)) return BigInt(text);
@@ -65,7 +65,10 @@ export function evaluated<W>(
   }
 }
 
-/** Where an item of an array lies whose index is expanded already: of a number its value, else the name. */
+/**
+ * Resolves an already expanded subscript: arithmetically for an indexed array, and as a string
+ * otherwise.
+ */
 export function keyIn<W>(
   frame: ExecContext<W>,
   name: string,
@@ -88,7 +91,7 @@ export function assignTo<W>(frame: ExecContext<W>, place: string, value: string)
   array.set(keyIn(frame, name, index, array), value);
 }
 
-/** `unset 'a[1]'`. */
+/** Implements `unset 'a[1]'`. */
 export function unsetItem<W>(frame: ExecContext<W>, name: string, index: string): void {
   if (arrayNamed(frame.state, name) === undefined) return;
   const array = ownArray(frame.state, name);

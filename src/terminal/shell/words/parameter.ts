@@ -1,4 +1,4 @@
-/** `${name…}`: defaults, lengths, cuts and replacements. */
+/** Parameter expansion (`${name…}`): defaults, lengths, substrings and replacements. */
 
 import { CommandError, EndingProblem } from '#terminal/shell/command-error.ts';
 import type { ParameterOperation, Word } from 'unbash';
@@ -14,12 +14,12 @@ import { endingCode, setVariable } from '#terminal/shell/state.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { numberIn } from '#terminal/shell/words/numbers.ts';
 
-/** Among the shell's options after `shopt -u patsub_replacement`. */
+/** Internal option set by `shopt -u patsub_replacement`. */
 export const PLAIN_AMPERSAND = 'plain ampersand';
 
 type Expand<W> = (word: Word) => Task<readonly PatternPiece[], W>;
 
-/** @param value undefined if the variable is not set */
+/** @param value Undefined if the variable is unset. */
 export function* applyOperation<W>(
   frame: ExecContext<W>,
   name: string,
@@ -95,7 +95,10 @@ function* orDefault<W>(
   return other;
 }
 
-/** Within `${…}` the parser takes the brackets of `+(a|b)` for plain text. */
+/**
+ * Builds the pattern from source text, since inside `${…}` the parser treats the parentheses of
+ * `+(a|b)` as literal.
+ */
 function* patternIn<W>(word: Word, expand: Expand<W>): Task<string, W> {
   if (word.text.startsWith('~')) return patternOf(yield* expand(word));
   if (word.parts === undefined) return word.text;
@@ -106,7 +109,7 @@ function* patternIn<W>(word: Word, expand: Expand<W>): Task<string, W> {
   return pattern;
 }
 
-/** The texts between which the match is put: an `&` that is not quoted stands for it. */
+/** Splits a replacement at each unquoted `&`, where the matched text is inserted. */
 function* replacementIn<W>(
   word: Word,
   expand: Expand<W>,

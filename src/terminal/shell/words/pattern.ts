@@ -1,11 +1,14 @@
-/** Shell patterns (`*`, `?`, `[a-z]`, `+(a|b)`) as regular expressions, for file names, `case` and `${x%…}`. */
+/**
+ * Compiles shell patterns (`*`, `?`, `[a-z]`, `+(a|b)`) to regexes, for file names, `case` and
+ * `${x%…}`.
+ */
 
 import { mergeRawBytes } from '#base/text/byte-escapes.ts';
 import { regexOf, tryRegex, type Regex } from '#terminal/shell/regex/regex.ts';
 import { ESCAPING_SET } from '#terminal/shell/regex/sets.ts';
 import { patternText } from '#base/text/pattern-text.ts';
 
-/** A piece of a pattern: text that means itself, or what was unquoted. */
+/** Part of a pattern, either literal or unquoted. */
 export interface PatternPiece {
   readonly text: string;
   readonly literal: boolean;
@@ -16,10 +19,10 @@ export const textOf = (pieces: readonly PatternPiece[]): string =>
 
 const TOKEN = new RegExp(`[?*+@!]\\(|\\[!\\][^\\]]*\\]|${ESCAPING_SET.source}|\\\\?[^]`, 'gu');
 
-/** Whether unquoted text is more than itself. */
+/** Returns whether unquoted text contains pattern characters. */
 export const isPattern = (text: string): boolean => /[*?[]|[+@!]\(/.test(text);
 
-/** One text, in which a backslash stands before what was quoted. */
+/** Joins the pieces into one pattern, escaping the literal ones. */
 export const patternOf = (pieces: readonly PatternPiece[]): string =>
   pieces
     .map(({ text, literal }) => (literal ? text.replace(/[\\*?[\]()|!^-]/g, '\\$&') : text))
@@ -41,23 +44,29 @@ function sourceOf(pattern: string, isExtended: boolean): string {
   });
 }
 
-/** A pattern that makes no sense (`[z-a]`) matches itself only. @param flags those of a regex, and `x` for extglob */
+/**
+ * Compiles a pattern. An invalid one, such as `[z-a]`, matches only itself.
+ * @param flags Regex flags, plus `x` for extglob.
+ */
 export const patternRegex = (pattern: string, flags: string): Regex =>
   tryRegex(sourceOf(pattern, flags.includes('x')), 'awk', flags) ??
   regexOf(patternText(pattern), 'awk', flags);
 
-/** The flags that a shell's options give. @param anyCase the option by which case does not count here */
+/**
+ * Derives pattern flags from the shell options.
+ * @param anyCase The option that enables case-insensitive matching.
+ */
 export const patternFlags = (options: ReadonlySet<string>, anyCase = 'nocasematch'): string =>
   (options.has('extglob') ? 'x' : '') + (options.has(anyCase) ? 'i' : '');
 
-/** Whether a whole text matches. */
+/** Returns whether the pattern matches the entire text. */
 export function matchesPattern(text: string, pieces: readonly PatternPiece[], flags = ''): boolean {
   if (!flags.includes('i') && pieces.every(({ literal }) => literal))
     return text === textOf(pieces);
   return patternRegex(patternOf(pieces), flags).lengths(text).at(-1) === text.length;
 }
 
-/** `--exclude` of tar and du: a pattern holds for any part of a path. */
+/** Implements `--exclude` for tar and du, where a pattern can match any part of a path. */
 export const isExcluded = (
   { name }: { readonly name: string },
   patterns: readonly string[],

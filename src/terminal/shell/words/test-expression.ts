@@ -14,7 +14,10 @@ import type { Task } from '#terminal/shell/task.ts';
 import { numberIn } from '#terminal/shell/words/numbers.ts';
 import { patternText } from '#base/text/pattern-text.ts';
 
-/** `[[ … ]]`. @throws CommandError */
+/**
+ * Evaluates `[[ … ]]`.
+ * @throws CommandError
+ */
 export function* testExpression<W>(frame: ExecContext<W>, node: TestExpression): Task<boolean, W> {
   switch (node.type) {
     case 'TestUnary':
@@ -35,7 +38,7 @@ export function* testExpression<W>(frame: ExecContext<W>, node: TestExpression):
         : expandOne(frame, node.right);
       if (OF_FILES.has(node.operator))
         return yield* compareFiles(frame, left, node.operator, right);
-      // Unlike `[`, it works both sides out: nothing is 0, a name its value.
+      // Unlike `[`, both sides are arithmetic: an empty string is 0, and a name is its value.
       const worked = (text: string): string =>
         /^\s*-?[1-9]\d*\s*$/.test(text) ? text : String(numberIn(frame, text));
       if (node.operator.startsWith('-')) return compare(worked(left), node.operator, worked(right));
@@ -59,13 +62,13 @@ export function* testExpression<W>(frame: ExecContext<W>, node: TestExpression):
   }
 }
 
-/** In a set that is written out, a backslash was the shell's quoting: `[^\"]` is `[^"]`. */
+/** Removes shell quoting inside literal bracket expressions, so `[^\"]` becomes `[^"]`. */
 const withPlainSets = (source: string): string =>
   source.replace(/\\.|\[(?:\[:\w+:\]|\\.|[^[\]\\])*\]/g, (set) =>
     set.startsWith('[') ? set.replace(/\\([^-\]])/g, '$1').replace(/\\-(.*)\]$/, '$1-]') : set,
   );
 
-/** The right side of `=~`: what is quoted, or follows a backslash, means itself. */
+/** Builds the regex for `=~`, where quoted and escaped characters are literal. */
 function* expressionOf<W>(frame: ExecContext<W>, word: Word): Task<string, W> {
   const unquoted = (text: string): string => text.replace(/\\(\w)|(\\.)/g, '$1$2');
   if (word.parts === undefined) return withPlainSets(unquoted(word.text));
@@ -77,7 +80,10 @@ function* expressionOf<W>(frame: ExecContext<W>, word: Word): Task<string, W> {
   return word.text.includes('[') ? withPlainSets(source) : source;
 }
 
-/** `test` and `[` over their words. @throws CommandError */
+/**
+ * Evaluates the arguments of `test` or `[`.
+ * @throws CommandError
+ */
 export function* testWords<W>(frame: ExecContext<W>, words: readonly string[]): Task<boolean, W> {
   const open = words.length > 3 ? words.lastIndexOf('(') : -1;
   const close = open < 0 ? -1 : words.indexOf(')', open);
@@ -108,7 +114,7 @@ export function* testWords<W>(frame: ExecContext<W>, words: readonly string[]): 
 
 const OF_FILES: ReadonlySet<string> = new Set(['-nt', '-ot', '-ef']);
 
-/** Newer, older, the same: a file that is not there is older than any. */
+/** Implements `-nt`, `-ot` and `-ef`. A missing file is older than any other. */
 function* compareFiles<W>(
   frame: ExecContext<W>,
   left: string,
@@ -129,7 +135,7 @@ function* compareFiles<W>(
   return operator === '-nt' ? a > b : a < b;
 }
 
-/** `-v name` and `-v name[item]`. */
+/** Implements `-v name` and `-v name[item]`. */
 function isSet<W>(state: ShellState<W>, text: string): boolean {
   const [, name = '', item = ''] = /^(\w+)\[(.*)\]$/s.exec(text) ?? [];
   return name === ''
@@ -169,7 +175,7 @@ function* unary<W>(frame: ExecContext<W>, operator: string, value: string): Task
         path: resolvePath(value, frame.state.cwd),
       });
       if (value === '') return false;
-      // Programs are in every folder of programs.
+      // Treat programs as present in every bin directory.
       const [, program] = /\/s?bin\/([\w-]+)$/.exec(value) ?? [];
       if (answer.type !== 'names')
         return (

@@ -1,4 +1,4 @@
-/** All drawings side by side: for who works on one of them. The development server shows it at `?gallery`. */
+/** Shows all sample drawings side by side. Available at `?gallery` on the dev server. */
 
 import type { JSX } from 'react';
 import { english } from '#web/i18n/en/messages.ts';

@@ -1,4 +1,4 @@
-/** Every drawing as SVG text, from fixed snapshots: what the gallery shows (`?gallery` of the development server). */
+/** SVG snapshot tests for the gallery's drawings (`?gallery` on the dev server). */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
 import { chinese } from '#web/i18n/zh-CN/messages.ts';
@@ -11,7 +11,7 @@ describe('the drawing of', () => {
   });
 
   it.each(SAMPLE_DRAWINGS.map(({ name, draw }) => [name, draw] as const))(
-    '%s, in Chinese, has no number that is none',
+    '%s contains no invalid numbers in Chinese',
     (_, draw) => {
       expect(renderToStaticMarkup(draw(chinese))).not.toMatch(/NaN|undefined|Infinity/);
     },

@@ -1,6 +1,6 @@
 /**
- * One of each drawing from fixed snapshots: shown together as the gallery in development, and held as SVG text by a
- * test.
+ * Sample drawings built from fixed data, used by the development gallery and the SVG snapshot
+ * tests.
  */
 
 import type { JSX } from 'react';
@@ -76,7 +76,9 @@ const FORMS: readonly MessageForm[] = [
   'other',
 ];
 
-/** Members, links, cuts and messages of a ring, as the stage composes them but for its buttons. */
+/**
+ * Renders members, links, partitions and messages as the cluster view does, without its buttons.
+ */
 function ring(count: number, width: number, height: number, words: LocaleMessages): JSX.Element {
   const members = sampleMembers(count).map((each, at) => ({
     ...each,
@@ -429,7 +431,6 @@ const incident: SampleDrawing = {
   ),
 };
 
-/** All of them. */
 export const SAMPLE_DRAWINGS: readonly SampleDrawing[] = [
   member('follower with its timer', { timer: { startedAt: 0, firesAt: 1000, ticks: 10 } }, 400),
   member('leader', { role: 'leader' }),

@@ -1,4 +1,4 @@
-/** The page: one screen. */
+/** The app's single-screen layout. */
 
 import { lazy, Suspense, useEffect, useRef, type CSSProperties, type JSX } from 'react';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
@@ -86,8 +86,8 @@ const NewClusterDialog = lazy(async () => ({
 }));
 
 /**
- * The terminal is asked for and not there yet: what is typed meanwhile is for it, and must not be taken for keys of the
- * page.
+ * Placeholder while the terminal loads. Swallows typed characters so that they do not trigger page
+ * shortcuts.
  */
 function KeysWait(): JSX.Element {
   useEffect(() => {
@@ -103,7 +103,6 @@ function KeysWait(): JSX.Element {
   return <div className="card" />;
 }
 
-/** The lesson, if there is one. */
 function Lesson(): JSX.Element | undefined {
   const lesson = useAppState((state) => state.lesson);
   return lesson === undefined ? undefined : (
@@ -113,7 +112,10 @@ function Lesson(): JSX.Element | undefined {
   );
 }
 
-/** The member that the visitor decides for, if there is one; a lesson that hands one over has it in its own panel. */
+/**
+ * Shows the takeover panel while the user controls a member. Lessons show it inside their own panel
+ * instead.
+ */
 function Taken(): JSX.Element | undefined {
   const isTaken = useAppState(
     (state) => state.takeover !== undefined && state.lesson === undefined,
@@ -125,7 +127,7 @@ function Taken(): JSX.Element | undefined {
   ) : undefined;
 }
 
-/** The panels beside the stage, with what resizes them. */
+/** The panels beside the cluster view and their splitters. */
 function Side(): JSX.Element {
   const words = useMessages();
   const details = useAppState((state) => isPanelOpen(state, 'details'));
@@ -136,13 +138,14 @@ function Side(): JSX.Element {
   );
   const ref = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    // On a narrow page the panel opens below what is seen. A lesson speaks of the stage, which has to stay.
+    // On narrow screens the panel opens below the fold. Don't scroll during a lesson, which refers
+    // to the cluster view.
     if (!inLesson && window.matchMedia(NARROW).matches)
       ref.current?.scrollIntoView({ block: 'start' });
   }, [inLesson]);
   const both = details && terminal;
-  // A custom property has no place in the type of styles.
-  const style = { '--terminal-height': `${sizes.terminal}px` } as CSSProperties; // as said above
+  // CSSProperties lacks custom properties.
+  const style = { '--terminal-height': `${sizes.terminal}px` } as CSSProperties;
   return (
     <div
       className={sizes.terminal > 0 && both ? 'column side side-sized' : 'column side'}
@@ -193,7 +196,10 @@ function LazyRequestBar(): JSX.Element {
   );
 }
 
-/** The tape. Before a room and inside another page the request form takes its place, so that the ring keeps its own. */
+/**
+ * The timeline. In presentation and embed modes, the request form replaces it so that the cluster
+ * view keeps its space.
+ */
 function Foot(): JSX.Element {
   return useAppState((state) => state.preferences.request && state.mode !== 'page') ? (
     <LazyRequestBar />
@@ -202,7 +208,7 @@ function Foot(): JSX.Element {
   );
 }
 
-/** The log and the request form, below the stage. */
+/** The log and the request form, below the cluster view. */
 function Below(): JSX.Element | undefined {
   const words = useMessages();
   const log = useAppState((state) => isPanelOpen(state, 'log'));
@@ -306,8 +312,8 @@ export function App(): JSX.Element {
       state.lesson !== undefined ||
       state.takeover !== undefined,
   );
-  // A custom property has no place in the type of styles.
-  const style = (width > 0 ? { '--side-width': `${width}px` } : {}) as CSSProperties; // as said above
+  // CSSProperties lacks custom properties.
+  const style = (width > 0 ? { '--side-width': `${width}px` } : {}) as CSSProperties;
   return (
     <div className="page" style={style}>
       <ErrorBoundary className="failed-head">

@@ -1,4 +1,4 @@
-/** The page's head: its name, the run, the headline, and what concerns the page itself. */
+/** The page header: app name, run summary, headline and page-level controls. */
 
 import type { JSX } from 'react';
 import { phraseText, type RichText } from '#web/i18n/rich-text.ts';
@@ -47,7 +47,7 @@ function Sentence({
   );
 }
 
-/** Inside another page: back to what its author shows, and out to where there is room. */
+/** Embed mode buttons that reset to the author's view or open the full playground. */
 function EmbedTools(): JSX.Element {
   const words = useMessages();
   const { openAgain, openWhole } = useActions();

@@ -1,4 +1,7 @@
-/** What this is, what the shapes mean, which keys there are, and how to delete what is stored. */
+/**
+ * The help dialog: an introduction, the legend, keyboard shortcuts and a button to delete stored
+ * data.
+ */
 
 import { useState, type JSX } from 'react';
 import type { MemberView } from '#protocol/frame.ts';

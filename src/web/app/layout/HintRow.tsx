@@ -1,4 +1,4 @@
-/** Over the tape: what was told, or else one hint; and the buttons that open the panels. */
+/** The row above the timeline, with a notice or hint and the panel toggles. */
 
 import type { JSX } from 'react';
 import { chooseHint, type Hint } from '#web/app/layout/hint-choice.ts';
@@ -24,7 +24,7 @@ function useHintAction(): (hint: Hint) => void {
   const { actions } = playground;
   const playing = useAppState((state) => state.frame?.playing ?? false);
   return ({ id, who }) => {
-    // A hint that opens a panel goes on to that.
+    // A hint that opens a panel then scrolls to that panel instead.
     bringClusterViewIntoView();
     switch (id) {
       case 'put':
@@ -112,7 +112,7 @@ function HintText(): JSX.Element {
         <Explained text={text.text(hint.who, hint.others)} />
       </span>
       {text.action !== undefined && (
-        // A button of another hint is another button: the focus must not stay on it while its meaning changes.
+        // Keyed by hint so that focus does not stay on a button whose meaning has changed.
         <button
           key={hint.id}
           type="button"

@@ -1,4 +1,4 @@
-/** What a visitor hears who does not see the stage: everything once, whatever run or instant is shown. */
+/** Screen reader users hear each event once, regardless of the run or time shown. */
 import { describe, expect, it } from 'vitest';
 import type { FeedItem } from '#protocol/feed.ts';
 import { english } from '#web/i18n/en/messages.ts';
@@ -16,15 +16,15 @@ const item = (seq: number, fact: FeedItem['fact']): FeedItem => ({
 const seqs = (items: readonly FeedItem[]): readonly number[] => items.map(({ seq }) => seq);
 const feed = [1, 2, 3].map((seq) => item(seq, { type: 'healed' }));
 
-describe('the narrator', () => {
-  it('tells each fact once', () => {
+describe('LiveAnnouncer', () => {
+  it('announces each event once', () => {
     expect(seqs(unheard(feed, { generation: 1, seq: 3 }, { generation: 1, seq: 1 }))).toEqual([
       2, 3,
     ]);
     expect(unheard(feed, { generation: 1, seq: 3 }, { generation: 1, seq: 3 })).toEqual([]);
   });
 
-  it('tells a new run from its beginning, though its facts are counted anew', () => {
+  it('announces a new run from the start, although its sequence numbers reset', () => {
     expect(seqs(unheard(feed, { generation: 2, seq: 3 }, { generation: 1, seq: 120 }))).toEqual([
       1, 2, 3,
     ]);
@@ -33,13 +33,13 @@ describe('the narrator', () => {
     ]);
   });
 
-  it('tells what came before an instant of the past', () => {
+  it('announces earlier events again after a rewind', () => {
     expect(seqs(unheard(feed, { generation: 1, seq: 3 }, { generation: 1, seq: 50 }))).toEqual([
       1, 2, 3,
     ]);
   });
 
-  it('says a few sentences at most, and the last commit alone', () => {
+  it('limits an announcement to four sentences', () => {
     const busy = [4, 5, 6, 7, 8].map((seq) => item(seq, { type: 'healed' }));
     expect(narration([...feed, ...busy], english).split('. ')).toHaveLength(4);
   });

@@ -1,6 +1,4 @@
-/**
- * Tells who cannot see the stage what happens there: elections, commits and faults, at a rate that can be listened to.
- */
+/** Announces elections, commits and faults to screen readers, at a rate that users can follow. */
 
 import { useEffect, useRef, useState, type JSX } from 'react';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
@@ -8,9 +6,9 @@ import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { usePage, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
 
-/** Wall time between two announcements, ms. */
+/** Wall-clock milliseconds between announcements. */
 const PAUSE = 4_000;
-/** Sentences of one announcement; the newest. */
+/** Maximum sentences per announcement. The newest are kept. */
 const SENTENCES_MAX = 4;
 
 const WORTH_HEARING: ReadonlySet<FeedEvent['type']> = new Set<FeedEvent['type']>([
@@ -33,7 +31,7 @@ const WORTH_HEARING: ReadonlySet<FeedEvent['type']> = new Set<FeedEvent['type']>
   'violated',
 ]);
 
-/** What is said about some facts: of commits the last one alone, and at most a few sentences. */
+/** Builds an announcement of a few sentences at most, including only the latest commit. */
 export function narration(items: readonly FeedItem[], words: LocaleMessages): string {
   const worth = items.filter(({ fact }) => WORTH_HEARING.has(fact.type));
   const lastCommit = worth.findLast(({ fact }) => fact.type === 'committed');
@@ -48,15 +46,15 @@ export function narration(items: readonly FeedItem[], words: LocaleMessages): st
   return words.spoken(sentences);
 }
 
-/** Up to which fact of which run was listened to. */
+/** The last announced event and its run. */
 export interface Heard {
   readonly generation: number;
   readonly seq: number;
 }
 
 /**
- * What was not heard yet. Another run counts its facts anew, and so does an earlier instant: there the newest are told
- * again.
+ * Returns the events not yet announced. A new run or a rewind resets the sequence numbers, so the
+ * whole feed counts as new.
  */
 export function unheard(
   feed: readonly FeedItem[],

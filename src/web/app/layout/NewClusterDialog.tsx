@@ -1,6 +1,6 @@
 /**
- * Asks what the new cluster is made of: members and seed; more, for those who open it. The line that it stands for is
- * shown as it grows.
+ * The new cluster dialog: size, seed and optional advanced settings, with a live preview of the
+ * equivalent command.
  */
 
 import { useEffect, useRef, useState, type SubmitEvent, type JSX } from 'react';
@@ -11,10 +11,10 @@ import { useActions, useAppState, useMessages } from '#web/shared/hooks/playgrou
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
 const SIZES = [1, 3, 5, 7] as const;
-/** The default first. */
+/** The default comes first. */
 const CHOICE: readonly EtcdVersion[] = ['3.5', '3.6', '3.4.23'];
 
-/** What is chosen beyond members and seed; each has etcd's default until somebody changes it. */
+/** Advanced settings, initialized to etcd's defaults. */
 interface More {
   readonly profile: EtcdVersion;
   readonly preVote: boolean;
@@ -25,7 +25,7 @@ interface More {
   readonly latency: string;
 }
 
-/** PreVote is on by default from 3.5. */
+/** PreVote is on by default since 3.5. */
 const preVoteOf = (profile: EtcdVersion): boolean => isFrom(profile, '3.5');
 const DEFAULTS: More = {
   profile: '3.5',
@@ -57,7 +57,9 @@ function inputOf(nodes: number, seed: string, more: More): NewClusterInput {
 interface MoreProps {
   readonly more: More;
   readonly change: (part: Partial<More>) => void;
-  /** Somebody came for another release: its choice is open and has the focus. */
+  /**
+   * Whether the dialog was opened to change the release. If so, that field is shown and focused.
+   */
   readonly forRelease: boolean;
 }
 
@@ -65,7 +67,7 @@ function MoreSettings({ more, change, forRelease }: MoreProps): JSX.Element {
   const words = useMessages().newCluster;
   const release = useRef<HTMLSelectElement>(null);
   useEffect(() => {
-    // After the dialog, which begins at its first field.
+    // Wait until the dialog has focused its first field.
     if (forRelease) requestAnimationFrame(() => release.current?.focus());
   }, [forRelease]);
   const checks: readonly (readonly ['preVote' | 'checkQuorum' | 'enableV2' | 'async', string])[] = [

@@ -1,5 +1,6 @@
 /**
- * What concerns storage, links and failures, with the choices that there are: one at a time, in the place of the hint.
+ * Notices about storage, links and failures, with their actions. They appear one at a time, in
+ * place of the hint.
  */
 
 import { useEffect, useMemo, useState, type JSX } from 'react';
@@ -29,7 +30,7 @@ function CopyReport({ report }: { readonly report: string }): JSX.Element {
   );
 }
 
-/** Who comes back has read it by then, and the hint is there again. */
+/** How long the "restored" notice is shown before the hint returns. */
 const READ_MILLIS = 20_000;
 
 const isGrave = ({ notice: { type } }: NoticeState): boolean =>
@@ -70,7 +71,7 @@ function NoticeBar({ entry }: { readonly entry: NoticeState }): JSX.Element {
           className="button"
           onClick={() => {
             dismissNotice(id);
-            // Back to where it was left, not to its end.
+            // Return to where the user left the branch, not to its end.
             goToBranch(notice.left, notice.type === 'branched' ? notice.at : undefined);
           }}
         >
@@ -172,10 +173,10 @@ function BadParameterBar({ name, value, problem }: BadParameter): JSX.Element {
   );
 }
 
-/** Wall time after which a start is long, ms. */
+/** Wall-clock milliseconds after which startup counts as slow. */
 const LONG_START = 10_000;
 
-/** The cluster has not started for a while. */
+/** Returns whether startup is taking unusually long. */
 function useLongStart(): boolean {
   const opening = useAppState((state) => state.phase === 'opening');
   const [isLong, setLong] = useState(false);
@@ -198,7 +199,7 @@ function SlowStart(): JSX.Element {
   );
 }
 
-/** The gravest first, then the newest; undefined if there is nothing to tell. */
+/** Returns the most severe notice, preferring the newest, or undefined if there is none. */
 export function useNotice(): JSX.Element | undefined {
   const words = useMessages();
   const notices = useAppState((state) => state.notices);

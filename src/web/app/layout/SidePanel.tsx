@@ -1,4 +1,4 @@
-/** The rail of details: why, one member, its data, what is safe. */
+/** The side panel, with the Why, Member, Data and Safety tabs. */
 
 import type { JSX, KeyboardEvent } from 'react';
 import { SIDE_PANEL_TABS, type SidePanelTab } from '#web/store/saved/preferences.ts';

@@ -1,4 +1,4 @@
-/** A hint that names who could help names everybody whom it takes, and nobody who cannot. */
+/** A recovery hint must name all the members that are needed, and none that cannot help. */
 import { describe, expect, it } from 'vitest';
 import type { Frame, MemberView, Remedy } from '#protocol/frame.ts';
 import { english } from '#web/i18n/en/messages.ts';
@@ -9,8 +9,8 @@ const member = (
   name: string,
   life: MemberView['life'],
   more: Partial<MemberView> = {},
-): MemberView => ({ name, life, ...more }) as MemberView; // the rest is not looked at
-/** In running time, while nobody waits, unless said otherwise. */
+): MemberView => ({ name, life, ...more }) as MemberView; // the other fields are unused
+/** Defaults to a running simulation with no pending request. */
 const chooseHint = (
   frame: Omit<Parameters<typeof choose>[0], 'playing' | 'waiting'>,
   seen: readonly Milestone[],
@@ -25,7 +25,7 @@ const noLeader = (rescue: readonly string[], remedy?: Remedy): Frame['headline']
 });
 const HEAL: Remedy = { type: 'heal' };
 
-it('asks for all who are needed for a majority, and for the network where that is what it takes', () => {
+it('suggests restarting all members needed for a quorum, or healing the network', () => {
   const members = [
     member('a', 'dead'),
     member('b', 'dead'),
@@ -42,18 +42,18 @@ it('asks for all who are needed for a majority, and for the network where that i
   expect(chooseHint({ members, partition, headline: noLeader([], HEAL) }, []).id).toBe('heal');
 });
 
-it('advises the healing or thawing that helps, whatever else is cut or frozen', () => {
+it('suggests the heal or thaw that restores quorum, ignoring other faults', () => {
   const members = [member('a', 'frozen'), member('b', 'frozen'), member('c', 'up')];
   const headline = noLeader([], { type: 'thaw', member: 'b' });
   expect(chooseHint({ members, partition: [['a'], ['b', 'c']], headline }, [])).toMatchObject({
     id: 'thaw',
     who: 'b',
   });
-  // Single links are cut.
+  // Individual links are cut.
   expect(chooseHint({ members, partition: [], headline: noLeader([], HEAL) }, []).id).toBe('heal');
 });
 
-it('promises no election, and advises no healing or thawing, where no majority can meet again', () => {
+it('suggests no election, heal or thaw when quorum is permanently lost', () => {
   const lost = ['a', 'b'].map((name) => member(name, 'dead', { isLost: true }));
   for (const life of ['up', 'frozen'] as const)
     for (const partition of [[], [['a', 'b'], ['c']]])
@@ -63,13 +63,13 @@ it('promises no election, and advises no healing or thawing, where no majority c
       ).toBe('quorum-gone');
 });
 
-it('does not ask to start who was removed', () => {
+it('does not suggest restarting a removed member', () => {
   const headline = { type: 'leader', leader: 'b', term: 2, commit: 5, stale: [] } as const;
   const members = [member('a', 'dead', { isLost: true }), member('b', 'up')];
   expect(chooseHint({ members, partition: [], headline }, []).id).toBe('put');
 });
 
-it('speaks of a smaller side only where one is smaller than the leader’s', () => {
+it('suggests a minority write only when a side is smaller than the leader’s', () => {
   const headline = { type: 'leader', leader: 'a', term: 2, commit: 5, stale: [] } as const;
   const members = ['a', 'b', 'c'].map((name) => member(name, 'up'));
   expect(chooseHint({ members, partition: [['a', 'b'], ['c']], headline }, [])).toMatchObject({
@@ -81,12 +81,12 @@ it('speaks of a smaller side only where one is smaller than the leader’s', () 
   ).toBe('heal');
 });
 
-describe('the way through the hints', () => {
+describe('hint progression', () => {
   const headline = { type: 'leader', leader: 'a', term: 2, commit: 5, stale: [] } as const;
   const members = ['a', 'b', 'c'].map((name) => member(name, 'up'));
   const calm = { members, partition: [], headline };
 
-  it('shows the election before it offers to start the old leader again', () => {
+  it('waits for the election before suggesting a restart of the old leader', () => {
     const electing = {
       type: 'no-leader',
       electing: ['b'],
@@ -106,13 +106,13 @@ describe('the way through the hints', () => {
     ).toBe('restart');
   });
 
-  it('stays until the request through the smaller side has failed', () => {
+  it('keeps the minority write hint until the request has failed', () => {
     const cut = { ...calm, partition: [['a', 'b'], ['c']] };
     expect(chooseHint(cut, ['minority'], { waiting: true }).id).toBe('write-minority');
     expect(chooseHint(cut, ['minority']).id).toBe('heal');
   });
 
-  it('goes on in a pause, and has an end that leads further', () => {
+  it('continues while paused and ends with a hint that has an action', () => {
     const seen: readonly Milestone[] = ['put', 'log', 'kill', 'cut'];
     expect(chooseHint(calm, seen).id).toBe('pause');
     expect(chooseHint(calm, [...seen, 'pause'], { playing: false }).id).toBe('step');

@@ -1,4 +1,4 @@
-/** Which hint is shown: the one that goes on from where the visitor and the cluster are. */
+/** Chooses the next hint from the user's progress and the cluster's state. */
 
 import type { Frame } from '#protocol/frame.ts';
 import type { HintId } from '#web/i18n/hint-id.ts';
@@ -6,20 +6,23 @@ import type { Milestone } from '#web/store/milestones.ts';
 
 export interface Hint {
   readonly id: HintId;
-  /** The member that it is about; empty if none. */
+  /** The member that the hint refers to, or an empty string. */
   readonly who: string;
-  /** Who is needed besides. */
+  /** Other members that are also needed. */
   readonly others: readonly string[];
 }
 
 const hint = (id: HintId, who = '', others: readonly string[] = []): Hint => ({ id, who, others });
 
 interface Seen extends Pick<Frame, 'members' | 'partition' | 'headline' | 'playing'> {
-  /** A request of the form has no answer yet. */
+  /** Whether a request from the form is still pending. */
   readonly waiting: boolean;
 }
 
-/** The first member that runs on the smallest side, if that has no majority and the leader is elsewhere. */
+/**
+ * Returns the first running member on the smallest side, if that side has neither a quorum nor the
+ * leader.
+ */
 function minority({ members, partition, headline }: Seen): string | undefined {
   const smallest = [...partition].sort((a, b) => a.length - b.length)[0] ?? [];
   if (
@@ -33,18 +36,18 @@ function minority({ members, partition, headline }: Seen): string | undefined {
   );
 }
 
-/** What would let a majority meet again; undefined if one can. */
+/** Returns the hint for restoring quorum, or undefined if a quorum is possible. */
 function towardsQuorum({ headline }: Seen): Hint | undefined {
   if (headline.type !== 'no-leader' || headline.quorumPossible) return undefined;
   const [first, ...others] = headline.rescue;
   if (first !== undefined) return hint('no-quorum', first, others);
   const { remedy } = headline;
-  // No button helps, and no election will come: what is left to do is typed.
+  // No button can help and no election can succeed, so recovery requires the terminal.
   if (remedy === undefined) return hint('quorum-gone');
   return remedy.type === 'heal' ? hint('heal') : hint('thaw', remedy.member);
 }
 
-/** @param seen what the visitor has already done. */
+/** @param seen Milestones that the user has already reached. */
 export function chooseHint(frame: Seen, seen: readonly Milestone[]): Hint {
   const { headline, members } = frame;
   const first = (life: string): string | undefined =>
@@ -61,7 +64,8 @@ export function chooseHint(frame: Seen, seen: readonly Milestone[]): Hint {
       ? hint('write-minority', small)
       : hint('heal');
   }
-  // First the others find a new leader: whoever starts the old one now does not see how.
+  // Wait for the new leader first. Restarting the old one now would hide the election from the
+  // user.
   if (headline.type !== 'leader') return hint('wait-election');
   if (down !== undefined) return hint('restart', down);
   if (frozen !== undefined) return hint('thaw', frozen);

@@ -1,4 +1,4 @@
-/** Put, get, delete and watch without typing a command; the line that does the same is shown with each answer. */
+/** A form for put, get, delete and watch requests. Each response shows the equivalent command. */
 
 import { useEffect, useRef, useState, type SubmitEvent, type JSX } from 'react';
 import type { RequestInput } from '#web/store/command-lines.ts';
@@ -96,7 +96,8 @@ function RequestForm(): JSX.Element {
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
     request(method === 'put' ? { method, key, value } : { method, key, prefix }, endpoint);
-    // In a room and inside another page the form has the tape's place, and what comes of the request is to be seen.
+    // In presentation and embed modes the form covers the timeline, so close it to show the
+    // request's effects.
     if (covers) prefer({ request: false });
   };
   return (
@@ -157,7 +158,8 @@ export function RequestBar(): JSX.Element {
   const ref = useRef<HTMLElement>(null);
   const asked = useRef(requests.length > 0);
   useEffect(() => {
-    // Who opens it to ask something is led to it; who has asked already looks at the stage.
+    // Scroll to the form only if no request was sent yet. Otherwise the user is watching the
+    // cluster view.
     if (!asked.current) ref.current?.scrollIntoView({ block: 'nearest' });
   }, []);
   return (

@@ -1,4 +1,7 @@
-/** The stage: members, links, clients and what travels between them. A line drawn on it cuts the network. */
+/**
+ * The cluster view: members, links, clients and messages. Drawing a line across it partitions the
+ * network.
+ */
 
 import { useMemo, type JSX } from 'react';
 import type { ClientView } from '#protocol/frame.ts';
@@ -17,10 +20,10 @@ import { useStroke, type Stroke } from '#web/features/cluster/use-stroke.ts';
 import { useIsToolbarHidden } from '#web/features/cluster/use-is-toolbar-hidden.ts';
 import type { Size } from '#web/shared/hooks/use-size.ts';
 
-/** The visitor stands at the edge of the stage before the first request, too. */
+/** The user's client, which is shown even before the first request. */
 const USER: ClientView = { name: 'you', frozen: false, activity: undefined, endpoint: undefined };
 
-/** The scene of the present frame at this size. */
+/** Returns the scene for the current frame at a given size. */
 export function useClusterViewScene(size: Size): ClusterViewScene | undefined {
   const members = useAppState((state) => state.frame?.members);
   const clients = useAppState((state) => state.frame?.clients);
@@ -46,7 +49,7 @@ export function useClusterViewScene(size: Size): ClusterViewScene | undefined {
   }, [members, clients, links, partition, size, bare]);
 }
 
-/** The line under the pen, and what it would do. */
+/** Draws the stroke in progress with a preview of its effect. */
 function StrokeLine({
   stroke,
   width,

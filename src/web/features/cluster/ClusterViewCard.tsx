@@ -1,4 +1,4 @@
-/** The card of the stage: the drawing, its tools and legend, and the card of the chosen member. */
+/** The cluster view card: the drawing, its toolbar and legend, and the selected member's card. */
 
 import { lazy, useEffect, useMemo, useRef, type JSX } from 'react';
 import { selectedMember } from '#protocol/selection.ts';
@@ -59,7 +59,7 @@ function Tools(): JSX.Element {
   );
 }
 
-/** Everything that can be done to what is selected, or to the cluster. */
+/** Opens the actions menu for the selection, or for the cluster if nothing is selected. */
 function MoreButton(): JSX.Element {
   const words = useMessages();
   const { openMenu } = useActions();
@@ -85,7 +85,7 @@ function ClusterViewChoice(): JSX.Element {
   const time = useAppState((state) => state.preferences.stage === 'time');
   const ref = useRef<HTMLButtonElement>(null);
   useEffect(() => {
-    // On a phone the tools are one row that is pulled sideways: what is pressed is seen whole.
+    // On a phone the toolbar scrolls horizontally, so bring the pressed button fully into view.
     if (time) ref.current?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
   }, [time]);
   return (
@@ -123,19 +123,19 @@ function ChoosingBar({ chosen }: { readonly chosen: readonly string[] }): JSX.El
   );
 }
 
-/** Room for the legend beside the top member, and above it, px. */
+/** Space that the legend needs beside or above the top member, in pixels. */
 const LEGEND_ROOM = 470;
 const LEGEND_HEIGHT = 74;
 
-/** A flat stage has its top member where the legend would begin. */
+/** Returns whether the legend fits. In a flat layout, the top member can be in its way. */
 function hasLegend({ width, centre, ry, nodeRadius }: RingLayout): boolean {
   return centre.y - ry - nodeRadius > LEGEND_HEIGHT || centre.x + 60 < width - LEGEND_ROOM;
 }
 
-/** By how much the stage is enlarged at most where it is scaled to its place: nobody scrolls there to see the ring. */
+/** Maximum zoom in the modes that scale the view to fit instead of scrolling. */
 const SCALE_MAX = { page: undefined, room: 2, embed: 1 } as const;
 
-/** The least height of the space-time diagram with two rows of tools, px. */
+/** Minimum height of the space-time diagram with two toolbar rows, in pixels. */
 const SPACE_TIME_HEIGHT = 218;
 
 export function ClusterViewCard(): JSX.Element {
@@ -160,7 +160,7 @@ export function ClusterViewCard(): JSX.Element {
   const wanted = useAppState(({ preferences }) =>
     preferences.table ? 'table' : preferences.stage,
   );
-  // Sides are chosen on the ring.
+  // Partition sides can only be chosen on the ring.
   const view = choosing === undefined ? wanted : 'ring';
   const minHeight = Math.max(
     leastClusterViewHeight(count, size.width, { bare }),
@@ -171,7 +171,7 @@ export function ClusterViewCard(): JSX.Element {
       className={`card cluster-view-card${choosing === undefined ? '' : ' cluster-view-choosing'}${bare ? ' cluster-view-bare' : ''}`}
       aria-label={words.stage.title}
     >
-      {/* A bare stage keeps no room for tools. */}
+      {/* A bare view reserves no space for a toolbar. */}
       {bare && choosing !== undefined ? <ChoosingBar chosen={choosing} /> : <WhatHappened />}
       <div className="cluster-view-place" style={most === undefined ? { minHeight } : {}} ref={ref}>
         <div className="cluster-view-area" style={{ zoom }}>

@@ -1,4 +1,7 @@
-/** Clients at the edge of the stage: the visitor's terminals and forms, and others by name. */
+/**
+ * Clients at the edge of the cluster view: the user's terminals and forms, and other clients by
+ * name.
+ */
 
 import { memo, type JSX, type KeyboardEvent } from 'react';
 import type { ClientShape } from '#web/features/cluster/drawing/client-place.ts';
@@ -8,10 +11,10 @@ import { useActions, useAppState, useMessages } from '#web/shared/hooks/playgrou
 import { usePointing } from '#web/shared/hooks/use-pointing.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
 
-/** An activity as far as there is room for it. */
+/** Truncates an activity label to fit. */
 const shortActivity = (activity: string, most: number): string =>
   activity.length > most ? `${activity.slice(0, most - 1)}…` : activity;
-/** A name keeps its end, which tells clients of one kind apart. */
+/** Truncates a name but keeps its end, which distinguishes clients of the same kind. */
 const shortName = (name: string, most: number): string =>
   name.length > most ? `${name.slice(0, most - 3)}…${name.slice(-2)}` : name;
 

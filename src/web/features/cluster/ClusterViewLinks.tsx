@@ -1,4 +1,4 @@
-/** The links of the ring: a click opens what can be done to one, pulling it sideways gives it latency. */
+/** Links between members. Clicking one opens its menu, and dragging it sideways adds latency. */
 
 import { memo, useRef, useState, type JSX, type PointerEvent } from 'react';
 import type { Selection } from '#protocol/selection.ts';
@@ -13,10 +13,10 @@ import { useActions, useAppState, useMessages } from '#web/shared/hooks/playgrou
 import { usePointing } from '#web/shared/hooks/use-pointing.ts';
 import { pointOn } from '#web/shared/hooks/pointer-place.ts';
 
-/** A link that moved less than this was clicked, px. */
+/** Drags shorter than this many pixels count as clicks. */
 const CLICK = 8;
 
-/** Where a link is pulled to; undefined unless it is. */
+/** The start and current position of a link drag. */
 interface Pull {
   readonly from: Point;
   readonly at: Point;
@@ -34,7 +34,10 @@ const isLink = (selection: Selection | undefined, link: LinkShape): boolean =>
   ((selection.from === link.from && selection.to === link.to) ||
     (selection.from === link.to && selection.to === link.from));
 
-/** The mark of a link of which one way is cut: a bar across it, and an arrow for the way that is left. */
+/**
+ * Marks a link that is cut in one direction with a bar, plus an arrow for the direction that still
+ * works.
+ */
 function OneWay({ link }: { readonly link: LinkShape }): JSX.Element | undefined {
   if (link.oneWay === undefined) return undefined;
   const [from, to] = link.oneWay === 'there' ? [link.a, link.b] : [link.b, link.a];
@@ -104,7 +107,7 @@ const LinkHit = memo(function LinkHit({
         menu.onPointerCancel();
       }}
       onClick={(event) => {
-        // A finger has no drag here: a tap opens the menu.
+        // Touch cannot drag links, so a tap opens the menu.
         if (
           event.detail > 0 &&
           pressed.current === undefined &&
@@ -145,7 +148,7 @@ const LinkHit = memo(function LinkHit({
   );
 });
 
-/** Links, cuts across them, and what is written on all of them. */
+/** Renders links, partition lines and the label shared by all links. */
 export const ClusterViewLinks = memo(function ClusterViewLinks({
   scene,
 }: {
@@ -168,7 +171,7 @@ export const ClusterViewLinks = memo(function ClusterViewLinks({
       ))}
       {scene.everyLink !== '' && (
         <text className="link-note link-note-all" x={ring.centre.x} y={ring.centre.y + 5}>
-          {/* Between the names of a narrow ring there is room for half of it. */}
+          {/* A narrow ring has room for only half the label per line. */}
           {ring.compact ? (
             <>
               <tspan dy={-9}>{words.stage.everyLink('')}</tspan>

@@ -1,4 +1,6 @@
-/** The members on the ring: chosen by a click, Enter or their number; a menu says what can be done to each. */
+/**
+ * Members on the ring. Each can be selected by click, Enter or number key, and has an actions menu.
+ */
 
 import { memo, type JSX, type KeyboardEvent } from 'react';
 import { selectedMember } from '#protocol/selection.ts';
@@ -18,11 +20,11 @@ import { faultText, memberLabel, memberLines } from '#web/features/member/member
 
 interface MemberButtonProps {
   readonly shape: MemberShape;
-  /** Only its name fits. */
+  /** Whether only the name fits. */
   readonly crowded: boolean;
-  /** Of the stage, px. */
+  /** Width of the cluster view in pixels. */
   readonly width: number;
-  /** Size of the type of its faults, px. */
+  /** Font size of the fault label in pixels. */
   readonly faultType: number;
   readonly pressed: boolean;
   readonly onOtherSide: boolean;
@@ -49,7 +51,7 @@ const MemberButton = memo(function MemberButton({
     if (menu.openByKey(event) || (event.key !== 'Enter' && event.key !== ' ')) return;
     event.preventDefault();
     event.stopPropagation();
-    // A member that was clicked has the focus: Enter is for the cut, and the space bar chooses.
+    // A clicked member has focus, so Enter applies the partition and Space toggles the selection.
     if (event.key === 'Enter' && canCut) cut();
     else pick(member.name);
   };

@@ -1,4 +1,4 @@
-/** What travels between members and clients. */
+/** Messages in flight between members and clients. */
 
 import { useMemo, type JSX, type ReactNode } from 'react';
 import type { CrowdView, MessageView } from '#protocol/frame.ts';
@@ -23,7 +23,7 @@ import { usePointing } from '#web/shared/hooks/use-pointing.ts';
 const NO_MESSAGES: readonly MessageView[] = [];
 const NO_CROWD: readonly CrowdView[] = [];
 
-/** How messages stand to what is selected or pointed at. */
+/** Returns a function that gives each message's relation to the selected or hovered item. */
 function useEmphasis(): (id: number) => Emphasis {
   const { causes, effects } = useAppState((state) => state.related);
   const selected = useAppState((state) =>
@@ -33,7 +33,7 @@ function useEmphasis(): (id: number) => Emphasis {
     id === selected ? 'selected' : causes.has(id) ? 'cause' : effects.has(id) ? 'effect' : 'none';
 }
 
-/** What of a message can be pointed at, clicked and asked for its menu. */
+/** A message's hit area for hover, click and the context menu. */
 function MessageHit({
   id,
   children,

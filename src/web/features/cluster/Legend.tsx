@@ -14,7 +14,7 @@ const SHORT: readonly (readonly [
   ['client', 'client'],
 ];
 
-/** The shapes of the messages, with their words; `all` adds the rarer ones. */
+/** The legend of message shapes. `all` includes the less common ones. */
 export function Legend({ all }: { readonly all: boolean }): JSX.Element {
   const words = useMessages();
   const items = all

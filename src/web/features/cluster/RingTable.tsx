@@ -1,4 +1,4 @@
-/** The ring in words: what stands on the stage as tables, with everything that can be done to it. */
+/** A table version of the cluster view, with the same actions. */
 
 import type { JSX } from 'react';
 import type { MenuTarget } from '#web/store/state.ts';
@@ -10,7 +10,7 @@ import { clientName } from '#web/shared/text/client-name.ts';
 import { faultText, memberStatus } from '#web/features/member/member-status.ts';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 
-/** Messages listed at most. */
+/** Maximum number of messages listed. */
 const MESSAGES_MAX = 40;
 
 function ActionsOf({

@@ -1,6 +1,6 @@
 /**
- * One sentence on the stage: what just happened. It has its place from the start, and changes only when something
- * happens.
+ * A one-sentence caption of the latest event. Its space is always reserved, and it changes only
+ * when something happens.
  */
 
 import { useEffect, useState, type JSX } from 'react';
@@ -12,10 +12,10 @@ import { useFittingType } from '#web/shared/hooks/use-fitting-type.ts';
 import { NOTHING_TOLD, tell, type Event } from '#web/features/cluster/newest-event.ts';
 import { Explained } from '#web/shared/glossary/Explained.tsx';
 
-/** Wall time after which it is looked again for what had to wait, ms. */
+/** Wall-clock interval for rechecking events that were held back. */
 const AGAIN_MILLIS = 200;
 
-/** The newest event that is to be told. */
+/** Returns the event to show in the caption. */
 function useNewestEvent(): Event | undefined {
   const { store } = usePage().playground;
   const [event, setEvent] = useState<Event>();

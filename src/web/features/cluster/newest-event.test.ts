@@ -1,4 +1,4 @@
-/** What stands under the headline: the newest event, readable, and what a step did. */
+/** Tests the caption under the headline, which must stay readable and describe each step. */
 import { describe, expect, it } from 'vitest';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import type { MessageView } from '#protocol/frame.ts';
@@ -41,8 +41,8 @@ const heartbeat: MessageView = {
   fields: [],
 };
 
-describe('the newest event', () => {
-  it('stays until it can have been read, and then the newest of what matters follows', () => {
+describe('latest event caption', () => {
+  it('stays long enough to be read, then shows the most important new event', () => {
     const first = tell(NOTHING_TOLD, seen([item(1, APPENDED)]), 0);
     const feed = [item(1, APPENDED), item(2, SAVED), item(3, APPLIED)];
     const soon = tell(first, seen(feed), 100);
@@ -56,13 +56,13 @@ describe('the newest event', () => {
     expect(later.event).toBe(first.event);
   });
 
-  it('says at once what a step did, and of one instant what matters most', () => {
+  it('updates immediately after a step with its most important event', () => {
     const before = tell(NOTHING_TOLD, seen([item(1, SAVED)], { playing: false }), 0);
     const feed = [item(1, SAVED), item(2, APPENDED), item(3, COMMITTED, 7), item(4, APPLIED, 7)];
     expect(told(tell(before, seen(feed, { playing: false }), 1))).toBe('committed');
   });
 
-  it('tells of a message when a step moved no more than that', () => {
+  it('describes a message when the step did nothing else', () => {
     const feed = [item(1, SAVED)];
     const before = tell(NOTHING_TOLD, seen(feed, { playing: false, now: 9 }), 0);
     const sent = tell(before, seen(feed, { playing: false, now: 10, messages: [heartbeat] }), 1);
@@ -70,7 +70,7 @@ describe('the newest event', () => {
     expect(told(tell(sent, seen(feed, { playing: false, now: 20 }), 2))).toBe('arrived');
   });
 
-  it('tells what was newest at an instant of the past, and begins anew with another run', () => {
+  it('follows a rewind and resets for a new run', () => {
     const feed = [item(1, APPENDED), item(2, COMMITTED)];
     const end = tell(NOTHING_TOLD, seen(feed), 0);
     expect(told(tell(end, seen(feed.slice(0, 1), { playing: false }), 1))).toBe('appended');

@@ -1,17 +1,17 @@
 /**
- * What is told under the headline: the newest event, and of several the one that matters most; long enough to be read
- * while time runs.
+ * Chooses the caption under the headline: the most important new event, held long enough to be read
+ * while the simulation runs.
  */
 
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import type { Frame, MessageView } from '#protocol/frame.ts';
 
-/** Wall time for which a sentence stays while time runs, ms. */
+/** Wall-clock time that a caption stays while the simulation runs. */
 const READ_MILLIS = 1_600;
-/** What matters more may come sooner. */
+/** A more important event can replace it after this long. */
 const SHOWN_MILLIS = 800;
 
-/** How much each matters beside the others of the same moment; what is not named is in between. */
+/** Priority among simultaneous events. Unlisted types get 2. */
 const WEIGHT: Partial<Readonly<Record<FeedEvent['type'], number>>> = {
   command: 0,
   'timer-set': 0,
@@ -39,7 +39,7 @@ const WEIGHT: Partial<Readonly<Record<FeedEvent['type'], number>>> = {
 };
 const weightOf = ({ fact }: FeedItem): number => WEIGHT[fact.type] ?? 2;
 
-/** What is seen of the run. */
+/** The parts of the run that the caption depends on. */
 export interface Seen extends Pick<Frame, 'now' | 'playing' | 'messages'> {
   readonly generation: number;
   readonly feed: readonly FeedItem[];
@@ -51,9 +51,9 @@ export type Event =
 
 export interface Telling {
   readonly event: Event | undefined;
-  /** Wall time, ms. */
+  /** Wall-clock time in milliseconds. */
   readonly since: number;
-  /** What was seen when it was told; later facts are not told yet. */
+  /** The state when the caption was chosen. Events after `seq` have not been shown. */
   readonly seen: Pick<Seen, 'generation' | 'now' | 'messages'> & { readonly seq: number };
 }
 
@@ -63,7 +63,7 @@ export const NOTHING_TOLD: Telling = {
   seen: { generation: -1, now: 0, messages: [], seq: 0 },
 };
 
-/** The newest of those that matter most. */
+/** Returns the newest of the highest-priority events. */
 function mostImportant(items: readonly FeedItem[]): FeedItem | undefined {
   let best: FeedItem | undefined;
   for (const item of items)
@@ -71,7 +71,9 @@ function mostImportant(items: readonly FeedItem[]): FeedItem | undefined {
   return best;
 }
 
-/** A step through a calm cluster moves a message, and no more. */
+/**
+ * Describes a message that was sent or delivered, which is all that a step does in an idle cluster.
+ */
 function moved(before: readonly MessageView[], { now, messages }: Seen): Event | undefined {
   const arrived = before.find(
     ({ id, arrivesAt, lost }) =>
@@ -84,7 +86,10 @@ function moved(before: readonly MessageView[], { now, messages }: Seen): Event |
   return sent === undefined ? undefined : { type: 'sent', at: now, message: sent };
 }
 
-/** What is told after something was seen. @param wall ms */
+/**
+ * Returns the next caption state.
+ * @param wall Wall-clock time in milliseconds.
+ */
 export function tell(telling: Telling, seen: Seen, wall: number): Telling {
   const { generation, feed, now, playing, messages } = seen;
   const last = feed.at(-1);
@@ -92,7 +97,7 @@ export function tell(telling: Telling, seen: Seen, wall: number): Telling {
   const isElsewhere = generation !== told.generation || now < told.now;
   const fresh = isElsewhere ? feed : feed.filter(({ seq }) => seq > told.seq);
   const here = { generation, now, messages, seq: last?.seq ?? 0 };
-  // Where time stands it is the newest instant that is seen.
+  // While paused, consider only the most recent step.
   const best = mostImportant(playing ? fresh : fresh.filter(({ at }) => at === last?.at));
   if (best === undefined) {
     const event =

@@ -1,6 +1,6 @@
 /**
- * Whether the stage has no tools on it, so that the ring may be lower: before a room, and on a phone where a lesson
- * needs none now.
+ * Returns whether the toolbar is hidden to save height: in presentation mode, and on a phone when
+ * the lesson does not need it.
  */
 
 import { useAppState } from '#web/shared/hooks/playground-context.ts';

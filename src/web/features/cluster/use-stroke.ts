@@ -1,4 +1,7 @@
-/** Drawing on the stage: a line through the ring or around members cuts the network. */
+/**
+ * Handles drawing on the cluster view, where a line through the ring or around members partitions
+ * the network.
+ */
 
 import { useRef, useState, type PointerEvent } from 'react';
 import { linkLine, partitionLine } from '#web/store/command-lines.ts';
@@ -8,9 +11,9 @@ import { readStroke, type StrokeMeaning } from '#web/features/cluster/drawing/st
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
 import { pointOn } from '#web/shared/hooks/pointer-place.ts';
 
-/** Points of a stroke at most; finer ones are not needed. */
+/** Maximum points per stroke. More detail is unnecessary. */
 const POINTS_MAX = 400;
-/** Distance between two points of it, px. */
+/** Minimum distance between points, in pixels. */
 const POINT_STEP = 4;
 
 export interface Stroke {
@@ -26,8 +29,8 @@ export interface StrokeHandlers {
 }
 
 /**
- * The stroke that is being drawn, and what draws it. A finger draws only while sides are chosen: else it scrolls the
- * page.
+ * Returns the current stroke and its pointer handlers. Touch draws only while choosing sides, and
+ * scrolls the page otherwise.
  */
 export function useStroke(scene: ClusterViewScene): readonly [Stroke | undefined, StrokeHandlers] {
   const { say, letGo } = useActions();

@@ -1,11 +1,11 @@
-/** The answers to a question, by click or number key; then what the run made of them. */
+/** A question's answers, chosen by click or number key, and then marked according to the run. */
 
 import type { JSX } from 'react';
 import type { LessonView } from '#protocol/lesson.ts';
 import { Sentence } from '#web/features/course/Sentence.tsx';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 
-/** What was clicked, and what was true. */
+/** Shows what the user clicked and the correct answer. */
 function Clicked({ lesson }: { readonly lesson: LessonView }): JSX.Element | undefined {
   const words = useMessages().lesson;
   const { chosen, right, click } = lesson;
@@ -29,7 +29,7 @@ export function Answers({ lesson }: { readonly lesson: LessonView }): JSX.Elemen
     <ol className="lesson-answers" aria-label={words.answers}>
       {answers.map(({ text, isTrue }, i) => {
         const isChosen = chosen === `${i + 1}`;
-        // What was neither chosen nor true needs no mark.
+        // Wrong answers that were not chosen get no mark.
         const state = isTrue === true ? 'true' : isTrue === false && isChosen ? 'false' : 'open';
         return (
           <li key={i}>

@@ -1,4 +1,4 @@
-/** All lessons, chapter by chapter, with how far one came. */
+/** Lists all lessons by chapter, with the user's progress. */
 
 import { useRef, type JSX } from 'react';
 import { progressToFile } from '#web/store/saved/progress-file.ts';
@@ -43,7 +43,7 @@ function Lesson({ head }: { readonly head: LessonSummary }): JSX.Element {
   );
 }
 
-/** Progress as a file: out, and in again. */
+/** Exports and imports course progress. */
 function Progress(): JSX.Element {
   const words = useMessages();
   const course = useAppState((state) => state.course);

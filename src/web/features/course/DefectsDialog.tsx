@@ -1,4 +1,4 @@
-/** Defects and surprises of etcd, each as a short run to open, or to hand on as a link. */
+/** Lists known etcd issues and surprises, each as a short run to open or share. */
 
 import { useState, type JSX } from 'react';
 import type { LessonSummary } from '#protocol/lesson.ts';

@@ -1,4 +1,7 @@
-/** A drill: what was lost on the way, or else one's own commands beside the fewest that are known to do it. */
+/**
+ * Drill feedback: any data that was lost, or the user's commands next to the shortest known
+ * solution.
+ */
 
 import type { JSX } from 'react';
 import type { LessonView } from '#protocol/lesson.ts';

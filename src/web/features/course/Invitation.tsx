@@ -1,10 +1,12 @@
-/** The one thing that a first visit offers, and later the way back to a lesson that was left. */
+/** The course invitation on a first visit, and the button to resume a lesson later. */
 
 import type { JSX } from 'react';
 import type { PlaygroundState } from '#web/store/state.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
-/** Nobody has done anything yet, or begun a lesson. */
+/**
+ * Returns whether to show the invitation: the user has not yet done anything or started a lesson.
+ */
 export const isInvited = ({ course, lesson, mode, preferences }: PlaygroundState): boolean =>
   mode === 'page' &&
   lesson === undefined &&
@@ -34,7 +36,7 @@ export function Invitation(): JSX.Element {
   );
 }
 
-/** Back to where a lesson was left. */
+/** Resumes the last lesson. */
 export function LessonButton(): JSX.Element | undefined {
   const words = useMessages().lesson;
   const { openLesson } = useActions();
@@ -48,5 +50,5 @@ export function LessonButton(): JSX.Element | undefined {
   );
 }
 
-/** Lessons are named by their place in the course. */
+/** Returns a lesson's number in the course, or its name if it has none. */
 export const numberOf = (name: string): string => `${Number.parseInt(name, 10) || name}`;

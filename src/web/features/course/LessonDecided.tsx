@@ -1,4 +1,7 @@
-/** Asks when the outcome of a beat was decided, and has the answer beside the lesson. */
+/**
+ * Offers a decision point query for a lesson step's outcome and shows the result in the lesson
+ * panel.
+ */
 
 import type { JSX } from 'react';
 import type { AskedOutcome } from '#protocol/explain/decided.ts';
@@ -9,7 +12,7 @@ import { useAppState } from '#web/shared/hooks/playground-context.ts';
 
 interface Outcome {
   readonly asked: AskedOutcome;
-  /** Virtual µs. */
+  /** Virtual time in microseconds. */
   readonly at: number;
 }
 

@@ -1,6 +1,6 @@
 /**
- * The lesson beside the stage: where one is, one sentence or question, what can be chosen, and once the run has shown
- * it, why.
+ * The lesson panel: progress, the current statement or question, the choices, and the explanation
+ * once the run has shown the outcome.
  */
 
 import { lazy, useEffect, useRef, useState, type JSX } from 'react';
@@ -23,7 +23,7 @@ const Turn = lazy(async () => ({
   default: (await import('#web/features/takeover/Turn.tsx')).Turn,
 }));
 
-/** The member that the lesson hands over, if it does. */
+/** Shows the takeover controls if the lesson lets the user control a member. */
 function Taken(): JSX.Element | undefined {
   const takeover = useAppState((state) => state.takeover);
   return (
@@ -35,7 +35,7 @@ function Taken(): JSX.Element | undefined {
   );
 }
 
-/** One bar for each beat. */
+/** Shows one bar per lesson step. */
 function LessonSteps({ beat, beats }: Pick<LessonView, 'beat' | 'beats'>): JSX.Element {
   return (
     <div className="lesson-steps" aria-hidden>
@@ -46,12 +46,12 @@ function LessonSteps({ beat, beats }: Pick<LessonView, 'beat' | 'beats'>): JSX.E
   );
 }
 
-/** What is to be done now, in a few words. */
+/** Shows a short prompt for what to do next. */
 function Cue({ lesson }: { readonly lesson: LessonView }): JSX.Element | undefined {
   const words = useMessages().lesson;
   const { phase, type, click } = lesson;
   const isTaken = useAppState((state) => state.takeover !== undefined);
-  // What is to be done then, the member is asked.
+  // The takeover controls have their own prompt.
   if (isTaken && phase === 'doing') return undefined;
   const text =
     phase === 'playing'
@@ -95,7 +95,7 @@ function Help({ lesson }: { readonly lesson: LessonView }): JSX.Element {
   );
 }
 
-/** Where it can be read: an address is one that can be followed. */
+/** Renders a source reference, as a link if it is an etcd issue URL. */
 function Source({ text }: { readonly text: LessonText }): JSX.Element {
   const { issue } = useMessages().lesson.defects;
   const [, number] =
@@ -108,7 +108,7 @@ function Source({ text }: { readonly text: LessonText }): JSX.Element {
   );
 }
 
-/** Why it went so. */
+/** Explains the outcome. */
 function Because({ lesson }: { readonly lesson: LessonView }): JSX.Element | undefined {
   const words = useMessages().lesson;
   const ask = useMessages().controls.commands.possible;
@@ -148,7 +148,7 @@ function Because({ lesson }: { readonly lesson: LessonView }): JSX.Element | und
   );
 }
 
-/** What the clients of this beat were told. */
+/** Shows the responses that clients received in this lesson step. */
 function Answered({ heard }: Pick<LessonView, 'heard'>): JSX.Element | undefined {
   const words = useMessages().lesson;
   if (heard.length === 0) return undefined;
@@ -169,7 +169,7 @@ function Answered({ heard }: Pick<LessonView, 'heard'>): JSX.Element | undefined
   );
 }
 
-/** The way on, and out. */
+/** Buttons to continue or leave the lesson. */
 function Ways({ lesson }: { readonly lesson: LessonView }): JSX.Element {
   const words = useMessages().lesson;
   const { leaveLesson, nextStep, revealAnswer, show } = useActions();
@@ -224,7 +224,7 @@ export function LessonPanel({ lesson }: { readonly lesson: LessonView }): JSX.El
     body.current?.scrollTo({ top: 0 });
   }, [beat]);
   useEffect(() => {
-    // Of a beat that only explains, the heading is new too.
+    // In an explanation-only step the heading is also new, so stay at the top.
     if (phase === 'standing' && type !== 'understand')
       scrollToNew(body.current, body.current?.querySelector('.lesson-new') ?? null);
   }, [beat, type, phase]);

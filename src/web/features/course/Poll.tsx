@@ -1,6 +1,6 @@
 /**
- * A question before a class: how many raised their hands for each answer, and beside that what the run made of them.
- * The answer waits for the teacher.
+ * A classroom poll, showing the hand count for each answer and then the correct one. The teacher
+ * decides when to reveal it.
  */
 
 import type { CSSProperties, JSX, KeyboardEvent } from 'react';
@@ -10,7 +10,7 @@ import { useActions, useAppState, useMessages } from '#web/shared/hooks/playgrou
 
 const HANDS_MAX = 999;
 
-/** Enter goes on to the next answer, and from the last one to the button that shows what happens. */
+/** Moves focus to the next answer on Enter, and from the last one to the reveal button. */
 function goOn(event: KeyboardEvent<HTMLInputElement>): void {
   if (event.key !== 'Enter') return;
   const panel = event.currentTarget.closest('.lesson');
@@ -31,8 +31,8 @@ export function Poll({ lesson }: { readonly lesson: LessonView }): JSX.Element {
     <ol className="lesson-answers lesson-poll" aria-label={words.answers}>
       {answers.map(({ text, isTrue }, i) => {
         const count = hands[i] ?? 0;
-        // A custom property has no place in the type of styles.
-        const style = { '--share': all === 0 ? 0 : count / all } as CSSProperties; // as said above
+        // CSSProperties lacks custom properties.
+        const style = { '--share': all === 0 ? 0 : count / all } as CSSProperties;
         return (
           <li key={i} data-state={isTrue === true ? 'true' : 'open'} style={style}>
             <kbd aria-hidden>{i + 1}</kbd>

@@ -1,6 +1,6 @@
 /**
- * The last page of a quiz: what was known at the first try, and what deserves another look, with the lessons that
- * explain it.
+ * The last page of a quiz: questions answered correctly on the first try, and those to review, with
+ * links to their lessons.
  */
 
 import type { JSX } from 'react';

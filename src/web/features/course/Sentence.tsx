@@ -1,17 +1,17 @@
-/** What a lesson says, in the language of the page if the lesson has it, else in its own. */
+/** Renders lesson text in the page's language if available, and otherwise in the lesson's own. */
 
 import type { JSX } from 'react';
 import type { Language } from '#web/store/saved/preferences.ts';
 import type { LessonText } from '#protocol/lesson.ts';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
 
-/** The text for a reader, and the tag of its language. */
+/** Returns the language tag and text of the best available translation. */
 export function sayIn(text: LessonText, language: Language): readonly [tag: string, said: string] {
   const said = Object.entries(text);
   return said.find(([tag]) => tag.split('-')[0] === language) ?? said[0] ?? [language, ''];
 }
 
-/** Names of members, which do not break at their hyphen. */
+/** Matches member names, which must not wrap at the hyphen. */
 const NAME = /(etcd-\d+)/u;
 
 export function Sentence({ text }: { readonly text: LessonText }): JSX.Element {

@@ -1,6 +1,6 @@
 /**
- * Lessons on paper, for who teaches them: plan, questions, answers, times, and the link for the class. What is printed
- * is this alone (sheet.css).
+ * Printable lesson sheets for teachers, with the plan, questions, answers, timings and a link for
+ * the class. Only the sheets are printed (see sheet.css).
  */
 
 import { useEffect, useState, type JSX } from 'react';

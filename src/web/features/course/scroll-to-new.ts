@@ -1,4 +1,4 @@
-/** What is new in the panel is seen: as much of it as there is room for, from its beginning. */
+/** Scrolls new content into view, as far as possible without hiding its start. */
 
 import { reducedMotion } from '#web/shared/hooks/frame-ticker.ts';
 

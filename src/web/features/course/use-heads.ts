@@ -1,10 +1,10 @@
-/** Titles of lessons, fetched while they are wanted. */
+/** Hooks that load lesson summaries on demand. */
 
 import { useEffect, useState } from 'react';
 import type { LessonSummary } from '#protocol/lesson.ts';
 import { useActions } from '#web/shared/hooks/playground-context.ts';
 
-/** The lesson that follows one, once that is at its end. */
+/** Returns the lesson after `name`, loading it only when `isWanted` is set. */
 export function useNextLesson(name: string, isWanted: boolean): LessonSummary | undefined {
   const { lessonAfter } = useActions();
   const [found, setFound] = useState<{
@@ -24,7 +24,7 @@ export function useNextLesson(name: string, isWanted: boolean): LessonSummary | 
   return isWanted && found?.after === name ? found.head : undefined;
 }
 
-/** All lessons of the course, or those that are named; undefined until they are there. */
+/** Returns summaries of the named lessons, or of the whole course. Undefined while loading. */
 export function useHeads(names?: readonly string[]): readonly LessonSummary[] | undefined {
   const { lessonHeads } = useActions();
   const [heads, setHeads] = useState<readonly LessonSummary[]>();

@@ -1,4 +1,7 @@
-/** Adds a member that somebody starts elsewhere: its name and address are theirs to choose. */
+/**
+ * A form that adds a member to be started elsewhere, with a name and peer URL that the user
+ * chooses.
+ */
 
 import { useState, type JSX, type SubmitEvent } from 'react';
 import { utf8 } from '#base/bytes.ts';

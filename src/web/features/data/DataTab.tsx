@@ -1,4 +1,4 @@
-/** The tab of etcd's data; its views are loaded when it is opened first. */
+/** The Data tab. Its views load when it is first opened. */
 
 import { lazy, type JSX } from 'react';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';

@@ -1,4 +1,4 @@
-/** The buttons that open the data views, and the one that is open. Loaded when the tab is opened first. */
+/** The data view switcher and the active view. Loaded when the tab is first opened. */
 
 import { useEffect, useRef, useState, type JSX } from 'react';
 import { viewsOf, type DataView } from '#protocol/data/data-view.ts';
@@ -22,14 +22,14 @@ import { WatchersView } from '#web/features/data/views/WatchersView.tsx';
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
 import '#web/features/data/data.css';
 
-/** What most runs never use stays out of sight until it is asked for, or used. */
+/** Views that most runs never use. They stay hidden until requested or used. */
 const RARE: readonly DataView[] = ['users', 'v2'];
 
-/** Which of the rare views something can be seen in. */
+/** Returns the rarely used views that have data to show. */
 function useUsed(): ReadonlySet<DataView> {
   const member = useDataMember();
   const { internals } = useFlags();
-  // Elsewhere it would be asked of the whole cluster.
+  // Without access to internals, this would query the whole cluster.
   const isAsked = internals && member !== undefined;
   const auth = useData(isAsked ? { type: 'auth', member: member.name } : undefined);
   const v2 = useData(isAsked ? { type: 'v2', member: member.name } : undefined);
@@ -80,7 +80,8 @@ export function DataViews(): JSX.Element {
   );
   const buttons = useRef<HTMLElement>(null);
   useEffect(() => {
-    // On a phone the buttons are one row that scrolls. A page that has them further down stays at its top.
+    // On a phone, the buttons form one scrolling row. Skip the initial view so that a page with the
+    // buttons further down stays at the top.
     const current = buttons.current?.querySelector('[aria-current]');
     if (view !== 'keys' || buttons.current?.scrollLeft !== 0)
       current?.scrollIntoView({ block: 'nearest', inline: 'nearest' });

@@ -1,4 +1,4 @@
-/** One key in full: its value as text, JSON or hex, what etcd keeps of it, and what can be done with it. */
+/** Details of one key: its value as text, JSON or hex, its metadata, and its actions. */
 
 import { useEffect, useRef, useState, type JSX } from 'react';
 import { hexDump, prettyJson, showBytes, textOf } from '#protocol/data/byte-text.ts';

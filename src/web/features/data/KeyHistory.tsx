@@ -1,4 +1,7 @@
-/** Every change of a key that the member's store still has, with what each changed, and the way back to it. */
+/**
+ * Lists the revisions of a key that the member still stores, each with a diff and a button to
+ * restore it.
+ */
 
 import type { JSX } from 'react';
 import { showBytes } from '#protocol/data/byte-text.ts';

@@ -1,4 +1,4 @@
-/** The keys as a tree or a list of which only the rows in sight are drawn; by keyboard like any tree. */
+/** A virtualized tree or list of keys, with standard tree keyboard navigation. */
 
 import {
   useEffect,
@@ -19,12 +19,12 @@ import { useActions } from '#web/shared/hooks/playground-context.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
 
 const ROW_PX = 28;
-/** What a finger needs. */
+/** Row height for touch targets. */
 const TOUCH_ROW_PX = 44;
 const OVERSCAN = 8;
 
 interface KeyListProps {
-  /** Leaves room for the key that is shown below. */
+  /** Leaves room for the key details below. */
   readonly isShort: boolean;
   readonly rows: readonly KeyRow[];
   readonly keys: readonly StoredKey[];
@@ -47,8 +47,8 @@ interface RowProps {
 }
 
 /**
- * What a key's menu is about: its name. Folders have no menu, nor have keys that are no text, which a line cannot be
- * about by their name.
+ * Returns the key that a row's menu acts on. Folders have no menu, and neither do binary keys,
+ * which a command cannot name as text.
  */
 const menuKey = (row: KeyRow | undefined, stored: StoredKey | undefined): string | undefined =>
   row?.index === undefined || stored === undefined ? undefined : textOf(stored.key);

@@ -1,4 +1,7 @@
-/** The controls around a list of keys: its count, its pages, the user's permissions, and the progress of a scan. */
+/**
+ * The controls around a list of keys: its count, its pages, the user's permissions, and the
+ * progress of a scan.
+ */
 
 import type { JSX } from 'react';
 import { compareBytes } from '#base/bytes.ts';

@@ -1,4 +1,4 @@
-/** What the clients of a load feel: charts of the last minute, and totals. */
+/** Client-side load statistics: charts of the last minute, and totals. */
 
 import type { JSX } from 'react';
 import type { TrafficAnswer, TrafficBucket } from '#protocol/data/data.ts';
@@ -8,21 +8,24 @@ import { useDataMessages } from '#web/features/data/parts/use-data.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 
-/** Stretches of time that the charts show: few at first, so that they fill, and at most a minute. */
+/**
+ * Number of buckets that the charts show. It starts small so that the charts fill quickly, and
+ * grows to one minute.
+ */
 const SLOTS = [20, 40, 80, 120] as const;
 const CHART_PX = 70;
 
 const msText = (micros: number): string =>
   micros >= 100_000 ? String(Math.round(micros / 1000)) : (micros / 1000).toFixed(1);
 
-/** Throughput, latency and what is in flight, as they go by. */
+/** Live charts of throughput, latency and requests in flight. */
 export function LoadCharts({ traffic }: { readonly traffic: TrafficAnswer }): JSX.Element {
   const words = useDataMessages();
   const [box, { width }] = useSize<HTMLDivElement>();
   const slots = SLOTS.find((fits) => traffic.buckets.length <= fits) ?? 120;
   const room = { slots, width: Math.max(160, width), height: CHART_PX };
   const perSecond = 1_000_000 / traffic.bucketMicros;
-  // The newest stretch is not over: its figures would always fall.
+  // Skip the newest bucket, which is incomplete and would always show a dip.
   const whole = traffic.state === 'running' ? traffic.buckets.slice(0, -1) : traffic.buckets;
   const last: TrafficBucket | undefined = whole.at(-1);
   const rates = stackChart({
@@ -98,7 +101,7 @@ export function LoadCharts({ traffic }: { readonly traffic: TrafficAnswer }): JS
   );
 }
 
-/** The whole load by kind of request. */
+/** Totals by request type. */
 export function LoadTotals({ traffic }: { readonly traffic: TrafficAnswer }): JSX.Element {
   const words = useDataMessages();
   const { total } = traffic;

@@ -1,4 +1,4 @@
-/** The settings of a load, as a form over the line that they make. */
+/** The load generator's settings form, with a preview of the resulting command. */
 
 import type { JSX, SubmitEvent } from 'react';
 import { ChoiceField, TextField } from '#web/shared/components/TextField.tsx';
@@ -8,7 +8,7 @@ import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
 const EVERYBODY = 'all';
 
-/** What the fields say, as they are typed. */
+/** Raw field values, as typed. */
 export interface LoadSettings {
   readonly clients: string;
   readonly rate: string;
@@ -18,7 +18,6 @@ export interface LoadSettings {
   readonly through: string;
 }
 
-/** Ready-made ones. */
 export const LOAD_PRESETS: Readonly<Record<'gentle' | 'mixed' | 'heavy', LoadSettings>> = {
   gentle: {
     clients: '2',
@@ -39,7 +38,7 @@ export const LOAD_PRESETS: Readonly<Record<'gentle' | 'mixed' | 'heavy', LoadSet
   heavy: { clients: '16', rate: '1000', mix: 'put', keys: '1000', size: '128', through: EVERYBODY },
 };
 
-/** The line that starts the load. */
+/** Returns the command that starts the load. */
 export const loadLine = ({ clients, rate, mix, keys, size, through }: LoadSettings): string =>
   `play traffic start --clients ${clients} --rate ${rate} --mix ${mix} --keys ${keys} --size ${size}${through === EVERYBODY ? '' : ` --through ${through}`}`;
 
@@ -49,7 +48,7 @@ interface LoadFormProps {
   readonly onSubmit: (event: SubmitEvent) => void;
 }
 
-/** Its id is `load-form`: the button that sends it stands elsewhere. */
+/** The form has the ID `load-form` because its submit button is outside it. */
 export function LoadForm({ settings, onChange, onSubmit }: LoadFormProps): JSX.Element {
   const words = useDataMessages();
   const members = useAppState((state) => state.frame?.members) ?? [];

@@ -1,4 +1,4 @@
-/** One comparison of a transaction, to be edited. */
+/** Editor for one comparison in a transaction. */
 
 import type { JSX } from 'react';
 import { TXN_RELATIONS, TXN_TARGETS, type TxnCompare } from '#protocol/data/txn-text.ts';
@@ -12,7 +12,10 @@ interface TxnCompareRowProps {
   readonly onRemove: () => void;
 }
 
-/** What a comparison looks at, how, and with what. @param number from 1 on */
+/**
+ * Edits a comparison's target, operator and operand.
+ * @param number 1-based position.
+ */
 export function TxnCompareRow({
   compare,
   number,

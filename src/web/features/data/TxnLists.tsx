@@ -1,4 +1,4 @@
-/** The lists of a transaction, to be edited; a transaction within it has the same. */
+/** Editors for a transaction's comparisons and branches, also used for nested transactions. */
 
 import { useEffect, useRef, type JSX } from 'react';
 import type { Txn, TxnOp, TxnResult } from '#protocol/data/txn-text.ts';
@@ -7,9 +7,9 @@ import { TxnCompareRow } from '#web/features/data/TxnCompareRow.tsx';
 import { asKind, EMPTY_OP, SimpleFields } from '#web/features/data/TxnOpFields.tsx';
 import { useDataMessages } from '#web/features/data/parts/use-data.ts';
 
-/** What etcd takes in one transaction by itself. */
+/** etcd's default limit on operations per transaction. */
 const OPS_MAX = 128;
-/** Transactions within each other that the form builds. */
+/** Maximum nesting depth that the form supports. */
 const DEPTH_MAX = 2;
 
 interface OpRowProps {
@@ -64,7 +64,7 @@ function OpRow({ op, number, branch, depth, onChange, onRemove }: OpRowProps): J
 interface BranchProps {
   readonly title: string;
   readonly ops: readonly TxnOp[];
-  /** Undefined before the answer. */
+  /** Undefined until the response arrives. */
   readonly taken: boolean | undefined;
   readonly answer: string;
   readonly depth: number;
@@ -129,14 +129,14 @@ function Branch({ title, ops, taken, answer, depth, onChange }: BranchProps): JS
 
 interface TxnListsProps {
   readonly txn: Txn;
-  /** What came of it; undefined before the answer. */
+  /** Undefined until the response arrives. */
   readonly result: TxnResult | undefined;
   /** 1 for the outermost transaction. */
   readonly depth: number;
   readonly onChange: (txn: Txn) => void;
 }
 
-/** If, then, else. */
+/** Renders the If, Then and Else sections. */
 export function TxnLists({ txn, result, depth, onChange }: TxnListsProps): JSX.Element {
   const words = useDataMessages();
   return (

@@ -1,22 +1,22 @@
-/** What one operation of a transaction is, and the fields of a simple one. */
+/** Helpers and fields for editing one transaction operation. */
 
 import type { JSX } from 'react';
 import type { SimpleOp, Txn, TxnOp } from '#protocol/data/txn-text.ts';
 import { CheckField, TextField } from '#web/shared/components/TextField.tsx';
 import { useDataMessages } from '#web/features/data/parts/use-data.ts';
 
-/** What a new row begins with. */
+/** Initial value of a new row. */
 export const EMPTY_OP: SimpleOp = { type: 'put', key: '', value: '', prefix: false };
-/** What a transaction within another begins with. */
+/** Initial value of a nested transaction. */
 const EMPTY_TXN: Txn = { compares: [], success: [], failure: [] };
 
-/** Another kind of operation, with what both kinds have. */
+/** Changes an operation's type, keeping the fields that both types share. */
 export function asKind(op: TxnOp, type: TxnOp['type']): TxnOp {
   if (type === 'txn') return op.type === 'txn' ? op : { type, txn: EMPTY_TXN };
   return op.type === 'txn' ? { ...EMPTY_OP, type } : { ...op, type };
 }
 
-/** The key of an operation, and its value or whether it is a prefix. */
+/** Edits an operation's key, and its value or prefix flag. */
 export function SimpleFields({
   op,
   onChange,

@@ -1,4 +1,4 @@
-/** How many watchers each member has, where nothing more is told of them. */
+/** Shows watcher counts per member, for sources that expose no further details. */
 
 import type { JSX } from 'react';
 import { useData, useDataMessages } from '#web/features/data/parts/use-data.ts';

@@ -1,4 +1,7 @@
-/** Behind the data views may stand a cluster that only etcd's own calls reach: what it cannot do is not offered. */
+/**
+ * The data source may be a cluster reachable only through etcd's API, so the views must hide the
+ * actions that it does not support.
+ */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
 import type { SimController } from '#protocol/controller.ts';
@@ -14,7 +17,7 @@ const REAL_CLUSTER: DataFlags = { faults: false, internals: false, writes: true,
 
 function render(flags: DataFlags, element: React.JSX.Element): string {
   const playground = createPlayground({
-    controller: {} as SimController, // nothing is asked of it while the page is only written down
+    controller: {} as SimController, // static rendering never calls it
     storage: undefined,
     languages: ['en'],
     prefersDark: false,
@@ -62,14 +65,14 @@ const cluster = (changed: Partial<ClusterRow>): ClusterAnswer => ({
   lastIndex: 9,
 });
 
-describe('the data views of a source', () => {
-  it('that can do everything are all there', () => {
+describe('data views', () => {
+  it('shows all views for a source that supports everything', () => {
     expect(viewsOf(EVERYTHING)).toEqual(DATA_VIEWS);
     const html = render(EVERYTHING, <DataViews />);
     for (const name of ['Keys', 'Watchers', 'Load']) expect(html).toContain(`>${name}</button>`);
   });
 
-  it('that tells no internals and has no shell leave out what needs them', () => {
+  it('hides views that need internals or a shell when the source lacks them', () => {
     const html = render(REAL_CLUSTER, <DataViews />);
     expect(html).toContain('>Keys</button>');
     expect(html).toContain('>Leases</button>');
@@ -77,18 +80,18 @@ describe('the data views of a source', () => {
     for (const name of ['Load', 'Transaction']) expect(html).not.toContain(`>${name}</button>`);
   });
 
-  it('offer to change keys only where that can be done', () => {
+  it('offers key edits only if the source allows writes', () => {
     expect(render(REAL_CLUSTER, <DataViews />)).toContain('>New key</button>');
     expect(render({ ...REAL_CLUSTER, writes: false }, <DataViews />)).not.toContain('New key');
   });
 
-  it('offer to start a member only where one can be started', () => {
+  it('offers to start a member only if the source supports it', () => {
     const unstarted = cluster({ name: '' });
     expect(render(EVERYTHING, <Wizard cluster={unstarted} />)).toMatch(/<button[^>]*>Start/);
     expect(render(REAL_CLUSTER, <Wizard cluster={unstarted} />)).not.toContain('<button');
   });
 
-  it('show how far a learner is only where the leader’s bookkeeping is told; it can be promoted all the same', () => {
+  it('shows learner progress only with access to internals, but always offers promotion', () => {
     expect(render(EVERYTHING, <Wizard cluster={cluster({})} />)).toContain('<progress');
     const html = render(REAL_CLUSTER, <Wizard cluster={cluster({})} />);
     expect(html).not.toContain('<progress');

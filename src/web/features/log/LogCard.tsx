@@ -1,6 +1,6 @@
 /**
- * The card of the log matrix. It follows the newest entry unless the visitor scrolled back; of a long log only what is
- * seen is drawn.
+ * The log matrix card. It follows the newest entry unless the user has scrolled back, and renders
+ * only the visible part of a long log.
  */
 
 import {
@@ -40,12 +40,15 @@ import { useLater } from '#web/shared/hooks/use-later.ts';
 
 const Drawing = memo(LogDrawing);
 
-/** The part that is drawn moves in steps of this many columns, so that scrolling seldom draws anew. */
+/**
+ * The rendered window moves in steps of this many pixels, so that scrolling rarely triggers a
+ * render.
+ */
 const STEP = 4 * (LOG.cell + LOG.gap);
 
 /**
- * The cells that fell away since the scene before, until each is out of sight.
- * @param looking an instant of the past is shown: what is not there yet did not fall
+ * Tracks the cells removed since the previous scene until their animation ends.
+ * @param looking Whether the past is shown, in which case missing entries were not removed.
  */
 function useFallen(
   scene: LogScene,
@@ -71,7 +74,7 @@ function useFallen(
   return [fallen, forget];
 }
 
-/** The entry that an element of the drawing stands for. */
+/** Returns the entry that a DOM element represents. */
 function entryOf(target: EventTarget | null): EntryPlace | undefined {
   const text =
     target instanceof Element
@@ -81,7 +84,10 @@ function entryOf(target: EventTarget | null): EntryPlace | undefined {
   return member === undefined ? undefined : { member, index: Number(index), term: Number(term) };
 }
 
-/** The entry beside one, in a direction; without one, the newest of the first member that has any. */
+/**
+ * Returns the adjacent entry in an arrow key's direction. Without a starting entry, returns the
+ * newest one in the first nonempty row.
+ */
 function neighbour(
   scene: LogScene,
   from: EntryPlace | undefined,
@@ -102,7 +108,7 @@ function neighbour(
     : { member: row.member.name, index: cell.index, term: cell.term };
 }
 
-/** Where the matrix is scrolled to, in steps, and how wide it is seen. */
+/** The scroll position, rounded to `STEP`, and the visible width. */
 interface Seen {
   readonly left: number;
   readonly width: number;
@@ -134,7 +140,10 @@ const Matrix = memo(function Matrix({ members, leader }: MatrixProps): JSX.Eleme
   const lit = useAppState((state) => state.related.entries);
   const scroller = useRef<HTMLDivElement>(null);
   const following = useRef(true);
-  /** The width that was last seen: a scroll while it is another one comes of that, not of a hand. */
+  /**
+   * The last observed width. A scroll event at a different width comes from a resize, not from the
+   * user.
+   */
   const settled = useRef(0);
   const read = (element: HTMLElement): void => {
     const next = { left: Math.floor(element.scrollLeft / STEP) * STEP, width: element.clientWidth };
@@ -150,7 +159,7 @@ const Matrix = memo(function Matrix({ members, leader }: MatrixProps): JSX.Eleme
     const element = scroller.current;
     if (element === null) return undefined;
     const observer = new ResizeObserver(() => {
-      // What followed the newest entries still does, when the card is narrower than before.
+      // Keep following the newest entries when the card gets narrower.
       settled.current = element.clientWidth;
       if (following.current) element.scrollLeft = element.scrollWidth;
       read(element);

@@ -1,4 +1,7 @@
-/** Log cells that frames no longer carry: asked for when they come into sight, kept as long as they stay. */
+/**
+ * Fetches log cells that frames no longer include when they scroll into view, and keeps them while
+ * they are visible.
+ */
 
 import { useEffect, useState } from 'react';
 import type { LogCell, MemberView } from '#protocol/frame.ts';
@@ -6,14 +9,17 @@ import type { LogRange } from '#web/features/log/drawing/log-scene.ts';
 import { newestQuestion } from '#web/shared/hooks/newest-question.ts';
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
 
-/** Wall time between two questions, ms. */
+/** Minimum wall-clock interval between queries. */
 const ASK_MILLIS = 120;
-/** Indexes asked for around what is seen, so that a little scrolling finds them known. */
+/** Extra indexes fetched on each side, so that small scrolls need no query. */
 const AROUND = 60;
 
 type CellsByMember = ReadonlyMap<string, readonly LogCell[]>;
 
-/** What decides whether known cells are still true: another instant, another run, entries replaced below the newest. */
+/**
+ * Returns a cache key that changes when fetched cells may be stale, as after a restart, compaction
+ * or overwrite.
+ */
 const epochOf = (members: readonly MemberView[]): string =>
   members
     .map(
@@ -22,7 +28,7 @@ const epochOf = (members: readonly MemberView[]): string =>
     )
     .join(' ');
 
-/** Whether the frame's own cells cover what is seen. */
+/** Returns whether the frame's own cells cover the visible range. */
 function isCovered(members: readonly MemberView[], { first }: LogRange): boolean {
   return members.every(({ log }) => {
     const fresh = log.cells[0]?.index ?? Infinity;

@@ -1,22 +1,22 @@
 /**
- * Under load a log grows by many entries a frame: nobody could read each picture, and drawing them all would hold up
- * the page.
+ * Throttles log updates under load, where the log grows too fast to read and rendering every frame
+ * would slow the page.
  */
 
 import { useEffect, useRef, useState } from 'react';
 import type { MemberView } from '#protocol/frame.ts';
 
-/** Entries by which a log grows at once that can still be followed. */
+/** Largest jump in entries that a user can still follow. */
 const FOLLOWED = 6;
-/** Wall time between two pictures of a log that grows faster, ms. */
+/** Wall-clock milliseconds between renders while throttled. */
 const PAUSE = 200;
 
 const newest = (members: readonly MemberView[]): number =>
   Math.max(0, ...members.map((member) => member.lastIndex));
 
 /**
- * The members as the log shows them: at once while it can be followed, else a few times a second. The last state is
- * always shown in the end.
+ * Returns the members to render: immediately if the log grows slowly, and otherwise a few times per
+ * second. The final state is always shown.
  */
 export function useSlowed(members: readonly MemberView[]): readonly MemberView[] {
   const [shown, setShown] = useState(members);
@@ -34,8 +34,8 @@ export function useSlowed(members: readonly MemberView[]): readonly MemberView[]
     return () => {
       window.clearTimeout(timer);
     };
-    // Each picture waits anew: entries that come with it keep `fast` as it is, and a wait that began only with `fast`
-    // would have been the last.
+    // Restart the timer after each render. New entries can keep `fast` true, so a timer that
+    // depended only on `fast` would fire just once.
   }, [fast, shown]);
   return fast ? shown : members;
 }

@@ -1,4 +1,4 @@
-/** A chosen member beside its place on the stage: what it is, and what can be done to it. */
+/** A card beside the selected member, with its status and actions. */
 
 import type { JSX } from 'react';
 import type { MemberView } from '#protocol/frame.ts';
@@ -12,10 +12,10 @@ import { DescriptionList } from '#web/shared/components/DescriptionList.tsx';
 
 const CARD = { width: 256, height: 226, gap: 30 } as const;
 
-/** What has a button, in this order; the menu has the rest. */
+/** Actions that have a button, in order. The rest are in the menu. */
 const VERBS = ['restart', 'kill', 'thaw', 'freeze', 'isolate', 'timeout'] as const;
 
-/** Room of the tools at the top of the stage, px. */
+/** Height of the cluster view's toolbar, in pixels. */
 const TOOLS_HEIGHT = 50;
 
 function placeOf(
@@ -28,7 +28,7 @@ function placeOf(
     right + CARD.width + 8 <= scene.ring.width ? right : place.x - radius - CARD.gap - CARD.width;
   return {
     left: Math.max(8, left),
-    // Below the tools of the stage, which it would lie over.
+    // Stay below the toolbar to avoid covering it.
     top: Math.min(
       Math.max(TOOLS_HEIGHT, place.y - CARD.height / 2),
       Math.max(8, scene.ring.height - CARD.height - 8),
@@ -41,7 +41,7 @@ interface MemberActionsProps {
   readonly onDone?: () => void;
 }
 
-/** Buttons for everything that can be done to a member. */
+/** Buttons for the actions available on a member. */
 export function MemberActions({ member, onDone }: MemberActionsProps): JSX.Element {
   const words = useMessages();
   const { toMember } = useActions();
@@ -77,7 +77,7 @@ export function MemberCard({
   const { select, prefer, openMenu, takeOver } = useActions();
   const { member } = shape;
   const alone = useAppState((state) => state.frame?.members.length === 1);
-  // Where it lies over the ring, it goes when something was done: what comes of that is to be seen.
+  // If the card covers the ring, close it after an action so that the effect is visible.
   const covers = useAppState((state) => state.mode !== 'page') || scene.ring.compact;
   const facts: readonly (readonly [string, string])[] = [
     [words.member.term, String(member.term)],

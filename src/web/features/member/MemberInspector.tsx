@@ -1,4 +1,7 @@
-/** Inside a member: its state and queues, its disk, its log and its metrics. What is closed is not asked for. */
+/**
+ * A member's internals: state and queues, disk, log and metrics. Collapsed sections are not
+ * queried.
+ */
 
 import { useState, type JSX, type ReactNode } from 'react';
 import type { LogLevelName, MemberInspection } from '#protocol/explain/member-inspection.ts';
@@ -156,7 +159,7 @@ function LogConsole({ name }: { readonly name: string }): JSX.Element {
   );
 }
 
-/** The few that a reader of a dashboard looks at first. */
+/** The metrics that operators check first on a dashboard. */
 const FIRST_METRICS = [
   'etcd_server_has_leader',
   'etcd_server_is_leader',

@@ -1,4 +1,4 @@
-/** Everything that is known of the chosen member, and what it knows of the others. */
+/** The Member tab: the selected member's state and the replication progress that it tracks. */
 
 import type { JSX } from 'react';
 import { selectedMember } from '#protocol/selection.ts';
@@ -99,7 +99,7 @@ function Progress({
   );
 }
 
-/** Buttons that choose a member. */
+/** Buttons that select a member. */
 export function MemberChoice({
   chosen,
   onChoose,

@@ -2,7 +2,7 @@ import type { LatencyView, MemberView } from '#protocol/frame.ts';
 import { durationText } from '#web/i18n/measure.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 
-/** What a member is, in a word or three: under its name, and for who cannot see the drawing. */
+/** Returns a short status for a member, shown under its name and read by screen readers. */
 export function memberStatus(member: MemberView, words: LocaleMessages): string {
   if (member.life === 'dead' && member.incarnation === 0) return words.stage.notStarted;
   if (member.life !== 'up') return words.lives[member.life];
@@ -10,7 +10,7 @@ export function memberStatus(member: MemberView, words: LocaleMessages): string 
   return member.learner ? words.stage.learner : words.roles[member.role];
 }
 
-/** The same in short lines, as they stand on the stage. */
+/** Returns the status split into short lines for the cluster view. */
 export function memberLines(member: MemberView, words: LocaleMessages): readonly string[] {
   const alone = member.life === 'up' && member.role === 'leader' && member.leadsWithoutQuorum;
   return alone ? [words.roles.leader, words.stage.noQuorum] : [memberStatus(member, words)];
@@ -21,7 +21,7 @@ const latencyText = ({ minMicros, maxMicros }: LatencyView): string =>
     ? durationText(minMicros)
     : `${durationText(minMicros)}–${durationText(maxMicros)}`;
 
-/** What is broken about it on purpose: `disk 20 ms · clock ×2`; empty if nothing is. */
+/** Formats a member's active faults, such as `disk 20 ms · clock ×2`. Empty if there are none. */
 export function faultText({ inForce }: MemberView, words: LocaleMessages): string {
   if (inForce === undefined) return '';
   const { faultOf } = words.stage;
@@ -44,7 +44,7 @@ export function faultText({ inForce }: MemberView, words: LocaleMessages): strin
   ].join(' · ');
 }
 
-/** A member in one phrase. */
+/** Describes a member in one phrase. */
 export function memberLabel(member: MemberView, words: LocaleMessages): string {
   const faults = faultText(member, words);
   const rest = faults === '' ? '' : `, ${faults}`;

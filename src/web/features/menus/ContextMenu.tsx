@@ -1,4 +1,4 @@
-/** The menu that is open: entries by groups, the line that the chosen entry stands for, and a way to copy it. */
+/** The context menu: grouped entries, plus the focused entry's command with a copy button. */
 
 import { useEffect, useLayoutEffect, useRef, useState, type JSX } from 'react';
 import type { MenuState } from '#web/store/state.ts';
@@ -13,7 +13,7 @@ import { MenuList } from '#web/shared/menu/MenuList.tsx';
 import { menuContent, type MenuContent } from '#web/features/menus/menu-content.ts';
 import type { MenuEntry } from '#web/shared/menu/menu-entry.ts';
 
-/** Distance from the window's edge, px. */
+/** Minimum distance from the window's edge, in pixels. */
 const EDGE = 8;
 
 function Entries({
@@ -79,10 +79,10 @@ function LineOf({ entry }: { readonly entry: MenuEntry | undefined }): JSX.Eleme
   );
 }
 
-/** Gives the focus back to what had it, once the menu is gone and unless something else took it meanwhile. */
+/** Restores focus when the menu closes, unless another element has taken it. */
 function useFocusBack(): void {
   const before = useRef<Element | null>(null);
-  // Before the first entry takes the focus: effects run in their order.
+  // Effects run in order, so this runs before the first entry takes focus.
   useLayoutEffect(() => {
     before.current = document.activeElement;
   }, []);
@@ -168,7 +168,6 @@ function Menu({ menu }: { readonly menu: MenuState }): JSX.Element | undefined {
   );
 }
 
-/** The open menu, if there is one. */
 export function ContextMenu(): JSX.Element | undefined {
   const menu = useAppState((state) => state.menu);
   return menu === undefined ? undefined : <Menu menu={menu} />;

@@ -1,4 +1,6 @@
-/** The command palette: finds every command and view, shows its keys and the line that it stands for. */
+/**
+ * Command palette. Searches all commands and views, and shows each one's shortcut or shell command.
+ */
 
 import { useEffect, useMemo, useRef, useState, type JSX, type KeyboardEvent } from 'react';
 import { MAIN_TERMINAL } from '#web/store/terminal/terminal-tabs.ts';
@@ -7,7 +9,7 @@ import { runCommand } from '#web/shared/commands/page-commands.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { useActions, usePage, useMessages } from '#web/shared/hooks/playground-context.ts';
 
-/** Does what an item stands for. */
+/** Returns a callback that runs a palette item. */
 function useRun(): (item: PaletteItem) => void {
   const { playground } = usePage();
   const { show, say, prefer, type } = useActions();
@@ -23,7 +25,7 @@ function useRun(): (item: PaletteItem) => void {
       case 'line':
         if (!item.typed || item.line.startsWith('play ')) say(item.line);
         else {
-          // What it prints is what was asked for.
+          // Open the terminal, because the user wants to see this command's output.
           prefer({ terminal: true });
           type(MAIN_TERMINAL, item.line);
         }
@@ -41,10 +43,10 @@ export function Palette(): JSX.Element {
   const list = useRef<HTMLUListElement>(null);
   const input = useRef<HTMLInputElement>(null);
   useEffect(() => {
-    // After the dialog has opened and taken the focus.
+    // Runs after the dialog has opened and taken focus.
     input.current?.focus();
   }, []);
-  // What is offered stays what it was when the palette opened, whatever happens meanwhile.
+  // Compute the items once, so the list does not change while the palette is open.
   const [items] = useState(() => paletteItems(playground.store.getState(), words));
   const found = useMemo(() => findItems(items, query, words), [items, query, words]);
   const chosen = found[Math.min(at, found.length - 1)];

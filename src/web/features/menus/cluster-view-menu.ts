@@ -1,4 +1,4 @@
-/** What can be done to the whole cluster, and ready-made situations. */
+/** Context menu for the whole cluster, including preset scenarios. */
 
 import type { Frame } from '#protocol/frame.ts';
 import { PRESETS, presetLines } from '#web/store/presets.ts';
@@ -12,7 +12,7 @@ import {
   type MenuGroups,
 } from '#web/shared/menu/menu-entry.ts';
 
-/** What “split” cuts into, from its line: `2 | 3`. */
+/** Formats the partition sizes of a `play partition` command, such as `2 | 3`. */
 function sidesOf(line: string): string {
   return line
     .replace('play partition ', '')

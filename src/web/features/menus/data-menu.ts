@@ -1,4 +1,4 @@
-/** What can be done with what is stored: an entry of the log, a key. */
+/** Context menus for log entries and keys. */
 
 import { endpointOf } from '#base/text/member-urls.ts';
 import type { Frame, MemberView } from '#protocol/frame.ts';
@@ -7,7 +7,10 @@ import { quoteWord } from '#base/text/shell-quote.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { say, why, type MenuEntry, type MenuGroups } from '#web/shared/menu/menu-entry.ts';
 
-/** Returns the key in a log entry's label, unless it is shortened, is not UTF-8, or has an ambiguous `=`. */
+/**
+ * Returns the key in a log entry's label, unless it is shortened, is not UTF-8, or has an ambiguous
+ * `=`.
+ */
 export function keyOfLabel(label: string): string | undefined {
   const [, deleted, put] = /^del ([^\s…\ufffd]+)$|^([^\s=…\ufffd]+)=[^=]*$/.exec(label) ?? [];
   return deleted ?? put;

@@ -1,4 +1,4 @@
-/** What can be done to a member: to its process, its disk, its clock, and where it is to die. */
+/** Context menu for a member: process, disk and clock faults, and crash points. */
 
 import type { Frame, MemberView } from '#protocol/frame.ts';
 import type { MemberVerb } from '#web/store/actions/action-context.ts';
@@ -81,10 +81,10 @@ export function memberGroups(view: MemberView, frame: Frame, words: LocaleMessag
   ];
 }
 
-/** Parts of what can be done to a member that have a menu of their own. */
+/** Submenus of the member menu. */
 export type MemberPart = 'disk' | 'clock' | 'crash' | 'links';
 
-/** Places at which a process can be made to die, in the order in which an entry passes them. */
+/** Crash points, in the order an entry passes through them. */
 const CRASH_POINTS = [
   'raftBeforeSave',
   'walBeforeSync',

@@ -1,6 +1,6 @@
 /**
- * What a menu offers: for each thing that can be pointed at, what can be done to it. Whatever changes the cluster is a
- * line.
+ * Builds the context menu for each kind of target. Items that change the cluster run shell
+ * commands.
  */
 
 import type { Frame, MemberView } from '#protocol/frame.ts';
@@ -16,11 +16,11 @@ import { presetEntries, clusterViewGroups } from '#web/features/menus/cluster-vi
 export interface MenuContent {
   readonly title: string;
   readonly groups: MenuGroups;
-  /** Where “back” leads. */
+  /** Target of the "back" item. */
   readonly parent: MenuTarget | undefined;
 }
 
-/** What a menu shows now; undefined if what it is about is gone. */
+/** Returns the menu's current content, or undefined if its target no longer exists. */
 export function menuContent(
   target: MenuTarget,
   frame: Frame,

@@ -1,4 +1,4 @@
-/** What can be done to the network: to a link, to a message on its way, and to a client at its edge. */
+/** Context menus for links, in-flight messages and clients. */
 
 import type { Frame, MessageView } from '#protocol/frame.ts';
 import { linkLine } from '#web/store/command-lines.ts';
@@ -48,10 +48,10 @@ export function linkGroups(from: string, to: string, words: LocaleMessages): Men
   ];
 }
 
-/** Calls and answers of clients are no messages of the network between members: only those can be tampered with. */
+/** Client traffic. Faults can only be injected into peer messages. */
 const CLIENT_KINDS: ReadonlySet<MessageView['kind']> = new Set(['call', 'reply', 'watch-event']);
 
-/** What can be done to a message that is on its way. */
+/** Returns the faults that can be injected into an in-flight message. */
 export function messageFaults(
   { id, kind, lost }: MessageView,
   words: LocaleMessages,

@@ -1,6 +1,6 @@
 /**
- * What the palette finds: the page's commands, what can be done to each member, ready-made situations, steps, and a
- * line that is typed in it.
+ * Command palette items: page commands, member actions, presets, step sizes and typed shell
+ * commands.
  */
 
 import { patternText } from '#base/text/pattern-text.ts';
@@ -27,7 +27,7 @@ export type PaletteItem = {
   | { readonly type: 'line'; readonly line: string; readonly typed: boolean }
 );
 
-/** Items shown at once. */
+/** Maximum number of items shown. */
 export const PALETTE_MAX = 60;
 
 const lines = (
@@ -50,7 +50,7 @@ const lines = (
       : [],
   );
 
-/** Everything, in the order in which it is listed without a search. */
+/** Returns all items in the order shown for an empty query. */
 export function paletteItems(
   state: PlaygroundState,
   words: LocaleMessages,
@@ -102,11 +102,14 @@ export function paletteItems(
   return [...own, ...lines('preset', presets, (text) => text), ...steps, ...members, ...links];
 }
 
-/** A line of the shell, as opposed to words to look for. */
+/** Returns true if the query is a shell command rather than search terms. */
 const isLine = (query: string): boolean =>
   /^(play|etcdctl|etcdutl|curl|http|at)\s+\S/.test(query.trim());
 
-/** Those in which every word of the query stands, best first; a typed line comes before all. */
+/**
+ * Returns the items that contain every query word, best match first. A typed shell command always
+ * comes first.
+ */
 export function findItems(
   items: readonly PaletteItem[],
   query: string,

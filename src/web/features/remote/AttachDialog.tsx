@@ -1,6 +1,6 @@
 /**
- * The dialog "Show a real cluster": a form if `etcd-playground` serves the page, otherwise a link to the page that
- * connects directly.
+ * The "Show a real cluster" dialog. Shows a form if `etcd-playground` serves the page, and
+ * otherwise links to the direct connection page.
  */
 
 import type { JSX } from 'react';
@@ -11,7 +11,7 @@ import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
 import '#web/features/data/data.css';
 
-/** Beside the playground's own page. */
+/** Relative to the main page. */
 const PAGE = './real.html';
 
 export function AttachDialog(): JSX.Element {

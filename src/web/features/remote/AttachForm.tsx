@@ -1,4 +1,4 @@
-/** The form for a real cluster's endpoints and credentials. */
+/** Form for a remote cluster's endpoints and credentials. */
 
 import { useState, type JSX, type SubmitEvent } from 'react';
 import type { AttachAnswer, AttachQuery } from '#protocol/remote.ts';
@@ -70,7 +70,8 @@ export function AttachForm({ attach, hasFiles, words }: AttachFormProps): JSX.El
                 onChange={({ target }) => {
                   const [file] = target.files ?? [];
                   if (file === undefined) set({ [name]: '' });
-                  // An empty file must be rejected as invalid, not taken for a request to connect without TLS.
+                  // An empty file must be rejected as invalid, not taken for a request to connect
+                  // without TLS.
                   else void file.text().then((text) => set({ [name]: text === '' ? '\n' : text }));
                 }}
               />

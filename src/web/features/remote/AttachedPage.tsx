@@ -1,4 +1,4 @@
-/** The page of a real cluster: its ring, what its members tell, what was seen of them, and its data. */
+/** Remote cluster page: member ring, member status, sample history and data views. */
 
 import { useEffect, useMemo, useRef, useState, type JSX } from 'react';
 import type { RealCluster } from '#protocol/remote.ts';
@@ -38,7 +38,7 @@ interface Seen {
   readonly isServerDown: boolean;
 }
 
-/** Polls the cluster while the page is visible, and at once after a command. */
+/** Polls the cluster while the page is visible, and immediately after each command. */
 function useCluster(look: () => Promise<RealCluster>, kept: SampleStore): Seen {
   const [seen, setSeen] = useState<Seen>({ tape: EMPTY_TIMELINE, isServerDown: false });
   const isBegun = useRef(false);
@@ -84,7 +84,7 @@ function useCluster(look: () => Promise<RealCluster>, kept: SampleStore): Seen {
   return seen;
 }
 
-/** The data views over the cluster as it is now. */
+/** Renders the data views for the cluster's current state. */
 function RealData({
   sourceOf,
   mayWrite,
@@ -103,7 +103,7 @@ function RealData({
 
 export interface AttachedPageProps extends CopyActions {
   readonly kept: SampleStore;
-  /** Asks for the cluster, and shows it to the data views. */
+  /** Fetches the cluster status and makes it available to the data views. */
   readonly look: () => Promise<RealCluster>;
   readonly sourceOf: (mayWrite: boolean) => DataSource;
   readonly agreement: PendingConfirmations;

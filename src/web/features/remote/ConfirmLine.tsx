@@ -1,12 +1,12 @@
-/** Shows the command that a click stands for before it changes a real cluster. */
+/** Asks the user to confirm the equivalent command before a click changes a remote cluster. */
 
 import { useEffect, useRef, useSyncExternalStore, type JSX } from 'react';
 import type { RemoteMessages } from '#web/i18n/en/page/attached.ts';
 
-/** Commands that wait for the user's confirmation. */
+/** Commands awaiting user confirmation. */
 export interface PendingConfirmations {
   readonly subscribe: (listener: () => void) => () => void;
-  /** The first one. */
+  /** Returns the first pending command. */
   readonly line: () => string | undefined;
   readonly answer: (agreed: boolean) => void;
 }
@@ -52,7 +52,7 @@ function Question({
         <p>{words.explained}</p>
         <pre className="value">{line}</pre>
         <div className="choice">
-          {/* The browser begins at the first button: a key that is still held changes nothing. */}
+          {/* Cancel comes first and gets the initial focus, so a key that is still held down cannot confirm. */}
           <button type="button" className="button" onClick={() => answer(false)}>
             {words.cancel}
           </button>

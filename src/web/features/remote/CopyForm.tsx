@@ -1,4 +1,4 @@
-/** Takes keys of the real cluster along into a new cluster in this tab. */
+/** Form that copies keys from the remote cluster into a new simulated cluster in this tab. */
 
 import { useState, type JSX, type SubmitEvent } from 'react';
 import { utf8 } from '#base/bytes.ts';
@@ -11,7 +11,10 @@ import { useDataMember } from '#web/features/data/parts/use-data.ts';
 
 export interface CopyActions {
   readonly copy: (query: CopyQuery) => Promise<CopyAnswer>;
-  /** Leaves this page for a cluster that begins with the copy. @returns whether the browser could keep it */
+  /**
+   * Navigates to a simulated cluster preloaded with the copy.
+   * @returns whether the browser could store the copy
+   */
   readonly openCopy: (text: string) => boolean;
 }
 

@@ -1,4 +1,4 @@
-/** Language and theme, on the pages of real clusters. */
+/** Language and theme toggles for the remote cluster pages. */
 
 import type { JSX } from 'react';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';

@@ -1,4 +1,4 @@
-/** The members' status as a table, and the list of endpoints that fail. */
+/** Member status table and list of failing endpoints. */
 
 import type { JSX } from 'react';
 import type { RealCluster, RealMember } from '#protocol/remote.ts';

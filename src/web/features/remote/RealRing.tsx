@@ -1,4 +1,4 @@
-/** The members of a real cluster on a ring, with role and term. */
+/** Draws a remote cluster's members on a ring, with their roles and terms. */
 
 import type { JSX } from 'react';
 import type { RealCluster } from '#protocol/remote.ts';
@@ -10,9 +10,9 @@ import { nameIn, realMemberView, stateOf } from '#web/features/remote/real-frame
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 const HEIGHT = 410;
-/** Room beside the ring for a member's name. */
+/** Space beside the ring for member names. */
 const MARGIN = 76;
-/** Members up to which there is room for larger discs. */
+/** Largest cluster that is drawn with large circles. */
 const FEW = 5;
 
 export function RealRing({
@@ -25,7 +25,7 @@ export function RealRing({
   const { stage } = useMessages();
   const { members } = cluster;
   const radius = members.length > FEW ? 26 : 36;
-  // No wider than needed: a phone scales the drawing down, and its text with it.
+  // Keep the SVG narrow, because phones scale it down along with its text.
   const width = members.length > FEW ? 600 : 400;
   const ring = { centre: { x: width / 2, y: 196 }, rx: width / 2 - MARGIN, ry: 126 };
   return (

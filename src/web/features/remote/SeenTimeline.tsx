@@ -1,4 +1,4 @@
-/** A slider over the recorded samples of a real cluster, and the list of changes between them. */
+/** Slider over a remote cluster's recorded samples, with a list of the changes between them. */
 
 import type { JSX } from 'react';
 import type { RemoteMessages } from '#web/i18n/en/page/attached.ts';
@@ -32,7 +32,7 @@ function changeText(change: Change, words: RemoteMessages['tape']): string {
 
 interface SeenTimelineProps {
   readonly tape: SampleHistory;
-  /** The sample that is shown; undefined: the newest, whichever that is. */
+  /** Timestamp of the displayed sample, or undefined to follow the latest. */
   readonly shown: number | undefined;
   readonly onShow: (at: number | undefined) => void;
   readonly words: RemoteMessages['tape'];

@@ -14,7 +14,10 @@ const STATUS = {
 };
 const MEMBER = { name: '', clientUrls: [], peerUrls: [], endpoints: [], alarms: [] };
 
-/** Three voters and a learner. Each entry is the leader that the member reports, or undefined if it does not answer. */
+/**
+ * Three voters and a learner. Each entry is the leader that the member reports, or undefined if it
+ * does not answer.
+ */
 const clusterOf = (...leaders: readonly (string | undefined)[]): RealCluster => ({
   id: '9',
   mayWrite: false,

@@ -1,13 +1,13 @@
 /**
- * Converts a real cluster to a frame for drawings and data views. It holds the members that answer; what etcd does not
- * report is left empty.
+ * Converts a remote cluster to a frame for drawings and data views. The frame includes only
+ * responding members. Fields that etcd does not report are left empty.
  */
 
 import type { RealCluster, RealMember } from '#protocol/remote.ts';
 import type { Frame, MemberView } from '#protocol/frame.ts';
 import { PLAIN_MEMBER } from '#protocol/plain-member.ts';
 
-/** How far the clock goes on without an answer. */
+/** How far the clock may advance without a response. */
 const AHEAD_MICROS = 10_000_000;
 
 export type MemberState =
@@ -39,13 +39,18 @@ export function stateOf({
   return name === '' && clientUrls.length === 0 ? 'unstarted' : 'unasked';
 }
 
-/** etcd takes the same name twice: then the id tells them apart. */
+/**
+ * Returns a member's display name. etcd allows duplicate names, so the ID is appended when needed.
+ */
 export function nameIn({ members }: RealCluster, { id, name }: RealMember): string {
   if (name === '') return id;
   return members.filter((other) => other.name === name).length > 1 ? `${name} (${id})` : name;
 }
 
-/** The leader of the highest term that any member reports; an older leader may not know of it yet. */
+/**
+ * Returns the leader of the highest term that any member reports. A stale leader may not know about
+ * that term yet.
+ */
 export function leaderOf(
   cluster: RealCluster,
 ): { readonly id: string; readonly name: string; readonly term: number } | undefined {
@@ -62,7 +67,9 @@ export function leaderOf(
   };
 }
 
-/** Returns the vote counts if no leader is known and fewer voters respond than an election needs. */
+/**
+ * Returns the vote counts if no leader is known and fewer voters respond than an election needs.
+ */
 export function missingQuorum(
   cluster: RealCluster,
 ): Readonly<Record<'answering' | 'voters' | 'quorum', number>> | undefined {
@@ -83,7 +90,7 @@ export function realMemberView(cluster: RealCluster, member: RealMember): Member
     id: member.id,
     clientUrl: member.endpoints[0] ?? '',
     life: status === undefined ? 'dead' : 'up',
-    // It may well run: it is drawn empty, and not crossed out.
+    // The member may still be running, so draw it empty instead of crossed out.
     incarnation: status === undefined ? 0 : 1,
     role: state === 'leader' ? 'leader' : 'follower',
     learner: member.isLearner,
@@ -94,7 +101,7 @@ export function realMemberView(cluster: RealCluster, member: RealMember): Member
   };
 }
 
-/** @param now the page's clock, µs */
+/** @param now the page's clock, in µs */
 export function realFrame(cluster: RealCluster, now: number): Frame {
   const leader = leaderOf(cluster);
   const members = cluster.members

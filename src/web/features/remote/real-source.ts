@@ -1,4 +1,4 @@
-/** A real cluster as the source of the data views. */
+/** Data source backed by a remote cluster. */
 
 import type { RealCluster } from '#protocol/remote.ts';
 import type {
@@ -12,7 +12,7 @@ import type {
 } from '#protocol/data/data.ts';
 import { leaderOf, nameIn, stateOf } from '#web/features/remote/real-frame.ts';
 
-/** Asks the server, which is of the same build. */
+/** Queries the server, which runs the same build as the page. */
 type AskServer = (query: DataQuery) => Promise<DataAnswer>;
 
 const EMPTY_CLUSTER: RealCluster = { id: '', mayWrite: false, members: [], endpoints: [] };
@@ -37,7 +37,7 @@ function clusterAnswer(cluster: RealCluster, { member }: ClusterQuery): ClusterA
       name: stateOf(one) === 'unstarted' ? '' : nameIn(cluster, one),
       id: one.id,
       peerUrls: one.peerUrls,
-      // Commands go to the addresses that were given.
+      // Send commands to the endpoints that the user provided.
       clientUrls: one.endpoints.length > 0 ? one.endpoints : one.clientUrls,
       isLearner: one.isLearner,
       isMember: true,
@@ -58,9 +58,9 @@ function clusterAnswer(cluster: RealCluster, { member }: ClusterQuery): ClusterA
 }
 
 /**
- * @param writes whether the server carries changes
- * @param seen the cluster as it was seen last
- * @param now the page's clock, µs
+ * @param writes whether the server allows writes
+ * @param seen returns the latest cluster status
+ * @param now the page's clock, in µs
  */
 export function realSource(
   ask: AskServer,
@@ -69,7 +69,7 @@ export function realSource(
   now: () => number,
 ): DataSource {
   let users: { readonly id: string; readonly answer: Promise<DataAnswer> } | undefined;
-  /** Each question about users is an entry of the cluster's log: it is put once. */
+  /** Each user query appends an entry to the cluster's log, so cache the response. */
   const askUsers = (query: AuthQuery): Promise<DataAnswer> => {
     const id = `${query.member} ${query.asked ?? ''} ${query.offset ?? 0}`;
     if (users?.id !== id) users = { id, answer: ask(query) };
@@ -82,7 +82,7 @@ export function realSource(
     const answer = await ask(query);
     if (answer.type !== 'leases') return answer;
     const isPrimary = leaderOf(cluster)?.id === answer.member;
-    // The server tells what is left.
+    // The server reports the remaining TTL. Convert it to an expiration time.
     const leases = answer.leases.map((lease) => ({
       ...lease,
       expiresAt: lease.expiresAt === undefined ? undefined : now() + lease.expiresAt,
@@ -92,13 +92,14 @@ export function realSource(
   return {
     flags: { faults: false, internals: false, writes, shell: false },
     ask: async <Q extends DataQuery>(query: Q): Promise<AnswerTo<Q>> => {
-      // The views know members by name, the server by id.
+      // Views identify members by name, but the server uses IDs.
       const cluster = seen() ?? EMPTY_CLUSTER;
       const member = 'member' in query ? query.member : '';
       const id = cluster.members.find((one) => nameIn(cluster, one) === member)?.id ?? member;
       const asked =
         'member' in query && query.type !== 'cluster' ? { ...query, member: id } : query;
-      return { ...(await find(asked)), member } as AnswerTo<Q>; // the server answers as it is asked
+      // The response type matches the query type.
+      return { ...(await find(asked)), member } as AnswerTo<Q>;
     },
   };
 }

@@ -42,8 +42,8 @@ const cluster = (...members: readonly RealMember[]): RealCluster => ({
   endpoints: [],
 });
 
-describe('what was seen of a real cluster', () => {
-  it('tells leaders, alarms, members and who does not answer', () => {
+describe('remote cluster sample history', () => {
+  it('detects changes in leader, alarms, membership and responsiveness', () => {
     const before = cluster(member('1', status('1', 2)), member('2', status('1', 2), ['NOSPACE']));
     const after = cluster(member('2', status('2', 3)), member('3', undefined));
     expect(changesBetween(before, after)).toEqual([
@@ -58,13 +58,13 @@ describe('what was seen of a real cluster', () => {
     ]);
   });
 
-  it('says only that nobody answers where nobody does', () => {
+  it('does not report membership changes when no member responds', () => {
     const one = cluster(member('1', status('1', 2)));
     expect(changesBetween(one, cluster()).map(({ type }) => type)).toEqual(['no-leader', 'silent']);
     expect(changesBetween(cluster(), one).map(({ type }) => type)).toEqual(['leader']);
   });
 
-  it('keeps so many samples, and the changes that were seen in them', () => {
+  it('retains at most SAMPLES_MAX samples and their changes', () => {
     let tape: SampleHistory = EMPTY_TIMELINE;
     for (let at = 1; at <= SAMPLES_MAX + 5; at++)
       tape = withSample(tape, { at, cluster: cluster(member('1', status('1', at < 4 ? 2 : 3))) });
@@ -73,7 +73,7 @@ describe('what was seen of a real cluster', () => {
     expect(tape.changes).toEqual([{ at: 9e9, change: { type: 'leader', member: 'm1', term: 4 } }]);
   });
 
-  it('goes on after a reload, unless another cluster had the same addresses', () => {
+  it('restores samples after a reload, except those of a different cluster at the same endpoints', () => {
     const seen = (at: number, id: string, term: number) => ({
       at,
       cluster: { ...cluster(member('1', status('1', term))), id },

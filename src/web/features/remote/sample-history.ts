@@ -1,6 +1,6 @@
 /**
- * What was seen of a real cluster: a sample for each answer, and what is different from one to the next. Nothing is
- * known of the time between two samples.
+ * History of a remote cluster: one sample per response, plus the changes between consecutive
+ * samples. The state between samples is unknown.
  */
 
 import type { RealCluster, RealMember } from '#protocol/remote.ts';
@@ -21,7 +21,7 @@ export type Change =
   | { readonly type: 'alarm' | 'alarm-over'; readonly member: string; readonly alarm: string }
   | { readonly type: 'version'; readonly member: string; readonly version: string };
 
-/** Seen first in the sample of this time. */
+/** A change and the timestamp of the first sample that shows it. */
 export interface SeenChange {
   readonly at: number;
   readonly change: Change;
@@ -35,14 +35,14 @@ export interface SampleHistory {
 
 /** Stores samples across reloads. */
 export interface SampleStore {
-  /** What was seen at the same addresses, oldest first. */
+  /** Returns the samples stored for the same endpoints, oldest first. */
   earlier(cluster: RealCluster): Promise<readonly Sample[]>;
   keep(sample: Sample): Promise<void>;
 }
 
 export const EMPTY_TIMELINE: SampleHistory = { samples: [], changes: [] };
 
-/** Three hours, at one every two seconds; the oldest fall away. */
+/** Three hours at one sample every two seconds. The oldest samples are dropped. */
 export const SAMPLES_MAX = 5400;
 
 function changesOf(before: RealMember, after: RealMember, member: string): readonly Change[] {
@@ -64,7 +64,10 @@ function changesOf(before: RealMember, after: RealMember, member: string): reado
   return changes;
 }
 
-/** What is different between two samples. Where nobody answered, only that is known. */
+/**
+ * Returns the changes between two samples. Membership changes are not reported if either sample had
+ * no responses.
+ */
 export function changesBetween(before: RealCluster, after: RealCluster): readonly Change[] {
   const changes: Change[] = [];
   const [old, now] = [leaderOf(before), leaderOf(after)];
@@ -104,8 +107,8 @@ export function withSample({ samples, changes }: SampleHistory, sample: Sample):
 }
 
 /**
- * Puts what was seen before the page was loaded in front. Where another cluster had the same addresses, nothing of that
- * one.
+ * Prepends samples recorded before the page loaded, skipping those of a different cluster at the
+ * same endpoints.
  */
 export function withEarlier({ samples }: SampleHistory, earlier: readonly Sample[]): SampleHistory {
   const first = samples[0]?.at ?? Infinity;

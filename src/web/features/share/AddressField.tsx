@@ -1,6 +1,6 @@
 import type { JSX } from 'react';
 
-/** An address or a text to take away: chosen as a whole as soon as somebody goes into it. */
+/** Read-only field for a URL or other text to copy. Selects its contents on focus. */
 export function AddressField({
   value,
   label,

@@ -1,4 +1,4 @@
-/** A history that somebody brought: whether an order explains it, and the operations that show it. */
+/** Shows whether an imported history is linearizable, and the operations behind the verdict. */
 
 import { useMemo, type JSX } from 'react';
 import { HISTORY_MODELS, type HistoryAnswer } from '#protocol/explain/client-history.ts';

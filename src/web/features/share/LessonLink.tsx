@@ -1,4 +1,4 @@
-/** The link to the beat of a lesson: to copy, or for the cameras of a class. */
+/** Link to a lesson step, as copyable text or a QR code. */
 
 import { useState, type JSX } from 'react';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';

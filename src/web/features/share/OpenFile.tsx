@@ -1,4 +1,4 @@
-/** A file comes in: chosen, or dropped anywhere on the page. */
+/** Opens a file from the file picker or from a drop anywhere on the page. */
 
 import { useEffect, useRef, useState, type JSX } from 'react';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -32,7 +32,7 @@ export function DropPlace(): JSX.Element | undefined {
       setOver(true);
     };
     const onDragLeave = (event: DragEvent): void => {
-      // Only the one that leaves the window has nowhere to go.
+      // `relatedTarget` is null only when the drag leaves the window.
       if (event.relatedTarget === null) setOver(false);
     };
     const onDrop = (event: DragEvent): void => {

@@ -1,4 +1,4 @@
-/** The button that shows a link as a QR code and hides it again. */
+/** Toggles the QR code for a link. */
 
 import type { JSX } from 'react';
 

@@ -1,4 +1,4 @@
-/** Short named runs to open, or to hand to a room as a link or a QR code. */
+/** Lists short, named scenarios that can be opened or shared by link or QR code. */
 
 import { useState, type JSX } from 'react';
 import { SCENARIO_IDS, type ScenarioId } from '#protocol/scenario.ts';

@@ -1,4 +1,4 @@
-/** What can be taken away of a run: a link, files, texts for other tools, a frame for another page. */
+/** Share dialog: links, files, exports for other tools and embed code. */
 
 import { useEffect, useState, type JSX } from 'react';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
@@ -26,12 +26,12 @@ import type { SharedRun } from '#web/store/actions/action-context.ts';
 import type { SpaceTimeData } from '#protocol/space-time.ts';
 import '#web/shared/styles/share.css';
 
-/** Virtual time before the shown instant that goes into a diagram, µs. */
+/** Virtual time covered by an exported diagram, ending at the displayed time, in µs. */
 const STRETCH = 30_000_000;
-/** Of it without the quiet stretches, µs. */
+/** Span of the diagram excluding idle periods, in µs. */
 const BUSY = 200_000;
 
-/** What was done last, or what failed. */
+/** Status of the last action. */
 type Said =
   | { readonly type: 'none' | 'working' | 'copied' }
   | { readonly type: 'failed'; readonly reason: string };
@@ -110,7 +110,7 @@ function FilesPart({
   );
 }
 
-/** Diagrams and texts of what happened last. */
+/** Exports recent history as diagrams or text. */
 function ToolsPart({
   copy,
   act,

@@ -1,4 +1,6 @@
-/** A snapshot file of a real etcd: what is in it, and a new cluster that begins with its keys. */
+/**
+ * Shows the contents of a real etcd snapshot file and offers to start a new cluster with its keys.
+ */
 
 import { useState, type JSX } from 'react';
 import { COPY_BYTES_MAX, COPY_KEYS_MAX, SNAPSHOT_BYTES_MAX } from '#protocol/data/snapshot.ts';

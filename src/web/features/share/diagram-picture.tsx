@@ -1,4 +1,4 @@
-/** The space-time diagram as a picture that stands alone: SVG with its styles written into it, or PNG. */
+/** Exports the space-time diagram as a PNG or a standalone SVG with inlined styles. */
 
 import { createRoot } from 'react-dom/client';
 import { flushSync } from 'react-dom';
@@ -7,7 +7,7 @@ import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { SpaceTimeDrawing } from '#web/features/space-time/drawing/SpaceTimeDrawing.tsx';
 import { spaceTimeScene } from '#web/features/space-time/drawing/space-time-scene.ts';
 
-/** What of an element's look is written into the picture; everything else has its initial value there too. */
+/** Style properties to inline. All others already have their initial values. */
 const STYLES = [
   'fill',
   'fill-opacity',
@@ -27,14 +27,14 @@ const STYLES = [
 
 const WIDTH = 1600;
 const LANE_HEIGHT = 84;
-/** Pixels of the PNG for one of the SVG. */
+/** PNG pixels per SVG pixel. */
 const SCALE = 2;
 
-/** @param now the instant that is shown, µs */
+/** @param now the displayed time, in µs */
 export interface DiagramSetting {
   readonly history: SpaceTimeData;
   readonly now: number;
-  /** Time to be seen without the quiet stretches, µs. */
+  /** Time span to show, excluding idle periods, in µs. */
   readonly busy: number;
   readonly words: LocaleMessages;
   readonly nameOf: (lane: string) => string;
@@ -43,7 +43,7 @@ export interface DiagramSetting {
 function standAlone(svg: SVGSVGElement): string {
   const ground = getComputedStyle(document.documentElement).getPropertyValue('--card').trim();
   const elements = [svg, ...svg.querySelectorAll<SVGElement>('*')];
-  // All are read before the first is written: a write would make the browser compute everything anew.
+  // Read all styles before writing any, because each write forces a style recalculation.
   const looks = elements.map((element) => {
     const computed = getComputedStyle(element);
     return STYLES.map((name) => [name, computed.getPropertyValue(name)] as const).filter(
@@ -66,7 +66,7 @@ function standAlone(svg: SVGSVGElement): string {
   return new XMLSerializer().serializeToString(svg);
 }
 
-/** The diagram as the text of an SVG file, in the colours of the present theme. */
+/** Returns the diagram as SVG source, using the current theme's colors. */
 export function diagramSvg({ history, now, busy, words, nameOf }: DiagramSetting): string {
   const lanes = history.members.length + history.clients.length;
   const scene = spaceTimeScene(history, {
@@ -94,7 +94,10 @@ export function diagramSvg({ history, now, busy, words, nameOf }: DiagramSetting
   }
 }
 
-/** An SVG text as a PNG. @throws Error if the browser cannot draw it */
+/**
+ * Converts SVG source to a PNG.
+ * @throws Error if the browser cannot render it
+ */
 export async function svgToPng(svg: string): Promise<Blob> {
   const image = new Image();
   image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`;

@@ -1,6 +1,6 @@
 /**
- * The space-time diagram on the stage: asks for the history as time goes on, and draws it. Zoomed and panned by wheel,
- * pinch, drag and keys.
+ * Space-time diagram in the cluster view. Refetches the history as time advances. Supports zooming
+ * and panning by wheel, pinch, drag and keyboard.
  */
 
 import { useMemo, useState, type JSX, type KeyboardEvent, type MouseEvent } from 'react';
@@ -25,7 +25,7 @@ import { pointOn } from '#web/shared/hooks/pointer-place.ts';
 import type { Size } from '#web/shared/hooks/use-size.ts';
 
 const ZOOM = 1.6;
-/** Narrower stages have the diagram's own controls below the others, px. */
+/** Below this width (px), the diagram's toolbar moves under the other controls. */
 const TOOLS_BESIDE = 980;
 
 interface FilterProps {

@@ -1,4 +1,4 @@
-/** The history of the run for the space-time diagram: asked for again as the run goes on. */
+/** Fetches the history for the space-time diagram and refreshes it as the run advances. */
 
 import { useEffect, useState } from 'react';
 import type { Frame } from '#protocol/frame.ts';
@@ -6,9 +6,9 @@ import type { SpaceTimeData } from '#protocol/space-time.ts';
 import { newestQuestion } from '#web/shared/hooks/newest-question.ts';
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
 
-/** Virtual time before the present that is asked for, µs. */
+/** How far back to fetch, in virtual µs. */
 const REACH = 120_000_000;
-/** Wall time between two questions, ms. */
+/** Wall-clock delay between queries, in ms. */
 const ASK_MILLIS = 120;
 
 interface Known {
@@ -16,7 +16,10 @@ interface Known {
   readonly now: number;
 }
 
-/** What is known up to the instant that is shown. @param heartbeats with them */
+/**
+ * Returns the history up to the displayed time.
+ * @param heartbeats whether to include heartbeats
+ */
 export function useHistory(heartbeats: boolean): Known | undefined {
   const { history } = useActions();
   const frame = useAppState((state) => state.frame);

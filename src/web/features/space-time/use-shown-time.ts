@@ -1,17 +1,18 @@
 /**
- * What is seen of the space-time diagram's axis, and the gestures that change it: wheel, pinch and drag; buttons and
- * keys go the same way.
+ * Visible window of the space-time axis, and the wheel, pinch and drag gestures that change it.
+ * Buttons and keys use the same code.
  */
 
 import { select as selectElement, zoom as zoomOf, zoomIdentity, type D3ZoomEvent } from 'd3';
 import { useEffect, useRef, useState } from 'react';
 import { tellPlace } from '#web/shared/hooks/pointer-place.ts';
 
-/** Drawn time on the diagram, µs. */
+/** Minimum, initial and maximum visible axis time, in µs. */
 export const SPAN = { least: 1_000, first: 80_000, most: 20_000_000 } as const;
 
 /**
- * What is seen of the axis: how much drawn time, and the instant at its right end; undefined: it follows the present.
+ * Visible window: its length in axis time, and the virtual time at its right edge (undefined to
+ * follow the current time).
  */
 export interface ShownTime {
   readonly span: number;
@@ -21,12 +22,12 @@ export interface ShownTime {
 interface Gestures {
   readonly ref: (element: SVGSVGElement | null) => void;
   readonly by: (factor: number) => void;
-  /** Moves by a share of what is seen. */
+  /** Pans by a fraction of the visible span. */
   readonly pan: (share: number) => void;
   readonly toPresent: () => void;
 }
 
-/** What gestures are told of the axis. */
+/** Axis measurements needed to handle gestures. */
 interface Ground {
   readonly plot: number;
   readonly length: number;
@@ -35,8 +36,8 @@ interface Ground {
 }
 
 /**
- * Wheels and pinches zoom, drags move; other buttons than the first are for menus. Inside another page a wheel alone
- * moves that page.
+ * Returns true for wheel, pinch and primary-button drag events. Other buttons are reserved for
+ * menus. When embedded, a wheel without Ctrl scrolls the host page.
  */
 function isGesture(event: Event): boolean {
   if (event instanceof globalThis.WheelEvent)
@@ -44,7 +45,10 @@ function isGesture(event: Event): boolean {
   return !(event instanceof globalThis.MouseEvent) || event.button === 0;
 }
 
-/** D3 reads the gestures; the shown time is React's. Before each gesture D3 is told where it stands. */
+/**
+ * Handles zoom and pan gestures. D3 reads the gestures, but React owns the visible window and syncs
+ * D3's transform before each one.
+ */
 export function useGestures(
   ground: Ground,
   shownTime: ShownTime,
@@ -65,7 +69,7 @@ export function useGestures(
     latest.current = ground;
     shown.current = show;
     if (svg === null) return;
-    // A transform is from drawn time at the first span to px: x = k·drawn + t.
+    // The transform maps axis time at the initial span to px: x = k·drawn + t.
     const k = SPAN.first / shownTime.span;
     const t = ground.plot - (k * ground.end * ground.plot) / SPAN.first;
     selectElement(svg).property('__zoom', zoomIdentity.translate(t, 0).scale(k));

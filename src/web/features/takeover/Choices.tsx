@@ -1,4 +1,7 @@
-/** What can be done with a message, by click or number key. On one's own the index of a commit is typed. */
+/**
+ * Choices for handling a message, selected by click or number key. Without hints, the user types
+ * the commit index.
+ */
 
 import { useState, type JSX } from 'react';
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';

@@ -1,4 +1,4 @@
-/** Wall time that is left for an answer. When it is over the member takes its own step. */
+/** Wall-clock countdown for an answer. When it expires, the member decides automatically. */
 
 import { useEffect, useState, type JSX } from 'react';
 import { CLOCK_MILLIS } from '#web/store/takeover-game.ts';

@@ -1,4 +1,4 @@
-/** How hard it is, and who plays: a class takes turns on one screen. */
+/** Difficulty and player settings. A class can take turns on one screen. */
 
 import type { JSX } from 'react';
 import { GRADES, PLAYERS_MAX } from '#web/store/takeover-game.ts';
@@ -7,7 +7,7 @@ import { useTakeoverMessages } from '#web/features/takeover/takeover-words.ts';
 
 const NAME_MAX = 30;
 
-/** Who plays, how each has done, and who is next. */
+/** Lists the players and their scores, and marks whose turn is next. */
 function Players(): JSX.Element {
   const words = useTakeoverMessages();
   const { namePlayer } = useActions();

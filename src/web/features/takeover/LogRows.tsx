@@ -1,4 +1,4 @@
-/** Entries that are sent, above the member's own: where they meet decides whether they fit. */
+/** Shows the incoming entries above the member's log, so the user can check whether they match. */
 
 import type { JSX } from 'react';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
@@ -6,7 +6,7 @@ import { useTakeoverMessages } from '#web/features/takeover/takeover-words.ts';
 import type { DecisionPrompt } from '#protocol/takeover.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 
-/** Columns at most: the newest. */
+/** Maximum number of columns. The newest entries are shown. */
 const COLUMNS_MAX = 8;
 
 export function LogRows({ asked }: { readonly asked: DecisionPrompt }): JSX.Element | undefined {

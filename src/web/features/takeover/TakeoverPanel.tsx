@@ -1,4 +1,4 @@
-/** The member that the visitor decides for, beside the stage. */
+/** Panel next to the cluster view for the member that the user has taken over. */
 
 import type { JSX } from 'react';
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';

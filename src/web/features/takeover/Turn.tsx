@@ -1,4 +1,7 @@
-/** What a member is asked, what it knows, and what can be done; then what it would have done by itself, and why. */
+/**
+ * Shows the pending decision, the member's state and the choices, followed by the correct decision
+ * and its reason.
+ */
 
 import { useEffect, useRef, type JSX } from 'react';
 import { scrollToNew } from '#web/features/course/scroll-to-new.ts';
@@ -47,7 +50,7 @@ function Asked({
   );
 }
 
-/** What became of the last answer. */
+/** Shows feedback on the last answer. */
 function Verdict({ last }: { readonly last: VerdictView }): JSX.Element {
   const words = useTakeoverMessages();
   const { isRight, chosen } = last;
@@ -65,7 +68,7 @@ function Verdict({ last }: { readonly last: VerdictView }): JSX.Element {
   );
 }
 
-/** Guarantees that are broken by now, whoever broke them. */
+/** Lists all guarantees violated so far, regardless of the cause. */
 function Broken(): JSX.Element | undefined {
   const { broken } = useTakeoverMessages();
   const listed = useMessages().names;
@@ -82,7 +85,7 @@ function Broken(): JSX.Element | undefined {
   );
 }
 
-/** A lesson cannot be done any more once a guarantee is broken that it asks for. */
+/** Offers a retry, because a lesson cannot be completed once a required guarantee is violated. */
 function Again(): JSX.Element | undefined {
   const { again } = useMessages().lesson;
   const { openLesson } = useActions();
@@ -106,7 +109,7 @@ function GoOn(): JSX.Element {
   );
 }
 
-/** Nothing is asked now. */
+/** Shown while no decision is pending. */
 function Waiting({ member }: { readonly member: string }): JSX.Element | undefined {
   const words = useTakeoverMessages();
   const life = useAppState(
@@ -135,7 +138,7 @@ export function Turn({ takeover }: { readonly takeover: TakeoverView }): JSX.Ele
   }, [asked?.event, answers]);
   return (
     <div className="takeover-turn" aria-live="polite" ref={ref}>
-      {/* Against the clock nobody stops to read it: it stands there with the next question. */}
+      {/* Timed mode does not pause for feedback, so show it alongside the next question. */}
       {last !== undefined && (asked === undefined || grade === 'clock') && <Verdict last={last} />}
       <Broken />
       <Again />

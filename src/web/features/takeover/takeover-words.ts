@@ -1,4 +1,4 @@
-/** The words of a member that is taken over: loaded with its panel, not with the page. */
+/** Returns the takeover messages, which load with the panel instead of the page. */
 
 import { chineseTakeover } from '#web/i18n/zh-CN/learning/takeover.ts';
 import { englishTakeover, type TakeoverMessages } from '#web/i18n/en/learning/takeover.ts';

@@ -1,4 +1,4 @@
-/** The keys that a touch keyboard lacks. */
+/** Keys missing from touch keyboards. */
 
 import type { JSX } from 'react';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -13,7 +13,7 @@ const KEYS: readonly (readonly [key: BarKey, text: string])[] = [
   ['right', '→'],
 ];
 
-/** A bar of them; the command line keeps the focus, so that the touch keyboard stays. */
+/** Toolbar of extra keys. The command line keeps focus so the touch keyboard stays open. */
 export function KeyBar({ onPress }: { readonly onPress: (key: BarKey) => void }): JSX.Element {
   const words = useMessages();
   return (

@@ -1,4 +1,7 @@
-/** A terminal whose program waits while time stands says so, whatever stopped it: a breakpoint, a pause, a step. */
+/**
+ * Shows a notice when a terminal's command is waiting because the simulation is stopped by a
+ * breakpoint, pause or step.
+ */
 
 import type { JSX } from 'react';
 import { screenOf } from '#web/store/terminal/terminal-tabs.ts';

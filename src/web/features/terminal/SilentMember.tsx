@@ -1,6 +1,6 @@
 /**
- * A terminal that talks to a member that does not answer says so, and offers another: as etcdctl's, its commands only
- * end in a timeout.
+ * Warns when a terminal's endpoint is unresponsive and offers a different member. As with etcdctl,
+ * commands would otherwise just time out.
  */
 
 import type { JSX } from 'react';

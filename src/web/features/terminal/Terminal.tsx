@@ -1,4 +1,4 @@
-/** The terminals: tabs, or all of them side by side, each with a shell of its own. */
+/** Terminals, shown as tabs or side by side. Each has its own shell. */
 
 import type { JSX, KeyboardEvent } from 'react';
 import { endpointsLine } from '#web/store/command-lines.ts';
@@ -9,7 +9,7 @@ import { TerminalPane } from '#web/features/terminal/TerminalPane.tsx';
 
 const STEPS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
 
-/** One name, or a tab for each terminal. */
+/** Renders a heading for a single terminal, or tabs for several. */
 function Tabs(): JSX.Element {
   const words = useMessages();
   const { showTerminal } = useActions();
@@ -55,7 +55,7 @@ function Tabs(): JSX.Element {
   );
 }
 
-/** Where the terminal's etcdctl talks to: the choice is a line like any other. */
+/** Selects the terminal's etcdctl endpoints by running an ordinary shell command. */
 function EndpointChoice(): JSX.Element | undefined {
   const words = useMessages();
   const { type } = useActions();

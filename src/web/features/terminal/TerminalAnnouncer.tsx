@@ -1,6 +1,6 @@
 /**
- * Reads a terminal's output to who cannot see it, at a rate that can be listened to: a flood is told by its size and
- * its last line.
+ * Announces terminal output to screen readers at a limited rate. Long output is summarized by its
+ * line count and last line.
  */
 
 import { useEffect, useRef, useState, type JSX } from 'react';
@@ -9,14 +9,14 @@ import { screenOf } from '#web/store/terminal/terminal-tabs.ts';
 import { usePage, useMessages } from '#web/shared/hooks/playground-context.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 
-/** Wall time between two announcements, ms. */
+/** Wall-clock interval between announcements, in ms. */
 const PAUSE = 1_500;
-/** Lines that are read as they are. */
+/** Maximum number of lines read in full. */
 const LINES_MAX = 6;
-/** Characters of an announcement. */
+/** Maximum announcement length, in characters. */
 const CHARACTERS_MAX = 400;
 
-/** Lines after a number, oldest first. */
+/** Returns the lines starting at `id`, oldest first. */
 function linesSince({ blocks }: TerminalState, id: number): readonly TerminalLine[] {
   const from = blocks.findIndex((block) => (block.lines.at(-1)?.id ?? 0) >= id);
   return from < 0
@@ -24,7 +24,7 @@ function linesSince({ blocks }: TerminalState, id: number): readonly TerminalLin
     : blocks.slice(from).flatMap(({ lines }) => lines.filter((line) => line.id >= id));
 }
 
-/** What is said of printed lines: all of a few, of many how many there are and the last. */
+/** Returns short output in full, and otherwise its line count and last line. */
 function announcement(lines: readonly TerminalLine[], words: LocaleMessages): string {
   const printed = lines.filter(
     ({ kind, text }) => (kind === 'output' || kind === 'error') && text.trim() !== '',

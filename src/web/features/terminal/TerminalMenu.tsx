@@ -1,4 +1,4 @@
-/** What a terminal can do besides running lines: a small menu behind one button. */
+/** Overflow menu for terminal actions. */
 
 import { useRef, useState, type JSX, type RefObject } from 'react';
 import { MAIN_TERMINAL, screenOf } from '#web/store/terminal/terminal-tabs.ts';
@@ -9,15 +9,18 @@ import { saveFile } from '#web/shared/save-file.ts';
 
 interface Entry {
   readonly text: string;
-  /** The key that does the same. */
+  /** Keyboard shortcut. */
   readonly key?: string;
-  /** Of an entry that is on or off. */
+  /** State of a checkbox item. */
   readonly checked?: boolean;
   readonly disabled?: boolean;
   readonly act: () => void;
 }
 
-/** What the menu offers for the terminal that is seen. @param chooseFile asks for a scenario file */
+/**
+ * Returns the menu items for the active terminal.
+ * @param chooseFile opens the scenario file picker
+ */
 function useEntries(chooseFile: () => void): readonly Entry[] {
   const words = useMessages().terminal;
   const { clearTerminal, closeTerminal, splitTerminals, transcript } = useActions();

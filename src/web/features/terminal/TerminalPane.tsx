@@ -1,4 +1,4 @@
-/** One terminal: its scrollback and a line to type. */
+/** A single terminal with its scrollback and input line. */
 
 import { memo, useEffect, useLayoutEffect, useRef, type JSX, type RefObject } from 'react';
 import type { TerminalBlock, TerminalLine } from '#web/store/terminal/terminal-history.ts';
@@ -36,7 +36,7 @@ function Line({
   );
 }
 
-/** Lines that do not change any more; what is out of sight is not laid out. */
+/** Renders an immutable block of lines. Offscreen blocks skip layout. */
 const Block = memo(function Block({
   block,
   clicked,
@@ -53,7 +53,10 @@ const Block = memo(function Block({
   );
 });
 
-/** Not drawn again for a key. Silent: what it prints is read by {@link TerminalAnnouncer}. */
+/**
+ * Memoized to avoid rerendering on keystrokes. Not a live region, because {@link TerminalAnnouncer}
+ * announces the output.
+ */
 const Scrollback = memo(function Scrollback({
   blocks,
   label,
@@ -74,7 +77,7 @@ const Scrollback = memo(function Scrollback({
   );
 });
 
-/** Keeps the end of the scrollback in sight, unless somebody scrolled back. */
+/** Keeps the scrollback scrolled to the bottom unless the user has scrolled up. */
 function useFollow(blocks: readonly TerminalBlock[]): RefObject<HTMLDivElement | null> {
   const ref = useRef<HTMLDivElement>(null);
   const following = useRef(true);
@@ -85,7 +88,7 @@ function useFollow(blocks: readonly TerminalBlock[]): RefObject<HTMLDivElement |
       following.current = element.scrollTop + element.clientHeight > element.scrollHeight - 40;
     };
     element.addEventListener('scroll', onScroll, { passive: true });
-    // A lower pane still shows its last line.
+    // Keep the last line visible when the pane shrinks.
     const observer = new ResizeObserver(() => {
       if (following.current) element.scrollTop = element.scrollHeight;
     });
@@ -118,7 +121,7 @@ function PromptLine({ name, focused, label, typing, input }: PromptLineInput): J
   );
   const split = useAppState((state) => state.terminals.split);
   useEffect(() => {
-    // On a phone the focus would bring up a keyboard over what the visitor looks at.
+    // On a phone, focusing would open the keyboard and cover the content.
     if (focused && !window.matchMedia(PHONE).matches) input.current?.focus({ preventScroll: true });
   }, [focused, split, input]);
   return (
@@ -156,7 +159,7 @@ function PromptLine({ name, focused, label, typing, input }: PromptLineInput): J
   );
 }
 
-/** @param title how the terminal is called, if there are several */
+/** @param title the terminal's name, if there are several */
 export function TerminalPane({
   name,
   title,

@@ -1,33 +1,33 @@
-/** What is being typed in a terminal: history, search in it, completion, the keys of a shell. */
+/** Terminal line editing: history, history search, completion and shell shortcuts. */
 
 import { useState, type ClipboardEvent, type KeyboardEvent, type RefObject } from 'react';
 import { searchTyped } from '#web/store/terminal/terminal-history.ts';
 import { screenOf } from '#web/store/terminal/terminal-tabs.ts';
 import { useActions, usePage, useAppState } from '#web/shared/hooks/playground-context.ts';
 
-/** Looking for a typed line: what for, and how many newer ones were passed over. */
+/** History search state: the query and the number of newer matches skipped. */
 interface Search {
   readonly text: string;
   readonly skip: number;
 }
 
-/** A key of the touch bar. */
+/** A key on the touch key bar. */
 export type BarKey = 'tab' | 'interrupt' | 'up' | 'down' | 'left' | 'right';
 
 export interface Typing {
   readonly value: string;
-  /** Text of the search that goes on, if one does. */
+  /** Query of the active history search, if any. */
   readonly searching: string | undefined;
-  /** Ways to go on with the word, after Tab. */
+  /** Completion candidates shown after Tab. */
   readonly choices: readonly string[];
   readonly setValue: (value: string) => void;
   readonly onKeyDown: (event: KeyboardEvent<HTMLInputElement>) => void;
   readonly onPaste: (event: ClipboardEvent<HTMLInputElement>) => void;
-  /** What a key of the touch bar does. */
+  /** Handles a key from the touch key bar. */
   readonly press: (key: BarKey) => void;
 }
 
-/** What all of `words` begin with. */
+/** Returns the longest common prefix. */
 function commonStart(words: readonly string[]): string {
   const [first = '', ...rest] = words;
   let length = first.length;
@@ -35,7 +35,7 @@ function commonStart(words: readonly string[]): string {
   return first.slice(0, length);
 }
 
-/** Moves the caret of a command line by some characters. */
+/** Moves the caret by `by` characters. */
 function moveCaret(input: HTMLInputElement | null, by: number): void {
   if (input === null) return;
   const at = Math.min(input.value.length, Math.max(0, (input.selectionStart ?? 0) + by));
@@ -43,7 +43,10 @@ function moveCaret(input: HTMLInputElement | null, by: number): void {
   input.setSelectionRange(at, at);
 }
 
-/** The typing of one terminal. @param input its command line */
+/**
+ * Manages line editing for one terminal.
+ * @param input the terminal's input element
+ */
 export function useTyping(terminal: string, input: RefObject<HTMLInputElement | null>): Typing {
   const { type, typeAll, endInput, interrupt, clearTerminal, complete, cleanPaste } = useActions();
   const { playground } = usePage();
@@ -80,7 +83,7 @@ export function useTyping(terminal: string, input: RefObject<HTMLInputElement | 
   const tab = async (cursor: number): Promise<void> => {
     const { from, words } = await complete(terminal, value, cursor);
     const [only] = words;
-    // Whoever typed on meanwhile keeps that.
+    // Discard the completion if the user has typed in the meantime.
     if (only === undefined || input.current?.value !== value) return;
     const start = words.length === 1 ? only : commonStart(words);
     const rest = value.slice(cursor);
@@ -144,7 +147,7 @@ export function useTyping(terminal: string, input: RefObject<HTMLInputElement | 
       if (event.key === 'Enter') enter();
       else if (event.key === 'ArrowUp') recall(back + 1);
       else if (event.key === 'ArrowDown') recall(back - 1);
-      // An empty line leaves Tab to the page: the keyboard must be able to go on.
+      // On an empty line, let Tab move focus to avoid a keyboard trap.
       else if (event.key === 'Tab' && !event.shiftKey && value !== '')
         void tab(event.currentTarget.selectionStart ?? value.length);
       else return;

@@ -1,4 +1,4 @@
-/** The bookmarks of the run: the way to each, its name, and how to be rid of it. */
+/** Bookmark list with controls to jump to, rename and delete each one. */
 
 import type { JSX } from 'react';
 import type { BookmarkView } from '#protocol/controller.ts';

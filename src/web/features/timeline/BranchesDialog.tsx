@@ -1,4 +1,4 @@
-/** The branches of the run: where each began, how far it goes, and the way there. */
+/** Lists the run's branches with their time ranges, and lets the user switch between them. */
 
 import type { JSX } from 'react';
 import type { BranchView } from '#protocol/controller.ts';
@@ -7,7 +7,7 @@ import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { NameField } from '#web/features/timeline/NameField.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
-/** Branches in the order of a tree, each after what it grew from, with its depth. */
+/** Returns the branches in depth-first order, each with its depth. */
 function inTreeOrder(
   branches: readonly BranchView[],
   parent?: number,

@@ -1,4 +1,4 @@
-/** Breakpoints: conditions that stop time when they come to hold. */
+/** Dialog for breakpoints, which pause the simulation when their condition becomes true. */
 
 import { useState, type JSX, type SubmitEvent } from 'react';
 import type { BreakpointView } from '#protocol/breakpoint.ts';
@@ -7,7 +7,7 @@ import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
-/** Conditions to begin with, in the language of `play until`. */
+/** Suggested conditions, in `play until` syntax. */
 const IDEAS = ['not leader', 'leader', 'term > 3', 'commit >= 10 on all', 'alive <= 1'] as const;
 
 function BreakpointRow({ breakpoint }: { readonly breakpoint: BreakpointView }): JSX.Element {

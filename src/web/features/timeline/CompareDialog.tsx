@@ -1,6 +1,6 @@
 /**
- * Two branches side by side: where they part, and how their members differ. The first is the one that was chosen, the
- * second the present one.
+ * Compares the selected branch with the current one, showing where they diverge and how their
+ * members differ.
  */
 
 import { useEffect, useState, type JSX } from 'react';
@@ -106,7 +106,7 @@ function Differences({
   );
 }
 
-/** Nothing that is compared differs. */
+/** Returns true if no compared field differs. */
 const isEqual = ({ a, b, entriesCount, keysCount }: MemberComparison): boolean =>
   entriesCount + keysCount === 0 && ROWS.every((row) => a?.[row] === b?.[row]);
 

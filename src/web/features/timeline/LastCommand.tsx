@@ -3,7 +3,7 @@ import { CopyIcon } from '#web/shared/components/CopyIcon.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
-/** The line that the last click stood for, and what it said if it failed. */
+/** Shows the command equivalent to the last click, and its error if it failed. */
 export function LastCommand(): JSX.Element | undefined {
   const words = useMessages();
   const last = useAppState((state) => state.lastCommand);
@@ -15,7 +15,7 @@ export function LastCommand(): JSX.Element | undefined {
       <span className="prompt" aria-hidden>
         ${' '}
       </span>
-      {/* It scrolls where it is longer than its place, so the keyboard must reach it. */}
+      {/* Scrolls on overflow, so it must be focusable. */}
       <code tabIndex={0}>
         <CommandLine line={last.line} />
       </code>

@@ -1,11 +1,11 @@
-/** The name of something that has one already: kept with Enter, and when the field is left. */
+/** Rename field that saves on Enter or blur. */
 
 import { useState, type JSX } from 'react';
 
 interface NameFieldProps {
   readonly label: string;
   readonly name: string;
-  /** Hears of another name, without the blanks around it. */
+  /** Called with the trimmed name if it changed. */
   readonly onName: (name: string) => void;
 }
 

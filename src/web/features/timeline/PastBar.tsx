@@ -1,6 +1,6 @@
 /**
- * The line over the tape: the time, the last command or that the past is shown, and the buttons for breakpoints,
- * bookmarks and branches.
+ * Bar above the timeline. Shows the time, the last command or a rewind notice, and the breakpoint,
+ * bookmark and branch buttons.
  */
 
 import type { JSX } from 'react';
@@ -15,7 +15,7 @@ function Clock(): JSX.Element {
   return <output className="clock">{words.transport.now(useNow(true))}</output>;
 }
 
-/** What time it is, and the line of the last command; before there is one, what to do here. */
+/** Shows the current time and the last command, or a hint if no command has run yet. */
 function PresentLine(): JSX.Element {
   const words = useMessages();
   const acted = useAppState((state) => state.lastCommand !== undefined);
@@ -33,7 +33,7 @@ function PresentLine(): JSX.Element {
   );
 }
 
-/** Says that it is the past that is shown, and leads back; and to the other branches, where there are some. */
+/** Indicates when the past is displayed, and links to the present and to any other branches. */
 export function PastBar(): JSX.Element {
   const words = useMessages();
   const branches = useAppState((state) => state.branches.length);

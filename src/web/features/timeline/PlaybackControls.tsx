@@ -1,4 +1,4 @@
-/** How time goes: steps, run and pause, and the pace. */
+/** Playback controls: step, play, pause and speed. */
 
 import type { JSX } from 'react';
 import type { PlaybackSpeed } from '#protocol/frame.ts';

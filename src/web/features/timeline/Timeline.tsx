@@ -1,4 +1,4 @@
-/** The slider over the run. */
+/** Timeline scrubber. */
 
 import { useMemo, useRef, type JSX, type KeyboardEvent, type PointerEvent } from 'react';
 import { decidedScene } from '#web/features/timeline/drawing/decided-scene.ts';
@@ -13,17 +13,18 @@ import { useActions, useAppState, useMessages } from '#web/shared/hooks/playgrou
 import { pointOn } from '#web/shared/hooks/pointer-place.ts';
 import { isPast } from '#web/features/timeline/is-past.ts';
 
-/** Time that PageUp and PageDown go by, µs. */
+/** Seek distance for PageUp and PageDown, in µs. */
 const PAGE_MICROS = 1_000_000;
 
 /**
- * The drawing follows virtual time in steps of a sixtieth of what it shows per pixel: finer steps would not be seen. It
- * is a slider over the run: dragged, or moved with the keys, it shows an instant of the past.
+ * Slider over the run. Dragging it or using the keyboard displays an earlier time. The drawing
+ * follows virtual time in coarse steps, because finer ones would not be visible.
  */
 export function Timeline({ width }: { readonly width: number }): JSX.Element {
   const words = useMessages();
   const tape = useAppState((state) => state.tape);
-  // Only while the past is shown: at the head of the run it would be drawn twice for each frame.
+  // Track the head only while viewing the past. Otherwise the timeline would render twice per
+  // frame.
   const recorded = useAppState(({ frame }) => (isPast(frame) ? frame.head : 0));
   const isPresenting = useAppState((state) => state.mode === 'room');
   const { seek, step, stepBack } = useActions();
@@ -44,7 +45,7 @@ export function Timeline({ width }: { readonly width: number }): JSX.Element {
         : undefined,
     [answer, head, now, width],
   );
-  // While it is dragged the tape keeps the stretch of time that it showed when the drag began.
+  // Freeze the visible time range for the duration of a drag.
   const drag = useRef<{ readonly head: number; readonly now: number } | undefined>(undefined);
   const seekAt = (event: PointerEvent<HTMLDivElement>): void => {
     const at = drag.current;
@@ -64,7 +65,7 @@ export function Timeline({ width }: { readonly width: number }): JSX.Element {
       End: () => seek(head),
     };
     const chosen = act[event.key];
-    // A presenter's clicker sends them, and steps wherever the focus is.
+    // Presentation clickers send PageUp and PageDown, which must step regardless of focus.
     if (chosen === undefined || (isPresenting && event.key.startsWith('Page'))) return;
     event.preventDefault();
     chosen();

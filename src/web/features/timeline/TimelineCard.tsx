@@ -1,4 +1,4 @@
-/** The tape: transport, pace, and the run so far. */
+/** Timeline card with playback controls, speed selector and scrubber. */
 
 import { useMemo, type JSX } from 'react';
 import { timelineStrip } from '#web/features/timeline/drawing/timeline-strip.ts';
@@ -9,10 +9,10 @@ import { Timeline } from '#web/features/timeline/Timeline.tsx';
 import { PlaybackControls } from '#web/features/timeline/PlaybackControls.tsx';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 
-/** How finely the strip follows time, µs: it moves with the axis of the tape. */
+/** Time granularity of the strip, in µs. The strip moves with the timeline's axis. */
 const STRIP_MICROS = 100_000;
 
-/** Bookmarks and branches below the tape, if there are any. */
+/** Renders bookmarks and branches below the timeline, if there are any. */
 function Strip({ width }: { readonly width: number }): JSX.Element | undefined {
   const words = useMessages();
   const branches = useAppState((state) => state.branches);

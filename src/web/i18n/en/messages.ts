@@ -1,4 +1,7 @@
-/** The page in English. The Chinese catalogue has this one's type: a key that one of them lacks does not compile. */
+/**
+ * English message catalog. The Chinese catalog shares its type, so a missing key is a compile
+ * error.
+ */
 
 import type { FeedItem } from '#protocol/feed.ts';
 import type { Notice } from '#protocol/controller.ts';
@@ -58,7 +61,7 @@ const KINDS: Readonly<Record<MessageView['kind'], string>> = {
   'watch-event': 'watch event',
 };
 
-/** The run came back, and another version of the engine had played it. */
+/** Notices for a restored run that was created by a different engine version. */
 const OLDER = {
   'goes-on': 'An earlier version of this page started the run, and this one continues it.',
   'played-again':
@@ -86,13 +89,16 @@ export const english = {
   headline: (situation: ClusterSummary): RichText => englishHeadline(situation),
   fact: (item: FeedItem): FactSentence => englishFact(item),
   list: (names: readonly string[]): string => englishList(names),
-  /** Names beside each other, such as in a table. */
+  /** Joins names without a conjunction, such as in a table. */
   names: (names: readonly string[]): string => names.join(', '),
-  /** Parts of one sentence or label. */
+  /** Joins the clauses of a sentence or label. */
   clauses: (parts: readonly string[]): string => parts.join(', '),
-  /** What stands between who acts and what is said of it: a space, where the language has one. */
+  /**
+   * Returns the separator between a sentence's subject and predicate. It is a space in languages
+   * that use one.
+   */
   space: (_actor: string, _text: string): string => ' ',
-  /** Sentences one after the other, as they are read aloud. */
+  /** Joins sentences for screen readers. */
   spoken: (sentences: readonly string[]): string =>
     sentences.map((sentence) => `${sentence}.`).join(' '),
   told: englishTold,
@@ -228,7 +234,7 @@ export const english = {
       command: 'command',
     },
     needsTime: 'Time is paused. Run it to get an answer.',
-    /** A member that the visitor decides for is asked something. */
+    /** Shown when a taken-over member is waiting for the user's decision. */
     needsDecision: (member: string): string => `${member} is waiting for your decision.`,
     run: 'Run',
     stepBack: 'Step back',
@@ -251,7 +257,7 @@ export const english = {
     zoomOut: 'Zoom out',
     quiet: (micros: number): string => durationText(micros),
     applied: (index: number): string => `applied up to ${index}`,
-    /** What a member was for a while. */
+    /** Labels a lane span with its role and term. */
     stood: (role: string, term: string): string => `${role}, ${term}`,
     flight: (
       kind: string,

@@ -1,4 +1,6 @@
-/** The page in Chinese. Terms keep their English word where they are first met: 任期 term. */
+/**
+ * Chinese message catalog. Technical terms include the English word on first use, as in “任期 term”.
+ */
 
 import { chineseFact, chineseList } from '#web/i18n/zh-CN/cluster/facts.ts';
 import { chineseGlossary } from '#web/i18n/zh-CN/learning/glossary.ts';

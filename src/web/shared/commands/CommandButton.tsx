@@ -1,4 +1,4 @@
-/** A button for something that the page can do, with the key that does the same. */
+/** Button that runs a page command and exposes its keyboard shortcut. */
 
 import type { ComponentProps, JSX } from 'react';
 import { COMMANDS, runCommand, type PageCommand } from '#web/shared/commands/page-commands.ts';
@@ -6,7 +6,7 @@ import { usePage } from '#web/shared/hooks/playground-context.ts';
 
 interface CommandButtonProps extends Omit<ComponentProps<'button'>, 'id'> {
   readonly id: PageCommand;
-  /** The key is seen in it, as well as told to screen readers. */
+  /** Whether to display the shortcut. It is always exposed to screen readers. */
   readonly showsKey?: boolean;
 }
 

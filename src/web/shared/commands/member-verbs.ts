@@ -1,11 +1,11 @@
-/** What can be done to a member, each with its key and the states in which it can be done. */
+/** Member actions, each with its shortcut and the states in which it is available. */
 
 import type { MemberVerb } from '#web/store/actions/action-context.ts';
 import type { MemberView } from '#protocol/frame.ts';
 
 interface DeclaredVerb {
   readonly key?: string;
-  /** @param alone it is the only member */
+  /** @param alone whether this is the cluster's only member */
   readonly can: (member: MemberView, alone: boolean) => boolean;
 }
 

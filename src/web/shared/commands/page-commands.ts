@@ -1,6 +1,7 @@
 /**
- * Everything that the page itself can do, each once: its key, when it can be done, and what it does. Keys, palette,
- * menus, buttons and help read it here; what it is called stands under the same name in the words.
+ * Registry of page commands, each with its shortcut, availability check and handler. The keyboard
+ * handler, palette, menus, buttons and help all use it. Labels are in the message catalog under the
+ * same keys.
  */
 
 import type { Playground } from '#web/store/playground.ts';
@@ -19,18 +20,18 @@ import { placeOfMenu } from '#web/shared/hooks/pointer-place.ts';
 export type PageCommand = keyof LocaleMessages['controls']['commands'];
 
 interface Declared {
-  /** As it is printed. */
+  /** Shortcut as displayed. */
   readonly key?: string | undefined;
-  /** Whether there is something to do now; without it there always is. */
+  /** Returns whether the command is available. If omitted, it always is. */
   readonly can?: (state: PlaygroundState) => boolean;
-  /** Undefined: the key alone does it (use-keyboard.ts), and nothing else offers it. */
+  /** Undefined for keyboard-only commands, which use-keyboard.ts handles. */
   readonly run: ((playground: Playground) => void) | undefined;
 }
 
-/** Fixed paces on offer: virtual time in wall time. */
+/** Available fixed speeds, as virtual time per unit of wall-clock time. */
 export const RATES = [1 / 1000, 1 / 200, 1 / 50, 1 / 10, 1 / 2, 1, 2, 10] as const;
 
-/** A pace slower or faster than the present one, among the fixed ones. */
+/** Returns the next slower or faster speed. */
 function otherSpeed(pace: PlaybackSpeed | undefined, step: 1 | -1): PlaybackSpeed {
   if (pace?.type === 'fastest') return step < 0 ? { type: 'fixed', rate: RATES.at(-1) ?? 1 } : pace;
   const rate = pace?.type === 'fixed' ? pace.rate : 1 / 50;
@@ -59,9 +60,9 @@ const panel = (name: Panel, key: string): Declared => ({
 });
 const several = ({ frame }: PlaygroundState): boolean => (frame?.members.length ?? 0) > 1;
 
-/** Something that is done to the chosen member. */
+/** Creates a command that acts on the selected member. */
 function toChosen(verb: MemberVerb, instead?: MemberVerb): Declared {
-  /** Of the two, what can be done now, and to whom. */
+  /** Returns whichever of the two actions is available, and its target. */
   const possible = (state: PlaygroundState): readonly [MemberVerb, string] | undefined => {
     const member = state.frame?.members.find(({ name }) => name === selectedMember(state.selected));
     const found = [verb, instead ?? verb].find(
@@ -77,13 +78,13 @@ function toChosen(verb: MemberVerb, instead?: MemberVerb): Declared {
       const found = possible(state);
       if (found === undefined) return;
       actions.toMember(...found);
-      // Its card would lie over what comes of it.
+      // Deselect the member, because its card would cover the result.
       if (state.mode !== 'page' && !state.preferences.rail) actions.select(undefined);
     },
   };
 }
 
-/** In the order in which they are listed. */
+/** All commands, in display order. */
 export const COMMANDS: Readonly<Record<PageCommand, Declared>> = {
   play: { key: 'Space', run: ({ actions }) => actions.playOrPause() },
   step: { key: '.', run: ({ actions }) => actions.step() },
@@ -170,22 +171,25 @@ export const COMMANDS: Readonly<Record<PageCommand, Declared>> = {
   close: { key: 'Esc', run: undefined },
 };
 
-// The keys of the object are those of its type.
-export const PAGE_COMMANDS = Object.keys(COMMANDS) as readonly PageCommand[]; // as said above
+// `COMMANDS` has exactly these keys.
+export const PAGE_COMMANDS = Object.keys(COMMANDS) as readonly PageCommand[];
 
-/** Keys as the browser names them, where they are not what is printed. */
+/** Maps `KeyboardEvent.key` values to display names where they differ. */
 const PRINTED: Readonly<Record<string, string>> = { ' ': 'Space' };
 
-/** The command of a key as it is pressed, such as `k` or `Ctrl+K`; undefined if it has none. */
+/** Returns the command bound to a key such as `k` or `Ctrl+K`, if any. */
 export function commandOfKey(key: string): PageCommand | undefined {
   return PAGE_COMMANDS.find((id) => COMMANDS[id].key === (PRINTED[key] ?? key));
 }
 
-/** Whether a menu, a list or a key offers it now. */
+/** Returns true if the command can be run from a menu, list or shortcut now. */
 export const isOffered = (id: PageCommand, state: PlaygroundState): boolean =>
   COMMANDS[id].run !== undefined && (COMMANDS[id].can?.(state) ?? true);
 
-/** Does it. @returns false if there was nothing to do */
+/**
+ * Runs a command.
+ * @returns false if it is unavailable
+ */
 export function runCommand(id: PageCommand, playground: Playground): boolean {
   if (!isOffered(id, playground.store.getState())) return false;
   COMMANDS[id].run?.(playground);

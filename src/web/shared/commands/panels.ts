@@ -1,4 +1,4 @@
-/** Which panels are open. On a narrow page one panel is open at a time beside the log. */
+/** Panel visibility. On narrow screens, only one panel other than the log can be open at a time. */
 
 import type { Playground } from '#web/store/playground.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
@@ -6,7 +6,10 @@ import { NARROW } from '#web/shared/hooks/use-media.ts';
 
 export type Panel = 'log' | 'details' | 'terminal';
 
-/** A lesson shows what it needs, and leaves what the visitor prefers alone. */
+/**
+ * Returns whether a panel is open. Lessons control their own panels without changing the user's
+ * preferences.
+ */
 export function isPanelOpen(
   { lesson, lessonPanels, preferences }: PlaygroundState,
   panel: Panel,
@@ -15,14 +18,14 @@ export function isPanelOpen(
   return preferences[panel === 'details' ? 'rail' : panel] ?? false;
 }
 
-/** What was just opened is seen, where the page is too low or too narrow for all of it. */
+/** Scrolls a newly opened panel into view when the page does not fit on screen. */
 function bringIntoView(panel: Panel, narrow: boolean): void {
   const opened = document.querySelector(panel === 'log' ? '.log-card' : '.side');
   if (panel === 'log' || narrow)
     opened?.scrollIntoView({ block: panel === 'log' ? 'nearest' : 'start' });
 }
 
-/** Where the page was scrolled to a panel, what was just done to the cluster is seen. */
+/** Scrolls back to the cluster view so the user can see the result of an action. */
 export function bringClusterViewIntoView(): void {
   document.querySelector('.cluster-view-card')?.scrollIntoView({ block: 'nearest' });
 }

@@ -1,4 +1,7 @@
-/** The keys of the page. Nothing happens while someone types, and a focused button keeps its own space and Enter. */
+/**
+ * Global keyboard shortcuts. They are disabled while the user types, and focused buttons keep Space
+ * and Enter.
+ */
 
 import { useEffect } from 'react';
 import { asksFor } from '#web/store/actions/lesson-actions.ts';
@@ -21,7 +24,7 @@ function isButton(target: EventTarget | null): boolean {
   );
 }
 
-/** Things that have their own use for the keys of moving. */
+/** Returns true for elements that handle navigation keys themselves. */
 function movesItself(target: EventTarget | null): boolean {
   return (
     target instanceof Element &&
@@ -31,7 +34,7 @@ function movesItself(target: EventTarget | null): boolean {
   );
 }
 
-/** What a presenter's clicker sends, and the arrow keys, before a room. */
+/** Bindings for clickers and arrow keys in presentation mode. */
 const CLICKER: Readonly<Record<string, PageCommand>> = {
   PageDown: 'step',
   ArrowRight: 'step',
@@ -53,14 +56,14 @@ function act(key: string, playground: Playground): boolean {
   const asked = askedNow(state);
   if (number > 0 && asked !== undefined) {
     const choice = asked.choices[number - 1];
-    // An index is typed: the key goes on into the field.
+    // If there is an index field, let the keystroke go into it.
     const field = document.querySelector<HTMLInputElement>('.takeover-index input');
     field?.focus();
     if (field === null && choice !== undefined) actions.decide(choice);
     return field === null;
   }
   if (number > 0 && lesson?.phase === 'asking' && lesson.answers.length > 0) {
-    // Before a class a question waits: its hands are counted first.
+    // In presentation mode, focus the show-of-hands count instead of answering.
     if (state.mode === 'room')
       document.querySelectorAll<HTMLInputElement>('.lesson-hands input')[number - 1]?.select();
     else actions.answerLesson(`${number}`);
@@ -69,7 +72,7 @@ function act(key: string, playground: Playground): boolean {
   if (number > 0) {
     const member = state.frame?.members[number - 1];
     if (member === undefined) return false;
-    // The key chooses, and so does a second press of it, before `k` or `r`; a click lets go.
+    // Unlike a click, a second press keeps the member selected, so `k` or `r` still applies to it.
     const isChosen =
       state.choosing === undefined &&
       asksFor(state) === undefined &&
@@ -90,11 +93,14 @@ function act(key: string, playground: Playground): boolean {
   return command !== undefined && runCommand(command, playground);
 }
 
-/** Ctrl or Cmd with a letter. @returns whether it meant something */
+/**
+ * Handles Ctrl or Cmd shortcuts.
+ * @returns whether the event was handled
+ */
 function withModifier(event: KeyboardEvent, playground: Playground): boolean {
   if (event.altKey || event.shiftKey || !(event.ctrlKey || event.metaKey)) return false;
   const command = commandOfKey(`Ctrl+${event.key.toUpperCase()}`);
-  // Fields undo what was typed in them.
+  // Leave undo to text fields while the user is typing.
   return (
     command !== undefined &&
     !(command === 'undo' && isTyping(event.target)) &&
@@ -102,7 +108,7 @@ function withModifier(event: KeyboardEvent, playground: Playground): boolean {
   );
 }
 
-/** Listens for the page's keys as long as the page stands. */
+/** Listens for global shortcuts while the page is mounted. */
 export function useKeyboard(): void {
   const { playground } = usePage();
   useEffect(() => {
@@ -115,7 +121,7 @@ export function useKeyboard(): void {
       }
       if (event.ctrlKey || event.metaKey || event.altKey) return;
       if (event.key === 'Escape') {
-        // The browser closes a dialog, and of two the one on top.
+        // Let the browser close the topmost dialog.
         if (event.target instanceof Element && event.target.closest('dialog') !== null) return;
         if (isTyping(event.target) && event.target instanceof HTMLElement) event.target.blur();
         else actions.letGo();

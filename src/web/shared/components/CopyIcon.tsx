@@ -1,6 +1,6 @@
 import type { JSX } from 'react';
 
-/** Two sheets: what a button that copies shows, or a tick once it has. */
+/** Icon for copy buttons. Turns into a check mark after copying. */
 export function CopyIcon({ done }: { readonly done: boolean }): JSX.Element {
   return (
     <svg className="copy-icon" width={14} height={14} viewBox="0 0 14 14" aria-hidden>

@@ -1,11 +1,11 @@
-/** A list of names with their values. */
+/** List of name-value pairs. */
 
 import type { JSX, ReactNode } from 'react';
 
 interface FactsProps {
   readonly facts: readonly (readonly [string, string])[];
   readonly tight?: boolean;
-  /** What comes before them. */
+  /** Content rendered before the pairs. */
   readonly children?: ReactNode;
 }
 

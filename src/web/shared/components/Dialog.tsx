@@ -5,12 +5,12 @@ import { PHONE } from '#web/shared/hooks/use-media.ts';
 
 const FIRST_FIELD = 'form :is(input:checked, input:not([type=radio]))';
 
-/** A modal dialog: the browser keeps the focus inside, and Escape closes it. */
+/** Modal dialog. The browser traps focus, and Escape closes it. */
 interface DialogProps {
   readonly title: string;
-  /** As high as the window from the start: what it lists is still being fetched. */
+  /** Whether to use the full window height from the start, for content that is still loading. */
   readonly isTall?: boolean;
-  /** For a drawing that needs the room. */
+  /** Whether to use extra width, such as for a drawing. */
   readonly isWide?: boolean;
   readonly children: ReactNode;
 }
@@ -28,7 +28,8 @@ export function Dialog({
   const ref = useRef<HTMLDialogElement>(null);
   useEffect(() => {
     ref.current?.showModal();
-    // Enter does what the dialog is for: left to itself the browser begins at the button that closes it.
+    // Focus the first field so that Enter submits the form. By default, the browser would focus the
+    // close button.
     if (!window.matchMedia(PHONE).matches)
       ref.current?.querySelector<HTMLElement>(FIRST_FIELD)?.focus();
   }, []);
@@ -38,7 +39,8 @@ export function Dialog({
       className={`dialog${isTall ? ' dialog-tall' : ''}${isWide ? ' dialog-wide' : ''}`}
       aria-label={title}
       onCancel={(event) => {
-        // The browser tells of a closed dialog some time after it: a key pressed until then would be lost.
+        // Close immediately, because the `close` event fires later and keys pressed until then
+        // would be lost.
         if (event.target !== event.currentTarget) return;
         event.preventDefault();
         event.currentTarget.close();

@@ -1,4 +1,6 @@
-/** Keeps a part of the page that fails to load or render from blanking the rest. */
+/**
+ * Error boundary that keeps one component's load or render failure from blanking the whole page.
+ */
 
 import { Component, Suspense, type JSX, type ReactNode } from 'react';
 import { isLoadFailure } from '#web/store/load-failure.ts';
@@ -7,7 +9,10 @@ import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 interface FailureProps {
   readonly words: LocaleMessages['failedPart'];
-  /** Undefined if a file failed to load: browsers do not retry an import, and a new deployment may have removed it. */
+  /**
+   * Undefined if a file failed to load: browsers do not retry an import, and a new deployment may
+   * have removed it.
+   */
   readonly retry?: (() => void) | undefined;
   readonly className?: string | undefined;
 }
@@ -37,7 +42,7 @@ interface BoundaryProps {
   readonly className?: string;
   /** Returns what to show instead of the bare message. */
   readonly wrap?: (message: JSX.Element) => ReactNode;
-  /** The children are tried again when this changes. */
+  /** Changing this retries rendering the children. */
   readonly resetKey?: string | undefined;
   readonly children: ReactNode;
 }

@@ -1,6 +1,6 @@
 /**
- * The browser's own choice of files, behind a button that looks like the others. What is in the file is seen by whoever
- * opens it.
+ * Hidden file input, triggered by a normally styled button. `openFile` detects the file type from
+ * its contents.
  */
 
 import type { JSX, RefObject } from 'react';

@@ -1,13 +1,13 @@
 /**
- * A link as a QR code: a path of squares, dark on light in both themes, since cameras expect that. It fills the screen,
- * because cameras read it from the last row of a room.
+ * Renders a link as a QR code. It is dark on light in both themes because scanners expect that, and
+ * full-screen so it can be scanned from the back of a room.
  */
 
 import { useEffect, useMemo, useRef, type JSX } from 'react';
 import { encode } from 'uqr';
 import '#web/shared/components/qr.css';
 
-/** Empty modules around the code; the standard asks for four. */
+/** Empty modules around the code. The standard requires four. */
 const QUIET_ZONE = 4;
 
 interface QrCodeProps {
@@ -16,7 +16,7 @@ interface QrCodeProps {
   readonly onClose: () => void;
 }
 
-/** The code alone. */
+/** Renders only the QR code SVG. */
 export function QrPicture({ text, label }: Omit<QrCodeProps, 'onClose'>): JSX.Element {
   const { size, path } = useMemo(() => {
     const code = encode(text, { ecc: 'L', border: QUIET_ZONE });
@@ -39,7 +39,7 @@ export function QrPicture({ text, label }: Omit<QrCodeProps, 'onClose'>): JSX.El
   );
 }
 
-/** A click or Escape puts it away. */
+/** Shows the QR code full-screen until a click or Escape dismisses it. */
 export function QrCode({ text, label, onClose }: QrCodeProps): JSX.Element {
   const ref = useRef<HTMLDialogElement>(null);
   useEffect(() => {

@@ -1,6 +1,6 @@
 /**
- * A line between two panels that can be dragged, or moved with the keys; what it is moved to is remembered, and Enter
- * or a double click undoes it.
+ * Divider between two panels, movable by dragging or keyboard. The size is saved in the
+ * preferences, and Enter or a double-click resets it.
  */
 
 import { useRef, useState, type JSX, type KeyboardEvent, type PointerEvent } from 'react';
@@ -15,7 +15,7 @@ interface SplitterProps {
   readonly axis: 'x' | 'y';
   readonly least: number;
   readonly most: () => number;
-  /** Size of the panel as it stands, px. */
+  /** Returns the panel's current size in px. */
   readonly measure: () => number;
 }
 
@@ -23,10 +23,10 @@ export function Splitter({ panel, label, axis, least, most, measure }: SplitterP
   const { prefer } = useActions();
   const sizes = useAppState((state) => state.preferences.sizes);
   const drag = useRef<{ readonly at: number; readonly size: number } | undefined>(undefined);
-  /** What a screen reader is told. */
+  /** Values reported to screen readers. */
   const [told, setTold] = useState({ now: sizes[panel], most: sizes[panel] });
   const tell = (): void => setTold({ now: Math.round(measure()), most: Math.round(most()) });
-  /** 0: as it is by itself. */
+  /** A size of 0 restores the default. */
   const set = (size: number): void => {
     prefer({
       sizes: {

@@ -1,5 +1,3 @@
-/** The names of a table's columns. */
-
 import type { JSX, ReactNode } from 'react';
 
 export function TableHead({ columns }: { readonly columns: readonly ReactNode[] }): JSX.Element {

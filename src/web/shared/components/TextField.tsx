@@ -1,4 +1,4 @@
-/** A labelled field of the data views' forms. */
+/** Labeled form fields for the data views. */
 
 import type { JSX } from 'react';
 

@@ -1,6 +1,6 @@
 import type { JSX } from 'react';
 
-/** A text in which names such as `etcd-1` never break at their hyphen. */
+/** Renders text without wrapping names such as `etcd-1` at the hyphen. */
 export function Unbroken({ text }: { readonly text: string }): JSX.Element {
   return (
     <>

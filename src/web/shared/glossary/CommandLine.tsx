@@ -1,6 +1,9 @@
 import type { JSX } from 'react';
 
-/** A command line that breaks between its words, not at the hyphen of `--prefix` or the slash of a key. */
+/**
+ * Renders a command so that it wraps only between words, not at the hyphens of `--prefix` or the
+ * slashes in a key.
+ */
 export function CommandLine({ line }: { readonly line: string }): JSX.Element {
   return (
     <>

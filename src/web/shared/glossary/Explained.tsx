@@ -3,7 +3,7 @@ import { glossaryParts } from '#web/i18n/glossary.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { Unbroken } from '#web/shared/components/Unbroken.tsx';
 
-/** A text in which the words of the glossary say what they mean, on hover, focus or tap. */
+/** Renders text whose glossary terms show their definitions on hover, focus or tap. */
 export function Explained({ text }: { readonly text: string }): JSX.Element {
   const words = useMessages();
   return (

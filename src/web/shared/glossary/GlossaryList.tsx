@@ -2,7 +2,7 @@ import type { JSX } from 'react';
 import { GLOSSARY_IDS } from '#web/i18n/glossary.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
-/** All words with what they mean. */
+/** Lists all glossary terms and their definitions. */
 export function GlossaryList(): JSX.Element {
   const { glossary } = useMessages();
   return (

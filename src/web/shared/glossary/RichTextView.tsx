@@ -3,7 +3,7 @@ import { Explained } from '#web/shared/glossary/Explained.tsx';
 import { Unbroken } from '#web/shared/components/Unbroken.tsx';
 import type { RichText } from '#web/i18n/rich-text.ts';
 
-/** A phrase with its emphasis. */
+/** Renders rich text with its emphasis. */
 export function RichTextView({ phrase }: { readonly phrase: RichText }): JSX.Element {
   return (
     <>

@@ -1,6 +1,6 @@
 /**
- * What a word means, beside the word that is pointed at, focused or tapped: whatever has the attribute `data-word`, in
- * texts and in drawings.
+ * Tooltip that defines the hovered, focused or tapped glossary term. Works for any HTML or SVG
+ * element with a `data-word` attribute.
  */
 
 import { useEffect, useRef, useState, type JSX } from 'react';
@@ -12,11 +12,11 @@ interface Shown {
   readonly id: GlossaryId;
   readonly left: number;
   readonly top: number;
-  /** There is no room above the word. */
+  /** Whether to show the tooltip below the term because it does not fit above. */
   readonly below: boolean;
 }
 
-/** Width of the card, and room that it needs above a word, px. */
+/** Tooltip width, and the space it needs above a term, in px. */
 const WIDTH = 280;
 const ROOM = 130;
 const EDGE = 8;
@@ -59,7 +59,7 @@ export function WordCard(): JSX.Element {
     };
   }, []);
   useEffect(() => {
-    // Above all else, a dialog too.
+    // A popover renders in the top layer, even above dialogs.
     if (shown === undefined) ref.current?.hidePopover();
     else ref.current?.showPopover();
   }, [shown]);

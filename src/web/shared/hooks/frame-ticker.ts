@@ -1,20 +1,22 @@
-/** Virtual time as the screen draws it: one animation frame loop for all who show something that moves. */
+/** Virtual time as displayed. All animated components share this one animation frame loop. */
 
 import type { VirtualClock } from '#web/store/virtual-clock.ts';
 import { REDUCED_MOTION_MILLIS } from '#protocol/frame.ts';
 
 export interface FrameTicker {
   readonly subscribe: (listener: () => void) => () => void;
-  /** Virtual now, µs. */
+  /** Returns the current virtual time in µs. */
   readonly now: () => number;
-  /** The visitor asked for reduced motion: things step instead of gliding. */
+  /** Returns true if the user prefers reduced motion, in which case animations jump in steps. */
   readonly still: () => boolean;
 }
 
 export const reducedMotion = (): MediaQueryList =>
   window.matchMedia('(prefers-reduced-motion: reduce)');
 
-/** A loop that runs only while time passes: a paused page asks the browser for no frames. */
+/**
+ * Creates a loop that runs only while time advances, so a paused page requests no animation frames.
+ */
 export function createFrameTicker(clock: VirtualClock, ended?: AbortSignal): FrameTicker {
   const listeners = new Set<() => void>();
   const reduced = reducedMotion();
@@ -29,7 +31,8 @@ export function createFrameTicker(clock: VirtualClock, ended?: AbortSignal): Fra
   const tick = (): void => {
     if (ended?.aborted === true) return;
     isRequested = false;
-    // A frame of the conductor that is just due should come first, and be the only step.
+    // Wait a little longer so that a frame due from the simulation worker arrives first and is the
+    // only step.
     if (clock.moves() && reduced.matches)
       timer = window.setTimeout(request, 1.2 * REDUCED_MOTION_MILLIS);
     else if (clock.moves()) request();

@@ -1,4 +1,7 @@
-/** A question is never lost because another one is under way, however soon the run stands still after it. */
+/**
+ * Checks that the latest query is never lost behind one in flight, even if the run pauses right
+ * afterward.
+ */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { newestQuestion } from '#web/shared/hooks/newest-question.ts';
 
@@ -37,8 +40,8 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-describe('a line of questions', () => {
-  it('asks the newest in the end, though it came while another was under way and nothing follows', async () => {
+describe('latest-query runner', () => {
+  it('eventually sends the latest query set while another was in flight', async () => {
     const { asked, setQuestion, most } = line(30);
     for (const at of [1, 2, 3]) setQuestion({ about: 'log', at });
     await vi.advanceTimersByTimeAsync(1000);
@@ -46,7 +49,7 @@ describe('a line of questions', () => {
     expect(most()).toBe(1);
   });
 
-  it('asks what came during the rest after an answer, or in the very turn in which the rest ends', async () => {
+  it('sends a query set during the delay or in the tick in which it ends', async () => {
     for (let late = 1; late <= 200; late += 1) {
       const { asked, setQuestion } = line(30);
       setQuestion({ about: 'log', at: 1 });
@@ -61,7 +64,7 @@ describe('a line of questions', () => {
     }
   });
 
-  it('asks about something else at once when the answer under way is there', async () => {
+  it('skips the delay for an urgent query', async () => {
     const { asked, setQuestion } = line(30);
     setQuestion({ about: 'etcd-1', at: 1 });
     setQuestion({ about: 'etcd-2', at: 1 });
@@ -69,7 +72,7 @@ describe('a line of questions', () => {
     expect(asked).toEqual(['etcd-1 1', 'etcd-2 1']);
   });
 
-  it('goes on after a question that failed', async () => {
+  it('continues after a failed query', async () => {
     const { asked, setQuestion } = line(30, [1]);
     setQuestion({ about: 'log', at: 1 });
     setQuestion({ about: 'log', at: 2 });
@@ -77,7 +80,7 @@ describe('a line of questions', () => {
     expect(asked).toEqual(['log 1', 'log 2']);
   });
 
-  it('asks nothing more once nothing is wished', async () => {
+  it('stops when the query is cleared', async () => {
     const { asked, setQuestion } = line(30);
     setQuestion({ about: 'log', at: 1 });
     setQuestion({ about: 'log', at: 2 });
@@ -86,7 +89,7 @@ describe('a line of questions', () => {
     expect(asked).toEqual(['log 1']);
   });
 
-  it('does not repeat a question by itself', async () => {
+  it('does not repeat an identical query', async () => {
     const { asked, setQuestion } = line(30);
     setQuestion({ about: 'log', at: 1 });
     setQuestion({ about: 'log', at: 1 });

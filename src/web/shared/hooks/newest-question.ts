@@ -1,28 +1,33 @@
 /**
- * Questions to the conductor that follow what the page shows: one at a time, with a rest after each, and the newest is
- * asked in the end, also where no further frame would remind anybody of it.
+ * Throttles queries to the simulation worker that track the displayed state. Queries run one at a
+ * time with a delay after each. The latest one always runs eventually, even if no further frame
+ * arrives.
  */
 
-/** How the questions of one kind are asked. */
+/** Options for one kind of query. */
 export interface Asking<Q> {
-  /** Asks one and keeps its answer. A failure ends this question alone; the engine's failure has its own banner. */
+  /**
+   * Runs a query and stores its result. A failure affects only this query, because engine failures
+   * have their own banner.
+   */
   readonly ask: (question: Q) => Promise<void>;
-  /** Two questions are one. */
+  /** Returns true if two queries are equivalent. */
   readonly isSame: (a: Q, b: Q) => boolean;
-  /** Wall ms between two questions. */
+  /** Wall-clock delay between queries, in ms. */
   readonly restMillis: number;
-  /** The rest before another one is cut short. */
+  /** Returns true if the delay before this query should be skipped. */
   readonly isUrgent?: (question: Q, after: Q) => boolean;
 }
 
-/** Takes what is to be asked now; undefined: nothing any more. */
+/** Sets the latest query. Pass undefined to stop querying. */
 export type SetQuestion<Q> = (question: Q | undefined) => void;
 
-/** So often a rest looks whether it is cut short, ms. */
+/** Interval at which a delay checks for an urgent query, in ms. */
 const STEP_MILLIS = 40;
 
 /**
- * One line of questions. A question that comes while another is under way waits for it; of several the newest is asked.
+ * Creates a query runner. Queries set while another is in flight wait for it, and only the latest
+ * of them runs.
  */
 export function newestQuestion<Q>({
   ask,
@@ -50,11 +55,11 @@ export function newestQuestion<Q>({
       try {
         await ask(asked);
       } catch {
-        // As said above.
+        // Engine failures are reported by their own banner.
       }
       await rest(asked);
     }
-    // In the same turn as the last look at `newest`: nothing comes in between.
+    // This runs in the same tick as the last read of `newest`, so no query can slip in between.
     busy = false;
   };
   return (question) => {

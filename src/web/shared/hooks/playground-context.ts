@@ -1,4 +1,7 @@
-/** How components reach the store, the words and the clock: narrow selectors, no prop drilling. */
+/**
+ * Context and hooks that give components access to the store, messages and clock without prop
+ * drilling.
+ */
 
 import { createContext, use } from 'react';
 import { useStore } from 'zustand';
@@ -11,7 +14,7 @@ import type { Playground } from '#web/store/playground.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import type { FrameTicker } from '#web/shared/hooks/frame-ticker.ts';
 
-/** What the whole page shares. */
+/** State shared by the whole page. */
 export interface PageContext {
   readonly playground: Playground;
   readonly ticker: FrameTicker;
@@ -23,7 +26,7 @@ export function usePage(): PageContext {
   return assertDefined(use(PlaygroundContext), 'the page context above this component');
 }
 
-/** A part of the state; the component draws again when that part changes. */
+/** Selects part of the state and rerenders when it changes. */
 export function useAppState<T>(selector: (state: PlaygroundState) => T): T {
   return useStore(usePage().playground.store, selector);
 }
@@ -32,7 +35,7 @@ export function useActions(): Actions {
   return usePage().playground.actions;
 }
 
-/** The catalogue of a language. */
+/** Returns the message catalog for a language. */
 export function wordsOf(language: Language): LocaleMessages {
   return language === 'zh' ? chinese : english;
 }

@@ -1,13 +1,14 @@
 /**
- * Where a pointer is on a drawing, and where an element is in the window. The page for a room enlarges its parts
- * (`zoom`), and browsers differ in what they count it into: Chromium and Firefox into the box of an element, WebKit
- * (2.50) into nothing; into the matrix of a drawing Chromium alone. So nobody reads a box or a matrix to place a
- * pointer but this file.
+ * Converts between pointer, element and window coordinates.
+ *
+ * Presentation mode uses CSS `zoom`, which browsers treat differently. Chromium and Firefox include
+ * it in bounding boxes, but WebKit (2.50) does not. Only Chromium includes it in an SVG's screen
+ * matrix. All code that locates a pointer from a box or matrix must therefore go through this file.
  */
 
 import type { Point } from '#web/shared/drawing/point.ts';
 
-/** Px of the window for one px of an element. */
+/** Returns the cumulative zoom: window px per element px. */
 function zoomOf(element: Element): number {
   let zoom = 1;
   for (let each: Element | null = element; each !== null; each = each.parentElement)
@@ -17,7 +18,10 @@ function zoomOf(element: Element): number {
 
 let isZoomInBoxes: boolean | undefined;
 
-/** Whether this browser's boxes count the zoom: it is shown a box and asked, once. */
+/**
+ * Returns whether this browser includes zoom in bounding boxes. Measures a probe element once and
+ * caches the result.
+ */
 function boxesCountZoom(): boolean {
   if (isZoomInBoxes !== undefined) return isZoomInBoxes;
   const probe = document.createElement('div');
@@ -28,7 +32,7 @@ function boxesCountZoom(): boolean {
   return isZoomInBoxes;
 }
 
-/** An element in px of the window; `zoom` of them are one of its own. */
+/** An element's bounds in window px. `zoom` is the number of window px per element px. */
 interface Placed {
   readonly left: number;
   readonly top: number;
@@ -37,7 +41,7 @@ interface Placed {
   readonly zoom: number;
 }
 
-/** Where an element stands in the window, as pointers count. */
+/** Returns an element's bounds in pointer (client) coordinates. */
 export function boxInWindow(element: Element): Placed {
   const zoom = zoomOf(element);
   const { left, top, right, bottom } = element.getBoundingClientRect();
@@ -51,7 +55,7 @@ export function boxInWindow(element: Element): Placed {
   };
 }
 
-/** Place of a pointer on a drawing, in px of the drawing. */
+/** Returns the pointer position in the drawing's coordinates. */
 export function pointOn(
   event: { readonly clientX: number; readonly clientY: number },
   drawing: Element,
@@ -60,22 +64,27 @@ export function pointOn(
   return { x: (event.clientX - left) / zoom, y: (event.clientY - top) / zoom };
 }
 
-/** Lets a library that asks a drawing for its matrix place pointers as {@link pointOn} does. */
+/**
+ * Overrides `getScreenCTM` so that libraries compute the same pointer positions as {@link pointOn}.
+ */
 export function tellPlace(drawing: SVGSVGElement): void {
   drawing.getScreenCTM = () => {
     const { left, top, zoom } = boxInWindow(drawing);
-    // Of the drawing's own kind: its points take no other matrix in Chromium and WebKit.
+    // Use an SVGMatrix, because SVG points accept no other matrix type in Chromium and WebKit.
     return Object.assign(drawing.createSVGMatrix(), { a: zoom, d: zoom, e: left, f: top });
   };
 }
 
-/** Below the middle of an element, for a menu that no pointer asked for. */
+/** Returns an anchor point on an element for a menu opened without a pointer. */
 export function placeBelow(element: Element): { readonly x: number; readonly y: number } {
   const { left, right, top, bottom } = boxInWindow(element);
   return { x: (left + right) / 2, y: Math.min((top + bottom) / 2, top + 40) };
 }
 
-/** Where a menu opens that was asked for by a key: at what has the focus on the stage, or in the middle of it. */
+/**
+ * Returns the anchor for a keyboard-opened menu: the focused element in the cluster view, or else
+ * the view's center.
+ */
 export function placeOfMenu(): { readonly x: number; readonly y: number } {
   const stage = document.querySelector('.cluster-view-area');
   const focused = document.activeElement;

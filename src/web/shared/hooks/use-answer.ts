@@ -1,6 +1,6 @@
 /**
- * An answer of the conductor that follows the run: asked again as the page is told of something new, one question at a
- * time, and never too often.
+ * Hook for a simulation worker query that refreshes as new frames arrive. Queries are throttled and
+ * run one at a time.
  */
 
 import { useEffect, useState } from 'react';
@@ -9,7 +9,7 @@ import { keepUnchanged } from '#web/store/structural-share.ts';
 import { newestQuestion } from '#web/shared/hooks/newest-question.ts';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
 
-/** Wall ms between two questions about the same. */
+/** Wall-clock delay between queries with the same key, in ms. */
 const AGAIN_MILLIS = 350;
 
 interface Answered<T> {
@@ -19,15 +19,15 @@ interface Answered<T> {
 
 interface Question<T> {
   readonly key: string;
-  /** What was known of the run when it was asked: an act changes it though time stands still. */
+  /** Frame at the time of the query. Commands produce a new frame even while paused. */
   readonly frame: Frame | undefined;
   readonly ask: () => Promise<T>;
 }
 
 /**
- * @param key names what is asked; undefined: nothing
- * @param ask asks it; may be another function at each drawing
- * @returns the newest answer to this key; undefined until there is one
+ * @param key identifies the query, or undefined to disable it
+ * @param ask runs the query. Its identity may change on every render.
+ * @returns the latest result for this key, or undefined until there is one
  */
 export function useAnswer<T>(key: string | undefined, ask: () => Promise<T>): T | undefined {
   const frame = useAppState((state) => state.frame);

@@ -1,11 +1,14 @@
-/** A sentence that is too long for its place is set smaller. */
+/** Shrinks text that does not fit its container. */
 
 import { useLayoutEffect, useRef, type RefObject } from 'react';
 
-/** By how much letters may pass a tight line, px; another line is higher. */
+/** Allowed glyph overflow from a tight line height, in px. An extra line overflows by more. */
 const OVERHANG = 8;
 
-/** @param smaller the class that makes it so @returns a ref for the element, which has a height that it may not pass */
+/**
+ * @param smaller class that shrinks the text
+ * @returns a ref for the element, which must have a limited height
+ */
 export function useFittingType(
   text: string,
   smaller: string,
@@ -13,7 +16,7 @@ export function useFittingType(
   const ref = useRef<HTMLParagraphElement>(null);
   useLayoutEffect(() => {
     const element = ref.current;
-    // Measuring makes the browser lay the page out, which its first picture need not wait for.
+    // Skip empty text, because measuring forces a layout that would delay the first paint.
     if (element === null || text === '') return undefined;
     let width = 0;
     const fit = (): void => {
@@ -23,7 +26,7 @@ export function useFittingType(
       width = element.clientWidth;
     };
     fit();
-    // The row, not the sentence: that is as wide as its words.
+    // Observe the parent row, because the paragraph is only as wide as its text.
     const observer = new ResizeObserver(() => {
       width = 0;
       fit();

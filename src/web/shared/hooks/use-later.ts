@@ -1,15 +1,14 @@
 /**
- * What is drawn after the stage and the tape: while an instant is looked for, those answer at once, and what is long to
- * draw follows.
+ * Defers expensive rendering so that the cluster view and timeline stay responsive while scrubbing.
  */
 
 import { useDeferredValue } from 'react';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
 
 /**
- * The value as it is while time runs; while it stands, as soon as nothing more urgent is to be drawn. A newer value
- * replaces one that was not drawn yet. Running time is not held back: frames that come without end would leave a
- * deferred drawing no time.
+ * Returns a deferred value while paused, and the current value while playing. A newer value
+ * replaces one that has not rendered yet. Playback is not deferred because a continuous stream of
+ * frames would starve the deferred render.
  */
 export function useLater<T extends object>(value: T): T {
   const stands = useAppState((state) => state.frame?.playing !== true);

@@ -1,22 +1,22 @@
-/** Media queries as state. */
+/** Media queries as React state. */
 
 import { useSyncExternalStore } from 'react';
 
 const TOO_SMALL = ['(max-width: 760px)', '(max-height: 520px)'] as const;
 
 /**
- * A page too narrow for columns, or too low for them as a phone on its side is: one panel at a time. The style sheets
- * say the same.
+ * Matches screens too narrow or short for columns, such as a phone in landscape. They show one
+ * panel at a time. Keep in sync with the stylesheets.
  */
 export const NARROW = TOO_SMALL.join(', ');
 
 /**
- * A narrow page under a finger: what is typed into brings up a keyboard. Each query of the list needs it: `and` binds
- * closer than the comma.
+ * Matches narrow touchscreens, where focusing a field opens a keyboard. The condition is repeated
+ * for each query because `and` binds tighter than the comma.
  */
 export const PHONE = TOO_SMALL.map((query) => `${query} and (pointer: coarse)`).join(', ');
 
-/** Whether the query holds, as it changes. */
+/** Returns whether a media query matches, and rerenders when that changes. */
 export function useMedia(query: string): boolean {
   return useSyncExternalStore(
     (listener) => {

@@ -4,8 +4,8 @@ import { usePage } from '#web/shared/hooks/playground-context.ts';
 const never = (): (() => void) => () => undefined;
 
 /**
- * Virtual now (µs), drawn again every animation frame in which it moved. With `live` false it is read once and not
- * followed.
+ * Returns the virtual time (µs) and rerenders on each animation frame in which it changes. If
+ * `live` is false, reads it without subscribing.
  */
 export function useNow(live: boolean): number {
   const { ticker } = usePage();

@@ -1,4 +1,4 @@
-/** For an element that stands for something: while the pointer rests on it, its causes and effects are shown. */
+/** Handlers that highlight an item's causes and effects while it is hovered. */
 
 import { useEffect, useRef } from 'react';
 import type { Selection } from '#protocol/selection.ts';
@@ -12,7 +12,7 @@ export interface PointingHandlers {
 export function usePointing(selection: Selection | undefined): PointingHandlers {
   const { point } = useActions();
   const rests = useRef(false);
-  // An element that goes from under the pointer is never left.
+  // An element that unmounts under the pointer never fires `pointerleave`.
   useEffect(
     () => () => {
       if (rests.current) point(undefined);

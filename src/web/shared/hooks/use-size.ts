@@ -1,4 +1,4 @@
-/** The size of an element, in whole px, as it changes. */
+/** Element size in whole px. */
 
 import { useLayoutEffect, useRef, useState, type RefObject } from 'react';
 
@@ -7,7 +7,7 @@ export interface Size {
   readonly height: number;
 }
 
-/** A ref for the element, and its content size; zero before the first layout. */
+/** Returns a ref and the observed element's content size, which is zero before the first layout. */
 export function useSize<T extends HTMLElement>(): readonly [RefObject<T | null>, Size] {
   const ref = useRef<T>(null);
   const [size, setSize] = useState<Size>({ width: 0, height: 0 });

@@ -1,9 +1,9 @@
-/** A button that moves while it is pressed is pressed all the same. */
+/** Keeps clicks working on buttons that move while pressed. */
 
 import { useEffect } from 'react';
 import { boxInWindow } from '#web/shared/hooks/pointer-place.ts';
 
-/** CSS px that a pointer may move between press and release without meaning to leave. */
+/** Pointer movement between press and release (CSS px) that still counts as a click. */
 const SLACK = 8;
 
 interface Press {
@@ -12,7 +12,7 @@ interface Press {
   readonly y: number;
 }
 
-/** Whether the pointer was taken off the button on purpose, as one does who thinks better of it. */
+/** Returns true if the user deliberately moved the pointer off the button to cancel the click. */
 function isTakenAway({ button, x, y }: Press, event: MouseEvent): boolean {
   if (Math.hypot(event.clientX - x, event.clientY - y) <= SLACK) return false;
   const { left, right, top, bottom } = boxInWindow(button);
@@ -22,9 +22,11 @@ function isTakenAway({ button, x, y }: Press, event: MouseEvent): boolean {
 }
 
 /**
- * A cluster does things in its own time: a notice or a bookmark can move a button between the press and the release of
- * a mouse, and the browser would give the click to whatever lies under the release. So a pressed button keeps the
- * pointer; who moves off before letting go still presses nothing.
+ * Captures the pointer on pressed buttons.
+ *
+ * A notice or bookmark can appear at any time and shift a button between press and release, and the
+ * browser would send the click to whatever is then under the pointer. Deliberately moving off the
+ * button before releasing still cancels the click.
  */
 export function useSteadyPress(): void {
   useEffect(() => {
@@ -41,7 +43,7 @@ export function useSteadyPress(): void {
     const onClick = (event: MouseEvent): void => {
       const pressed = press;
       press = undefined;
-      // A click of the keyboard or of a script has no detail.
+      // Keyboard and scripted clicks have a `detail` of 0.
       if (pressed === undefined || event.detail === 0 || !isTakenAway(pressed, event)) return;
       event.preventDefault();
       event.stopPropagation();

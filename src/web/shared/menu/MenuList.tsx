@@ -1,7 +1,4 @@
-/**
- * The entries of a menu, walked through with the keys: arrows, Home and End, and letters, which go to the next entry
- * that begins so.
- */
+/** Menu list with keyboard navigation: arrow keys, Home, End and first-letter typeahead. */
 
 import { useEffect, type JSX, type KeyboardEvent, type ReactNode, type RefObject } from 'react';
 
@@ -27,11 +24,11 @@ function itemAfter(event: KeyboardEvent, items: readonly HTMLElement[]): HTMLEle
 interface MenuListProps {
   readonly label: string;
   readonly className?: string;
-  /** What closes the menu when something else is pressed: all of it, with what stands around the entries. */
+  /** The whole menu, including the parts around the items. Pressing outside it closes the menu. */
   readonly menu: RefObject<HTMLElement | null>;
-  /** What the entries are of; when it changes, the first one takes the focus. */
+  /** The menu's target. When it changes, the first item receives focus. */
   readonly of?: unknown;
-  /** @param byKey the focus may go back to what opened the menu */
+  /** @param byKey whether the menu was closed by keyboard, so focus can return to its trigger */
   readonly onClose: (byKey: boolean) => void;
   readonly onSideways?: (way: 'ArrowLeft' | 'ArrowRight') => void;
   readonly children: ReactNode;

@@ -1,4 +1,4 @@
-/** One entry of a menu: a line that changes the cluster, something that the page does by itself, or another menu. */
+/** A menu item: a shell command that changes the cluster, a page action or a submenu. */
 
 import type { Selection } from '#protocol/selection.ts';
 import type { Playground } from '#web/store/playground.ts';
@@ -20,10 +20,10 @@ export type MenuEntry =
   | LineEntry
   | (Named & ({ readonly menu: MenuTarget } | { readonly run: (playground: Playground) => void }));
 
-/** Groups are set apart. */
+/** Groups of items, displayed with separators. */
 export type MenuGroups = readonly (readonly MenuEntry[])[];
 
-/** An entry that is a line. */
+/** Creates an item that runs a shell command. */
 export const say = (id: string, text: string, line: string, key?: string): LineEntry => ({
   id,
   text,
@@ -31,10 +31,10 @@ export const say = (id: string, text: string, line: string, key?: string): LineE
   key,
 });
 
-/** An entry that opens another menu. */
+/** Creates an item that opens a submenu. */
 export const more = (id: string, text: string, menu: MenuTarget): MenuEntry => ({ id, text, menu });
 
-/** A command of the page. */
+/** Creates an item that runs a page command. */
 export const command = (id: PageCommand, words: LocaleMessages): MenuEntry => ({
   id,
   text: words.controls.commands[id],
@@ -42,12 +42,12 @@ export const command = (id: PageCommand, words: LocaleMessages): MenuEntry => ({
   run: (playground) => void runCommand(id, playground),
 });
 
-/** Asks why. */
+/** Creates the "Why?" item. */
 export const why = (selection: Selection, words: LocaleMessages): MenuEntry => ({
   id: 'why',
   text: words.controls.entries.why,
   run: ({ actions }) => actions.explain(selection),
 });
 
-/** A duration (virtual µs) as lines have it. */
+/** Formats a duration (virtual µs) as a command argument. */
 export const millis = (micros: number): string => `${micros / 1000}ms`;

@@ -1,4 +1,4 @@
-/** Opening a menu: right click, long press, the Menu key or Shift-F10, wherever something can be pointed at. */
+/** Opens context menus on right-click, long press, the Menu key or Shift+F10. */
 
 import {
   useCallback,
@@ -12,9 +12,9 @@ import type { MenuTarget } from '#web/store/state.ts';
 import { useActions } from '#web/shared/hooks/playground-context.ts';
 import { placeBelow } from '#web/shared/hooks/pointer-place.ts';
 
-/** How long a finger rests until the menu opens, ms. */
+/** Long press duration, in ms. */
 const LONG_PRESS = 500;
-/** How far it may stray meanwhile, px. */
+/** Maximum movement during a long press, in px. */
 const STRAY = 8;
 
 export interface MenuHandlers {
@@ -27,13 +27,13 @@ export interface MenuHandlers {
   readonly openByKey: (event: KeyboardEvent) => boolean;
 }
 
-/** The key that asks for a menu. */
+/** Returns true for the keys that open a context menu. */
 export const isMenuKey = (event: Pick<KeyboardEvent, 'key' | 'shiftKey'>): boolean =>
   event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey);
 
 /**
- * The click that comes when the finger lets go belongs to the press: the menu lies under the finger by then, and
- * nothing in it was meant.
+ * Suppresses the click that ends a long press, which would otherwise hit the menu now under the
+ * finger.
  */
 function swallowClick(): void {
   const swallow = (event: Event): void => {
@@ -42,7 +42,7 @@ function swallowClick(): void {
   };
   const options = { capture: true, once: true };
   document.addEventListener('click', swallow, options);
-  // Not every browser sends one; the next touch is another one.
+  // Not every browser fires that click, so stop waiting at the next touch.
   document.addEventListener(
     'pointerdown',
     () => document.removeEventListener('click', swallow, true),
@@ -50,7 +50,7 @@ function swallowClick(): void {
   );
 }
 
-/** Handlers for an element that stands for `target`. */
+/** Returns context menu handlers for the element representing `target`. */
 export function useMenu(target: MenuTarget): MenuHandlers {
   const { openMenu } = useActions();
   const press = useRef<

@@ -1,6 +1,6 @@
 /**
- * The colours keep the promises of the look: ink that reads on its fill, in both themes, and terms that differ in
- * lightness too.
+ * Checks text contrast in both themes, and that consecutive terms differ in lightness as well as
+ * hue.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
@@ -18,7 +18,7 @@ function tokens(block: string): ReadonlyMap<string, string> {
   );
 }
 
-/** WCAG relative luminance. */
+/** Returns the WCAG relative luminance. */
 function luminance(hex: string): number {
   const [r = 0, g = 0, b = 0] = [1, 3, 5].map((at) => {
     const c = Number.parseInt(hex.slice(at, at + 2), 16) / 255;
@@ -35,11 +35,11 @@ function contrast(a: string, b: string): number {
 describe.each([
   ['light', ':root {'],
   ['dark', ":root[data-theme='dark']"],
-])('the %s theme', (_, block) => {
+])('%s theme', (_, block) => {
   const theme = tokens(block);
   const color = (name: string): string => theme.get(name) ?? '';
 
-  it('has at least 4.5:1 for each term’s ink on its fill', () => {
+  it('has at least 4.5:1 contrast between each term’s text and fill', () => {
     for (let term = 0; term <= 6; term += 1)
       expect(
         contrast(color(`--term-${term}-ink`), color(`--term-${term}-fill`)),
@@ -47,7 +47,7 @@ describe.each([
       ).toBeGreaterThanOrEqual(4.5);
   });
 
-  it('has at least 4.5:1 for text on what it stands on', () => {
+  it('has at least 4.5:1 contrast between text and backgrounds', () => {
     for (const ground of ['--ground', '--card', '--sunk']) {
       for (const ink of ['--ink', '--ink2', '--red', '--plum', '--blue', '--prompt'])
         expect(contrast(color(ink), color(ground)), `${ink} on ${ground}`).toBeGreaterThanOrEqual(
@@ -56,7 +56,7 @@ describe.each([
     }
   });
 
-  it('has at least 3:1 for lines that carry meaning', () => {
+  it('has at least 3:1 contrast for meaningful lines', () => {
     for (const line of [
       '--link',
       '--control',
@@ -69,7 +69,7 @@ describe.each([
       expect(contrast(color(line), color('--card')), line).toBeGreaterThanOrEqual(3);
   });
 
-  it('gives neighbouring terms another lightness', () => {
+  it('gives consecutive terms different lightness', () => {
     for (let term = 1; term <= 6; term += 1) {
       const next = (term % 6) + 1;
       expect(

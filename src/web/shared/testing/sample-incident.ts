@@ -1,4 +1,4 @@
-/** An incident with some of each: a kill that one log only suggests, a slow disk, a long quiet time. */
+/** Sample incident with a kill inferred from a single log, a slow disk and a long idle period. */
 
 import type { Incident } from '#analysis/incident/incident.ts';
 import { tellAll } from '#analysis/incident/testing/tell-all.ts';

@@ -1,4 +1,4 @@
-/** Made-up members and messages for drawings that are tested, and shown in the gallery. */
+/** Sample members and messages for drawing tests and the gallery. */
 
 import { PLAIN_MEMBER } from '#protocol/plain-member.ts';
 import type { MemberView, MessageView } from '#protocol/frame.ts';

@@ -1,6 +1,6 @@
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { isUser } from '#web/i18n/user.ts';
 
-/** Who acts, as a sentence names them. */
+/** Returns a client's display name for use in a sentence. */
 export const clientName = (name: string, words: LocaleMessages): string =>
   isUser(name) ? words.you : name;

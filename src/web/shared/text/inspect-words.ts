@@ -1,4 +1,4 @@
-/** The words of the inspectors: loaded with them, not with the page. */
+/** Returns the inspector messages, which load with the inspectors instead of the page. */
 
 import { chineseInspect } from '#web/i18n/zh-CN/cluster/inspect.ts';
 import { englishInspect, type InspectMessages } from '#web/i18n/en/cluster/inspect.ts';

@@ -1,4 +1,4 @@
-/** Bytes in the unit that fits: `20 KiB`. */
+/** Formats a byte count in a suitable unit, such as `20 KiB`. */
 
 const UNITS = ['B', 'KiB', 'MiB', 'GiB'] as const;
 

@@ -1,4 +1,4 @@
-/** What the actions of the page are made with. */
+/** Dependencies of the store's actions. */
 
 import type { IncidentAnswer } from '#analysis/incident/answer.ts';
 import type { HistoryAnswer, HistoryOptions } from '#protocol/explain/client-history.ts';
@@ -14,37 +14,43 @@ import type { Preferences, PreferenceStorage } from '#web/store/saved/preference
 import type { PlaygroundState } from '#web/store/state.ts';
 import type { VirtualClock } from '#web/store/virtual-clock.ts';
 
-/** What the page needs of the browser, so that tests can do without one. */
+/** Browser services used by the page, abstracted so that tests can run without a browser. */
 export interface Environment {
-  /** Goes over to the page of a real cluster; undefined where no server asks one. */
+  /** Navigates to a remote cluster's page. Undefined if there is no server to proxy requests. */
   readonly attach?: ((query: AttachQuery) => Promise<AttachAnswer>) | undefined;
   /** The host port of the first member; undefined if no server opens client ports for this page. */
   readonly clientPort?: number | undefined;
   readonly controller: SimController;
-  /** Judges what clients of a database asked and heard. `end`: the answer is no longer wanted, and never comes. */
+  /**
+   * Checks a client history for linearizability. Calling `end` cancels the check, and `answer` then
+   * never settles.
+   */
   readonly judgeHistory: (
     file: Uint8Array,
     options: HistoryOptions,
   ) => { readonly answer: Promise<HistoryAnswer>; readonly end: () => void };
-  /** Reads a snapshot file of a real etcd, with the keys that begin with `prefix`. `end`: as above. */
+  /**
+   * Reads the keys starting with `prefix` from a real etcd snapshot file. Calling `end` cancels the
+   * read.
+   */
   readonly readSnapshot: (
     file: File,
     prefix: string,
   ) => { readonly answer: Promise<SnapshotAnswer>; readonly end: () => void };
   /**
-   * Reads logs of real members; `onProgress` hears how much, from 0 to 1. `end`: the answer is no longer wanted, and
-   * never comes.
+   * Parses logs from real members and reports progress from 0 to 1. Calling `end` cancels it, and
+   * `answer` then never settles.
    */
   readonly readIncident: (
     files: readonly File[],
     onProgress: (part: number) => void,
   ) => { readonly answer: Promise<IncidentAnswer>; readonly end: () => void };
-  /** Answers whether a drawn state can happen. */
+  /** Checks whether a sketched state is reachable. */
   readonly judgeDrawing: (drawing: StateSketch) => {
     readonly answer: Promise<Answer>;
     readonly end: () => void;
   };
-  /** Plays a run again to find out when its outcome was decided; `onProgress` hears how much is done, from 0 to 1. */
+  /** Replays a run to find when its outcome was decided, and reports progress from 0 to 1. */
   readonly findDecision: (
     run: ReplayedRun,
     onProgress: (part: number) => void,
@@ -55,44 +61,46 @@ export interface Environment {
   readonly languages: readonly string[];
   readonly prefersDark: boolean;
   readonly lessons: LessonFiles;
-  /** Wall time, ms. */
+  /** Returns the wall-clock time in ms. */
   readonly wall: () => number;
-  /** Copies text; false if the browser refuses. */
+  /** Copies text to the clipboard. Resolves to false if the browser denies it. */
   readonly copy: (text: string) => Promise<boolean>;
-  /** The address of this page with another fragment. */
+  /** Returns this page's URL with a different fragment. */
   readonly addressWith: (fragment: string) => string;
-  /** Opens a page in a tab of its own. */
+  /** Opens a URL in a new tab. */
   readonly openTab: (address: Promise<string>) => void;
 }
 
-/** A run that can be taken away. */
+/** A run exported as a link and a file. */
 export interface SharedRun {
-  /** Undefined for a run that is too long for a link. */
+  /** Undefined if the run is too long for a link. */
   readonly address: string | undefined;
-  /** Characters that the fragment of the link has, or would have. */
+  /** Length of the link's fragment, even if it is too long to use. */
   readonly length: number;
   readonly file: string;
 }
 
 export type MemberVerb = 'kill' | 'restart' | 'freeze' | 'thaw' | 'isolate' | 'timeout' | 'wipe';
 
-/** The lessons of the course, as files that are loaded when they are wanted. */
+/** Lazily loaded lesson files. */
 export interface LessonFiles {
-  /** In the order of the course. */
+  /** Lesson names in course order. */
   readonly names: readonly string[];
-  /** Undefined for a name that is none of them. */
+  /** Resolves to undefined for an unknown name. */
   readonly text: (name: string) => Promise<string | undefined>;
 }
 
-/** What every group of actions is made with. */
+/** Context shared by all action groups. */
 export interface ActionContext {
   readonly env: Environment;
   readonly store: StoreApi<PlaygroundState>;
   readonly clock: VirtualClock;
-  /** Waits for a call in the background; its failure is shown, never lost. */
+  /** Awaits a call in the background and shows its error if it fails. */
   readonly send: (call: Promise<unknown>) => void;
   readonly exclusively: CallQueue['exclusively'];
-  /** A click's line: shown as the last command, in the terminal, and sent. */
+  /**
+   * Runs a click's shell command, showing it as the last command and echoing it in the terminal.
+   */
   readonly click: (line: string) => void;
   readonly prefer: (preferences: Partial<Preferences>) => void;
 }

@@ -1,4 +1,4 @@
-/** Everything that the page can do, by what it is about. Each action is declared in the file of its group. */
+/** Combines all action groups. Each group is defined in its own file. */
 
 import { clusterActions } from '#web/store/actions/cluster-actions.ts';
 import { dataActions } from '#web/store/actions/data-actions.ts';

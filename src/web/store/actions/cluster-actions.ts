@@ -1,4 +1,4 @@
-/** Actions on members, the network and new clusters, and on what is selected of them. */
+/** Actions for members, the network, new clusters and the selection. */
 
 import type { ActionContext, MemberVerb } from '#web/store/actions/action-context.ts';
 import {
@@ -14,9 +14,9 @@ export function clusterActions({ env, send, store, click, prefer }: ActionContex
   const names = (): readonly string[] =>
     store.getState().frame?.members.map((member) => member.name) ?? [];
   return {
-    /** A click's line, or several one after another: shown, echoed and sent. */
+    /** Displays and runs one or more shell commands in sequence. */
     say: (...lines: readonly string[]) => {
-      // One line of the shell: each waits for the one before it.
+      // Join them into one shell line so that each waits for the previous one.
       if (lines.length > 0) click(lines.join('; '));
     },
     toMember: (verb: MemberVerb, member: string) => {
@@ -27,16 +27,19 @@ export function clusterActions({ env, send, store, click, prefer }: ActionContex
         return send(env.controller.answerLesson(`${selected.index}`));
       store.setState({ selected });
     },
-    /** The pointer or the focus rests on it, or on nothing. */
+    /** Sets or clears the hovered or focused item. */
     point: (pointed: Selection | undefined) => {
       if (!isSameSelection(pointed, store.getState().pointed)) store.setState({ pointed });
     },
-    /** Selects it and opens the why panel. */
+    /** Selects an item and opens the Why panel. */
     explain: (selected: Selection) => {
       store.setState({ selected });
       prefer({ rail: true, railTab: 'why' });
     },
-    /** A click on a member: chooses its side while sides are chosen, else selects it. */
+    /**
+     * Handles a click on a member. Toggles its side while choosing a partition, and otherwise
+     * selects it.
+     */
     pick: (member: string) => {
       if (asksFor(store.getState()) === 'member') return send(env.controller.answerLesson(member));
       const { choosing, selected } = store.getState();

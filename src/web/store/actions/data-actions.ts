@@ -1,4 +1,4 @@
-/** Actions of the data views: which is open, the lines that they run, and where they read from. */
+/** Actions and data source for the data views. */
 
 import type { AnswerTo, DataQuery, DataSource } from '#protocol/data/data.ts';
 import type { SimController } from '#protocol/controller.ts';
@@ -8,7 +8,9 @@ import type { DataView } from '#protocol/data/data-view.ts';
 import { withEntered } from '#web/store/terminal/terminal-history.ts';
 import { withClick, withNewTab, withScreen } from '#web/store/terminal/terminal-tabs.ts';
 
-/** The cluster in this tab: it can be broken, and it hides nothing. */
+/**
+ * Returns a data source for the simulated cluster, which supports faults and exposes its internals.
+ */
 export function simulatedSource(controller: Pick<SimController, 'data'>): DataSource {
   return {
     flags: { faults: true, internals: true, writes: true, shell: true },
@@ -16,7 +18,7 @@ export function simulatedSource(controller: Pick<SimController, 'data'>): DataSo
       const answer = await controller.data(query);
       if (answer.type !== query.type)
         throw new Error(`asked for ${query.type}, got ${answer.type}`);
-      return answer as AnswerTo<Q>; // an answer has the type of its query: checked on the line above
+      return answer as AnswerTo<Q>; // the response type was checked above
     },
   };
 }
@@ -26,16 +28,16 @@ export function dataActions({ env, store, send, prefer }: ActionContext) {
     store.setState((state) => ({ data: next(state.data) }));
   };
   return {
-    /** Opens the data tab with one of its views. */
+    /** Opens the data tab at the given view. */
     showData: (view: DataView) => {
       change((data) => ({ ...data, view }));
       prefer({ rail: true, railTab: 'data' });
     },
-    /** Whose answers the data views show. */
+    /** Sets the member that the data views query. */
     askMember: (member: string) => {
       change((data) => ({ ...data, member }));
     },
-    /** Runs the line that a click in a data view stands for; the number of the run. */
+    /** Runs a data view's shell command and returns the run's ID. */
     runLine: (view: DataView, line: string) => {
       const { data, run, interrupted } = withRun(store.getState().data, view, line);
       store.setState((state) => ({
@@ -51,14 +53,14 @@ export function dataActions({ env, store, send, prefer }: ActionContext) {
       const run = store.getState().data.runs.find((one) => one.id === id);
       if (run !== undefined) send(env.controller.interrupt(run.terminal));
     },
-    /** Forgets the finished lines of a view. */
+    /** Clears a view's finished commands. */
     clearRuns: (view: DataView) => {
       change((data) => ({
         ...data,
         runs: data.runs.filter((run) => run.view !== view || run.output.busy),
       }));
     },
-    /** Runs a line that goes on, such as a watch, in a terminal of its own that is seen then. */
+    /** Runs a long-lived command, such as a watch, in a new terminal and shows that terminal. */
     openInTerminal: (line: string) => {
       store.setState(({ terminals, frame }) => {
         const more = withNewTab(terminals);

@@ -1,5 +1,6 @@
 /**
- * "When was it decided?": an outcome of the run is asked about, and the answer found beside the cluster, which goes on.
+ * Actions for "When was it decided?". The analysis runs in the background while the cluster keeps
+ * running.
  */
 
 import type { AskedOutcome } from '#protocol/explain/decided.ts';
@@ -9,21 +10,25 @@ import type { DecidedState } from '#web/store/state.ts';
 export function decidedActions({ env, store }: ActionContext) {
   let end: (() => void) | undefined;
   const leaveDecided = (): void => store.setState({ decided: undefined });
-  // The question also goes with its cluster, its branch or its lesson.
+  // Cancel the search whenever the query is cleared, including by a change of cluster, branch or
+  // lesson.
   store.subscribe(({ decided }, before) => {
     if (decided !== undefined || before.decided === undefined) return;
     end?.();
     end = undefined;
   });
   return {
-    /** It is no longer asked. */
+    /** Cancels and clears the query. */
     leaveDecided,
-    /** Asks when an outcome was decided. @param at when it came to this, about (virtual µs) */
+    /**
+     * Starts the search for an outcome's decision point.
+     * @param at approximate time of the outcome, in virtual µs
+     */
     askDecided: (asked: AskedOutcome, at: number) => {
       leaveDecided();
       const begun: DecidedState = { asked, part: 0, answer: undefined };
       store.setState({ decided: begun });
-      /** Another question may have been asked meanwhile, or another cluster begun. */
+      /** Ignore updates if the query or the cluster has changed in the meantime. */
       const set = (changed: Partial<DecidedState>): void => {
         store.setState(({ decided }) =>
           decided?.asked === asked ? { decided: { ...decided, ...changed } } : {},

@@ -1,4 +1,7 @@
-/** Histories that somebody brings: judged beside the cluster, which goes on. */
+/**
+ * Actions for imported histories, which are checked in the background while the cluster keeps
+ * running.
+ */
 
 import type { HistoryOptions } from '#protocol/explain/client-history.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
@@ -12,7 +15,7 @@ export function historyActions({ env, store }: ActionContext) {
     const history = { name, file, options, answer: undefined };
     store.setState({ history, dialog: 'history', unopened: undefined });
     void asked.answer.then((answer) => {
-      // Another one may have been asked for meanwhile.
+      // Ignore the result if a newer check has started.
       store.setState((state) =>
         state.history === history ? { history: { ...history, answer } } : {},
       );
@@ -20,7 +23,7 @@ export function historyActions({ env, store }: ActionContext) {
   };
   return {
     openHistory: (name: string, file: Uint8Array) => judge(name, file, {}),
-    /** Judges the history that was brought once more, against another model or from another initial value. */
+    /** Rechecks the imported history with a different model or initial value. */
     judgeAs: (options: HistoryOptions) => {
       const { history } = store.getState();
       if (history !== undefined)

@@ -1,6 +1,6 @@
 /**
- * Logs of real members that somebody brings: read beside the cluster, which goes on, and played in it if that is
- * wanted.
+ * Actions for logs imported from real members. Logs are parsed in the background and can then be
+ * reproduced in the simulator.
  */
 
 import type { IncidentAnswer } from '#analysis/incident/answer.ts';
@@ -41,7 +41,7 @@ export function incidentActions({ env, store, exclusively }: ActionContext) {
     void asked.answer.then(
       (answer) => {
         const { incident } = store.getState();
-        // Others may have been brought meanwhile.
+        // Ignore the result if other logs have been opened since.
         if (incident?.files !== files) return;
         if (answer.type === 'error') refuse(answer.file, otherwise ?? unopened(answer));
         else store.setState({ incident: { ...incident, answer } });

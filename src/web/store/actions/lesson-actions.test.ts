@@ -1,4 +1,4 @@
-/** The course, and the files that are opened beside it. */
+/** Tests for the course actions and for opening files. */
 import { describe, expect, it, vi } from 'vitest';
 import type { IncidentAnswer } from '#analysis/incident/answer.ts';
 import { NO_PROGRESS } from '#web/store/saved/course-progress.ts';
@@ -6,7 +6,7 @@ import { progressToFile } from '#web/store/saved/progress-file.ts';
 import type { LessonView } from '#protocol/lesson.ts';
 import { testPlayground, update, PATIENCE } from '#web/store/testing/test-playground.ts';
 
-describe('the course', () => {
+describe('lesson actions', () => {
   const lesson: LessonView = {
     name: '02-two',
     title: { en: 'Two' },
@@ -33,7 +33,7 @@ describe('the course', () => {
     ways: undefined,
   };
 
-  it('opens a lesson where it was left, remembers each beat, and that it was seen to its end', async () => {
+  it('resumes a lesson and saves each step and its completion', async () => {
     const { actions, store, controller, sent, stored } = testPlayground();
     controller.openLesson = async (name, text, beat) => {
       sent.push(`open ${name} ${text} ${beat}`);
@@ -61,14 +61,14 @@ describe('the course', () => {
       last: undefined,
       lessons: { '02-two': { beat: 0, done: true, answers: { 0: false, 1: true } } },
     });
-    // It is the last of the course: nothing follows.
+    // This is the last lesson, so no other lesson follows.
     actions.nextStep();
     expect(sent.at(-1)).toBe('nextBeat');
     actions.receive(update({ lesson: 'none' }));
     expect(store.getState()).toMatchObject({ lesson: undefined, firstAnswers: {} });
   });
 
-  it('goes on with the lesson that follows, and counts the first answers of one that is begun anew', async () => {
+  it('continues with the next lesson and resets first answers when a lesson restarts', async () => {
     const { actions, store, controller, sent } = testPlayground();
     controller.openLesson = async (name, _, beat) => {
       sent.push(`open ${name} ${beat}`);
@@ -87,7 +87,7 @@ describe('the course', () => {
     expect(store.getState().firstAnswers).toEqual({ 0: true });
   });
 
-  it('takes a click on a member as the answer while it is asked for one', () => {
+  it('treats a click on a member as the answer when the question expects one', () => {
     const { actions, store, sent } = testPlayground();
     actions.receive(update({ lesson }));
     actions.pick('etcd-2');
@@ -97,7 +97,7 @@ describe('the course', () => {
     expect(store.getState().selected).toEqual({ type: 'member', name: 'etcd-2' });
   });
 
-  it('says where a lesson is wrong that somebody brought', async () => {
+  it('reports the failing line of an imported lesson', async () => {
     const { actions, store, controller } = testPlayground();
     controller.openFile = async () => ({ type: 'lesson', text: 'lesson: Mine' });
     controller.openLesson = async () => ({
@@ -113,9 +113,10 @@ describe('the course', () => {
     );
   });
 
-  it('reads logs of real members beside the run, one after another or at once', async () => {
+  it('opens member logs one at a time or together', async () => {
     const read: string[] = [];
-    const incident = { type: 'told' } as unknown as IncidentAnswer; // what it tells is not looked at here
+    // The contents do not matter in this test.
+    const incident = { type: 'told' } as unknown as IncidentAnswer;
     const { actions, store, controller } = testPlayground({
       readIncident: (files) => {
         read.push(files.map(({ name }) => name).join(' '));
@@ -145,7 +146,7 @@ describe('the course', () => {
     expect(read).toEqual(['a.log', 'a.log b.log', 'c.log x.txt']);
   });
 
-  it('plays the first of several scenarios that can be played, or says why none can', async () => {
+  it('runs the first valid scenario, or returns the error if none is valid', async () => {
     const { actions, controller } = testPlayground();
     const tried: string[] = [];
     controller.openFile = async (_name, file) => {
@@ -159,7 +160,7 @@ describe('the course', () => {
     expect(await actions.playFirst('x', ['bad'])).toBe('no');
   });
 
-  it('takes progress along as a file, and adds what is read to what is there', async () => {
+  it('merges an imported progress file into the existing progress', async () => {
     const { actions, store } = testPlayground();
     actions.receive(update({ lesson: { ...lesson, beat: 1 } }));
     const open = (text: string): void => actions.openFile(new File([text], 'course.json'));
@@ -197,7 +198,7 @@ describe('the course', () => {
     expect(store.getState().course).toBe(course);
   });
 
-  it('counts hands before a class, and lets the run answer with what most of them think', () => {
+  it('counts a show of hands and submits the most popular answer', () => {
     const { actions, store, sent } = testPlayground();
     const asked: LessonView = {
       ...lesson,
@@ -218,7 +219,7 @@ describe('the course', () => {
     expect(actions.lessonLink('02-two', 1)).toBe('https://example.org/?lesson=02-two&beat=2');
   });
 
-  it('reads nothing of a stored form that it does not know', () => {
+  it('ignores stored progress in an unknown format', () => {
     const stored = new Map([
       ['etcd-playground.course', '{"version":2,"lessons":{"a":{"beat":3}}}'],
     ]);

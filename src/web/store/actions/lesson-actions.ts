@@ -1,4 +1,7 @@
-/** Actions on the course and its lessons. What is true in them the engine finds; the page sends what was chosen. */
+/**
+ * Actions for the course. The engine determines the correct answers, and the page only sends the
+ * user's choice.
+ */
 
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
@@ -6,7 +9,7 @@ import type { LessonSummary, LessonPanel } from '#protocol/lesson.ts';
 import { DEFECT_IDS } from '#protocol/defects.ts';
 import { SCENARIO_IDS } from '#protocol/scenario.ts';
 
-/** What a click answers, while a question waits for one. */
+/** Returns the kind of item that the current question expects the user to click, if any. */
 export const asksFor = ({ lesson }: PlaygroundState): 'member' | 'entry' | undefined =>
   lesson?.phase === 'asking' ? lesson.click : undefined;
 
@@ -57,45 +60,47 @@ export function lessonActions(tools: ActionContext) {
     sendOpening(opened);
   };
   return {
-    /** The lessons of the course in their order, or those that are named. */
+    /** Returns summaries of the named lessons, or of all lessons in course order. */
     lessonHeads,
-    /** The one that follows; undefined after the last. */
+    /** Returns the next lesson's summary, or undefined after the last one. */
     lessonAfter: async (name: string) => {
       const next = nameAfter(name);
       return next === undefined ? undefined : (await lessonHeads([next]))[0];
     },
-    /** A lesson of the course as it is printed for who teaches it. */
+    /** Returns a lesson's printable plan for teachers. */
     lessonSheet: async (name: string) =>
       controller.lessonSheet(name, (await lessons.text(name)) ?? ''),
-    /** Opens a lesson of the course, the first one if none is named; without a beat (an index) where it was left. */
+    /**
+     * Opens a lesson, by default the first. Resumes at the saved step unless a step index is given.
+     */
     openLesson,
-    /** Opens a lesson that somebody brought. */
+    /** Opens an imported lesson file. */
     openLessonText: (file: string, text: string) => {
       store.setState({ lessonOpening: file });
       sendOpening(open(file, '', text, 0));
     },
     answerLesson: (choice: string) => send(controller.answerLesson(choice)),
-    /** Hands raised for an answer (an index). */
+    /** Records the number of hands raised for an answer index. */
     countHands: (answer: number, count: number) => {
       store.setState(({ lesson, hands }) => ({
         hands: (lesson?.answers ?? []).map((_, i) => (i === answer ? count : (hands[i] ?? 0))),
       }));
     },
-    /** Lets the run answer the question that waits before a class. */
+    /** Reveals the answer to the pending question in presentation mode. */
     revealAnswer: () => {
       const { hands } = store.getState();
       const most = Math.max(0, ...hands);
-      // What most of a class think is what is explained to it.
+      // Submit the most popular answer, so the class sees the feedback for it.
       send(controller.answerLesson(most === 0 ? '' : `${hands.indexOf(most) + 1}`));
     },
-    /** Lays lessons out for printing. */
+    /** Shows the print view for the given lessons. */
     showSheets: (names: readonly string[]) => {
       store.setState({ printed: names, dialog: 'sheet' });
     },
-    /** The address of a lesson of the course at a beat (an index). */
+    /** Returns the URL of a lesson at a step index. */
     lessonLink: (name: string, beat: number) =>
       `${env.addressWith('').replace(/#$/, '')}?lesson=${name}&beat=${beat + 1}`,
-    /** Goes on: after the last beat with the lesson that follows. */
+    /** Advances to the next step, or to the next lesson after the last step. */
     nextStep: () => {
       const { lesson, lessonOpening } = store.getState();
       if (lesson?.phase !== 'standing' || lessonOpening !== undefined) return;
@@ -105,13 +110,13 @@ export function lessonActions(tools: ActionContext) {
     },
     showWay: () => send(controller.showWay()),
     leaveLesson: () => send(controller.leaveLesson()),
-    /** Opens or closes a panel while a lesson runs. */
+    /** Opens or closes a panel during a lesson. */
     setLessonPanel: (panel: LessonPanel, isOpen: boolean) => {
       store.setState(({ lessonPanels }) => ({
         lessonPanels: { ...lessonPanels, [panel]: isOpen },
       }));
     },
-    /** The invitation to the course is not shown again. */
+    /** Permanently dismisses the course invitation. */
     declineCourse: () => {
       store.setState(({ course }) => ({ course: { ...course, declined: true } }));
     },

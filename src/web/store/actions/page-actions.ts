@@ -1,4 +1,4 @@
-/** Actions on the page itself: preferences, dialogs, notices, sharing, forgetting. */
+/** Page-level actions: preferences, dialogs, notices, sharing and deleting stored data. */
 
 import type { MenuTarget, PageMode, PlaygroundState } from '#web/store/state.ts';
 import { FILE_BYTES_MAX, LOG_BYTES_MAX } from '#base/files/problem.ts';
@@ -19,7 +19,6 @@ import { isSnapshot, snapshotActions } from '#web/store/actions/snapshot-actions
 import { viewOf } from '#web/store/shared-view.ts';
 import { FIRST_TABS } from '#web/store/terminal/terminal-tabs.ts';
 
-/** The page's own actions. */
 export function pageActions(tools: ActionContext) {
   const { env, store, send, prefer } = tools;
   const { openHistory, judgeAs, leaveHistory } = historyActions(tools);
@@ -31,7 +30,7 @@ export function pageActions(tools: ActionContext) {
   const refuse = (name: string, reason: OpenFileError): void => {
     store.setState({ unopened: { name, reason } });
   };
-  /** Adds it to what is there, and shows the course. */
+  /** Merges a progress file into the existing progress and shows the course. */
   const openProgress = (name: string, text: string): void => {
     const read = readProgressFile(text);
     if (read.type === 'error') return refuse(name, { ...read, type: 'run' });
@@ -49,7 +48,7 @@ export function pageActions(tools: ActionContext) {
         type: 'problem',
         problem: { type: 'too-large', max, unpacked: false },
       };
-      // Only logs are read that are larger.
+      // Only logs may exceed the general size limit.
       return file.size > LOG_BYTES_MAX ? refuse(file.name, reason) : openLogs([file], reason);
     }
     const bytes = await file.arrayBuffer().catch(() => undefined);
@@ -67,7 +66,8 @@ export function pageActions(tools: ActionContext) {
     else if (answer.type === 'lesson') lessonActions(tools).openLessonText(file.name, answer.text);
     else if (other === 'history') openHistory(file.name, new Uint8Array(bytes));
     else if (other === 'member-log') openLogs([file]);
-    // A log may be large unpacked, and have bytes that no other text has.
+    // The file may still be a log, since logs can be large when decompressed and can contain
+    // invalid text bytes.
     else if (
       answer.type === 'error' &&
       answer.reason.type === 'problem' &&
@@ -83,20 +83,23 @@ export function pageActions(tools: ActionContext) {
     else refuse(name, reason);
   };
   return {
-    /** Begins a cluster with keys of a real one. @param name for messages */
+    /**
+     * Starts a cluster with keys copied from a real one.
+     * @param name source name for error messages
+     */
     openCopy: (name: string, text: string) => send(openCopy(name, text)),
     judgeAs,
     readSnapshot,
     prefer,
     dismissNotice,
-    /** Opens a menu at a place of the window, px. */
+    /** Opens a menu at a window position, in px. */
     openMenu: (target: MenuTarget, x: number, y: number) => {
       store.setState({ menu: { target, x, y } });
     },
     closeMenu: () => {
       if (store.getState().menu !== undefined) store.setState({ menu: undefined });
     },
-    /** A newer version of the site was found; false: the visitor has read it. */
+    /** Shows or dismisses the notice that a newer version of the site is available. */
     setUpdateReady: (updateReady: boolean) => {
       store.setState({ updateReady });
     },
@@ -111,7 +114,7 @@ export function pageActions(tools: ActionContext) {
       store.setState({ theme });
       prefer({ theme });
     },
-    /** A theme that the visitor has chosen stays. */
+    /** Follows the system theme unless the user has chosen one. */
     setSystemTheme: (theme: Theme) => {
       store.setState(({ preferences }) => ({ theme: preferences.theme ?? theme }));
     },
@@ -122,8 +125,8 @@ export function pageActions(tools: ActionContext) {
       store.setState({ dialog, loadFailed: false });
     },
     /**
-     * The run up to now, as the address of a page that opens it and as text for a file. Rejects for a run that its
-     * commands alone do not lead to.
+     * Exports the run so far as a URL and as file contents. Rejects if the run cannot be reproduced
+     * from its commands alone.
      */
     sharedRun: async (playing: boolean) => {
       const { fragment, fragmentLength, file } = await env.controller.share(
@@ -135,29 +138,29 @@ export function pageActions(tools: ActionContext) {
         file,
       };
     },
-    /** Opens what is shown in a page of its own. */
+    /** Opens the current view as a full page in a new tab. */
     openWhole: () => {
       const { frame } = store.getState();
       const shared = env.controller.share(viewOf(store.getState(), frame?.playing ?? false));
       env.openTab(shared.then(({ fragment = '' }) => env.addressWith(fragment)));
     },
     /**
-     * Opens a file of the visitor's. What it is that cannot be opened, or what is wrong with it, is shown, and the
-     * present run goes on. Several are logs.
+     * Opens the user's files. Multiple files are treated as logs. If a file cannot be opened, shows
+     * the reason and keeps the current run.
      */
     openFile: (...files: readonly File[]) => {
       const [file, ...more] = files;
-      // One after another they come to the logs that are being looked at.
+      // While the incident dialog is open, add the files to its logs.
       if (store.getState().dialog === 'incident') addLogs(files);
       else if (more.length > 0) openLogs(files);
       else if (file !== undefined) send(openFile(file));
     },
-    /** Reads logs of further members with those that are shown. */
+    /** Adds more member logs to the current incident. */
     addLogs,
     /**
-     * Opens the first of some scenarios that can be played; else the failure of the last one, and the present run goes
-     * on.
-     * @param toEnd shows its end, and time stands still
+     * Opens the first scenario that runs successfully. If none does, keeps the current run and
+     * returns the last error.
+     * @param toEnd whether to pause at the end of the scenario
      */
     playFirst,
     setLoadFailed: (loadFailed: boolean) => {
@@ -169,13 +172,13 @@ export function pageActions(tools: ActionContext) {
     dismissUnopened: () => {
       store.setState({ unopened: undefined });
     },
-    /** Opens the comparison of a branch with the present one. */
+    /** Compares a branch with the current one. */
     showComparison: (branch: number) => {
       store.setState({ compared: branch, dialog: 'compare' });
     },
     compareBranches: (a: number, b: number) => env.controller.compareBranches(a, b),
     traceJson: () => env.controller.traceJson(),
-    /** @param id of the notice that asked */
+    /** @param id ID of the notice that offered this action */
     startOver: (id: number) => {
       dismissNotice(id);
       send(env.controller.startOver());

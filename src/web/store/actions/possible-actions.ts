@@ -1,4 +1,7 @@
-/** "Can this happen?": a state is drawn, and answered beside the cluster, which goes on. */
+/**
+ * Actions for "Can this happen?". The sketched state is checked in the background while the cluster
+ * keeps running.
+ */
 
 import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
 import { drawn } from '#analysis/reachability/examples.ts';
@@ -26,30 +29,30 @@ export function possibleActions({ env, store, send }: ActionContext) {
     else draw(present.drawing, { leftOut: present.leftOut, lower: present.lower });
   };
   return {
-    /** Changes the state of which one asks whether it can happen. */
+    /** Replaces the sketch. */
     draw,
-    /** Opens the drawing with a state that is given as text. */
+    /** Opens the sketch editor with a state given as text. */
     drawText: (text: string) => {
       draw(drawn(text), undefined);
       store.setState({ dialog: 'possible' });
     },
-    /** Draws the running cluster. */
+    /** Sketches the running cluster's state. */
     drawPresent: () => send(drawPresent()),
-    /** Asks whether what is drawn can happen. */
+    /** Checks whether the sketched state is reachable. */
     askPossible: () => {
       const { drawing } = store.getState().possible;
       end?.();
       const asked = env.judgeDrawing(drawing);
       end = asked.end;
       set({ answer: 'asked' });
-      // Without the search nothing is known.
+      // Treat a failed search as inconclusive.
       const found = asked.answer.catch((error: unknown): Answer | undefined => {
         if (!isLoadFailure(error)) return { type: 'not-found', steps: 0 };
         store.setState({ loadFailed: true });
         return undefined;
       });
       void found.then((answer) => {
-        // It may have been changed meanwhile.
+        // Ignore the result if the sketch has changed since.
         if (store.getState().possible.drawing === drawing) set({ answer });
       });
     },

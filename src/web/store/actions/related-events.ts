@@ -1,16 +1,19 @@
 /**
- * Keeps the causes and effects of what is pointed at, or else selected, as time goes on. One question at a time; an
- * answer that comes too late is dropped.
+ * Keeps the causes and effects of the hovered or selected item up to date. Runs one query at a time
+ * and drops stale results.
  */
 
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { UNRELATED, type PlaygroundState } from '#web/store/state.ts';
 import { isSameSelection, type Selection } from '#protocol/selection.ts';
 
-/** Wall ms after which effects are asked for again while time goes on. */
+/** Wall-clock interval for refreshing effects during playback, in ms. */
 const AGAIN_MILLIS = 400;
 
-/** What causes and effects are asked of; states have none. */
+/**
+ * Returns the item whose causes and effects are needed. Selections of state, such as a member, have
+ * none.
+ */
 function rootOf({ pointed, selected }: PlaygroundState): Selection | undefined {
   const wanted = pointed ?? selected;
   switch (wanted?.type) {
@@ -25,13 +28,14 @@ function rootOf({ pointed, selected }: PlaygroundState): Selection | undefined {
   }
 }
 
-/** Begins to follow the store. */
+/** Subscribes to the store. */
 export function followRelated({ env, store, send }: ActionContext): void {
   let asked: Selection | undefined;
   let askedAt = -Infinity;
   let asking = false;
   /**
-   * Time went on and stands now, while a question was under way or shortly after it: no further frame reminds of it.
+   * Set when playback pauses during a query. No further frame will trigger a refresh, so the query
+   * must run again.
    */
   let isStale = false;
   const ask = async (root: Selection): Promise<void> => {

@@ -1,4 +1,4 @@
-/** Actions of the request form, and questions that the page asks of the run. */
+/** Actions for the request form, and history queries. */
 
 import type { HistoryQuery } from '#protocol/space-time.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
@@ -7,10 +7,10 @@ import { REQUESTS_MAX } from '#web/store/state.ts';
 import { EMPTY_TERMINAL } from '#web/store/terminal/terminal-history.ts';
 import { withClick } from '#web/store/terminal/terminal-tabs.ts';
 
-/** Terminals of the form; more than it shows requests. */
+/** Number of terminals for the form. It exceeds the number of requests displayed. */
 const TERMINALS = 2 * REQUESTS_MAX;
 
-/** The form: each request has a terminal of its own. */
+/** Creates the form's actions. Each request runs in its own terminal. */
 export function requestActions({ env, store, send }: ActionContext) {
   let made = 0;
   return {
@@ -20,7 +20,7 @@ export function requestActions({ env, store, send }: ActionContext) {
       if (frame === undefined || view === undefined) return;
       const line = requestLine(input, view.clientUrl);
       made += 1;
-      // Terminals are used in turn: the conductor has a limited number of them.
+      // Reuse terminals round-robin, because the simulation worker limits their number.
       const terminal = `request-${((made - 1) % TERMINALS) + 1}`;
       const entry = { id: made, terminal, input, line, output: { ...EMPTY_TERMINAL, busy: true } };
       store.setState((state) => ({

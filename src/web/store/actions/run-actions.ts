@@ -1,4 +1,4 @@
-/** Actions on the run: opening it, undo, branches, bookmarks, breakpoints, and what the page asks of it. */
+/** Actions for the run: opening, undo, branches, bookmarks, breakpoints and queries. */
 
 import { hostPortOf } from '#base/text/host-ports.ts';
 import type { BootOptions, SimController, LogQuery, Update } from '#protocol/controller.ts';
@@ -6,18 +6,19 @@ import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { readView, type SharedLook } from '#web/store/shared-view.ts';
 import { withUpdate } from '#web/store/updates.ts';
 
-/** A run that was given away is looked at as the giver did. */
+/** Restores the view that a shared run was exported with. */
 function openLook(
   { exclusively, prefer, send }: ActionContext,
   { at, playing, takes, preferences }: SharedLook,
 ): void {
   prefer(preferences);
   if (at === undefined) return;
-  // One after the other: letting time run cancels a seek that is under way.
+  // Run these in sequence, because starting playback cancels a pending seek.
   const arrive = async (controller: SimController): Promise<void> => {
     await controller.seek(at);
     if (takes !== undefined) await controller.takeOver(takes);
-    // A member is only asked while time runs. Not awaited, so that waiting commands follow before any time passes.
+    // A member is only asked while time runs. Not awaited, so that waiting commands follow before
+    // any time passes.
     if (playing || takes !== undefined) send(controller.play());
   };
   send(exclusively(arrive));
@@ -25,7 +26,7 @@ function openLook(
 
 export function runActions(tools: ActionContext) {
   const { env, store, clock, send, exclusively } = tools;
-  /** The fragment of the address that the page was opened with. */
+  /** URL fragment that the page was opened with. */
   let begunWith = '';
   let onUpdate = (): void => undefined;
   const receive = (update: Update): void => {
@@ -36,7 +37,7 @@ export function runActions(tools: ActionContext) {
   };
   return {
     receive,
-    /** The engine is gone, for this reason. */
+    /** Records a fatal engine failure. */
     fail: (reason: string) => store.setState({ phase: 'failed', failure: reason }),
     open: (options: BootOptions) => {
       begunWith = options.fragment;
@@ -53,17 +54,17 @@ export function runActions(tools: ActionContext) {
       });
       void exclusively(() => firstUpdate);
     },
-    /** Opens the run that the page was opened with once more, or another new one. */
+    /** Reopens the run that the page was opened with, or starts a new one. */
     openAgain: () => {
       store.setState({ selected: undefined });
-      // Without a link, or with one that cannot be read, the start is a new cluster.
+      // Start a new cluster if the link is missing or invalid.
       send(
         env.controller
           .openRun(begunWith)
           .then(({ type }) => (type === 'error' ? env.controller.newRun({}) : undefined)),
       );
     },
-    /** @param at what to look at there (virtual µs); undefined: its head */
+    /** @param at time to display (virtual µs), or undefined for the branch's head */
     goToBranch: (id: number, at?: number) => {
       store.setState({ dialog: undefined });
       send(
@@ -76,11 +77,11 @@ export function runActions(tools: ActionContext) {
     },
     renameBranch: (id: number, name: string) => send(env.controller.renameBranch(id, name)),
     deleteBranch: (id: number) => send(env.controller.deleteBranch(id)),
-    /** Back to just before the last command; the branch that has it is kept. */
+    /** Rewinds to just before the last command. The original run is kept as a branch. */
     undo: () => send(env.controller.undo()),
-    /** Goes back to a run whose place another has taken. */
+    /** Restores a run that was replaced by a different one. */
     bringBack: (id: number) => send(env.controller.bringBack(id)),
-    /** Marks the instant that is shown. */
+    /** Bookmarks the displayed time. */
     bookmark: (name: string) => {
       const { frame } = store.getState();
       if (frame !== undefined) send(env.controller.bookmark(frame.now, name));
@@ -92,11 +93,14 @@ export function runActions(tools: ActionContext) {
     enableBreakpoint: (id: number, enabled: boolean) =>
       send(env.controller.enableBreakpoint(id, enabled)),
     logWindow: (query: LogQuery) => env.controller.log(query),
-    /** Asks why, and what a run was like in detail; changes nothing. */
+    /** Read-only queries for explanations and run details. */
     explainer: env.controller,
-    /** Goes over to the page of a real cluster; undefined where no server asks one. */
+    /** Navigates to a remote cluster's page. Undefined if there is no server to proxy requests. */
     attach: env.attach,
-    /** Returns the URL at which programs on this machine reach a member, if the page has client ports. */
+    /**
+     * Returns the URL at which programs on this machine reach a member, if the page has client
+     * ports.
+     */
     hostUrlOf: (member: number): string | undefined =>
       env.clientPort === undefined
         ? undefined

@@ -13,6 +13,6 @@ it.each([
   ['text', Buffer.from('play new\n'), false],
   ['what only begins as if it were compressed', Buffer.from([0x1f, 0x8b, 1, 2, 3]), false],
   ['nothing', Buffer.alloc(0), false],
-])('%s is told by its beginning', async (_, bytes, expected) => {
+])('isSnapshot classifies %s by its first bytes', async (_, bytes, expected) => {
   expect(await isSnapshot(new File([new Uint8Array(bytes)], 'file'))).toBe(expected);
 });

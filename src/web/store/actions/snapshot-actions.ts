@@ -1,17 +1,18 @@
 /**
- * Snapshot files of real clusters that somebody brings: read beside the cluster, which goes on until it is replaced.
+ * Actions for snapshot files from real clusters. Files are read in the background, and the current
+ * cluster keeps running until it is replaced.
  */
 
 import { isGzip } from '#base/files/is-gzip.ts';
 import { looksLikeBolt } from '#base/files/bolt.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 
-/** Of a file, which tell what it is, compressed or not. */
+/** Number of leading bytes used to detect the file type, compressed or not. */
 const HEAD_BYTES = 16 * 1024;
 
 /**
- * Whether a file begins as a database of etcd does; what else it may be is found out by reading all of it, which it may
- * be too large for.
+ * Returns true if a file starts like an etcd database. Checks only the head, because a snapshot may
+ * be too large to read in full as other file types are.
  */
 export async function isSnapshot(file: File): Promise<boolean> {
   try {
@@ -20,7 +21,7 @@ export async function isSnapshot(file: File): Promise<boolean> {
     if (!isGzip(bytes)) return looksLikeBolt(bytes);
     const reader = head.stream().pipeThrough(new DecompressionStream('gzip')).getReader();
     const { value } = await reader.read();
-    void reader.cancel().catch(() => undefined); // the rest was cut off
+    void reader.cancel().catch(() => undefined); // the stream is truncated, so an error is expected
     return value !== undefined && looksLikeBolt(value);
   } catch {
     return false;
@@ -36,7 +37,7 @@ export function snapshotActions({ env, store }: ActionContext) {
     const snapshot = { file, prefix, answer: undefined };
     store.setState({ snapshot, dialog: 'snapshot', unopened: undefined });
     void asked.answer.then((answer) => {
-      // Another one may have been asked for meanwhile.
+      // Ignore the result if a newer read has started.
       store.setState((state) =>
         state.snapshot === snapshot ? { snapshot: { ...snapshot, answer } } : {},
       );
@@ -44,7 +45,7 @@ export function snapshotActions({ env, store }: ActionContext) {
   };
   return {
     openSnapshot: (file: File) => read(file, ''),
-    /** Reads the snapshot file that was brought once more, with the keys that begin with this. */
+    /** Rereads the imported snapshot with a different key prefix. */
     readSnapshot: (prefix: string) => {
       const { snapshot } = store.getState();
       if (snapshot !== undefined) read(snapshot.file, prefix);

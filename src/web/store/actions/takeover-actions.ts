@@ -1,4 +1,7 @@
-/** A person decides for a member. What is right the engine finds; the page sends what was chosen. */
+/**
+ * Actions for takeover mode. The engine determines the correct decision, and the page only sends
+ * the user's choice.
+ */
 
 import type { ManualAction } from '#base/manual-action.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
@@ -6,7 +9,10 @@ import type { PlaygroundState } from '#web/store/state.ts';
 import { withPlayers, type Grade } from '#web/store/takeover-game.ts';
 import type { DecisionPrompt } from '#protocol/takeover.ts';
 
-/** What waits for an answer; nothing while the past is looked at, or before the last answer was read. */
+/**
+ * Returns the pending prompt, or undefined while viewing the past or while feedback on the last
+ * answer is shown.
+ */
 export const askedNow = ({
   takeover,
   frame,
@@ -17,17 +23,17 @@ export const askedNow = ({
 export function takeoverActions({ env, store, send }: ActionContext) {
   const { controller } = env;
   return {
-    /** The visitor decides for a member, and time runs until it is asked something. */
+    /** Takes over a member and runs until it needs a decision. */
     takeOver: (member: string) => {
       store.setState({ selected: undefined });
       send(controller.takeOver(member).then(() => controller.play()));
     },
-    /** Answers what is asked; undefined: nobody chose in time. */
+    /** Answers the pending prompt. Pass undefined if time ran out. */
     decide: (decision: ManualAction | undefined) => {
       const asked = store.getState().takeover?.asked;
       if (asked !== undefined) send(controller.decide(asked.event, decision));
     },
-    /** What became of the last answer was read. */
+    /** Dismisses the feedback on the last answer. */
     goOn: () => {
       store.setState(({ game }) => ({ game: { ...game, isTold: false } }));
     },

@@ -1,4 +1,4 @@
-/** What the page keeps of its terminals. */
+/** Tests for terminal state and actions. */
 import { describe, expect, it } from 'vitest';
 import {
   BLOCK_LINES,
@@ -12,8 +12,8 @@ import {
 import { screenOf } from '#web/store/terminal/terminal-tabs.ts';
 import { frame, testPlayground, update } from '#web/store/testing/test-playground.ts';
 
-describe('the terminal', () => {
-  it('runs a line, gives what is typed meanwhile to the program, and is free after its end', () => {
+describe('terminal actions', () => {
+  it('runs a command, forwards input while it runs, and is idle after it exits', () => {
     const { store, actions, sent } = testPlayground();
     actions.receive(update());
     actions.type('main', 'etcdctl watch a');
@@ -23,7 +23,7 @@ describe('the terminal', () => {
     expect(screenOf(store.getState().terminals, 'main').busy).toBe(false);
   });
 
-  it('runs pasted lines one after another', () => {
+  it('runs pasted lines in sequence', () => {
     const { actions, sent } = testPlayground();
     actions.receive(update());
     actions.typeAll('main', ['etcdctl put a 1', 'etcdctl put b 2']);
@@ -32,7 +32,7 @@ describe('the terminal', () => {
     expect(sent).toEqual(['execute main etcdctl put a 1', 'execute main etcdctl put b 2']);
   });
 
-  it('joins output that arrives in pieces', () => {
+  it('joins output that arrives in chunks', () => {
     const state = withOutput(
       withOutput(withOutput(EMPTY_TERMINAL, 'he', false), 'llo\nwor', false),
       'ld\n',
@@ -41,13 +41,13 @@ describe('the terminal', () => {
     expect(linesOf(state).map((line) => line.text)).toEqual(['hello', 'world']);
   });
 
-  it('is bounded', () => {
+  it('limits the scrollback length', () => {
     const state = withOutput(EMPTY_TERMINAL, 'x\n'.repeat(TERMINAL_LINES_MAX + 50), false);
     expect(linesOf(state).length).toBeLessThanOrEqual(TERMINAL_LINES_MAX);
     expect(linesOf(state).length).toBeGreaterThan(TERMINAL_LINES_MAX - BLOCK_LINES);
   });
 
-  it('leaves all blocks but the last as they are when a line comes', () => {
+  it('changes only the last block when a line is added', () => {
     const before = withOutput(EMPTY_TERMINAL, 'x\n'.repeat(5 * BLOCK_LINES + 7), false);
     const after = withOutput(before, 'y\n', false);
     expect(after.blocks.slice(0, -1).every((block, i) => block === before.blocks[i])).toBe(true);
@@ -56,7 +56,7 @@ describe('the terminal', () => {
     );
   });
 
-  it('has tabs with screens of their own', () => {
+  it('keeps a separate screen for each tab', () => {
     const { store, actions, sent } = testPlayground();
     actions.receive(update());
     actions.openTerminal();
@@ -77,7 +77,7 @@ describe('the terminal', () => {
     expect(store.getState().terminals.tabs.map((tab) => tab.name)).toEqual(['main']);
   });
 
-  it('finds typed lines from the newest back', () => {
+  it('searches history from newest to oldest', () => {
     const typed = ['etcdctl put a 1', 'play kill leader', 'etcdctl put b 2'];
     expect(searchTyped(typed, 'put', 0)).toBe('etcdctl put b 2');
     expect(searchTyped(typed, 'put', 1)).toBe('etcdctl put a 1');
@@ -85,7 +85,7 @@ describe('the terminal', () => {
     expect(searchTyped(typed, '', 0)).toBeUndefined();
   });
 
-  it('leaves it to the page to ask for time for a click, until time runs', () => {
+  it("sets needsTime when a click's command is waiting, and clears it on play", () => {
     const { store, actions } = testPlayground();
     actions.receive(
       update({

@@ -1,5 +1,3 @@
-/** Actions of the terminals. */
-
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { withMilestone } from '#web/store/milestones.ts';
 import {
@@ -16,10 +14,10 @@ import {
   type TerminalTabs,
 } from '#web/store/terminal/terminal-tabs.ts';
 
-/** Pasted lines that may wait for the one before them. */
+/** Maximum number of queued pasted lines. */
 const QUEUE_MAX = 500;
 
-/** Typing, interrupting, tabs. */
+/** Creates the actions for terminal input, interrupts and tabs. */
 export function terminalActions({ env, store, send }: ActionContext) {
   const waiting = new Map<string, readonly string[]>();
   const change = (name: string, screen: (old: TerminalState) => TerminalState): void => {
@@ -55,14 +53,14 @@ export function terminalActions({ env, store, send }: ActionContext) {
   };
   store.subscribe(advance);
   return {
-    /** A line typed in a terminal: a command, or input of the program that runs there. */
+    /** Submits a line as a command, or as input to the running program. */
     type,
-    /** Lines that run one after another, such as what was pasted. */
+    /** Queues lines, such as pasted text, to run in sequence. */
     typeAll: (name: string, lines: readonly string[]) => {
       waiting.set(name, [...(waiting.get(name) ?? []), ...lines].slice(0, QUEUE_MAX));
       advance();
     },
-    /** Ctrl-D: the program that runs gets no more input. */
+    /** Sends end of input (Ctrl-D) to the running program. */
     endInput: (name: string) => send(env.controller.input(name, '', true)),
     interrupt: (name: string) => {
       waiting.delete(name);
@@ -74,7 +72,7 @@ export function terminalActions({ env, store, send }: ActionContext) {
     openTerminal: () => {
       tabs(withNewTab);
     },
-    /** Interrupts what runs there. The first terminal stays. */
+    /** Closes a terminal and interrupts its program. The first terminal cannot be closed. */
     closeTerminal: (name: string) => {
       if (screenOf(store.getState().terminals, name).busy) send(env.controller.interrupt(name));
       waiting.delete(name);
@@ -83,14 +81,14 @@ export function terminalActions({ env, store, send }: ActionContext) {
     showTerminal: (active: string) => {
       tabs((old) => ({ ...old, active }));
     },
-    /** All terminals side by side, or one at a time. */
+    /** Switches between side-by-side and tabbed terminals. */
     splitTerminals: (split: boolean) => {
       tabs((old) => ({ ...old, split }));
     },
     complete: (name: string, line: string, cursor: number) =>
       env.controller.complete(name, line, cursor),
     cleanPaste: (text: string) => env.controller.cleanPaste(text),
-    /** The scrollback as text. */
+    /** Returns the scrollback as text. */
     transcript: (name: string) => transcriptText(screenOf(store.getState().terminals, name)),
   };
 }

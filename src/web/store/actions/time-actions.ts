@@ -1,4 +1,4 @@
-/** Actions on time: running, pausing, stepping, looking at an instant, and the pace. */
+/** Playback actions: play, pause, step, seek and speed. */
 
 import type { PlaybackSpeed } from '#protocol/frame.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
@@ -34,9 +34,11 @@ export function timeActions({ env, store, send, prefer }: ActionContext) {
       reach('step');
       send(env.controller.step(stepOf(store.getState())));
     },
-    /** One step of the chosen size, into the past. */
+    /** Steps backward by the selected step size. */
     stepBack: () => send(env.controller.stepBack(stepOf(store.getState()))),
-    /** Looks at an instant of the run (µs). While one is being fetched only the newest wish is kept. */
+    /**
+     * Displays the run at a time (µs). While a seek is in flight, only the latest request is kept.
+     */
     seek: (at: number) => {
       wanted = at;
       if (!fetching) send(fetch());

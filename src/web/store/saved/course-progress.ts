@@ -1,45 +1,45 @@
 /**
- * How far a visitor came in the course: kept in localStorage, checked when read, never trusted. Names that a later form
- * adds are passed over.
+ * Course progress, stored in localStorage and validated on read. Unknown fields from newer versions
+ * are ignored.
  */
 
 import { fieldsOf } from '#base/serializable.ts';
 import { mergeChanges } from '#web/store/saved/merge-changes.ts';
 import type { PreferenceStorage } from '#web/store/saved/preferences.ts';
 
-/** Of one lesson. */
+/** Progress in one lesson. */
 export interface LessonProgress {
-  /** Index of the beat that was seen last. */
+  /** Index of the last step viewed. */
   readonly beat: number;
-  /** It was seen to its end. */
+  /** Whether the lesson was completed. */
   readonly done: boolean;
-  /** Whether the first answer to a question was right, by the index of its beat. */
+  /** Whether the first answer to each question was correct, keyed by step index. */
   readonly answers?: FirstAnswers;
 }
 
 export type FirstAnswers = Readonly<Record<string, boolean>>;
 
 export interface CourseProgress {
-  /** By name. */
+  /** Keyed by lesson name. */
   readonly lessons: Readonly<Record<string, LessonProgress>>;
-  /** The lesson that was left last, to go on with. */
+  /** The most recent unfinished lesson, for resuming. */
   readonly last: string | undefined;
-  /** The visitor does not want to be asked. */
+  /** Whether the user dismissed the course invitation. */
   readonly declined: boolean;
 }
 
 export const NO_PROGRESS: CourseProgress = { lessons: {}, last: undefined, declined: false };
 
 const NAME = 'etcd-playground.course';
-/** The form of what is stored. */
+/** Storage format version. */
 const VERSION = 1;
-/** More than any course has. */
+/** Upper bound that exceeds the size of any real course. */
 export const LESSONS_MAX = 500;
 const ANSWERS_MAX = 50;
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** What cannot be read of it is as if it had not been begun. */
+/** Parses one lesson's progress. Invalid fields are treated as not started. */
 export function lessonFrom(value: unknown): LessonProgress {
   const { beat, done, answers } = fieldsOf(value);
   const first = Object.entries(fieldsOf(answers)).filter(
@@ -52,13 +52,13 @@ export function lessonFrom(value: unknown): LessonProgress {
   };
 }
 
-/** Reads it; what cannot be read is no progress. */
+/** Reads the stored progress. Unreadable data counts as no progress. */
 export function readProgress(storage: PreferenceStorage | undefined): CourseProgress {
   let stored: Fields = {};
   try {
     stored = fieldsOf(JSON.parse(storage?.getItem(NAME) ?? '{}'));
   } catch {
-    // Refused by the browser, or no JSON: the course begins anew.
+    // Storage is blocked or the JSON is invalid, so start the course over.
   }
   if (stored['version'] !== VERSION) return NO_PROGRESS;
   const { lessons, last, declined } = stored;
@@ -73,7 +73,7 @@ export function readProgress(storage: PreferenceStorage | undefined): CourseProg
   };
 }
 
-/** Writes it; a browser that refuses loses only the memory of it. */
+/** Saves the progress, ignoring storage errors. */
 export function writeProgress(
   storage: PreferenceStorage | undefined,
   progress: CourseProgress,
@@ -82,11 +82,14 @@ export function writeProgress(
     if (progress === NO_PROGRESS) storage?.removeItem(NAME);
     else storage?.setItem(NAME, JSON.stringify({ version: VERSION, ...progress }));
   } catch {
-    // Full or refused: the course works the same until the page is closed.
+    // Storage is full or blocked. Progress still works until the page is closed.
   }
 }
 
-/** Applies one tab's change to the stored progress. A lesson that any tab has finished stays finished. */
+/**
+ * Applies one tab's change to the stored progress. A lesson that any tab has finished stays
+ * finished.
+ */
 export function mergeProgress(
   stored: CourseProgress,
   before: CourseProgress,
@@ -107,7 +110,7 @@ export function mergeProgress(
   return { ...mergeChanges(stored, before, after), lessons: Object.fromEntries(lessons) };
 }
 
-/** What was answered first counts, until the lesson is begun anew. */
+/** Records a lesson's first answers, which count until the lesson is restarted. */
 export function withAnswers(
   progress: CourseProgress,
   name: string,
@@ -117,7 +120,7 @@ export function withAnswers(
   return { ...progress, lessons: { ...progress.lessons, [name]: { ...known, answers } } };
 }
 
-/** A beat was reached, or the lesson seen to its end. */
+/** Records that a step was reached or the lesson was completed. */
 export function withStep(
   progress: CourseProgress,
   name: string,

@@ -23,7 +23,7 @@ function reach(
 }
 
 describe('two tabs', () => {
-  it("keep each other's course progress", () => {
+  it("preserve each other's course progress", () => {
     const { storage, first, second } = twoTabs();
     reach(first, 'a', 1);
     reach(second, 'b', 5, true);
@@ -35,7 +35,7 @@ describe('two tabs', () => {
     });
   });
 
-  it('do not bring back progress that one of them deleted', () => {
+  it('do not restore progress that one of them deleted', () => {
     const { storage, first, second } = twoTabs();
     reach(first, 'a', 5, true);
     reach(second, 'b', 1);
@@ -77,7 +77,7 @@ describe('two tabs', () => {
     expect([...first.stored.keys()]).toEqual([]);
   });
 
-  it("keep each other's preferences", () => {
+  it("preserve each other's preferences", () => {
     const { storage, first, second } = twoTabs();
     second.actions.setTheme('dark');
     first.actions.setLanguage('zh');

@@ -1,6 +1,7 @@
 /**
- * Applies the fields that changed between `before` and `after` to `stored`. Tabs share localStorage, so writing all of
- * `after` would undo the changes that other tabs have made since this one read it.
+ * Applies the fields that changed between `before` and `after` to `stored`. Tabs share
+ * localStorage, so writing all of `after` would undo the changes that other tabs have made since
+ * this one read it.
  */
 export function mergeChanges<T extends object>(stored: T, before: T, after: T): T {
   const previous = new Map<string, unknown>(Object.entries(before));

@@ -1,4 +1,4 @@
-/** What the page remembers of a visitor: kept in localStorage, validated when read, never trusted. */
+/** User preferences, stored in localStorage and validated on read. */
 
 import { fieldsOf } from '#base/serializable.ts';
 import { MILESTONES, type Milestone } from '#web/store/milestones.ts';
@@ -18,25 +18,28 @@ export interface PanelSizes {
 }
 
 export interface Preferences {
-  /** Undefined: as the browser says. */
+  /** Undefined to follow the browser's language. */
   readonly language: Language | undefined;
-  /** Undefined: as the system says. */
+  /** Undefined to follow the system theme. */
   readonly theme: Theme | undefined;
-  /** Undefined: as at the first visit, closed. */
+  /** Whether the log is open. Undefined means the default, which is closed. */
   readonly log: boolean | undefined;
   readonly rail: boolean;
   readonly railTab: SidePanelTab;
   readonly terminal: boolean;
   readonly request: boolean;
-  /** What the stage shows: the ring of now, or the space-time diagram of what was. */
+  /** Whether the cluster view shows the ring or the space-time diagram. */
   readonly stage: ClusterViewChoice;
-  /** The ring is shown as a table. */
+  /** Whether the ring is shown as a table. */
   readonly table: boolean;
-  /** Sizes that the visitor gave to panels, px; 0: as they are by themselves. */
+  /** Panel sizes set by the user, in px. 0 means the default size. */
   readonly sizes: PanelSizes;
   readonly everyEvent: boolean;
   readonly step: StepChoice;
-  /** The same before a room, where nobody wants to press sixty times for an election. */
+  /**
+   * Step size in presentation mode, where stepping through an election event by event would take
+   * too many presses.
+   */
   readonly roomStep: StepChoice;
   readonly seen: readonly Milestone[];
 }
@@ -58,7 +61,7 @@ export const DEFAULT_PREFERENCES: Preferences = {
   seen: [],
 };
 
-/** Where preferences are kept; the browser's localStorage, or a map in tests. */
+/** Storage for preferences: localStorage in the browser, or a map in tests. */
 export interface PreferenceStorage {
   readonly getItem: (name: string) => string | null;
   readonly setItem: (name: string, value: string) => void;
@@ -72,13 +75,13 @@ const oneOf = <T extends string>(value: unknown, choices: readonly T[]): T | und
 const flag = (value: unknown, otherwise: boolean): boolean =>
   typeof value === 'boolean' ? value : otherwise;
 
-/** Tabs as they were called before keep their visitors. */
+/** Parses a stored tab name, migrating names from older versions. */
 function sidePanelTabOf(value: unknown): SidePanelTab {
   if (value === 'keys') return 'data';
   return oneOf(value, SIDE_PANEL_TABS) ?? 'why';
 }
 
-/** Sizes as they may be; whatever else is stored is no size. */
+/** Parses stored panel sizes. Invalid values become 0. */
 function sizesFrom(value: unknown): PanelSizes {
   const stored = fieldsOf(value);
   const size = (name: keyof PanelSizes): number => {
@@ -96,13 +99,13 @@ function parse(text: string): Readonly<Record<string, unknown>> {
   }
 }
 
-/** Reads the preferences; whatever is missing or of the wrong kind has its default. */
+/** Reads the preferences, using defaults for missing or invalid values. */
 export function readPreferences(storage: PreferenceStorage | undefined): Preferences {
   let text: string | null = null;
   try {
     text = storage?.getItem(NAME) ?? null;
   } catch {
-    // A browser may refuse storage altogether; the defaults serve.
+    // The browser may block storage entirely. Use the defaults.
   }
   if (text === null) return DEFAULT_PREFERENCES;
   const stored = parse(text);
@@ -125,7 +128,7 @@ export function readPreferences(storage: PreferenceStorage | undefined): Prefere
   };
 }
 
-/** Writes them; a browser that refuses loses only the memory of them. */
+/** Saves the preferences, ignoring storage errors. */
 export function writePreferences(
   storage: PreferenceStorage | undefined,
   preferences: Preferences,
@@ -133,20 +136,20 @@ export function writePreferences(
   try {
     storage?.setItem(NAME, JSON.stringify(preferences));
   } catch {
-    // Full or refused: the page works the same until it is closed.
+    // Storage is full or blocked. Preferences still work until the page is closed.
   }
 }
 
-/** Forgets them. */
+/** Deletes the stored preferences. */
 export function forgetPreferences(storage: PreferenceStorage | undefined): void {
   try {
     storage?.removeItem(NAME);
   } catch {
-    // Nothing was stored, then.
+    // Storage is blocked, so nothing was stored.
   }
 }
 
-/** The language for a browser that asks for `languages`, most wanted first. */
+/** Returns the first supported language in the browser's preference list. */
 export function languageFor(languages: readonly string[]): Language {
   for (const language of languages) {
     if (/^zh\b/i.test(language)) return 'zh';

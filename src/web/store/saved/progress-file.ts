@@ -1,7 +1,9 @@
 /**
- * Progress in the course as a file, to take along: `{ "etcd-playground course": 1, "lessons": { "03-first-election": {
- * "beat": 2, "done": false } } }`. The number is that of its form. Names that a later page adds are passed over; what
- * is wrong is told, and nothing is taken in.
+ * File format for exported course progress: `{ "etcd-playground course": 1, "lessons": {
+ * "03-first-election": { "beat": 2, "done": false } } }`.
+ *
+ * The number is the format version. Unknown fields are ignored. An invalid file is reported, and
+ * nothing is imported from it.
  */
 
 import { fieldsOf } from '#base/serializable.ts';
@@ -15,7 +17,7 @@ import {
 const MARK = 'etcd-playground course';
 const FORM = 1;
 
-/** Whether a text is meant as one, by its first name. */
+/** Returns true if the text starts like a progress file. */
 export const isProgressFile = (text: string): boolean =>
   text.trimStart().startsWith('{') && text.slice(0, 200).includes(`"${MARK}"`);
 
@@ -71,7 +73,7 @@ const joined = (own: LessonProgress | undefined, other: LessonProgress): LessonP
   };
 };
 
-/** Adds what was read to what is there: nothing that was done gets lost. */
+/** Merges imported progress into the existing progress without losing any. */
 export const joinProgress = (
   own: CourseProgress,
   read: Pick<CourseProgress, 'lessons' | 'last'>,

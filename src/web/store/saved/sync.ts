@@ -23,7 +23,9 @@ function mergePreferences(
   };
 }
 
-/** Stores each change of the state. Returns a function that takes over the changes of other tabs. */
+/**
+ * Stores each change of the state. Returns a function that takes over the changes of other tabs.
+ */
 export function syncWithStorage(
   store: StoreApi<PlaygroundState>,
   storage: PreferenceStorage | undefined,

@@ -1,29 +1,31 @@
 /**
- * What a program prints besides text: this terminal clears itself and goes back to the beginning of a line. Other codes
- * change nothing, and are not shown.
+ * Handles terminal control codes. Only clear screen and carriage return are supported, and all
+ * other codes are stripped.
  */
 
 /* eslint-disable no-control-regex */
 const CLEAR = /\u001b\[[23]J|\u001bc/g;
 const CODE =
   /\u001b(?:\[[0-?]*[ -/]*[@-~]|\][^\u0007\u001b]*(?:\u0007|\u001b\\)|[ -/]*[0-Z\\^-~])/g;
-/** A code whose end is still to come, or a return that may belong to a line end. */
+/**
+ * Matches an incomplete trailing escape sequence, or a carriage return that may be part of CRLF.
+ */
 const BEGUN = /(?:\r|\u001b(?:\[[0-?]*[ -/]*|\][^\u0007\u001b]*\u001b?|[ -/]*))$/;
 const UNSEEN = /[\u0000-\u0008\u000b\u000c\u000e-\u001f\u007f]/g;
 /* eslint-enable no-control-regex */
 
-/** Characters of a code that does not end: over that it is none. */
+/** Maximum length of an incomplete escape sequence. Longer ones are discarded. */
 const CODE_MAX = 200;
 
 export interface Printed {
-  /** All that stood before is gone. */
+  /** Whether the screen was cleared before this text. */
   readonly clears: boolean;
   readonly text: string;
-  /** To be put before what comes next. */
+  /** Incomplete suffix to prepend to the next chunk. */
   readonly held: string;
 }
 
-/** Reads what a program printed. */
+/** Parses a chunk of program output. */
 export function readPrinted(text: string): Printed {
   const begun = BEGUN.exec(text)?.[0] ?? '';
   const held = begun.length > CODE_MAX ? '' : begun;
@@ -36,7 +38,7 @@ export function readPrinted(text: string): Printed {
   };
 }
 
-/** A line as it is seen after its returns: what follows one is written over what stood there. */
+/** Applies carriage returns, so that text after each one overwrites the start of the line. */
 export const overwritten = (line: string): string =>
   line.includes('\r')
     ? line.split('\r').reduce((seen, part) => part + seen.slice(part.length))

@@ -1,23 +1,22 @@
 /**
- * A terminal's scrollback: bounded, with output joined to whole lines. Lines are kept in blocks, so that a new line
- * leaves all but the last block as they are: a page that draws blocks draws one of them anew, however long the
- * scrollback is.
+ * Bounded terminal scrollback that joins output chunks into lines. Lines are stored in blocks, so
+ * adding one changes and rerenders only the last block, however long the scrollback is.
  */
 
 import { overwritten, readPrinted } from '#web/store/terminal/terminal-codes.ts';
 
-/** `input` was typed, `click` is the line that a click stood for. */
+/** `input` is a typed line, and `click` is a command echoed for a UI action. */
 export type TerminalLineKind = 'input' | 'click' | 'output' | 'error';
 
 export interface TerminalLine {
   readonly id: number;
   readonly kind: TerminalLineKind;
   readonly text: string;
-  /** What stood before a typed line. */
+  /** Prompt shown before a typed line. */
   readonly prompt: string;
 }
 
-/** Consecutive lines. */
+/** A run of consecutive lines. */
 export interface TerminalBlock {
   readonly id: number;
   readonly lines: readonly TerminalLine[];
@@ -26,23 +25,23 @@ export interface TerminalBlock {
 export interface TerminalState {
   readonly blocks: readonly TerminalBlock[];
   readonly nextId: number;
-  /** A program is in the foreground. */
+  /** Whether a foreground program is running. */
   readonly busy: boolean;
-  /** The last line has no end yet. */
+  /** Whether the last line is unterminated. */
   readonly open: boolean;
-  /** The beginning of a code that is not whole yet. */
+  /** Incomplete escape sequence from the previous chunk. */
   readonly held: string;
-  /** Exit code of the last command; undefined before the first. */
+  /** Exit code of the last command, or undefined before the first one. */
   readonly code: number | undefined;
-  /** Lines typed, oldest first. */
+  /** Input history, oldest first. */
   readonly typed: readonly string[];
-  /** What stands before the next typed line: where it talks to. Empty until that is known. */
+  /** Prompt that names the current endpoint. Empty until the endpoint is known. */
   readonly prompt: string;
-  /** The last typed line is not whole: what is typed next goes on with it. */
+  /** Whether the last input was incomplete and the next line continues it. */
   readonly goesOn: boolean;
 }
 
-/** Lines kept; older ones fall off, a block at a time. */
+/** Maximum scrollback length. Older lines are dropped a block at a time. */
 export const TERMINAL_LINES_MAX = 10_000;
 export const BLOCK_LINES = 100;
 const BLOCKS_MAX = TERMINAL_LINES_MAX / BLOCK_LINES;
@@ -78,7 +77,7 @@ function appended(state: TerminalState, lines: readonly NewLine[]): TerminalStat
   return { ...state, blocks: blocks.slice(-BLOCKS_MAX), nextId: id };
 }
 
-/** The state with `text` written on in its last line. */
+/** Appends `text` to the last line. */
 function extended(state: TerminalState, text: string): TerminalState {
   const block = state.blocks.at(-1);
   const line = block?.lines.at(-1);
@@ -87,7 +86,7 @@ function extended(state: TerminalState, text: string): TerminalState {
   return { ...state, blocks: [...state.blocks.slice(0, -1), { ...block, lines }] };
 }
 
-/** A line was entered, or sent by a click. A text of several lines is shown as several. */
+/** Adds a typed or clicked command. Multiline text is split into separate lines. */
 export function withEntered(
   state: TerminalState,
   text: string,
@@ -101,7 +100,7 @@ export function withEntered(
   return { ...appended({ ...state, open: false }, lines), typed };
 }
 
-/** Output arrived, perhaps in the middle of a line. */
+/** Adds a chunk of output, which may start or end mid-line. */
 export function withOutput(before: TerminalState, printed: string, stderr: boolean): TerminalState {
   const { clears, text, held } = readPrinted(before.held + printed);
   const state = {
@@ -128,11 +127,11 @@ export function withOutput(before: TerminalState, printed: string, stderr: boole
 const lastLine = (state: TerminalState): TerminalLine | undefined =>
   state.blocks.at(-1)?.lines.at(-1);
 
-/** All lines, oldest first. */
+/** Returns all lines, oldest first. */
 export const linesOf = (state: TerminalState): readonly TerminalLine[] =>
   state.blocks.flatMap((block) => block.lines);
 
-/** What a request printed so far, as one text. */
+/** Returns a command's output so far as one string. */
 export function outputText(state: TerminalState): string {
   return linesOf(state)
     .filter((line) => line.kind === 'output' || line.kind === 'error')
@@ -140,7 +139,7 @@ export function outputText(state: TerminalState): string {
     .join('\n');
 }
 
-/** The whole scrollback as text: what is saved as a transcript. */
+/** Returns the whole scrollback as a transcript. */
 export function transcriptText(state: TerminalState): string {
   return linesOf(state)
     .map((line) =>
@@ -149,7 +148,7 @@ export function transcriptText(state: TerminalState): string {
     .join('\n');
 }
 
-/** The newest typed line that holds `text`, before the `skip` newer ones that do. */
+/** Returns the most recent history line containing `text`, after skipping `skip` matches. */
 export function searchTyped(
   typed: readonly string[],
   text: string,

@@ -1,5 +1,6 @@
 /**
- * The terminals of the page: tabs, each with its scrollback. A terminal's name is that of its shell in the conductor.
+ * Terminal tabs, each with its own scrollback. A terminal has the same name as its shell in the
+ * simulation worker.
  */
 
 import {
@@ -8,9 +9,9 @@ import {
   type TerminalState,
 } from '#web/store/terminal/terminal-history.ts';
 
-/** The terminal that is always there: clicks are echoed in it. */
+/** The permanent terminal, which echoes the commands of clicks. */
 export const MAIN_TERMINAL = 'main';
-/** Terminals at a time. */
+/** Maximum number of open terminals. */
 export const TABS_MAX = 8;
 
 export interface TerminalTab {
@@ -20,9 +21,9 @@ export interface TerminalTab {
 
 export interface TerminalTabs {
   readonly tabs: readonly TerminalTab[];
-  /** The tab that is seen, and that has the keyboard. */
+  /** The visible, focused tab. */
   readonly active: string;
-  /** All tabs are seen, side by side. */
+  /** Whether all tabs are shown side by side. */
   readonly split: boolean;
 }
 
@@ -32,11 +33,11 @@ export const FIRST_TABS: TerminalTabs = {
   split: false,
 };
 
-/** The screen of a terminal; an empty one if there is none of that name. */
+/** Returns a terminal's screen, or an empty one for an unknown name. */
 export const screenOf = ({ tabs }: TerminalTabs, name: string): TerminalState =>
   tabs.find((tab) => tab.name === name)?.screen ?? EMPTY_TERMINAL;
 
-/** The tabs with one screen changed; the same tabs if there is none of that name. */
+/** Updates one terminal's screen. Returns `state` unchanged for an unknown name. */
 export function withScreen(
   state: TerminalTabs,
   name: string,
@@ -51,7 +52,7 @@ export function withScreen(
   };
 }
 
-/** One more tab, which is seen then; the same tabs if there are as many as there may be. */
+/** Adds and activates a tab. Returns `state` unchanged at the tab limit. */
 export function withNewTab(state: TerminalTabs): TerminalTabs {
   if (state.tabs.length >= TABS_MAX) return state;
   const numbers = state.tabs.map((tab) => Number(/^terminal-(\d+)$/.exec(tab.name)?.[1] ?? 1));
@@ -59,7 +60,7 @@ export function withNewTab(state: TerminalTabs): TerminalTabs {
   return { ...state, tabs: [...state.tabs, { name, screen: EMPTY_TERMINAL }], active: name };
 }
 
-/** Without a tab; the first cannot be closed. */
+/** Closes a tab. The main terminal cannot be closed. */
 export function withoutTab(state: TerminalTabs, name: string): TerminalTabs {
   if (name === MAIN_TERMINAL) return state;
   const at = state.tabs.findIndex((tab) => tab.name === name);
@@ -69,7 +70,7 @@ export function withoutTab(state: TerminalTabs, name: string): TerminalTabs {
   return { tabs, active, split: state.split && tabs.length > 1 };
 }
 
-/** The line of a click, echoed in the first terminal unless a program has it. */
+/** Echoes a click's command in the main terminal unless a program is running there. */
 export const withClick = (state: TerminalTabs, line: string): TerminalTabs =>
   withScreen(state, MAIN_TERMINAL, (screen) =>
     screen.busy ? screen : withEntered(screen, line, 'click'),

@@ -1,4 +1,4 @@
-/** For tests: the page's state over a conductor that only notes what it is asked. */
+/** Test store backed by a fake controller that records its calls. */
 import type { Environment } from '#web/store/actions/action-context.ts';
 import { PLAIN_MEMBER } from '#protocol/plain-member.ts';
 import type { SimController, Update } from '#protocol/controller.ts';
@@ -6,7 +6,10 @@ import type { FeedItem } from '#protocol/feed.ts';
 import type { Frame, MemberView } from '#protocol/frame.ts';
 import { createPlayground, type Playground } from '#web/store/playground.ts';
 
-/** For `vi.waitFor`, ms: an action may load a module first, which a busy machine takes its time over. */
+/**
+ * Timeout for `vi.waitFor`, in ms. An action may load a module first, which is slow on a busy
+ * machine.
+ */
 export const PATIENCE = 60_000;
 
 export const member = (number: number): MemberView => ({
@@ -107,7 +110,7 @@ export function testPlayground({
     openCopy: async () => undefined,
     openRun: async () => ({ type: 'ok' }),
   };
-  // Every other call is only noted.
+  // Record all other calls.
   const controller = new Proxy(answers, {
     get: (known, name): unknown => Reflect.get(known, name) ?? note(String(name)),
   }) as Mutable<SimController>; // the proxy has all of it

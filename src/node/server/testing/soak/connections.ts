@@ -139,7 +139,10 @@ export const CONNECTION_WORKLOADS: readonly Workload[] = [
   },
 ];
 
-/** Outlasts Node's default timeouts for headers (60 s, checked every 30 s) and for idle connections (5 s). */
+/**
+ * Outlasts Node's default timeouts for headers (60 s, checked every 30 s) and for idle connections
+ * (5 s).
+ */
 export const IDLE_WORKLOAD: Workload = {
   name: 'connections that are silent for 100 seconds',
   async run({ endpoint, dial }) {

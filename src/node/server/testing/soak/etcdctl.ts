@@ -1,4 +1,7 @@
-/** Workloads for etcdctl, whose Go client pings during large responses and resizes its flow-control windows. */
+/**
+ * Workloads for etcdctl, whose Go client pings during large responses and resizes its flow-control
+ * windows.
+ */
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -25,7 +28,10 @@ async function* slowly(source: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
   }
 }
 
-/** Forwards connections to an endpoint and slows down the responses. It counts connections to reveal reconnects. */
+/**
+ * Forwards connections to an endpoint and slows down the responses. It counts connections to reveal
+ * reconnects.
+ */
 async function startProxy(endpoint: string, isSlow: boolean) {
   let connections = 0;
   const server = createServer((client) => {

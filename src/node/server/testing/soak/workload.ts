@@ -68,7 +68,10 @@ export async function watch(client: GrpcClient, key: string): Promise<WatchStrea
   return stream;
 }
 
-/** Waits for a number of events, or for the end of the stream, and returns the lengths of their values. */
+/**
+ * Waits for a number of events, or for the end of the stream, and returns the lengths of their
+ * values.
+ */
 export async function eventSizes(stream: WatchStream, count: number): Promise<number[]> {
   for (;;) {
     const sizes = stream.messages.flatMap(({ events }) =>

@@ -1,4 +1,4 @@
-/** Functions of jq that are filters themselves. */
+/** jq builtins that are defined in jq itself. */
 
 import type { Scope } from '#terminal/shell/tools/jq/jq-eval.ts';
 import { parseJq } from '#terminal/shell/tools/jq/jq-parse.ts';
@@ -20,7 +20,7 @@ const FILTERS: Scope['functions'] = new Map(
   }),
 );
 
-/** @param now Unix seconds */
+/** @param now Unix time in seconds. */
 export const definedFunctions = (now: number): Scope['functions'] =>
   new Map([
     ...FILTERS,

@@ -1,4 +1,4 @@
-/** Runs a jq filter over a value: every result in its order. */
+/** Evaluates a jq filter, yielding its results in order. */
 
 import { called, recurse, type Run } from '#terminal/shell/tools/jq/jq-functions.ts';
 import { assigned, inside, placeFunction } from '#terminal/shell/tools/jq/jq-paths.ts';
@@ -19,24 +19,27 @@ import {
 } from '#terminal/shell/tools/jq/jq-values.ts';
 import type { Json } from '#terminal/shell/tools/jq/json-text.ts';
 
-/** A function of `def`, or a filter that was handed to one, with what it sees. */
+/** A `def` function or a filter argument, with its captured scope. */
 interface Closure {
   readonly parameters: readonly string[];
   readonly body: JqNode;
   readonly scope: Scope;
-  /** A filter that was handed over does not see itself: its name may be the caller's parameter too. */
+  /**
+   * A filter argument is not in its own scope, because the caller may have a parameter with the
+   * same name.
+   */
   readonly isArgument?: boolean;
 }
 
-/** Names that a filter sees; functions by name and number of arguments. */
+/** The names visible to a filter. Functions are keyed by name and arity. */
 export interface Scope {
   readonly variables: ReadonlyMap<string, Json>;
   readonly functions: ReadonlyMap<string, Closure>;
-  /** What `input` and `inputs` have not taken yet; only with `-n`. */
+  /** Values not yet consumed by `input` and `inputs`. Set only with `-n`. */
   readonly inputs: Json[] | undefined;
 }
 
-/** `startswith("a", "b")` has a result for each. */
+/** Functions that yield one result per argument value, as in `startswith("a", "b")`. */
 const FOR_EACH_VALUE = /^(?:contains|inside|startswith|endswith|has)$/;
 const DEPTH_MAX = 500;
 const TEXTS_MAX = 1_000_000;
@@ -214,8 +217,8 @@ const withFunction = (
 });
 
 /**
- * What the body of a function sees: what there was where it was defined, itself, and its arguments, which are filters
- * or, with a `$`, values.
+ * Builds the scope of a function body: the defining scope, the function itself, and its arguments
+ * (filters, or values if prefixed with `$`).
  */
 function withArguments(
   own: Closure,

@@ -1,4 +1,4 @@
-/** The functions of jq. */
+/** jq's built-in functions. */
 
 import type { JqNode } from '#terminal/shell/tools/jq/jq-parse.ts';
 import {
@@ -32,13 +32,13 @@ import {
 } from '#terminal/shell/tools/jq/json-text.ts';
 import { daysUntil, formatDate } from '#terminal/text/dates.ts';
 
-/** Runs a filter, over another value than the present one if it is given. */
+/** Runs a filter on `value`, which defaults to the current input. */
 export type Run = (node: JqNode, value?: Json) => Results;
 
 const DEPTH_MAX = 500;
 const RANGE_MAX = 1_000_000;
 
-/** A value and all that is in it. */
+/** Yields a value and all its descendants. */
 export function* recurse(value: Json, depth: number): Results {
   if (depth > DEPTH_MAX) throw new JqProblem('nested too deeply');
   yield value;
@@ -46,7 +46,7 @@ export function* recurse(value: Json, depth: number): Results {
   else if (isObject(value)) for (const item of value.values()) yield* recurse(item, depth + 1);
 }
 
-/** What only values of a kind get past. */
+/** Type selectors and the types they let through. */
 const KINDS: Readonly<Record<string, readonly string[]>> = {
   strings: ['string'],
   numbers: ['number'],
@@ -145,7 +145,7 @@ const PLAIN: Readonly<Record<string, (input: Json) => Json>> = {
   },
 };
 
-/** `sort_by(f)` and its like: values with the keys that they are ordered by. */
+/** Returns the values sorted and paired with their keys, for `sort_by(f)` and similar functions. */
 function keyed(
   input: Json,
   by: JqNode | undefined,
@@ -158,7 +158,10 @@ function keyed(
   return pairs.toSorted((a, b) => order(a.key, b.key));
 }
 
-/** Calls a function by its name. @throws JqProblem */
+/**
+ * Calls a built-in function.
+ * @throws JqProblem
+ */
 export function* called(name: string, args: readonly JqNode[], input: Json, run: Run): Results {
   const [a, b] = args;
   if (name.startsWith('@')) {

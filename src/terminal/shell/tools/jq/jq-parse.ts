@@ -1,9 +1,11 @@
-/** The language of jq, as far as it goes here: what is missing is named. */
+/** Parser for the supported subset of jq. Unsupported features are reported by name. */
 
 export type JqNode =
   | { readonly type: 'identity' | 'recurse' }
   | { readonly type: 'literal'; readonly value: string | number | bigint | boolean | null }
-  /** Texts and filters of `"a \(.b)"`, after a format such as `@base64d`. */
+  /**
+   * An interpolated string such as `"a \(.b)"`, optionally preceded by a format such as `@base64d`.
+   */
   | { readonly type: 'text'; readonly format: string; readonly parts: readonly (string | JqNode)[] }
   | { readonly type: 'index'; readonly from: JqNode; readonly at: JqNode; readonly quiet: boolean }
   | {
@@ -24,7 +26,7 @@ export type JqNode =
       readonly left: JqNode;
       readonly right: JqNode;
     }
-  /** `=`, `|=`, and `+=` and its like. */
+  /** `=`, `|=`, `+=` and similar operators. */
   | {
       readonly type: 'assign';
       readonly operator: string;
@@ -36,7 +38,7 @@ export type JqNode =
   | { readonly type: 'object'; readonly entries: readonly (readonly [JqNode, JqNode])[] }
   | { readonly type: 'call'; readonly name: string; readonly args: readonly JqNode[] }
   | { readonly type: 'variable'; readonly name: string }
-  /** Without a handler errors are passed over, as by `?`. */
+  /** Without a handler, errors are suppressed, as with `?`. */
   | { readonly type: 'try'; readonly body: JqNode; readonly handler: JqNode | undefined }
   | {
       readonly type: 'reduce' | 'foreach';
@@ -61,7 +63,7 @@ export type JqNode =
     }
   | { readonly type: 'if'; readonly test: JqNode; readonly yes: JqNode; readonly no: JqNode };
 
-/** The variables behind `as`, each with the filter that takes its part of the value. */
+/** The variables bound by `as`, each with the filter that extracts its part of the value. */
 export type JqPattern = readonly (readonly [name: string, part: JqNode])[];
 
 class Trouble extends Error {}
@@ -71,7 +73,7 @@ const TOKEN =
 const LENGTH_MAX = 10_000;
 const DEPTH_MAX = 100;
 
-/** The filter, or what is wrong with it. */
+/** Parses a filter, or returns an error message. */
 export function parseJq(text: string): JqNode | string {
   try {
     if (text.length > LENGTH_MAX)
@@ -83,7 +85,7 @@ export function parseJq(text: string): JqNode | string {
   }
 }
 
-/** A dot by itself. */
+/** Token for a standalone dot. */
 const ALONE = '. ';
 
 function tokensOf(text: string): readonly string[] {
@@ -102,13 +104,13 @@ function tokensOf(text: string): readonly string[] {
     if (match === null)
       throw new Trouble(`syntax error at ${JSON.stringify(text.slice(at).trim().slice(0, 10))}`);
     const token = match[0].trim();
-    // A name belongs to the dot only if it follows at once: not in `else . end`.
+    // A name is a field access only if it directly follows the dot, unlike in `else . end`.
     out.push(token === '.' && /\s/.test(text[TOKEN.lastIndex] ?? '') ? ALONE : token);
   }
   return out;
 }
 
-/** A string with its interpolations, which may hold strings themselves. */
+/** Reads a string literal, whose interpolations may contain nested strings. */
 function readString(text: string, start: number): string {
   for (let at = start + 1; at < text.length; at++) {
     if (text[at] === '"') return text.slice(start, at + 1);
@@ -181,7 +183,10 @@ class Parser {
     }
   }
 
-  /** `$x`, `[$a, $b]`, `{key: $k, $value}`. @param from where in the value this part stands */
+  /**
+   * Parses `$x`, `[$a, $b]` or `{key: $k, $value}`.
+   * @param from The filter that selects this part of the value.
+   */
   #pattern(from: JqNode = IDENTITY, depth = 0): JqPattern {
     if (depth > DEPTH_MAX) throw new Trouble('nested too deeply');
     const token = this.#tokens[this.#at++] ?? 'end of the filter';
@@ -222,7 +227,7 @@ class Parser {
     };
   }
 
-  /** `reduce .[] as $x (0; . + $x)`. */
+  /** Parses `reduce` or `foreach`, as in `reduce .[] as $x (0; . + $x)`. */
   #fold(type: 'reduce' | 'foreach'): JqNode {
     const from = this.#postfix();
     this.#expect('as');
@@ -256,7 +261,7 @@ class Parser {
     return this.#take('//') ? { type: 'alternative', left, right: this.#alternative() } : left;
   }
 
-  /** Binds closer than `//`: `.a = .b // 1` is `(.a = .b) // 1`. */
+  /** Assignment binds tighter than `//`, so `.a = .b // 1` is `(.a = .b) // 1`. */
   #assignment(): JqNode {
     const left = this.#level(0);
     const operator = this.#peek() ?? '';
@@ -417,7 +422,7 @@ class Parser {
     return { type: 'object', entries };
   }
 
-  /** `{key: .key | @base64d}` needs no brackets. */
+  /** Parses an object value. A pipe needs no parentheses, as in `{key: .key | @base64d}`. */
   #entry(): JqNode {
     const left = this.#alternative();
     return this.#take('|') ? { type: 'pipe', left, right: this.#entry() } : left;

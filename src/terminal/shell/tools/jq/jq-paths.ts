@@ -1,4 +1,4 @@
-/** Places in a value: what `=`, `|=`, `+=`, `del` and `paths` of jq work on. */
+/** jq path expressions, used by `=`, `|=`, `+=`, `del` and `paths`. */
 
 import type { JqNode } from '#terminal/shell/tools/jq/jq-parse.ts';
 import type { Run } from '#terminal/shell/tools/jq/jq-functions.ts';
@@ -17,14 +17,17 @@ import {
 } from '#terminal/shell/tools/jq/jq-values.ts';
 import type { Json } from '#terminal/shell/tools/jq/json-text.ts';
 
-/** Names and numbers, from the outside in. */
+/** Keys and indexes, outermost first. */
 type Path = readonly (string | number)[];
-/** A place, and what lies there. */
+/** A path and the value at that path. */
 type Place = readonly [path: Path, value: Json];
 
 const LENGTH_MAX = 100_000;
 
-/** The places that a filter names. @throws JqProblem if it makes values of its own */
+/**
+ * Evaluates a filter as a path expression.
+ * @throws JqProblem if the filter produces new values.
+ */
 export function* placesOf(node: JqNode, [path, value]: Place, run: Run): Generator<Place, void> {
   const of = (inner: JqNode, place: Place = [path, value]): Generator<Place, void> =>
     placesOf(inner, place, run);
@@ -74,13 +77,13 @@ export function* placesOf(node: JqNode, [path, value]: Place, run: Run): Generat
       for (const place of found) yield place;
       return;
     }
-    default: // it makes a value of its own
+    default: // not a path expression
       break;
   }
   throw new JqProblem(`Invalid path expression with result ${described(first(run(node, value)))}`);
 }
 
-/** Functions that name places; undefined for others. */
+/** Evaluates a function call as a path expression, or returns undefined if it is not one. */
 function ofCall(
   { name, args }: Extract<JqNode, { readonly type: 'call' }>,
   place: Place,
@@ -96,7 +99,7 @@ function ofCall(
   return undefined;
 }
 
-/** All places of a list or an object. */
+/** Yields the direct children of an array or object. */
 export function* inside(path: Path, value: Json, isQuiet: boolean): Generator<Place, void> {
   if (isList(value)) for (const [i, item] of value.entries()) yield [[...path, i], item];
   else if (isObject(value)) for (const [key, item] of value) yield [[...path, key], item];
@@ -111,7 +114,7 @@ function* below(place: Place): Generator<Place, void> {
 const valueAt = (value: Json, path: Path): Json =>
   path.reduce<Json>((at, key) => (at === null ? null : indexed(at, key, true)), value);
 
-/** The value with something else at a place; what is missing on the way there is made. */
+/** Returns a copy with the value at a path replaced, creating missing containers. */
 function put(value: Json, [key, ...rest]: Path, change: Json): Json {
   if (key === undefined) return change;
   if (typeof key === 'string') {
@@ -141,11 +144,11 @@ function without(value: Json, [key, ...rest]: Path): Json {
   return isList(value) ? value.filter((_, i) => i !== at) : value;
 }
 
-/** The last places go first, so that the others stay where they are. */
+/** Deletes paths from last to first, so that earlier indexes stay valid. */
 const withoutAll = (value: Json, paths: readonly Path[]): Json =>
   paths.toSorted((a, b) => order(b, a)).reduce(without, value);
 
-/** `PLACES operator FILTER`. */
+/** Evaluates an assignment, `PATHS operator FILTER`. */
 export function* assigned(
   { operator, left, right }: Extract<JqNode, { readonly type: 'assign' }>,
   input: Json,
@@ -179,7 +182,7 @@ export function* assigned(
     }, input);
 }
 
-/** The functions about places; undefined for another name. */
+/** Calls a path-related builtin, or returns undefined for any other name. */
 export function placeFunction(
   name: string,
   args: readonly JqNode[],

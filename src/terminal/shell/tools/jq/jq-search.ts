@@ -1,4 +1,4 @@
-/** The functions of jq that take a regular expression. */
+/** jq's regex functions. */
 
 import { regexOf, type Regex, type Match, type Span } from '#terminal/shell/regex/regex.ts';
 import type { Run } from '#terminal/shell/tools/jq/jq-functions.ts';
@@ -14,7 +14,7 @@ import type { Json } from '#terminal/shell/tools/jq/json-text.ts';
 
 export const SEARCHING = /^(?:test|match|capture|scan|splits?|g?sub)$/;
 
-/** What an expression caught by name, as an object. */
+/** Returns the named captures as an object. */
 const namedGroups = ({ names }: Regex, { groups }: Match): Json =>
   new Map(
     names.flatMap((name, i) =>
@@ -52,7 +52,7 @@ export function* searching(
       yield text === '' ? [] : text.split(source);
       continue;
     }
-    // In jq it is `m` by which a dot takes a newline; `s` says what holds anyway.
+    // In jq, `m` makes the dot match a newline, and `s` is already the default behavior.
     const regex = regexOf(source, 'perl', flags.replace('s', '').replace('m', 's'));
     if (name === 'test') yield regex.test(text);
     else if (name === 'split') yield regex.split(text);

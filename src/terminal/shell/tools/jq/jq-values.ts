@@ -1,4 +1,4 @@
-/** Values of jq: their kinds, order, and what operators and formats make of them. */
+/** jq values: types, ordering, operators and formats. */
 
 import { CommandError } from '#terminal/shell/command-error.ts';
 import { base64, fromBase64 } from '#base/text/base64.ts';
@@ -6,15 +6,15 @@ import { jsonText, type Json } from '#terminal/shell/tools/jq/json-text.ts';
 import { fromUtf8, utf8 } from '#base/bytes.ts';
 import { encodeUriBytes } from '#base/text/byte-escapes.ts';
 
-/** An error of the filter, as jq words it. */
+/** A runtime error, worded as in jq. */
 export class JqProblem extends Error {
   override readonly name = 'JqProblem';
 }
 
-/** A function that is not there. jq finds that before it runs, so `try` and `?` do not hide it. */
+/** An undefined function. jq detects this at compile time, so `try` and `?` do not catch it. */
 export class JqUnknown extends JqProblem {}
 
-/** `halt` and `halt_error`: no further input is read. The message is all that is said. */
+/** Thrown by `halt` and `halt_error` to stop reading input. The message is printed verbatim. */
 export class JqHalt extends CommandError {}
 
 /** All results of a filter, in order. */
@@ -75,7 +75,7 @@ export function order(a: Json, b: Json): number {
   return 0;
 }
 
-/** Of two lists: the first items that differ decide, then the lengths. */
+/** Compares two arrays lexicographically. */
 function firstOrder(a: readonly Json[], b: readonly Json[]): number {
   for (const [i, left] of a.entries()) {
     const right = b[i];
@@ -86,7 +86,7 @@ function firstOrder(a: readonly Json[], b: readonly Json[]): number {
   return a.length - b.length;
 }
 
-/** `*` of objects: the right one wins, deep down. */
+/** Deep-merges two objects for `*`. The right side wins. */
 function merged(
   a: ReadonlyMap<string, Json>,
   b: ReadonlyMap<string, Json>,
@@ -99,7 +99,7 @@ function merged(
   return out;
 }
 
-/** Characters that `*` makes of a string. */
+/** Maximum length of a string repeated with `*`. */
 const REPEATED_MAX = 10_000_000;
 
 export function combined(operator: string, a: Json, b: Json): Json {
@@ -205,7 +205,7 @@ export function formatted(format: string, value: Json): string {
   }
 }
 
-/** The list that a function works on. */
+/** Returns the elements of an array or the values of an object. */
 export function listOf(value: Json): readonly Json[] {
   if (isList(value)) return value;
   if (isObject(value)) return [...value.values()];

@@ -1,6 +1,6 @@
 /**
- * jq: paths, iteration, pipes, select, map, objects, arrays, string interpolation, comparisons, arithmetic and the
- * functions that etcd's JSON asks for.
+ * The jq command. Supports paths, iteration, pipes, select, map, objects, arrays, string
+ * interpolation, comparisons, arithmetic, and the functions needed for etcd's JSON output.
  */
 
 import { readOptions } from '#terminal/shell/commands/options.ts';
@@ -31,7 +31,10 @@ interface Setting {
   readonly ascii: boolean;
   readonly variables: ReadonlyMap<string, Json>;
   readonly inputs: Json[] | undefined;
-  /** `-e`: whether the last value was neither false nor null; undefined before there was one. */
+  /**
+   * For `-e`: whether the last output was neither false nor null. Undefined before the first
+   * output.
+   */
   readonly last: { isTrue: boolean | undefined } | undefined;
 }
 
@@ -119,7 +122,7 @@ export function* jq<W>(
   }
 }
 
-/** Of the filter's failures only that of the last input counts. */
+/** Combines exit codes. A filter error counts only if it occurs on the last input. */
 const codeAfter = (before: number, last: number): number => (before === BAD_INPUT ? before : last);
 
 function* filtered<W>(
@@ -141,7 +144,7 @@ function* filtered<W>(
   }
   for (const { name, pipe } of inputs) {
     if (flags.has('R')) {
-      // Lines are texts; with -s all of them are one.
+      // Each line is a string. With -s, the whole input is one string.
       if (flags.has('s'))
         code = codeAfter(code, yield* one(frame, fromUtf8(yield* readAll(pipe)), setting));
       else
@@ -149,7 +152,7 @@ function* filtered<W>(
           code = codeAfter(code, yield* one(frame, line.text, setting));
       continue;
     }
-    // A stream of lines is filtered as it comes: a watch through the gateway never ends.
+    // Filter stdin incrementally, because a watch through the gateway never ends.
     if (name === '-') {
       let held = '';
       for (let line = yield* readLine(pipe); line !== undefined; line = yield* readLine(pipe)) {
@@ -167,7 +170,10 @@ function* filtered<W>(
   return code;
 }
 
-/** All values at once, for a filter that takes them itself. @throws CommandError */
+/**
+ * Reads all input values up front, for filters that use `input` or `inputs`.
+ * @throws CommandError
+ */
 function* readInputs<W>(
   frame: ExecContext<W>,
   files: readonly string[],

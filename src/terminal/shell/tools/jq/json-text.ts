@@ -1,6 +1,6 @@
 /**
- * JSON values for jq. Numbers beyond what JavaScript holds exactly keep their text: ids and revisions of etcd have 64
- * bits.
+ * JSON values for jq. Integers outside the safe range are kept exact, because etcd IDs and
+ * revisions are 64-bit.
  */
 
 import { scanJsonTexts, type JsonNode } from '#etcd/api/json/scan.ts';
@@ -14,12 +14,15 @@ export type Json =
   | readonly Json[]
   | ReadonlyMap<string, Json>;
 
-/** A text that is no JSON. */
+/** Thrown for invalid JSON. */
 export class JsonProblem extends Error {
   override readonly name = 'JsonProblem';
 }
 
-/** All values of a text, one after another. @throws JsonProblem */
+/**
+ * Parses a sequence of JSON values.
+ * @throws JsonProblem
+ */
 export function readJsonTexts(text: string): readonly Json[] {
   const scanned = scanJsonTexts(text);
   if (scanned.type === 'error') throw new JsonProblem('Invalid JSON text');
@@ -53,7 +56,7 @@ const isList = (
 const byText = ([a]: readonly [string, Json], [b]: readonly [string, Json]): number =>
   a < b ? -1 : a > b ? 1 : 0;
 
-/** @param indent blanks a level, 0 for one line */
+/** @param indent Spaces per level, or 0 for compact output. */
 export function jsonText(value: Json, indent: number | 'tab', sorted = false, level = 1): string {
   if (typeof value === 'number' && value !== 0 && Math.abs(value) < 1e-4)
     return value.toExponential().replace(/-(\d)$/, '-0$1');

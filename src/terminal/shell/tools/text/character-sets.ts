@@ -1,4 +1,4 @@
-/** The sets of `tr`: ranges, classes and escapes. */
+/** Character sets for `tr`: ranges, classes and escapes. */
 
 import { bytesOfText, fromLatin1 } from '#base/bytes.ts';
 
@@ -25,7 +25,10 @@ const ESCAPES: Readonly<Record<string, string>> = {
   a: '\x07',
 };
 
-/** Expands a set into its bytes, in order. Like GNU tr, this treats a multibyte character as separate bytes. */
+/**
+ * Expands a set into its bytes, in order. Like GNU tr, this treats a multibyte character as
+ * separate bytes.
+ */
 export function bytesOfSet(text: string): readonly number[] {
   const bytes = bytesOfText(text);
   const set = fromLatin1(bytes, 0, bytes.length);

@@ -1,4 +1,4 @@
-/** grep, line by line as they come. */
+/** A streaming, line-by-line grep. */
 
 import { readOptions } from '#terminal/shell/commands/options.ts';
 import { extendedOf, regexOf, type Regex } from '#terminal/shell/regex/regex.ts';
@@ -110,7 +110,7 @@ function* searchOne<W>(frame: ExecContext<W>, input: Input, search: Search): Tas
   const show = (text: string, at: number, mark: string): Task<void, W> =>
     print(frame, `${label === '' ? '' : label + mark}${has('n') ? at + mark : ''}${text}\n`);
   const quiet = has('c') || has('q') || has('l') || has('L');
-  // With -m it ends at the last hit, and does not wait for another line of a watch.
+  // With -m, stop at the last match instead of waiting for another line from a watch.
   while (count < search.max || owed > 0) {
     const line = yield* readLine(input.pipe);
     if (line === undefined) break;

@@ -1,6 +1,6 @@
 /**
- * Tools over lines and bytes: echo, printf, cat, head, tail, wc, sort, uniq, cut, tr, tee and their neighbours. As
- * GNU's, as far as they go.
+ * Line and byte tools: echo, printf, cat, head, tail, wc, sort, uniq, cut, tr, tee and others. The
+ * supported features follow GNU.
  */
 
 import { CommandError } from '#terminal/shell/command-error.ts';
@@ -27,7 +27,7 @@ const echo: ShellCommand = function* (frame, args) {
 };
 
 const printf: ShellCommand = function* (frame, args) {
-  // A format such as `--- %s` is taken as one, though bash does not.
+  // Unlike bash, treat an argument such as `--- %s` as the format, not an option.
   const { flags, rest: words } = readOptions(
     'printf',
     /^-.*[\s%\\]|^---/.test(args[0] ?? '') ? ['--', ...args] : args,
@@ -81,7 +81,7 @@ const cat: ShellCommand = function* (frame, args) {
   return missing > 0 ? 1 : 0;
 };
 
-/** Long options of a pager are about the screen and its keys. */
+/** Long pager options, which affect only the display and key bindings. */
 const PAGER_OPTION =
   /^--(?:no-|quit-|hilite-|max-|status-|use-|line-num|.*(?:search|screen|lines|prompt|buffers|chars|case|special)|quiet|silent|color|dumb|force|mouse|tabs|tilde|shift|window|pattern|follow-name)/i;
 
@@ -90,7 +90,7 @@ const pager: ShellCommand = (frame, args, name) => {
   return cat(frame, readOptions(name, words, 'ABEFGIJKLMNQRSUWXacdefgimnqrsuw').rest, name);
 };
 
-/** `cat -A` and its parts: what one does not see, written out. */
+/** Makes nonprinting characters visible, for `cat -A` and related flags. */
 function visible(data: Bytes, flags: ReadonlyMap<string, string>): string {
   const has = (letters: string): boolean => Array.from(letters).some((letter) => flags.has(letter));
   const [ends, tabs, others] = [has('AeE'), has('AtT'), has('Aetv')];
@@ -117,7 +117,7 @@ function countOf(
   readonly bytes: boolean;
   readonly rest: readonly string[];
   readonly follow: boolean;
-  /** What stands above the lines of a file. */
+  /** Returns the header printed before a file's lines. */
   readonly title: (name: string, index: number) => string;
 } {
   const plain = args.map((a, i) =>
@@ -178,7 +178,7 @@ const head: ShellCommand = function* (frame, args) {
   return missing > 0 ? 1 : 0;
 };
 
-/** How often `tail -f` looks, µs. */
+/** Polling interval of `tail -f`. */
 const FOLLOW_MICROS = 500_000;
 
 const tail: ShellCommand = function* (frame, args) {
@@ -246,7 +246,7 @@ const wc: ShellCommand = function* (frame, args) {
     bytes += data.length;
   }
   if (inputs.length > 1) rows.push({ counts: totals, name: 'total' });
-  // As wide as the size of all files; what comes through a pipe has none.
+  // The column width comes from the total file size, which is unknown for a pipe.
   const isSingle = kinds.length === 1 && inputs.length === 1;
   const width = isSingle ? 1 : inputs.some(({ name }) => name === '-') ? 7 : String(bytes).length;
   const line = ({ counts, name }: (typeof rows)[number]): string =>
@@ -286,7 +286,7 @@ const uniq: ShellCommand = function* (frame, args) {
   return 0;
 };
 
-/** `1,3-5,7-`: whether a place, from 1, is chosen. */
+/** Parses a list such as `1,3-5,7-` into a predicate on 1-based positions. */
 function places(list: string): (at: number) => boolean {
   const ranges = list.split(',').map((part) => {
     const match = /^(\d*)(-|$)(\d*)$/.exec(part);
@@ -396,7 +396,10 @@ const tee: ShellCommand = function* (frame, args) {
   return 0;
 };
 
-/** Each line changed, or the lines in another order. A line has its end with it, if it has one. */
+/**
+ * Creates a command that transforms or reorders lines. Each line includes its newline, if it has
+ * one.
+ */
 const overLines = (
   tool: string,
   change: (lines: readonly string[]) => readonly string[],
@@ -429,7 +432,7 @@ const nl: ShellCommand = (frame, args, name) => {
 
 const byteSize = (text: string): number => bytesOfText(text).length;
 
-/** `column -t`: words in columns; `-s` says what stands between them. */
+/** Implements `column -t`. `-s` sets the input separators. */
 const column: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions(
     'column',
@@ -466,7 +469,7 @@ function columns(lines: readonly string[], separators: string, gap: string): rea
   );
 }
 
-/** `fold`: lines of at most so many characters; `-s` cuts at blanks. */
+/** Implements `fold`, which wraps lines to a width. `-s` breaks at spaces. */
 const fold: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions('fold', args, 'sbw:', 'width=w spaces=s');
   const { inputs, missing } = yield* openInputs(frame, 'fold', rest);
@@ -484,7 +487,10 @@ const fold: ShellCommand = function* (frame, args) {
   return missing > 0 ? 1 : 0;
 };
 
-/** `envsubst`: `$NAME` and `${NAME}` become what the environment has; with an argument only those that it names. */
+/**
+ * Implements `envsubst`, which expands `$NAME` and `${NAME}` from the environment. An argument
+ * restricts it to the listed names.
+ */
 const envsubst: ShellCommand = function* (frame, args) {
   const env = loginEnvironment(frame.state);
   const only = readOptions('envsubst', args, '').rest[0]?.match(/\w+/g);

@@ -1,4 +1,4 @@
-/** The script of `sed`. */
+/** Parser for sed scripts. */
 
 import { CommandError } from '#terminal/shell/command-error.ts';
 import { unsupported } from '#terminal/shell/commands/options.ts';
@@ -14,7 +14,10 @@ export type Address =
   | { readonly type: 'step'; readonly first: number; readonly step: number }
   | { readonly type: 'match'; readonly expression: Regex };
 
-/** Of a replacement: a text, the number of a group, or the letter of `\U`, `\L`, `\E`, `\u`, `\l`. */
+/**
+ * Part of a replacement: literal text, a group number, or the letter of `\U`, `\L`, `\E`, `\u` or
+ * `\l`.
+ */
 export type Piece = string | number | { readonly letter: string };
 
 interface Place {
@@ -35,7 +38,10 @@ export type SedCommand = Place &
       }
     | { readonly type: 'y'; readonly map: ReadonlyMap<string, string> }
     | { readonly type: 'a' | 'i' | 'c'; readonly text: string }
-    /** `{` goes on at its `}` where it does not apply; `label` is empty for the end of the script. */
+    /**
+     * `{` skips to its `}` if the address does not match. An empty `label` means the end of the
+     * script.
+     */
     | { readonly type: '{' | '}' }
     | { readonly type: 'b' | 't' | 'T' | ':'; readonly label: string }
     | { readonly type: 'p' | 'd' | 'q' | '=' | 'n' | 'N' | 'P' | 'D' | 'h' | 'H' | 'g' | 'G' | 'x' }
@@ -59,7 +65,7 @@ class Reader {
   readonly #text: string;
   readonly #extended: boolean;
   #at = 0;
-  /** The expression before, which an empty one stands for. */
+  /** The previous regex, which an empty regex reuses. */
   #source = '';
 
   constructor(text: string, extended: boolean) {
@@ -166,7 +172,7 @@ class Reader {
   }
 
   #expression(source: string, flags: string): Regex {
-    // GNU's sed reads these escapes before the expression, so they hold within sets too.
+    // GNU sed expands these escapes before parsing the regex, so they also work inside brackets.
     const plain = source.replace(/(?:\\x[\da-fA-F]{2})+|\\./g, (escape) =>
       /^\\(?:[ntr]|x..)/.test(escape) ? characterOf(escape) : escape,
     );
@@ -174,7 +180,7 @@ class Reader {
     return regexOf(this.#source, 'posix', flags);
   }
 
-  /** Up to the next delimiter, which is skipped. */
+  /** Reads up to the next delimiter and consumes it. */
   #delimited(delimiter: string, hasSets = false): string {
     let out = '';
     while (this.#at < this.#text.length) {
@@ -223,7 +229,7 @@ class Reader {
   }
 }
 
-/** `&`, `\1` and text. */
+/** Parses a replacement into `&`, `\1` and literal text. */
 function pieces(by: string): readonly Piece[] {
   const out: Piece[] = [];
   const parts = by.split(/(\\x[\da-fA-F]{2}|\\[\s\S]|&)/);

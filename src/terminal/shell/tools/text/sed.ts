@@ -1,4 +1,4 @@
-/** sed as POSIX has it, without `r`, `w` and `l`. */
+/** Implements POSIX sed, except for `r`, `w` and `l`. */
 
 import { CommandError } from '#terminal/shell/command-error.ts';
 import { readOptions } from '#terminal/shell/commands/options.ts';
@@ -57,7 +57,7 @@ export function* sed<W>(
   return missing > 0 ? 2 : 0;
 }
 
-/** Edits lines as they come: the output of a watch has no end. */
+/** Edits lines as they arrive, since the output of a watch never ends. */
 function* edit<W>(
   inputs: readonly Input[],
   editor: Editor,
@@ -82,27 +82,27 @@ function* edit<W>(
   }
 }
 
-/** Jumps of one line: a loop without an end would hold up everything. */
+/** Limit on jumps per line, since an infinite loop would block everything else. */
 const JUMPS_MAX = 100_000;
 
-/** A script at work on lines. */
+/** Runs a sed script over input lines. */
 class Editor {
   readonly lineEnd: string;
-  /** Given and not read yet, the next one last. */
+  /** Unread input lines, in reverse order. */
   #lines: string[] = [];
   #isEnded = false;
   #lacksNewline = false;
   readonly #commands: readonly SedCommand[];
   readonly #quiet: boolean;
   readonly #out: string[] = [];
-  /** Ranges that have begun, and at which line. */
+  /** Active ranges and the line on which each started. */
   readonly #within = new Map<SedCommand, number>();
-  /** How much of the output is not the present line itself. */
+  /** Number of output lines that did not come from the current input line. */
   #printedBefore = 0;
   #next = 0;
   #space = '';
   #held = '';
-  /** What `a` puts after the line. */
+  /** Text queued by `a` to print after the line. */
   #after: string[] = [];
 
   constructor(commands: readonly SedCommand[], quiet: boolean, lineEnd: string) {
@@ -117,7 +117,7 @@ class Editor {
     this.#lacksNewline = isLast && text !== '' && !text.endsWith(this.lineEnd);
   }
 
-  /** What was printed since the last call. A last line without its end stays without. */
+  /** Returns the output since the last call. A missing final newline is preserved. */
   take(): string {
     const count = this.#out.length;
     const text = this.#out
@@ -140,7 +140,7 @@ class Editor {
     return this.#lines.pop() ?? '';
   }
 
-  /** Yields when it needs more than it was given. */
+  /** Runs the script, yielding when it needs more input. */
   *run(): Generator<void, void> {
     let keepsSpace = false;
     for (let goesOn = true; goesOn && (keepsSpace || (yield* this.#hasLine()));) {
@@ -158,7 +158,7 @@ class Editor {
     this.#after = [];
   }
 
-  /** Where a jump leads: after its label, or to the end. */
+  /** Returns the index of a label, or the end of the script for an empty label. */
   #placeOf(label: string): number {
     const at =
       label === ''
@@ -178,7 +178,7 @@ class Editor {
     throw new CommandError("sed: unmatched `{'");
   }
 
-  /** One line, or what was joined to it. */
+  /** Runs one cycle on the pattern space. */
   *#cycle(): Generator<void, 'deleted' | 'quit' | 'again' | undefined> {
     let hasChanged = false;
     let jumps = 0;
@@ -260,7 +260,10 @@ class Editor {
 const inCase = (text: string, letter: string): string =>
   /u/i.test(letter) ? text.toUpperCase() : /l/i.test(letter) ? text.toLowerCase() : text;
 
-/** A capital letter holds until the next one, a small one for one character. */
+/**
+ * Builds the replacement text. `\U` and `\L` last until the next uppercase escape, while `\u` and
+ * `\l` affect one character.
+ */
 function replacementOf(pieces: readonly Piece[], groups: readonly string[]): string {
   let [out, lasting, once] = ['', '', ''];
   for (const piece of pieces) {

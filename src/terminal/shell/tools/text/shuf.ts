@@ -1,4 +1,6 @@
-/** `shuf`: lines, words (`-e`) or numbers (`-i`) in an order that looks like chance. */
+/**
+ * Implements `shuf`, which prints lines, arguments (`-e`) or numbers (`-i`) in pseudorandom order.
+ */
 
 import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
@@ -20,7 +22,7 @@ export const shuf: ShellCommand = function* (frame, args) {
   const size = flags.has('i') ? Number(high) - Number(low) + 1 : lines.length;
   const count = Math.min(size, sizeOf(flags.get('n') ?? String(size)));
   if (count > LINES_MAX) throw new CommandError(`shuf: at most ${LINES_MAX} lines here`);
-  // Fisher and Yates, keeping only the places that were swapped.
+  // Fisher-Yates shuffle that stores only the swapped positions.
   const swapped = new Map<number, number>();
   const random = drawing(frame.state);
   let text = '';

@@ -1,6 +1,6 @@
 /**
- * `sort`: by bytes, numbers (-n, -g), sizes (-h), versions (-V), fields (-k, -t), backwards (-r), each once (-u), into
- * a file (-o).
+ * Implements `sort`, with byte, numeric (-n, -g), size (-h) and version (-V) order, keys (-k, -t),
+ * reversal (-r), deduplication (-u) and an output file (-o).
  */
 
 import { CommandError } from '#terminal/shell/command-error.ts';
@@ -23,7 +23,7 @@ export const sort: ShellCommand = function* (frame, args) {
   const { flags, all, rest } = readOptions('sort', args, 'dinrufk:t:VMhbgszcCo:S:T:', LONG);
   const orders = (flags.has('k') ? all('k') : [undefined]).map((key) => orderOf(key, flags));
   const byKeys: Order = (a, b) => orders.reduce((found, order) => found || order(a, b), 0);
-  // Lines with equal keys go by their whole text.
+  // Break ties by comparing whole lines.
   const sign = flags.has('u') || flags.has('s') ? 0 : flags.has('r') ? -1 : 1;
   const { inputs, missing } = yield* openInputs(frame, 'sort', rest);
   const end = flags.has('z') ? '\0' : '\n';
@@ -46,7 +46,10 @@ export const sort: ShellCommand = function* (frame, args) {
   return missing > 0 ? 2 : 0;
 };
 
-/** @param key `2,3nr`, whose letters take the place of the command's; undefined: the whole line */
+/**
+ * @param key A key such as `2,3nr`, whose letters override the global options. If undefined, the
+ * whole line is the key.
+ */
 function orderOf(key: string | undefined, flags: Options['flags']): Order {
   const [, from, offset = '1', to, until] =
     /^(\d+)(?:\.(\d+))?[bfghnrMV]*(?:,(\d+)(?:\.(\d+))?[bfghnrMV]*)?$/.exec(key ?? '') ?? [];
@@ -58,7 +61,7 @@ function orderOf(key: string | undefined, flags: Options['flags']): Order {
   const separator = flags.get('t');
   const keyOf = (line: string): string => {
     if (from === undefined && !letters.includes('b')) return line;
-    // Without -t a field begins with the blanks before it.
+    // Without -t, a field includes its leading whitespace.
     const pieces = separator === undefined ? line.split(/(?<=\S)(?=\s)/) : line.split(separator);
     const chosen = pieces.slice(Number(from ?? 1) - 1, to === undefined ? undefined : Number(to));
     if (letters.includes('b')) chosen[0] = chosen[0]?.trimStart() ?? '';
@@ -89,7 +92,7 @@ const monthIn = (text: string): number =>
 const unitIn = (text: string): number =>
   'KMGTP'.indexOf(/^\s*[\d.]+([kKMGTP])/.exec(text)?.[1]?.toUpperCase() ?? '-');
 const numberIn = (text: string): number => Number(/^\s*-?\d*\.?\d*/.exec(text)?.[0] ?? '0') || 0;
-/** etcd's ids differ beyond what a float holds. */
+/** etcd IDs need more precision than a float has. */
 const wholeIn = (text: string): bigint => BigInt(/^\s*-?\d+/.exec(text)?.[0] ?? 0);
 
 const byText = (a: string, b: string): number => compareBytes(bytesOfText(a), bytesOfText(b));

@@ -1,6 +1,6 @@
 /**
- * Overlapping operations of clients: intervals, points in the order of revisions, open ends where the outcome is
- * unknown.
+ * Draws overlapping client operations as intervals, with linearization points in revision order and
+ * open ends for unknown outcomes.
  */
 
 import type { JSX } from 'react';
@@ -15,7 +15,7 @@ export interface OperationsDrawingProps {
   readonly scene: OperationsScene;
   readonly clientOf: (client: string) => string;
   readonly titleOf: (operation: ClientOperation) => string;
-  /** How an instant is written; times of others need not be those of this cluster. */
+  /** Formats a timestamp, which for imported histories may not be in this cluster's time. */
   readonly timeOf?: (at: number) => string;
 }
 

@@ -1,4 +1,6 @@
-/** The waterfall of a request. What the answer waited for is filled, the rest is outlined. */
+/**
+ * Draws a request's waterfall. Stages on the critical path are filled, and the rest are outlined.
+ */
 
 import type { JSX } from 'react';
 import type { LifeStage } from '#protocol/explain/request-life.ts';
@@ -7,10 +9,10 @@ import { LIFE, type LifeScene } from '#web/features/analysis/drawing/request-lif
 
 export interface RequestLifeDrawingProps {
   readonly scene: LifeScene;
-  /** What a stage is called. */
+  /** Returns a stage's label. */
   readonly nameOf: (stage: LifeStage) => string;
   readonly markOf: (stage: LifeStage) => 'selected' | 'cause' | 'effect' | 'none';
-  /** Place of the row that has the keyboard's focus. */
+  /** Index of the row with keyboard focus. */
   readonly focused?: number | undefined;
   readonly onChoose: (stage: LifeStage) => void;
 }

@@ -1,4 +1,4 @@
-/** The waterfall of a request and the overlapping operations, as geometry and as text. */
+/** Tests the geometry and SVG of the request waterfall and the operations chart. */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
 import type { ClientOperation } from '#protocol/explain/operations.ts';
@@ -49,8 +49,8 @@ const life: RequestLife = {
   ],
 };
 
-describe('the life of a request', () => {
-  it('has its bars where they were in time, from the call to the answer', () => {
+describe('request waterfall', () => {
+  it('positions bars by time, from the call to the response', () => {
     const scene = requestLifeScene(life, 11_000, 458);
     const room = 458 - LIFE.labels - 8;
     expect(scene.rows.map(({ x }) => Math.round(x))).toEqual(
@@ -67,7 +67,7 @@ describe('the life of a request', () => {
     expect(scene.ticks.map(({ micros }) => micros)).toEqual([0, 5000, 10_000]);
   });
 
-  it('draws up to now what lasts', () => {
+  it('extends an unfinished stage to the current time', () => {
     const [row] = requestLifeScene(
       { ...life, micros: undefined, stages: [stage('call', 1000, undefined)] },
       21_000,
@@ -77,14 +77,14 @@ describe('the life of a request', () => {
     expect(Math.round(row?.width ?? 0)).toBe(458 - LIFE.labels - 8);
   });
 
-  it('never writes a duration beyond the edge', () => {
+  it('keeps duration labels inside the drawing', () => {
     expect.hasAssertions();
     for (const width of [300, 360, 460, 800])
       for (const { text } of requestLifeScene(life, 11_000, width).rows)
         expect(text.anchor === 'start' ? text.x + 41 : text.x).toBeLessThanOrEqual(width);
   });
 
-  it('is text', () => {
+  it('renders stage classes and durations as SVG', () => {
     const scene = requestLifeScene(life, 11_000, 400);
     const svg = renderToStaticMarkup(
       <RequestLifeDrawing
@@ -124,7 +124,7 @@ const operation = (
   ...changed,
 });
 
-describe('operations of clients', () => {
+describe('client operations', () => {
   const operations = [
     operation('a', 2, 0, 100),
     operation('b', 3, 50, 150),
@@ -132,7 +132,7 @@ describe('operations of clients', () => {
     operation('b', 9, 160, undefined),
   ];
 
-  it('take effect in the order of their revisions, within their intervals', () => {
+  it('places linearization points in revision order, within each interval', () => {
     const points = linearizationPoints(operations);
     const at = operations.slice(0, 3).map((each) => points.get(each)?.at ?? -1);
     expect(at).toEqual([...at].sort((a, b) => a - b));
@@ -144,14 +144,14 @@ describe('operations of clients', () => {
     expect(points.has(operations[3] ?? operation('', 0, 0, 0))).toBe(false);
   });
 
-  it('show a stale read as impossible', () => {
+  it('marks a stale read as impossible', () => {
     const write = operation('a', 5, 0, 100);
     const stale = operation('b', 4, 150, 200, { kind: 'get' });
     const points = linearizationPoints([write, stale]);
     expect([write, stale].some((each) => points.get(each)?.impossible === true)).toBe(true);
   });
 
-  it('have a lane for each client, and open ends where nobody knows', () => {
+  it('draws one lane per client and open ends for unknown outcomes', () => {
     const scene = operationsScene(operations, 300, 400);
     expect(scene.lanes.map(({ client }) => client)).toEqual(['a', 'b']);
     expect(scene.bars.filter(({ open }) => open)).toHaveLength(1);
@@ -166,7 +166,7 @@ describe('operations of clients', () => {
     expect(svg).not.toMatch(/NaN|undefined/);
   });
 
-  it('of one client that overlap lie in rows of their own', () => {
+  it("puts a client's overlapping operations in separate rows", () => {
     const scene = operationsScene(
       [operation('a', 2, 0, 100), operation('a', 3, 50, 150)],
       200,

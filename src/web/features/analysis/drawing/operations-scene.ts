@@ -1,6 +1,6 @@
 /**
- * What clients asked, as overlapping intervals: a lane for each client, a point where each operation took effect.
- * Numbers only.
+ * Layout of client operations as overlapping intervals, with one lane per client and a point where
+ * each operation took effect.
  */
 
 import type { ClientOperation } from '#protocol/explain/operations.ts';
@@ -12,11 +12,13 @@ export interface OperationBar {
   readonly x: number;
   readonly y: number;
   readonly width: number;
-  /** It has no known end. */
+  /** Whether the end time is unknown. */
   readonly open: boolean;
-  /** Where it took effect, px; undefined if it has no place in the order of revisions. */
+  /**
+   * The linearization point in pixels, or undefined if the operation is not in the revision order.
+   */
   readonly point: number | undefined;
-  /** No place within its interval fits its revision. */
+  /** Whether no point in the interval is consistent with its revision. */
   readonly impossible: boolean;
   readonly write: boolean;
 }
@@ -36,7 +38,7 @@ export interface OperationsScene {
 
 const isWrite = ({ kind }: ClientOperation): boolean => kind !== 'get';
 
-/** Ordered by revision: what wrote a revision comes before what read it. */
+/** Sorts by revision, with the write of a revision before its reads. */
 function inOrder(operations: readonly ClientOperation[]): readonly ClientOperation[] {
   return operations
     .filter(
@@ -51,8 +53,8 @@ function inOrder(operations: readonly ClientOperation[]): readonly ClientOperati
 }
 
 /**
- * An instant for each operation, in the order of revisions, within its interval: between the earliest and the latest
- * that the others leave it. One that fits nowhere contradicts the order.
+ * Assigns each operation a linearization point in revision order, between the earliest and latest
+ * times that the other operations allow. An operation with no such time contradicts the order.
  */
 export function linearizationPoints(
   operations: readonly ClientOperation[],
@@ -76,7 +78,7 @@ export function linearizationPoints(
   );
 }
 
-/** The first row of a lane that is free at an instant. */
+/** Claims the first row in a lane that is free when the operation starts. */
 function rowFor(ends: number[], operation: ClientOperation): number {
   const free = ends.findIndex((end) => end <= operation.invokedAt);
   const row = free === -1 ? ends.length : free;
@@ -84,7 +86,10 @@ function rowFor(ends: number[], operation: ClientOperation): number {
   return row;
 }
 
-/** @param to virtual µs at the right edge; @param width in px */
+/**
+ * @param to Virtual time at the right edge, in microseconds.
+ * @param width In pixels.
+ */
 export function operationsScene(
   operations: readonly ClientOperation[],
   to: number,

@@ -1,10 +1,12 @@
-/** The life of a request as a waterfall: a row for each stage, bars by their time since the call. Numbers only. */
+/**
+ * Layout of a request's waterfall: one row per stage, with bars positioned by time since the call.
+ */
 
 import type { LifeStage, LifeStageKind, RequestLife } from '#protocol/explain/request-life.ts';
 
 export const LIFE = { row: 22, bar: 10, axis: 22, labels: 158, least: 3 } as const;
 
-/** What a bar is drawn as. */
+/** The visual style of a bar. */
 export type LifeForm = 'client' | 'message' | 'disk' | 'moment' | 'work';
 
 const FORM: Readonly<Record<LifeStageKind, LifeForm>> = {
@@ -28,7 +30,7 @@ export interface LifeRow {
   readonly y: number;
   readonly x: number;
   readonly width: number;
-  /** Where its duration is written, and at which end. */
+  /** Position and anchor of the duration label. */
   readonly text: { readonly x: number; readonly anchor: 'start' | 'end' };
   readonly micros: number | undefined;
 }
@@ -42,14 +44,20 @@ export interface LifeScene {
 
 const NICE = [1, 2, 5];
 
-/** The least of 1, 2, 5 · 10ⁿ µs that has at most four steps in a span. */
+/**
+ * Returns the smallest tick interval (1, 2 or 5 × 10ⁿ µs) that divides a span into at most four
+ * steps.
+ */
 function stepOf(span: number): number {
   for (let power = 1; ; power *= 10) {
     for (const nice of NICE) if (span / (nice * power) <= 4) return nice * power;
   }
 }
 
-/** @param now virtual µs: what lasts is drawn up to it; @param width in px */
+/**
+ * @param now Virtual time in microseconds, up to which unfinished stages are drawn.
+ * @param width In pixels.
+ */
 export function requestLifeScene(life: RequestLife, now: number, width: number): LifeScene {
   const ends = life.stages.map((stage) => stage.to ?? now);
   const span = Math.max(1, life.micros ?? 0, ...ends.map((end) => end - life.at));

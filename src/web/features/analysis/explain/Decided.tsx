@@ -1,4 +1,7 @@
-/** "When was it decided?": the button that asks, and the answer. The curve is drawn over the tape. */
+/**
+ * The "When was it decided?" button and its result. The probability curve is drawn over the
+ * timeline.
+ */
 
 import { useEffect, useRef, type JSX } from 'react';
 import type { AskedOutcome, DecidedAnswer, DecidedStep } from '#protocol/explain/decided.ts';
@@ -14,13 +17,13 @@ import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
 type Decided = Extract<DecidedAnswer, { readonly type: 'decided' }>;
 
-/** From there on nearly every replay ends so. */
+/** Share of replays above which an outcome counts as nearly certain. */
 const NEARLY_ALL = 0.75;
 
 const useDecisionPointMessages = (): typeof englishDecided =>
   useAppState((state) => state.language) === 'zh' ? chineseDecided : englishDecided;
 
-/** @param at when it came to this, about (virtual µs) */
+/** @param at Approximate virtual time of the outcome, in microseconds. */
 export function AskDecided({
   asked,
   at,
@@ -37,7 +40,7 @@ export function AskDecided({
   );
 }
 
-/** What happened there: the commands, or else what the feed tells of it. */
+/** Describes a decision point by its commands or, if there are none, by its feed events. */
 function Step({ step }: { readonly step: DecidedStep }): JSX.Element {
   const words = useDecisionPointMessages();
   const all = useMessages();
@@ -129,8 +132,9 @@ function Found({ answer }: { readonly answer: Decided }): JSX.Element {
 }
 
 /**
- * The answer, as long as somebody asks.
- * @param isOfLesson a lesson that sends the learner to ask has it beside its text, and no other panel
+ * Shows the progress and result of a decision point query.
+ * @param isOfLesson Whether this instance is in the lesson panel. During a lesson that uses the
+ * query, only that instance renders.
  */
 export function DecidedPanel({
   isOfLesson = false,
@@ -145,7 +149,7 @@ export function DecidedPanel({
   const answered = decided?.answer;
   const isAsked = decided !== undefined;
   useEffect(() => {
-    // It stands below the reasons, and what one waits for is to be seen.
+    // The panel is below the reasons, so scroll it into view.
     if (isAsked) ref.current?.scrollIntoView({ block: 'nearest' });
   }, [isAsked, answered]);
   const isHere = useAppState((state) => (state.lesson?.decided !== undefined) === isOfLesson);

@@ -1,6 +1,5 @@
 /**
- * What happened, in sentences, newest first. Reading further down holds the list still; newer events are counted until
- * then.
+ * The event feed, newest first. Scrolling down freezes the list and shows a count of newer events.
  */
 
 import { memo, useMemo, useRef, useState, type JSX } from 'react';
@@ -24,10 +23,10 @@ import {
 import { worthReading } from '#web/features/analysis/explain/worth-reading.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
-/** Sentences on the page at most. */
+/** Maximum number of events rendered. */
 const SHOWN_MAX = 200;
 
-/** How an event stands to what is selected. */
+/** An event's relation to the selection. */
 type Mark = 'selected' | 'cause' | 'effect' | undefined;
 
 interface SentenceProps {
@@ -156,7 +155,7 @@ function FilterRow({ filter, onFilter }: FilterRowProps): JSX.Element {
   );
 }
 
-/** How each event stands to what is pointed at or selected. */
+/** Returns a function that gives each event's relation to the hovered or selected item. */
 function useMarks(): (id: number) => Mark {
   const related = useAppState((state) => state.related);
   const selected = useAppState((state) =>

@@ -1,4 +1,7 @@
-/** A message on its way: all its fields in plain words, and what can be done to it. Each button is a line. */
+/**
+ * Shows an in-flight message's fields and the faults that can be injected. Each button runs a
+ * command.
+ */
 
 import type { JSX } from 'react';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';

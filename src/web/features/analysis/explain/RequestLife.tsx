@@ -1,6 +1,6 @@
 /**
- * The life of a chosen request: a waterfall, and the same as a table for those who cannot see it. The table's rows are
- * the keyboard's way in: the row that has the focus is marked in the drawing.
+ * Shows the selected request as a waterfall, plus an equivalent table for screen readers. The table
+ * rows provide keyboard access, and the focused row is highlighted in the drawing.
  */
 
 import { useMemo, useRef, useState, type JSX, type KeyboardEvent } from 'react';
@@ -118,9 +118,9 @@ function Waterfall({ life }: { readonly life: Life }): JSX.Element {
 }
 
 /**
- * The life as it was known at the latest: a stage that is chosen shows its instant, of which the answer tells no more
- * than what had happened by then.
- * @param life the answer at the instant that is shown
+ * Returns the most complete known life cycle of a request. Selecting a stage rewinds to its time,
+ * where the query would omit later stages.
+ * @param life The query result at the time shown.
  */
 function useWholeLife(id: number | undefined, life: Life | undefined): Life | undefined {
   const looking = useAppState((state) => state.frame?.looking ?? false);
@@ -135,8 +135,8 @@ function useWholeLife(id: number | undefined, life: Life | undefined): Life | un
 }
 
 /**
- * A button that opens the requests of the run, and the life of the one that is selected, also while one of its events
- * is.
+ * A collapsible list of the run's requests with the selected one's waterfall, which stays visible
+ * while one of its events is selected.
  */
 export function RequestLife(): JSX.Element {
   const words = useInspectMessages().life;

@@ -1,6 +1,6 @@
 /**
- * The answer to "why" for what is selected: the question, the reasons, and how it came to this. Choosing a reason goes
- * to its event.
+ * Explains the current selection with a question, its reasons and the causal chain. Clicking a
+ * reason jumps to its event.
  */
 
 import type { JSX } from 'react';
@@ -17,7 +17,7 @@ import { useExplainMessages } from '#web/features/analysis/explain/why-words.ts'
 import '#web/features/member/inspector.css';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
-/** What choosing a reason selects. */
+/** Returns the selection that a reason links to. */
 function selectionOf({ fact, event, at }: WhyReason): Selection | undefined {
   if (event === 0 || at === undefined) return undefined;
   return fact.type === 'message'
@@ -43,7 +43,7 @@ function Text({ reason }: { readonly reason: WhyReason }): JSX.Element {
   );
 }
 
-/** A reason with the instant of which it speaks, if that is not the one that is shown. */
+/** Renders a reason, with its timestamp if that differs from the time shown. */
 function Reason({ reason }: { readonly reason: WhyReason }): JSX.Element {
   const why = useExplainMessages();
   return (
@@ -56,7 +56,7 @@ function Reason({ reason }: { readonly reason: WhyReason }): JSX.Element {
   );
 }
 
-/** What it says; one that is about an event is a button that goes there. */
+/** Renders a reason's text, as a button if it links to an event. */
 function ReasonText({ reason }: { readonly reason: WhyReason }): JSX.Element {
   const { select, seek } = useActions();
   const why = useExplainMessages();

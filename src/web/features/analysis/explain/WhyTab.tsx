@@ -1,4 +1,4 @@
-/** Why what is selected is as it is, and below it what happened. */
+/** The Why tab: an explanation of the selection, followed by the event feed. */
 
 import type { JSX } from 'react';
 import { DecidedPanel } from '#web/features/analysis/explain/Decided.tsx';

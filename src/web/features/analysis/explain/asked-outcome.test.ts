@@ -12,8 +12,8 @@ const TERM: TimelineItem = {
   leaderTo: undefined,
 };
 
-describe('what one can ask about when it was decided', () => {
-  it('who leads a term, whichever way it is asked', () => {
+describe('outcomes for decision point queries', () => {
+  it("derives a term's leader from leader, member and term questions", () => {
     const led = { type: 'leader', member: 'etcd-2', term: 3 };
     const member = {
       type: 'member',
@@ -35,7 +35,7 @@ describe('what one can ask about when it was decided', () => {
     ).toBeUndefined();
   });
 
-  it('an entry whose fate is known', () => {
+  it('accepts an entry only if it was committed or lost', () => {
     const selected = { type: 'entry', member: 'etcd-1', index: 9, term: 2 } as const;
     const ofState = (state: 'committed' | 'uncommitted' | 'gone') =>
       askedOutcome(
@@ -48,7 +48,7 @@ describe('what one can ask about when it was decided', () => {
     expect(ofState('uncommitted')).toBeUndefined();
   });
 
-  it('a request that came to nothing', () => {
+  it('accepts a request only if it failed or was abandoned', () => {
     const ofState = (state: 'failed' | 'given-up' | 'done') =>
       askedOutcome(
         { question: { type: 'request', label: 'put a', member: undefined, state } },
@@ -60,7 +60,7 @@ describe('what one can ask about when it was decided', () => {
     expect(ofState('done')).toBeUndefined();
   });
 
-  it('came about with the newest thing that the answer speaks of', () => {
+  it('dates the outcome by the latest event in the explanation', () => {
     const reason = (at: number | undefined) =>
       ({ fact: { type: 'streams' }, event: 0, at, of: undefined }) as const;
     const question = { type: 'booting' } as const;

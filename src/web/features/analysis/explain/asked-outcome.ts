@@ -1,7 +1,4 @@
-/**
- * The outcome that a "why" is about, if it is one of which one can ask when it was decided; and when it came to that,
- * about.
- */
+/** Returns the outcome that an explanation refers to, if it supports a decision point query. */
 
 import type { AskedOutcome } from '#protocol/explain/decided.ts';
 import type { TimelineItem } from '#protocol/feed.ts';
@@ -50,7 +47,7 @@ export function askedOutcome(
   }
 }
 
-/** Virtual µs of the newest thing that the answer speaks of, `now` if it speaks of none. */
+/** Returns the virtual time of the latest event in an explanation, or `now` if there is none. */
 export const outcomeAt = ({ reasons, chain }: WhyAnswer, now: number): number => {
   const times = [...reasons, ...chain].flatMap(({ at }) => at ?? []);
   return times.length === 0 ? now : Math.max(...times);

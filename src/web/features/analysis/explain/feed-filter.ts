@@ -1,4 +1,4 @@
-/** Which events of the feed are wanted: by member, by what they are about, by words in their sentence. */
+/** Filters the event feed by member, category and text. */
 
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
@@ -6,7 +6,7 @@ import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 export type FeedGroup = 'election' | 'log' | 'request' | 'fault';
 export const FEED_GROUPS: readonly FeedGroup[] = ['election', 'log', 'request', 'fault'];
 
-/** What stands under none of these was done to the cluster. */
+/** Event types not listed here count as faults. */
 const GROUP: Readonly<Partial<Record<FeedEvent['type'], FeedGroup>>> = {
   'election-timeout': 'election',
   'became-follower': 'election',
@@ -37,10 +37,10 @@ const GROUP: Readonly<Partial<Record<FeedEvent['type'], FeedGroup>>> = {
 };
 
 export interface FeedFilter {
-  /** Undefined: all. */
+  /** Undefined matches all members. */
   readonly member: string | undefined;
   readonly group: FeedGroup | undefined;
-  /** Words that the sentence must have; case does not matter. */
+  /** Words that the event's text must contain, ignoring case. */
   readonly text: string;
 }
 
@@ -49,7 +49,7 @@ export const NO_FILTER: FeedFilter = { member: undefined, group: undefined, text
 export const isFiltering = ({ member, group, text }: FeedFilter): boolean =>
   member !== undefined || group !== undefined || text.trim() !== '';
 
-/** The events that a filter lets through, in their order. */
+/** Returns the matching events in their original order. */
 export function filterFeed(
   feed: readonly FeedItem[],
   { member, group, text }: FeedFilter,

@@ -1,4 +1,4 @@
-/** The words of the why panel: loaded with it, not with the page. */
+/** Returns the Why tab's messages, which are loaded with the tab instead of the page. */
 
 import { chineseWhy } from '#web/i18n/zh-CN/cluster/why.ts';
 import { englishWhy, type ExplainMessages } from '#web/i18n/en/cluster/why.ts';

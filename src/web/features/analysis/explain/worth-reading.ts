@@ -1,8 +1,8 @@
-/** Which events a reader wants who did not ask for all of them. */
+/** The default event filter, which hides routine events. */
 
 import type { FeedItem } from '#protocol/feed.ts';
 
-/** Entries of the cluster's own housekeeping. */
+/** Matches the cluster's internal housekeeping entries. */
 const OWN_ENTRY = /^(empty|publish|cluster-version|conf-change\b)/;
 
 function isQuiet(item: FeedItem): boolean {
@@ -15,14 +15,15 @@ function isQuiet(item: FeedItem): boolean {
     case 'applied':
       return OWN_ENTRY.test(fact.label);
     case 'message-lost':
-      // What a cut or a dead receiver costs is seen on the stage; a lottery or a hand is worth a sentence.
+      // Losses from a cut link or dead receiver are visible in the cluster view. Random and manual
+      // drops are worth listing.
       return fact.reason === 'dead' || fact.reason === 'cut' || /heartbeat/i.test(fact.kind);
     default:
       return false;
   }
 }
 
-/** A member that asks for pre-votes in vain does so again and again: the first time is worth a sentence. */
+/** A member that cannot win a pre-vote retries repeatedly, so only the first attempt is listed. */
 function isRepeated(item: FeedItem, before: FeedItem | undefined): boolean {
   return (
     before?.fact.type === 'became-pre-candidate' &&
@@ -30,7 +31,7 @@ function isRepeated(item: FeedItem, before: FeedItem | undefined): boolean {
   );
 }
 
-/** The events worth reading, in their order. */
+/** Returns the notable events in their original order. */
 export function worthReading(feed: readonly FeedItem[]): readonly FeedItem[] {
   const lastOf = new Map<string, FeedItem>();
   return feed.filter((item) => {

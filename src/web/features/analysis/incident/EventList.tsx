@@ -1,4 +1,4 @@
-/** What happened in sentences, each with the lines of the logs that say so. */
+/** Lists an incident's events, each with the log lines that support it. */
 
 import { useEffect, useRef, type JSX } from 'react';
 import type { Incident, IncidentEvent } from '#analysis/incident/incident.ts';
@@ -11,7 +11,7 @@ interface EventListProps {
   readonly incident: Incident;
   readonly quotes: Quotes;
   readonly words: typeof englishIncident;
-  /** Its lines are open. */
+  /** Index of the expanded event. */
   readonly chosen: number | undefined;
   readonly onChoose: (event: number | undefined) => void;
 }
@@ -25,11 +25,11 @@ interface EntryProps extends Omit<EventListProps, 'chosen' | 'onChoose'> {
 function Entry({ event, incident, quotes, words, isOpen, onToggle }: EntryProps): JSX.Element {
   const ref = useRef<HTMLDetailsElement>(null);
   useEffect(() => {
-    // It may have been chosen in the drawing.
+    // It may have been selected in the drawing.
     if (isOpen) ref.current?.scrollIntoView({ block: 'nearest' });
   }, [isOpen]);
   const { at, from, isSuggested, lines } = event;
-  // A day in front where the logs have several.
+  // Include the date if the logs span several days.
   const time = timeText(at).slice(
     timeText(incident.from).slice(0, 10) === timeText(incident.to).slice(0, 10) ? 11 : 5,
     23,

@@ -1,4 +1,4 @@
-/** Why the leaders changed, with advice, and what remains in doubt. */
+/** Explains the leader changes, with advice and remaining uncertainties. */
 
 import { useState, type JSX } from 'react';
 import type { Incident, IncidentEvent } from '#analysis/incident/incident.ts';
@@ -10,7 +10,7 @@ import type { englishIncident } from '#analysis/incident/messages/en.ts';
 import { QuotedLines } from '#web/features/analysis/incident/QuotedLines.tsx';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
-/** A sentence in which what stands between backquotes is to be typed or looked up as it is. */
+/** Renders a sentence, formatting text in backticks as code. */
 function Sentence({ text }: { readonly text: string }): JSX.Element {
   return (
     <>

@@ -1,4 +1,4 @@
-/** Logs of real members that somebody brought: what happened, beside the cluster that runs. */
+/** Shows an incident reconstructed from real members' logs, alongside the running cluster. */
 
 import { useMemo, useRef, useState, type JSX } from 'react';
 import type { Incident } from '#analysis/incident/incident.ts';
@@ -21,7 +21,10 @@ import '#web/features/analysis/incident/incident.css';
 
 type Words = typeof englishIncident;
 
-/** The first scenario that can be played is opened: another member may be faster by chance. */
+/**
+ * Yields a scenario per seed, because a different member may win an election by chance. The first
+ * one that reproduces the incident is opened.
+ */
 function* scenariosOf(incident: Incident, words: Words): Generator<string> {
   for (let seed = 1; seed <= SEEDS; seed++) {
     const written = writeScenario(incident, seed, words.notes);

@@ -1,4 +1,4 @@
-/** Lines of the logs as they stand there, each with its file and number. */
+/** Shows log lines verbatim, with their file names and line numbers. */
 
 import type { JSX } from 'react';
 import type { Incident } from '#analysis/incident/incident.ts';

@@ -1,4 +1,7 @@
-/** "Can this happen?": one draws a state of a cluster and asks. */
+/**
+ * The "Can this happen?" dialog, where the user sketches a cluster state and checks whether it is
+ * reachable.
+ */
 
 import { useState, type JSX } from 'react';
 import { HOLE, type StateSketch } from '#analysis/reachability/state-sketch.ts';
@@ -24,7 +27,7 @@ interface ToolsProps {
   readonly words: typeof englishPossible;
 }
 
-/** What can be done to the chosen entry, for who has no keyboard. */
+/** Buttons that edit the selected entry, for users without a keyboard. */
 function EntryTools({ drawing, chosen, words }: ToolsProps): JSX.Element {
   const { draw } = useActions();
   const member = drawing[chosen?.member ?? 0];

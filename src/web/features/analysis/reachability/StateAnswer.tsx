@@ -1,6 +1,6 @@
 /**
- * The answer to "Can this happen?": the run that leads there, or the rule that forbids it and the smallest part that is
- * already impossible.
+ * The result of "Can this happen?": either a run that reaches the state, or the violated rule and
+ * the smallest unreachable part of the sketch.
  */
 
 import { useEffect, useRef, useState, type JSX } from 'react';
@@ -48,7 +48,7 @@ function Way({ answer, words }: { readonly answer: Possible; readonly words: Wor
   const play = async (): Promise<void> => {
     setSaid(words.playing);
     const failure = await playFirst('possible.play', [answer.lines.join('\n')], true);
-    // What was drawn are logs.
+    // The sketch describes logs, so open the log panel.
     if (failure === undefined) prefer({ log: true });
     setSaid(failure === undefined ? '' : `${words.notPlayed} ${failure}`);
   };
@@ -131,7 +131,7 @@ export function StateAnswer({
 }): JSX.Element {
   const ref = useRef<HTMLElement>(null);
   useEffect(() => {
-    // On a phone it stands below what is seen.
+    // On a phone, the result is below the fold.
     ref.current?.scrollIntoView({ block: 'nearest' });
   }, [answer]);
   return (

@@ -1,4 +1,4 @@
-/** A drawn state as rows of entries; by keyboard, by mouse and by finger. */
+/** Shows a state sketch as rows of entries, editable by keyboard, mouse and touch. */
 
 import type { JSX, KeyboardEvent } from 'react';
 import {
@@ -26,7 +26,7 @@ import {
 interface GridProps {
   readonly drawing: StateSketch;
   readonly words: typeof englishPossible;
-  /** What breaks a rule, by the name of its member; entry 0 is that it leads. */
+  /** Cells that violate a rule, by member name. Entry 0 refers to the member's leadership. */
   readonly broken: readonly { readonly name: string; readonly entry: number }[];
   readonly chosen: Cell | undefined;
   readonly onChoose: (cell: Cell) => void;
@@ -36,7 +36,7 @@ interface GridProps {
 const cellOf = (grid: Element | null, { member, entry }: Cell): HTMLElement | null =>
   grid?.querySelector<HTMLElement>(`[data-cell="${member} ${entry}"]`) ?? null;
 
-/** What a key does to an entry; undefined: nothing. */
+/** Applies a key press to an entry. Returns undefined for unhandled keys. */
 function keyed(key: string, drawing: StateSketch, cell: Cell): StateSketch | undefined {
   const term = drawing[cell.member]?.log?.[cell.entry] ?? 0;
   if (/^\d$/.test(key)) return withTerm(drawing, cell, key === '0' ? 10 : Number(key));
@@ -98,7 +98,7 @@ function Role({
   );
 }
 
-/** The entries of a member, to look at or to change. */
+/** Renders a member's entries, which are editable if `onChoose` is set. */
 export function Entries({
   member,
   at,

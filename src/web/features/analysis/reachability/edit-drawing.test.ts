@@ -20,8 +20,8 @@ import {
 const lines = (drawing: StateSketch): readonly string[] => drawing.map(memberLine);
 const START = drawn('S1 leader 3: 1 2* 3\nS3: 1');
 
-describe('a drawn state', () => {
-  it('is changed entry by entry', () => {
+describe('editing a state sketch', () => {
+  it('edits individual entries', () => {
     const cell = { member: 0, entry: 1 };
     expect(lines(withTerm(START, cell, 4))[0]).toBe('S1 leader 3: 1 4* 3');
     expect(lines(withTerm(START, cell, 0))[0]).toBe('S1 leader 3: 1* _ 3');
@@ -32,7 +32,7 @@ describe('a drawn state', () => {
     expect(lines(withEntry(START, 1))[1]).toBe('S3: 1 1');
   });
 
-  it('is changed member by member', () => {
+  it('edits individual members', () => {
     expect(lines(withRole(START, 0, 'any'))[0]).toBe('S1: 1 2* 3');
     expect(lines(withRole(START, 0, 'unknown'))[0]).toBe('S1: ?');
     expect(lines(withRole(withRole(START, 0, 'unknown'), 0, 5))[0]).toBe('S1 leader 5:');
@@ -46,7 +46,7 @@ describe('a drawn state', () => {
     expect(withoutMember(withoutMember(START, 0), 0)).toHaveLength(1);
   });
 
-  it('is one that can be asked about, whatever was done to it', () => {
+  it('stays valid after any sequence of edits', () => {
     const change = fc.tuple(fc.nat(8), fc.nat(8), fc.nat(19), fc.nat(25));
     fc.assert(
       fc.property(fc.array(change, { maxLength: 60 }), (changes) => {

@@ -1,4 +1,4 @@
-/** Changes of a drawn state, each of which gives another one. */
+/** Immutable edits to a state sketch. */
 
 import {
   ENTRIES_MAX,
@@ -10,7 +10,7 @@ import {
   type DrawnMember,
 } from '#analysis/reachability/state-sketch.ts';
 
-/** An entry of a member, both counted from 0. */
+/** A member index and an entry index, both 0-based. */
 export interface Cell {
   readonly member: number;
   readonly entry: number;
@@ -24,7 +24,7 @@ function change(
   return drawing.map((one, at) => (at === member ? { ...one, ...by(one, one.log ?? []) } : one));
 }
 
-/** The log ends before a hole that nothing follows; the hole itself is never committed. */
+/** Removes trailing holes and ensures that the commit index does not point at a hole. */
 function tidy(log: readonly number[], committed: number): Partial<DrawnMember> {
   const end = log.findLastIndex((term) => term !== HOLE) + 1;
   const rest = log.slice(0, end);
@@ -33,7 +33,7 @@ function tidy(log: readonly number[], committed: number): Partial<DrawnMember> {
   return { log: rest, committed: most };
 }
 
-/** @param term {@link HOLE}: the entry is missing */
+/** @param term Pass {@link HOLE} to mark the entry as missing. */
 export const withTerm = (
   drawing: StateSketch,
   { member, entry }: Cell,
@@ -48,19 +48,24 @@ export const withoutEntry = (drawing: StateSketch, { member, entry }: Cell): Sta
     tidy(log.toSpliced(entry, 1), entry < committed ? committed - 1 : committed),
   );
 
-/** Committed up to an entry; or up to the one before it, if it was so already. */
+/**
+ * Commits up to an entry, or up to the previous one if the entry was already the last committed.
+ */
 export const withCommitted = (drawing: StateSketch, { member, entry }: Cell): StateSketch =>
   change(drawing, member, ({ committed }, log) =>
     tidy(log, committed === entry + 1 ? entry : entry + 1),
   );
 
-/** One more entry, of the same term as the last. */
+/** Appends an entry with the same term as the last. */
 export const withEntry = (drawing: StateSketch, member: number): StateSketch =>
   change(drawing, member, ({ leads }, log) =>
     log.length < ENTRIES_MAX ? { log: [...log, log.at(-1) ?? leads ?? 1] } : {},
   );
 
-/** @param role a term that it leads, `any`: it may lead or not, `unknown`: its log may be any */
+/**
+ * @param role The term that the member leads, `any` if it may or may not be the leader, or
+ * `unknown` if its log is unconstrained.
+ */
 export const withRole = (
   drawing: StateSketch,
   member: number,
@@ -72,7 +77,7 @@ export const withRole = (
       : { leads: role === 'any' ? undefined : role, term: undefined, log },
   );
 
-/** It is in this term, whether it leads or not. */
+/** Sets the member's current term, whether or not it is the leader. */
 export const withOwnTerm = (drawing: StateSketch, member: number, term: number): StateSketch =>
   change(drawing, member, () => ({ leads: undefined, term }));
 
@@ -88,6 +93,6 @@ export function withMember(drawing: StateSketch): StateSketch {
     : drawing;
 }
 
-/** The last one stays. */
+/** Removes a member, unless it is the only one. */
 export const withoutMember = (drawing: StateSketch, member: number): StateSketch =>
   drawing.length > 1 ? drawing.toSpliced(member, 1) : drawing;

@@ -1,6 +1,6 @@
 /**
- * What every run must keep, how each promise stands, and the moment at which one broke. Below it what clients asked, as
- * overlapping operations.
+ * The Safety tab: each safety property, its status and the time of any violation, plus the history
+ * of client operations.
  */
 
 import { useMemo, type JSX } from 'react';
@@ -19,7 +19,7 @@ import { TableHead } from '#web/shared/components/TableHead.tsx';
 
 const GROUPS: readonly SafetyGroup[] = ['raft', 'clients', 'watch', 'stores'];
 const MARKS = { holds: '✓', violated: '✕', unchecked: '·' } as const;
-/** How far back the request history reaches, virtual µs. */
+/** How far back the operation history goes, in virtual microseconds. */
 const REACH = 60_000_000;
 
 function Property({ view }: { readonly view: SafetyView }): JSX.Element {
@@ -28,7 +28,7 @@ function Property({ view }: { readonly view: SafetyView }): JSX.Element {
   const { seek } = useActions();
   const { name, meaning, source } = words.property(view.property);
   const { violation } = view;
-  // Comparing whole stores is too expensive for the page.
+  // Comparing entire stores is too expensive in the browser.
   const state =
     view.group === 'stores' && view.state === 'unchecked'
       ? words.commandLineOnly

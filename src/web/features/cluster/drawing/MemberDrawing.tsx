@@ -1,4 +1,6 @@
-/** A member: its term inside, its role around it, what became of it across it. */
+/**
+ * Draws a member as a disc with its term inside, a ring for its role, and an overlay for its state.
+ */
 
 import { arc } from 'd3';
 import type { JSX } from 'react';
@@ -7,10 +9,13 @@ import { round } from '#web/shared/drawing/point.ts';
 import type { MemberShape } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 
-/** From the disc's edge to the middle of the role's ring. */
+/** Distance from the disc's edge to the middle of the role ring. */
 const RING = 7;
 
-/** SVG path of the election timer's arc: what is left of it, clockwise from the top. `left` from 0 to 1. */
+/**
+ * Returns the SVG path of the election timer arc, clockwise from the top. `left` is the remaining
+ * fraction.
+ */
 export function timerArc(radius: number, left: number): string {
   const path = arc()({
     innerRadius: radius + RING - 1.5,
@@ -24,14 +29,17 @@ export function timerArc(radius: number, left: number): string {
   );
 }
 
-/** What is left of a member's election timer at `now`, from 0 to 1; undefined without a timer. */
+/**
+ * Returns the remaining fraction (0 to 1) of a member's election timer, or undefined if it has
+ * none.
+ */
 export function timerLeft(member: Pick<MemberView, 'timer'>, now: number): number | undefined {
   if (member.timer === undefined) return undefined;
   const whole = member.timer.firesAt - member.timer.startedAt;
   return whole <= 0 ? 0 : Math.min(1, Math.max(0, (member.timer.firesAt - now) / whole));
 }
 
-/** A crown above the origin; hollow when nobody follows any more. */
+/** Draws a crown above the origin. It is hollow for a leader without a quorum. */
 export function Crown({ hollow }: { readonly hollow: boolean }): JSX.Element {
   return (
     <path
@@ -93,7 +101,7 @@ function Votes({
   );
 }
 
-/** The disc with its term, without label. `termWord` stands under the number where there is room. */
+/** Draws the disc and term without the name. `termWord` appears under the number if it fits. */
 export function MemberDrawing({
   shape,
   termWord,

@@ -1,4 +1,4 @@
-/** A message: its type is told by shape first, by colour second. */
+/** Draws messages. Types are distinguished primarily by shape, then by color. */
 
 import type { JSX } from 'react';
 import { round } from '#web/shared/drawing/point.ts';
@@ -8,10 +8,10 @@ import type {
   MessageShape,
 } from '#web/features/cluster/drawing/message-place.ts';
 
-/** Boxes drawn beside an append at most; further entries are counted. */
+/** Maximum entry boxes beside an AppendEntries message. The rest are shown as a count. */
 const BOXES_MAX = 3;
 
-/** The bare shape around the origin, as in the legend. */
+/** Draws a message's shape around the origin, as in the legend. */
 export function MessageGlyph({ form }: { readonly form: MessageForm }): JSX.Element {
   switch (form) {
     case 'append':
@@ -80,10 +80,10 @@ function Boxes({ count }: { readonly count: number }): JSX.Element {
   );
 }
 
-/** How a message stands to what is pointed at. */
+/** A message's relation to the selected or hovered item. */
 export type Emphasis = 'selected' | 'cause' | 'effect' | 'none';
 
-/** Many messages as one shape with their number. */
+/** Draws many messages as one shape with a count. */
 export function BundleDrawing({
   bundle,
   label,
@@ -105,7 +105,7 @@ export function BundleDrawing({
   );
 }
 
-/** A message at its place. `label` names it for the pointer. */
+/** Draws a message at its position. `label` is its tooltip. */
 export function MessageDrawing({
   shape,
   label,

@@ -1,4 +1,7 @@
-/** Where clients stand: in a column beside the ring, in a row below it, or where a low and narrow stage has room. */
+/**
+ * Positions clients in a column beside the ring, in a row below it, or in free spots when the view
+ * is short and narrow.
+ */
 
 import type { ClientView, MemberView } from '#protocol/frame.ts';
 import { isUser } from '#web/i18n/user.ts';
@@ -21,28 +24,28 @@ import {
   type MemberShape,
 } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 
-/** A client at the edge of the stage. */
+/** A client at the edge of the cluster view. */
 export interface ClientShape {
   readonly client: ClientView;
   readonly place: Point;
   readonly label: LabelPlace;
-  /** Characters for which there is room beside it. */
+  /** Number of characters that fit in its activity label. */
   readonly characters: number;
-  /** The same for its name. */
+  /** Number of characters that fit in its name. */
   readonly nameCharacters: number;
-  /** The way to the member that it talks to. */
+  /** The line to the member that it is connected to. */
   readonly link: readonly [Point, Point] | undefined;
 }
 
-/** Clients drawn at most; more would not be told apart. */
+/** Maximum clients drawn. More would be hard to distinguish. */
 const CLIENTS_MAX = 5;
-/** So many stand in a row however long their names are: these are shortened then. */
+/** A row always fits this many clients, truncating their names if needed. */
 const ROW_MIN = 3;
-/** What a client in a row takes left of its mark, for the mark, and for each character of its name, px. */
+/** Pixel widths in a row of clients: the left margin, the mark and one character of the name. */
 const ROW = { left: 20, mark: 32, character: 8.5, bareCharacter: 10.5 } as const;
 const characterOf = (ring: RingLayout): number => (ring.bare ? ROW.bareCharacter : ROW.character);
 
-/** Room that a client with its words takes, px, around its mark. */
+/** Space that a client and its labels occupy around its mark, in pixels. */
 const CLIENT_BOX = { left: 14, top: 20, right: 110, bottom: 24 } as const;
 
 const clientBox = ({ x, y }: Point): Box => ({
@@ -52,22 +55,22 @@ const clientBox = ({ x, y }: Point): Box => ({
   bottom: y + CLIENT_BOX.bottom,
 });
 
-/** Characters of what a client does that are shown at most, and at least. */
+/** Maximum and minimum length of an activity label. */
 const CHARACTERS = { most: 24, least: 4 } as const;
-/** From a client's name to what it does, and the size of that type on a page, px. */
+/** The activity label's offset below the name, and its font size in page mode, in pixels. */
 const ACTIVITY_DROP = 17;
 const ACTIVITY_TYPE = 13;
 
-/** From a client's mark to its words beside it, px. */
+/** Distance from a client's mark to a label beside it, in pixels. */
 const BESIDE = 16;
-/** Half the height of its mark, px. */
+/** Half the height of a client's mark, in pixels. */
 const MARK = 10;
-/** From a client in a corner to one below it, px: enough for names. */
+/** Distance from a corner client to one below it, in pixels. Leaves room only for names. */
 const SECOND_ROW = 22;
 
 /**
- * Places at the edges of a narrow and low stage, one at least: first those with room for what a client does, then those
- * with room for its name.
+ * Returns at least one position along the edges of a short, narrow view. Those with room for an
+ * activity label come first, then those with room for a name.
  */
 function edgePlaces(
   ring: RingLayout,
@@ -108,7 +111,7 @@ function edgePlaces(
   return roomy.length + tight.length === 0 ? all.slice(0, 1) : [...roomy, ...tight];
 }
 
-/** Where `count` clients stand, in a row or a column. */
+/** Returns positions for `count` clients in a row or column. */
 function clientPlaces(ring: RingLayout, count: number): readonly Point[] {
   if (ring.compact)
     return Array.from({ length: count }, (_, at) => ({
@@ -132,17 +135,20 @@ function clientPlaces(ring: RingLayout, count: number): readonly Point[] {
   }));
 }
 
-/** The clients stand where there is room, not in a column of their own. */
+/** Returns whether clients go in free spots rather than their own column. */
 const hasCorners = (ring: RingLayout): boolean =>
   ring.flat && (ring.bare || ring.width < COMPACT_WIDTH);
 
-/** Beside its client on a narrow stage; else above or below it. */
+/** Places the label beside the client in a narrow view, and above or below it otherwise. */
 function clientLabel(place: Point, beside: boolean, above: boolean): LabelPlace {
   if (beside) return { x: place.x + BESIDE, y: place.y - 2, anchor: 'start' };
   return { x: round(place.x - 10), y: round(place.y + (above ? -34 : 27)), anchor: 'start' };
 }
 
-/** A client names a member by its name or by its client URL, with or without the scheme; localhost is 127.0.0.1. */
+/**
+ * Matches an endpoint to a member by name or client URL, ignoring the scheme and treating localhost
+ * as 127.0.0.1.
+ */
 function isEndpoint(member: MemberView, endpoint: string | undefined): boolean {
   const bare = (url: string): string =>
     url
@@ -156,7 +162,10 @@ function isEndpoint(member: MemberView, endpoint: string | undefined): boolean {
   );
 }
 
-/** As many characters as lie over no member, no name and no other client; none if that is too few. */
+/**
+ * Returns how many characters fit without overlapping a member, label or other client, or 0 if too
+ * few fit.
+ */
 function charactersOf(
   label: LabelPlace,
   ring: RingLayout,
@@ -191,7 +200,10 @@ function charactersOf(
   return characters < CHARACTERS.least ? 0 : characters;
 }
 
-/** As many as there is room for, in their order; those that do nothing give way first, the visitor before others. */
+/**
+ * Returns the clients that fit, in their original order. Idle clients are dropped first, starting
+ * with the user.
+ */
 function shownClients(
   ring: RingLayout,
   clients: readonly ClientView[],
@@ -210,7 +222,7 @@ function shownClients(
   return clients.filter((client) => shown.includes(client));
 }
 
-/** The clients that are drawn, each with its way to the member that it asks. */
+/** Lays out the visible clients and their lines to members. */
 export function clientShapes(
   ring: RingLayout,
   shapes: readonly MemberShape[],
@@ -226,7 +238,7 @@ export function clientShapes(
       client.activity === undefined
         ? undefined
         : shapes.find((shape) => isEndpoint(shape.member, client.endpoint));
-    // On the side where its link does not pass, unless the words of the client before it are there.
+    // Put the label on the side away from the link, unless the previous client's label is there.
     above &&= target !== undefined && target.place.y > place.y;
     const label = clientLabel(place, ring.compact || hasCorners(ring), above);
     const room = (places[at + 1]?.x ?? ring.width + CLIENT_BOX.left) - place.x - ROW.mark;

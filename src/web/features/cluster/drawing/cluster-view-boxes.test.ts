@@ -1,6 +1,6 @@
 /**
- * Nothing on the stage lies over something else: members, crowns, labels, clients and the words of cuts, on every size
- * of stage that the page has.
+ * Checks that members, crowns, labels, clients and partition labels never overlap, at every view
+ * size that the page uses.
  */
 import { describe, expect, it } from 'vitest';
 import type { Frame } from '#protocol/frame.ts';
@@ -30,13 +30,16 @@ interface Named {
   readonly box: Box;
 }
 
-/** To the outer edge of the ring around a disc, px. */
+/** Distance from a disc to the outer edge of its ring, in pixels. */
 const RING = 9;
 
-/** The row of tools at the top of a narrow stage, as the style sheet has it. */
+/** The toolbar at the top of a narrow view. Must match the stylesheet. */
 const PHONE_TOOLS = { left: 8, bottom: 52 } as const;
 
-/** Every member may lead, so each has its crown; each has the lines that a lonely leader has. */
+/**
+ * Returns worst-case boxes: every member gets a crown and the status lines of a leader without a
+ * quorum.
+ */
 function boxesOf(
   scene: ClusterViewScene,
   bare: boolean,
@@ -115,7 +118,7 @@ function clashes(
   return [...ofText, ...onDiscs, ...underTools, ...outside];
 }
 
-/** What a client does may be longer than there is room for. */
+/** An activity label too long to fit. */
 const LONG = 'watch --prefix --prev-kv /registry/pods';
 
 function sceneOf(
@@ -141,8 +144,8 @@ function sceneOf(
 }
 
 /**
- * What the page gives the stage: alone and with panels on screens of 1440, 1024 and 390 px, and on a phone's side; a
- * projector of 1440 and 1024 px, before it is enlarged.
+ * View sizes with and without panels on 1440, 1024 and 390 px screens and on a phone in landscape.
+ * `ROOMS` has the sizes on 1440 and 1024 px projectors, before scaling.
  */
 const PAGES = [
   [1392, 620],
@@ -178,34 +181,31 @@ describe.each([
     [1, 2, 3, 4, 5, 6, 7, 9].flatMap((count) =>
       PAGES.map(([width, height]) => [count, width, height] as const),
     ),
-  )('of %i members do not overlap on a stage of %i × %i', (count, width, height) => {
+  )('do not overlap with %i members at %i × %i', (count, width, height) => {
     expect(clashes(sceneOf(count, width, height), false, lines).join('\n')).toBe('');
   });
 
-  it.each([1, 2, 3])(
-    'of %i members do not overlap on the lowest stages: a phone on its side, a phone with branches',
-    (count) => {
-      expect(clashes(sceneOf(count, 624, 208), false, lines).join('\n')).toBe('');
-      for (const width of [358, 298])
-        expect(
-          clashes(sceneOf(count, width, leastClusterViewHeight(count, width)), false, lines).join(
-            '\n',
-          ),
-        ).toBe('');
-    },
-  );
+  it.each([1, 2, 3])('do not overlap with %i members in the shortest phone layouts', (count) => {
+    expect(clashes(sceneOf(count, 624, 208), false, lines).join('\n')).toBe('');
+    for (const width of [358, 298])
+      expect(
+        clashes(sceneOf(count, width, leastClusterViewHeight(count, width)), false, lines).join(
+          '\n',
+        ),
+      ).toBe('');
+  });
 
   it.each(
     [1, 3, 5, 7].flatMap((count) =>
       ROOMS.map(([width, height]) => [count, width, height] as const),
     ),
-  )('of %i members do not overlap for a room, on %i × %i', (count, width, height) => {
+  )('do not overlap with %i members in presentation mode at %i × %i', (count, width, height) => {
     expect(clashes(sceneOf(count, width, height, { bare: true }), true, lines).join('\n')).toBe('');
   });
 
-  // A lesson, a panel and the log each take a part of a projector: the stage may have any shape.
+  // Lessons, panels and the log each take part of the screen, so the view can have any shape.
   it.each([1, 2, 3, 4, 5, 7])(
-    'of %i members do not overlap for a room, whatever place the stage is scaled to',
+    'do not overlap with %i members in presentation mode at any size',
     (count) => {
       const found = new Set<string>();
       for (let width = 500; width <= 1900; width += 70)
@@ -220,14 +220,14 @@ describe.each([
   );
 });
 
-it('beside a lesson a room finds the name of each member below it, and not inside the ring', () => {
+it('places names below members when presenting beside a lesson', () => {
   expect.hasAssertions();
   const { members } = sceneOf(5, 327, 317, { bare: true });
   for (const { label, place } of members.slice(1))
     expect([label.x, label.y > place.y]).toEqual([place.x, true]);
 });
 
-it('clients are drawn with what they do where there is room, and the idle visitor gives way where there is none', () => {
+it('shows client activity when it fits and drops the idle user when space is short', () => {
   for (const [width, height] of [
     [1392, 620],
     [358, 458],
@@ -236,7 +236,7 @@ it('clients are drawn with what they do where there is room, and the idle visito
       true,
       true,
     ]);
-  // A lesson on a phone speaks of its own clients.
+  // A lesson on a phone refers to its own clients.
   const clients = ['you', 'quick', 'certain'].map((name) => ({
     name,
     frozen: false,
@@ -252,7 +252,7 @@ it('clients are drawn with what they do where there is room, and the idle visito
   expect(low.clients.map(({ client }) => client.name)).toEqual(['quick', 'certain']);
 });
 
-it('the faults of a member end before the edge of the stage', () => {
+it("truncates a member's fault label at the edge of the view", () => {
   const faults = 'disk 300 ms · torn write';
   expect(keptOnClusterView(faults, { x: 320, y: 0, anchor: 'start' }, 15, 420)).toBe('disk 300 …');
   expect(keptOnClusterView(faults, { x: 60, y: 0, anchor: 'middle' }, 12, 420)).toBe(
@@ -261,7 +261,7 @@ it('the faults of a member end before the edge of the stage', () => {
   expect(keptOnClusterView(faults, { x: 320, y: 0, anchor: 'end' }, 15, 420)).toBe(faults);
 });
 
-it('a stage is scaled as little as its place demands', () => {
+it('picks the largest scale that fits the available space', () => {
   expect(fittingScale(3, 1230, 440, 2, { bare: true })).toBe(2);
   expect(fittingScale(3, 1230, 360, 2, { bare: true })).toBe(1.85);
   expect(fittingScale(5, 654, 640, 2, { bare: true })).toBe(2);
@@ -269,7 +269,7 @@ it('a stage is scaled as little as its place demands', () => {
   expect(fittingScale(5, 620, 200, 1)).toBe(0.75);
 });
 
-describe('the word of a cut', () => {
+describe('partition label', () => {
   it.each(
     [3, 5, 7].flatMap((count) =>
       [1, 2].flatMap((alone) =>
@@ -277,7 +277,7 @@ describe('the word of a cut', () => {
       ),
     ),
   )(
-    'with %i members, the first %i cut off, lies over nothing on %i × %i',
+    'overlaps nothing with %i members and the first %i cut off at %i × %i',
     (count, alone, width, height) => {
       const bare = ROOMS.some(([w]) => w === width);
       const found = clashes(sceneOf(count, width, height, { bare, alone, busy: false }), bare, [
@@ -288,7 +288,10 @@ describe('the word of a cut', () => {
   );
 });
 
-/** Every cut of neighbours from the rest, the smaller side named: whose disc or name its line touches. */
+/**
+ * Tries every partition that cuts off a run of neighbors, and reports the discs and names that its
+ * line touches.
+ */
 function touchedByCuts(count: number, width: number, height: number): readonly string[] {
   const members = Array.from({ length: count }, (_, at) => sampleMember(at + 1));
   const names = members.map(({ name }) => name);
@@ -311,9 +314,10 @@ function touchedByCuts(count: number, width: number, height: number): readonly s
   });
 }
 
-describe('the line of a cut', () => {
+describe('partition line', () => {
   it.each([
-    // Nine find room only on the whole page; where there is less, a line touches as little as it can.
+    // Nine members fit only on the full page. In less space, the line touches as little as
+    // possible.
     ...[2, 3, 4, 5, 6, 7, 8, 9].map((count) => [count, 1392, 620] as const),
     ...[2, 3, 4, 5, 6, 7, 8].flatMap((count) => [
       [count, 1392, 396] as const,
@@ -326,14 +330,11 @@ describe('the line of a cut', () => {
       [count, 358, 458] as const,
       [count, 338, 396] as const,
     ]),
-  ])(
-    'of neighbours among %i members passes over no disc and through no name on %i × %i',
-    (count, width, height) => {
-      expect(touchedByCuts(count, width, height).join('\n')).toBe('');
-    },
-  );
+  ])('avoids all discs and names with %i members at %i × %i', (count, width, height) => {
+    expect(touchedByCuts(count, width, height).join('\n')).toBe('');
+  });
 
-  it('keeps those apart that are cut off, however many they are', () => {
+  it('is a single line for any number of adjacent members', () => {
     for (const count of [3, 5, 7, 9]) {
       const { cuts } = sceneOf(count, 1392, 620, {
         alone: 1 + Math.floor((count - 1) / 2),
@@ -344,7 +345,7 @@ describe('the line of a cut', () => {
   });
 });
 
-it('a crown that would lie over a neighbour moves outwards', () => {
+it('moves a crown outward if it would overlap a neighbor', () => {
   const { members } = sceneOf(7, 487, 225, { bare: true });
   expect(members.some(({ crown }) => crown.x !== 0)).toBe(true);
 });
@@ -352,35 +353,32 @@ it('a crown that would lie over a neighbour moves outwards', () => {
 it.each([
   [366, 420],
   [1390, 610],
-])(
-  'programs with long names are all drawn on a stage of %i × %i, clear of each other',
-  (width, height) => {
-    const idle = ['you', 'curl-1', 'curl-2', 'node-1'].map((name) => ({
-      name,
-      frozen: false,
-      activity: undefined,
-      endpoint: undefined,
-    }));
-    const busy = ['grpc-go-1', 'python-requests-1', 'grpc-go-2'].map((name, at) => ({
-      name,
-      frozen: false,
-      activity: ':51234 grpc-go/1.33.3',
-      endpoint: `etcd-${at + 1}`,
-    }));
-    const { clients } = clusterViewScene(
-      { members: sampleMembers(3), clients: [...idle, ...busy], links: [], partition: [] },
-      width,
-      height,
-    );
-    expect(clients.map(({ client }) => client).slice(-3)).toEqual(busy);
-    const boxes = clients.map(({ client, place, label, characters, nameCharacters }) => [
-      discBox(place, 10),
-      textBox(label, client.name.slice(0, nameCharacters), CLUSTER_VIEW_TYPE.page.line),
-      textBox({ ...label, y: label.y + 17 }, client.activity?.slice(0, characters) ?? '', 13),
-    ]);
-    expect(boxes.flat().filter(({ left, right }) => left < 0 || right > width)).toEqual([]);
-    for (const [at, own] of boxes.entries())
-      for (const other of boxes.slice(at + 1).flat())
-        expect(own.filter((box) => overlap(box, other))).toEqual([]);
-  },
-);
+])('draws all busy clients with long names without overlap at %i × %i', (width, height) => {
+  const idle = ['you', 'curl-1', 'curl-2', 'node-1'].map((name) => ({
+    name,
+    frozen: false,
+    activity: undefined,
+    endpoint: undefined,
+  }));
+  const busy = ['grpc-go-1', 'python-requests-1', 'grpc-go-2'].map((name, at) => ({
+    name,
+    frozen: false,
+    activity: ':51234 grpc-go/1.33.3',
+    endpoint: `etcd-${at + 1}`,
+  }));
+  const { clients } = clusterViewScene(
+    { members: sampleMembers(3), clients: [...idle, ...busy], links: [], partition: [] },
+    width,
+    height,
+  );
+  expect(clients.map(({ client }) => client).slice(-3)).toEqual(busy);
+  const boxes = clients.map(({ client, place, label, characters, nameCharacters }) => [
+    discBox(place, 10),
+    textBox(label, client.name.slice(0, nameCharacters), CLUSTER_VIEW_TYPE.page.line),
+    textBox({ ...label, y: label.y + 17 }, client.activity?.slice(0, characters) ?? '', 13),
+  ]);
+  expect(boxes.flat().filter(({ left, right }) => left < 0 || right > width)).toEqual([]);
+  for (const [at, own] of boxes.entries())
+    for (const other of boxes.slice(at + 1).flat())
+      expect(own.filter((box) => overlap(box, other))).toEqual([]);
+});

@@ -1,12 +1,12 @@
 /**
- * What lies on the stage as boxes: members, crowns and labels, so that they can be kept apart. The width of text is
- * estimated; a drawing is geometry, and nobody measures type here.
+ * Bounding boxes for members, crowns and labels, used to avoid overlaps. Text widths are estimated,
+ * since layout is pure geometry and does not measure fonts.
  */
 
 import type { Point } from '#web/shared/drawing/point.ts';
 import type { LabelPlace } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 
-/** A rectangle, px. */
+/** A rectangle, in pixels. */
 export interface Box {
   readonly left: number;
   readonly top: number;
@@ -15,24 +15,25 @@ export interface Box {
 }
 
 /**
- * Type of the stage, px: on a page, and as a room is shown it (before it is enlarged). The style sheets say the same.
+ * Font sizes in pixels for page mode and presentation mode (before scaling). Must match the
+ * stylesheets.
  */
 export const CLUSTER_VIEW_TYPE = {
   page: { name: 16, line: 14, fault: 12 },
   bare: { name: 20, line: 15, fault: 15 },
 } as const;
-/** From one line of a label to the next, px. */
+/** Line height of labels, in pixels. */
 export const LABEL_LINE = 18;
 
-/** Half the width and the height of a crown above its foot, px. */
+/** A crown's half-width and height, in pixels. */
 export const CROWN = { half: 11, height: 16 } as const;
 
 const WIDE = /[\u2e80-\uffef]/u;
 
-/** A Latin character's width, of the size of its type. */
+/** Width of a Latin character relative to the font size. */
 const LETTER = { sans: 0.58, mono: 0.6 } as const;
 
-/** About how wide a text is at a size of type, px. */
+/** Estimates the width of a text in pixels. */
 export function textWidth(text: string, size: number, font: keyof typeof LETTER = 'sans'): number {
   return [...text].reduce(
     (sum, character) => sum + (WIDE.test(character) ? 1 : LETTER[font]) * size,
@@ -40,14 +41,14 @@ export function textWidth(text: string, size: number, font: keyof typeof LETTER 
   );
 }
 
-/** A line of text whose baseline is `at`. */
+/** Returns the box of a line of text with its baseline at `at`. */
 export function textBox(at: LabelPlace, text: string, size: number): Box {
   const width = textWidth(text, size);
   const left = at.anchor === 'start' ? at.x : at.anchor === 'end' ? at.x - width : at.x - width / 2;
   return { left, top: at.y - 0.8 * size, right: left + width, bottom: at.y + 0.22 * size };
 }
 
-/** A monospaced line at `at`, shortened where it would leave a stage of that width. */
+/** Truncates a monospaced line so that it stays inside a view of the given width. */
 export function keptOnClusterView(
   text: string,
   at: LabelPlace,
@@ -67,7 +68,7 @@ export function keptOnClusterView(
   return `${kept.join('')}…`;
 }
 
-/** The square around a disc and the ring of its role. */
+/** Returns the square around a disc and its role ring. */
 export function discBox(place: Point, radius: number): Box {
   return {
     left: place.x - radius,
@@ -77,7 +78,7 @@ export function discBox(place: Point, radius: number): Box {
   };
 }
 
-/** A crown whose foot is `foot`. */
+/** Returns the box of a crown with its base at `foot`. */
 export function crownBox(foot: Point): Box {
   return {
     left: foot.x - CROWN.half,
@@ -90,7 +91,7 @@ export function crownBox(foot: Point): Box {
 export const overlap = (a: Box, b: Box): boolean =>
   a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 
-/** A box touches a disc, as a circle. */
+/** Returns whether a box intersects a circle. */
 export function touchesDisc(box: Box, centre: Point, radius: number): boolean {
   const x = Math.min(Math.max(centre.x, box.left), box.right);
   const y = Math.min(Math.max(centre.y, box.top), box.bottom);

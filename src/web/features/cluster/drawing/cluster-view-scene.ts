@@ -1,6 +1,6 @@
 /**
- * The still part of the stage: members, links, cuts and clients at their places. What moves is placed by
- * message-place.ts.
+ * The static part of the cluster view: members, links, partition lines and clients. See
+ * message-place.ts for messages.
  */
 
 import type { Frame } from '#protocol/frame.ts';
@@ -27,18 +27,18 @@ export interface ClusterViewScene {
   readonly links: readonly LinkShape[];
   readonly cuts: readonly CutShape[];
   readonly clients: readonly ClientShape[];
-  /** What is written on all links alike, so that it is said once. */
+  /** The note that all links share, which is shown only once. */
   readonly everyLink: string;
 }
 
-/** A learner's disc, of a voter's. */
+/** A learner's radius relative to a voter's. */
 const LEARNER = 0.78;
-/** Links with notes that are written one by one at most, if they say the same. */
+/** With more links than this, an identical note is shown once instead of on each link. */
 const NOTES_MAX = 2;
-/** How far a note moves to the middle of a narrow ring, of the way there. */
+/** Fraction of the distance that a note moves toward the center of a narrow ring. */
 const NOTE_INWARDS = 0.3;
 
-/** The stage of a frame at `width` × `height` px. */
+/** Lays out a frame at `width` × `height` pixels. */
 export function clusterViewScene(
   frame: Pick<Frame, 'members' | 'clients' | 'links' | 'partition'>,
   width: number,
@@ -50,7 +50,7 @@ export function clusterViewScene(
   const names = members.map((member) => member.name);
   const apart = (a: string | undefined, b: string | undefined): boolean =>
     isSevered([], partition, a ?? '', b ?? '');
-  // On a ring of many its neighbour on the right stands there.
+  // On a larger ring, the next member occupies the space to the right.
   const cutLeft =
     members.length <= 7 && apart(names[0], names.at(-1)) && !apart(names[0], names[1]);
   const discs = members.map((member, at) => ({
@@ -63,7 +63,7 @@ export function clusterViewScene(
     const others = named.filter((other) => other !== shape);
     return { ...shape, crown: crownPlace(ring, shape, others) };
   });
-  // On a narrow stage names stand below the members, beside the outer links.
+  // In a narrow view, names sit below the members, next to the outer links.
   const links = linkShapes(shapes, frame).map((link) =>
     ring.compact
       ? { ...link, middle: rounded(between(link.middle, ring.centre, NOTE_INWARDS)) }

@@ -1,9 +1,9 @@
-/** Shapes of the stage that its scene, the places of clients and the boxes of labels agree on. */
+/** Shape types shared by the scene, client placement and label boxes. */
 
 import type { MemberView } from '#protocol/frame.ts';
 import { round, type Point } from '#web/shared/drawing/point.ts';
 
-/** Text beside a shape. */
+/** Position and anchor of a label. */
 export interface LabelPlace extends Point {
   readonly anchor: 'start' | 'middle' | 'end';
 }
@@ -13,12 +13,12 @@ export interface MemberShape {
   readonly place: Point;
   readonly radius: number;
   readonly label: LabelPlace;
-  /** Where the foot of its crown is if it leads, from its place. */
+  /** Offset from the member to the base of its crown. */
   readonly crown: Point;
 }
 
-/** From a disc's edge to where links and messages end: room for the role's ring. */
+/** Gap between a disc and the ends of links and messages, which leaves room for the role ring. */
 export const RING_GAP = 11;
 
-/** A crown's foot above a disc. */
+/** Returns the offset of a crown directly above a disc. */
 export const crownAbove = (radius: number): Point => ({ x: 0, y: round(-radius - 13) });

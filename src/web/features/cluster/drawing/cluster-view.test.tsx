@@ -1,4 +1,4 @@
-/** The stage's geometry, held as rounded SVG text and by the rules that a drawing must keep. */
+/** Tests the cluster view's geometry with rounded SVG snapshots and layout invariants. */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
 import type { MemberView, MessageView } from '#protocol/frame.ts';
@@ -49,8 +49,8 @@ const draw = (changed: Partial<MemberView>, now?: number): string =>
     />,
   );
 
-describe('the ring', () => {
-  it('stands the first member at the top and goes on clockwise', () => {
+describe('ring', () => {
+  it('places the first member at the top and continues clockwise', () => {
     expect(layOutRing(3, 1000, 600).members).toEqual([
       { x: 525, y: 122 },
       { x: 808, y: 486.1 },
@@ -70,7 +70,7 @@ describe('the ring', () => {
         [700, 300],
       ].map(([width, height]) => [count, width ?? 0, height ?? 0] as const),
     ),
-  )('keeps %i members on a stage of %i × %i, apart from each other', (count, width, height) => {
+  )('keeps %i members in bounds and apart at %i × %i', (count, width, height) => {
     const ring = layOutRing(count, width, height);
     ring.members.forEach((a, at) => {
       expect(a.x).toBeGreaterThanOrEqual(ring.nodeRadius);
@@ -82,7 +82,7 @@ describe('the ring', () => {
     });
   });
 
-  it('draws a link between every two members, dotted where it is severed', () => {
+  it('links every pair of members and marks severed links', () => {
     const scene = clusterViewScene(
       {
         members: members(5),
@@ -99,7 +99,7 @@ describe('the ring', () => {
     ]);
   });
 
-  it('links a client to the member that it talks to, by name or by URL', () => {
+  it('links a client to its endpoint by name or URL', () => {
     const client = (endpoint: string | undefined) => ({
       name: 'you',
       frozen: false,
@@ -117,7 +117,7 @@ describe('the ring', () => {
     ).toEqual([true, true, true, false, false]);
   });
 
-  it('severs exactly the links between the sides of a cut', () => {
+  it('severs exactly the links that cross a partition', () => {
     const partition = [
       ['etcd-1', 'etcd-2'],
       ['etcd-3', 'etcd-4', 'etcd-5'],
@@ -131,7 +131,7 @@ describe('the ring', () => {
   });
 });
 
-describe('a cut', () => {
+describe('partition', () => {
   const ring = layOutRing(5, 1000, 600);
   const names = members(5).map((each) => each.name);
   const shapes = clusterViewScene(
@@ -140,7 +140,7 @@ describe('a cut', () => {
     600,
   ).members;
 
-  it('is one line between two sides that stand together', () => {
+  it('is one line when each side is contiguous', () => {
     expect(
       cutShapes(ring, shapes, [
         ['etcd-1', 'etcd-2'],
@@ -153,7 +153,7 @@ describe('a cut', () => {
     `);
   });
 
-  it('is a line around each part of a side that does not', () => {
+  it('is one line per run when a side is not contiguous', () => {
     expect(
       cutShapes(ring, shapes, [
         ['etcd-1', 'etcd-3'],
@@ -162,18 +162,18 @@ describe('a cut', () => {
     ).toHaveLength(2);
   });
 
-  it('is nothing without sides', () => {
+  it('has no line with fewer than two sides', () => {
     expect(cutShapes(ring, shapes, [])).toEqual([]);
     expect(cutShapes(ring, shapes, [names])).toEqual([]);
   });
 });
 
-describe('a message', () => {
+describe('message', () => {
   const scene = sceneOf(3);
   const at = (now: number, changed: Partial<MessageView> = {}, still = false) =>
     placeMessages(scene, { messages: [message(changed)], crowd: [] }, now, { still }).shapes;
 
-  it('stands where virtual time has brought it, on the right of its way', () => {
+  it('moves with virtual time, keeping to the right of its path', () => {
     const [start] = at(1000);
     const [middle] = at(3000);
     const [end] = at(5000);
@@ -197,7 +197,7 @@ describe('a message', () => {
     `);
   });
 
-  it('is crossed out from where it was lost', () => {
+  it('is crossed out at the point where it was lost', () => {
     const lost = { at: 0.5, reason: 'cut' } as const;
     expect(at(2000, { lost })[0]?.lost).toBe(false);
     const later = at(3500, { lost })[0];
@@ -210,15 +210,15 @@ describe('a message', () => {
     ).toContain('msg-cross');
   });
 
-  it('stands still in the middle of its way for who wants no motion', () => {
+  it('stays at the midpoint with reduced motion', () => {
     expect(at(1200, {}, true)[0]?.place).toEqual(at(4800, {}, true)[0]?.place);
   });
 
-  it('of a client or member that is not there is not drawn', () => {
+  it('is not drawn if an endpoint is missing', () => {
     expect(at(2000, { to: 'nobody' })).toEqual([]);
   });
 
-  it('carries a box for each entry, at most three, and counts the rest', () => {
+  it('shows up to three entry boxes and a count of the rest', () => {
     const [shape] = at(2000, { entries: 5 });
     const svg = renderToStaticMarkup(
       <svg>{shape !== undefined && <MessageDrawing shape={shape} label="append" />}</svg>,
@@ -227,7 +227,7 @@ describe('a message', () => {
     expect(svg).toContain('+2');
   });
 
-  it('is one of a bundle where there are many: one for each way and kind, with their number; the lost ones stay themselves', () => {
+  it('is bundled by direction and kind under heavy traffic, unless it was lost', () => {
     const puts = Array.from({ length: BUNDLE_FROM + 10 }, (_, id) => message({ id }));
     const lost = message({ id: 9998, lost: { at: 0, reason: 'loss' } });
     const other = message({ id: 9999, from: 'etcd-2', to: 'etcd-3', kind: 'vote' });
@@ -254,20 +254,20 @@ describe('a message', () => {
   });
 });
 
-describe('a member', () => {
-  it('that leads has a full ring and a crown', () => {
+describe('member', () => {
+  it('has a solid ring and a crown as leader', () => {
     expect(draw({ role: 'leader' })).toMatchInlineSnapshot(
       `"<g class="member term-2 life-up role-leader"><circle class="ring ring-leader" r="47"></circle><circle class="disc" r="40"></circle><text class="term-number" y="3">2</text><text class="term-word" y="19">term</text><g transform="translate(0 -53)"><path class="crown" d="M-10 0V-13L-5 -6.5L0 -15L5 -6.5L10 -13V0Z"></path></g></g>"`,
     );
   });
 
-  it('that leads without a quorum has a broken ring and a hollow crown', () => {
+  it('has a dashed ring and a hollow crown as a leader without a quorum', () => {
     const svg = draw({ role: 'leader', leadsWithoutQuorum: true });
     expect(svg).toContain('stroke-dasharray');
     expect(svg).toContain('crown-hollow');
   });
 
-  it('that follows shows what is left of its election timer', () => {
+  it('shows its remaining election timer as a follower', () => {
     expect(timerLeft({ timer: { startedAt: 0, firesAt: 1000, ticks: 10 } }, 250)).toBe(0.75);
     expect(timerLeft({ timer: { startedAt: 0, firesAt: 1000, ticks: 10 } }, 2000)).toBe(0);
     expect(timerLeft({ timer: undefined }, 0)).toBeUndefined();
@@ -279,7 +279,7 @@ describe('a member', () => {
     );
   });
 
-  it('that asks for votes shows them by shape', () => {
+  it('shows votes by shape as a candidate', () => {
     const svg = draw({
       role: 'candidate',
       votes: [
@@ -294,7 +294,7 @@ describe('a member', () => {
     expect(svg).toContain('ring-candidate');
   });
 
-  it('that is frozen is hatched, that is dead is crossed, that crashed is marked as such', () => {
+  it('has distinct marks when frozen, dead or crashed', () => {
     expect(draw({ life: 'frozen' })).toContain('class="hatch"');
     expect(draw({ life: 'dead', role: 'leader' })).toContain('class="crossed"');
     expect(draw({ life: 'dead', role: 'leader' })).not.toContain('crown');
@@ -303,7 +303,7 @@ describe('a member', () => {
 });
 
 describe('terms', () => {
-  it('have a cycle of colours, and none before the first', () => {
+  it('cycle through colors, except for term 0', () => {
     expect([0, 1, 2, 6, 7, 8].map(termClass)).toEqual([
       'term-0',
       'term-1',

@@ -1,7 +1,6 @@
 /**
- * A partition as lines across the stage. Neighbours on the ring that stand on one side form a run; each run that is not
- * of the largest side is cut off by a curve that starts and ends outside the ring and passes between the run and the
- * rest.
+ * Draws a partition as lines. Adjacent members on the same side form a run. Each run outside the
+ * largest side is cut off by a curve that starts and ends outside the ring.
  */
 
 import { cutCurve, type CutCurve } from '#web/features/cluster/drawing/cut-path.ts';
@@ -9,31 +8,33 @@ import type { NamedDisc } from '#web/features/cluster/drawing/member-label.ts';
 import { ringAngle, type RingLayout } from '#web/features/cluster/drawing/ring-layout.ts';
 import { round, type Point } from '#web/shared/drawing/point.ts';
 
-/** One curve: SVG path data, and where its word stands. */
+/** One partition curve, with its SVG path and label position. */
 export interface CutShape {
   readonly path: string;
   readonly curve: CutCurve;
   readonly label: Point & { readonly anchor: 'start' | 'end' };
-  /** At its other end. */
+  /** Alternative label position at the other end. */
   readonly otherLabel: CutShape['label'];
 }
 
-/** From the edges of the stage to a word at least, px. */
+/** Minimum distance from a label to the edge of the view, in pixels. */
 const EDGE = 6;
 const WORD = 30;
 
-/** At an end of a cut: outwards, and on the stage. */
+/** Places a label just beyond the end of a curve, within the view. */
 function wordPlace(ring: RingLayout, end: Point): CutShape['label'] {
   const anchor = end.x >= ring.centre.x ? 'start' : 'end';
   const wanted = anchor === 'start' ? end.x + 6 : end.x - 6;
   const x =
     anchor === 'start' ? Math.min(wanted, ring.width - EDGE - WORD) : Math.max(wanted, EDGE + WORD);
-  // What finds no place beside the end stands above it.
+  // If it does not fit beside the end, put it above.
   const y = x === wanted ? end.y + 4 : end.y - 10;
   return { x: round(x), y: round(Math.min(Math.max(y, 16), ring.height - EDGE)), anchor };
 }
 
-/** Runs of neighbours on the same side, as positions on the ring: first and count. */
+/**
+ * Returns the runs of adjacent members on the same side, each as a first ring position and a count.
+ */
 function runsOf(
   sideAt: readonly number[],
 ): readonly { readonly first: number; readonly count: number; readonly side: number }[] {
@@ -51,7 +52,7 @@ function runsOf(
   return runs;
 }
 
-/** @param sides the members of each side, by name; a member on no side stands alone on a side of its own. */
+/** @param sides Member names for each side. An unlisted member forms its own side. */
 export function cutShapes(
   ring: RingLayout,
   members: readonly NamedDisc[],
@@ -83,7 +84,7 @@ export function cutShapes(
       );
       if (curve === undefined) return [];
       const { from: a, control, to: b } = curve;
-      // At the right end; on a narrow stage at the upper one, since the clients stand below.
+      // Label the right end, or the upper end in a narrow view, where clients are at the bottom.
       const [end, other] = (ring.compact ? a.y < b.y : a.x > b.x) ? [a, b] : [b, a];
       return [
         {

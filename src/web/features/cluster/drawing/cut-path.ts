@@ -1,7 +1,7 @@
 /**
- * The way of a cut across the stage: a curve that begins and ends outside the ring and passes between those who are cut
- * off and the rest, over no disc and through no name, where there is such a way. Of many that differ in where they
- * begin, end and bend, the nearest to the plainest one that touches least.
+ * Finds the path of a partition line: a curve that starts and ends outside the ring and separates a
+ * run of members from the rest, avoiding discs and names if possible. Candidates vary in their
+ * endpoints and bend, and the simplest one with the fewest collisions wins.
  */
 
 import { labelBoxes, type NamedDisc } from '#web/features/cluster/drawing/member-label.ts';
@@ -18,8 +18,8 @@ export interface CutCurve {
 }
 
 /**
- * Neighbours on the ring that are cut off together: angles (radians) half-way to the member before them and to the one
- * after, and how many they are.
+ * Adjacent members that are cut off together. `from` and `to` are the angles (in radians) halfway
+ * to the neighbors on either side.
  */
 export interface CutRun {
   readonly from: number;
@@ -28,32 +28,38 @@ export interface CutRun {
   readonly members: readonly NamedDisc[];
 }
 
-/** How far out a cut begins and ends, in radii of the ring; the plainest first. */
+/** Endpoint distances from the center, in ring radii, simplest first. */
 const EXTERNAL = [1.36, 1.22, 1.5];
-/** Where between its two neighbours it begins and ends, in parts of what lies between them; the middle first. */
+/** Endpoint offsets as a fraction of the angle between neighbors, centered first. */
 const SHIFTS = [0, -0.13, 0.13, -0.26, 0.26, -0.38, 0.38];
-/** Where it passes between the last of the run and the first of the rest, along its axis. */
+/**
+ * Where the curve crosses the run's axis, between the run's outermost member and the nearest other
+ * one.
+ */
 const DEPTHS = [0.5, 0.35, 0.65, 0.2, 0.8, 0.05, 0.95, -0.2, 1.2];
-/** Points of a curve that are looked at. */
+/** Number of points sampled along a curve. */
 const SAMPLES = 48;
-/** What a touched disc, name and other line weigh against a way that is less plain. */
+/** Costs of touching a disc, name or status line, and of deviating from the simplest curve. */
 const WEIGHT = { disc: 300, name: 60, line: 12, depth: 2, shift: 2, outside: 3 } as const;
-/** Ways that are remembered: the stage is drawn often and its geometry seldom changes. */
+/** Cache size. The view is redrawn often, but its geometry rarely changes. */
 const REMEMBERED_MAX = 32;
 
-/** The point of a curve at `t` of 0 to 1. */
+/** Returns the point on a curve at `t`, from 0 to 1. */
 export function curvePoint({ from, control, to }: CutCurve, t: number): Point {
   const [a, b, c] = [(1 - t) ** 2, 2 * t * (1 - t), t * t];
   return { x: a * from.x + b * control.x + c * to.x, y: a * from.y + b * control.y + c * to.y };
 }
 
-/** A part of a member that a curve touches: its disc before all others, then its name, then a line below that. */
+/**
+ * The most significant part of a member that a curve touches: its disc, then its name, then a
+ * status line.
+ */
 export interface Touched {
   readonly name: string;
   readonly part: 'disc' | 'name' | 'line';
 }
 
-/** What lies in the way of a curve: a member's disc, with the square of how near it may come, and its label. */
+/** A member's disc, with its squared clearance, and its label boxes. */
 interface Obstacle {
   readonly name: string;
   readonly place: Point;
@@ -73,7 +79,7 @@ const obstacleOf =
 const samplesOf = (curve: CutCurve): readonly Point[] =>
   Array.from({ length: SAMPLES + 1 }, (_, at) => curvePoint(curve, at / SAMPLES));
 
-/** What a curve touches of the members. */
+/** Returns the member parts that a curve touches. */
 export function touchedBy(
   curve: CutCurve,
   members: readonly NamedDisc[],
@@ -119,7 +125,7 @@ function* candidates(ring: RingLayout, run: CutRun, total: number): Generator<Ca
         for (const second of SHIFTS) {
           const [from, to] = [run.from + first * between, run.to + second * between];
           const chord = outside * Math.cos((to - from) / 2);
-          // A quadratic curve passes half-way between its chord and its control point.
+          // A quadratic curve passes halfway between its chord and its control point.
           const control = ringPoint(ring, axis, 2 * (last + (next - last) * depth) - chord);
           yield {
             curve: {
@@ -136,8 +142,8 @@ function* candidates(ring: RingLayout, run: CutRun, total: number): Generator<Ca
 }
 
 /**
- * Whether the curve has the run on one side and the rest on the other: closed around the outside of the ring it holds
- * the run alone.
+ * Returns whether a curve separates the run from the rest, by closing it outside the ring and
+ * testing which members it contains.
  */
 function separates(
   curve: CutCurve,
@@ -192,7 +198,7 @@ function findCurve(
 
 const remembered = new Map<string, CutCurve | undefined>();
 
-/** The way of the cut between a run and the rest of the members; undefined if no curve keeps them apart. */
+/** Returns the curve between a run and the other members, or undefined if none separates them. */
 export function cutCurve(
   ring: RingLayout,
   run: CutRun,

@@ -1,4 +1,4 @@
-/** Where the word of a cut stands: at the end of its line where it lies over no member, no name and no client. */
+/** Places a partition's label near an end of its line, clear of members, names and clients. */
 
 import type { ClientShape } from '#web/features/cluster/drawing/client-place.ts';
 import type { CutShape } from '#web/features/cluster/drawing/cut-line.ts';
@@ -15,10 +15,10 @@ import {
 } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
 import { RING_GAP, type MemberShape } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 
-/** So far a word moves from the end of its cut at a time, px. */
+/** Step size for moving a label away from the end of its line, in pixels. */
 const WORD_SHIFT = 18;
 
-/** The cut with its word at the first free place around its ends. */
+/** Moves the label to the first free position near either end. */
 export function placeWord(
   cut: CutShape,
   shapes: readonly MemberShape[],

@@ -1,26 +1,26 @@
-/** Links between members on the stage: which are cut, and what else they are set to. */
+/** Layout of the links between members, including cuts and other faults. */
 
 import type { Frame, LinkView } from '#protocol/frame.ts';
 import { between, rounded, towards, type Point } from '#web/shared/drawing/point.ts';
 import { RING_GAP, type MemberShape } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 
-/** A link between two members; `severed` in either direction. */
+/** A link between two members. `severed` means that both directions are cut. */
 export interface LinkShape {
   readonly from: string;
   readonly to: string;
   readonly a: Point;
   readonly b: Point;
   readonly severed: boolean;
-  /** Only the way `from` → `to` is cut, or only the way back. */
+  /** Set if only one direction is cut: `there` for `from` → `to`, and `back` for the reverse. */
   readonly oneWay: 'there' | 'back' | undefined;
   readonly idle: boolean;
-  /** What else is not as it was made: latency, loss; empty if nothing. */
+  /** Other non-default settings, such as latency or loss. Empty if there are none. */
   readonly note: string;
-  /** Where that is written, beside the middle of the link. */
+  /** Position of the note, near the middle of the link. */
   readonly middle: Point;
 }
 
-/** What both directions of a link are set to. */
+/** Combines the notes of both directions. */
 function noteOf(links: readonly LinkView[], a: string, b: string): string {
   const there = links.find((link) => link.from === a && link.to === b)?.note ?? '';
   const back = links.find((link) => link.from === b && link.to === a)?.note ?? '';
@@ -34,7 +34,9 @@ function cutWay(links: readonly LinkView[], a: string, b: string): LinkShape['on
   return there === back ? undefined : there ? 'there' : 'back';
 }
 
-/** Nothing passes between two members: a partition stands between them, or both directions are cut. */
+/**
+ * Returns whether two members are fully disconnected, by a partition or by cuts in both directions.
+ */
 export function isSevered(
   links: readonly LinkView[],
   sides: readonly (readonly string[])[],
@@ -48,7 +50,7 @@ export function isSevered(
   );
 }
 
-/** A link for each two members. */
+/** Returns one link per pair of members. */
 export function linkShapes(
   shapes: readonly MemberShape[],
   { links, partition }: Pick<Frame, 'links' | 'partition'>,
@@ -68,7 +70,7 @@ export function linkShapes(
         oneWay: severed ? undefined : cutWay(links, one, other),
         idle: from.member.life !== 'up' || to.member.life !== 'up',
         note: noteOf(links, one, other),
-        // Off the middle, where most links cross.
+        // Off-center, since most links cross in the middle.
         middle: rounded(between(a, b, 0.4)),
       };
     }),

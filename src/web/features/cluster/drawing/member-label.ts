@@ -1,4 +1,4 @@
-/** Where a member's name, the lines below it and its crown stand, so that they lie over nothing else. */
+/** Positions a member's name, status lines and crown to avoid overlaps. */
 
 import type { MemberView } from '#protocol/frame.ts';
 import { round, type Point } from '#web/shared/drawing/point.ts';
@@ -19,35 +19,36 @@ import {
   type MemberShape,
 } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 
-/** A member on the ring without its words. */
+/** A member on the ring, without labels. */
 interface Disc {
   readonly member: MemberView;
   readonly place: Point;
   readonly radius: number;
 }
 
-/** A member with its name, not yet its crown. */
+/** A member with its name placed, but not yet its crown. */
 export type NamedDisc = Omit<MemberShape, 'crown'>;
 
 /**
- * A label beside a member begins so far above its middle; further the higher the member stands, away from its neighbour
- * below, px.
+ * Pixels that a side label starts above the member's center. Higher members get more, to clear the
+ * neighbor below.
  */
 const SIDE_RISE = 4;
 const SIDE_SPREAD = 12;
-/** A name without lines below it stands at the height of its member's middle, px from there to its baseline. */
+/** Baseline offset that centers a name without status lines on its member, in pixels. */
 const NAME_SINK = 5;
 const TOP_RISE = 24;
-/** From a disc to a name beside it, and to the baseline of one below or above it, px. */
+/** Pixels from a disc to a name beside it, and to the baseline of one below or above it. */
 const BESIDE = 22;
 const BELOW = 22;
 const ABOVE = 16;
-/** Larger type stands lower. */
+/** A larger font needs a lower baseline. */
 const belowOf = (ring: RingLayout): number => (ring.bare ? BELOW + 6 : BELOW);
 
 /**
- * Beside a member at the side of the ring, below one at its foot.
- * @param cutLeft a cut passes to the left of the member at the top
+ * Returns the default label position: beside members at the sides of the ring, and below those at
+ * the bottom.
+ * @param cutLeft Whether a partition line passes to the left of the top member.
  */
 function usualLabel(
   ring: RingLayout,
@@ -81,7 +82,8 @@ function usualLabel(
     };
   return {
     x: round(place.x + (u >= 0 ? 1 : -1) * out),
-    // A name alone moves away from its neighbours on both halves; one with lines below it only upwards.
+    // A lone name shifts away from its neighbors in either half. A name with status lines only
+    // shifts up.
     y: round(
       place.y +
         (ring.crowded ? NAME_SINK + SIDE_SPREAD * v : SIDE_SPREAD * Math.min(0, v) - SIDE_RISE),
@@ -90,7 +92,7 @@ function usualLabel(
   };
 }
 
-/** Where else a name alone may stand: beside its disc, above it, or below or above and more to one side. */
+/** Returns fallback positions for a lone name: beside the disc, above it, or diagonally offset. */
 function otherLabels(ring: RingLayout, { place, radius }: Disc): readonly LabelPlace[] {
   const out = radius + BESIDE - 6;
   const outwards = place.x >= ring.centre.x ? 1 : -1;
@@ -112,7 +114,7 @@ function otherLabels(ring: RingLayout, { place, radius }: Disc): readonly LabelP
   ];
 }
 
-/** The members with their names. Where many stand close together each name takes a place of its own that is free. */
+/** Places each member's name. In a crowded ring, each takes the first free position. */
 export function placeNames(
   ring: RingLayout,
   discs: readonly Disc[],
@@ -137,10 +139,10 @@ export function placeNames(
   return placed;
 }
 
-/** As long as what mostly stands under a name. */
+/** A status line of typical length. */
 const USUAL_LINE = 'no quorum';
 
-/** A member's label as boxes: its name and, where they fit, the two lines below it. */
+/** Returns the boxes of a member's name and, unless the ring is crowded, its two status lines. */
 export function labelBoxes({ label, member }: NamedDisc, crowded: boolean): readonly Box[] {
   const type = CLUSTER_VIEW_TYPE.bare;
   const lines = crowded ? [] : [1, 2];
@@ -152,11 +154,13 @@ export function labelBoxes({ label, member }: NamedDisc, crowded: boolean): read
   ];
 }
 
-/** Something lies over a member's label. */
+/** Returns whether a box overlaps a member's label. */
 export const overlapsLabel = (box: Box, shape: NamedDisc, crowded: boolean): boolean =>
   labelBoxes(shape, crowded).some((part) => overlap(box, part));
 
-/** Above the member; beside its upper edge, outwards, where another member's disc or label lies there. */
+/**
+ * Places the crown above the member, or off to the side if another disc or a label is in the way.
+ */
 export function crownPlace(
   ring: RingLayout,
   shape: NamedDisc,
@@ -165,7 +169,7 @@ export function crownPlace(
   const foot = shape.radius + 13;
   const above = crownAbove(shape.radius);
   const outwards = shape.place.x >= ring.centre.x ? 1 : -1;
-  /** At an angle from upright, outwards or inwards. */
+  /** Angle from vertical. Positive is outward. */
   const beside = (degrees: number): Point => {
     const angle = (degrees * Math.PI) / 180;
     return { x: round(outwards * foot * Math.sin(angle)), y: round(-foot * Math.cos(angle)) };

@@ -1,11 +1,11 @@
-/** Messages at their place: on the way from their sender to their receiver, as far as virtual time has come. */
+/** Positions messages between sender and receiver according to virtual time. */
 
 import type { CrowdView, MessageView } from '#protocol/frame.ts';
 import { aside, between, round, towards, type Point } from '#web/shared/drawing/point.ts';
 import { type ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import { RING_GAP } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 
-/** Shapes that messages are drawn with; several kinds share one. */
+/** Message shapes. Several message kinds can share one. */
 export type MessageForm =
   | 'append'
   | 'ack'
@@ -23,11 +23,11 @@ export interface MessageShape {
   readonly message: MessageView;
   readonly form: MessageForm;
   readonly place: Point;
-  /** It was lost on the way, here. */
+  /** Whether the message was lost at this position. */
   readonly lost: boolean;
 }
 
-/** Many messages of a form on one way, drawn as one with their number. */
+/** Messages with the same shape and direction, drawn as one with a count. */
 export interface BundleShape {
   readonly key: string;
   readonly from: string;
@@ -38,18 +38,18 @@ export interface BundleShape {
   readonly entries: number;
 }
 
-/** What travels: each message by itself, or by the rule of {@link BUNDLE_FROM} in bundles. */
+/** Messages in flight, drawn individually or in bundles (see {@link BUNDLE_FROM}). */
 export interface Travelling {
   readonly shapes: readonly MessageShape[];
   readonly bundles: readonly BundleShape[];
 }
 
 /**
- * More messages than this on their way are drawn in bundles: one for each way and form that has several. Lost ones stay
- * themselves.
+ * With more messages in flight than this, those with the same direction and shape are bundled. Lost
+ * messages are never bundled.
  */
 export const BUNDLE_FROM = 48;
-/** Where on its way a bundle of a form stands: requests before the middle, answers after it. */
+/** Position of each shape's bundle, as a fraction of the way from sender to receiver. */
 const BUNDLE_AT: Readonly<Record<MessageForm, number>> = {
   append: 0.42,
   ack: 0.42,
@@ -64,7 +64,10 @@ const BUNDLE_AT: Readonly<Record<MessageForm, number>> = {
   other: 0.7,
 };
 
-/** How far (px) messages keep to the right of their way, so that a request and its answer pass each other. */
+/**
+ * Pixels that messages keep to the right of their path, so that requests and responses pass each
+ * other.
+ */
 const KEEP_RIGHT = 5;
 
 const FORMS: Readonly<Record<MessageView['kind'], MessageForm>> = {
@@ -89,17 +92,16 @@ const FORMS: Readonly<Record<MessageView['kind'], MessageForm>> = {
   'watch-event': 'client-answer',
 };
 
-/** The shape that a kind of message is drawn with. */
 export const messageForm = (kind: MessageView['kind']): MessageForm => FORMS[kind];
 
-/** How messages are placed. `still`: for reduced motion, each stands in the middle of its way instead of travelling. */
+/** With `still` (reduced motion), messages stay at the midpoint instead of moving. */
 export interface PlaceOptions {
   readonly still: boolean;
 }
 
 /**
- * Places the messages that are on their way at `now` (µs). A lost message moves to where it was lost and stays there,
- * crossed out, until it would have arrived.
+ * Positions the messages in flight at `now` (µs). A lost message stops where it was lost and stays
+ * crossed out until it would have arrived.
  */
 export function placeMessages(
   scene: ClusterViewScene,

@@ -1,24 +1,20 @@
-/** Where the members stand: on a ring, the first at the top, clockwise; as large as the stage allows. */
+/** Lays out members clockwise from the top, on the largest ring that fits. */
 
 import { round, type Point } from '#web/shared/drawing/point.ts';
 
-/**
- * The ring on a stage of a given size. `at` turns an angle (radians, 0 at the top, clockwise) and a multiple of the
- * radius into a point.
- */
+/** The ring's geometry for a given view size. */
 export interface RingLayout {
   readonly width: number;
   readonly height: number;
-  /** As in {@link RingOptions}. */
+  /** See {@link RingOptions}. */
   readonly bare: boolean;
-  /** A stage too narrow for labels beside the members. */
+  /** Whether the view is too narrow for labels beside the members. */
   readonly compact: boolean;
-  /** A wide stage too low for labels under the members: they stand beside them. */
-  readonly flat: boolean;
   /**
-   * A narrow stage with so many members that only their names fit: what they are shows in their shapes, and in the
-   * table.
+   * Whether the view is wide but too short for labels below the members, so they go beside them.
    */
+  readonly flat: boolean;
+  /** Whether only names fit. Roles and states are still visible in the shapes and the table. */
   readonly crowded: boolean;
   readonly centre: Point;
   readonly rx: number;
@@ -29,45 +25,46 @@ export interface RingLayout {
 }
 
 /**
- * How the ring is laid out. `bare`: nothing lies over the stage, such as tools, and its type is larger: a room looks at
- * it.
+ * Layout options. `bare` means that there is no toolbar and fonts are larger, as in presentation
+ * mode.
  */
 export interface RingOptions {
   readonly bare?: boolean;
 }
 
-/** Below this width (px) labels stand under the members, unless the stage is too low for that. */
+/** Below this width in pixels, labels go under the members unless the view is too short. */
 export const COMPACT_WIDTH = 620;
 const COMPACT_HEIGHT = 300;
 /**
- * Members on a narrow stage from which on only names fit; on any small stage where each has less of it than this, px².
+ * Only names fit in a narrow view with this many members, or in any small view with less than
+ * `ROOM_FOR_LINES` px² per member.
  */
 const CROWDED_FROM = 6;
 const ROOM_FOR_LINES = 32_500;
-/** Members on a narrow stage from which on their discs are small. */
+/** Member count at which a narrow view uses small discs. */
 const DENSE_FROM = 8;
-/** Below this height (px) a wide stage is flat. */
+/** Below this height in pixels, a wide view is flat. */
 const FLAT_HEIGHT = 330;
-/** The same for more members than stand apart on such a stage. */
+/** The same threshold for `MANY` or more members. */
 const FLAT_HEIGHT_MANY = 420;
 const MANY = 6;
-/** A flat stage narrower than this (px) has its tools above the ring. */
+/** A flat view narrower than this has its toolbar above the ring. */
 const FLAT_TIGHT_WIDTH = 1380;
-/** How much wider than high the ring may be: more so where height is scarce. */
+/** Returns the ring's maximum width-to-height ratio, which grows as height shrinks. */
 function squeeze(ry: number): number {
   return Math.min(2.4, 1.4 + Math.max(0, 220 - ry) / 110);
 }
 
-/** Members up to which the lowest stages do. */
+/** Maximum member count for the shortest layouts. */
 const FEW = 3;
-/** A room has room for it on a projector of 1024 × 768, px before it is enlarged. */
+/** Height that fits a 1024 × 768 projector in presentation mode, in pixels before scaling. */
 const BARE_HEIGHT = 190;
-/** From here on more members have room for what they are, too. */
+/** Minimum height for status lines with more than `FEW` members. */
 const BARE_LINES_HEIGHT = 225;
-/** The same where that stands below them. */
+/** The same when the lines go below the members. */
 const BARE_COMPACT_LINES_HEIGHT = 440;
 
-/** The least height (px) of a stage on which nothing lies over something else. */
+/** Returns the minimum view height that avoids overlaps, in pixels. */
 export function leastClusterViewHeight(
   count: number,
   width: number,
@@ -79,11 +76,11 @@ export function leastClusterViewHeight(
 }
 
 /**
- * The least width (px) of a bare stage: a flat one of few, more and many members, a compact one, and a wide one of more
- * than few.
+ * Minimum pixel widths of a bare view: flat (with few, more or many members), compact, and wide
+ * with more than `FEW` members.
  */
 const BARE_WIDTH = { few: 410, more: 470, many: 500, compact: 320, wide: 720 } as const;
-/** The least width (px) of a stage with tools. */
+/** Minimum width of a view with a toolbar, in pixels. */
 const LEAST_WIDTH = 298;
 
 function hasRoom(
@@ -98,11 +95,11 @@ function hasRoom(
   return width >= (count <= FEW ? BARE_WIDTH.few : BARE_WIDTH.more) && height >= BARE_HEIGHT;
 }
 
-/** Scales are multiples of this, so that a few px more or less change nothing. */
+/** Scales are multiples of this, so that small size changes have no effect. */
 const SCALE_STEP = 0.05;
 const SCALE_MIN = 0.5;
 
-/** The largest scale up to `most` at which the whole ring fits a place (px) that cannot be scrolled. */
+/** Returns the largest scale, up to `most`, at which the ring fits a non-scrolling area. */
 export function fittingScale(
   count: number,
   width: number,
@@ -122,16 +119,16 @@ const MARGIN = {
   wide: { top: 80, right: 150, bottom: 72, left: 200 },
   flatTight: { top: 78, right: 140, bottom: 22, left: 204 },
   flat: { top: 34, right: 170, bottom: 22, left: 250 },
-  // Narrow and low: the clients stand in the corners.
+  // Narrow and short, with clients in the corners.
   flatNarrow: { top: 78, right: 126, bottom: 18, left: 126 },
-  // A phone's is narrower, and has the type of a page.
+  // For phones, which are narrower and use the page's font sizes.
   bareNarrow: { top: 34, right: 112, bottom: 18, left: 112 },
   bare: { top: 34, right: 122, bottom: 18, left: 122 },
   bareCompact: { top: 34, right: 32, bottom: 114, left: 32 },
   bareCrowded: { top: 34, right: 18, bottom: 80, left: 18 },
   compact: { top: 81, right: 62, bottom: 107, left: 62 },
   crowded: { top: 83, right: 40, bottom: 80, left: 40 },
-  // Names stand inside the ring.
+  // Names go inside the ring.
   dense: { top: 83, right: 26, bottom: 76, left: 26 },
 } as const;
 
@@ -156,7 +153,7 @@ function marginOf(width: number, height: number, count: number, bare: boolean): 
   return width < FLAT_TIGHT_WIDTH || height >= FLAT_HEIGHT ? 'flatTight' : 'flat';
 }
 
-/** Largest radius of a disc by layout, px. */
+/** Maximum disc radius for each layout, in pixels. */
 const RADIUS_MAX: Readonly<Record<MarginName, number>> = {
   wide: 42,
   flat: 42,
@@ -170,17 +167,17 @@ const RADIUS_MAX: Readonly<Record<MarginName, number>> = {
   crowded: 20,
   dense: 16,
 };
-/** Smallest radius in which a term of two digits can be read, px. */
+/** Smallest radius at which a two-digit term is legible, in pixels. */
 const RADIUS_MIN = 14;
-/** Between the discs of two members at least: both their rings, and air, px. */
+/** Minimum gap between two discs (both role rings plus padding), in pixels. */
 const BETWEEN_DISCS = 22;
 
-/** The angle of member `at` of `count`, radians clockwise from the top. */
+/** Returns the angle of member `at` of `count`, in radians clockwise from the top. */
 export function ringAngle(at: number, count: number): number {
   return (2 * Math.PI * at) / Math.max(1, count);
 }
 
-/** The point at an angle, `scale` radii from the middle of the ring. */
+/** Returns the point at an angle, `scale` radii from the ring's center. */
 export function ringPoint(
   ring: Pick<RingLayout, 'centre' | 'rx' | 'ry'>,
   angle: number,
@@ -192,7 +189,7 @@ export function ringPoint(
   };
 }
 
-/** Lays `count` members out on a stage of `width` × `height` px. */
+/** Lays out `count` members in a view of `width` × `height` pixels. */
 export function layOutRing(
   count: number,
   width: number,
@@ -225,7 +222,7 @@ export function layOutRing(
   };
   const ry = Math.max(nodeRadius * 1.6, free.y / (1 + lowest));
   const rx = Math.max(nodeRadius * 1.8, Math.min(free.x / (2 * widest), ry * squeeze(ry)));
-  // A wide stage keeps its room on the left for the clients, and centres the ring in the rest.
+  // A wide view reserves its left side for clients and centers the ring in the rest.
   const middle = margin.left + nodeRadius + free.x / 2;
   const centre = { x: round(middle), y: round(margin.top + nodeRadius + ry) };
   const ring = { centre, rx: round(rx), ry: round(Math.min(ry, rx * (compact ? 1.25 : 1.1))) };

@@ -1,4 +1,4 @@
-/** What a line drawn over the ring means. */
+/** Tests how strokes drawn over the ring are interpreted. */
 import { describe, expect, it } from 'vitest';
 import { sampleMembers } from '#web/shared/testing/samples.ts';
 import type { Point } from '#web/shared/drawing/point.ts';
@@ -17,9 +17,9 @@ const straight = (a: Point, b: Point, steps = 12): readonly Point[] =>
     y: a.y + ((b.y - a.y) * at) / steps,
   }));
 
-describe('a stroke', () => {
-  it('through the ring separates the members on both sides of it, the smaller side first', () => {
-    // From the left edge to the right one, below the first, the second and the fifth member.
+describe('stroke', () => {
+  it('partitions the members when drawn through the ring, smaller side first', () => {
+    // From left to right, below the first, second and fifth members.
     const meaning = readStroke(
       scene,
       straight({ x: 60, y: place(2).y + 90 }, { x: 980, y: place(2).y + 90 }),
@@ -33,12 +33,12 @@ describe('a stroke', () => {
     });
   });
 
-  it('means the same in the other direction', () => {
+  it('gives the same result in either direction', () => {
     const line = straight({ x: 60, y: place(2).y + 90 }, { x: 980, y: place(2).y + 90 });
     expect(readStroke(scene, line.toReversed())).toEqual(readStroke(scene, line));
   });
 
-  it('around members takes them out', () => {
+  it('isolates the members that it encircles', () => {
     const { x, y } = place(2);
     const circle = Array.from({ length: 24 }, (_, at) => ({
       x: x + 80 * Math.cos((at / 23) * 2 * Math.PI),
@@ -50,7 +50,7 @@ describe('a stroke', () => {
     });
   });
 
-  it('across one link cuts that link', () => {
+  it('cuts a single link that it crosses', () => {
     const link = scene.links.find(({ from, to }) => from === 'etcd-3' && to === 'etcd-4');
     const middle = { x: ((link?.a.x ?? 0) + (link?.b.x ?? 0)) / 2, y: link?.a.y ?? 0 };
     expect(
@@ -64,7 +64,7 @@ describe('a stroke', () => {
     });
   });
 
-  it('beside everything, or too short to be meant, means nothing', () => {
+  it('does nothing if it misses everything or is too short', () => {
     expect(readStroke(scene, straight({ x: 5, y: 580 }, { x: 100, y: 590 }))).toEqual({
       type: 'nothing',
     });
@@ -74,7 +74,7 @@ describe('a stroke', () => {
     expect(readStroke(scene, [])).toEqual({ type: 'nothing' });
   });
 
-  it('is drawn as it was made', () => {
+  it('renders as an SVG path with rounded coordinates', () => {
     expect(
       strokePath([
         { x: 1.4, y: 2 },
@@ -84,8 +84,8 @@ describe('a stroke', () => {
   });
 });
 
-describe('a link that is pulled', () => {
-  it('gets more latency the farther it is pulled, in two digits', () => {
+describe('dragging a link', () => {
+  it('adds more latency with distance, rounded to two significant digits', () => {
     expect([8, 20, 40, 80, 120].map((distance) => pulledLatency(distance) / 1000)).toEqual([
       2, 13, 53, 210, 480,
     ]);

@@ -1,12 +1,13 @@
 /**
- * A line drawn by hand over the ring, read as a cut: what it separates, what it goes around, or which links it crosses.
+ * Interprets a freehand stroke as a network fault, based on the members it separates or encircles,
+ * or the links it crosses.
  */
 
 import type { Point } from '#web/shared/drawing/point.ts';
 import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 
 export type StrokeMeaning =
-  /** Two sides; `sides[0]` is the smaller one. */
+  /** `sides[0]` is the smaller side. */
   | { readonly type: 'partition'; readonly sides: readonly [readonly string[], readonly string[]] }
   | {
       readonly type: 'links';
@@ -14,11 +15,13 @@ export type StrokeMeaning =
     }
   | { readonly type: 'nothing' };
 
-/** Shorter strokes mean nothing, px. */
+/** Strokes shorter than this many pixels are ignored. */
 export const STROKE_MIN = 24;
-/** A stroke whose ends are nearer to each other than this share of its length goes around something. */
+/** A stroke is a loop if its ends are closer than this fraction of its length. */
 const CLOSED = 0.3;
-/** A line that crosses at least this share of the links between its two sides separates them. */
+/**
+ * A stroke is a partition if it crosses at least this fraction of the links between its two sides.
+ */
 const ENOUGH = 0.6;
 const FAR = 10_000;
 
@@ -36,15 +39,15 @@ const turn = (a: Point, b: Point, c: Point): number =>
   (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x);
 
 function cross(a: Point, b: Point, c: Point, d: Point): boolean {
-  // Half-open: a corner of the line that lies on the way belongs to one of its two pieces.
+  // Half-open, so a vertex that lies on the other segment counts for only one of its two segments.
   return turn(a, b, c) >= 0 !== turn(a, b, d) >= 0 && turn(c, d, a) >= 0 !== turn(c, d, b) >= 0;
 }
 
-/** How often a way from `a` to `b` crosses a line. */
+/** Counts how many times the segment from `a` to `b` crosses a polyline. */
 const crossings = (a: Point, b: Point, line: readonly Point[]): number =>
   line.filter((point, at) => at > 0 && cross(a, b, line[at - 1] ?? point, point)).length;
 
-/** The line, made longer at both ends beyond any stage. */
+/** Extends a line at both ends, beyond the bounds of any view. */
 function extended(line: readonly Point[]): readonly Point[] {
   const [first, last] = [line[0], line.at(-1)];
   if (first === undefined || last === undefined) return line;
@@ -53,7 +56,7 @@ function extended(line: readonly Point[]): readonly Point[] {
   return [{ x: first.x - dx, y: first.y - dy }, ...line, { x: last.x + dx, y: last.y + dy }];
 }
 
-/** On which side of the line each member stands. */
+/** Splits the members by their side of the line. */
 function sidesOf(
   scene: ClusterViewScene,
   line: readonly Point[],
@@ -61,7 +64,7 @@ function sidesOf(
   const whole = extended(line);
   const [first, last] = [whole[0], whole.at(-1)];
   if (first === undefined || last === undefined) return [[], []];
-  // Far away at a right angle to the line: off by a little, so that no corner is hit.
+  // A distant point, almost perpendicular to the line. The slight skew avoids hitting a vertex.
   const away = {
     x: first.x / 2 + last.x / 2 - (last.y - first.y) * 3.01,
     y: first.y / 2 + last.y / 2 + (last.x - first.x) * 2.99,
@@ -80,7 +83,10 @@ function split(
   return left.length <= right.length ? [left, right] : [right, left];
 }
 
-/** What a stroke means on a stage. @param points in the order in which they were drawn */
+/**
+ * Interprets a stroke.
+ * @param points In drawing order.
+ */
 export function readStroke(scene: ClusterViewScene, points: readonly Point[]): StrokeMeaning {
   const [first, last] = [points[0], points.at(-1)];
   const length = lengthOf(points);
@@ -108,8 +114,8 @@ export function readStroke(scene: ClusterViewScene, points: readonly Point[]): S
 }
 
 /**
- * Latency (µs) for a link that is pulled `distance` px away from its place: little at first, then more and more; two
- * digits.
+ * Returns the latency (µs) for a link dragged `distance` pixels. It grows quadratically and is
+ * rounded to two significant digits.
  */
 export function pulledLatency(distance: number): number {
   const millis = Math.max(1, (distance * distance) / 30);
@@ -117,7 +123,7 @@ export function pulledLatency(distance: number): number {
   return Math.round(millis / digit) * digit * 1000;
 }
 
-/** SVG path data of a stroke. */
+/** Returns the SVG path data of a stroke. */
 export function strokePath(points: readonly Point[]): string {
   return points
     .map(({ x, y }, at) => `${at === 0 ? 'M' : 'L'}${Math.round(x)} ${Math.round(y)}`)

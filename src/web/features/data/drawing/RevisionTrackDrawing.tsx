@@ -1,6 +1,6 @@
 /**
- * The track of revisions as SVG: the compacted part hatched, bars for what each revision changed (those that deleted
- * are hollow), a line at the slider.
+ * Draws the revision track: hatching for the compacted range, a bar per revision (hollow if it
+ * deleted keys), and a line at the slider.
  */
 
 import type { JSX } from 'react';

@@ -1,11 +1,11 @@
-/** Charts of a load as SVG. Series differ in lightness, pattern and dash as well as in hue. */
+/** Draws load charts as SVG. Series differ in lightness, pattern and dash, as well as hue. */
 
 import type { JSX } from 'react';
 import type { LineChart, StackChart } from '#web/features/data/drawing/series-chart.ts';
 
 interface ChartProps {
   readonly label: string;
-  /** What the top line stands for. */
+  /** Label of the top grid line. */
   readonly top: string;
 }
 

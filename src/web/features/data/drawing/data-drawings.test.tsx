@@ -1,4 +1,4 @@
-/** Geometry of the data views' drawings, as numbers and as SVG text. */
+/** Tests the geometry and SVG output of the data view drawings. */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
 import { revisionTrack } from '#web/features/data/drawing/revision-track.ts';
@@ -6,7 +6,7 @@ import { RevisionTrackDrawing } from '#web/features/data/drawing/RevisionTrackDr
 import { lineChart, roundUp, stackChart } from '#web/features/data/drawing/series-chart.ts';
 import { LinesDrawing, StackDrawing } from '#web/features/data/drawing/SeriesDrawing.tsx';
 
-describe('the track of revisions', () => {
+describe('revision track', () => {
   const input = {
     newest: 10,
     compact: 4,
@@ -19,7 +19,7 @@ describe('the track of revisions', () => {
     ],
   };
 
-  it('hatches what compaction removed and stands where the slider stands', () => {
+  it('hatches the compacted range and marks the slider position', () => {
     const track = revisionTrack(input);
     expect(track.compactedWidth).toBe(60);
     expect(track.x).toBe(190);
@@ -30,7 +30,7 @@ describe('the track of revisions', () => {
     expect(revisionTrack({ ...input, compact: -1 }).compactedWidth).toBe(0);
   });
 
-  it('lets revisions share a bar where there is no room for one each, and none leaves the track', () => {
+  it('groups revisions into bars when space is short and keeps them in bounds', () => {
     const marks = Array.from({ length: 1000 }, (_, i) => ({
       revision: i + 1,
       keys: 1,
@@ -45,7 +45,7 @@ describe('the track of revisions', () => {
     }
   });
 
-  it('is drawn', () => {
+  it('renders as SVG', () => {
     expect(
       renderToStaticMarkup(<RevisionTrackDrawing track={revisionTrack(input)} label="changes" />),
     ).toMatchInlineSnapshot(
@@ -54,12 +54,12 @@ describe('the track of revisions', () => {
   });
 });
 
-describe('charts of a load', () => {
-  it('end at a round number', () => {
+describe('load charts', () => {
+  it('rounds the axis maximum up', () => {
     expect([0, 0.3, 7, 12, 99, 100, 2400].map(roundUp)).toEqual([1, 0.5, 10, 20, 100, 100, 5000]);
   });
 
-  it('stack outcomes from the bottom, the newest at the right', () => {
+  it('stacks outcomes from the bottom, with the newest on the right', () => {
     const chart = stackChart({
       values: [
         [5, 0, 0],
@@ -78,13 +78,13 @@ describe('charts of a load', () => {
     ]);
   });
 
-  it('keep as many instants as fit', () => {
+  it('keeps only the newest points that fit', () => {
     const chart = lineChart({ values: [[9], [1], [2]], slots: 2, width: 20, height: 10 });
     expect(chart).toEqual({ width: 20, height: 10, max: 2, paths: ['M5 5L15 0'] });
     expect(lineChart({ values: [], slots: 2, width: 20, height: 10 }).paths).toEqual([]);
   });
 
-  it('are drawn', () => {
+  it('renders as SVG', () => {
     const stack = stackChart({ values: [[2, 1, 1]], slots: 2, width: 20, height: 10 });
     expect(
       renderToStaticMarkup(

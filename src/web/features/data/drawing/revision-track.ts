@@ -1,13 +1,13 @@
 /**
- * The revisions of a store as a track: which part compaction removed, where the slider stands, and a bar for what each
- * revision changed.
+ * Layout of the revision track: the compacted range, the slider position, and a bar for each
+ * revision's changes.
  */
 
 export interface RevisionMark {
   readonly revision: number;
-  /** Keys that it changed. */
+  /** Number of keys changed. */
   readonly keys: number;
-  /** Some of them it deleted. */
+  /** Whether any of them were deleted. */
   readonly deletes: boolean;
 }
 
@@ -16,7 +16,7 @@ interface RevisionBar {
   readonly width: number;
   readonly height: number;
   readonly deletes: boolean;
-  /** The revisions that this bar stands for. */
+  /** The range of revisions that the bar covers. */
   readonly from: number;
   readonly to: number;
 }
@@ -24,16 +24,16 @@ interface RevisionBar {
 export interface RevisionTrack {
   readonly width: number;
   readonly height: number;
-  /** Width of the part that cannot be read any more; 0 if there is none. */
+  /** Width of the compacted range, or 0 if there is none. */
   readonly compactedWidth: number;
   readonly bars: readonly RevisionBar[];
-  /** Where the slider stands. */
+  /** Position of the slider. */
   readonly x: number;
 }
 
 interface TrackInput {
   readonly newest: number;
-  /** Revisions below it are gone; 0 or less if none are. */
+  /** The compact revision, or 0 or less if nothing is compacted. */
   readonly compact: number;
   readonly shown: number;
   readonly marks: readonly RevisionMark[];
@@ -44,7 +44,7 @@ interface TrackInput {
 const BAR_MIN = 3;
 const BAR_MAX = 14;
 
-/** Pure geometry. Several revisions share a bar where there is no room for one each. */
+/** Lays out the track. Revisions share a bar when there is no room for one each. */
 export function revisionTrack({
   newest,
   compact,

@@ -1,9 +1,9 @@
-/** Small charts of a load over time: bars of outcomes on top of each other, or lines; pure geometry, in px. */
+/** Layout, in pixels, of small stacked bar and line charts over time. */
 
 export interface SeriesInput {
-  /** For each instant the values of the series, from the bottom up. */
+  /** Series values for each point in time, from the bottom up. */
   readonly values: readonly (readonly number[])[];
-  /** Instants that fit; newer ones are at the right. */
+  /** Number of points that fit. The newest is on the right. */
   readonly slots: number;
   readonly width: number;
   readonly height: number;
@@ -26,11 +26,11 @@ export interface StackChart extends SeriesChart {
 }
 
 export interface LineChart extends SeriesChart {
-  /** SVG path data of each series. */
+  /** SVG path data for each series. */
   readonly paths: readonly string[];
 }
 
-/** A round number at or above a value, for the top of a chart. */
+/** Rounds up to a round number for a chart's axis maximum. */
 export function roundUp(value: number): number {
   if (value <= 0) return 1;
   const unit = 10 ** Math.floor(Math.log10(value));

@@ -1,12 +1,12 @@
-/** Something that is out of the way until it is wanted; open where there is nothing else to see. */
+/** A collapsible section, typically open when there is nothing else to show. */
 
 import { useState, type JSX, type ReactNode } from 'react';
 
 interface FoldProps {
   readonly title: string;
-  /** Whether it is open as long as nobody has opened or closed it. */
+  /** Whether it is open until the user toggles it. */
   readonly open: boolean;
-  /** What is in it stays in the document, unseen: a form that a button outside submits. */
+  /** Keeps the content mounted while hidden, for a form that an outside button submits. */
   readonly kept?: boolean;
   readonly children: ReactNode;
 }

@@ -1,4 +1,4 @@
-/** Whose store is read, and which member the lines go to. */
+/** Selects the member whose store is read and that receives commands. */
 
 import type { JSX } from 'react';
 import { useDataMember, useDataMessages } from '#web/features/data/parts/use-data.ts';

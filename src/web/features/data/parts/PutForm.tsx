@@ -1,4 +1,7 @@
-/** Puts a key: new or known, with no lease, a known lease or one that is granted for it. */
+/**
+ * A form that puts a new or existing key, optionally attached to an existing or newly granted
+ * lease.
+ */
 
 import { useState, type JSX, type SubmitEvent } from 'react';
 import { putLine } from '#protocol/data/key-commands.ts';
@@ -16,9 +19,9 @@ import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
 interface PutFormProps {
   readonly view: DataView;
-  /** A key that is there already: only its value is asked for. */
+  /** An existing key, in which case the key field is hidden. */
   readonly known?: { readonly key: Bytes; readonly value: string; readonly lease: string };
-  /** A lease that is chosen at first, in hex. */
+  /** The initially selected lease ID, in hex. */
   readonly lease?: string;
   readonly onDone: () => void;
 }
@@ -43,7 +46,7 @@ export function PutForm({
     useData(member === undefined ? undefined : { type: 'leases', member: member.name })?.leases ??
     [];
   const put = putLine(etcdctl, known?.key ?? utf8(key), utf8(value), lease === NEW ? '$ID' : lease);
-  // A lease and its key in one line, as a script would do it.
+  // Grant the lease and put the key in one line, as a script would.
   const line =
     lease === NEW ? `ID=$(${etcdctl('lease', 'grant', ttl)} | cut -d' ' -f2) && ${put}` : put;
   const submit = (event: SubmitEvent): void => {
@@ -80,7 +83,7 @@ export function PutForm({
           value={lease}
           choices={[
             ['', words.keys.noLease],
-            // Two commands, and what the first one prints.
+            // This needs a shell to pass the first command's output to the second.
             ...(shell ? [[NEW, words.keys.newLease] as const] : []),
             ...[...new Set([...(firstLease === '' ? [] : [firstLease]), ...known16])].map(
               (id) => [id, id] as const,

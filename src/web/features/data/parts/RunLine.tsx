@@ -1,4 +1,4 @@
-/** What the last click of a view ran, and what came of it: the line, its state, what it printed. */
+/** Shows the last command that a view ran, with its status and output. */
 
 import type { JSX } from 'react';
 import { outputText } from '#web/store/terminal/terminal-history.ts';
@@ -7,7 +7,7 @@ import { useDataMessages } from '#web/features/data/parts/use-data.ts';
 import { useActions } from '#web/shared/hooks/playground-context.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
-/** Characters of output that are shown. */
+/** Maximum characters of output shown. */
 const SHOWN_MAX = 4000;
 
 export function RunLine({

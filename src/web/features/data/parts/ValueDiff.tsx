@@ -1,6 +1,6 @@
 /**
- * What changed between two values: what is gone is struck through, what is new is underlined; a screen reader hears
- * both named.
+ * Shows a diff of two values, with deletions struck through and insertions underlined. Both are
+ * labeled for screen readers.
  */
 
 import { diffWordsWithSpace } from 'diff';
@@ -8,7 +8,7 @@ import { useMemo, type JSX } from 'react';
 import { prettyJson, showBytes } from '#protocol/data/byte-text.ts';
 import { useDataMessages } from '#web/features/data/parts/use-data.ts';
 
-/** Longer values are shown whole, without marks. */
+/** Longer values are shown without a diff. */
 const DIFF_MAX = 20_000;
 const SHOWN_MAX = 2000;
 

@@ -1,4 +1,4 @@
-/** What `etcdctl get --prefix … -w json` said: keys that a majority confirmed. */
+/** The result of a linearizable `etcdctl get --prefix … -w json`. */
 
 import { fromBase64 } from '#base/text/base64.ts';
 import { fieldsOf } from '#base/serializable.ts';
@@ -23,7 +23,7 @@ const quoteLeaseIds = (json: string): string => json.replaceAll(/"lease":(-?\d+)
 const leaseOf = (value: unknown): string =>
   typeof value === 'string' && value !== '0' ? BigInt(value).toString(16) : '';
 
-/** Undefined if it is not such an answer. */
+/** Parses the output, or returns undefined if it is not valid. */
 export function parseQuorumRead(output: string): QuorumRead | undefined {
   try {
     const answer = fieldsOf(JSON.parse(quoteLeaseIds(output)));

@@ -1,4 +1,4 @@
-/** A range of keys in words. */
+/** Describes a key range in words. */
 
 import type { Bytes } from '#base/bytes.ts';
 import { isPrefix, showBytes } from '#protocol/data/byte-text.ts';

@@ -1,6 +1,6 @@
 /**
- * How the data views read and act: questions that follow the run, the member that is asked, the lines that clicks stand
- * for.
+ * Hooks for the data views: queries that track the run, the target member, and the commands behind
+ * the buttons.
  */
 
 import { useEffect, useRef, useState } from 'react';
@@ -15,14 +15,14 @@ import { etcdctlLine } from '#web/store/command-lines.ts';
 import { lastRun, type RunState } from '#web/store/data-state.ts';
 import { useActions, usePage, useAppState } from '#web/shared/hooks/playground-context.ts';
 
-/** Asks again at most this often, ms. */
+/** Minimum interval between queries. */
 const AGAIN_MS = 200;
 
 export function useDataMessages(): DataMessages {
   return useAppState((state) => state.language) === 'zh' ? chineseData : englishData;
 }
 
-/** A query as text: two of the same text have the same answer. */
+/** Serializes a query as an ID. Queries with the same ID have the same result. */
 const queryId = (query: DataQuery | undefined): string =>
   query === undefined
     ? ''
@@ -34,8 +34,8 @@ const queryId = (query: DataQuery | undefined): string =>
         .join('\n');
 
 /**
- * When a read is repeated: `store` when any member's store changes, `time` as time passes, and a number when that
- * number changes. It is always repeated when a member restarts or compacts.
+ * When a read is repeated: `store` when any member's store changes, `time` as time passes, and a
+ * number when that number changes. It is always repeated when a member restarts or compacts.
  */
 type Follows = 'store' | 'time' | number;
 
@@ -82,7 +82,7 @@ export function useLive<T>(
         .then((value) => {
           setResult({ id: subject, value });
         })
-        .catch(() => undefined) // The engine's failure has its own banner.
+        .catch(() => undefined) // Engine failures have their own banner.
         .finally(() => {
           state.busy = false;
           if (state.wanted !== wanted)
@@ -110,18 +110,22 @@ export function useData<Q extends DataQuery>(
   );
 }
 
-/** What the source of the views can do beyond etcd's own calls. */
+/** Returns the data source's capabilities beyond etcd's API. */
 export function useFlags(): DataFlags {
   return usePage().playground.source.flags;
 }
 
-/** The member whose answers are shown and to whom lines go; undefined before there is a frame. */
+/**
+ * Returns the member that the views query and send commands to, or undefined before the first
+ * frame.
+ */
 export function useDataMember(): MemberView | undefined {
   return useAppState(({ frame, data, selected }) => {
     const find = (name: string | undefined): MemberView | undefined =>
       frame?.members.find((member) => member.name === name);
     const leader = frame?.headline.type === 'leader' ? frame.headline.leader : undefined;
-    // A member that is selected because it died has nothing to say; one that was asked for is shown for all that.
+    // Skip a selected member that is down, since it cannot respond, unless the user chose it
+    // explicitly for the data views.
     const chosen = find(selectedMember(selected));
     return (
       find(data.member) ??
@@ -133,14 +137,14 @@ export function useDataMember(): MemberView | undefined {
 }
 
 export interface Lines {
-  /** An etcdctl line through the member that is asked. */
+  /** Builds an etcdctl command for the target member. */
   readonly etcdctl: (...words: readonly string[]) => string;
-  /** Runs a line and echoes it. */
+  /** Runs a command and echoes it. */
   readonly run: (line: string) => number;
   readonly last: RunState | undefined;
 }
 
-/** The lines of a view. */
+/** Returns helpers to build and run a view's commands. */
 export function useLines(view: DataView): Lines {
   const member = useDataMember();
   const { runLine } = useActions();

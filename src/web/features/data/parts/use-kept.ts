@@ -2,7 +2,10 @@ import { useState } from 'react';
 import type { Playground } from '#web/store/playground.ts';
 import { usePage } from '#web/shared/hooks/playground-context.ts';
 
-/** Makes a hook for state that survives a change of the view: it belongs to the page, not to the run. */
+/**
+ * Creates a hook for state that survives switching views. The state belongs to the page, not the
+ * run.
+ */
 export function keptState<T>(first: T): () => readonly [T, (next: T) => void] {
   const kept = new WeakMap<Playground, T>();
   return function useKept() {

@@ -1,6 +1,6 @@
 /**
- * Decides how to search. A list is filtered in the page only if it is complete. Otherwise etcd searches by prefix, and
- * the user can start a scan.
+ * Decides how to search. A list is filtered in the page only if it is complete. Otherwise etcd
+ * searches by prefix, and the user can start a scan.
  */
 
 import { useMemo } from 'react';

@@ -35,7 +35,10 @@ export function useSettled<T>(value: T, millis: number, initial: T = value): T {
   return millis === 0 ? value : settled;
 }
 
-/** Returns the key with its value, which is fetched if the listing omitted it, and again only when the key changes. */
+/**
+ * Returns the key with its value, which is fetched if the listing omitted it, and again only when
+ * the key changes.
+ */
 export function useValue(stored: StoredKey, revision = 0, needsWhole = false): StoredKey {
   const member = useDataMember()?.name;
   const isMissing =
@@ -133,7 +136,10 @@ export interface Scanner {
   readonly pause: () => void;
 }
 
-/** Scans a range for keys that contain `part`, one request at a time. Changing either argument discards the scan. */
+/**
+ * Scans a range for keys that contain `part`, one request at a time. Changing either argument
+ * discards the scan.
+ */
 export function useKeyScan({ key, rangeEnd }: KeyRange, part: Bytes): Scanner {
   const { source } = usePage().playground;
   const member = useDataMember()?.name ?? '';

@@ -1,4 +1,4 @@
-/** The keys of one member's store, as a tree or a list, with search; one of them in full, and a form for new ones. */
+/** A searchable tree or list of one member's keys, with key details and a form for new keys. */
 
 import { useMemo, useState, type JSX } from 'react';
 import { equalBytes, toHex } from '#base/bytes.ts';
@@ -23,7 +23,7 @@ import { useAppState } from '#web/shared/hooks/playground-context.ts';
 const NONE: readonly StoredKey[] = [];
 type Reading = 'serializable' | 'linearizable';
 
-/** Folders of a small tree are open at first. */
+/** Folders start expanded if there are at most this many keys. */
 const OPEN_UP_TO = 60;
 
 const rowId = ({ key }: StoredKey): string => `k${toHex(key)}`;

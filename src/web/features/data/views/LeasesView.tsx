@@ -1,4 +1,7 @@
-/** Leases with their countdown as one member knows them: the leader counts, the others wait for it to revoke. */
+/**
+ * Shows leases and their countdowns as one member sees them. Only the leader counts down, and the
+ * others wait for it to revoke.
+ */
 
 import { useState, type JSX, type SubmitEvent } from 'react';
 import { showBytes } from '#protocol/data/byte-text.ts';
@@ -22,7 +25,7 @@ import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
 const MICROS = 1_000_000;
 
-/** How much is left, as a bar and in words; the words change with the tenth of a second. */
+/** Shows the remaining TTL as a bar and as text, to a tenth of a second. */
 function Countdown({
   lease,
 }: {

@@ -1,4 +1,4 @@
-/** The load generator: its settings, and what its clients feel. */
+/** The load generator's settings and client-side statistics. */
 
 import type { JSX, SubmitEvent } from 'react';
 import { Fold } from '#web/features/data/parts/Fold.tsx';

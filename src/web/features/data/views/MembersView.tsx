@@ -1,5 +1,6 @@
 /**
- * The cluster's members, and the way to more, other or fewer of them: each step in the order in which etcd wants it.
+ * Lists the cluster's members and guides the user through adding, replacing and removing them in
+ * the order that etcd requires.
  */
 
 import { useState, type JSX } from 'react';
@@ -21,7 +22,7 @@ import { useAppState } from '#web/shared/hooks/playground-context.ts';
 const FIRST_PEER_PORT = 2380;
 const PORTS_APART = 100;
 
-/** The number that a member's name or peer port has in this playground; 0 if neither has one. */
+/** Derives a member's number from its name or peer port, or returns 0 if neither has one. */
 function numberOf(row: ClusterRow): number {
   const named = Number(/^etcd-(\d+)$/.exec(row.name)?.[1] ?? 0);
   if (named > 0) return named;
@@ -151,7 +152,7 @@ function MemberRow({ row, cluster }: RowProps): JSX.Element {
   );
 }
 
-/** The next step for a learner, or the beginning. */
+/** Shows the next step in adding a member: add, start or promote. */
 export function Wizard({ cluster }: { readonly cluster: ClusterAnswer }): JSX.Element {
   const words = useDataMessages();
   const { etcdctl, run } = useLines('members');

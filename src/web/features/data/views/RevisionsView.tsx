@@ -1,4 +1,4 @@
-/** The whole store at any revision, what that revision changed, and the part that compaction removed. */
+/** Shows the store at any revision, that revision's changes, and the compacted range. */
 
 import { useRef, useState, type JSX } from 'react';
 import { byteId, showBytes } from '#protocol/data/byte-text.ts';
@@ -28,7 +28,10 @@ const ALL = { key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0) };
 const MARKS_MAX = 1000;
 const PAGE = 50;
 const CHANGES_MAX = 100;
-/** To report an old revision's changes, etcd reads every later change too, so further back the user has to ask. */
+/**
+ * To report an old revision's changes, etcd reads every later change too, so further back the user
+ * has to ask.
+ */
 const RECENT_REVISIONS = 100;
 const TRACK_PX = 34;
 
@@ -129,7 +132,7 @@ export function RevisionsView(): JSX.Element {
     Math.min(revision, newest),
   );
   const marks = history?.marks ?? [];
-  // Some sources tell it only with the changes.
+  // Some sources report the compact revision only with the changes.
   const compact = Math.max(store?.compactRevision ?? 0, history?.compactRevision ?? 0);
   const track = revisionTrack({
     newest,
@@ -154,7 +157,7 @@ export function RevisionsView(): JSX.Element {
           className="fields"
           onSubmit={(event) => {
             event.preventDefault();
-            // As typed, also where there is nothing: etcd says why.
+            // Accept any revision, so that etcd's own error explains an invalid one.
             if (/^\d{1,15}$/.test(typed)) setWanted(Number(typed));
           }}
         >

@@ -1,6 +1,6 @@
 /**
- * Alarms, and the size of each member's database against its quota; compaction, defragmentation, and the end of an
- * alarm.
+ * Shows alarms and each member's database size against its quota, with actions to compact,
+ * defragment and disarm alarms.
  */
 
 import { useState, type JSX, type SubmitEvent } from 'react';
@@ -44,7 +44,7 @@ function Database({ row }: { readonly row: ClusterRow }): JSX.Element {
       </li>
     );
   const { quota = 0 } = status;
-  // Without a quota that is near, the file itself is the measure.
+  // Scale the bar to the file size unless the quota is close enough to matter.
   const scale = quota > 0 && status.dbSize > quota / 20 ? quota : Math.max(status.dbSize, 1);
   const percent = (bytes: number): string => `${Math.min(100, (100 * bytes) / scale)}%`;
   return (

@@ -1,4 +1,4 @@
-/** Builds a transaction, shows what etcdctl would read, runs it, and lights the branch that was taken. */
+/** Builds a transaction, previews its etcdctl input, runs it, and highlights the branch taken. */
 
 import type { JSX } from 'react';
 import { gatewayLine, needsGateway, parseGatewayTxn } from '#protocol/data/txn-json.ts';
@@ -37,7 +37,7 @@ export function TxnView(): JSX.Element {
   const [txn, setTxnState] = useTxn();
   const setTxn = (next: Txn): void => {
     setTxnState(next);
-    // What another transaction said is no answer to this one.
+    // The previous result does not apply to the edited transaction.
     clearRuns('txn');
   };
   const output = last === undefined || last.output.busy ? '' : outputText(last.output);

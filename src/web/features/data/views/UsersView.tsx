@@ -1,4 +1,4 @@
-/** Users, roles and what each may do; authentication on and off. */
+/** Manages users, roles and permissions, and toggles authentication. */
 
 import { useState, type JSX, type SubmitEvent } from 'react';
 import { shellWord } from '#protocol/data/byte-text.ts';
@@ -25,7 +25,7 @@ const operands = (...texts: readonly string[]): readonly string[] => [
   ...texts.map(word),
 ];
 
-/** A view's lines, as a user where authentication asks for one. */
+/** Runs this view's commands, as the given user if there is one. */
 function useAuthLines(as: string): { readonly run: (...words: readonly string[]) => void } {
   const { etcdctl, run } = useLines('users');
   return {
@@ -219,7 +219,10 @@ function Users({ auth, as }: { readonly auth: AuthAnswer; readonly as: string })
   );
 }
 
-/** What is asked: by itself where that is free, else when somebody wants to know, and after each command. */
+/**
+ * Returns the auth query. It runs automatically with access to internals, where it is free.
+ * Otherwise it runs on request and after each command.
+ */
 function useQuery(): {
   readonly query: AuthQuery | undefined;
   readonly again: (() => void) | undefined;

@@ -1,4 +1,4 @@
-/** The tree of the v2 API, where the cluster has it. */
+/** Shows the v2 key tree, if the cluster has the v2 API enabled. */
 
 import { useState, type JSX, type SubmitEvent } from 'react';
 import { shellWord } from '#protocol/data/byte-text.ts';

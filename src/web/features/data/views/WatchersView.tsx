@@ -1,4 +1,7 @@
-/** All watchers of the cluster: whose, on what, how far, and what each was told; and a form for another one. */
+/**
+ * Lists the cluster's watchers with their client, range, progress and events, plus a form to start
+ * another.
+ */
 
 import { useState, type JSX, type SubmitEvent } from 'react';
 import { byteId, showBytes } from '#protocol/data/byte-text.ts';
@@ -16,7 +19,7 @@ import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
 const EVENTS_MAX = 20;
 const ENDED_MAX = 5;
-/** A shape for each state, so that it is not told by colour alone. */
+/** A shape for each state, so that color is not the only cue. */
 const MARKS = { synced: '●', unsynced: '◐', victim: '■' } as const;
 
 function Told({ watcher }: { readonly watcher: WatcherView }): JSX.Element {

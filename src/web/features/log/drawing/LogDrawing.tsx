@@ -1,4 +1,4 @@
-/** The log matrix as SVG; to assistive technology it is a table. */
+/** Draws the log matrix as SVG, exposed to assistive technology as a table. */
 
 import type { JSX } from 'react';
 import type { RelatedEntry, RelatedSide } from '#protocol/explain/why.ts';
@@ -12,11 +12,14 @@ import {
 import type { FallenCell } from '#web/features/log/drawing/fallen-cells.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 
-/** What a cell has beside its label, and a letter of that, px. */
+/** Pixels that a cell needs besides its label, and the width of one character. */
 const LABEL_EDGES = 47;
 const LETTER = 7.2;
 
-/** A label that fits a cell of that width (px); of a path its last part, since keys side by side mostly begin alike. */
+/**
+ * Truncates a label to fit a cell. For paths it keeps the last segment, since adjacent keys usually
+ * share a prefix.
+ */
 export function shortLabel(label: string, width: number = LOG.cell): string {
   const most = Math.floor((width - LABEL_EDGES) / LETTER);
   if (label.length <= most) return label;
@@ -24,12 +27,12 @@ export function shortLabel(label: string, width: number = LOG.cell): string {
   const slash = key.includes(' ') ? -1 : key.lastIndexOf('/', key.length - 2);
   const text = slash > 0 ? `…${label.slice(slash)}` : label;
   if (text.length <= most) return text;
-  // The sign for the path gives way before its last part does.
+  // Drop the leading ellipsis before truncating the last segment.
   const isWhole = slash <= 0 || key.length - slash + 2 <= most;
   return `${(isWhole ? text : label.slice(slash + 1)).slice(0, most - 1)}…`;
 }
 
-/** The cell in words. */
+/** Returns a cell's accessible description. */
 function cellText(shape: LogCellShape, words: LocaleMessages): string {
   const { cell } = shape;
   const what = cell.kind === 'empty' ? words.log.emptyEntryName : cell.label;
@@ -46,11 +49,11 @@ function cellText(shape: LogCellShape, words: LocaleMessages): string {
   return words.clauses([words.log.cell(cell.index, cell.term, what), state, ...extra]);
 }
 
-/** The word of the glossary that says what an entry is that no client asked for. */
+/** Returns the glossary term for an internal entry that no client requested. */
 const wordOf = ({ kind, label }: LogCellShape['cell']): 'empty' | 'publish' | undefined =>
   kind === 'empty' ? 'empty' : label.startsWith('publish') ? 'publish' : undefined;
 
-/** An entry as it lies in a member's log. */
+/** Identifies an entry in a member's log. */
 export interface EntryPlace {
   readonly member: string;
   readonly index: number;
@@ -59,7 +62,7 @@ export interface EntryPlace {
 
 interface CellProps {
   readonly shape: LogCellShape;
-  /** px */
+  /** In pixels. */
   readonly width: number;
   readonly member: string;
   readonly words: LocaleMessages;
@@ -99,17 +102,17 @@ function Cell({ shape, width, member, words, selected, lit }: CellProps): JSX.El
 
 interface RowProps {
   readonly row: LogRowShape;
-  /** Width of a cell, px. */
+  /** Cell width in pixels. */
   readonly cell: number;
   readonly words: LocaleMessages;
   readonly selected: EntryPlace | undefined;
-  /** Its entries that are causes or effects of what is pointed at or selected. */
+  /** Entries in this row that are causes or effects of the hovered or selected item. */
   readonly lit: readonly RelatedEntry[];
-  /** Left end of what is seen, px: a long block says what it is there. */
+  /** Left edge of the viewport in pixels, used to keep a long block's label visible. */
   readonly left: number;
 }
 
-/** Width that a block's words need, px. */
+/** Width that a block's label needs, in pixels. */
 const BLOCK_WORDS = 100;
 
 function Row({ row, cell, words, selected, lit, left }: RowProps): JSX.Element {
@@ -184,20 +187,20 @@ function Row({ row, cell, words, selected, lit, left }: RowProps): JSX.Element {
 interface LogDrawingProps {
   readonly scene: LogScene;
   readonly words: LocaleMessages;
-  /** Cells on their way out of sight. */
+  /** Removed cells that are animating out. */
   readonly fallen: readonly FallenCell[];
-  /** One of them is out of sight. */
+  /** Called when a removed cell's animation ends. */
   readonly onFallen: (key: string) => void;
   readonly selected?: EntryPlace | undefined;
-  /** Causes and effects of what is pointed at or selected. */
+  /** Causes and effects of the hovered or selected item. */
   readonly lit?: readonly RelatedEntry[];
-  /** The part of the matrix that is drawn, px from its left end; all of it without one. */
+  /** The horizontal range to render, in pixels. Defaults to the whole matrix. */
   readonly part?: { readonly left: number; readonly width: number };
 }
 
 const NOTHING_LIT: readonly RelatedEntry[] = [];
 
-/** The matrix without the members' names, which stand still beside it. */
+/** Draws the matrix without the member names, which stay fixed beside it. */
 export function LogDrawing({
   scene,
   words,

@@ -1,24 +1,27 @@
 /**
- * Log cells that a newer leader's entries replaced, or that were removed (§5.3): they fall away in sight of the
- * visitor.
+ * Finds log cells that were overwritten by a newer leader or truncated (§5.3), so that they can be
+ * animated out.
  */
 
 import type { LogCell } from '#protocol/frame.ts';
 import type { LogScene } from '#web/features/log/drawing/log-scene.ts';
 
-/** A cell that is gone, where it stood. */
+/** A removed cell and its former position. */
 export interface FallenCell {
-  /** Tells it from others that fell before at the same place. */
+  /** Distinguishes it from cells removed earlier at the same position. */
   readonly key: string;
   readonly cell: LogCell;
   readonly x: number;
   readonly y: number;
 }
 
-/** Cells that fall at once at most; more of them say nothing more. */
+/** Maximum number of cells animated at once. More would add no information. */
 export const FALLEN_MAX = 60;
 
-/** The cells of `before` that a member of `after` no longer has, though it runs and the column is still in sight. */
+/**
+ * Returns the cells of `before` that are missing from `after`, for running members and visible
+ * columns only.
+ */
 export function fallenCells(before: LogScene, after: LogScene): readonly FallenCell[] {
   const first = after.columns[0]?.index ?? 0;
   return after.rows

@@ -1,4 +1,4 @@
-/** The log matrix and the tape as geometry and as text. */
+/** Tests the geometry and SVG output of the log matrix and the timeline. */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
 import type { TimelineItem } from '#protocol/feed.ts';
@@ -57,14 +57,14 @@ const progress = (name: string, match: number) => ({
   active: true,
 });
 
-describe('the log matrix', () => {
+describe('log matrix', () => {
   const leader = member('etcd-1', [cell(5), cell(6, { committed: false, applied: false })], {
     role: 'leader',
     progress: [progress('etcd-1', 6), progress('etcd-2', 5)],
   });
   const follower = member('etcd-2', [cell(5)]);
 
-  it('has a column an index and a row a member; bootstrap is one block', () => {
+  it('has a column per index, a row per member and one block for bootstrap entries', () => {
     const scene = logScene([leader, follower], 'etcd-1');
     expect(scene.columns.map((column) => column.index)).toEqual([5, 6]);
     expect(scene.rows.map((row) => row.block)).toEqual([
@@ -73,7 +73,7 @@ describe('the log matrix', () => {
     ]);
   });
 
-  it("marks the leader's match and next at the follower's cells", () => {
+  it("marks the leader's match and next indexes on the follower's row", () => {
     const [own, other] = logScene([leader, follower], 'etcd-1').rows;
     expect(own?.cells.map((shape) => shape.match)).toEqual([false, false]);
     expect(own?.next).toBeUndefined();
@@ -81,7 +81,7 @@ describe('the log matrix', () => {
     expect(other?.next?.index).toBe(6);
   });
 
-  it('draws what is compacted as a block up to its index', () => {
+  it('draws compacted entries as a block up to the compacted index', () => {
     const scene = logScene(
       [leader, member('etcd-2', [], { log: { compactedTo: 6, bootstrapTo: 4, cells: [] } })],
       undefined,
@@ -90,7 +90,7 @@ describe('the log matrix', () => {
     expect(scene.rows[1]?.block?.width).toBeGreaterThan(scene.rows[0]?.block?.width ?? 0);
   });
 
-  it('lights up the entries that lie on the way, each side in its own form; another term at the same index is another entry', () => {
+  it('highlights causes and effects separately, matching entries by index and term', () => {
     const svg = renderToStaticMarkup(
       <LogDrawing
         scene={logScene([leader, follower], 'etcd-1')}
@@ -109,7 +109,7 @@ describe('the log matrix', () => {
     expect(svg.match(/class="cell-lit"/g)).toHaveLength(2);
   });
 
-  it('keeps to the newest columns', () => {
+  it('shows only the newest columns by default', () => {
     const long = member(
       'etcd-1',
       Array.from({ length: 200 }, (_, at) => cell(at + 5)),
@@ -120,7 +120,7 @@ describe('the log matrix', () => {
     expect(scene.rows[0]?.block).toMatchObject({ kind: 'compacted', to: 164 });
   });
 
-  it('is a table to who cannot see it: every cell says what it is', () => {
+  it('is exposed as a table with a label on every cell', () => {
     const svg = renderToStaticMarkup(
       <LogDrawing
         scene={logScene([leader, follower], 'etcd-1')}
@@ -135,7 +135,7 @@ describe('the log matrix', () => {
     expect(svg).toContain('aria-label="index 5, term 2, k5=v, committed, applied, match"');
   });
 
-  it('lets a replaced entry fall, and one that was removed, but none that only left the sight', () => {
+  it('animates out overwritten and truncated entries, but not compacted ones', () => {
     const before = logScene([leader, member('etcd-2', [cell(5), cell(6), cell(7)])], 'etcd-1');
     const after = logScene([leader, member('etcd-2', [cell(5), cell(6, { term: 3 })])], 'etcd-1');
     expect(fallenCells(before, after).map((each) => each.key)).toEqual([
@@ -150,16 +150,16 @@ describe('the log matrix', () => {
     expect(fallenCells(before, compacted)).toEqual([]);
   });
 
-  it('draws nothing of an empty cluster', () => {
+  it('has no rows for an empty cluster', () => {
     expect(logScene([], undefined).rows).toEqual([]);
   });
 
-  it('shortens labels that do not fit', () => {
+  it('truncates labels that do not fit', () => {
     expect(shortLabel('foo=bar')).toBe('foo=bar');
     expect(shortLabel('del color')).toBe('del co…');
   });
 
-  it('keeps what tells paths apart', () => {
+  it('keeps the last segment when truncating paths', () => {
     expect(shortLabel('/app/name')).toBe('…/name');
     expect(shortLabel('/registry/pods=1')).toBe('…/pods…');
     expect(shortLabel('/registry…/default/web-1=running')).toBe('web-1=…');
@@ -171,7 +171,7 @@ describe('the log matrix', () => {
   });
 });
 
-describe('the tape', () => {
+describe('timeline', () => {
   const tape: readonly TimelineItem[] = [
     { type: 'term', term: 2, from: 1_200_000, leader: 'etcd-1', leaderFrom: 1_210_000 },
     { type: 'term', term: 3, from: 4_000_000, leader: undefined, leaderFrom: undefined },
@@ -181,7 +181,7 @@ describe('the tape', () => {
     { type: 'mark', at: 3_500_000, kind: 'election', label: 'etcd-3' },
   ];
 
-  it('has a band a term, from where it begins to where the next does', () => {
+  it('has one band per term, extending to the start of the next', () => {
     const scene = timelineScene(tape, 4_500_000, 1026);
     expect(scene.bands.map((band) => [band.term, band.x, band.width, band.leaderX]))
       .toMatchInlineSnapshot(`
@@ -203,7 +203,7 @@ describe('the tape', () => {
     expect(scene.commands).toHaveLength(1);
   });
 
-  it('tells an election that began a term from one that asked in vain', () => {
+  it('distinguishes elections that started a term from those that did not', () => {
     const marks = timelineScene(tape, 4_500_000, 1026).marks;
     expect(marks.map(({ mark, minor }) => [mark.kind, minor])).toEqual([
       ['election', false],
@@ -219,7 +219,7 @@ describe('the tape', () => {
     expect(to).toBeGreaterThan(600_000_000);
   });
 
-  it('says where the past begins that can be gone to, once something has fallen away', () => {
+  it('marks the start of the available history once older history is dropped', () => {
     const draw = (since: number): string =>
       renderToStaticMarkup(
         <TimelineDrawing
@@ -231,11 +231,11 @@ describe('the tape', () => {
     expect(draw(0)).not.toContain('timeline-forgotten');
     expect(timelineScene(tape, 4_500_000, 1026, 4_500_000, 2_000_000).since).toBeGreaterThan(0);
     expect(draw(2_000_000)).toContain('>history starts here</text>');
-    // Long gone: what is in sight can all be gone to.
+    // The cutoff is out of view, so all visible history is available.
     expect(timelineScene(tape, 300_000_000, 1026, 300_000_000, 2_000_000).since).toBeUndefined();
   });
 
-  it('says the instant to who cannot see it', () => {
+  it('exposes the current time to screen readers', () => {
     const svg = renderToStaticMarkup(
       <TimelineDrawing
         scene={timelineScene(tape, 4_500_000, 1026)}
@@ -249,7 +249,7 @@ describe('the tape', () => {
   });
 });
 
-describe('a long log', () => {
+describe('long log', () => {
   const long = (name: string, changed: Partial<MemberView> = {}): MemberView =>
     member(
       name,
@@ -257,14 +257,14 @@ describe('a long log', () => {
       { commit: 5000, applied: 4990, lastIndex: 5000, ...changed },
     );
 
-  it('has narrow cells, and a short one wide cells where there is room', () => {
+  it('uses narrow cells, while a short log uses wide cells if they fit', () => {
     const short = member('etcd-1', [cell(5)]);
     expect(logRange([short], 200).cell).toBe(LOG.cell);
     expect(logRange([short], 4000).cell).toBeGreaterThan(LOG.cell);
     expect(logRange([long('etcd-1')], 4000).cell).toBe(LOG.cell);
   });
 
-  it('is as wide as all of it, and has the columns of the window alone', () => {
+  it("has the full width but only the window's columns", () => {
     const whole = logRange([long('etcd-1')]);
     expect(whole).toEqual({ first: 5, last: 5000, cell: LOG.cell });
     const range = logWindow(whole, logX(1000, whole), 500, 0);
@@ -279,7 +279,7 @@ describe('a long log', () => {
     });
   });
 
-  it('shows what was asked for, with what is committed and applied by now', () => {
+  it('shows fetched entries with their current committed and applied state', () => {
     const whole = logRange([long('etcd-1')]);
     const older = new Map([
       ['etcd-1', [cell(1000, { committed: false, applied: false }), cell(1001)]],
@@ -299,7 +299,7 @@ describe('a long log', () => {
     expect(scene.rows[0]?.unknown).toBeUndefined();
   });
 
-  it('marks an entry for which the leader has another', () => {
+  it("marks an entry that conflicts with the leader's", () => {
     const leader = member('etcd-1', [cell(5), cell(6, { term: 3 })], { role: 'leader' });
     const stale = member('etcd-2', [cell(5), cell(6, { committed: false, applied: false })]);
     const scene = logScene([leader, stale], 'etcd-1');
@@ -314,7 +314,7 @@ describe('a long log', () => {
     ).toContain('cell-conflict');
   });
 
-  it('has a compacted prefix as a block with its index', () => {
+  it('shows a compacted prefix as a block labeled with its index', () => {
     const compacted = long('etcd-1', { log: { compactedTo: 4000, bootstrapTo: 4, cells: [] } });
     const scene = logScene([compacted, long('etcd-2')], undefined, { first: 3990, last: 4010 });
     expect(scene.rows[0]?.block).toMatchObject({ kind: 'compacted', from: 1, to: 4000 });
@@ -325,7 +325,7 @@ describe('a long log', () => {
     ).toContain('≤ 4000');
   });
 
-  it('lights up instants at their places, one for each place and side, and none that is out of sight', () => {
+  it('highlights related times once per position and side, skipping those out of view', () => {
     const instants = [
       { at: 2_500_000, side: 'cause' as const },
       { at: 2_500_001, side: 'cause' as const },

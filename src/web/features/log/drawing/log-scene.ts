@@ -1,19 +1,22 @@
 /**
- * The log matrix: a row a member, a column an index; what bootstrap made and what is compacted are blocks. A log may be
- * thousands of entries long: only the columns of a window are drawn, at the place that they have in the whole.
+ * Layout of the log matrix, with a row per member and a column per index. Bootstrap and compacted
+ * entries are collapsed into blocks. Logs can have thousands of entries, so only a window of
+ * columns is laid out, at their positions in the full matrix.
  */
 
 import type { LogCell, MemberView } from '#protocol/frame.ts';
 
 export const LOG = { cell: 98, gap: 5, row: 25, rowGap: 4, header: 20, block: 104 } as const;
-/** Columns drawn without a window: the newest. */
+/** Number of newest columns shown when no window is given. */
 export const LOG_COLUMNS_MAX = 40;
 
 export interface LogCellShape {
   readonly cell: LogCell;
   readonly x: number;
   readonly match: boolean;
-  /** The leader has another entry at this index: this one will be replaced (§5.3). */
+  /**
+   * Whether the leader has a different entry at this index, so this one will be overwritten (§5.3).
+   */
   readonly conflict: boolean;
 }
 
@@ -30,38 +33,38 @@ export interface LogRowShape {
   readonly y: number;
   readonly block: LogBlockShape | undefined;
   readonly cells: readonly LogCellShape[];
-  /** Entries of the window that are not known here yet. */
+  /** Entries in the window that have not been fetched yet. */
   readonly unknown: { readonly x: number; readonly width: number } | undefined;
-  /** Where the leader will send next: the left edge of that column. */
+  /** The leader's next index for this member, and the left edge of that column. */
   readonly next: { readonly index: number; readonly x: number } | undefined;
 }
 
 export interface LogScene {
-  /** Of the whole matrix, px. */
+  /** Width of the whole matrix in pixels. */
   readonly width: number;
-  /** Width of a cell, px. */
+  /** Cell width in pixels. */
   readonly cell: number;
   readonly height: number;
   readonly columns: readonly { readonly index: number; readonly x: number }[];
-  /** What the first column's block covers, over all members. */
+  /** The last index covered by the leading block, across all members. */
   readonly blockTo: number;
   readonly rows: readonly LogRowShape[];
-  /** The leader whose bookkeeping is drawn. */
+  /** The leader whose replication progress is shown. */
   readonly leader: string | undefined;
 }
 
-/** Indexes that are looked at; both ends belong to it. */
+/** An inclusive range of log indexes. */
 export interface LogRange {
   readonly first: number;
   readonly last: number;
 }
 
-/** All of them, and how wide their cells are, px. */
+/** The full range of columns and their cell width in pixels. */
 export interface LogColumns extends LogRange {
   readonly cell: number;
 }
 
-/** Widths of a cell, px: a short log has room for more of what its entries say. */
+/** Candidate cell widths in pixels. A short log has room for longer labels. */
 const CELLS = [210, 170, 130, LOG.cell] as const;
 
 const foldedTo = (member: MemberView): number =>
@@ -69,10 +72,13 @@ const foldedTo = (member: MemberView): number =>
 const lastOf = (member: MemberView): number =>
   Math.max(member.log.cells.at(-1)?.index ?? 0, foldedTo(member));
 
-/** Right of the last column, px: where the leader will send next is marked there. */
+/** Space after the last column for the next-index marker, in pixels. */
 const END = 16;
 
-/** All indexes that have a column: above what every member has folded. @param room width that is seen, px */
+/**
+ * Returns the indexes that have a column, which are those not collapsed on every member.
+ * @param room Visible width in pixels.
+ */
 export function logRange(members: readonly MemberView[], room = 0): LogColumns {
   const known = members.filter((member) => member.log.cells.length > 0 || foldedTo(member) > 0);
   const least = known.length === 0 ? 0 : Math.min(...known.map(foldedTo));
@@ -83,11 +89,14 @@ export function logRange(members: readonly MemberView[], room = 0): LogColumns {
   };
 }
 
-/** Left edge of a column, px. */
+/** Returns the left edge of a column in pixels. */
 export const logX = (index: number, whole: LogColumns): number =>
   LOG.block + LOG.gap + (index - whole.first) * (whole.cell + LOG.gap);
 
-/** The columns that a stretch of the drawing shows, with some to both sides. @param left px from the left end */
+/**
+ * Returns the columns in a horizontal range, plus `spare` on each side.
+ * @param left Offset from the left edge in pixels.
+ */
 export function logWindow(whole: LogColumns, left: number, width: number, spare = 4): LogRange {
   const pitch = whole.cell + LOG.gap;
   const first = whole.first + Math.floor((left - LOG.block - LOG.gap) / pitch) - spare;
@@ -95,7 +104,10 @@ export function logWindow(whole: LogColumns, left: number, width: number, spare 
   return { first: Math.max(whole.first, first), last: Math.min(whole.last, last) };
 }
 
-/** Entries of a member within a window: the newest as the frame has them, older ones as they were asked for. */
+/**
+ * Returns a member's entries in a window, combining the frame's recent cells with fetched older
+ * ones.
+ */
 function cellsOf(
   member: MemberView,
   { first, last }: LogRange,
@@ -119,7 +131,7 @@ function cellsOf(
 function blockOf(member: MemberView, whole: LogColumns, first: number): LogBlockShape | undefined {
   const { bootstrapTo, compactedTo } = member.log;
   const folded = foldedTo(member);
-  // Without a window the columns before the newest are folded too.
+  // Without a window, the columns before the newest ones are also collapsed.
   const to = first > whole.first || folded > 0 ? Math.max(folded, whole.first - 1) : 0;
   if (to <= 0) return undefined;
   const kind =
@@ -133,7 +145,7 @@ function blockOf(member: MemberView, whole: LogColumns, first: number): LogBlock
   };
 }
 
-/** What of the window a row lacks between what is folded and what is known. */
+/** Returns the gap in a row between its collapsed block and its first known cell. */
 function unknownOf(
   member: MemberView,
   cells: readonly LogCell[],
@@ -148,10 +160,10 @@ function unknownOf(
 }
 
 /**
- * @param leader the leader whose match and next indexes are marked; undefined if nobody leads
- * @param window what is looked at; without one, the newest columns
- * @param older cells that frames no longer carry, by member
- * @param room width that is seen, px
+ * @param leader The leader whose match and next indexes are marked, if any.
+ * @param window The visible range. Defaults to the newest columns.
+ * @param older Cells that frames no longer include, by member.
+ * @param room Visible width in pixels.
  */
 export function logScene(
   members: readonly MemberView[],
@@ -165,7 +177,7 @@ export function logScene(
     first: Math.max(all.first, all.last - LOG_COLUMNS_MAX + 1),
     last: all.last,
   };
-  // Without a window the drawing begins with what it shows.
+  // Without a window, the drawing starts at the first column shown.
   const whole = window === undefined ? { ...all, first: seen.first } : all;
   const columns = Array.from({ length: Math.max(0, seen.last - seen.first + 1) }, (_, at) => ({
     index: seen.first + at,

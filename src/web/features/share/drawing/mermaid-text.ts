@@ -1,35 +1,41 @@
-/** A stretch of the history as a Mermaid sequence diagram: what a page or a README can carry and draw by itself. */
+/**
+ * Exports a time range of the history as a Mermaid sequence diagram, for use in a web page or
+ * README.
+ */
 
 import type { FlightRecord, SpaceTimeData } from '#protocol/space-time.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 
-/** Messages in one diagram: more would not be read, and Mermaid itself refuses very long ones. The newest are kept. */
+/**
+ * Maximum messages per diagram. Longer diagrams are unreadable, and Mermaid rejects very long ones.
+ * The newest messages are kept.
+ */
 export const MERMAID_MESSAGES_MAX = 200;
 
-/** @param nameOf how a lane is called on the page */
+/** @param nameOf returns a lane's display name */
 export interface MermaidSetting {
-  /** Virtual µs; both ends belong to it. */
+  /** Inclusive time range, in virtual µs. */
   readonly from: number;
   readonly to: number;
-  /** Only these messages, and the members and clients between which they go; undefined: all. */
+  /** Optional filter. Only matching messages and their senders and receivers are included. */
   readonly only?: ((flight: FlightRecord) => boolean) | undefined;
   readonly words: LocaleMessages;
   readonly nameOf: (lane: string) => string;
 }
 
-/** One line of the diagram and when it happens, µs. */
+/** A diagram line and its time in µs. */
 interface Line {
   readonly at: number;
   readonly text: string;
 }
 
-/** What Mermaid reads as its own: `#` begins an entity, `;` ends a statement, a line break too. */
+/** Escapes Mermaid syntax: `#` starts an entity, and `;` or a line break ends a statement. */
 const plain = (text: string): string =>
   text
     .replace(/[#;\r\n]/g, (mark) => (mark === '#' ? '#35;' : mark === ';' ? '#59;' : ' '))
     .replace(/\s+/g, ' ');
 
-/** Answers are drawn dashed, as in other sequence diagrams; a lost message ends in a cross. */
+/** Returns the arrow for a message. Responses are dashed, and lost messages end in a cross. */
 function arrowOf({ kind, lost }: FlightRecord): string {
   const isAnswer =
     kind === 'reply' ||
@@ -42,9 +48,8 @@ function arrowOf({ kind, lost }: FlightRecord): string {
 }
 
 /**
- * The text of a diagram.
- *
- * @returns lines that end in a newline; without messages in the stretch, a diagram of its participants alone
+ * Returns the Mermaid source, ending in a newline. If the range has no messages, the diagram still
+ * lists its participants.
  */
 export function mermaidText(
   history: SpaceTimeData,

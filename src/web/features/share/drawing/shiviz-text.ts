@@ -1,27 +1,29 @@
 /**
- * The history as a log for ShiViz: an event and its vector clock each, so that any tool that reads such logs can draw
- * who knew of what. Read there with the regular expression `(?<event>.*)\n(?<host>\S+) (?<clock>\{.*\})`, which is
- * ShiViz's own default.
+ * Exports the history as a ShiViz log, with a vector clock for each event. The format matches
+ * ShiViz's default parser: a line with the event text, then a line with the host and its clock as
+ * JSON.
  */
 
 import type { SpaceTimeData } from '#protocol/space-time.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 
-/** An event of one lane; a receipt also knows the clock that the message carried. */
+/** An event in one lane. A receive event also merges the clock carried by its message. */
 interface LaneEvent {
   readonly at: number;
   readonly lane: string;
   readonly text: string;
-  /** Of a message's two ends: which flight, and which end. */
+  /** For send and receive events, the message's index and which end this is. */
   readonly flight: number | undefined;
   readonly end: 'sent' | 'received' | undefined;
 }
 
-/** Sends of an instant come before its receipts: a message that takes no time is still sent first. */
+/**
+ * At equal timestamps, sends sort before receives, so a zero-latency message is still sent first.
+ */
 const RANK = { sent: 0, none: 1, received: 2 } as const;
 
 const oneLine = (text: string): string => text.replace(/\s+/g, ' ').trim();
-/** ShiViz ends a host's name at a space. */
+/** ShiViz host names cannot contain spaces. */
 const host = (lane: string): string => lane.replace(/\s+/g, '_');
 
 function eventsOf(history: SpaceTimeData, words: LocaleMessages): readonly LaneEvent[] {
@@ -68,9 +70,9 @@ function eventsOf(history: SpaceTimeData, words: LocaleMessages): readonly LaneE
 }
 
 /**
- * The log's text: two lines an event, oldest first.
+ * Returns the log, with two lines per event, oldest first.
  *
- * @param history what is known of a stretch of time; messages whose beginning lies before it are left out
+ * @param history a time range of the history. Messages sent before the range are omitted.
  */
 export function shivizText(history: SpaceTimeData, words: LocaleMessages): string {
   const clocks = new Map<string, Map<string, number>>();

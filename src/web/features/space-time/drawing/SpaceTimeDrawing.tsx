@@ -1,4 +1,4 @@
-/** The space-time diagram as SVG. */
+/** Renders the space-time diagram as SVG. */
 
 import type { JSX } from 'react';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
@@ -12,14 +12,14 @@ import type { SpaceTimeScene } from '#web/features/space-time/drawing/space-time
 import { termClass } from '#web/shared/drawing/term-color.ts';
 import { distinctKeys } from '#web/features/space-time/drawing/distinct-keys.ts';
 
-/** Half the height of a lane's band by role, px: a leader's is full, a follower's thin. */
+/** Half the height of a lane's band for each role, in px. */
 const HALF: Readonly<Record<LaneSpan['role'], number>> = {
   follower: 4,
   'pre-candidate': 6,
   candidate: 7,
   leader: 10,
 };
-/** Narrower spans have no word in them, px. */
+/** Minimum span width for a label, in px. */
 const WORD_MIN = 74;
 
 const spanText = ({ role, term }: LaneSpan, words: LocaleMessages): string =>
@@ -47,7 +47,7 @@ function Span({
   );
 }
 
-/** What members were, in words: over the messages, which end on the lanes. */
+/** Renders role labels on top of the message lines, which end on the lanes. */
 function LaneWords({
   lane,
   words,
@@ -129,7 +129,7 @@ function LaneRow({
   );
 }
 
-/** Events that led to what is pointed at, and those that it led to. */
+/** Causes and effects of the hovered item. */
 interface RelatedEvents {
   readonly causes: ReadonlySet<number>;
   readonly effects: ReadonlySet<number>;
@@ -184,7 +184,7 @@ function Flight({ line, text, emphasis }: FlightProps): JSX.Element {
   );
 }
 
-/** @param nameOf how a lane is called on the page */
+/** @param nameOf returns a lane's display name */
 export function SpaceTimeDrawing({
   scene,
   words,
@@ -197,7 +197,7 @@ export function SpaceTimeDrawing({
   readonly words: LocaleMessages;
   readonly nameOf: (lane: string) => string;
   readonly drawingRef?: (element: SVGSVGElement | null) => void;
-  /** The event that sent the message that is selected. */
+  /** ID of the event that sent the selected message. */
   readonly chosen?: number | undefined;
   readonly related?: RelatedEvents;
 }): JSX.Element {

@@ -1,9 +1,12 @@
 /**
- * Keys of drawn messages. A message and its copies have one id, and elements with the same key would stay on the page
- * after their message.
+ * React keys for drawn messages. Duplicates share their original's ID, and duplicate keys would
+ * leave stale elements in the DOM.
  */
 
-/** A key for each name, in their order: the name where it comes first, and `name.1`, `name.2`, … for its copies. */
+/**
+ * Returns a unique key for each name, in order: `name` for the first occurrence, then `name.1`,
+ * `name.2` and so on.
+ */
 export function distinctKeys(names: readonly (string | number)[]): readonly string[] {
   const seen = new Map<string | number, number>();
   return names.map((name) => {

@@ -1,18 +1,21 @@
 /**
- * Which messages of the history concern what is selected: those of a member or a client, and the causes and effects of
- * anything else.
+ * Filters history messages by selection: the traffic of a member or client, or the causes and
+ * effects of anything else.
  */
 
 import type { FlightRecord } from '#protocol/space-time.ts';
 import type { Selection } from '#protocol/selection.ts';
 
-/** Events by their ids. */
+/** Related event IDs. */
 interface Related {
   readonly causes: ReadonlySet<number>;
   readonly effects: ReadonlySet<number>;
 }
 
-/** The test of a message; undefined where nothing is selected that messages concern. */
+/**
+ * Returns a predicate for messages related to the selection, or undefined if the selection has no
+ * related messages.
+ */
 export function concerns(
   selected: Selection | undefined,
   { causes, effects }: Related,

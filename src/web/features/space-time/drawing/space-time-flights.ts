@@ -1,4 +1,4 @@
-/** Messages on the space-time diagram: a line each, or one for those that cannot be told apart. */
+/** Message lines in the space-time diagram. Lines too close to distinguish are bundled. */
 
 import type { FlightRecord } from '#protocol/space-time.ts';
 import { messageForm, type MessageForm } from '#web/features/cluster/drawing/message-place.ts';
@@ -10,13 +10,13 @@ export interface FlightLine {
   readonly form: MessageForm;
   readonly from: Point;
   readonly to: Point;
-  /** It has arrived; else it is drawn up to the present. */
+  /** Whether the message has arrived. If not, its line ends at the current time. */
   readonly arrived: boolean;
-  /** What the filters ask for. */
+  /** Whether the message matches the filter. */
   readonly selected: boolean;
 }
 
-/** Flights of a form on one way that lie too close to be told apart, drawn as one. */
+/** Messages with the same form and route that are too close to distinguish, drawn as one line. */
 export interface FlightBundle {
   readonly key: string;
   readonly form: MessageForm;
@@ -25,20 +25,23 @@ export interface FlightBundle {
   readonly count: number;
 }
 
-/** Groups of messages that can be asked for. */
+/** Message groups offered by the filter. */
 export const FLIGHT_GROUPS = ['all', 'append', 'vote', 'client', 'heartbeat', 'lost'] as const;
 export type FlightGroup = (typeof FLIGHT_GROUPS)[number];
 
-/** What of the history is drawn plainly; the rest is pale. */
+/** Filter for highlighted messages. All others are dimmed. */
 export interface FlightFilter {
-  /** Only flights from or to this member or client. */
+  /** Matches messages from or to this member or client. */
   readonly only: string | undefined;
   readonly group: FlightGroup;
-  /** Only flights whose label holds this text, such as a key. */
+  /** Matches messages whose label contains this text, such as a key. */
   readonly text: string;
 }
 
-/** Flights drawn one by one; of more, those that lie within {@link BUNDLE_ROOM} px of each other are one line. */
+/**
+ * Maximum number of individually drawn messages. Above it, lines within {@link BUNDLE_ROOM} px of
+ * each other are bundled.
+ */
 const FLIGHTS_MAX = 260;
 const BUNDLE_ROOM = 14;
 
@@ -50,7 +53,6 @@ const GROUP_FORMS: Readonly<Record<Exclude<FlightGroup, 'all' | 'lost'>, readonl
     heartbeat: ['heartbeat'],
   };
 
-/** Whether the filters ask for a flight. */
 export function isAskedFor(flight: FlightRecord, { only, group, text }: FlightFilter): boolean {
   if (only !== undefined && flight.from !== only && flight.to !== only) return false;
   if (
@@ -62,7 +64,10 @@ export function isAskedFor(flight: FlightRecord, { only, group, text }: FlightFi
   return text === '' || flight.label.toLowerCase().includes(text.toLowerCase());
 }
 
-/** The line of a message, up to `now`; undefined if it is not in sight. @param yOf of each lane */
+/**
+ * Returns a message's line up to `now`, or undefined if it is out of view.
+ * @param yOf y coordinate of each lane
+ */
 export function lineOf(
   flight: FlightRecord,
   { now, filter }: { readonly now: number; readonly filter: FlightFilter },
@@ -81,7 +86,7 @@ export function lineOf(
   const arrived = flight.endedAt !== undefined && flight.endedAt <= now;
   const end = arrived ? (flight.endedAt ?? now) : now;
   const from = { x: x(flight.sentAt), y: y1 };
-  // A lost message ends half way; one that travels is drawn part of the way.
+  // A lost message ends halfway. An in-flight message is drawn partway.
   const share = flight.lost && arrived ? 0.5 : arrived ? 1 : 0.7;
   const to = { x: x(end), y: round(y1 + (y2 - y1) * share) };
   return {
@@ -94,13 +99,12 @@ export function lineOf(
   };
 }
 
-/** What is drawn of the messages in sight. */
 interface DrawnFlights {
   readonly flights: readonly FlightLine[];
   readonly bundles: readonly FlightBundle[];
 }
 
-/** Under load what cannot be told apart is one line with its number. */
+/** Under load, merges indistinguishable lines into bundles with a count. */
 export function bundled(lines: readonly FlightLine[]): DrawnFlights {
   if (lines.length <= FLIGHTS_MAX) return { flights: lines, bundles: [] };
   const bundles = new Map<

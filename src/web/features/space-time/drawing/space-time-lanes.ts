@@ -1,5 +1,5 @@
 /**
- * The lanes of the space-time diagram: what each member was and when, what it wrote to its disk and what it applied.
+ * Lanes of the space-time diagram: each member's roles over time, disk writes and applied entries.
  */
 
 import type { ProcessStatus, MemberRole } from '#protocol/frame.ts';
@@ -7,7 +7,7 @@ import type { SpaceTimeData } from '#protocol/space-time.ts';
 import { round } from '#web/shared/drawing/point.ts';
 import type { SpaceTimeScale, Stretch } from '#web/features/space-time/drawing/space-time-scale.ts';
 
-/** What a member was for a while, as a part of its lane. */
+/** A lane segment in which a member's role, term and status are constant. */
 export interface LaneSpan {
   readonly x: number;
   readonly width: number;
@@ -21,9 +21,11 @@ export interface Lane {
   readonly isClient: boolean;
   readonly y: number;
   readonly spans: readonly LaneSpan[];
-  /** Writes of the log. */
+  /** Log writes. */
   readonly saves: readonly { readonly x: number; readonly width: number }[];
-  /** Entries applied; `first` to `index` where several lie too close to be told apart. */
+  /**
+   * Applied entries. Marks too close to distinguish are merged into the range `first` to `index`.
+   */
   readonly applied: readonly {
     readonly x: number;
     readonly first: number;
@@ -31,9 +33,9 @@ export interface Lane {
   }[];
 }
 
-/** Least width of a write, px: shorter ones would not be seen. */
+/** Minimum width that keeps a write visible, in px. */
 const SAVE_MIN = 2;
-/** Applied marks nearer than this are one, px. */
+/** Applied marks closer than this (px) are merged. */
 const APPLIED_ROOM = 9;
 function spansOf(
   lane: string,
@@ -59,7 +61,7 @@ function spansOf(
     const [start, end] = [Math.max(from, domain.from), Math.min(to, domain.to)];
     if (end <= start) return;
     const last = spans.at(-1);
-    // A member that asks for votes once more is what it was: one span, with one word in it.
+    // Merge repeated vote requests in the same state into one span with one label.
     const goesOn =
       last?.role === state.role && last.term === state.term && last.life === state.life;
     if (goesOn) spans.splice(-1, 1, { ...last, width: round(x(end) - last.x) });
@@ -98,7 +100,7 @@ function appliedOf(
   return marks;
 }
 
-/** Writes of the log in sight, up to `now`. */
+/** Returns the visible log writes up to `now`. */
 function savesOf(
   lane: string,
   { saves }: SpaceTimeData,
@@ -119,7 +121,7 @@ function savesOf(
     });
 }
 
-/** The lane of a member or a client, up to `now`. */
+/** Builds the lane of a member or client up to `now`. */
 export function laneOf(
   lane: Pick<Lane, 'name' | 'isClient' | 'y'>,
   history: SpaceTimeData,

@@ -1,31 +1,33 @@
 /**
- * The time axis of the space-time diagram. Almost all of a cluster's time is quiet: what happens takes milliseconds,
- * the timers between take hundreds. So time that matters is drawn to scale, and each quiet stretch takes the same small
- * width, with its length written on it. Zooming and panning move a window over the whole axis.
+ * Time axis of the space-time diagram.
+ *
+ * A cluster is idle most of the time: activity takes milliseconds, while the timers in between take
+ * hundreds. Active periods are therefore drawn to scale, and each idle period is collapsed to a
+ * small fixed width labeled with its duration. Zooming and panning move a window over this axis.
  */
 
 import { round } from '#web/shared/drawing/point.ts';
 
-/** A stretch of time, virtual µs. */
+/** A time range in virtual µs. */
 export interface Stretch {
   readonly from: number;
   readonly to: number;
 }
 
-/** A quiet stretch on the axis, px. */
+/** An idle period and its position on the axis, in px. */
 export interface QuietGap extends Stretch {
   readonly x: number;
   readonly width: number;
 }
 
-/** Time before and after what happens that belongs to it, µs. */
+/** Padding before and after each active period, in µs. */
 const MARGIN = 1_500;
-/** Quiet time shorter than this is drawn as it is, µs. */
+/** Idle periods shorter than this (µs) are drawn to scale. */
 const QUIET_MIN = 12_000;
-/** What a quiet stretch takes on the axis, as time that is drawn to scale, µs. */
+/** Axis length of a collapsed idle period, in µs. */
 const GAP_MICROS = 4_000;
 
-/** Stretches that overlap or nearly touch, joined; in order. */
+/** Sorts the ranges and merges those that overlap or nearly touch. */
 export function joinStretches(stretches: readonly Stretch[]): readonly Stretch[] {
   const joined: { from: number; to: number }[] = [];
   for (const { from, to } of [...stretches].sort((a, b) => a.from - b.from)) {
@@ -39,19 +41,19 @@ export function joinStretches(stretches: readonly Stretch[]): readonly Stretch[]
 
 interface Knot {
   readonly at: number;
-  /** Drawn time, µs. */
+  /** Axis time, in µs. */
   readonly drawn: number;
 }
 
-/** All of the axis: virtual time to drawn time, in which quiet stretches are short. */
+/** Mapping between virtual time and axis time, in which idle periods are collapsed. */
 export interface TimeAxis {
-  /** Drawn time in all, µs. */
+  /** Total axis time, in µs. */
   readonly length: number;
-  /** Of an instant. */
+  /** Converts virtual time to axis time. */
   readonly drawn: (at: number) => number;
-  /** The instant at a drawn time. */
+  /** Converts axis time to virtual time. */
   readonly instant: (drawn: number) => number;
-  /** The quiet stretches. */
+  /** Idle periods. */
   readonly gaps: readonly Stretch[];
 }
 
@@ -77,8 +79,8 @@ function interpolate(
 }
 
 /**
- * The axis over stretches in which something happens.
- * @param joined of {@link joinStretches}; the last one ends with the present
+ * Builds the axis from the active periods.
+ * @param joined result of {@link joinStretches}. The last range ends at the current time.
  */
 export function timeAxis(joined: readonly Stretch[]): TimeAxis {
   const knots: Knot[] = [];
@@ -102,18 +104,18 @@ export function timeAxis(joined: readonly Stretch[]): TimeAxis {
   };
 }
 
-/** Virtual time to px: a window over the axis. */
+/** Maps virtual time to px within a window over the axis. */
 export interface SpaceTimeScale {
   readonly x: (at: number) => number;
-  /** The instant at a place, px. */
+  /** Converts an x coordinate (px) to virtual time. */
   readonly instant: (x: number) => number;
   readonly gaps: readonly QuietGap[];
   readonly domain: Stretch;
 }
 
 /**
- * @param span drawn time that is seen at once, µs
- * @param end drawn time at the right end, µs
+ * @param span visible axis time, in µs
+ * @param end axis time at the right edge, in µs
  */
 export function spaceTimeScale(
   axis: TimeAxis,

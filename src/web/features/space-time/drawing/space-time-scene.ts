@@ -1,6 +1,6 @@
 /**
- * The space-time diagram as geometry: a lane for each member and client, time from left to right, messages as lines
- * between lanes.
+ * Layout of the space-time diagram. Each member and client has a lane, time runs left to right, and
+ * messages are lines between lanes.
  */
 
 import type { MessageView } from '#protocol/frame.ts';
@@ -24,7 +24,7 @@ import {
   type TimeAxis,
 } from '#web/features/space-time/drawing/space-time-scale.ts';
 
-/** A term from when somebody leads in it. */
+/** A term, starting when its leader was elected. */
 export interface TermBand {
   readonly term: number;
   readonly leader: string;
@@ -40,24 +40,25 @@ export interface SpaceTimeScene {
   readonly gaps: readonly QuietGap[];
   readonly terms: readonly TermBand[];
   /**
-   * There is room below the last lane for the words of the terms; the lanes' own words say as much where there is none.
+   * Whether term labels fit below the last lane. If not, the lane labels carry the same
+   * information.
    */
   readonly hasTermWords: boolean;
   readonly flights: readonly FlightLine[];
   readonly bundles: readonly FlightBundle[];
   readonly ticks: readonly { readonly x: number; readonly at: number }[];
-  /** Where the present is; undefined if it is not in sight. */
+  /** X coordinate of the current time, or undefined if it is out of view. */
   readonly now: number | undefined;
   readonly domain: Stretch;
   readonly scale: SpaceTimeScale;
 }
 
 export interface SpaceTimeView {
-  /** The instant that is shown, µs. */
+  /** Displayed time, in µs. */
   readonly now: number;
-  /** Drawn time to be seen at once, µs. */
+  /** Visible axis time, in µs. */
   readonly span: number;
-  /** Drawn time at the right end; undefined: the present. */
+  /** Axis time at the right edge, or undefined to follow the current time. */
   readonly end: number | undefined;
   readonly filter: FlightFilter;
   readonly width: number;
@@ -68,14 +69,14 @@ export const SPACE_TIME_LEFT = 92;
 export const SPACE_TIME_RIGHT = 22;
 const TOP = 26;
 const BOTTOM = 30;
-/** Between two lanes at least, px, if the words of the terms are to stand clear of the last. */
+/** Minimum lane spacing (px) at which term labels clear the last lane. */
 const TERM_WORDS_PITCH = 42;
-/** Smallest distance between two labels of the axis, px. */
+/** Minimum distance between axis labels, in px. */
 const TICK_ROOM = 74;
 const isQuiet = (kind: MessageView['kind']): boolean =>
   kind === 'heartbeat' || kind === 'heartbeat-ack';
 
-/** What happens and is worth its width: everything but heartbeats. */
+/** Returns the active periods to draw to scale. Heartbeats do not count as activity. */
 function eventful(history: SpaceTimeData, now: number): readonly Stretch[] {
   return [
     ...history.flights
@@ -87,7 +88,7 @@ function eventful(history: SpaceTimeData, now: number): readonly Stretch[] {
   ].filter(({ from, to }) => from <= now && to >= from);
 }
 
-/** The axis of what is known of the run up to an instant. */
+/** Builds the time axis for the history up to `now`. */
 export function axisOf(history: SpaceTimeData, now: number): TimeAxis {
   return timeAxis(
     joinStretches(eventful(history, now)).map(({ from, to }) => ({
@@ -97,7 +98,7 @@ export function axisOf(history: SpaceTimeData, now: number): TimeAxis {
   );
 }
 
-/** The scene of what is known of the run up to an instant. */
+/** Lays out the history up to the displayed time. */
 export function spaceTimeScene(
   history: SpaceTimeData,
   view: SpaceTimeView,
@@ -177,7 +178,7 @@ function ticksOf(
     )
       ticks.push({ x, at });
   }
-  // A long stretch without a pause has marks of its own.
+  // Add evenly spaced ticks to a long period without gaps.
   const last = ticks.at(-1);
   for (
     let x = (last?.x ?? SPACE_TIME_LEFT) + 2 * TICK_ROOM;
@@ -185,7 +186,8 @@ function ticksOf(
     x += 2 * TICK_ROOM
   ) {
     const at = scale.instant(x);
-    if (at <= (ticks.at(-1)?.at ?? -1)) break; // the axis ends before: little or nothing is known yet
+    // The axis has already ended because there is little or no history.
+    if (at <= (ticks.at(-1)?.at ?? -1)) break;
     ticks.push({ x: round(x), at });
   }
   return ticks;

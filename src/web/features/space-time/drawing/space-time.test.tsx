@@ -1,4 +1,4 @@
-/** The space-time diagram as geometry and as text. */
+/** Tests for the space-time diagram's layout and markup. */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
 import type { FlightRecord, SpaceTimeData } from '#protocol/space-time.ts';
@@ -51,8 +51,8 @@ const view = {
   height: 400,
 } as const;
 
-describe('the axis of the space-time diagram', () => {
-  it('joins what nearly touches, and keeps quiet stretches apart', () => {
+describe('space-time axis', () => {
+  it('merges nearby ranges and keeps distant ones separate', () => {
     const joined = joinStretches([
       { from: 0, to: 4_000 },
       { from: 10_000, to: 11_000 },
@@ -67,7 +67,7 @@ describe('the axis of the space-time diagram', () => {
     { from: 1_000_000, to: 1_020_000 },
   ]);
 
-  it('never goes back, and draws busy time to one scale', () => {
+  it('is monotonic and draws all active periods at the same scale', () => {
     const { x, gaps } = spaceTimeScale(axis, axis.length, axis.length, 100, 1000);
     const at = [0, 5_000, 10_000, 500_000, 1_000_000, 1_010_000, 1_020_000].map(x);
     expect([...at].sort((a, b) => a - b)).toEqual(at);
@@ -77,7 +77,7 @@ describe('the axis of the space-time diagram', () => {
     expect(x(1_020_000)).toBe(1000);
   });
 
-  it('shows a window of it: the instant at a place is the one that is drawn there', () => {
+  it('maps between time and position within a window', () => {
     const scale = spaceTimeScale(axis, 5_000, 10_000, 100, 1000);
     expect(scale.domain).toEqual({ from: 5_000, to: 10_000 });
     expect([scale.x(5_000), scale.x(10_000)]).toEqual([100, 1000]);
@@ -86,8 +86,8 @@ describe('the axis of the space-time diagram', () => {
   });
 });
 
-describe('the space-time diagram', () => {
-  it('marks an instant once, also while nothing is known yet', () => {
+describe('space-time diagram', () => {
+  it('has unique, ordered ticks even with an empty history', () => {
     for (const now of [0, 100, 1_002_000]) {
       const times = spaceTimeScene(
         history({ flights: [], roles: [], lives: [], saves: [], applied: [] }),
@@ -98,7 +98,7 @@ describe('the space-time diagram', () => {
     }
   });
 
-  it('has a lane for each client and member, and draws each message from where it was sent to where it ended', () => {
+  it('has a lane per client and member, and draws messages from sender to receiver', () => {
     const scene = spaceTimeScene(history(), view);
     expect(scene.lanes.map((lane) => lane.name)).toEqual(['you', 'etcd-1', 'etcd-2', 'etcd-3']);
     const lane = (name: string): number => scene.lanes.find((each) => each.name === name)?.y ?? NaN;
@@ -111,7 +111,7 @@ describe('the space-time diagram', () => {
     expect((append?.to.x ?? 0) - (append?.from.x ?? 0)).toBeGreaterThan(10);
   });
 
-  it('ends a lost message half way, and one that travels at the present', () => {
+  it('ends lost messages halfway and in-flight messages at the current time', () => {
     const scene = spaceTimeScene(
       history({
         flights: [flight(1, { lost: true }), flight(2, { sentAt: 2_499_000, endedAt: undefined })],
@@ -123,7 +123,7 @@ describe('the space-time diagram', () => {
     expect(travelling).toMatchObject({ arrived: false, to: { x: scene.now } });
   });
 
-  it('shows nothing that comes after the instant that is looked at', () => {
+  it('hides events after the displayed time', () => {
     const scene = spaceTimeScene(history(), { ...view, now: 1_002_000 });
     expect(scene.flights.find((line) => line.flight.id === 1)).toMatchObject({ arrived: false });
     expect(scene.lanes.flatMap((lane) => lane.applied)).toEqual([]);
@@ -132,7 +132,7 @@ describe('the space-time diagram', () => {
     ).toBe(true);
   });
 
-  it('draws a member that asks for votes again and again as one span, and words of terms only where they stand clear of the lanes', () => {
+  it('merges repeated vote requests into one span and shows term labels only if they clear the lanes', () => {
     const asks = (at: number): SpaceTimeData['roles'][number] => ({
       at,
       lane: 'etcd-3',
@@ -153,7 +153,7 @@ describe('the space-time diagram', () => {
         expect(span.x).toBeCloseTo((spans[at - 1]?.x ?? 0) + (spans[at - 1]?.width ?? 0), 0);
     const clear = [140, 200, 300, 500].map((height) => {
       const { lanes, hasTermWords } = spaceTimeScene(history(), { ...view, height });
-      // Words of 18 px stand on the axis, which ends 24 px above the edge.
+      // Labels are 18 px tall and sit on the axis, 24 px above the bottom edge.
       if (hasTermWords)
         expect(height - 24 - 18 - Math.max(...lanes.map(({ y }) => y))).toBeGreaterThanOrEqual(9);
       return hasTermWords;
@@ -161,7 +161,7 @@ describe('the space-time diagram', () => {
     expect(clear).toEqual([false, false, true, true]);
   });
 
-  it('dims what does not concern the chosen member', () => {
+  it('dims messages unrelated to the selected member', () => {
     const scene = spaceTimeScene(history(), { ...view, filter: { ...filter, only: 'you' } });
     expect(scene.flights.map((line) => [line.flight.id, line.selected])).toEqual([
       [1, false],
@@ -169,7 +169,7 @@ describe('the space-time diagram', () => {
     ]);
   });
 
-  it('is searched by member, kind and key', () => {
+  it('filters by member, kind and key', () => {
     const asked = (
       changed: Partial<Parameters<typeof isAskedFor>[1]>,
       one: Partial<FlightRecord> = {},
@@ -187,7 +187,7 @@ describe('the space-time diagram', () => {
     ]);
   });
 
-  it('draws a crowd as lines with their number, and loses no lost message', () => {
+  it('bundles dense traffic with a count but still draws lost messages individually', () => {
     const many = Array.from({ length: 1000 }, (_, id) =>
       flight(id, { sentAt: 2_480_000 + id * 10, endedAt: 2_484_000 + id * 10, lost: id === 500 }),
     );
@@ -197,12 +197,12 @@ describe('the space-time diagram', () => {
     expect(scene.bundles.length).toBeLessThan(60);
   });
 
-  it('has bands for the terms that somebody led', () => {
+  it('has a band for each term with a leader', () => {
     const scene = spaceTimeScene(history(), { ...view, span: 10_000_000 });
     expect(scene.terms.map(({ term, leader }) => [term, leader])).toEqual([[2, 'etcd-1']]);
   });
 
-  it('is the same drawing for the same history', () => {
+  it('renders the same SVG for the same history', () => {
     const svg = renderToStaticMarkup(
       <SpaceTimeDrawing
         scene={spaceTimeScene(history(), view)}

@@ -1,4 +1,4 @@
-/** The tape as SVG. */
+/** Renders the timeline as SVG. */
 
 import type { JSX } from 'react';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
@@ -7,16 +7,17 @@ import type { DecidedScene } from '#web/features/timeline/drawing/decided-scene.
 import type { LitInstant, TimelineScene } from '#web/features/timeline/drawing/timeline-scene.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 
-/** Rows of the tape, px: words of the marks, the bands, the axis. */
+/** Heights of the marker label, term band and axis rows, in px. */
 export const TIMELINE = { labels: 18, band: 34, axis: 22, height: 76 } as const;
-/** Where lines over the bands have their top and their bottom, px: a line at either end is still whole. */
+/** Top and bottom (px) of curves drawn over the bands, inset so that strokes are not clipped. */
 export const TIMELINE_ROWS = [TIMELINE.labels + 1, TIMELINE.labels + TIMELINE.band - 1] as const;
 
-/** Room for the words of what is forgotten, px. */
+/** Width needed for the label on discarded history, in px. */
 const PAST_WORDS = 190;
 
 /**
- * How likely an outcome was from each instant. Each line has an edge of the card's colour, to be seen over every term.
+ * Plots an outcome's probability over time. Each curve is outlined in the card color so it is
+ * visible over any term.
  */
 function DecidedLines({ scene: { lines, steps } }: { readonly scene: DecidedScene }): JSX.Element {
   return (
@@ -37,9 +38,9 @@ function DecidedLines({ scene: { lines, steps } }: { readonly scene: DecidedScen
 const NOTHING_LIT: readonly LitInstant[] = [];
 
 /**
- * @param time the instant, as the playhead's label says it;
- * @param lit causes and effects of what is pointed at or selected;
- * @param decided how likely an outcome was
+ * @param time the playhead's label
+ * @param lit causes and effects of the hovered or selected item
+ * @param decided outcome probability curves
  */
 export function TimelineDrawing({
   scene,

@@ -1,4 +1,4 @@
-/** Bookmarks and branches below the tape as SVG. Each is a button. */
+/** Renders bookmarks and branches below the timeline as SVG buttons. */
 
 import type { JSX, KeyboardEvent } from 'react';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
@@ -16,7 +16,7 @@ interface TimelineStripProps {
   readonly onBranch: (id: number) => void;
 }
 
-/** What makes a part of a drawing a button. */
+/** Returns props that make an SVG element behave like a button. */
 function asButton(label: string, press: () => void) {
   return {
     role: 'button',

@@ -20,8 +20,8 @@ const place = (...lines: readonly LinePoints[]): readonly [number, number] => {
   return [x, y];
 };
 
-describe('the words of a band', () => {
-  it('stand at its upper left where nothing is drawn over it, or only along its edges', () => {
+describe('term band label', () => {
+  it("is placed at the top left when no line crosses the band's interior", () => {
     expect(place()).toEqual([8, 15]);
     expect(
       place(
@@ -37,7 +37,7 @@ describe('the words of a band', () => {
     ).toEqual([8, 15]);
   });
 
-  it('make room for a line: below it, or beside it', () => {
+  it('moves below or beside a line to avoid it', () => {
     expect(
       place([
         [0, 28],
@@ -54,7 +54,7 @@ describe('the words of a band', () => {
     expect(y).toBe(15);
   });
 
-  it('stand as ever where lines leave no room at all', () => {
+  it('stays in the default position when lines leave no free space', () => {
     expect(
       place([
         [0, 34],

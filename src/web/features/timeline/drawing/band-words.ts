@@ -1,30 +1,29 @@
 /**
- * Where the words of a band of the tape stand: no mark passes through them, and no line that is drawn over the tape if
- * there is room beside it.
+ * Places term band labels on the timeline, avoiding markers and, where possible, overlaid curves.
  */
 
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import type { TimelineBand, TimelineScene } from '#web/features/timeline/drawing/timeline-scene.ts';
 
-/** A line over the tape, px. */
+/** A polyline over the timeline, in px. */
 export type LinePoints = readonly (readonly [x: number, y: number])[];
 
-/** From the left end of the band and from its top, px. */
+/** Label position relative to the band's top left corner, in px. */
 interface BandWords {
   readonly x: number;
   readonly y: number;
   readonly text: string;
 }
 
-/** Width of a character, room before the words, and how far they are moved at a time to get out of a line's way, px. */
+/** Character width, left padding, and the step by which a label moves to avoid a line, in px. */
 const [CHARACTER, BEFORE, STEP] = [7.4, 8, 10];
 /**
- * Where words stand in the height of a band, the usual place first; and what they and the edge of a line take above and
- * below, px.
+ * Label baselines within a band, default first, followed by the clearance needed above and below,
+ * in px.
  */
 const ROWS = [15, 27] as const;
 const [ABOVE, BELOW] = [12, 5];
-/** A command is a small mark at the lower edge: its top, and half its width, px. */
+/** Top and half-width (px) of a command marker at the band's bottom edge. */
 const COMMAND = { top: 21, half: 5 } as const;
 
 function bandText(
@@ -39,7 +38,10 @@ function bandText(
   return width > short.length * CHARACTER + 10 ? short : width > 16 ? String(term) : '';
 }
 
-/** Whether a line passes through a rectangle: what it has between the rectangle's sides is compared with its height. */
+/**
+ * Returns true if a line crosses the rectangle. Clips each segment to the rectangle's sides, then
+ * compares vertical ranges.
+ */
 function passes(
   line: LinePoints,
   [left, right]: readonly [number, number],
@@ -57,9 +59,10 @@ function passes(
 }
 
 /**
- * The words of a band stand where most of them have room: no mark passes through them, and they are right of what is
- * forgotten. One that is all forgotten keeps them, as pale as itself.
- * @param lines lines over the tape; @param top of the bands
+ * Places a band's label in the gap between markers that fits the most text, to the right of any
+ * discarded history. A fully discarded band keeps its label, dimmed like the band.
+ * @param lines curves drawn over the timeline
+ * @param top y coordinate of the top of the bands
  */
 export function bandWords(
   band: TimelineBand,

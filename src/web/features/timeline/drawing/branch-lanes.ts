@@ -1,10 +1,12 @@
-/** Two branches of a run as lanes of one time axis: where they part, and where each ends. */
+/**
+ * Lays out two branches as lanes on one time axis, showing where they diverge and where each ends.
+ */
 
 import { round } from '#web/shared/drawing/point.ts';
 
 /**
- * Times in virtual µs. `forkedAt`: where the younger one began. `parting`: the first event that differs, undefined if
- * none does.
+ * Times in virtual µs. `forkedAt` is when the newer branch started. `parting` is the time of the
+ * first differing event, or undefined if there is none.
  */
 export interface BranchSpans {
   readonly heads: readonly [number, number];
@@ -15,16 +17,16 @@ export interface BranchSpans {
 export interface BranchLanes {
   readonly width: number;
   readonly height: number;
-  /** What both have in common, up to `x`. */
+  /** Shared history, ending at `x`. */
   readonly common: { readonly x: number; readonly y: number };
-  /** Each branch from where they part to its head. */
+  /** Each branch, from the fork to its head. */
   readonly lanes: readonly {
     readonly y: number;
     readonly from: number;
     readonly to: number;
     readonly path: string;
   }[];
-  /** Where the divergence is marked; undefined if there is none. */
+  /** Position of the divergence marker, or undefined if there is none. */
   readonly parting: number | undefined;
   readonly left: number;
 }
@@ -33,7 +35,7 @@ const LEFT = 4;
 const RIGHT = 12;
 const BEND = 18;
 
-/** Lays them out in a drawing of `width` px. */
+/** Lays out the lanes in a drawing `width` px wide. */
 export function branchLanes({ heads, forkedAt, parting }: BranchSpans, width: number): BranchLanes {
   const height = 76;
   const end = Math.max(1, ...heads);

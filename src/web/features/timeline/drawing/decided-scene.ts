@@ -1,6 +1,6 @@
 /**
- * How likely an outcome was from each instant, as lines over the tape: none at its lower edge, every replay at its
- * upper one.
+ * Outcome probability over time, as curves over the timeline. The bottom edge means no replays had
+ * the outcome, and the top edge means all did.
  */
 
 import { curveLinear, line, scaleLinear } from 'd3';
@@ -17,11 +17,11 @@ export interface DecidedScene {
     readonly path: string;
     readonly points: LinePoints;
   }[];
-  /** Where it was decided: the upper end of each steep place. */
+  /** Decision points, at the top of each steep rise. */
   readonly steps: readonly { readonly at: number; readonly x: number; readonly y: number }[];
 }
 
-/** @param rows top and bottom of the bands of the tape, px */
+/** @param rows top and bottom of the timeline's bands, in px */
 export function decidedScene(
   { curves, steps }: Decided,
   { head, now, width }: { readonly head: number; readonly now: number; readonly width: number },
@@ -32,14 +32,14 @@ export function decidedScene(
     [0, Math.max(1, width - TIMELINE_EDGE)],
   ).clamp(true);
   const y = scaleLinear([0, 1], [rows[1], rows[0]]);
-  const [from, to] = x.domain() as [number, number]; // a domain of two
+  const [from, to] = x.domain() as [number, number]; // the domain has two elements
   const drawn = line<Decided['curves'][number]['points'][number]>(
     (point) => round(x(point.at)),
     (point) => round(y(point.yes / point.of)),
   ).curve(curveLinear);
   return {
     lines: curves.map(({ line: name, points }) => {
-      // Of what is out of sight only the nearest point on each side.
+      // Keep only the nearest offscreen point on each side.
       const seen = points.filter(
         (_, i) => (points[i + 1]?.at ?? Infinity) >= from && (points[i - 1]?.at ?? -Infinity) <= to,
       );

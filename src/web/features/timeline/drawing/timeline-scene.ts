@@ -1,4 +1,7 @@
-/** The tape: virtual time from left to right, terms as bands, what happened as marks, now as the playhead. */
+/**
+ * Timeline layout. Virtual time runs left to right, with terms as bands, events as markers and the
+ * current time as the playhead.
+ */
 
 import { scaleLinear } from 'd3';
 import type { TimelineItem } from '#protocol/feed.ts';
@@ -12,20 +15,23 @@ export interface TimelineBand {
   readonly leader: string | undefined;
   readonly x: number;
   readonly width: number;
-  /** Where its leader began to lead; the band is pale before. */
+  /** Where the term's leader was elected. The band is pale before this point. */
   readonly leaderX: number | undefined;
-  /** Where it led no more: the band is pale again from there; undefined if it leads to its end. */
+  /**
+   * Where leadership ended and the band turns pale again, or undefined if it lasted to the end of
+   * the band.
+   */
   readonly leaderEnd: number | undefined;
 }
 
 export interface TimelineMark {
   readonly mark: Mark;
   readonly x: number;
-  /** On which side of the mark there is room for its word, if there is. */
+  /** Side of the marker that has space for its label, if any. */
   readonly label: 'left' | 'right' | undefined;
-  /** An election that began no term: asked for pre-votes in vain. */
+  /** Whether this is an election whose pre-vote failed, so no term started. */
   readonly minor: boolean;
-  /** It comes after the instant that is shown. */
+  /** Whether the marker is after the displayed time. */
   readonly later: boolean;
 }
 
@@ -40,23 +46,27 @@ export interface TimelineScene {
   }[];
   readonly ticks: readonly { readonly x: number; readonly label: string }[];
   readonly playhead: number;
-  /** Where the run ends so far: right of the playhead while the past is shown. */
+  /** Position of the end of the run. It is right of the playhead while viewing the past. */
   readonly head: number;
-  /** What lies left of this can no longer be gone to; undefined if that is not in sight, or nothing. */
+  /**
+   * Position of the earliest seekable time, or undefined if it is out of view or no history was
+   * discarded.
+   */
   readonly since: number | undefined;
 }
 
-/** Least and most that the tape shows at once, µs. */
+/** Minimum and maximum visible time range, in µs. */
 const SPAN_MIN = 5_000_000;
 const SPAN_MAX = 60_000_000;
 const LABEL_ROOM = 62;
-/** Room at the right end for the last tick's label, px. */
+/** Right padding for the last tick label, in px. */
 export const TIMELINE_EDGE = 26;
 
 /**
- * The stretch of time on the tape: all of it at first, then the newest minute, or the minute around an instant of the
- * past that lies before it.
- * @param head end of the run so far (µs); @param now the instant that is shown, not after it
+ * Returns the visible time range: the whole run at first, then the latest minute, or the minute
+ * around `now` if that is earlier.
+ * @param head end of the run, in µs
+ * @param now displayed time, at most `head`
  */
 export function timelineDomain(head: number, now = head): readonly [number, number] {
   const span = Math.min(SPAN_MAX, Math.max(SPAN_MIN, head * 1.12));
@@ -66,7 +76,7 @@ export function timelineDomain(head: number, now = head): readonly [number, numb
   return [from, from + span];
 }
 
-/** The instant (µs) at a place of the tape, `x` px from its left end: within the run so far. */
+/** Returns the time (µs) at `x` px from the timeline's left edge, clamped to the run. */
 export function timelineInstantAt(x: number, head: number, now: number, width: number): number {
   const scale = scaleLinear(
     [...timelineDomain(head, now)],
@@ -103,7 +113,9 @@ function bandsOf(
   });
 }
 
-/** An election raises the term within this time of its timeout (µs), or it did not get that far. */
+/**
+ * A new term starting within this time (µs) of an election timeout is attributed to that election.
+ */
 const ELECTION_MAX = 100_000;
 
 function isMinor(mark: Mark, tape: readonly TimelineItem[]): boolean {
@@ -114,9 +126,9 @@ function isMinor(mark: Mark, tape: readonly TimelineItem[]): boolean {
 }
 
 /**
- * The tape at `now` (µs) on `width` px.
- * @param head end of the run so far (µs), if an earlier instant is shown
- * @param since the earliest instant (µs) that can be gone to
+ * Lays out the timeline at `now` (µs), `width` px wide.
+ * @param head end of the run (µs), if an earlier time is displayed
+ * @param since earliest seekable time (µs)
  */
 export function timelineScene(
   tape: readonly TimelineItem[],
@@ -171,13 +183,16 @@ export function timelineScene(
   };
 }
 
-/** An instant that is lit up, in px. */
+/** A highlighted time, positioned in px. */
 export interface LitInstant {
   readonly x: number;
   readonly side: RelatedSide;
 }
 
-/** Instants at their places on the tape: one for each half pixel and side, those that are not in sight left out. */
+/**
+ * Positions highlighted times on the timeline. Keeps one per half pixel and side, and drops those
+ * out of view.
+ */
 export function litInstants(
   instants: readonly RelatedInstant[],
   head: number,

@@ -1,4 +1,3 @@
-/** Bookmarks and branches below the tape. */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
 import type { BookmarkView, BranchView } from '#protocol/controller.ts';
@@ -26,12 +25,12 @@ const bookmark = (id: number, at: number, changed: Partial<BookmarkView> = {}): 
 });
 const view = { head: 4 * SECOND, now: 4 * SECOND, width: 800 };
 
-describe('the strip below the tape', () => {
-  it('takes no room while there is nothing in it', () => {
+describe('timeline strip', () => {
+  it('has zero height when empty', () => {
     expect(timelineStrip([branch(1, { current: true })], [], view).height).toBe(0);
   });
 
-  it('has the branch that was left go on from where it was left, and others from where they began', () => {
+  it("draws the parent branch from the current branch's fork, and other branches from their own forks", () => {
     const strip = timelineStrip(
       [
         branch(1),
@@ -50,7 +49,7 @@ describe('the strip below the tape', () => {
     expect(strip.height).toBe(2 * STRIP.row);
   });
 
-  it('names bookmarks where there is room, and leaves out those of other branches', () => {
+  it('labels bookmarks where they fit and omits those of other branches', () => {
     const strip = timelineStrip(
       [branch(1, { current: true })],
       [bookmark(1, SECOND), bookmark(2, 1.1 * SECOND), bookmark(3, 3 * SECOND, { here: false })],
@@ -62,7 +61,7 @@ describe('the strip below the tape', () => {
     ]);
   });
 
-  it('is made of buttons that say where they lead', () => {
+  it('renders buttons labeled with their destinations', () => {
     const strip = timelineStrip(
       [branch(1), branch(2, { current: true, forkedAt: 2 * SECOND })],
       [bookmark(1, SECOND)],

@@ -1,4 +1,7 @@
-/** Below the tape: bookmarks as flags, and the other branches as lines that leave it where they began. */
+/**
+ * Layout of the strip below the timeline, with bookmarks as flags and other branches as lines from
+ * their fork points.
+ */
 
 import { scaleLinear } from 'd3';
 import type { BookmarkView, BranchView } from '#protocol/controller.ts';
@@ -8,19 +11,19 @@ import { TIMELINE_EDGE, timelineDomain } from '#web/features/timeline/drawing/ti
 export interface StripFlag {
   readonly bookmark: BookmarkView;
   readonly x: number;
-  /** There is room for its name. */
+  /** Whether the name fits. */
   readonly named: boolean;
 }
 
 export interface StripBranch {
   readonly branch: BranchView;
-  /** From where it leaves the tape (or the left end) to where it ends. */
+  /** X range from the fork point (or the left edge) to the branch's head. */
   readonly from: number;
   readonly to: number;
   readonly y: number;
   /**
-   * It grew from a branch that is not the present one or began before what is seen: it comes from above by a dotted
-   * line.
+   * Whether the branch forked from a different branch than the current one, or before the visible
+   * range. Such branches are drawn dotted.
    */
   readonly indirect: boolean;
 }
@@ -30,15 +33,18 @@ export interface TimelineStrip {
   readonly height: number;
   readonly flags: readonly StripFlag[];
   readonly branches: readonly StripBranch[];
-  /** Branches for which there is no row. */
+  /** Number of branches that did not fit. */
   readonly more: number;
 }
 
-/** Height of a row, px, and rows of branches at most. */
+/** Row height in px, and maximum number of branch rows. */
 export const STRIP = { row: 18, rows: 3 } as const;
 const NAME_ROOM = 92;
 
-/** @param head end of the run so far (µs); @param now the instant that is shown */
+/**
+ * @param head end of the run, in µs
+ * @param now displayed time
+ */
 export function timelineStrip(
   branches: readonly BranchView[],
   bookmarks: readonly BookmarkView[],
@@ -62,7 +68,7 @@ export function timelineStrip(
   const others = branches.filter((branch) => branch !== current).toSorted((a, b) => b.id - a.id);
   const top = flags.length === 0 ? 0 : STRIP.row;
   const shown = others.slice(0, STRIP.rows).map((branch, at): StripBranch => {
-    // What the present branch left goes on from there.
+    // The parent branch continues from the point where the current branch forked.
     const isAncestor = current?.parent === branch.id;
     const leaves = isAncestor ? current.forkedAt : branch.forkedAt;
     const indirect = (!isAncestor && branch.parent !== current?.id) || scale(leaves) < 0;

@@ -1,4 +1,4 @@
-/** The data views in English. */
+/** English messages for the data views. */
 
 import type { DataView } from '#protocol/data/data-view.ts';
 import type { WatcherView } from '#protocol/data/data.ts';
@@ -448,5 +448,5 @@ export const englishData = {
   },
 };
 
-/** Everything that the data views say; each language has all of it. */
+/** Data view messages that every language must provide. */
 export type DataMessages = typeof englishData;

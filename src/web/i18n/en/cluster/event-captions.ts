@@ -1,6 +1,6 @@
 /**
- * What just happened, in one short sentence for somebody who sees it for the first time. The list of events says the
- * same with its reasons.
+ * Short, beginner-friendly captions for the latest event. The event feed describes the same events
+ * with their reasons.
  */
 
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
@@ -39,7 +39,7 @@ function resignation({ reason, byMember }: FactOf<'stepped-down'>): string {
   }
 }
 
-/** What Raft does. */
+/** Returns the caption for an election or role change event. */
 function raftStep(who: string, term: number | undefined, fact: FeedEvent): string | undefined {
   switch (fact.type) {
     case 'election-timeout':
@@ -65,7 +65,7 @@ function raftStep(who: string, term: number | undefined, fact: FeedEvent): strin
   }
 }
 
-/** What becomes of an entry. */
+/** Returns the caption for a log replication event. */
 function logStep(who: string, fact: FeedEvent): string | undefined {
   switch (fact.type) {
     case 'appended':
@@ -91,7 +91,7 @@ function logStep(who: string, fact: FeedEvent): string | undefined {
   }
 }
 
-/** What a client sees. */
+/** Returns the caption for a client event. */
 function clientStep(who: string, member: string | undefined, fact: FeedEvent): string | undefined {
   switch (fact.type) {
     case 'request':
@@ -119,7 +119,7 @@ export const englishTold = {
     const { actor, text } = englishFact(item);
     return `${actor.startsWith('the ') ? `The ${actor.slice(4)}` : actor} ${text}.`;
   },
-  /** @param kind the message, as it is called */
+  /** @param kind display name of the message type */
   arrived: ({ from, to }: Pick<MessageView, 'from' | 'to'>, kind: string): string =>
     `From ${client(from)} to ${client(to)}: ${kind}, arrived.`,
   sent: ({ from, to }: Pick<MessageView, 'from' | 'to'>, kind: string): string =>

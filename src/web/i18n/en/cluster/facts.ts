@@ -1,4 +1,4 @@
-/** Every fact of a run as an English sentence. */
+/** English sentences for every event in a run. */
 
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import { RULE, type FactSentence } from '#web/i18n/fact-sentence.ts';
@@ -8,7 +8,7 @@ import { durationText } from '#web/i18n/measure.ts';
 
 type FactOf<T extends FeedEvent['type']> = Extract<FeedEvent, { readonly type: T }>;
 
-/** `a`, `a and b`, `a, b and c`. */
+/** Joins names as `a`, `a and b`, or `a, b and c`. */
 export function englishList(names: readonly string[]): string {
   if (names.length < 2) return names.join('');
   return `${names.slice(0, -1).join(', ')} and ${names.at(-1) ?? ''}`;
@@ -31,7 +31,7 @@ const LOST: Readonly<Record<FactOf<'message-lost'>['reason'], string>> = {
 
 const whose = (client: string): string => (client === 'you' ? 'your' : `${client}’s`);
 
-/** Messages by the names that Raft's library gives them. */
+/** Descriptions keyed by etcd-io/raft message type. */
 const MESSAGES: Readonly<Record<string, string>> = {
   MsgApp: 'an append',
   MsgAppResp: 'an answer to an append',
@@ -48,7 +48,7 @@ const MESSAGES: Readonly<Record<string, string>> = {
   MsgTimeoutNow: 'a timeout-now',
 };
 
-/** Why an append did not fit, by whether the entry before it is missing. */
+/** Reasons for a rejected append, keyed by whether the preceding entry is missing. */
 const NO_MATCH: Readonly<Record<string, string>> = {
   true: 'it has no such entry',
   false: 'it has a different entry there',
@@ -94,7 +94,7 @@ function voteRefused(fact: FactOf<'vote-refused'>): Omit<FactSentence, 'actor'> 
   }
 }
 
-/** The sentence about a fact. */
+/** Returns the sentence describing an event. */
 export function englishFact(item: FeedItem): FactSentence {
   const { fact } = item;
   const actor = item.member ?? 'the network';
@@ -293,7 +293,7 @@ export function englishFact(item: FeedItem): FactSentence {
     case 'healed':
       return { actor: 'the network', text: 'is whole again: everyone can reach everyone' };
     case 'message-lost':
-      // The network is whole: it is not the one that lost it.
+      // The recipient is down, so do not attribute the loss to the network.
       if (fact.reason === 'dead')
         return {
           actor: fact.to,

@@ -1,4 +1,4 @@
-/** Sentences about faults, in English. */
+/** English sentences for fault events. */
 
 import type { FeedEvent } from '#protocol/feed.ts';
 import type { FactSentence } from '#web/i18n/fact-sentence.ts';
@@ -21,7 +21,7 @@ export type FaultFact = Extract<
   }
 >;
 
-/** What a crash point is, for the points that a learner meets first. */
+/** Descriptions of the crash points that learners encounter first. */
 const POINTS: Readonly<Record<string, string>> = {
   raftBeforeSave: 'just before it writes entries to its log',
   walBeforeSync: 'after writing its log but before flushing it',
@@ -92,7 +92,7 @@ const phrases = (setting: string, say: (each: FaultSetting) => string): string =
 const RECOVERY =
   'it will not start on this disk again. To get it back: etcdctl member remove it, play wipe its disk, etcdctl member add it, play start it';
 
-/** The words that etcd has for a log whose checksums do not hold. */
+/** Matches etcd's error for a WAL checksum mismatch. */
 const isCorrupt = (reason: string): boolean => reason.startsWith('walpb: crc mismatch');
 
 export function englishFault(fact: FaultFact, actor: string): FactSentence {

@@ -1,4 +1,4 @@
-/** The words of the inspectors, of a request's life and of the safety panel, in English. */
+/** English messages for the inspectors, the request lifecycle view and the safety panel. */
 
 import type { LifeStage, RequestOutcome } from '#protocol/explain/request-life.ts';
 import type { LogLevelName } from '#protocol/explain/member-inspection.ts';
@@ -69,7 +69,7 @@ const FIELDS: Readonly<Record<string, string>> = {
 
 const BYTES = ['B', 'KiB', 'MiB', 'GiB'];
 
-/** Bytes as a person reads them, the same in both languages. */
+/** Formats a byte count for display in either language. */
 export function bytesText(bytes: number): string {
   let [value, unit] = [bytes, 0];
   while (value >= 1024 && unit < BYTES.length - 1) {
@@ -174,7 +174,7 @@ export const englishInspect = {
       `Every guarantee has held so far: ${checks.toLocaleString('en')} checks.`,
     broken: (count: number): string =>
       count === 1 ? 'A guarantee was broken.' : `${count} guarantees were broken.`,
-    /** What a check says of what it found, and of whom, as the command line prints it. */
+    /** Formats a violation and the members involved, matching the CLI output. */
     found: (members: readonly string[], index: number, detail: string): string =>
       `${members.join(' and ')}${index === 0 ? '' : `, index ${index}`}: ${detail}`,
     states: { holds: 'holds', violated: 'broken', unchecked: 'nothing to check yet' },

@@ -1,8 +1,8 @@
-/** What must hold in every run, in English. */
+/** English descriptions of the safety properties. */
 
 import type { SafetyProperty } from '#protocol/safety.ts';
 
-/** What a property is called, what it means in one sentence, and where it is written. */
+/** A property's name, one-sentence definition and source. */
 export interface PropertyMessages {
   readonly name: string;
   readonly meaning: string;
@@ -142,6 +142,6 @@ export const ENGLISH_PROPERTIES: Readonly<Record<SafetyProperty, PropertyMessage
   },
 };
 
-/** The name of a property that a check tells; what has none is called as it is. */
+/** Returns the display name of a property reported by a checker, falling back to its ID. */
 export const englishPropertyName = (property: string): string =>
   new Map(Object.entries(ENGLISH_PROPERTIES)).get(property)?.name ?? property;

@@ -1,4 +1,4 @@
-/** Questions and reasons in English sentences, and the words of the panels that show them. */
+/** English questions, explanations and labels for the Why panel. */
 
 import type { MessageView } from '#protocol/frame.ts';
 import type {
@@ -12,10 +12,10 @@ import { englishFact, englishList } from '#web/i18n/en/cluster/facts.ts';
 import { RULE } from '#web/i18n/fact-sentence.ts';
 import { durationText } from '#web/i18n/measure.ts';
 
-/** A reason, and where its rule is written. */
+/** An explanation and the source of the rule behind it. */
 export interface WhySentence {
   readonly text: string;
-  /** A command line that belongs to it. */
+  /** Related shell command. */
   readonly code?: string;
   readonly rule?: string | undefined;
 }
@@ -46,7 +46,7 @@ const KINDS: Readonly<Record<Kind, string>> = {
 
 const DOWN = { dead: 'is down', crashed: 'has crashed', frozen: 'is frozen' } as const;
 
-/** Why `to` hears nothing of a member. */
+/** Explains why `to` receives nothing from `member`. */
 function silent(member: string, to: string, reason: SilenceReason): string {
   switch (reason) {
     case 'dead':
@@ -94,7 +94,7 @@ const MISSING: Readonly<Record<MissingReason, string>> = {
 
 const of = (n: number, word: string, many = `${word}s`): string =>
   n === 1 ? `1 ${word}` : `${n} ${many}`;
-/** The word with its article, at the beginning of a sentence. */
+/** Prepends a capitalized indefinite article. */
 const a = (what: string): string => `${/^[aeiou]/.test(what) ? 'An' : 'A'} ${what}`;
 const client = (name: string): string => (name === 'you' ? 'your client' : name);
 const Client = (name: string): string => (name === 'you' ? 'Your client' : name);
@@ -561,7 +561,7 @@ export const englishWhy = {
   question,
   reason,
   title: 'Why',
-  /** Over the causal chain. */
+  /** Heading of the causal chain. */
   chain: 'How it came to this',
   nothingSelected:
     'Select anything to ask about it: a member, a message, an entry, or an event below.',
@@ -569,7 +569,7 @@ export const englishWhy = {
     'It happened too long ago to be kept in memory. Go back on the timeline to see it again.',
   noReasons: 'Nothing more is known about it.',
   letGo: 'Deselect',
-  /** Before a reason that tells how something stood earlier. */
+  /** Prefix for a reason that describes an earlier state. */
   asOf: (instant: string): string => `At ${instant}:`,
   goThere: (text: string): string => `Go to: ${text}`,
   followed: 'The life of this request',

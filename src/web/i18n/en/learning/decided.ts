@@ -1,4 +1,4 @@
-/** "When was it decided?" on the page, in English. */
+/** English messages for "When was it decided?". */
 
 import type { AskedOutcome, DecidedLine } from '#protocol/explain/decided.ts';
 import type { SafetyProperty } from '#protocol/safety.ts';
@@ -26,11 +26,11 @@ export const englishDecided = {
   working: 'Replaying the run with different random choices…',
   cancel: 'Cancel',
   close: 'Close the answer',
-  /** A command of the run. */
+  /** Used when a command decided the outcome. */
   byCommand: (at: number): string => `At ${formatTime(at)} s, by this command:`,
-  /** Other latencies or election timeouts would have led elsewhere. */
+  /** Used when different latencies or election timeouts would have changed the outcome. */
   byChance: (at: number): string => `At ${formatTime(at)} s, by chance:`,
-  /** What chance decides. */
+  /** Explains the sources of randomness. */
   drawn:
     'Chance decides latencies, losses, and the election timeout that a member draws when it becomes a follower.',
   likely: (from: number, to: number): string =>

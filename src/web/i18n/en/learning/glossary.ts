@@ -1,4 +1,4 @@
-/** The glossary in English: one sentence each, as one would say it to a colleague. */
+/** English glossary. Each definition is one plain-language sentence. */
 
 import type { Glossary } from '#web/i18n/glossary.ts';
 

@@ -1,4 +1,4 @@
-/** What is said of a history that somebody brought, in English. */
+/** English messages for checking an imported history. */
 
 import type {
   HistoryAnswer,

@@ -1,9 +1,9 @@
-/** The course and its lessons, in English. What a lesson itself says stands in its file. */
+/** English messages for the course UI. Lesson content is in the lesson files. */
 
 export const englishLesson = {
   course: 'Course',
   region: 'Lesson',
-  /** Of a beat, counted from 1. */
+  /** Formats the 1-based position of a lesson step. */
   place: (beat: number, beats: number): string => `${beat} of ${beats}`,
   opening: 'Preparing the lesson…',
   watch: 'Watch the cluster.',
@@ -12,7 +12,7 @@ export const englishLesson = {
   doing: 'Your turn. Do it any way you like.',
   reached: 'Done.',
   answers: 'Answers',
-  /** Before a class. */
+  /** Presentation mode. */
   reveal: 'Show what happens',
   hands: (answer: number): string => `Hands for answer ${answer}`,
   link: 'This lesson, from this step',
@@ -29,7 +29,7 @@ export const englishLesson = {
     'Your progress stays in this browser. Save it as a file to take it with you; loading a file adds to what is there.',
   saveProgress: 'Save my progress',
   readProgress: 'Load saved progress…',
-  /** On paper, for teachers. */
+  /** Printable lesson plans for teachers. */
   paper: 'For class: print the plan',
   sheet: 'For teachers',
   print: 'Print',
@@ -66,7 +66,7 @@ export const englishLesson = {
   heard: 'Answers that clients got',
   listing: 'Loading the list…',
   quiz: 'quiz',
-  /** Of a quiz: how many questions were answered right on the first try. */
+  /** Formats the number of quiz questions answered correctly on the first try. */
   score: (right: number, questions: number): string =>
     right === questions
       ? `All ${questions} right on the first try.`

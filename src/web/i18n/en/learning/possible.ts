@@ -1,4 +1,4 @@
-/** "Can this happen?" on the page, in English. */
+/** English messages for "Can this happen?". */
 
 import { breachText } from '#analysis/reachability/answer-text.ts';
 import type { ExampleName } from '#analysis/reachability/examples.ts';
@@ -13,7 +13,7 @@ const EXAMPLES: Readonly<Record<ExampleName, string>> = {
   'lost-commit': 'A committed entry that the new leader lacks',
 };
 
-/** What each rule says, wherever it is broken. */
+/** General statement of each rule, independent of where it is violated. */
 const RULES: Readonly<Record<Rule, string>> = {
   'no-holes': 'A log has no holes.',
   'terms-never-fall': 'Terms never decrease within a log.',

@@ -1,8 +1,8 @@
-/** The named scenarios, in English. */
+/** English messages for the named scenarios. */
 
 import type { ScenarioId } from '#protocol/scenario.ts';
 
-/** What a scenario is called, and what it shows in one sentence. */
+/** A scenario's name and one-sentence description. */
 export interface ScenarioMessages {
   readonly name: string;
   readonly shows: string;

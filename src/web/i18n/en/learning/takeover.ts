@@ -1,9 +1,11 @@
-/** A member that a person decides for, in English: "you" are the member. */
+/**
+ * English messages for takeover mode, in which "you" refers to the member that the user controls.
+ */
 
 import type { ManualAction, DecisionName, OwnReason, QuestionKind } from '#base/manual-action.ts';
 import type { DecisionPrompt, VerdictView } from '#protocol/takeover.ts';
 
-/** Several names as one reads them aloud. */
+/** Joins names for use in a sentence. */
 const listed = (names: readonly string[]): string => names.join(names.length > 2 ? ', ' : ' and ');
 
 const entries = ({ entries: sent }: DecisionPrompt): string => {
@@ -11,7 +13,7 @@ const entries = ({ entries: sent }: DecisionPrompt): string => {
   return first === last ? `entry ${first ?? 0}` : `entries ${first ?? 0} to ${last ?? 0}`;
 };
 
-/** How many members are known to have the log up to an index, the leader among them. */
+/** Counts the members, including the leader, known to have replicated the log up to `index`. */
 const holders = ({ others }: DecisionPrompt, index: number): number =>
   1 + others.filter((other) => other.index >= index).length;
 
@@ -45,7 +47,7 @@ const QUESTIONS: Readonly<Record<QuestionKind, (asked: DecisionPrompt) => string
 
 const IGNORE = { text: 'Say nothing', because: 'It will ask again.' };
 
-/** What can be done, and what speaks for it: good reasons and bad ones. */
+/** Choices for each prompt, each with a rationale that may be right or wrong. */
 const CHOICES: Readonly<
   Record<
     QuestionKind,
@@ -129,7 +131,7 @@ const CHOICES: Readonly<
   },
 };
 
-/** An append without entries only asks whether the logs agree up to there. */
+/** Choices for an empty append, which only probes whether the logs match up to that point. */
 const OF_A_PROBE: (typeof CHOICES)['append'] = {
   append: { text: 'Yes', because: 'I have that entry.' },
   refuse: { text: 'No', because: 'I do not have that entry.' },
@@ -147,7 +149,7 @@ function choiceText(asked: DecisionPrompt, { does, index = 0 }: ManualAction): s
   return choicesOf(asked)[does]?.text ?? does;
 }
 
-/** Why the member does what it does. */
+/** Explanations of the correct decision. */
 const REASONS: Readonly<Record<OwnReason, (asked: DecisionPrompt) => string>> = {
   free: ({ kind }) =>
     kind === 'vote'
@@ -193,7 +195,7 @@ const REASONS: Readonly<Record<OwnReason, (asked: DecisionPrompt) => string>> = 
   'cannot-lead': () => 'You cannot lead now.',
 };
 
-/** What a wrong choice can lead to. */
+/** Describes the possible consequence of a wrong choice. */
 function consequence({ asked: { kind }, chosen, risk }: VerdictView): string {
   switch (risk) {
     case 'election-safety':

@@ -1,4 +1,4 @@
-/** The page of a real cluster, in English. */
+/** English messages for the remote cluster page. */
 
 import type { RemoteFailure } from '#protocol/remote.ts';
 
@@ -146,5 +146,5 @@ export const englishAttached = {
   trouble: TROUBLES,
 };
 
-/** Each language has all of it. */
+/** Remote cluster messages that every language must provide. */
 export type RemoteMessages = typeof englishAttached;

@@ -1,4 +1,4 @@
-/** Two branches side by side, in English. */
+/** English messages for branch comparison. */
 
 import { formatTime } from '#web/i18n/measure.ts';
 

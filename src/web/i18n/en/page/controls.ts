@@ -1,4 +1,4 @@
-/** Menus, presets, gestures and the palette in English. */
+/** English messages for menus, presets, gestures and the command palette. */
 
 import { durationText } from '#web/i18n/measure.ts';
 

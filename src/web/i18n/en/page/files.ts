@@ -1,10 +1,10 @@
-/** What is said of files that were not opened, in English. */
+/** English messages for files that could not be opened. */
 
 import { kindText, type OtherKind } from '#base/files/kind.ts';
 import { problemText } from '#base/files/problem.ts';
 import type { OpenFileError } from '#protocol/shared-run.ts';
 
-/** What can be done with a file that the page does not open; empty where there is nothing to say. */
+/** Suggested next step for each unsupported file type, or an empty string if there is none. */
 const WAYS: Readonly<Record<OtherKind, string>> = {
   snapshot: '',
   'simulated-snapshot': ' `etcdctl snapshot status` says what is in it.',

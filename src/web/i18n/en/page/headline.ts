@@ -1,4 +1,4 @@
-/** The headline in English: who leads which term, what is committed, what is wrong. */
+/** English headline showing the leader, term, commit index and current faults. */
 
 import { englishList } from '#web/i18n/en/cluster/facts.ts';
 import { ENGLISH_PROPERTIES } from '#web/i18n/en/cluster/properties.ts';
@@ -16,7 +16,7 @@ const asking = (names: readonly string[]): RichText =>
     ? say`No leader. ${names[0] ?? ''} is asking for votes.`
     : say`No leader. ${englishList(names)} are asking for votes.`;
 
-/** What is wrong, the worst first, at most two things. */
+/** Returns up to two problems, most severe first. */
 function troubles(situation: ClusterSummary): readonly RichText[] {
   const { crashed, dead, frozen } = situation;
   const stale = situation.headline.type === 'leader' ? situation.headline.stale : [];
@@ -35,7 +35,7 @@ function troubles(situation: ClusterSummary): readonly RichText[] {
   return all.slice(0, 2);
 }
 
-/** The sentence above the stage. */
+/** Returns the headline shown above the cluster view. */
 export function englishHeadline(situation: ClusterSummary): RichText {
   const { broken } = situation;
   if (broken === undefined) return standing(situation);
@@ -52,7 +52,7 @@ export function englishHeadline(situation: ClusterSummary): RichText {
   );
 }
 
-/** Who leads, what is committed, who is not well. */
+/** Describes the leader, commit index and unhealthy members. */
 function standing(situation: ClusterSummary): RichText {
   const { headline } = situation;
   switch (headline.type) {

@@ -1,9 +1,9 @@
-/** The hints in English. */
+/** English hints. */
 
 import { englishList } from '#web/i18n/en/cluster/facts.ts';
 import type { HintId, HintMessages } from '#web/i18n/hint-id.ts';
 
-/** What each hint says, and its button. */
+/** Text and button label for each hint. */
 export const englishHints: Readonly<Record<HintId, HintMessages>> = {
   'wait-election': {
     text: () =>

@@ -1,4 +1,4 @@
-/** What a new cluster is made with, in English. */
+/** English messages for the new cluster settings. */
 
 export const englishNewCluster = {
   more: 'More settings',

@@ -1,4 +1,4 @@
-/** Sharing, in English. */
+/** English messages for the share dialog. */
 
 export const englishShare = {
   title: 'Share this run',

@@ -1,4 +1,4 @@
-/** Snapshot files of real clusters, in English. */
+/** English messages for importing snapshot files from real clusters. */
 
 import type { SnapshotProblem } from '#protocol/data/snapshot.ts';
 
@@ -29,5 +29,5 @@ export const englishSnapshot = {
   begin: 'Start with these keys',
 };
 
-/** Each language has all of it. */
+/** Snapshot messages that every language must provide. */
 export type SnapshotMessages = typeof englishSnapshot;

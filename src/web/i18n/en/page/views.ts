@@ -1,4 +1,4 @@
-/** The space-time diagram's filters, breakpoints and other words of the views in English. */
+/** English messages for the space-time diagram's filters, breakpoints and other views. */
 
 export const englishViews = {
   messages: 'Messages shown',

@@ -1,4 +1,4 @@
-/** What just happened, in one short Chinese sentence. */
+/** Short Chinese captions for the latest event. */
 
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import { chineseFact, chineseList } from '#web/i18n/zh-CN/cluster/facts.ts';
@@ -11,7 +11,7 @@ type FactOf<T extends FeedEvent['type']> = Extract<FeedEvent, { readonly type: T
 const entries = (count: number, index: number): string =>
   count > 1 ? `条目 ${index - count + 1}–${index}` : `条目 ${index}`;
 const about = (label: string): string => (label === '' ? '' : `：${label}`);
-/** Within a sentence: around a Latin name there are spaces. */
+/** Formats a client name for use mid-sentence, with spaces around Latin names. */
 const client = (name: string): string => (isUser(name) ? '你' : ` ${name} `);
 
 function refusal({ reason, votedFor, leader }: FactOf<'vote-refused'>): string {

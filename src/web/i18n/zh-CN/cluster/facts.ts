@@ -1,4 +1,4 @@
-/** Every fact of a run as a Chinese sentence. */
+/** Chinese sentences for every event in a run. */
 
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import { CHINESE_RULE as RULE, type FactSentence } from '#web/i18n/fact-sentence.ts';
@@ -26,10 +26,10 @@ const LOST: Readonly<Record<FactOf<'message-lost'>['reason'], string>> = {
   dropped: '你丢弃了它',
 };
 
-/** A client within a sentence: between Chinese characters there is no space, around a Latin name there is. */
+/** Formats a client name for use mid-sentence, with spaces around Latin names only. */
 const who = (client: string): string => (client === 'you' ? '你' : ` ${client} `);
 
-/** Messages by the names that Raft's library gives them. */
+/** Descriptions keyed by etcd-io/raft message type. */
 const MESSAGES: Readonly<Record<string, string>> = {
   MsgApp: '追加消息',
   MsgAppResp: '追加的响应',
@@ -89,7 +89,7 @@ function voteRefused(fact: FactOf<'vote-refused'>): Omit<FactSentence, 'actor'> 
   }
 }
 
-/** The sentence about a fact. */
+/** Returns the sentence describing an event. */
 export function chineseFact(item: FeedItem): FactSentence {
   const { fact } = item;
   const actor = item.member ?? '网络';

@@ -1,11 +1,11 @@
-/** Sentences about faults, in Chinese. */
+/** Chinese sentences for fault events. */
 
 import type { FaultFact } from '#web/i18n/en/cluster/faults.ts';
 import type { FactSentence } from '#web/i18n/fact-sentence.ts';
 import { CHINESE_RULE as RULE } from '#web/i18n/fact-sentence.ts';
 import { faultSettings, type FaultSetting } from '#web/i18n/fault-setting.ts';
 
-/** What a crash point is, for the points that a learner meets first. */
+/** Descriptions of the crash points that learners encounter first. */
 const POINTS: Readonly<Record<string, string>> = {
   raftBeforeSave: '把条目写入日志之前',
   walBeforeSync: '日志已写入但尚未落盘时',
@@ -78,7 +78,7 @@ const phrases = (setting: string, say: (each: FaultSetting) => string): string =
 const RECOVERY =
   '它不会再从这块磁盘启动。恢复办法：用 etcdctl member remove 移除它，play wipe 清空磁盘，etcdctl member add 重新加入，再 play start 启动';
 
-/** The words that etcd has for a log whose checksums do not hold. */
+/** Matches etcd's error for a WAL checksum mismatch. */
 const isCorrupt = (reason: string): boolean => reason.startsWith('walpb: crc mismatch');
 
 export function chineseFault(fact: FaultFact, actor: string): FactSentence {

@@ -1,4 +1,4 @@
-/** The words of the inspectors, of a request's life and of the safety panel, in Chinese. */
+/** Chinese messages for the inspectors, the request lifecycle view and the safety panel. */
 
 import { violationInChinese } from '#web/i18n/zh-CN/cluster/violations.ts';
 import type { LifeStage, RequestOutcome } from '#protocol/explain/request-life.ts';

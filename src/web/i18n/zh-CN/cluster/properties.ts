@@ -1,4 +1,4 @@
-/** What must hold in every run, in Chinese. */
+/** Chinese descriptions of the safety properties. */
 
 import type { SafetyProperty } from '#protocol/safety.ts';
 import type { PropertyMessages } from '#web/i18n/en/cluster/properties.ts';
@@ -133,6 +133,6 @@ export const CHINESE_PROPERTIES: Readonly<Record<SafetyProperty, PropertyMessage
   },
 };
 
-/** The name of a property that a check tells; what has none is called as it is. */
+/** Returns the display name of a property reported by a checker, falling back to its ID. */
 export const chinesePropertyName = (property: string): string =>
   new Map(Object.entries(CHINESE_PROPERTIES)).get(property)?.name ?? property;

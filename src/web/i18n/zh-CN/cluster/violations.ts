@@ -1,11 +1,12 @@
 /**
- * What a check found, in Chinese. The checks are the engine's and say it in one language, as logs do; each of their
- * sentences has its pattern here. A sentence without one stays as it is: nothing that was found is ever hidden.
+ * Chinese translations of violation messages. Checkers are part of the engine and report only in
+ * English, so each message has a pattern here. Unmatched messages are shown untranslated, so no
+ * violation is hidden.
  */
 
 type Translation = readonly [pattern: RegExp, text: (...parts: readonly string[]) => string];
 
-/** What a watch was sent: `put "key" of revision 7`. */
+/** Matches a watch event such as `put "key" of revision 7`. */
 const EVENT = '((?:put|delete) ".*" of revision \\d+)';
 const eventText = (event = ''): string => {
   const [, type, key, revision] = /^(put|delete) (".*") of revision (\d+)$/.exec(event) ?? [];
@@ -13,7 +14,7 @@ const eventText = (event = ''): string => {
 };
 const voteText = (vote = ''): string => (vote === 'nobody' ? '没有投票' : vote);
 
-/** What a member must have on its disk before it sends it. */
+/** Translates the description of a message that must not be sent before its state is durable. */
 function sentText(what = ''): string {
   const vote = /^a vote of term (\d+)$/.exec(what);
   if (vote !== null) return `任期 ${vote[1]} 的选票`;
@@ -169,7 +170,7 @@ const OF_V2: readonly Translation[] = [
 
 const TRANSLATIONS: readonly Translation[] = [...OF_RAFT, ...OF_WATCHES, ...OF_V2];
 
-/** What a check says of what it found; as it is if no pattern knows it. */
+/** Translates a violation message, or returns it unchanged if no pattern matches. */
 export function violationInChinese(detail: string): string {
   for (const [pattern, text] of TRANSLATIONS) {
     const found = pattern.exec(detail);

@@ -1,4 +1,4 @@
-/** Questions and reasons in Chinese sentences, and the words of the panels that show them. */
+/** Chinese questions, explanations and labels for the Why panel. */
 
 import type { MessageView } from '#protocol/frame.ts';
 import type {
@@ -39,7 +39,7 @@ const KINDS: Readonly<Record<Kind, string>> = {
 
 const DOWN = { dead: '没有运行', crashed: '已崩溃', frozen: '被冻结' } as const;
 
-/** 为什么 `to` 收不到一个成员的消息。 */
+/** Explains why `to` receives nothing from `member`. */
 function silent(member: string, to: string, reason: SilenceReason): string {
   switch (reason) {
     case 'dead':

@@ -1,4 +1,4 @@
-/** The glossary in Chinese. */
+/** Chinese glossary. */
 
 import type { Glossary } from '#web/i18n/glossary.ts';
 

@@ -1,4 +1,4 @@
-/** What is said of a history that somebody brought, in Chinese. */
+/** Chinese messages for checking an imported history. */
 
 import type { englishHistory } from '#web/i18n/en/learning/history.ts';
 

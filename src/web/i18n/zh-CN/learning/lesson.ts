@@ -1,4 +1,4 @@
-/** The course and its lessons, in Chinese. */
+/** Chinese messages for the course UI. */
 
 import { chineseSentence } from '#web/i18n/fact-sentence.ts';
 import type { englishLesson } from '#web/i18n/en/learning/lesson.ts';

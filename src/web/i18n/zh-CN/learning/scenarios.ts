@@ -1,4 +1,4 @@
-/** The named scenarios, in Chinese. */
+/** Chinese messages for the named scenarios. */
 
 import type { englishScenarios } from '#web/i18n/en/learning/scenarios.ts';
 

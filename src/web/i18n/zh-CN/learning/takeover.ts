@@ -1,4 +1,4 @@
-/** A member that a person decides for, in Chinese: “你” is the member. */
+/** Chinese messages for takeover mode, in which “你” refers to the member that the user controls. */
 
 import type { ManualAction, DecisionName, OwnReason, QuestionKind } from '#base/manual-action.ts';
 import type { DecisionPrompt, VerdictView } from '#protocol/takeover.ts';

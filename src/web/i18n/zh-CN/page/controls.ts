@@ -1,4 +1,4 @@
-/** Menus, presets, gestures and the palette in Chinese. */
+/** Chinese messages for menus, presets, gestures and the command palette. */
 
 import type { ControlMessages } from '#web/i18n/en/page/controls.ts';
 import { durationText } from '#web/i18n/measure.ts';

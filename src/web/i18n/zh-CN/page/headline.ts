@@ -1,4 +1,4 @@
-/** The headline in Chinese. */
+/** Chinese headline. */
 
 import { chineseList } from '#web/i18n/zh-CN/cluster/facts.ts';
 import { CHINESE_PROPERTIES } from '#web/i18n/zh-CN/cluster/properties.ts';
@@ -6,7 +6,7 @@ import { formatTime } from '#web/i18n/measure.ts';
 import { joinPhrases, say, type RichText } from '#web/i18n/rich-text.ts';
 import type { ClusterSummary } from '#web/i18n/cluster-summary.ts';
 
-/** What is wrong, the worst first, at most two things. */
+/** Returns up to two problems, most severe first. */
 function troubles(situation: ClusterSummary): readonly RichText[] {
   const { crashed, dead, frozen } = situation;
   const stale = situation.headline.type === 'leader' ? situation.headline.stale : [];
@@ -20,7 +20,7 @@ function troubles(situation: ClusterSummary): readonly RichText[] {
   return all.slice(0, 2);
 }
 
-/** The sentence above the stage. */
+/** Returns the headline shown above the cluster view. */
 export function chineseHeadline(situation: ClusterSummary): RichText {
   const { broken } = situation;
   if (broken === undefined) return standing(situation);
@@ -32,7 +32,7 @@ export function chineseHeadline(situation: ClusterSummary): RichText {
   );
 }
 
-/** Who leads, what is committed, who is not well. */
+/** Describes the leader, commit index and unhealthy members. */
 function standing(situation: ClusterSummary): RichText {
   const { headline } = situation;
   switch (headline.type) {

@@ -1,9 +1,9 @@
-/** The hints in Chinese. */
+/** Chinese hints. */
 
 import { chineseList } from '#web/i18n/zh-CN/cluster/facts.ts';
 import type { HintId, HintMessages } from '#web/i18n/hint-id.ts';
 
-/** What each hint says, and its button. */
+/** Text and button label for each hint. */
 export const chineseHints: Readonly<Record<HintId, HintMessages>> = {
   'wait-election': {
     text: () => '每个成员等待领导者的时间是随机的。谁先等不及，谁就请求其他成员投票。',

@@ -1,4 +1,4 @@
-/** The space-time diagram's filters, breakpoints and other words of the views in Chinese. */
+/** Chinese messages for the space-time diagram's filters, breakpoints and other views. */
 
 import type { ViewMessages } from '#web/i18n/en/page/views.ts';
 

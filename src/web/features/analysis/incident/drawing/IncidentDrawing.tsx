@@ -1,5 +1,5 @@
 /**
- * An incident of a real cluster as SVG: a lane for each member, terms above them. What the logs only suggest is dashed.
+ * Draws an incident as SVG, with one lane per member and terms above. Inferred events are dashed.
  */
 
 import type { JSX } from 'react';
@@ -18,7 +18,7 @@ import { termClass } from '#web/shared/drawing/term-color.ts';
 
 type Words = typeof englishIncident;
 
-/** Signs of events, within 10 px around their place. */
+/** Event icons, which fit within 10 px around their position. */
 const SIGNS: Readonly<Record<EventKind, string>> = {
   leader: '',
   start: 'M-3 -4.5L4.5 0L-3 4.5Z',
@@ -37,7 +37,7 @@ const SIGNS: Readonly<Record<EventKind, string>> = {
 
 const BAD: readonly EventKind[] = ['kill', 'cut', 'freeze', 'alarm', 'disk-slow'];
 
-/** Half the height of a span, px. */
+/** Half the height of a span, in pixels. */
 const HALF: Readonly<Record<IncidentSpan['role'], number>> = {
   leader: 10,
   follower: 3.5,
@@ -47,9 +47,9 @@ const HALF: Readonly<Record<IncidentSpan['role'], number>> = {
   frozen: 6,
   down: 0,
 };
-/** Its term is not what matters then. */
+/** Roles for which the term is not shown. */
 const BROKEN: readonly IncidentSpan['role'][] = ['down', 'cut', 'frozen'];
-/** About what a text takes, px: a Chinese character is as wide as two letters. */
+/** Estimates text width in pixels. A Chinese character is about as wide as two letters. */
 const widthOf = (text: string): number =>
   [...text].reduce((sum, letter) => sum + (letter > '\u2e80' ? 12.5 : 7.2), 10);
 
@@ -84,7 +84,7 @@ function Span({
   );
 }
 
-/** A quiet time, which may be a night. @param millis of it */
+/** Formats the length of an idle gap, which may be many hours. */
 const lengthText = (millis: number): string =>
   millis > 7_200_000
     ? `${Number((millis / 3_600_000).toFixed(1))} h`
@@ -148,7 +148,7 @@ function Lane({ lane, scene, words, titleOf, onChoose }: LaneProps): JSX.Element
 export interface IncidentDrawingProps {
   readonly scene: IncidentScene;
   readonly words: Words;
-  /** What happened, by its place among the events. */
+  /** Describes the event at an index. */
   readonly titleOf: (event: number) => string;
   readonly onChoose: (event: number) => void;
 }

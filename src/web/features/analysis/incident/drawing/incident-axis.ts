@@ -1,4 +1,4 @@
-/** The time axis of an incident: to scale, but for long times in which nothing happened, which are cut short. */
+/** An incident's time axis. It is linear, except that long idle periods are compressed. */
 
 import { firstFrom } from '#analysis/incident/record.ts';
 import { round } from '#web/shared/drawing/point.ts';
@@ -6,7 +6,7 @@ import { round } from '#web/shared/drawing/point.ts';
 export interface IncidentGap {
   readonly x: number;
   readonly width: number;
-  /** Milliseconds. */
+  /** In milliseconds. */
   readonly length: number;
 }
 
@@ -16,19 +16,24 @@ export interface IncidentAxis {
   readonly gaps: readonly IncidentGap[];
 }
 
-/** Milliseconds in which nothing happens that are drawn as they are, and what a longer time takes. */
+/**
+ * The longest idle period drawn to scale, and the length that longer ones are compressed to, in
+ * milliseconds.
+ */
 const QUIET = 12_000;
 const CUT_TO = 3000;
-/** A quiet time begins and ends so long after and before what happens. */
+/** Time kept to scale on each side of a gap, in milliseconds. */
 const MARGIN = 1500;
-/** Px that a second takes at least, so that an election is seen; and px of the longest drawing. */
+/**
+ * Minimum pixels per second, so that elections are visible, and the maximum width of the drawing.
+ */
 const SECOND = 22;
 const WIDTH_MAX = 12_000;
 
 /**
- * @param instants when something happened, ms
- * @param left px before the axis
- * @param width px that there are; the drawing may need more
+ * @param instants Event times in milliseconds.
+ * @param left Left margin in pixels.
+ * @param width Available width in pixels. The drawing may need more.
  */
 export function incidentAxis(
   instants: readonly number[],

@@ -4,8 +4,8 @@ import { incidentAxis } from '#web/features/analysis/incident/drawing/incident-a
 import { INCIDENT, incidentScene } from '#web/features/analysis/incident/drawing/incident-scene.ts';
 import { sampleIncident } from '#web/shared/testing/sample-incident.ts';
 
-describe('the time of an incident', () => {
-  it('is to scale, but for a long time in which nothing happened', () => {
+describe('incident time axis', () => {
+  it('is linear except for long idle periods', () => {
     const axis = incidentAxis([0, 1000, 5000, 3_600_000, 3_601_000], 10, 1000);
     expect(axis.x(0)).toBe(10);
     expect(axis.x(5000) - axis.x(1000)).toBeCloseTo(4 * (axis.x(1000) - axis.x(0)), 0);
@@ -14,7 +14,7 @@ describe('the time of an incident', () => {
     expect(axis.x(3_601_000)).toBe(1000);
   });
 
-  it('goes on in one direction, and takes more room than there is where much happens', () => {
+  it('is monotonic and exceeds the available width when there are many events', () => {
     const instants = Array.from({ length: 60 }, (_, at) => at * at * 100);
     const { x, width } = incidentAxis(instants, 0, 100);
     expect(instants.every((at, i) => i === 0 || x(at) >= x(instants[i - 1] ?? 0))).toBe(true);
@@ -23,8 +23,8 @@ describe('the time of an incident', () => {
   });
 });
 
-describe('the lanes of an incident', () => {
-  it('have who led when, and tell what is only suggested', () => {
+describe('incident lanes', () => {
+  it("shows each term's leader and flags inferred events", () => {
     const scene = incidentScene(sampleIncident(), 8, 900);
     expect(scene.terms.map(({ term, leader }) => `${term} ${leader}`)).toEqual(['7 b2', '8 db-1']);
     const lane = scene.lanes.find(({ member }) => member === 'b2');
@@ -36,7 +36,7 @@ describe('the lanes of an incident', () => {
     expect(scene.lanes.find(({ member }) => member === 'db-1')?.slow).toHaveLength(1);
   });
 
-  it('show how far a time may be off, by the clock that tells it', () => {
+  it("shows an event's time uncertainty based on the reporting clock", () => {
     const lane = (doubt: number) =>
       incidentScene(
         { ...sampleIncident(), clocks: [{ member: 'db-1', shift: 0, doubt }] },
@@ -52,7 +52,7 @@ describe('the lanes of an incident', () => {
     expect(range.x + range.width).toBeGreaterThan(mark);
   });
 
-  it('have no mark on another', () => {
+  it('does not overlap marks', () => {
     const incident = sampleIncident();
     const [event] = incident.events;
     if (event === undefined) throw new Error('nothing happened');

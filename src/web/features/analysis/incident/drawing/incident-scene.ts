@@ -1,4 +1,4 @@
-/** An incident of a real cluster as lanes: who led in which term, and what happened to each member. Numbers only. */
+/** Layout of an incident as lanes, showing each term's leader and each member's events. */
 
 import type { EventKind, Incident, IncidentEvent, RoleSpan } from '#analysis/incident/incident.ts';
 import {
@@ -17,7 +17,7 @@ export interface IncidentSpan {
   readonly isSuggested: boolean;
 }
 
-/** `event`: its place among those of the incident. */
+/** `event` is an index into the incident's events. */
 export interface IncidentMark {
   readonly x: number;
   readonly what: EventKind;
@@ -31,13 +31,13 @@ export interface IncidentLane {
   readonly y: number;
   readonly spans: readonly IncidentSpan[];
   readonly marks: readonly IncidentMark[];
-  /** Where the lines or the clocks leave open when an event happened. */
+  /** Uncertainty ranges for events whose time the logs or clocks do not pin down. */
   readonly ranges: readonly {
     readonly x: number;
     readonly width: number;
     readonly event: number;
   }[];
-  /** While its disk was slow. */
+  /** Periods during which the member's disk was slow. */
   readonly slow: readonly {
     readonly x: number;
     readonly width: number;
@@ -58,17 +58,17 @@ export interface IncidentScene {
   readonly lanes: readonly IncidentLane[];
   readonly gaps: readonly IncidentGap[];
   readonly ticks: readonly { readonly x: number; readonly at: number }[];
-  /** Where the event that is chosen happened. */
+  /** X position of the selected event. */
   readonly chosen: number | undefined;
 }
 
-/** Px between two times that are written. */
+/** Minimum pixels between time labels. */
 const TICK_ROOM = 84;
 
-/** A leader is seen as a band: a mark would say it twice. */
+/** Leadership is already drawn as a band, so it needs no mark. */
 const isMarked = ({ what }: IncidentEvent): boolean => what !== 'leader';
 
-/** Marks of one lane next to each other, none on another. */
+/** Lays out a lane's marks without overlap. */
 function marksOf(
   member: string,
   events: readonly IncidentEvent[],
@@ -83,7 +83,10 @@ function marksOf(
   });
 }
 
-/** The best clock among those that tell an event counts. What is narrower than the mark is not drawn. */
+/**
+ * Computes uncertainty ranges from the most accurate clock that reported each event. Ranges
+ * narrower than the mark are omitted.
+ */
 function rangesOf(
   member: string,
   { events, clocks }: Incident,
@@ -95,7 +98,7 @@ function rangesOf(
       event.toldBy.includes(clock.member) ? (clock.doubt ?? []) : [],
     );
     const doubt = doubts.length === 0 ? 0 : Math.min(...doubts);
-    // When a member was heard again is known, however long before that the network was mended.
+    // We know when a member was reachable again, however much earlier the network healed.
     const [from, to] = [
       x((event.what === 'heal' ? event.at : event.from) - doubt),
       x(event.to + doubt),
@@ -104,7 +107,11 @@ function rangesOf(
   });
 }
 
-/** @param left px for the names @param width px that there are @param chosen an event, by its place */
+/**
+ * @param left Pixels reserved for names.
+ * @param width Available width in pixels.
+ * @param chosen Index of the selected event.
+ */
 export function incidentScene(
   incident: Incident,
   left: number,
