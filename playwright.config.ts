@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { defineConfig } from '@playwright/test';
 import { HARNESS_PORT, HARNESS_URL } from './e2e/support/ask-harness.ts';
 import { COMMANDS } from './e2e/support/commands.ts';
-import { CHROMIUM_FLAGS, SAME_PICTURES } from './src/node/bench/measure/chromium-flags.ts';
+import { CHROMIUM_FLAGS, DETERMINISTIC_RASTER_FLAGS } from './src/node/bench/measure/chromium-flags.ts';
 
 /**
  * `npm test` passes the browser that it found or downloaded. Otherwise, use the system's Chromium
@@ -61,7 +61,7 @@ export default defineConfig({
       env: { ...process.env, FONTCONFIG_FILE: FONTS },
       args: [
         ...CHROMIUM_FLAGS,
-        ...SAME_PICTURES,
+        ...DETERMINISTIC_RASTER_FLAGS,
         // Most optimizations do not pay off in a short test. Long-running code is still optimized.
         '--js-flags=--invocation-count-for-maglev=5000 --invocation-count-for-turbofan=50000 --no-concurrent-sparkplug',
       ],

@@ -6,7 +6,7 @@
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium } from '@playwright/test';
-import { CHROMIUM_FLAGS, SAME_PICTURES } from '#node/bench/measure/chromium-flags.ts';
+import { CHROMIUM_FLAGS, DETERMINISTIC_RASTER_FLAGS } from '#node/bench/measure/chromium-flags.ts';
 import { ensureChromium } from './install/chromium.mjs';
 import { serveSite } from './serve-site.mjs';
 import { ROOT } from './setup.mjs';
@@ -62,7 +62,7 @@ const executablePath = await ensureChromium();
 const server = await serveSite({ dir: join(ROOT, 'dist'), base: BASE, port: 0 });
 const browser = await chromium.launch({
   executablePath,
-  args: [...CHROMIUM_FLAGS, ...SAME_PICTURES],
+  args: [...CHROMIUM_FLAGS, ...DETERMINISTIC_RASTER_FLAGS],
 });
 try {
   const page = await browser.newPage({

@@ -1,5 +1,5 @@
 /** Tests for the Branches dialog. */
-import { findings } from '../support/access.ts';
+import { axeViolations } from '../support/access.ts';
 import { expect, test, type Playground } from '../support/playground.ts';
 
 /** Leaves the run paused on a second branch. The first branch contains a put that was undone. */
@@ -23,7 +23,7 @@ test('renames, switches and deletes branches in an accessible dialog', async ({
   const dialog = page.getByRole('dialog', { name: 'Branches' });
   const branches = dialog.getByRole('list').first().getByRole('listitem');
   await expect(branches).toHaveCount(2);
-  expect(await findings(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   const left = branches.filter({ has: page.getByRole('button', { name: /^Compare/ }) });
   await left.getByRole('textbox').fill('with the put');
   await left.getByRole('textbox').blur();

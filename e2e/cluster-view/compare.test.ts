@@ -1,5 +1,5 @@
 /** Tests for comparing two branches side by side. */
-import { findings } from '../support/access.ts';
+import { axeViolations } from '../support/access.ts';
 import { expect, test } from '../support/playground.ts';
 
 test('comparing two branches shows where they diverge and how they differ', async ({
@@ -29,5 +29,5 @@ test('comparing two branches shows where they diverge and how they differ', asyn
   await expect(dialog.getByText(/They diverge at/)).toBeVisible({ timeout: 20_000 });
   await expect(dialog.getByRole('img', { name: /Both branches on one timeline/ })).toBeVisible();
   await expect(dialog.getByText(/log entr(y|ies) differ/).first()).toBeVisible();
-  expect(await findings(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
 });

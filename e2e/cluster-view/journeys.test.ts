@@ -82,10 +82,10 @@ test.describe('a new user', () => {
   test('freezes a member and thaws it', async ({ playground }) => {
     await playground.open();
     const { leader, term } = await playground.waitForLeader();
-    await playground.toMember(leader, 'Freeze');
+    await playground.clickMemberAction(leader, 'Freeze');
     await playground.waitForLeader({ after: term });
     await expect(playground.member(leader)).toHaveAccessibleName(/frozen/);
-    await playground.toMember(leader, 'Thaw');
+    await playground.clickMemberAction(leader, 'Thaw');
     await expect(playground.member(leader)).toHaveAccessibleName(/follower, term \d+, up/, {
       timeout: 15_000,
     });

@@ -58,7 +58,7 @@ test('the last command appears above the timeline without hiding the panel butto
   page,
 }) => {
   await playground.open();
-  await playground.toMember('etcd-1', 'Kill');
+  await playground.clickMemberAction('etcd-1', 'Kill');
   await expect(playground.lastLine).toHaveText('play kill etcd-1');
   await expect(playground.lastLine).toBeInViewport();
   const [line, timeline] = [

@@ -5,13 +5,13 @@
 import type { Locator, Page } from '@playwright/test';
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
 import { expect, FULL_MOTION, test, type Playground } from '../support/playground.ts';
-import { etcdctlAt, standingLink } from '../support/standing-link.ts';
+import { etcdctlAt, pausedLink } from '../support/standing-link.ts';
 
 test.use(FULL_MOTION);
 
 /** A put is sent at 1.5 s. The page opens paused just after that. */
 const OPENS_AT = 1_501_000;
-const LINK = standingLink(
+const LINK = pausedLink(
   {
     ...newRunSpec(7, { ...defaultRunOptions(), nodes: 3 }),
     commands: [etcdctlAt(1_500_000, 'put', 'a', '1')],

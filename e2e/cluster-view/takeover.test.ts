@@ -3,7 +3,7 @@
  * players. The correct answers are tested in src/analysis/checker/raft/decisions.test.ts.
  */
 import type { Page } from '@playwright/test';
-import { findFaults } from '../support/geometry.ts';
+import { findLayoutDefects } from '../support/geometry.ts';
 import { expect, test } from '../support/playground.ts';
 
 const panelOf = (page: Page) =>
@@ -21,13 +21,13 @@ async function openVote(page: Page): Promise<void> {
 /**
  * Asserts that the question, its three answers and the three members are visible without scrolling.
  */
-async function expectAllSeen(page: Page): Promise<void> {
+async function expectAllVisible(page: Page): Promise<void> {
   const parts = page.locator(
     '.takeover-question, .takeover-turn .lesson-answers button, .member-button .disc',
   );
   await expect(parts).toHaveCount(7);
   for (const part of await parts.all()) await expect(part).toBeInViewport({ ratio: 1 });
-  await expect.poll(async () => findFaults(page)).toEqual([]);
+  await expect.poll(async () => findLayoutDefects(page)).toEqual([]);
 }
 
 test('granting one vote by keyboard elects a leader, and each answer is explained', async ({
@@ -36,9 +36,9 @@ test('granting one vote by keyboard elects a leader, and each answer is explaine
 }) => {
   await page.setViewportSize({ width: 1280, height: 600 });
   await openVote(page);
-  await expectAllSeen(page);
+  await expectAllVisible(page);
   await page.setViewportSize({ width: 1024, height: 768 });
-  await expectAllSeen(page);
+  await expectAllVisible(page);
   await page.keyboard.press('1');
   await expect(lessonOf(page)).toContainText('Right. You had not voted in this term');
   await page.keyboard.press('Enter');
@@ -58,7 +58,7 @@ test('voting twice on a phone elects two leaders and violates election safety', 
   await page.setViewportSize({ width: 390, height: 844 });
   await openVote(page);
   const vote = lessonOf(page).getByRole('button', { name: 'Vote for it' });
-  await expectAllSeen(page);
+  await expectAllVisible(page);
   await vote.click();
   await expect(playground.headline).not.toContainText('Guarantee broken');
   await lessonOf(page).getByRole('button', { name: 'Next decision' }).click();
@@ -87,7 +87,7 @@ test('a member taken over from its card supports turns and a time limit, and can
   const panel = panelOf(page);
   await expect(panel).toContainText(`You are ${leader}`);
   await page.setViewportSize({ width: 390, height: 844 });
-  await expect.poll(async () => findFaults(page)).toEqual([]);
+  await expect.poll(async () => findLayoutDefects(page)).toEqual([]);
   await page.setViewportSize({ width: 1440, height: 900 });
   await panel.getByRole('combobox', { name: 'Players' }).selectOption('2');
   await panel.getByRole('textbox', { name: 'Name of player 2' }).fill('Ada');

@@ -1,6 +1,6 @@
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
 import { expect, test, type Playground } from '../support/playground.ts';
-import { standingLink } from '../support/standing-link.ts';
+import { pausedLink } from '../support/standing-link.ts';
 
 /**
  * Tests for pointer and keyboard interaction with the cluster, with elements located as a user
@@ -156,7 +156,7 @@ test.describe('menus and commands', () => {
   }) => {
     await playground.open();
     const { leader } = await playground.waitForLeader();
-    await playground.toMember(leader, 'Kill');
+    await playground.clickMemberAction(leader, 'Kill');
     await expect(playground.member(leader)).toHaveAccessibleName(/down/);
     await page.keyboard.press('Control+z');
     await expect(playground.member(leader)).toHaveAccessibleName(/up$/);
@@ -195,7 +195,7 @@ test.describe('time controls', () => {
     page,
   }) => {
     // Seed 7, just before its first election.
-    await page.goto(`./#${standingLink(newRunSpec(7, defaultRunOptions()), 500_000, {})}`);
+    await page.goto(`./#${pausedLink(newRunSpec(7, defaultRunOptions()), 500_000, {})}`);
     await expect.poll(() => playground.seconds(), { timeout: 60_000 }).toBe(0.5);
     await page.getByLabel('Step size').selectOption({ label: 'one state change' });
 
@@ -242,7 +242,7 @@ test.describe('time controls', () => {
     await expect(dialog.getByRole('list', { name: 'Breakpoints' })).toContainText('not leader');
     await page.keyboard.press('Escape');
     const { leader } = await playground.waitForLeader();
-    await playground.toMember(leader, 'Kill');
+    await playground.clickMemberAction(leader, 'Kill');
     await expect(page.getByText(/^Stopped at .*: not leader$/)).toBeVisible({ timeout: 15_000 });
     await expect(
       page.getByRole('region', { name: 'Time' }).getByRole('button', { name: 'Run', exact: true }),

@@ -1,6 +1,6 @@
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
 import { expect, FULL_MOTION, test, type Playground } from '../support/playground.ts';
-import { standingLink } from '../support/standing-link.ts';
+import { pausedLink } from '../support/standing-link.ts';
 
 test.use(FULL_MOTION);
 
@@ -23,7 +23,7 @@ test.describe('time travel', () => {
   }) => {
     await playground.open();
     const first = await playground.waitForLeader();
-    await playground.toMember(first.leader, 'Kill');
+    await playground.clickMemberAction(first.leader, 'Kill');
     const second = await playground.waitForLeader({ after: first.term });
     await playground.pause();
     const head = await playground.seconds();
@@ -92,10 +92,10 @@ test.describe('time travel', () => {
     page,
   }) => {
     await page.goto(
-      `./#${standingLink(newRunSpec(7, defaultRunOptions()), 4_500_000, { at: '2000000' })}`,
+      `./#${pausedLink(newRunSpec(7, defaultRunOptions()), 4_500_000, { at: '2000000' })}`,
     );
     await expect.poll(() => playground.seconds(), { timeout: 60_000 }).toBe(2);
-    await playground.toMember('etcd-1', 'Kill');
+    await playground.clickMemberAction('etcd-1', 'Kill');
     await expect(playground.member('etcd-1')).toHaveAccessibleName(/down/);
     await page.getByRole('status').getByRole('button', { name: 'Go to branch 1' }).click();
     await expect(playground.member('etcd-1')).toHaveAccessibleName(/up$/);

@@ -22,7 +22,7 @@ export interface Engine {
 }
 
 /** Launches through Playwright with a persistent profile, like a real user's. */
-const byPlaywright =
+const playwrightLauncher =
   (
     type: BrowserType,
     options: Parameters<BrowserType['launchPersistentContext']>[1] = {},
@@ -41,7 +41,7 @@ const byPlaywright =
 async function findInstalledChromium(): Promise<OpenBrowser> {
   const executablePath = await findChromium();
   if (executablePath === undefined) throw new Error('it is not installed');
-  return byPlaywright(chromium, { executablePath, args: CHROMIUM_FLAGS });
+  return playwrightLauncher(chromium, { executablePath, args: CHROMIUM_FLAGS });
 }
 
 /** Prefers Debian's build of a browser to Playwright's. */
@@ -55,7 +55,7 @@ async function findBuild(
     throw new Error('it is not installed (`npm test -- --all` installs it)');
   // Playwright's error names any missing system libraries.
   await (await type.launch()).close();
-  return byPlaywright(type);
+  return playwrightLauncher(type);
 }
 
 export const ENGINES: readonly Engine[] = [

@@ -1,6 +1,6 @@
 import { test } from '@playwright/test';
 import { ENGINES, type OpenBrowser } from './browsers.ts';
-import { openJourneyServer, type JourneyServer, type Told } from './journey-server.ts';
+import { openJourneyServer, type JourneyServer, type JourneyReport } from './journey-server.ts';
 
 /** A browser that has not loaded the first page within this time is considered hung. */
 const START_MILLIS = 90_000;
@@ -15,10 +15,10 @@ test.afterAll(() => server.close());
  * Runs the user journey in a browser.
  * @returns false if the browser failed to start
  */
-async function travel(open: OpenBrowser, tell: (line: string) => void): Promise<boolean> {
+async function runJourney(open: OpenBrowser, tell: (line: string) => void): Promise<boolean> {
   let close: (() => Promise<void>) | undefined;
-  let hear = (_told: Told): void => undefined;
-  const ended = new Promise<Exclude<Told, { readonly type: 'step' }> | undefined>((resolve) => {
+  let hear = (_told: JourneyReport): void => undefined;
+  const ended = new Promise<Exclude<JourneyReport, { readonly type: 'step' }> | undefined>((resolve) => {
     const hung = setTimeout(() => resolve(undefined), START_MILLIS);
     hear = (told) => {
       clearTimeout(hung);
@@ -55,7 +55,7 @@ test.describe('main user journey', () => {
       if (open === undefined) return;
       const tell = (line: string): void => console.log(`${name}: ${line}`);
       for (let left = 3; left > 0; left--) {
-        if (await travel(open, tell)) return;
+        if (await runJourney(open, tell)) return;
         // Retry only when the browser fails to start, which is not the site's fault. A failed
         // journey is not retried.
         test.info().annotations.push({

@@ -5,7 +5,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { start } from './process.ts';
+import { startProcess } from './process.ts';
 import type { OpenBrowser } from './browsers.ts';
 
 /** Skips first-run pages and blocks non-local traffic by sending it to a nonexistent proxy. */
@@ -29,7 +29,7 @@ export const openFirefox: OpenBrowser = async (address) => {
     ([name, value]) => `user_pref(${JSON.stringify(name)}, ${JSON.stringify(value)});\n`,
   );
   writeFileSync(join(profile, 'user.js'), lines.join(''));
-  const firefox = start('/usr/bin/firefox-esr', [
+  const firefox = startProcess('/usr/bin/firefox-esr', [
     '--headless',
     '--no-remote',
     '--profile',

@@ -7,7 +7,7 @@ import { filesOf } from '../../tools/serve-site.mjs';
 import { ROOT } from '../../tools/setup.mjs';
 
 /** A progress report posted by the journey page. */
-export type Told =
+export type JourneyReport =
   | { readonly type: 'step'; readonly name: string; readonly millis?: number | undefined }
   | { readonly type: 'done' }
   | { readonly type: 'failed'; readonly message: string };
@@ -17,7 +17,7 @@ export interface JourneyServer {
    * Registers a new journey and returns its URL.
    * @param hear called with each report that the page posts
    */
-  begin(hear: (told: Told) => void): string;
+  begin(hear: (told: JourneyReport) => void): string;
   close(): void;
 }
 
@@ -40,13 +40,13 @@ export async function openJourneyServer(): Promise<JourneyServer> {
   });
   const site = filesOf({ dir: join(ROOT, 'dist'), base: '/etcd-playground/' });
   const journey = filesOf({ dir: built, base: '/journey/' });
-  const heard = new Map<string, (told: Told) => void>();
+  const listeners = new Map<string, (told: JourneyReport) => void>();
   const server = createServer((request, response) => {
     const { pathname, searchParams } = new URL(request.url ?? '/', 'http://stand');
     if (request.method === 'POST' && pathname === '/journey/told') {
       void textOf(request).then((text) => {
         // Posted by our own test page.
-        heard.get(searchParams.get('journey') ?? '')?.(JSON.parse(text) as Told);
+        listeners.get(searchParams.get('journey') ?? '')?.(JSON.parse(text) as JourneyReport);
         response.writeHead(204).end();
       });
     } else (pathname.startsWith('/journey/') ? journey : site)(request, response);
@@ -55,8 +55,8 @@ export async function openJourneyServer(): Promise<JourneyServer> {
   const { port } = server.address() as AddressInfo; // A TCP server's address is an AddressInfo.
   return {
     begin: (hear) => {
-      const id = String(heard.size + 1);
-      heard.set(id, hear);
+      const id = String(listeners.size + 1);
+      listeners.set(id, hear);
       return `http://127.0.0.1:${port}/journey/?journey=${id}`;
     },
     close: () => {

@@ -1,17 +1,17 @@
 /** A helper process, with a function that kills it and its descendants. */
 import { spawn, type ChildProcess, type StdioOptions } from 'node:child_process';
 
-export interface Started {
+export interface SpawnedProcess {
   readonly child: ChildProcess;
   readonly end: () => Promise<void>;
 }
 
 /** Starts a program in its own process group. */
-export function start(
+export function startProcess(
   command: string,
   args: readonly string[],
   options: { readonly env?: NodeJS.ProcessEnv; readonly stdio?: StdioOptions } = {},
-): Started {
+): SpawnedProcess {
   const child = spawn(command, args, {
     detached: true,
     stdio: 'ignore',

@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { start } from './process.ts';
+import { startProcess } from './process.ts';
 import type { OpenBrowser } from './browsers.ts';
 
 const CALL_MILLIS = 60_000;
@@ -40,7 +40,7 @@ async function ready(address: string): Promise<void> {
 
 export const openWebkit: OpenBrowser = async (address) => {
   // Xvfb picks the first free display number and writes it to file descriptor 3.
-  const screen = start(
+  const screen = startProcess(
     '/usr/bin/Xvfb',
     ['-displayfd', '3', '-screen', '0', '1440x900x24', '-nolisten', 'tcp'],
     {
@@ -64,7 +64,7 @@ export const openWebkit: OpenBrowser = async (address) => {
     };
     // Discard the driver's output, since it blocks if the output is not read.
     ends.push(
-      start('/usr/bin/WebKitWebDriver', ['--host=127.0.0.1', `--port=${port}`], { env }).end,
+      startProcess('/usr/bin/WebKitWebDriver', ['--host=127.0.0.1', `--port=${port}`], { env }).end,
     );
     const driver = `http://127.0.0.1:${port}`;
     await ready(driver);

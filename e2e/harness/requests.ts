@@ -14,19 +14,19 @@ export type HarnessRequest =
   /** Runs the member host contract tests against members in workers. */
   | { readonly type: 'contract' };
 
-export interface ScenarioAnswer {
+export interface HarnessScenarioResult {
   readonly hash: string;
   readonly output: string;
   readonly failure: string | undefined;
 }
 
 /** The result type for each request type. */
-export interface HarnessAnswers {
-  readonly scenario: ScenarioAnswer;
+export interface HarnessResults {
+  readonly scenario: HarnessScenarioResult;
   readonly load: LoadBench;
   readonly contract: readonly ContractReport[];
 }
 
-export type HarnessAnswer =
-  | { readonly type: 'ok'; readonly answer: HarnessAnswers[keyof HarnessAnswers] }
+export type HarnessResponse =
+  | { readonly type: 'ok'; readonly answer: HarnessResults[keyof HarnessResults] }
   | { readonly type: 'failed'; readonly message: string };

@@ -9,7 +9,7 @@ import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
 import { playScenario } from '#sim/scenario/scenario.ts';
 import type { DriverRequest, DriverResponse } from '#sim/hosts/driver-requests.ts';
 import { browserEnvironment } from '#runtime/browser/browser-environment.ts';
-import type { HarnessAnswer, HarnessRequest, ScenarioAnswer } from './requests.ts';
+import type { HarnessResponse, HarnessRequest, HarnessScenarioResult } from './requests.ts';
 
 const environment = browserEnvironment(new AbortController().signal);
 
@@ -23,7 +23,7 @@ const createHost = (): MemberHost =>
  * Handles a driver request. Members work in parallel within a step, and their results are collected
  * in member order.
  */
-async function supplyFor(demand: DriverRequest, host: MemberHost): Promise<DriverResponse> {
+async function handleDriverRequest(demand: DriverRequest, host: MemberHost): Promise<DriverResponse> {
   switch (demand.type) {
     case 'reset':
       await host.dispose();
@@ -48,7 +48,7 @@ async function supplyFor(demand: DriverRequest, host: MemberHost): Promise<Drive
   }
 }
 
-async function playFile(text: string): Promise<ScenarioAnswer> {
+async function playFile(text: string): Promise<HarnessScenarioResult> {
   const host = createHost();
   let output = '';
   const steps = playScenario({
@@ -58,7 +58,7 @@ async function playFile(text: string): Promise<ScenarioAnswer> {
     output: (_process, _stderr, data) => (output += fromUtf8(data)),
   });
   let next = steps.next();
-  while (next.done !== true) next = steps.next(await supplyFor(next.value, host));
+  while (next.done !== true) next = steps.next(await handleDriverRequest(next.value, host));
   const { sim, failure } = next.value;
   await host.dispose();
   return {
@@ -71,7 +71,7 @@ async function playFile(text: string): Promise<ScenarioAnswer> {
 
 function answer(
   request: HarnessRequest,
-): Promise<ScenarioAnswer | LoadBench | readonly ContractReport[]> {
+): Promise<HarnessScenarioResult | LoadBench | readonly ContractReport[]> {
   switch (request.type) {
     case 'scenario':
       return playFile(request.text);
@@ -88,11 +88,11 @@ function answer(
 
 onmessage = (event: MessageEvent<HarnessRequest>) => {
   answer(event.data).then(
-    (result) => postMessage({ type: 'ok', answer: result } satisfies HarnessAnswer),
+    (result) => postMessage({ type: 'ok', answer: result } satisfies HarnessResponse),
     (error: unknown) =>
       postMessage({
         type: 'failed',
         message: error instanceof Error ? (error.stack ?? error.message) : String(error),
-      } satisfies HarnessAnswer),
+      } satisfies HarnessResponse),
   );
 };

@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { findings, findingsInBothThemes } from '../support/access.ts';
+import { axeViolations, axeViolationsInBothThemes } from '../support/access.ts';
 import { expect, test, type Playground } from '../support/playground.ts';
 
 /** Returns the element's bottom edge in px, or Infinity if it is not visible. */
@@ -109,7 +109,7 @@ test.describe('accessibility', () => {
       await playground.open();
       await prepare(playground);
       await playground.pause();
-      expect(await findingsInBothThemes(page)).toEqual([]);
+      expect(await axeViolationsInBothThemes(page)).toEqual([]);
     });
   }
 
@@ -126,7 +126,7 @@ test.describe('accessibility', () => {
       await open();
       await expect(page.getByRole('dialog')).toBeVisible();
       // The page behind the dialog is unreachable and is tested separately.
-      expect(await findingsInBothThemes(page, '[role=dialog], dialog')).toEqual([]);
+      expect(await axeViolationsInBothThemes(page, '[role=dialog], dialog')).toEqual([]);
       await page.keyboard.press('Escape');
       await expect(page.getByRole('dialog')).toBeHidden();
     }
@@ -154,7 +154,7 @@ test.describe('accessibility', () => {
       'aria-label',
       /任期/,
     );
-    expect(await findings(page)).toEqual([]);
+    expect(await axeViolations(page)).toEqual([]);
   });
 });
 

@@ -4,9 +4,9 @@
  */
 import type { Page } from '@playwright/test';
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
-import { findFaults, placesOf } from '../support/geometry.ts';
+import { findLayoutDefects, controlBounds } from '../support/geometry.ts';
 import { expect, FULL_MOTION, test } from '../support/playground.ts';
-import { etcdctlAt, standingLink } from '../support/standing-link.ts';
+import { etcdctlAt, pausedLink } from '../support/standing-link.ts';
 
 test.use(FULL_MOTION);
 
@@ -25,18 +25,18 @@ const SIZES = [
 const OPEN = ['', 'l', 'n', 'ln', 'e', 't', 'lnt', 'lnet', 'v', 'a'] as const;
 
 /** Returns a link to a run paused after three writes. */
-function standing(nodes: number): string {
+function pausedRunLink(nodes: number): string {
   const commands = [1, 2, 3].map((at) =>
     etcdctlAt(at * 500_000, 'put', `/registry/pods/default/web-${at}`, 'running'),
   );
-  return standingLink(
+  return pausedLink(
     { ...newRunSpec(7, { ...defaultRunOptions(), nodes }), commands },
     3_000_000,
     {},
   );
 }
-const FEW = standing(3);
-const MANY = standing(5);
+const FEW = pausedRunLink(3);
+const MANY = pausedRunLink(5);
 
 async function open(page: Page, link: string, query = ''): Promise<void> {
   await page.goto(`./${query}#${link}`);
@@ -69,7 +69,7 @@ async function closePanels(page: Page): Promise<void> {
  * resizing.
  */
 async function expectNoFaults(page: Page, what: string): Promise<void> {
-  await expect.poll(async () => findFaults(page), { message: what, timeout: 20_000 }).toEqual([]);
+  await expect.poll(async () => findLayoutDefects(page), { message: what, timeout: 20_000 }).toEqual([]);
 }
 
 for (const [width, height] of SIZES) {
@@ -94,13 +94,13 @@ for (const [width, height] of SIZES) {
         }
         await page.locator('.page-tools [lang]').click();
       }
-      const before = await placesOf(page);
+      const before = await controlBounds(page);
       await press(page, 'b');
       await expect(page.locator('.branches-button')).toHaveCount(1);
       await page.keyboard.press('Control+z');
       await expect(page.locator('.notice')).toBeVisible({ timeout: 20_000 });
       await expectNoFaults(page, 'a notice');
-      const after = await placesOf(page);
+      const after = await controlBounds(page);
       const both = Object.keys(before).filter((name) => name in after);
       expect(both.length).toBeGreaterThan(10);
       for (const name of both) expect.soft(after[name], name).toBe(before[name]);

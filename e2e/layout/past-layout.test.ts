@@ -14,9 +14,9 @@ interface Screen {
 }
 
 const PHONE: Screen = { name: 'a phone', width: 390, height: 844 };
-const LYING: Screen = { name: 'a phone on its side', width: 844, height: 390 };
+const PHONE_LANDSCAPE: Screen = { name: 'a phone on its side', width: 844, height: 390 };
 const TABLET: Screen = { name: 'a tablet', width: 1024, height: 768 };
-const LOOKS = [
+const VARIANTS = [
   {
     language: 'English',
     locale: 'en-US',
@@ -122,8 +122,8 @@ async function expectWayBack(page: Page, present: string): Promise<void> {
   await expect(page.locator('.past-bar strong')).toBeHidden();
 }
 
-for (const { language, locale, colorScheme, buttons, present } of LOOKS) {
-  for (const { name, width, height } of [PHONE, LYING]) {
+for (const { language, locale, colorScheme, buttons, present } of VARIANTS) {
+  for (const { name, width, height } of [PHONE, PHONE_LANDSCAPE]) {
     test.describe(`${name}, ${language}`, () => {
       test.use({
         viewport: { width, height },
@@ -213,7 +213,7 @@ test('the panel buttons stay visible on a phone when the run has branches', asyn
   await page.setViewportSize({ width: PHONE.width, height: PHONE.height });
   await openPaused(page);
   await lookBack(page);
-  await playground.toMember('etcd-2', 'Freeze');
+  await playground.clickMemberAction('etcd-2', 'Freeze');
   await expect(page.locator('.branches-button')).toBeVisible();
   await page.getByRole('button', { name: 'Dismiss' }).click();
   await expectNothingCovered(page, ['Log', 'Details', 'Terminal']);

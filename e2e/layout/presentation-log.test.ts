@@ -1,7 +1,7 @@
 /** In presentation mode, the log shows at most eight columns regardless of screen width. */
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
 import { expect, test } from '../support/playground.ts';
-import { etcdctlAt, standingLink } from '../support/standing-link.ts';
+import { etcdctlAt, pausedLink } from '../support/standing-link.ts';
 
 const COLUMNS_MAX = 8;
 const WRITES = 24;
@@ -10,7 +10,7 @@ const END = 4_500_000;
 const commands = Array.from({ length: WRITES }, (_, i) =>
   etcdctlAt(1_000_000 + i * 100_000, 'put', `k${i}`, 'v'),
 );
-const LONG_LOG = standingLink(
+const LONG_LOG = pausedLink(
   { ...newRunSpec(7, { ...defaultRunOptions(), nodes: 3 }), commands },
   END,
   { panels: 'log' },

@@ -1,12 +1,12 @@
 /** Tests for presentation and embed modes. */
 import type { Locator } from '@playwright/test';
-import { findings } from '../support/access.ts';
-import { findFaults } from '../support/geometry.ts';
+import { axeViolations } from '../support/access.ts';
+import { findLayoutDefects } from '../support/geometry.ts';
 import { expect, test } from '../support/playground.ts';
 import { FRESH_BROWSER } from '../support/shared-tab.ts';
 
 /** Returns the rendered font size in px, including CSS zoom. */
-const typeSize = (locator: Locator): Promise<number> =>
+const renderedFontSize = (locator: Locator): Promise<number> =>
   locator.evaluate(
     (element) =>
       Number.parseFloat(getComputedStyle(element).fontSize) *
@@ -27,16 +27,16 @@ for (const viewport of [
     }) => {
       await playground.open();
       await page.getByRole('button', { name: 'Present' }).click();
-      await expect.poll(async () => typeSize(playground.headline)).toBeGreaterThanOrEqual(40);
+      await expect.poll(async () => renderedFontSize(playground.headline)).toBeGreaterThanOrEqual(40);
       const stage = page.getByRole('region', { name: 'Stage' });
       await expect
-        .poll(async () => typeSize(stage.locator('.member-name').first()))
+        .poll(async () => renderedFontSize(stage.locator('.member-name').first()))
         .toBeGreaterThanOrEqual(40);
       await expect
-        .poll(async () => typeSize(stage.locator('.member-role').first()))
+        .poll(async () => renderedFontSize(stage.locator('.member-role').first()))
         .toBeGreaterThanOrEqual(30);
       await expect
-        .poll(async () => typeSize(stage.locator('.term-number').first()))
+        .poll(async () => renderedFontSize(stage.locator('.term-number').first()))
         .toBeGreaterThanOrEqual(56);
       const link = await stage
         .locator('.link')
@@ -49,7 +49,7 @@ for (const viewport of [
       expect(link).toBeGreaterThanOrEqual(2);
       await expect
         .poll(async () =>
-          typeSize(page.getByRole('region', { name: 'Time' }).locator('text').first()),
+          renderedFontSize(page.getByRole('region', { name: 'Time' }).locator('text').first()),
         )
         .toBeGreaterThanOrEqual(30);
       // All members fit in the cluster view, and nothing scrolls.
@@ -72,7 +72,7 @@ for (const viewport of [
       await expect
         .poll(async () => page.evaluate(() => document.documentElement.scrollWidth <= innerWidth))
         .toBe(true);
-      expect(await findings(page)).toEqual([]);
+      expect(await axeViolations(page)).toEqual([]);
       await page.keyboard.press('Escape');
       await expect(page.getByRole('button', { name: 'Present' })).toBeVisible();
     });
@@ -161,7 +161,7 @@ test('an embed has its own cluster and shows only the cluster view, headline and
   await expect(page.getByRole('button', { name: 'Share' })).toBeHidden();
   await expect(page.getByRole('region', { name: 'Stage' })).toBeVisible();
   await expect(page.getByRole('region', { name: 'Time' })).toBeVisible();
-  expect(await findings(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
 });
 
 test('in presentation mode, the lesson prompt stays fully visible while selecting a partition', async ({
@@ -173,5 +173,5 @@ test('in presentation mode, the lesson prompt stays fully visible while selectin
   await page.getByRole('button', { name: 'Present' }).click();
   await page.keyboard.press('p');
   await expect(page.getByRole('button', { name: 'Cancel' })).toBeVisible();
-  await expect.poll(async () => findFaults(page), { timeout: 20_000 }).toEqual([]);
+  await expect.poll(async () => findLayoutDefects(page), { timeout: 20_000 }).toEqual([]);
 });

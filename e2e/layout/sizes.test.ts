@@ -2,10 +2,10 @@
 import type { Locator, Page } from '@playwright/test';
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
 import { expect, test, type Playground } from '../support/playground.ts';
-import { standingLink } from '../support/standing-link.ts';
+import { pausedLink } from '../support/standing-link.ts';
 
 const SECOND = 1_000_000;
-const LINK = standingLink(newRunSpec(7, defaultRunOptions()), 4.5 * SECOND, {});
+const LINK = pausedLink(newRunSpec(7, defaultRunOptions()), 4.5 * SECOND, {});
 
 interface Spot {
   readonly x: number;
@@ -30,7 +30,7 @@ async function menuAt(page: Page, { x, y }: Spot): Promise<Locator> {
 }
 
 /** Returns an empty point in the cluster view, to the right of the top member. */
-async function ground(playground: Playground): Promise<Spot> {
+async function emptySpot(playground: Playground): Promise<Spot> {
   const [top, right] = [
     await middleOf(discOf(playground, 'etcd-1')),
     await middleOf(discOf(playground, 'etcd-2')),
@@ -109,7 +109,7 @@ for (const { name, viewport, address, present, phone } of SIZES) {
       expect(await playground.seconds()).toBeLessThan(4.5);
 
       await (
-        await menuAt(page, await ground(playground))
+        await menuAt(page, await emptySpot(playground))
       )
         .getByRole('menuitem', { name: 'Share' })
         .click();
@@ -145,13 +145,13 @@ for (const { name, viewport, address, present, phone } of SIZES) {
       await cutTopOff(playground);
       await expect(playground.headline).toHaveAccessibleName(/etcd-1 is cut off/);
       await (
-        await menuAt(page, await ground(playground))
+        await menuAt(page, await emptySpot(playground))
       )
         .getByRole('menuitem', { name: 'Heal the network' })
         .click();
       await expect(playground.headline).not.toHaveAccessibleName(/cut off/);
       const { leader, term } = await playground.waitForLeader();
-      await playground.toMember(leader, 'Kill');
+      await playground.clickMemberAction(leader, 'Kill');
       await expect(playground.member(leader)).toHaveAccessibleName(/down/);
       await playground.resume();
       await playground.waitForLeader({ after: term });
@@ -172,7 +172,7 @@ for (const { name, viewport, address, present, phone } of SIZES) {
       const form = async (): Promise<void> => {
         if (await playground.requestForm.isVisible()) return;
         await (
-          await menuAt(page, await ground(playground))
+          await menuAt(page, await emptySpot(playground))
         )
           .getByRole('menuitem', { name: 'Send a request' })
           .click();

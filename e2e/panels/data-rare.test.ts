@@ -20,7 +20,7 @@ async function newCluster(playground: Playground, line: string): Promise<void> {
   await playground.setSpeed('1×');
 }
 
-const said = (page: Page): Locator => page.getByRole('region', { name: 'What the last click ran' });
+const lastCommand = (page: Page): Locator => page.getByRole('region', { name: 'What the last click ran' });
 
 test('exceeding the quota raises an alarm that is explained and can be disarmed', async ({
   playground,
@@ -53,13 +53,13 @@ test('enabling authentication in the Users view rejects anonymous requests', asy
   await user.getByLabel('Name').fill('root');
   await user.getByLabel('Password').fill('secret');
   await user.getByRole('button', { name: 'Add user' }).click();
-  await expect(said(page)).toContainText('User root created');
+  await expect(lastCommand(page)).toContainText('User root created');
   const role = page.getByRole('form', { name: 'Add role' });
   await role.getByLabel('Role').fill('root');
   await role.getByRole('button', { name: 'Add role' }).click();
   const give = page.getByRole('group', { name: 'Give role root' });
   await give.getByRole('button', { name: 'root' }).click();
-  await expect(said(page)).toContainText('Role root is granted to user root');
+  await expect(lastCommand(page)).toContainText('Role root is granted to user root');
   await page.getByRole('button', { name: 'Turn on' }).click();
   await expect(page.getByText('Authentication is on.')).toBeVisible();
   await expect(await playground.request('put', 'a', { value: '1' })).toContainText(
@@ -111,7 +111,7 @@ test('a defragmenting member shows how long it will be unresponsive', async ({
   }).toPass({ timeout: 30_000 });
   await playground.setSpeed('1×');
   await playground.resume();
-  await expect(said(page)).toContainText('Finished defragmenting etcd member');
+  await expect(lastCommand(page)).toContainText('Finished defragmenting etcd member');
   await expect(page.getByText(/^defragmenting/)).toBeHidden();
 });
 

@@ -1,6 +1,6 @@
 /** Tests for the data views, which show and edit etcd's data without typed commands. */
 import type { Locator, Page } from '@playwright/test';
-import { findingsInBothThemes } from '../support/access.ts';
+import { axeViolationsInBothThemes } from '../support/access.ts';
 import { expect, test, type Playground } from '../support/playground.ts';
 
 /** Opens a view in the Data tab. */
@@ -256,7 +256,7 @@ test('leadership can be transferred, and a dead member is replaced by removing i
   // etcd considers a member healthy only after five seconds of virtual time.
   const handed = await playground.seconds();
   await expect.poll(() => playground.seconds(), { timeout: 30_000 }).toBeGreaterThan(handed + 6);
-  await playground.toMember(leader, 'Kill');
+  await playground.clickMemberAction(leader, 'Kill');
   await openView(playground, 'Members');
   await page.getByRole('button', { name: `Replace ${leader}` }).click();
   await expect(page.getByText('Remove it first, then add a new one')).toBeVisible();
@@ -312,7 +312,7 @@ test('a load test reports metrics, counts unknown outcomes after the leader dies
   await expect(page.getByRole('img', { name: /^Latency: now/ })).toBeVisible();
   await expect(playground.lastLine).toHaveText(/^play traffic start --clients 4 --rate 20/);
   const { leader } = await playground.waitForLeader();
-  await playground.toMember(leader, 'Kill');
+  await playground.clickMemberAction(leader, 'Kill');
   await playground.setSpeed('as fast as possible');
   await openView(playground, 'Load');
   await expect
@@ -352,8 +352,8 @@ test('a linearizable read fails without a quorum', async ({ playground, page }) 
     .selectOption({ label: 'through the quorum (linearizable)' });
   await expect(page.getByText('A majority confirmed revision 2 for this read.')).toBeVisible();
   await expect(page.getByRole('treeitem').filter({ hasText: 'k' })).toBeVisible();
-  await playground.toMember('etcd-2', 'Kill');
-  await playground.toMember('etcd-3', 'Kill');
+  await playground.clickMemberAction('etcd-2', 'Kill');
+  await playground.clickMemberAction('etcd-3', 'Kill');
   await openView(playground, 'Keys');
   await page.getByRole('combobox', { name: 'Ask' }).selectOption('etcd-1');
   await expect(page.getByRole('treeitem').filter({ hasText: 'k' })).toBeVisible();
@@ -400,7 +400,7 @@ test('axe finds no violations in any data view', async ({ playground, page }) =>
     await page.waitForTimeout(300);
     // The rest of the page is the same for every view, so check it only once.
     expect(
-      await findingsInBothThemes(page, view === 'Keys' ? undefined : '.data-view'),
+      await axeViolationsInBothThemes(page, view === 'Keys' ? undefined : '.data-view'),
       view,
     ).toEqual([]);
   }

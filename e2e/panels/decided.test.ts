@@ -3,7 +3,7 @@
  * decision points on the timeline.
  */
 
-import { findings } from '../support/access.ts';
+import { axeViolations } from '../support/access.ts';
 import { expect, test } from '../support/playground.ts';
 
 test("attributes an election to the leader's death and to timeouts randomized much earlier", async ({
@@ -84,5 +84,5 @@ test('a scenario offers the analysis and shows the result in its panel', async (
   await expect(
     panel.getByRole('listitem').filter({ hasText: 'by chance: etcd-2 voted for etcd-3' }),
   ).toBeVisible({ timeout: 120_000 });
-  expect(await findings(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
 });

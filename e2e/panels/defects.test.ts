@@ -1,6 +1,6 @@
 /** Tests for opening known etcd issues from the list and by link. */
 
-import { DEFECT_IDS } from '../../src/protocol/defects.ts';
+import { KNOWN_ISSUE_IDS } from '../../src/protocol/defects.ts';
 import { expect, test } from '../support/playground.ts';
 
 test('a known issue opens from the list and links to the upstream report', async ({
@@ -11,7 +11,7 @@ test('a known issue opens from the list and links to the upstream report', async
   await page.getByRole('button', { name: 'Help' }).click();
   await page.getByRole('button', { name: 'etcd defects and surprises, as short runs' }).click();
   const dialog = page.getByRole('dialog', { name: 'etcd defects and surprises' });
-  await expect(dialog.getByRole('listitem')).toHaveCount(DEFECT_IDS.length);
+  await expect(dialog.getByRole('listitem')).toHaveCount(KNOWN_ISSUE_IDS.length);
   const defect = dialog.getByRole('listitem').filter({ hasText: 'Neither equal nor unequal' });
   await expect(defect.getByRole('link', { name: 'etcd issue 10566' })).toHaveAttribute(
     'href',

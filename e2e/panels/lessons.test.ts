@@ -6,13 +6,13 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
-import { findFaults } from '../support/geometry.ts';
+import { findLayoutDefects } from '../support/geometry.ts';
 import { expect, test } from '../support/playground.ts';
 
 const PHONE = { width: 390, height: 844 };
 
 /** Page object for the lesson panel. */
-class Lesson {
+class LessonPanel {
   readonly #page: Page;
   readonly panel: Locator;
 
@@ -51,7 +51,7 @@ class Lesson {
 test.describe('a lesson', () => {
   test('disproves a wrong prediction and keeps the explanation in view', async ({ page }) => {
     await page.setViewportSize({ width: 1440, height: 900 });
-    const lesson = new Lesson(page);
+    const lesson = new LessonPanel(page);
     await lesson.open('03-first-election', 3);
     await expect(lesson.next).toBeDisabled();
     await lesson.answer('All five must vote').click();
@@ -66,7 +66,7 @@ test.describe('a lesson', () => {
   });
 
   test('links to the next lesson from its last step', async ({ page }) => {
-    const lesson = new Lesson(page);
+    const lesson = new LessonPanel(page);
     await lesson.open('05-split-vote', 5);
     await lesson.isSeen();
     await expect(lesson.panel.getByRole('button', { name: 'All lessons' })).toBeVisible();
@@ -80,7 +80,7 @@ test.describe('a lesson', () => {
     playground,
     page,
   }) => {
-    const lesson = new Lesson(page);
+    const lesson = new LessonPanel(page);
     await lesson.open('04-leader-dies', 4);
     await page.keyboard.press('3');
     await lesson.isSeen();
@@ -111,7 +111,7 @@ test.describe('a lesson', () => {
     },
   ])
     test(`can be completed by keyboard alone: ${name}`, async ({ playground, page }) => {
-      const lesson = new Lesson(page);
+      const lesson = new LessonPanel(page);
       await lesson.open(name);
       for (const [at, keys] of beats.entries()) {
         await lesson.isAt(at + 1);
@@ -128,7 +128,7 @@ test.describe('a lesson', () => {
     });
 
   test('accepts a typed solution to a drill and shows the result', async ({ playground, page }) => {
-    const lesson = new Lesson(page);
+    const lesson = new LessonPanel(page);
     await lesson.open('33-remove-the-leader', 3);
     await playground.type('etcdctl move-leader 72ab37cc61e2023b');
     await expect(lesson.panel).toContainText('Your solution: one command', { timeout: 60_000 });
@@ -150,7 +150,7 @@ test.describe('a lesson', () => {
     },
   ])
     test(`announces the outcome to screen readers: ${name}`, async ({ page }) => {
-      const lesson = new Lesson(page);
+      const lesson = new LessonPanel(page);
       await lesson.open(name, beat);
       const told = lesson.panel.locator('[aria-live="polite"]');
       const answers = told.getByRole('list', { name: 'Answers' });
@@ -170,7 +170,7 @@ test.describe('a lesson', () => {
   ])
     test(`fits the cluster view and the question on a phone: ${name}`, async ({ page }) => {
       await page.setViewportSize(PHONE);
-      const lesson = new Lesson(page);
+      const lesson = new LessonPanel(page);
       await lesson.open(name, beat);
       await expect(page.getByRole('button', { name: /^etcd-1, / })).toBeInViewport({ ratio: 1 });
       await expect(lesson.panel.getByRole('heading', { level: 2 })).toBeInViewport({ ratio: 1 });
@@ -180,12 +180,12 @@ test.describe('a lesson', () => {
     });
 
   test("shows a client's response in full", async ({ page }) => {
-    const lesson = new Lesson(page);
+    const lesson = new LessonPanel(page);
     await lesson.open('17-older-term', 2);
     await lesson.isSeen();
     await expect(lesson.panel.getByText('transport is closing')).toBeVisible();
     // The command may be truncated, but the response must wrap.
-    expect((await findFaults(page)).filter((fault) => fault.includes('Error:'))).toEqual([]);
+    expect((await findLayoutDefects(page)).filter((fault) => fault.includes('Error:'))).toEqual([]);
   });
 
   test('includes a black-on-white QR code in the printable plan', async ({ page }) => {
@@ -202,7 +202,7 @@ test.describe('a lesson', () => {
 
   test('fits a short window', async ({ page }) => {
     await page.setViewportSize({ width: 1280, height: 600 });
-    const lesson = new Lesson(page);
+    const lesson = new LessonPanel(page);
     await lesson.open('12-taken-back', 4);
     await lesson.answer('large, on every member.').click();
     await lesson.isSeen();
@@ -211,7 +211,7 @@ test.describe('a lesson', () => {
   });
 
   test('ends its chapter with a quiz that suggests lessons to review', async ({ page }) => {
-    const lesson = new Lesson(page);
+    const lesson = new LessonPanel(page);
     await lesson.open('07q-one-leader', 5);
     await lesson.answer('The old leader. It never stopped.').click();
     await lesson.isSeen();
@@ -223,7 +223,7 @@ test.describe('a lesson', () => {
   });
 
   test('waits for the show of hands in presentation mode', async ({ page }) => {
-    const lesson = new Lesson(page);
+    const lesson = new LessonPanel(page);
     await lesson.open('08-one-put', 2);
     await page.keyboard.press('w');
     await page.keyboard.press('1');
@@ -238,7 +238,7 @@ test.describe('a lesson', () => {
     playground,
     page,
   }) => {
-    const lesson = new Lesson(page);
+    const lesson = new LessonPanel(page);
     await lesson.open('04-leader-dies', 4);
     await lesson.panel.getByRole('button', { name: /^Leave/ }).click();
     await expect(lesson.panel).toBeHidden();
@@ -263,6 +263,6 @@ test.describe('a lesson', () => {
     await expect(playground.runLine).toHaveText(run);
     writeFileSync(file, `lesson: Mine\nplay new --nodes 1\n${beat.replace('etcd-9', 'default')}`);
     await page.locator('input[type=file]').setInputFiles(file);
-    await new Lesson(page).isAt(1);
+    await new LessonPanel(page).isAt(1);
   });
 });

@@ -3,7 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
 import { expect, test, type Playground } from '../support/playground.ts';
 import { LOADS_PAGE } from '../support/shared-tab.ts';
-import { etcdctlAt, standingLink } from '../support/standing-link.ts';
+import { etcdctlAt, pausedLink } from '../support/standing-link.ts';
 
 test.use(LOADS_PAGE);
 
@@ -42,7 +42,7 @@ test("a shared link shows much earlier requests and states the panel's limits", 
     etcdctlAt(second * 1_000_000, 'put', `key-${second}`, 'value'),
   );
   await page.goto(
-    `./#${standingLink({ ...newRunSpec(7, defaultRunOptions()), commands }, 20_000_000, {})}`,
+    `./#${pausedLink({ ...newRunSpec(7, defaultRunOptions()), commands }, 20_000_000, {})}`,
   );
   await expect(playground.timeline).toHaveAttribute('aria-valuetext', /^20\.000/, {
     timeout: 60_000,

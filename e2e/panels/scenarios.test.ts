@@ -2,7 +2,7 @@
  * Tests for scenarios, which are hidden until requested, open just before the event they show, and
  * can be shared as QR codes.
  */
-import { findings } from '../support/access.ts';
+import { axeViolations } from '../support/access.ts';
 import { expect, Playground, test } from '../support/playground.ts';
 import { FRESH_BROWSER } from '../support/shared-tab.ts';
 
@@ -22,7 +22,7 @@ test('a scenario is found by name, opens just before its event, and explains it'
   await expect(
     scenario.getByRole('img', { name: 'The link to “The leader dies” as a QR code' }),
   ).toBeVisible();
-  expect(await findings(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   // The QR code fills the screen. Escape closes only the code, not the dialog.
   await page.keyboard.press('Escape');
   await scenario.getByRole('button', { name: 'Open' }).click();

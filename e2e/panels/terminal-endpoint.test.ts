@@ -11,7 +11,7 @@ test.describe('a terminal', () => {
     await playground.openPanel('Terminal');
     await expect(playground.terminal.getByText('is not answering')).toBeHidden();
     const { leader, term } = await playground.waitForLeader();
-    await playground.toMember('etcd-1', 'Kill');
+    await playground.clickMemberAction('etcd-1', 'Kill');
     await expect(playground.terminal.getByText('etcd-1 is not answering')).toBeVisible();
     await playground.terminal.getByRole('button', { name: 'Talk to etcd-2' }).click();
     await expect(playground.terminal.getByText('etcd-1 is not answering')).toBeHidden();

@@ -1,5 +1,5 @@
 import { defaultRunOptions, newRunSpec, runToFragment } from '../support/engine.ts';
-import { findings } from '../support/access.ts';
+import { axeViolations } from '../support/access.ts';
 import { expect, test } from '../support/playground.ts';
 
 /** Tests that the terminal reproduces etcdctl's output and reports unknown commands clearly. */
@@ -241,7 +241,7 @@ test.describe('the terminal', () => {
   });
 
   test('echoes the command for each UI action', async ({ playground }) => {
-    await playground.toMember('etcd-2', 'Freeze');
+    await playground.clickMemberAction('etcd-2', 'Freeze');
     await expect(playground.output).toContainText('play freeze etcd-2');
   });
 });
@@ -301,7 +301,7 @@ test.describe('terminal accessibility', () => {
       await playground.type('etcdctl nosuch');
       await page.getByRole('button', { name: 'New terminal' }).click();
       await page.getByRole('button', { name: 'More terminal actions' }).click();
-      expect(await findings(page)).toEqual([]);
+      expect(await axeViolations(page)).toEqual([]);
     });
   }
 });

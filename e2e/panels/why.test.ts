@@ -11,7 +11,7 @@ const feed = (playground: Playground): Locator =>
   playground.page.getByRole('list', { name: 'Events' });
 
 /** Opens a cluster with a fixed seed, waits for a leader and opens the side panel. */
-async function begin(
+async function startCluster(
   playground: Playground,
   nodes: number,
 ): Promise<{ readonly leader: string; readonly term: number }> {
@@ -25,7 +25,7 @@ async function begin(
  * Waits until the member serves requests. A member partitioned before it is ready never accepts
  * any.
  */
-async function serves(playground: Playground, member: string): Promise<void> {
+async function waitUntilServing(playground: Playground, member: string): Promise<void> {
   await playground.setSpeed('1×');
   await expect(await playground.request('get', 'nothing', { through: member })).toContainText(
     'done',
@@ -33,7 +33,7 @@ async function serves(playground: Playground, member: string): Promise<void> {
 }
 
 /** Sends a request from the terminal, selects it, and returns the table of its stages. */
-async function lifeOf(playground: Playground, line: string): Promise<Locator> {
+async function openRequestStages(playground: Playground, line: string): Promise<Locator> {
   const { page } = playground;
   await playground.type(`etcdctl ${line}`);
   await page.getByText('The life of a request').click();
@@ -46,7 +46,7 @@ async function lifeOf(playground: Playground, line: string): Promise<Locator> {
 }
 
 /** Returns the center of an uncovered in-flight MsgApp, or undefined if there is none. */
-const seenAppend = async (
+const findVisibleAppend = async (
   page: Page,
 ): Promise<{ readonly x: number; readonly y: number } | undefined> =>
   page.evaluate(() => {
@@ -63,7 +63,7 @@ test.describe('the Why panel', () => {
   test('explains the current leader by default, citing the votes and the paper', async ({
     playground,
   }) => {
-    const { leader } = await begin(playground, 3);
+    const { leader } = await startCluster(playground, 3);
     await expect(why(playground).getByRole('heading')).toHaveText(
       `Why does ${leader} lead term 2?`,
     );
@@ -75,8 +75,8 @@ test.describe('the Why panel', () => {
     playground,
     page,
   }) => {
-    const { leader } = await begin(playground, 5);
-    await serves(playground, leader);
+    const { leader } = await startCluster(playground, 5);
+    await waitUntilServing(playground, leader);
     // Run slowly enough that the leader lasts about a minute of real time. It steps down after an
     // election timeout without a quorum.
     await playground.setSpeed('1/50×');
@@ -99,8 +99,8 @@ test.describe('the Why panel', () => {
     playground,
     page,
   }) => {
-    const { leader } = await begin(playground, 5);
-    await serves(playground, leader);
+    const { leader } = await startCluster(playground, 5);
+    await waitUntilServing(playground, leader);
     await playground.setSpeed('1/50×');
     await playground.type(`play isolate ${leader}`);
     await playground.request('put', 'foo', { value: 'lost', through: leader });
@@ -120,7 +120,7 @@ test.describe('the Why panel', () => {
   });
 
   test('jumps to the time of a clicked reason', async ({ playground, page }) => {
-    await begin(playground, 3);
+    await startCluster(playground, 3);
     await why(playground)
       .getByRole('button', { name: /voted for it;/ })
       .click();
@@ -132,7 +132,7 @@ test.describe('the Why panel', () => {
     playground,
     page,
   }) => {
-    const { leader } = await begin(playground, 3);
+    const { leader } = await startCluster(playground, 3);
     const other = ['etcd-1', 'etcd-2', 'etcd-3'].find((name) => name !== leader) ?? '';
     await playground.type(`play timeout ${other}`);
     await feed(playground)
@@ -149,7 +149,7 @@ test.describe('the Why panel', () => {
 });
 
 test('the event feed can be searched and filtered', async ({ playground, page }) => {
-  const { leader } = await begin(playground, 3);
+  const { leader } = await startCluster(playground, 3);
   await playground.type('etcdctl put needle 1');
   await page.getByRole('searchbox', { name: 'Search' }).fill('needle');
   await expect(
@@ -166,8 +166,8 @@ test('the event feed can be searched and filtered', async ({ playground, page })
 
 test.describe('request lifecycle', () => {
   test('traces a put from the client to every disk and back', async ({ playground }) => {
-    await begin(playground, 3);
-    const table = await lifeOf(playground, 'put a 1');
+    await startCluster(playground, 3);
+    const table = await openRequestStages(playground, 'put a 1');
     for (const stage of [
       /request to/,
       /appends/,
@@ -184,8 +184,8 @@ test.describe('request lifecycle', () => {
     playground,
     page,
   }) => {
-    await begin(playground, 3);
-    const table = await lifeOf(playground, 'put a 1');
+    await startCluster(playground, 3);
+    const table = await openRequestStages(playground, 'put a 1');
     await expect(table.getByRole('rowheader', { name: /^answer/ })).toBeAttached();
     // Wait for the final stages so that the count is stable.
     await expect(table.getByRole('rowheader', { name: /applies$/ })).toHaveCount(3);
@@ -210,8 +210,8 @@ test.describe('request lifecycle', () => {
     playground,
     page,
   }) => {
-    const { leader } = await begin(playground, 3);
-    const table = await lifeOf(playground, 'put a 1');
+    const { leader } = await startCluster(playground, 3);
+    const table = await openRequestStages(playground, 'put a 1');
     await expect(table.getByRole('rowheader', { name: /acknowledges/ })).toHaveCount(2);
     await playground.openPanel('Log');
     await playground.pause();
@@ -233,7 +233,7 @@ test.describe('request lifecycle', () => {
 });
 
 test("a member's process log can be viewed and searched", async ({ playground, page }) => {
-  const { leader } = await begin(playground, 3);
+  const { leader } = await startCluster(playground, 3);
   await tab(playground, 'Member').click();
   await page
     .getByRole('group', { name: 'Member', exact: true })
@@ -259,7 +259,7 @@ test('a violation caused by a broken rule is reported and links to its time', as
   await playground.type('play new --nodes 3 --seed 7 --break commit-without-majority');
   await expect(page.getByText(/^3 members · seed 7 ·/)).toBeVisible();
   const { leader } = await playground.waitForLeader({ after: 1 });
-  await serves(playground, leader);
+  await waitUntilServing(playground, leader);
   // Use a single command line so that the leader cannot step down in between.
   const port = 2279 + 100 * Number(leader.replace('etcd-', ''));
   await playground.type(`play isolate ${leader}; etcdctl --endpoints 127.0.0.1:${port} put a lost`);
@@ -272,16 +272,16 @@ test('a violation caused by a broken rule is reported and links to its time', as
 });
 
 test('an in-flight message can be clicked and dropped', async ({ playground, page }) => {
-  await begin(playground, 3);
+  await startCluster(playground, 3);
   await playground.pause();
   await playground.type('etcdctl put a 1');
   // Step one message at a time until an uncovered one is in flight between members.
   await page.getByLabel('Step size').selectOption({ label: 'one message' });
-  let append = await seenAppend(page);
+  let append = await findVisibleAppend(page);
   await expect(async () => {
     if (append === undefined) await page.getByRole('button', { name: 'Step', exact: true }).click();
     await playground.drawn();
-    append = await seenAppend(page);
+    append = await findVisibleAppend(page);
     expect(append).toBeDefined();
   }).toPass({ timeout: 30_000 });
   await page.mouse.click(append?.x ?? 0, append?.y ?? 0);

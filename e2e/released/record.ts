@@ -25,14 +25,14 @@ async function run(playground: Playground, ...lines: readonly string[]): Promise
 }
 
 /** Starts a new cluster from a command, at maximum speed. */
-async function begin(playground: Playground, line: string): Promise<void> {
+async function startCluster(playground: Playground, line: string): Promise<void> {
   await playground.open();
   await playground.page.getByLabel('Pace').selectOption('fastest');
   await playground.begin(async () => playground.type(line));
 }
 
 /** Leaves the page, saves its storage as a fixture, and logs the time that it showed. */
-async function keep(playground: Playground, name: string): Promise<void> {
+async function saveStorageFixture(playground: Playground, name: string): Promise<void> {
   const seconds = await playground.seconds();
   await leavePlayground(playground.page);
   // The previous page's workers may hold the files open briefly.
@@ -48,7 +48,7 @@ async function keep(playground: Playground, name: string): Promise<void> {
 }
 
 /** Saves the paused run's shared links and exported file as fixtures. */
-async function give(playground: Playground, name: string): Promise<void> {
+async function saveShareFixtures(playground: Playground, name: string): Promise<void> {
   const { page } = playground;
   await page.getByRole('button', { name: 'Share' }).click();
   const dialog = page.getByRole('dialog');
@@ -74,7 +74,7 @@ async function give(playground: Playground, name: string): Promise<void> {
 const ROOT = '--user root:secret';
 
 test('records a cluster that uses many features', async ({ playground, page }) => {
-  await begin(playground, 'play new --nodes 3 --seed 42');
+  await startCluster(playground, 'play new --nodes 3 --seed 42');
   await run(
     playground,
     'for i in $(seq 1 30); do etcdctl put key/$i value-$i; done',
@@ -103,26 +103,26 @@ test('records a cluster that uses many features', async ({ playground, page }) =
   await page.waitForTimeout(500);
   await playground.pause();
   mkdirSync(FOLDER, { recursive: true });
-  await give(playground, 'everything');
-  await keep(playground, 'everything');
+  await saveShareFixtures(playground, 'everything');
+  await saveStorageFixture(playground, 'everything');
 });
 
 test('records a run in the middle of a loop at maximum speed', async ({ playground }) => {
-  await begin(playground, 'play new --nodes 5 --seed 5');
+  await startCluster(playground, 'play new --nodes 5 --seed 5');
   await playground.type('for i in $(seq 1 5000); do etcdctl put loop/$i v; done');
   await expect
     .poll(async () => ((await playground.output.textContent()) ?? '').match(/OK/g)?.length ?? 0, {
       timeout: 90_000,
     })
     .toBeGreaterThan(40);
-  await keep(playground, 'loop');
+  await saveStorageFixture(playground, 'loop');
 });
 
 test('records a run rewound to an earlier time, with commands still ahead', async ({
   playground,
   page,
 }) => {
-  await begin(playground, 'play new --nodes 3 --seed 8');
+  await startCluster(playground, 'play new --nodes 3 --seed 8');
   await run(
     playground,
     'etcdctl put first 1',
@@ -142,11 +142,11 @@ test('records a run rewound to an earlier time, with commands still ahead', asyn
   await playground.resume();
   await expect.poll(() => playground.seconds(), { timeout: 60_000 }).toBeGreaterThan(2.2);
   await playground.pause();
-  await keep(playground, 'past');
+  await saveStorageFixture(playground, 'past');
 });
 
 test('records a partitioned cluster with a member down and a slow disk', async ({ playground }) => {
-  await begin(playground, 'play new --nodes 5 --seed 3');
+  await startCluster(playground, 'play new --nodes 5 --seed 3');
   await run(
     playground,
     'etcdctl put before 1',
@@ -156,5 +156,5 @@ test('records a partitioned cluster with a member down and a slow disk', async (
     'play run 1s',
   );
   await playground.pause();
-  await keep(playground, 'divided');
+  await saveStorageFixture(playground, 'divided');
 });

@@ -2,8 +2,8 @@
 import { expect, test, type Page } from '@playwright/test';
 import { addRestrictedUser, putKeys } from '#node/server/testing/fill-etcd.ts';
 import { hasEtcd, startEtcd, type RealEtcd } from '#node/server/testing/real-etcd.ts';
-import { findingsInBothThemes } from '../support/access.ts';
-import { endServing, servePage } from '../support/commands.ts';
+import { axeViolationsInBothThemes } from '../support/access.ts';
+import { stopServers, servePage } from '../support/commands.ts';
 
 let etcd: RealEtcd;
 let url: string;
@@ -17,7 +17,7 @@ test.beforeEach(async () => {
 });
 
 test.afterEach(async () => {
-  endServing();
+  stopServers();
   await etcd.stop();
 });
 
@@ -50,7 +50,7 @@ test('pages, searches and scans a large store, and reads only the visible values
     valuesRead.length - 1,
   );
   await expect(button(page, 'Count again')).toBeVisible();
-  expect(await findingsInBothThemes(page)).toEqual([]);
+  expect(await axeViolationsInBothThemes(page)).toEqual([]);
 
   await page.getByRole('combobox', { name: 'Read' }).selectOption('linearizable');
   await expect(page.getByText('A majority confirmed revision')).toBeVisible();

@@ -2,8 +2,8 @@
 import { expect, test } from '@playwright/test';
 import { ETCD_RELEASES } from '#node/server/testing/etcd-releases.ts';
 import { startEtcd, type RealEtcd } from '#node/server/testing/real-etcd.ts';
-import { findingsInBothThemes } from '../support/access.ts';
-import { endServing, servePage } from '../support/commands.ts';
+import { axeViolationsInBothThemes } from '../support/access.ts';
+import { stopServers, servePage } from '../support/commands.ts';
 
 let etcd: RealEtcd;
 let address: string;
@@ -34,7 +34,7 @@ for (const release of ETCD_RELEASES)
     });
 
     test.afterAll(async () => {
-      endServing();
+      stopServers();
       await etcd.stop();
     });
 
@@ -207,7 +207,7 @@ for (const release of ETCD_RELEASES)
         test.slow();
         await page.goto('./real.html');
         await expect(page.getByRole('button', { name: 'Show it' })).toBeVisible();
-        expect(await findingsInBothThemes(page), 'real.html').toEqual([]);
+        expect(await axeViolationsInBothThemes(page), 'real.html').toEqual([]);
         await page.goto(writingAddress);
         await expect(page.getByRole('treeitem', { name: /^a b/ })).toBeVisible();
         const views = page.getByRole('navigation', { name: 'Data views' });
@@ -232,7 +232,7 @@ for (const release of ETCD_RELEASES)
           // The rest of the page is the same for every view, except when the confirmation dialog
           // covers it.
           expect(
-            await findingsInBothThemes(
+            await axeViolationsInBothThemes(
               page,
               view === 'Keys' || view === 'Leases' ? undefined : '.data-view',
             ),

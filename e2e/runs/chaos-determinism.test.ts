@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { ask, HARNESS_URL } from '../support/ask-harness.ts';
+import { callHarness, HARNESS_URL } from '../support/ask-harness.ts';
 import { hashInNode, runCommand } from '../support/commands.ts';
 
 /** Number of seeds to compare. Set CHAOS_SEEDS=50 to cover all that the docs mention. */
@@ -31,7 +31,7 @@ test(`chaos traces for ${SEEDS} seeds match between Node and Chromium with one w
   for (const file of files) {
     const path = join(folder, file);
     const inNode = hashInNode(path, '--check');
-    const played = await ask(page, 'scenario', {
+    const played = await callHarness(page, 'scenario', {
       type: 'scenario',
       text: readFileSync(path, 'utf8'),
     });

@@ -13,7 +13,7 @@ import { ETCDCTL_RELEASES } from '#node/server/testing/etcd-releases.ts';
 import { GrpcClient } from '#node/server/testing/grpc-client.ts';
 import { textFromTab } from '#sim/external-clients/wire.ts';
 import { expect, test, type Playground } from '../support/playground.ts';
-import { endServing, servePage } from '../support/commands.ts';
+import { stopServers, servePage } from '../support/commands.ts';
 import { LOADS_PAGE } from '../support/shared-tab.ts';
 
 test.use(LOADS_PAGE);
@@ -21,7 +21,7 @@ test.use(LOADS_PAGE);
 let stopStarted: (() => Promise<void>) | undefined;
 
 test.afterAll(async () => {
-  endServing();
+  stopServers();
   await stopStarted?.();
 });
 

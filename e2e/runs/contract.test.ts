@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test';
-import { ask, HARNESS_URL } from '../support/ask-harness.ts';
+import { callHarness, HARNESS_URL } from '../support/ask-harness.ts';
 
 /**
  * Runs the same contract suite against members in workers as against members in one thread. The
@@ -8,7 +8,7 @@ import { ask, HARNESS_URL } from '../support/ask-harness.ts';
 test('members in workers satisfy the host contract', async ({ page }) => {
   test.slow();
   await page.goto(HARNESS_URL);
-  const reports = await ask(page, 'contract', { type: 'contract' });
+  const reports = await callHarness(page, 'contract', { type: 'contract' });
   expect(reports.filter((report) => report.error !== undefined)).toEqual([]);
   expect(reports.length).toBeGreaterThan(3);
 });

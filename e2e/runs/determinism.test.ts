@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { ask, HARNESS_URL } from '../support/ask-harness.ts';
+import { callHarness, HARNESS_URL } from '../support/ask-harness.ts';
 import { hashInNode } from '../support/commands.ts';
 
 /**
@@ -13,10 +13,10 @@ for (const name of ['three-members', 'five-members']) {
     const text = readFileSync(file, 'utf8');
     const inNode = hashInNode(file);
     await page.goto(HARNESS_URL);
-    const played = await ask(page, 'scenario', { type: 'scenario', text });
+    const played = await callHarness(page, 'scenario', { type: 'scenario', text });
     expect(played.failure).toBeUndefined();
     expect(played.hash).toBe(inNode);
-    const otherSeed = await ask(page, 'scenario', {
+    const otherSeed = await callHarness(page, 'scenario', {
       type: 'scenario',
       text: text.replace(/--seed \d+/, '--seed 8'),
     });

@@ -2,7 +2,7 @@
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
 import { expect, test } from '../support/playground.ts';
 import { FRESH_BROWSER } from '../support/shared-tab.ts';
-import { etcdctlAt, standingLink } from '../support/standing-link.ts';
+import { etcdctlAt, pausedLink } from '../support/standing-link.ts';
 
 test('an unknown lesson is reported, with a way to the course', async ({ page }) => {
   await page.goto('./?lesson=99-none');
@@ -41,7 +41,7 @@ test(
     await page.route(/\/assets\/calls-[^/]*\.js$/, (route) =>
       released.then(() => route.continue()),
     );
-    await page.goto(`./#${standingLink(spec, 20_000_000, { panels: 'terminal' })}`);
+    await page.goto(`./#${pausedLink(spec, 20_000_000, { panels: 'terminal' })}`);
     await playground.type('etcdctl get late');
     release();
     await expect.poll(() => playground.seconds()).toBeGreaterThanOrEqual(20);

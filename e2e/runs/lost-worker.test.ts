@@ -44,7 +44,7 @@ class MemberWorkers {
 }
 
 /** Simulates an allocation failure in the middle of a step. */
-const DIES = "setTimeout(() => { throw new RangeError('Array buffer allocation failed'); }); 0";
+const CRASH_SCRIPT = "setTimeout(() => { throw new RangeError('Array buffer allocation failed'); }); 0";
 
 test('each member has its own worker and recovers transparently when it crashes', async ({
   page,
@@ -66,7 +66,7 @@ test('each member has its own worker and recovers transparently when it crashes'
       })
       .toBe(3);
     for (const id of await workers.list()) {
-      await workers.run(id, DIES);
+      await workers.run(id, CRASH_SCRIPT);
       dead.add(id);
     }
     await put(key);

@@ -2,9 +2,9 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
-import { findings } from '../support/access.ts';
+import { axeViolations } from '../support/access.ts';
 import { expect, Playground, test } from '../support/playground.ts';
-import { etcdctlAt, standingLink } from '../support/standing-link.ts';
+import { etcdctlAt, pausedLink } from '../support/standing-link.ts';
 
 /** Clicks a button and reads the downloaded file. */
 async function savedBy(
@@ -70,7 +70,7 @@ test.describe('sharing', () => {
     await expect(
       page.getByRole('img', { name: 'The link to this run as a QR code' }),
     ).toBeVisible();
-    expect(await findings(page)).toEqual([]);
+    expect(await axeViolations(page)).toEqual([]);
   });
 
   test('opens a saved trace at its end, and reports an invalid file', async ({
@@ -132,7 +132,7 @@ test('changing the URL opens a link without a reload, and Back restores the stor
   await playground.open();
   await expect(await playground.request('put', 'foo', { value: 'mine' })).toContainText('OK');
   const loadedAt = await page.evaluate(() => performance.timeOrigin);
-  const link = standingLink(newRunSpec(7, { ...defaultRunOptions(), nodes: 5 }), 2_000_000, {});
+  const link = pausedLink(newRunSpec(7, { ...defaultRunOptions(), nodes: 5 }), 2_000_000, {});
   await page.goto(`${page.url()}#${link}`);
   await expect(playground.runLine).toContainText('5 members · seed 7 ');
   await expect.poll(() => playground.seconds()).toBe(2);
@@ -156,7 +156,7 @@ test('a reload keeps a linked run with its bookmarks, and an opened scenario', a
   playground,
 }) => {
   const marks = page.getByRole('button', { name: /1 bookmark/ });
-  await page.goto(`./#${standingLink(newRunSpec(7, defaultRunOptions()), 2_000_000, {})}`);
+  await page.goto(`./#${pausedLink(newRunSpec(7, defaultRunOptions()), 2_000_000, {})}`);
   await expect.poll(async () => playground.seconds(), { timeout: 60_000 }).toBeCloseTo(2, 2);
   await page.keyboard.press('b');
   await expect(marks).toBeVisible();
@@ -190,10 +190,10 @@ for (const [line, warnings] of [
       ...newRunSpec(1, defaultRunOptions()),
       commands: [etcdctlAt(4_000_000, ...line.split(' '))],
     };
-    await playground.open(standingLink(spec, 5_000_000, {}));
+    await playground.open(pausedLink(spec, 5_000_000, {}));
     await page.getByRole('button', { name: 'Share' }).click();
     await expect(page.getByRole('button', { name: 'Copy the link' })).toBeVisible();
     await expect(page.getByRole('dialog').getByRole('alert')).toHaveText(warnings);
-    expect(await findings(page)).toEqual([]);
+    expect(await axeViolations(page)).toEqual([]);
   });
 }

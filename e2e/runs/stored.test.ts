@@ -15,7 +15,7 @@ test.describe('the stored cluster', () => {
     await playground.request('put', 'foo', { value: 'kept' });
     await expect(playground.answers).toContainText('OK');
     const { leader, term } = await playground.waitForLeader();
-    await playground.toMember(leader, 'Kill');
+    await playground.clickMemberAction(leader, 'Kill');
     await playground.waitForLeader({ after: term });
     await playground.pause();
     const instant = await playground.seconds();
@@ -29,7 +29,7 @@ test.describe('the stored cluster', () => {
     await expect.poll(() => playground.seconds()).toBe(instant);
     await playground.resume();
 
-    await playground.toMember(leader, 'Restart');
+    await playground.clickMemberAction(leader, 'Restart');
     await expect(playground.member(leader)).toHaveAccessibleName(/follower/, { timeout: 15_000 });
     const answer = await playground.request('get', 'foo', { through: leader });
     await expect(answer).toContainText('kept');

@@ -2,16 +2,16 @@
 import AxeBuilder from '@axe-core/playwright';
 import type { Page } from '@playwright/test';
 
-interface Looked {
+interface AxeScope {
   /** Selector for the part to check. Defaults to the whole page. */
   readonly part?: string;
   /** Rules to run. Defaults to all. */
   readonly rules?: readonly string[];
 }
 
-export async function findings(
+export async function axeViolations(
   page: Page,
-  { part, rules }: Looked = {},
+  { part, rules }: AxeScope = {},
 ): Promise<readonly string[]> {
   // Injecting and compiling axe takes longer than most scans, so do it only once.
   const isThere = await page.evaluate(() => 'axe' in globalThis);
@@ -40,11 +40,11 @@ const showTheme = (page: Page, theme: 'light' | 'dark'): Promise<void> =>
  * Runs axe in both themes. They differ only in color, so the dark theme is checked only for
  * contrast.
  */
-export async function findingsInBothThemes(page: Page, part?: string): Promise<readonly string[]> {
+export async function axeViolationsInBothThemes(page: Page, part?: string): Promise<readonly string[]> {
   const looked = part === undefined ? {} : { part };
-  const light = await findings(page, looked);
+  const light = await axeViolations(page, looked);
   await showTheme(page, 'dark');
-  const dark = await findings(page, { ...looked, rules: ['color-contrast'] });
+  const dark = await axeViolations(page, { ...looked, rules: ['color-contrast'] });
   await showTheme(page, 'light');
   return [...light, ...dark.map((one) => `dark: ${one}`)];
 }

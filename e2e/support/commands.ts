@@ -30,7 +30,7 @@ export function servePage(...args: readonly string[]): Promise<string> {
   });
 }
 
-export function endServing(): void {
+export function stopServers(): void {
   for (const command of commands.splice(0)) command.kill('SIGTERM');
 }
 

@@ -1,16 +1,16 @@
 /** Helpers for finding clipped or covered content and the positions of controls. */
 import type { Page } from '@playwright/test';
-import { faultsOf } from './page-faults.ts';
+import { collectLayoutDefects } from './page-faults.ts';
 
 /**
  * Returns a description of each layout defect.
  * @param fits whether the page must fit the window without scrolling
  */
-export const findFaults = async (page: Page, fits = true): Promise<readonly string[]> =>
-  page.evaluate(faultsOf, { fits });
+export const findLayoutDefects = async (page: Page, fits = true): Promise<readonly string[]> =>
+  page.evaluate(collectLayoutDefects, { fits });
 
 /** Returns the bounds of each control by name, excluding those that move over time. */
-export const placesOf = async (page: Page): Promise<Readonly<Record<string, string>>> =>
+export const controlBounds = async (page: Page): Promise<Readonly<Record<string, string>>> =>
   page.evaluate(() =>
     Object.fromEntries(
       [

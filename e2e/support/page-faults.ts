@@ -12,7 +12,7 @@ interface Rules {
  * Returns a description of each layout defect.
  * @param view the page's window
  */
-export function faultsOf(
+export function collectLayoutDefects(
   { fits }: Rules,
   view: Window & typeof globalThis = window,
 ): readonly string[] {

@@ -8,7 +8,7 @@ import { defaultRunOptions, newRunSpec, runToFragment } from './engine.ts';
 import { test as base } from './shared-tab.ts';
 
 /** Collects console and page errors for the lifetime of a page. */
-export function collectProblems(page: Page): readonly string[] {
+export function collectPageErrors(page: Page): readonly string[] {
   const problems: string[] = [];
   page.on('console', (message) => {
     if (message.type() === 'error') problems.push(`console: ${message.text()}`);
@@ -138,7 +138,7 @@ export class Playground {
   }
 
   /** Selects a member and clicks one of its buttons. */
-  async toMember(
+  async clickMemberAction(
     name: string,
     button: 'Kill' | 'Restart' | 'Freeze' | 'Thaw' | 'Isolate' | 'Time out now',
   ): Promise<void> {
@@ -315,7 +315,7 @@ interface Fixtures {
 export const test = base.extend<Fixtures>({
   pace: ['1', { option: true }],
   playground: async ({ page, pace }, use) => {
-    const problems = collectProblems(page);
+    const problems = collectPageErrors(page);
     await use(new Playground(page, pace));
     expect(problems).toEqual([]);
   },

@@ -27,7 +27,7 @@ export const etcdctlAt = (at: number, ...words: readonly string[]): TimedCommand
  * @param view the panels to open
  * @returns the URL fragment, without `#`
  */
-export function standingLink(
+export function pausedLink(
   spec: RunSpec,
   at: number,
   view: Readonly<Record<string, string>>,

@@ -7,7 +7,7 @@ import type { SimCommand } from '#terminal/sim-command.ts';
 import type { RunOptions } from '#sim/run/options.ts';
 import type { RunSpec, TimedCommand } from '#sim/run/spec.ts';
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
-import { standingLink } from '../support/standing-link.ts';
+import { pausedLink } from '../support/standing-link.ts';
 
 const SECOND = 1_000_000;
 
@@ -27,7 +27,7 @@ const put = (seconds: number, name: string, endpoint = 2379): TimedCommand =>
     columns: 80,
   });
 
-export interface State {
+export interface VisualState {
   readonly name: string;
   readonly seconds: number;
   readonly options: Partial<RunOptions>;
@@ -42,7 +42,7 @@ const TWO_LEADERS: readonly TimedCommand[] = [
   put(1.5, 'lost', 2579),
 ];
 
-export const CALM: State = {
+export const CALM: VisualState = {
   name: 'calm',
   seconds: 2.5,
   options: { nodes: 3 },
@@ -50,7 +50,7 @@ export const CALM: State = {
   commands: [put(1, 'a'), put(1.5, 'b')],
 };
 
-export const STATES: readonly State[] = [
+export const STATES: readonly VisualState[] = [
   CALM,
   {
     name: 'election',
@@ -119,12 +119,12 @@ export const STATES: readonly State[] = [
 /** Opens a link to a state, paused at its time. `view` selects the panels, as in a shared link. */
 export async function openState(
   page: Page,
-  state: State,
+  state: VisualState,
   view: Readonly<Record<string, string>>,
 ): Promise<void> {
   const { seconds, options, seed, commands } = state;
   const spec: RunSpec = { ...newRunSpec(seed, { ...defaultRunOptions(), ...options }), commands };
-  await page.goto(`./#${standingLink(spec, Math.round(seconds * SECOND), view)}`);
+  await page.goto(`./#${pausedLink(spec, Math.round(seconds * SECOND), view)}`);
   // Found by class, because its label depends on the language.
   await expect(page.locator('.timeline-slider')).toHaveAttribute(
     'aria-valuenow',
@@ -135,7 +135,7 @@ export async function openState(
 const LOG = '.log-card';
 
 /** `parts` load asynchronously and must be present before a baseline is recorded. */
-export const LOOKS = [
+export const VISUAL_VARIANTS = [
   {
     suffix: 'wide',
     width: 1440,

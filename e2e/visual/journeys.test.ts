@@ -78,7 +78,7 @@ test('draws a killed leader and its successor in the dark theme', async ({
 }) => {
   await page.emulateMedia({ colorScheme: 'dark' });
   const leader = await electFirstLeader(playground);
-  await playground.toMember(leader, 'Kill');
+  await playground.clickMemberAction(leader, 'Kill');
   await expect(page.locator('.life-dead')).toBeVisible();
   await playground.openPanel('Details');
   await playground.openPanel('Terminal');

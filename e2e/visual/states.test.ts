@@ -1,11 +1,11 @@
 /** Each cluster state in several window sizes, themes and languages. */
 import { expect, FULL_MOTION } from '../support/playground.ts';
-import { LOOKS, openState, STATES } from './cluster-states.ts';
+import { VISUAL_VARIANTS, openState, STATES } from './cluster-states.ts';
 import { test } from './fixtures.ts';
 
 test.use(FULL_MOTION);
 
-for (const look of LOOKS) {
+for (const look of VISUAL_VARIANTS) {
   test.describe(look.suffix, () => {
     test.use({
       viewport: { width: look.width, height: look.height },

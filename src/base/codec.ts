@@ -17,7 +17,7 @@ export class DecodeError extends Error {
  * older runs implicitly had.
  * @throws DecodeError if the version is not between `oldest` and `newest`
  */
-export function readForm(
+export function readFormatVersion(
   r: Reader,
   what: string,
   { oldest, newest }: { readonly oldest: number; readonly newest: number },

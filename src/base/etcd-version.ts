@@ -40,8 +40,8 @@ export const releaseOf = (profile: string): Release =>
  * Returns whether `profile` is `first` or newer.
  * @param profile see {@link releaseOf}
  */
-export const isFrom = (profile: string, first: EtcdVersion): boolean =>
+export const isAtLeastVersion = (profile: string, first: EtcdVersion): boolean =>
   PROFILES.indexOf(profileOf(profile) ?? DEFAULT_PROFILE) >= PROFILES.indexOf(first);
 
 /** The valid values of `--profile`, formatted for use in a sentence. */
-export const PROFILE_CHOICE = `${PROFILES.slice(0, -1).join(', ')} or ${PROFILES.at(-1) ?? ''}`;
+export const PROFILE_CHOICES_TEXT = `${PROFILES.slice(0, -1).join(', ')} or ${PROFILES.at(-1) ?? ''}`;

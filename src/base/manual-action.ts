@@ -46,7 +46,7 @@ export interface ManualAction {
 export const takesIndex = (does: DecisionName): boolean => does === 'commit';
 
 /** The decision that a message requires from its receiver. */
-export type QuestionKind =
+export type ManualPromptKind =
   /** Whether to vote for the candidate. */
   | 'vote'
   /** Whether to grant a pre-vote (dissertation §9.6). */
@@ -70,7 +70,7 @@ export type QuestionKind =
   | 'timeout-now';
 
 /** The reason for the decision that a member would make automatically. */
-export type OwnReason =
+export type DefaultDecisionReason =
   /**
    * Votes. `free`: not yet voted, and the candidate's log is up to date. `again`: already voted for
    * this candidate.

@@ -25,7 +25,7 @@ export type Serializable =
  * this, because interfaces have no index signature.
  */
 // Interfaces have no index signature.
-export const asPlain = (value: object): Serializable => value as unknown as Serializable;
+export const asSerializable = (value: object): Serializable => value as unknown as Serializable;
 
 /**
  * Equivalent to `{ ...base, ...more }`, for hot paths. V8 11 keeps creating new hidden classes for

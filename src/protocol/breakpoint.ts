@@ -27,6 +27,6 @@ export interface BreakpointHit {
  * Result of adding a breakpoint. `column` is the 1-based position in the condition, or 0 if the
  * error is not in the text.
  */
-export type BreakpointAnswer =
+export type AddBreakpointResult =
   | { readonly type: 'ok'; readonly id: number }
   | { readonly type: 'error'; readonly message: string; readonly column: number };

@@ -7,17 +7,17 @@ import type { BrokenRule } from '#base/broken-rule.ts';
 import type { ManualAction } from '#base/manual-action.ts';
 import type { EtcdVersion } from '#base/etcd-version.ts';
 import type { BranchComparison } from '#protocol/branch-comparison.ts';
-import type { BreakpointAnswer, BreakpointHit, BreakpointView } from '#protocol/breakpoint.ts';
-import type { DataAnswer, DataQuery } from '#protocol/data/data.ts';
+import type { AddBreakpointResult, BreakpointHit, BreakpointView } from '#protocol/breakpoint.ts';
+import type { DataResponse, DataQuery } from '#protocol/data/data.ts';
 import type { Explainer } from '#protocol/explain/explainer.ts';
 import type { FeedItem, TimelineItem } from '#protocol/feed.ts';
 import type { Frame, LogCell, PlaybackSpeed } from '#protocol/frame.ts';
 import type { SpaceTimeData, HistoryQuery } from '#protocol/space-time.ts';
-import type { LessonSummary, LessonSheet, LessonView, OpenLessonAnswer } from '#protocol/lesson.ts';
+import type { LessonSummary, LessonSheet, LessonView, OpenLessonResult } from '#protocol/lesson.ts';
 import type { TakeoverView } from '#protocol/takeover.ts';
 import type {
-  OpenFileAnswer,
-  OpenRunAnswer,
+  OpenFileResult,
+  OpenRunResult,
   SharedRun,
   OpenFileError,
   ViewOptions,
@@ -286,7 +286,7 @@ export interface RunControls {
     file: Uint8Array,
     terminal: string,
     toEnd?: boolean,
-  ): Promise<OpenFileAnswer>;
+  ): Promise<OpenFileResult>;
   /**
    * Begins a cluster with keys of a real one, and plays it until they are all there.
    * @param text the scenario that puts them
@@ -296,7 +296,7 @@ export interface RunControls {
    * Opens a run from file contents, a link or a link's fragment. On error, reports it and keeps the
    * current run.
    */
-  openRun(text: string): Promise<OpenRunAnswer>;
+  openRun(text: string): Promise<OpenRunResult>;
   /**
    * Returns the trace up to the displayed time as JSON, along with its run. Rejects if the run
    * cannot be replayed from the start.
@@ -327,7 +327,7 @@ export interface BranchControls {
 export interface BreakpointControls {
   breakpoints(): Promise<readonly BreakpointView[]>;
   /** @param condition expression in the predicate language */
-  addBreakpoint(condition: string): Promise<BreakpointAnswer>;
+  addBreakpoint(condition: string): Promise<AddBreakpointResult>;
   removeBreakpoint(id: number): Promise<void>;
   enableBreakpoint(id: number, enabled: boolean): Promise<void>;
 }
@@ -335,7 +335,7 @@ export interface BreakpointControls {
 /** Lesson controls. Each call resolves once it is accepted, and its effects arrive in updates. */
 export interface LessonControls {
   /** Returns summaries of the given lesson files, skipping files that are not lessons. */
-  lessonHeads(
+  lessonSummaries(
     files: readonly (readonly [name: string, text: string])[],
   ): Promise<readonly LessonSummary[]>;
   /**
@@ -346,7 +346,7 @@ export interface LessonControls {
    * Opens a lesson at a step index in a new cluster. On error, keeps the current cluster.
    * @param name the lesson's name in the course, or empty
    */
-  openLesson(name: string, text: string, beat: number): Promise<OpenLessonAnswer>;
+  openLesson(name: string, text: string, beat: number): Promise<OpenLessonResult>;
   /**
    * Answers the current question.
    * @param choice 1-based answer number, the name of the clicked item, or empty to reveal the
@@ -393,13 +393,13 @@ export interface ExternalControls {
 }
 
 /** Read-only queries about the run at the displayed time. */
-export interface Lookups {
+export interface RunQueries {
   /** Returns log cells older than those included in frames, up to 400 indexes at a time. */
   log(query: LogQuery): Promise<LogWindow>;
   /** Returns the retained activity between members and clients in a time range. */
   history(query: HistoryQuery): Promise<SpaceTimeData>;
   /** Runs a query for the data views. Rejects if there is no run yet. */
-  data(query: DataQuery): Promise<DataAnswer>;
+  data(query: DataQuery): Promise<DataResponse>;
 }
 
 /**
@@ -417,7 +417,7 @@ export interface SimController
     LessonControls,
     TakeoverControls,
     ExternalControls,
-    Lookups,
+    RunQueries,
     Explainer {
   /** Opens or restores the saved run, or starts a new one. Calls `onUpdate` from then on. */
   boot(options: BootOptions, onUpdate: (update: Update) => void | Promise<void>): Promise<void>;

@@ -4,10 +4,10 @@
  */
 
 /** Fixed bugs that are deliberately reintroduced. Their files are in a separate folder. */
-const MENDED: readonly string[] = ['issue-14370', 'issue-17780', 'issue-18089', 'issue-15271'];
+const FIXED_ISSUE_IDS: readonly string[] = ['issue-14370', 'issue-17780', 'issue-18089', 'issue-15271'];
 
 /** Display order: current behavior first, then fixed bugs. */
-export const DEFECT_IDS = [
+export const KNOWN_ISSUE_IDS = [
   'issue-13433',
   'issue-18424',
   'issue-10811',
@@ -28,11 +28,11 @@ export const DEFECT_IDS = [
   'issue-8129',
   'issue-10114',
   'issue-9563',
-  ...MENDED,
+  ...FIXED_ISSUE_IDS,
 ] as const;
 
 /** Returns the lesson's path relative to content/known-issues. */
-export const defectFile = (id: string): string =>
-  `${MENDED.includes(id) ? 'mended/' : ''}${id}.play`;
+export const knownIssueFile = (id: string): string =>
+  `${FIXED_ISSUE_IDS.includes(id) ? 'mended/' : ''}${id}.play`;
 
-export const isDefect = (name: string): boolean => name.startsWith('issue-');
+export const isKnownIssue = (name: string): boolean => name.startsWith('issue-');

@@ -175,7 +175,7 @@ export interface MessageView {
 }
 
 /** Count of additional messages of one kind on one link. */
-export interface CrowdView {
+export interface MessageOverflowView {
   readonly from: string;
   readonly to: string;
   readonly kind: MessageView['kind'];
@@ -216,7 +216,7 @@ export interface LinkSettingsView {
 }
 
 /** An action that helps restore quorum. */
-export type Remedy = { readonly type: 'heal' } | { readonly type: 'thaw'; readonly member: string };
+export type QuorumRemedy = { readonly type: 'heal' } | { readonly type: 'thaw'; readonly member: string };
 
 /** Facts for the headline. The page supplies the wording. */
 export type Headline =
@@ -234,7 +234,7 @@ export type Headline =
        * An action that is required if restarts are not enough. Omitted if healing or thawing cannot
        * help.
        */
-      readonly remedy?: Remedy;
+      readonly remedy?: QuorumRemedy;
     }
   | {
       readonly type: 'leader';
@@ -289,7 +289,7 @@ export interface Frame {
    * In-flight messages omitted from `messages` because there are too many, counted by link and
    * kind.
    */
-  readonly crowd: readonly CrowdView[];
+  readonly crowd: readonly MessageOverflowView[];
   readonly links: readonly LinkView[];
   /** Names on each side of the current partition, or empty if there is none. */
   readonly partition: readonly (readonly string[])[];

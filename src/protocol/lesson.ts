@@ -10,8 +10,8 @@ export type LessonText = Readonly<Record<string, string>>;
  * Outcomes whose decision point a lesson can query: the leader at the end of a step, or the first
  * violated guarantee.
  */
-export const DECIDED_QUESTIONS = ['leader', 'violated'] as const;
-export type DecidedQuestion = (typeof DECIDED_QUESTIONS)[number];
+export const DECISION_POINT_QUESTIONS = ['leader', 'violated'] as const;
+export type DecisionPointQuestion = (typeof DECISION_POINT_QUESTIONS)[number];
 
 /** Panels that a lesson step can show next to the cluster view. */
 export const LESSON_PANELS = ['log', 'details', 'terminal'] as const;
@@ -33,7 +33,7 @@ export interface AnswerView {
 }
 
 /** A client request and its response during a lesson step, as shown in a terminal. */
-export interface HeardAnswer {
+export interface LessonClientResponse {
   readonly client: string;
   readonly line: string;
   readonly answer: string;
@@ -44,7 +44,7 @@ export interface HeardAnswer {
  * Returns whether a lesson is part of the course. Course lessons have a numeric prefix, and
  * scenarios do not.
  */
-export const isOfCourse = (name: string): boolean => /^\d/.test(name);
+export const isCourseLesson = (name: string): boolean => /^\d/.test(name);
 
 /** A quiz question, for the summary page. */
 export interface QuizQuestion {
@@ -84,13 +84,13 @@ export interface LessonView {
   /** State sketch to check for reachability, as text, if any. */
   readonly draw?: string;
   /** Outcome whose decision point can be queried, if any. */
-  readonly decided?: DecidedQuestion;
+  readonly decided?: DecisionPointQuestion;
   /**
    * Whether the lesson switched to its own cluster because the learner's did not fit the next step.
    */
   readonly isAnew: boolean;
   /** Most recent client responses in this step. */
-  readonly heard: readonly HeardAnswer[];
+  readonly heard: readonly LessonClientResponse[];
   /**
    * For a task that must preserve data: acknowledged keys that are missing or stale, although the
    * goal is otherwise met.
@@ -140,6 +140,6 @@ export interface LessonSheet {
 }
 
 /** Result of opening a lesson. `line` is 1-based. */
-export type OpenLessonAnswer =
+export type OpenLessonResult =
   | { readonly type: 'ok' }
   | { readonly type: 'error'; readonly line: number; readonly message: string };

@@ -2,7 +2,7 @@
 
 import type { MemberView } from '#protocol/frame.ts';
 
-export const PLAIN_MEMBER: MemberView = {
+export const DEFAULT_MEMBER_VIEW: MemberView = {
   name: '',
   id: '',
   number: 1,

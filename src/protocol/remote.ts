@@ -46,7 +46,7 @@ export type RemoteFailure =
   /** etcd returned an error message. */
   | 'said';
 
-export interface RealStatus {
+export interface RemoteStatus {
   readonly version: string;
   readonly term: number;
   /** Leader ID in hex, or empty if unknown. */
@@ -61,14 +61,14 @@ export interface RealStatus {
   readonly quota: number | undefined;
 }
 
-export interface RealEndpoint {
+export interface RemoteEndpoint {
   readonly url: string;
   /** Member ID in hex, or empty if it was never reported. */
   readonly id: string;
   readonly trouble: { readonly kind: RemoteFailure; readonly detail: string } | undefined;
 }
 
-export interface RealMember {
+export interface RemoteMemberView {
   /** Member ID in hex. */
   readonly id: string;
   /** Empty until the member has started. */
@@ -77,27 +77,27 @@ export interface RealMember {
   readonly clientUrls: readonly string[];
   readonly peerUrls: readonly string[];
   /** Undefined if the member did not respond or was not queried. */
-  readonly status: RealStatus | undefined;
+  readonly status: RemoteStatus | undefined;
   /** The configured endpoints that belong to this member. If empty, it is not queried. */
   readonly endpoints: readonly string[];
   readonly alarms: readonly string[];
 }
 
-export interface RealCluster {
+export interface RemoteClusterView {
   /** Whether the server was started with writes enabled. */
   readonly mayWrite: boolean;
   /** Cluster ID in hex, or empty if no endpoint responds. */
   readonly id: string;
-  readonly members: readonly RealMember[];
-  readonly endpoints: readonly RealEndpoint[];
+  readonly members: readonly RemoteMemberView[];
+  readonly endpoints: readonly RemoteEndpoint[];
   /** Why the member list could not be read. If set, `members` may be incomplete or out of date. */
   readonly memberListError?: string;
   /** Set if the user cannot sign in because no member has a leader. */
   readonly isSignInBlocked?: true;
 }
 
-/** Requests a {@link RealCluster}. */
-export interface LookQuery {
+/** Requests a {@link RemoteClusterView}. */
+export interface RemoteStatusQuery {
   readonly type: 'look';
 }
 
@@ -108,7 +108,7 @@ export interface CopyQuery {
   readonly prefix: Bytes;
 }
 
-export interface CopyAnswer {
+export interface CopyResponse {
   /** Scenario source. */
   readonly text: string;
   readonly copied: number;
@@ -119,14 +119,14 @@ export interface CopyAnswer {
 }
 
 /** Runs an etcdctl command. */
-export interface LineQuery {
+export interface EtcdctlQuery {
   readonly type: 'line';
   readonly line: string;
   /** Whether the user has seen the command and confirmed that it may modify the cluster. */
   readonly agreed: boolean;
 }
 
-export interface LineAnswer {
+export interface EtcdctlResponse {
   readonly printed: readonly { readonly stderr: boolean; readonly text: string }[];
   readonly code: number;
   /**
@@ -148,7 +148,7 @@ export interface AttachQuery {
   readonly key: string;
 }
 
-export type AttachAnswer =
+export type AttachResponse =
   /** `secret` grants access to the attached cluster. */
   | { readonly type: 'ok'; readonly secret: string }
   | {
@@ -164,7 +164,7 @@ export const ATTACH_PATH = '/attach';
 export const ATTACHED_PATH = '/attached';
 
 /** Serializes plain data as JSON, encoding byte arrays as base64. */
-export const textWithBytes = (data: unknown): string =>
+export const stringifyWithBytes = (data: unknown): string =>
   JSON.stringify(data, (_key, value: unknown) =>
     value instanceof Uint8Array ? { base64: base64(value) } : value,
   );
@@ -173,7 +173,7 @@ export const textWithBytes = (data: unknown): string =>
  * Parses JSON and decodes its byte arrays.
  * @throws SyntaxError if it is not valid JSON
  */
-export function readWithBytes(text: string): unknown {
+export function parseWithBytes(text: string): unknown {
   return JSON.parse(text, (_key, value: unknown) => {
     if (
       typeof value !== 'object' ||

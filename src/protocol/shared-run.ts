@@ -1,7 +1,7 @@
 /** A run shared as a link or file, along with the sender's view options. */
 
-import type { OtherKind } from '#base/files/kind.ts';
-import type { FileProblem } from '#base/files/problem.ts';
+import type { UnsupportedFileType } from '#base/files/kind.ts';
+import type { FileReadError } from '#base/files/problem.ts';
 
 /**
  * View state of a page: time, playing or paused, and the selected view and panel. Opaque to the
@@ -38,26 +38,26 @@ export interface SharedRun {
  * Result of opening a run. `where` is a path and line number such as `commands.3.at (line 12)`, or
  * empty if the error concerns the whole file.
  */
-export type OpenRunAnswer =
+export type OpenRunResult =
   | { readonly type: 'ok' }
   | { readonly type: 'error'; readonly where: string; readonly message: string };
 
 /**
  * Why a file could not be opened:
  * - `other`: it was recognized as a different kind of file.
- * - `run`: a saved run is invalid (see {@link OpenRunAnswer}).
+ * - `run`: a saved run is invalid (see {@link OpenRunResult}).
  * - `script`: a scenario line is invalid or failed, as described in `message`.
  */
 export type OpenFileError =
   | { readonly type: 'unreadable' }
-  | { readonly type: 'problem'; readonly problem: FileProblem }
-  | { readonly type: 'other'; readonly kind: OtherKind }
+  | { readonly type: 'problem'; readonly problem: FileReadError }
+  | { readonly type: 'other'; readonly kind: UnsupportedFileType }
   /** The file looked like a member's log but is not one. */
   | { readonly type: 'no-log' }
   | { readonly type: 'run'; readonly where: string; readonly message: string }
   | { readonly type: 'script'; readonly message: string };
 
-export type OpenFileAnswer =
+export type OpenFileResult =
   /** `end` is the scenario's end time in virtual µs, if requested. */
   | { readonly type: 'ok'; readonly end?: number }
   /** The file is a lesson and should be opened as one. */

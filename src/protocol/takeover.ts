@@ -3,10 +3,10 @@
  * the member's own choice.
  */
 
-import type { ManualAction, Guarantee, OwnReason, QuestionKind } from '#base/manual-action.ts';
+import type { ManualAction, Guarantee, DefaultDecisionReason, ManualPromptKind } from '#base/manual-action.ts';
 
 /** A log position, such as the end of a log. */
-export interface LogPlace {
+export interface TakeoverLogPosition {
   readonly index: number;
   readonly term: number;
 }
@@ -15,20 +15,20 @@ export interface LogPlace {
 export interface DecisionPrompt {
   /** The event that sent the message. */
   readonly event: number;
-  readonly kind: QuestionKind;
+  readonly kind: ManualPromptKind;
   readonly from: string;
   readonly term: number;
   /**
    * For a vote request, the candidate's last entry. For an append, the preceding entry. For an
    * append response, the acknowledged or rejected position.
    */
-  readonly place: LogPlace;
-  readonly entries: readonly LogPlace[];
+  readonly place: TakeoverLogPosition;
+  readonly entries: readonly TakeoverLogPosition[];
   readonly self: {
     readonly term: number;
     readonly vote: string | undefined;
     readonly lead: string | undefined;
-    readonly last: LogPlace;
+    readonly last: TakeoverLogPosition;
     readonly commit: number;
   };
   /**
@@ -48,7 +48,7 @@ export interface VerdictView {
   readonly chosen: ManualAction | undefined;
   readonly isRight: boolean;
   readonly own: ManualAction;
-  readonly reason: OwnReason;
+  readonly reason: DefaultDecisionReason;
   /** The guarantee that the choice could violate, if any. */
   readonly risk: Guarantee | undefined;
 }

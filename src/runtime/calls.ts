@@ -13,9 +13,9 @@ import { terminalControls } from '#runtime/controller/terminal-controls.ts';
 import { timeControls } from '#runtime/controller/time-controls.ts';
 import type { SimController } from '#protocol/controller.ts';
 
-export type Calls = Omit<SimController, 'boot'>;
+export type ControllerMethods = Omit<SimController, 'boot'>;
 
-export function callsOf(session: Session): Calls {
+export function createControllerMethods(session: Session): ControllerMethods {
   return {
     ...timeControls(session),
     ...terminalControls(session),

@@ -3,7 +3,7 @@
  * are grouped in the `controller` folder.
  */
 
-import type { Calls } from '#runtime/calls.ts';
+import type { ControllerMethods } from '#runtime/calls.ts';
 import { Session } from '#runtime/controller/session.ts';
 import type { Environment } from '#runtime/workers/environment.ts';
 import type { SimController } from '#protocol/controller.ts';
@@ -21,12 +21,12 @@ export function createController(
   const session = new Session(environment);
   let begin = (): void => undefined;
   const begun = new Promise<void>((resolve) => (begin = resolve));
-  const calls = begun.then(async (): Promise<Calls> => {
-    const [{ callsOf }] = await Promise.all([
+  const calls = begun.then(async (): Promise<ControllerMethods> => {
+    const [{ createControllerMethods }] = await Promise.all([
       import('#runtime/calls.ts'),
       environment.loadCommands(),
     ]);
-    return callsOf(session);
+    return createControllerMethods(session);
   });
   calls.catch(onLost);
   const boot: SimController['boot'] = (options, onUpdate) =>

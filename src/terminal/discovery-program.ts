@@ -10,7 +10,7 @@ import {
   endOnSignal,
   endpointError,
   exchange,
-  failureText,
+  formatV2Failure,
   type EndpointError,
 } from '#terminal/etcdctl-v2/client.ts';
 import {
@@ -35,10 +35,10 @@ import { fromUtf8 } from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
 
 /** The internal subcommand of `etcd` that runs discovery. Users never type it. */
-export const JOIN = '(join)';
+export const JOIN_SUBCOMMAND = '(join)';
 
 /** One line of the program's output. */
-export type DiscoveryWord =
+export type DiscoveryOutput =
   | { readonly type: 'line'; readonly line: ServerLine }
   | { readonly type: 'cluster'; readonly text: string }
   | { readonly type: 'failed'; readonly message: string };
@@ -57,33 +57,33 @@ const SECOND_MICROS = 1_000_000;
 const RETRIES_MAX = 16;
 const KEY_EXISTS = 105;
 
-export const say = (ctx: ScriptContext, word: DiscoveryWord): void =>
+export const printDiscoveryOutput = (ctx: ScriptContext, word: DiscoveryOutput): void =>
   ctx.stdout(`${JSON.stringify(word)}\n`);
 const log = (
   ctx: ScriptContext,
   level: ServerLine['level'],
   message: string,
   fields: Readonly<Record<string, Serializable>>,
-): void => say(ctx, { type: 'line', line: { level, message, fields } });
+): void => printDiscoveryOutput(ctx, { type: 'line', line: { level, message, fields } });
 
 /** The discovery service to query. */
-interface Place {
+interface DiscoveryTarget {
   readonly endpoint: Endpoint;
   readonly path: string;
   readonly self: string;
 }
 
-type Heard =
+type RequestResult =
   | { readonly ok: true; readonly body: JsonValue; readonly index: number }
   | { readonly ok: false; readonly error: EndpointError };
 
-function* ask(
+function* sendRequest(
   ctx: ScriptContext,
-  { endpoint }: Place,
+  { endpoint }: DiscoveryTarget,
   method: string,
   target: string,
   body?: string,
-): Generator<IoRequest, Heard, IoResult> {
+): Generator<IoRequest, RequestResult, IoResult> {
   const request = {
     method,
     target,
@@ -122,28 +122,28 @@ const nodeOf = (value: JsonValue): Node => ({
   created: numberOf(fieldOf(value, 'createdIndex')),
 });
 
-class Failed extends Error {
+class DiscoveryError extends Error {
   override readonly name = 'Failed';
 }
 
 /**
  * Sends a GET, retrying until a response arrives. An error or invalid response aborts discovery.
  */
-function* must(
+function* getWithRetry(
   ctx: ScriptContext,
-  place: Place,
+  place: DiscoveryTarget,
   target: string,
   what: string,
-): Generator<IoRequest, Extract<Heard, { readonly ok: true }>, IoResult> {
+): Generator<IoRequest, Extract<RequestResult, { readonly ok: true }>, IoResult> {
   for (let retries = 1; ; retries = Math.min(retries + 1, RETRIES_MAX)) {
-    const heard = yield* ask(ctx, place, 'GET', target);
+    const heard = yield* sendRequest(ctx, place, 'GET', target);
     if (heard.ok) {
       const problem = refusal(heard.body);
-      if (problem !== undefined) throw new Failed(problem);
+      if (problem !== undefined) throw new DiscoveryError(problem);
       return heard;
     }
     const url = place.endpoint.base;
-    const error = failureText({ type: 'cluster', errors: [heard.error] });
+    const error = formatV2Failure({ type: 'cluster', errors: [heard.error] });
     const path = target.replace(/\?.*/, '');
     const detail = `error #0: ${heard.error.message}\n`;
     log(ctx, 'warn', 'failed to get from discovery server', {
@@ -166,7 +166,7 @@ function* must(
   }
 }
 
-interface Found {
+interface ClusterListing {
   readonly nodes: readonly Node[];
   readonly size: number;
   readonly index: number;
@@ -175,24 +175,24 @@ interface Found {
 /**
  * Lists registered members in registration order. Fails if the cluster is full without this member.
  */
-function* look(ctx: ScriptContext, place: Place): Generator<IoRequest, Found, IoResult> {
+function* checkCluster(ctx: ScriptContext, place: DiscoveryTarget): Generator<IoRequest, ClusterListing, IoResult> {
   const { path, self } = place;
   const what = 'cluster status check';
-  const config = yield* must(
+  const config = yield* getWithRetry(
     ctx,
     place,
     `${path}/_config/size?quorum=false&recursive=false&sorted=false`,
     what,
   );
   const text = textOf(fieldOf(fieldOf(config.body, 'node'), 'value'));
-  if (!/^\d{1,9}$/.test(text)) throw new Failed('discovery: size key is bad');
+  if (!/^\d{1,9}$/.test(text)) throw new DiscoveryError('discovery: size key is bad');
   const size = Number(text);
-  const listed = yield* must(ctx, place, `${path}?quorum=false&recursive=false&sorted=false`, what);
+  const listed = yield* getWithRetry(ctx, place, `${path}?quorum=false&recursive=false&sorted=false`, what);
   const all = itemsOf(fieldOf(fieldOf(listed.body, 'node'), 'nodes')).map(nodeOf);
   const nodes = all.filter(({ id }) => id !== '_config').toSorted((a, b) => a.created - b.created);
   const own = nodes.findIndex(({ id }) => id === self);
   if (nodes.length >= size && (own < 0 || own >= size))
-    throw new Failed('discovery: cluster is full');
+    throw new DiscoveryError('discovery: cluster is full');
   return { nodes, size, index: listed.index };
 }
 
@@ -200,12 +200,12 @@ function* join(ctx: ScriptContext): Script {
   const [url = '', self = '', value = ''] = ctx.args;
   try {
     const parsed = parseEndpoint(url);
-    if (parsed.type === 'error') throw new Failed(parsed.message);
+    if (parsed.type === 'error') throw new DiscoveryError(parsed.message);
     const path = url.replace(/^[a-z]+:\/\/[^/]*/, '').replace(/(?<!\/)\/+$/, '');
     const endpoint = { ...parsed.endpoint, base: url.replace(/^([a-z]+:\/\/[^/]*).*/, '$1') };
-    const place: Place = { endpoint, path, self };
-    yield* look(ctx, place);
-    const created = yield* ask(
+    const place: DiscoveryTarget = { endpoint, path, self };
+    yield* checkCluster(ctx, place);
+    const created = yield* sendRequest(
       ctx,
       place,
       'PUT',
@@ -214,12 +214,12 @@ function* join(ctx: ScriptContext): Script {
     );
     const problem = created.ok ? refusal(created.body) : created.error.message;
     if (problem !== undefined)
-      throw new Failed(
+      throw new DiscoveryError(
         problem.startsWith(`${KEY_EXISTS}:`) ? 'discovery: found duplicate id' : problem,
       );
     return enterPhase('await', {
       place: { ...place },
-      ...(yield* look(ctx, place)),
+      ...(yield* checkCluster(ctx, place)),
       isFirst: true,
     } as unknown as Serializable); // Contains only plain values.
   } catch (error) {
@@ -228,15 +228,15 @@ function* join(ctx: ScriptContext): Script {
 }
 
 function failed(ctx: ScriptContext, error: unknown): ReturnType<typeof exit> {
-  if (!(error instanceof Failed)) throw error;
-  say(ctx, { type: 'failed', message: error.message });
+  if (!(error instanceof DiscoveryError)) throw error;
+  printDiscoveryOutput(ctx, { type: 'failed', message: error.message });
   return exit(1);
 }
 
 /** Waits for the next member until all have registered. */
 function* wait(ctx: ScriptContext, plain: Serializable): Script {
   // Only this file enters the phase.
-  const data = plain as unknown as Found & { readonly place: Place; readonly isFirst: boolean };
+  const data = plain as unknown as ClusterListing & { readonly place: DiscoveryTarget; readonly isFirst: boolean };
   const { place, nodes, size, index, isFirst } = data;
   const url = place.endpoint.base;
   for (const { id } of isFirst ? nodes : nodes.slice(-1)) {
@@ -251,7 +251,7 @@ function* wait(ctx: ScriptContext, plain: Serializable): Script {
       'discovery-url': url,
       'found-peers': size,
     });
-    say(ctx, { type: 'cluster', text: nodes.map((node) => node.value).join(',') });
+    printDiscoveryOutput(ctx, { type: 'cluster', text: nodes.map((node) => node.value).join(',') });
     return exit();
   }
   const counts = { 'found-peers': nodes.length, 'needed-peers': size - nodes.length };
@@ -261,7 +261,7 @@ function* wait(ctx: ScriptContext, plain: Serializable): Script {
   });
   try {
     const target = `${place.path}?recursive=true&wait=true&waitIndex=${index + 1}`;
-    const news = yield* must(ctx, place, target, 'waiting for other nodes');
+    const news = yield* getWithRetry(ctx, place, target, 'waiting for other nodes');
     const node = nodeOf(fieldOf(news.body, 'node'));
     const next = numberOf(fieldOf(fieldOf(news.body, 'node'), 'modifiedIndex'));
     return enterPhase('await', {

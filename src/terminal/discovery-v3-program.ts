@@ -13,14 +13,14 @@ import {
   WatchResponse,
 } from '#etcd/api/gen/rpc.ts';
 import { KVService, WatchService } from '#etcd/api/rpc.ts';
-import { say } from '#terminal/discovery-program.ts';
+import { printDiscoveryOutput } from '#terminal/discovery-program.ts';
 import { endOnSignal } from '#terminal/etcdctl-v2/client.ts';
 import type { Phase } from '#terminal/etcdctl/command.ts';
 import { prefixEnd } from '#terminal/etcdctl/kv-ops.ts';
 import {
   enterPhase,
   call,
-  errorText,
+  formatCallError,
   exit,
   type PhaseResult,
   type Script,
@@ -52,7 +52,7 @@ function log(
     'discovery-endpoints': ctx.args[3] ?? '',
     ...more,
   };
-  say(ctx, { type: 'line', line: { level, message, fields } });
+  printDiscoveryOutput(ctx, { type: 'line', line: { level, message, fields } });
 }
 
 const keyOf = (ctx: ScriptContext, name: string): string =>
@@ -64,7 +64,7 @@ const selfOf = (ctx: ScriptContext): Peer => ({
 
 function giveUp(ctx: ScriptContext, error: string): PhaseResult {
   log(ctx, 'error', 'discovery failed to join cluster', { cluster: '', error });
-  say(ctx, { type: 'failed', message: error });
+  printDiscoveryOutput(ctx, { type: 'failed', message: error });
   return exit(1);
 }
 
@@ -107,7 +107,7 @@ function* retry(
 }
 
 /** Reads the cluster size and member list. Runs both before and after registering. */
-function* look(ctx: ScriptContext, plain: Serializable): Script {
+function* checkCluster(ctx: ScriptContext, plain: Serializable): Script {
   // Only this file enters the phase with data.
   const attempt = (plain ?? { isRegistered: false, failures: 0 }) as Attempt;
   const [clusterSizeKey, membersKeyPrefix] = [keyOf(ctx, '_config/size'), keyOf(ctx, 'members')];
@@ -115,7 +115,7 @@ function* look(ctx: ScriptContext, plain: Serializable): Script {
   if (!config.ok) {
     log(ctx, 'warn', 'failed to get cluster size from discovery service', {
       clusterSizeKey,
-      error: errorText(config.error),
+      error: formatCallError(config.error),
     });
     return yield* retry(ctx, attempt);
   }
@@ -127,7 +127,7 @@ function* look(ctx: ScriptContext, plain: Serializable): Script {
   if (!listed.ok) {
     log(ctx, 'warn', 'failed to get cluster members from discovery service', {
       membersKeyPrefix,
-      error: errorText(listed.error),
+      error: formatCallError(listed.error),
     });
     return yield* retry(ctx, attempt);
   }
@@ -163,7 +163,7 @@ function* register(ctx: ScriptContext, attempt: Attempt): Script {
   if (!put.ok) {
     log(ctx, 'warn', 'failed to register members itself to the discovery service', {
       memberKey,
-      error: errorText(put.error),
+      error: formatCallError(put.error),
     });
     return yield* retry(ctx, attempt, 'register member itself');
   }
@@ -200,12 +200,12 @@ function* watch(ctx: ScriptContext, plain: Serializable): Script {
 function finish(ctx: ScriptContext, peers: readonly Peer[]): PhaseResult {
   const cluster = peers.map(({ memberInfo }) => memberInfo).join(',');
   log(ctx, 'info', 'discovery joined cluster successfully', { cluster });
-  say(ctx, { type: 'cluster', text: cluster });
+  printDiscoveryOutput(ctx, { type: 'cluster', text: cluster });
   return exit();
 }
 
 /** Phases of `etcd (join) TOKEN ID NAME=URL,… ENDPOINT,…`, starting with `look`. */
 export const TOKEN_PHASES = new Map<string, Phase>([
-  ['look', look],
+  ['look', checkCluster],
   ['watch', watch],
 ]);

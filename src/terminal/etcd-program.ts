@@ -4,20 +4,20 @@
  */
 
 import type { Program, ProgramEffect, ProgramStart, ProgramStep } from '#terminal/program.ts';
-import { JOIN, REQUEST_MICROS, URL_PHASES } from '#terminal/discovery-program.ts';
+import { JOIN_SUBCOMMAND, REQUEST_MICROS, URL_PHASES } from '#terminal/discovery-program.ts';
 import { bytesOfText } from '#base/bytes.ts';
 import { releaseOf } from '#base/etcd-version.ts';
 import { TOKEN_PHASES } from '#terminal/discovery-v3-program.ts';
 import { launch, readsInput, resume } from '#terminal/etcdctl/runner.ts';
 
-interface Said {
+interface ProgramOutput {
   readonly stdout?: string;
   readonly stderr?: string;
   readonly code: number;
 }
 
 /** Creates a program that prints its output and exits immediately. */
-const atOnce = (run: (args: readonly string[], start: ProgramStart) => Said): Program => ({
+const immediateProgram = (run: (args: readonly string[], start: ProgramStart) => ProgramOutput): Program => ({
   start: (s) => {
     const { stdout, stderr, code } = run(s.argv.slice(1), s);
     const effects: ProgramEffect[] = [];
@@ -28,7 +28,7 @@ const atOnce = (run: (args: readonly string[], start: ProgramStart) => Said): Pr
   step: (state) => ({ state, effects: [] }),
 });
 
-const version = atOnce((args, s) =>
+const version = immediateProgram((args, s) =>
   args.includes('--version')
     ? {
         stdout: `etcd Version: ${releaseOf(s.profile).version}\nGit SHA: none\nGo Version: none\nGo OS/Arch: none\n`,
@@ -59,7 +59,7 @@ function discover(start: ProgramStart): ProgramStep {
 }
 
 export const etcd: Program = {
-  start: (start) => (start.argv[1] === JOIN ? discover(start) : version.start(start)),
+  start: (start) => (start.argv[1] === JOIN_SUBCOMMAND ? discover(start) : version.start(start)),
   step: (state, event, now) => resume(PHASES, state, event, now),
   reads: readsInput,
 };

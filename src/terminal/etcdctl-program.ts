@@ -3,7 +3,7 @@
 import { bytesOfText } from '#base/bytes.ts';
 import {
   DEFAULT_PROFILE,
-  isFrom,
+  isAtLeastVersion,
   profileOf,
   releaseOf,
   type EtcdVersion,
@@ -28,10 +28,10 @@ import { leaseCommand } from '#terminal/etcdctl/commands/lease.ts';
 import { lockCommands } from '#terminal/etcdctl/commands/lock.ts';
 import { otherCommands } from '#terminal/etcdctl/commands/other.ts';
 import {
-  noteOnCommand,
-  noteOnFlag,
-  startedAs,
-  type Releases,
+  missingCommandNote,
+  missingFlagNote,
+  profileOfState,
+  type CommandTreesByRelease,
 } from '#terminal/etcdctl/commands/other-versions.ts';
 import { launch, resume, readsInput } from '#terminal/etcdctl/runner.ts';
 import { exit, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
@@ -141,7 +141,7 @@ const SIZE_FLAGS: readonly FlagSpec[] = [
 ];
 
 const globalFlags = (profile: string): readonly FlagSpec[] =>
-  isFrom(profile, '3.6')
+  isAtLeastVersion(profile, '3.6')
     ? [...GLOBAL_FLAGS, ...SIZE_FLAGS].toSorted((a, b) => (a.name < b.name ? -1 : 1))
     : GLOBAL_FLAGS;
 
@@ -153,8 +153,8 @@ function* version(ctx: ScriptContext): Script {
 
 /** Builds the command tree in etcdctl's order, which determines the order of suggestions. */
 function buildTree(profile: EtcdVersion): Command {
-  const newer = isFrom(profile, '3.5');
-  const newest = isFrom(profile, '3.6');
+  const newer = isAtLeastVersion(profile, '3.5');
+  const newest = isAtLeastVersion(profile, '3.6');
   const children: readonly Command[] = [
     ...kvCommands(profile).filter((c) => c.name !== 'compaction'),
     txnCommand,
@@ -182,7 +182,7 @@ function buildTree(profile: EtcdVersion): Command {
   };
 }
 
-const TREES: Releases = {
+const TREES: CommandTreesByRelease = {
   '3.4.23': buildTree('3.4.23'),
   '3.5': buildTree('3.5'),
   '3.6': buildTree('3.6'),
@@ -230,7 +230,7 @@ function globalsFromEnv({ env, profile }: ProgramStart): readonly FlagSpec[] {
 
 function startEtcdctl(start: ProgramStart): ProgramStep {
   // 3.6 has no v2 API and ignores the variable.
-  const api = isFrom(start.profile, '3.6') ? '3' : (start.env['ETCDCTL_API'] ?? '3');
+  const api = isAtLeastVersion(start.profile, '3.6') ? '3' : (start.env['ETCDCTL_API'] ?? '3');
   if (api === '2') {
     const v2 = startV2(start, releaseOf(start.profile).version);
     return v2.type === 'say'
@@ -270,7 +270,7 @@ function startEtcdctl(start: ProgramStart): ProgramStep {
 
 /** Removes the duplicate usage error for 3.6. Earlier versions print it twice. */
 const problemText = (profile: string, stderr: string): string =>
-  isFrom(profile, '3.6')
+  isAtLeastVersion(profile, '3.6')
     ? stderr.replace(/^(Error: [^]*?)\n(|Run '.*' for usage\.)\n\1\n$/, '$1\n$2\n')
     : stderr;
 
@@ -280,23 +280,23 @@ function noteOn(
   found: Exclude<Invocation, { readonly type: 'run' }>,
 ): string {
   if (columns === 0) return '';
-  if (env['ETCDCTL_API'] === '2' && isFrom(profile, '3.6'))
+  if (env['ETCDCTL_API'] === '2' && isAtLeastVersion(profile, '3.6'))
     return 'note: etcd 3.6 has no v2 API, and ETCDCTL_API is not read any more: `play new --enable-v2` makes a cluster of 3.5 that has it\n';
   const own = profileOf(profile) ?? DEFAULT_PROFILE;
   const flag = /^Error: unknown flag: --([\w-]+)/.exec(found.stderr)?.[1];
-  if (found.type === 'help' && flag !== undefined) return noteOnFlag(TREES, own, found.path, flag);
-  return noteOnCommand(TREES, own, argv.slice(1), MOVED);
+  if (found.type === 'help' && flag !== undefined) return missingFlagNote(TREES, own, found.path, flag);
+  return missingCommandNote(TREES, own, argv.slice(1), MOVED);
 }
 
 /** The `etcdctl` program. */
 export const etcdctl: Program = {
   start: startEtcdctl,
-  step: (state, event, now) => resume(pick(PHASES, startedAs(state)), state, event, now),
+  step: (state, event, now) => resume(pick(PHASES, profileOfState(state)), state, event, now),
   reads: readsInput,
 };
 
 /** Returns completions for `etcdctl WORDS`: the subcommands and flags of the named command. */
-export function etcdctlWords(
+export function etcdctlCompletions(
   profile: string,
   words: readonly string[],
 ): { readonly commands: readonly string[]; readonly flags: readonly string[] } {

@@ -3,7 +3,7 @@
  * to the process's `PWD`.
  */
 
-import type { RestoreAnswer, RestoreRequest } from '#terminal/restore-request.ts';
+import type { RestoreResponse, RestoreRequest } from '#terminal/restore-request.ts';
 import type { Bytes } from '#base/bytes.ts';
 
 /**
@@ -82,7 +82,7 @@ export interface FileFailure {
 }
 
 /** The status of a snapshot. */
-export interface SnapshotAnswer {
+export interface SnapshotStatusResult {
   readonly type: 'snapshot';
   /** CRC-32C of its entire contents. */
   readonly hash: number;
@@ -98,13 +98,13 @@ export interface SnapshotAnswer {
     | string;
 }
 
-export type FileAnswer =
+export type FileResponse =
   | { readonly type: 'data'; readonly data: Bytes }
   /** Entries sorted by name. `folder` is set if the path itself is a directory. */
   | { readonly type: 'names'; readonly folder: boolean; readonly entries: readonly FolderEntry[] }
   | { readonly type: 'done' }
-  | RestoreAnswer
-  | SnapshotAnswer
+  | RestoreResponse
+  | SnapshotStatusResult
   /** `logVersion` is the oldest release that can read the log after the last snapshot. */
   | { readonly type: 'storage'; readonly version: string; readonly logVersion: string }
   | FileFailure;

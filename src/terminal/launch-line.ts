@@ -7,7 +7,7 @@ const duration = (micros: number): string =>
 const milliseconds = (micros: number): string => `${micros / 1000}`;
 
 /** Returns the command line for the given flags, starting with `etcd`. */
-export function launchWords(flags: LaunchFlags): readonly string[] {
+export function launchArgv(flags: LaunchFlags): readonly string[] {
   const words = ['etcd'];
   const add = (name: string, value: string | undefined): void => {
     if (value !== undefined) words.push(`--${name}`, value);
@@ -27,12 +27,12 @@ export function launchWords(flags: LaunchFlags): readonly string[] {
   add('initial-cluster-token', flags.initialClusterToken);
   add('initial-cluster-state', flags.initialClusterState);
   if (flags.forceNewCluster === true) words.push('--force-new-cluster');
-  words.push(...settingWords(flags));
+  words.push(...settingArgs(flags));
   return words;
 }
 
 /** Returns the arguments for the flags that tune a member's behavior. */
-export function settingWords(settings: LaunchSettings): readonly string[] {
+export function settingArgs(settings: LaunchSettings): readonly string[] {
   const given: readonly (readonly [string, string | number | boolean | undefined])[] = [
     [
       'heartbeat-interval',

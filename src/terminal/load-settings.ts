@@ -55,11 +55,11 @@ export function parseMix(text: string): LoadMix | undefined {
   return mix.length === 0 ? undefined : mix;
 }
 
-export const mixText = (mix: LoadMix): string =>
+export const formatLoadMix = (mix: LoadMix): string =>
   mix.map(([kind, weight]) => `${kind}:${weight}`).join(',');
 
 /** Formats the settings as a `play traffic start` command. */
-export function loadLine({
+export function formatLoadCommand({
   clients,
   rate,
   mix,
@@ -73,7 +73,7 @@ export function loadLine({
     ...(through === undefined ? [] : [`--through ${through}`]),
   ];
   return [
-    `play traffic start --clients ${clients} --rate ${rate} --mix ${mixText(mix)} --keys ${keys} --size ${size}`,
+    `play traffic start --clients ${clients} --rate ${rate} --mix ${formatLoadMix(mix)} --keys ${keys} --size ${size}`,
     ...more,
   ].join(' ');
 }
@@ -98,9 +98,9 @@ export function loadArgv(
     `--keys=${keys}`,
     `--size=${size}`,
     `--prefix=${prefix}`,
-    `--mix=${mixText(mix)}`,
+    `--mix=${formatLoadMix(mix)}`,
     `--seed=${seed}`,
-    `--line=${loadLine(settings)}`,
+    `--line=${formatLoadCommand(settings)}`,
     `${rate}/s`,
   ];
 }

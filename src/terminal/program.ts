@@ -8,7 +8,7 @@
 import type { Bytes } from '#base/bytes.ts';
 import type { SimTime } from '#base/brand.ts';
 import type { Serializable } from '#base/serializable.ts';
-import type { FileAnswer, FileRequest } from '#terminal/file-request.ts';
+import type { FileResponse, FileRequest } from '#terminal/file-request.ts';
 import type { ConnectionFailure, TlsClient } from '#base/tls/handshake.ts';
 
 export interface ProgramStart {
@@ -73,7 +73,7 @@ export type ProgramEvent =
   | { readonly type: 'timer'; readonly timer: number }
   | { readonly type: 'call'; readonly call: number; readonly event: CallEvent }
   /** Response to the `file` effect with the same number, delivered in the same step. */
-  | { readonly type: 'file'; readonly file: number; readonly answer: FileAnswer }
+  | { readonly type: 'file'; readonly file: number; readonly answer: FileResponse }
   | { readonly type: 'child'; readonly child: number; readonly event: ChildEvent };
 
 export type ProgramEffect =

@@ -7,13 +7,13 @@
 import { goQuote } from '#base/text/go-quote.ts';
 import { quoteWords } from '#base/text/shell-quote.ts';
 import type { Word } from '#terminal/text/lexer.ts';
-import type { SyntaxProblem } from '#terminal/text/syntax-problem.ts';
+import type { LineSyntaxError } from '#terminal/text/syntax-problem.ts';
 import {
   flagBoolean,
   flagNumber,
   flagText,
   type FlagKind,
-  type PlayWords,
+  type PlayArgs,
 } from '#terminal/play/play-flags.ts';
 import { readRecordedLaunch, recordedLaunchWords } from '#terminal/recorded-launch.ts';
 import type { PlayCommand, SimCommand } from '#terminal/sim-command.ts';
@@ -22,13 +22,13 @@ type Recorded = Extract<
   SimCommand,
   { readonly type: 'start' | 'stdin' | 'signal' | 'file' | 'launch' }
 >;
-type Result = { readonly type: 'ok'; readonly command: PlayCommand } | SyntaxProblem;
+type Result = { readonly type: 'ok'; readonly command: PlayCommand } | LineSyntaxError;
 
 /** Default for `play exec --client`. */
 const CLIENT = 'client';
 
 /** Formats a command as a line that parses back to the same command. */
-export function recordedLine(command: Recorded): string {
+export function formatRecordedCommand(command: Recorded): string {
   switch (command.type) {
     case 'start':
       return execLine(command);
@@ -66,14 +66,14 @@ function execLine({
 }
 
 const sim = (command: SimCommand): Result => ({ type: 'ok', command: { type: 'world', command } });
-const problem = (message: string, column: number): SyntaxProblem => ({
+const problem = (message: string, column: number): LineSyntaxError => ({
   type: 'error',
   message,
   column,
 });
 const PROCESS_MAX = 64;
 
-function readExec({ words, flags }: PlayWords, head: Word): Result {
+function readExec({ words, flags }: PlayArgs, head: Word): Result {
   const [process, ...rest] = words;
   const first = rest.findIndex((word) => !word.text.includes('='));
   if (
@@ -105,7 +105,7 @@ function readExec({ words, flags }: PlayWords, head: Word): Result {
   });
 }
 
-function readInput({ words, flags }: PlayWords, head: Word): Result {
+function readInput({ words, flags }: PlayArgs, head: Word): Result {
   const [process, text, extra] = words;
   const end = flagBoolean(flags, 'end') ?? false;
   if (process === undefined || (text === undefined && !end))
@@ -115,7 +115,7 @@ function readInput({ words, flags }: PlayWords, head: Word): Result {
   return sim({ type: 'stdin', process: process.text, data: text?.text ?? '', end });
 }
 
-function readSignal({ words }: PlayWords, head: Word): Result {
+function readSignal({ words }: PlayArgs, head: Word): Result {
   const [process, signal, extra] = words;
   const known = (['INT', 'TERM', 'KILL'] as const).find((name) => name === signal?.text);
   if (process === undefined || known === undefined || extra !== undefined)
@@ -126,7 +126,7 @@ function readSignal({ words }: PlayWords, head: Word): Result {
   return sim({ type: 'signal', process: process.text, signal: known });
 }
 
-function readFile({ words, flags }: PlayWords, head: Word): Result {
+function readFile({ words, flags }: PlayArgs, head: Word): Result {
   const [action, path, text, extra] = words;
   const known = (['write', 'append', 'remove', 'mkdir', 'rename'] as const).find(
     (name) => name === action?.text,
@@ -147,7 +147,7 @@ function readFile({ words, flags }: PlayWords, head: Word): Result {
   });
 }
 
-function readLaunch({ words }: PlayWords, head: Word): Result {
+function readLaunch({ words }: PlayArgs, head: Word): Result {
   const read = readRecordedLaunch(words, head.column);
   return read.type === 'error' ? read : sim({ type: 'launch', flags: read.flags });
 }
@@ -158,7 +158,7 @@ export const RECORDED_COMMANDS: Readonly<
     string,
     {
       readonly flags: Readonly<Record<string, FlagKind>>;
-      readonly read: (split: PlayWords, head: Word) => Result;
+      readonly read: (split: PlayArgs, head: Word) => Result;
     }
   >
 > = {

@@ -6,8 +6,8 @@
 import { parseMicros } from '#terminal/text/duration.ts';
 import type { LaunchFlags, LaunchMember, LaunchServerSettings } from '#terminal/launch.ts';
 import type { Word } from '#terminal/text/lexer.ts';
-import type { SyntaxProblem } from '#terminal/text/syntax-problem.ts';
-import { timeText } from '#terminal/text/time-text.ts';
+import type { LineSyntaxError } from '#terminal/text/syntax-problem.ts';
+import { formatCommandTime } from '#terminal/text/time-text.ts';
 
 /** The syntax of a flag value. */
 type Kind = 'text' | 'list' | 'cluster' | 'switch' | 'number' | 'time' | 'compaction';
@@ -20,7 +20,7 @@ type Value =
   | LaunchServerSettings['autoCompaction'];
 
 /** Top-level `LaunchFlags` fields, by flag name. */
-const OWN: Readonly<Record<string, readonly [keyof Omit<LaunchFlags, 'settings' | 'name'>, Kind]>> =
+const TOP_LEVEL_FLAGS: Readonly<Record<string, readonly [keyof Omit<LaunchFlags, 'settings' | 'name'>, Kind]>> =
   {
     'data-dir': ['dataDir', 'text'],
     'initial-advertise-peer-urls': ['peerUrls', 'list'],
@@ -78,7 +78,7 @@ const SETTINGS: Readonly<Record<string, readonly [keyof LaunchServerSettings, Ki
 };
 
 const FIELDS: ReadonlyMap<string, readonly [flag: string, kind: Kind]> = new Map(
-  [...Object.entries(OWN), ...Object.entries(SETTINGS)].map(([flag, [key, kind]]) => [
+  [...Object.entries(TOP_LEVEL_FLAGS), ...Object.entries(SETTINGS)].map(([flag, [key, kind]]) => [
     key,
     [flag, kind],
   ]),
@@ -94,17 +94,17 @@ const words = (fields: object): readonly string[] =>
   Object.entries(fields).flatMap(([key, value]) => {
     const [flag, kind] = FIELDS.get(key) ?? [key, 'text'];
     // Every field is listed in the tables above.
-    return value === undefined ? [] : [`--${flag}=${written(kind, value as Value)}`];
+    return value === undefined ? [] : [`--${flag}=${formatFlagValue(kind, value as Value)}`];
   });
 
-function written(kind: Kind, value: Value): string {
+function formatFlagValue(kind: Kind, value: Value): string {
   if (value === undefined) return '';
-  if (kind === 'time' && typeof value === 'number') return timeText(value);
+  if (kind === 'time' && typeof value === 'number') return formatCommandTime(value);
   if (typeof value !== 'object') return String(value);
   if ('mode' in value) {
     if (value.mode === 'off') return 'off';
     return value.mode === 'periodic'
-      ? timeText(value.retentionMicros)
+      ? formatCommandTime(value.retentionMicros)
       : String(value.retentionRevisions);
   }
   return value
@@ -114,12 +114,12 @@ function written(kind: Kind, value: Value): string {
     .join(',');
 }
 
-export type RecordedLaunch = { readonly type: 'ok'; readonly flags: LaunchFlags } | SyntaxProblem;
+export type RecordedLaunch = { readonly type: 'ok'; readonly flags: LaunchFlags } | LineSyntaxError;
 
 /** Parses the output of {@link recordedLaunchWords}. */
 export function readRecordedLaunch(words: readonly Word[], column: number): RecordedLaunch {
   const [name, ...rest] = words;
-  const problem = (message: string, at: number): SyntaxProblem => ({
+  const problem = (message: string, at: number): LineSyntaxError => ({
     type: 'error',
     message,
     column: at,
@@ -130,8 +130,8 @@ export function readRecordedLaunch(words: readonly Word[], column: number): Reco
   const settings: Record<string, Value> = {};
   for (const word of rest) {
     const [, flag = '', text = ''] = /^--([^=]+)=([\s\S]*)$/.exec(word.text) ?? [];
-    const isOwn = Object.hasOwn(OWN, flag);
-    const field = isOwn ? OWN[flag] : Object.hasOwn(SETTINGS, flag) ? SETTINGS[flag] : undefined;
+    const isOwn = Object.hasOwn(TOP_LEVEL_FLAGS, flag);
+    const field = isOwn ? TOP_LEVEL_FLAGS[flag] : Object.hasOwn(SETTINGS, flag) ? SETTINGS[flag] : undefined;
     if (field === undefined)
       return problem(
         `play launch takes --FLAG=VALUE with etcd's flags, not ${JSON.stringify(word.text)}`,

@@ -20,7 +20,7 @@ export interface RestoreRequest {
   readonly markCompacted: boolean;
 }
 
-export type RestoreAnswer =
+export type RestoreResponse =
   | {
       readonly type: 'restored';
       /** In hex. */

@@ -4,7 +4,7 @@
  */
 
 import { parseMicros } from '#terminal/text/duration.ts';
-import type { SyntaxProblem } from '#terminal/text/syntax-problem.ts';
+import type { LineSyntaxError } from '#terminal/text/syntax-problem.ts';
 import { parseShell } from '#terminal/shell/parse.ts';
 import { playWords } from '#terminal/shell/play-words.ts';
 
@@ -36,7 +36,7 @@ export type ScenarioBody =
 /** `atMicros` is the virtual time from a prefix such as `@1500ms`. */
 export type ScenarioLine =
   | { readonly type: 'line'; readonly atMicros: number | undefined; readonly body: ScenarioBody }
-  | SyntaxProblem;
+  | LineSyntaxError;
 
 const NAME = /^[A-Za-z][A-Za-z0-9_-]*$/;
 
@@ -65,12 +65,12 @@ function withBody(text: string, offset: number, atMicros: number | undefined): S
   return { type: 'line', atMicros, body };
 }
 
-function parseBody(text: string): ScenarioBody | SyntaxProblem {
+function parseBody(text: string): ScenarioBody | LineSyntaxError {
   const trimmed = text.trim();
   if (trimmed === '' || trimmed.startsWith('#')) return { type: 'blank' };
   const indent = text.length - text.trimStart().length;
   const [keyword = '', ...words] = trimmed.split(/\s+/);
-  const problem = (message: string): SyntaxProblem => ({
+  const problem = (message: string): LineSyntaxError => ({
     type: 'error',
     message,
     column: indent + 1,
@@ -116,7 +116,7 @@ function readInput(line: string): ScenarioBody | undefined {
   }
 }
 
-function parseNamed(text: string): ScenarioBody | SyntaxProblem {
+function parseNamed(text: string): ScenarioBody | LineSyntaxError {
   const named = /^(\s*)&(\S*)(\s*)/.exec(text);
   const name = named?.[2];
   if (name !== undefined && !NAME.test(name))
@@ -144,7 +144,7 @@ function checked(
   line: string,
   name: string | undefined,
   offset: number,
-): ScenarioBody | SyntaxProblem {
+): ScenarioBody | LineSyntaxError {
   const parsed = parseShell(line);
   if (parsed.type === 'error') return { ...parsed, column: parsed.column + offset };
   if (parsed.type === 'incomplete') return { type: 'command', name, line, open: true };

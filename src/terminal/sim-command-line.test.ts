@@ -3,7 +3,7 @@ import { parseShell } from '#terminal/shell/parse.ts';
 import { playWords } from '#terminal/shell/play-words.ts';
 import { parsePlay } from '#terminal/play/play-command.ts';
 import type { SimCommand } from '#terminal/sim-command.ts';
-import { simCommandLine } from '#terminal/sim-command-line.ts';
+import { formatSimCommand } from '#terminal/sim-command-line.ts';
 
 const COMMANDS: readonly SimCommand[] = [
   { type: 'kill', nodes: ['etcd-1', 'leader'], powerLoss: false },
@@ -58,7 +58,7 @@ const COMMANDS: readonly SimCommand[] = [
 ];
 
 describe('command line formatting', () => {
-  it.each(COMMANDS.map((command) => [simCommandLine(command) ?? '', command] as const))(
+  it.each(COMMANDS.map((command) => [formatSimCommand(command) ?? '', command] as const))(
     '%s parses back to the same command',
     (line, command) => {
       const words = playWords(line);
@@ -80,7 +80,7 @@ describe('command line formatting', () => {
       stdin: undefined,
       columns: 80,
     };
-    const parsed = parseShell(simCommandLine(start) ?? '');
+    const parsed = parseShell(formatSimCommand(start) ?? '');
     const [command] = parsed.type === 'ok' ? parsed.script.commands.map((s) => s.command) : [];
     if (command?.type !== 'Command') throw new Error('not one command');
     expect([
@@ -90,9 +90,9 @@ describe('command line formatting', () => {
     expect(command.prefix.map((p) => (p.type === 'Assignment' ? p.text : p.type))).toEqual([
       'ETCDCTL_API=3',
     ]);
-    expect(simCommandLine({ type: 'signal', process: 'main/1', signal: 'INT' })).toBeUndefined();
+    expect(formatSimCommand({ type: 'signal', process: 'main/1', signal: 'INT' })).toBeUndefined();
     expect(
-      simCommandLine({ type: 'stdin', process: 'main/1', data: 'x', end: false }),
+      formatSimCommand({ type: 'stdin', process: 'main/1', data: 'x', end: false }),
     ).toBeUndefined();
   });
 
@@ -110,7 +110,7 @@ describe('command line formatting', () => {
         leaseCheckpoint: true,
       },
     } as const;
-    expect(simCommandLine({ type: 'launch', flags })).toBe(
+    expect(formatSimCommand({ type: 'launch', flags })).toBe(
       'etcd --name m4 --data-dir m4.etcd --initial-advertise-peer-urls http://127.0.0.1:2680 --initial-cluster m4=http://127.0.0.1:2680 ' +
         '--initial-cluster-state existing --force-new-cluster --heartbeat-interval=50 --auto-compaction-mode=periodic ' +
         '--auto-compaction-retention=1500ms --experimental-enable-lease-checkpoint=true',

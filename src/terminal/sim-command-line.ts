@@ -1,13 +1,13 @@
 /** Formats a simulator command as the user would type it. */
 
-import { launchWords } from '#terminal/launch-line.ts';
+import { launchArgv } from '#terminal/launch-line.ts';
 import { quoteWords } from '#base/text/shell-quote.ts';
-import { recordedLine } from '#terminal/recorded-command.ts';
-import { timeText as time } from '#terminal/text/time-text.ts';
+import { formatRecordedCommand } from '#terminal/recorded-command.ts';
+import { formatCommandTime as time } from '#terminal/text/time-text.ts';
 import type { LatencyRange, SimCommand } from '#terminal/sim-command.ts';
 
 /** Formats a latency range as a flag value. */
-export const rangeText = (r: LatencyRange): string =>
+export const formatLatencyRange = (r: LatencyRange): string =>
   `${r.spiky === true ? 'spiky:' : ''}${r.minMicros === r.maxMicros ? time(r.minMicros) : `${time(r.minMicros)}..${time(r.maxMicros)}`}`;
 /** Returns the shortest percentage that parses back to the same fraction. */
 function percent(share: number): string {
@@ -22,28 +22,28 @@ function percent(share: number): string {
  * Formats a script line that parses back to exactly the same command. It includes details that
  * users can omit: process, client, terminal width and input.
  */
-export function scriptLine(command: SimCommand): string {
+export function formatScriptLine(command: SimCommand): string {
   switch (command.type) {
     case 'start':
     case 'stdin':
     case 'signal':
     case 'file':
     case 'launch':
-      return recordedLine(command);
+      return formatRecordedCommand(command);
     default:
-      return simCommandLine(command) ?? '';
+      return formatSimCommand(command) ?? '';
   }
 }
 
 /**
  * Formats a command as typed. Returns undefined for stdin and signals, which have no command line.
  */
-export function simCommandLine(command: SimCommand): string | undefined {
+export function formatSimCommand(command: SimCommand): string | undefined {
   switch (command.type) {
     case 'kill':
       return `play kill ${command.nodes.join(' ')}${command.at === undefined ? '' : ` --at ${command.at}`}${command.powerLoss ? ' --power-loss' : ''}${command.term === true ? ' --term' : ''}`;
     case 'launch':
-      return quoteWords(launchWords(command.flags));
+      return quoteWords(launchArgv(command.flags));
     case 'start-member':
       return startLine(command);
     case 'crash':
@@ -159,7 +159,7 @@ function linkLine({
 }: Extract<SimCommand, { readonly type: 'link' }>): string {
   const flags: string[] = [];
   if (settings.cut !== undefined) flags.push(flagOf('cut', settings.cut));
-  if (settings.latency !== undefined) flags.push(`--latency ${rangeText(settings.latency)}`);
+  if (settings.latency !== undefined) flags.push(`--latency ${formatLatencyRange(settings.latency)}`);
   if (settings.loss !== undefined) flags.push(`--loss ${percent(settings.loss)}`);
   if (settings.duplicate !== undefined) flags.push(`--duplicate ${percent(settings.duplicate)}`);
   if (settings.reorder !== undefined) flags.push(`--reorder ${percent(settings.reorder)}`);
@@ -170,9 +170,9 @@ function linkLine({
 
 function diskLine({ nodes, settings }: Extract<SimCommand, { readonly type: 'disk' }>): string {
   const flags: string[] = [];
-  if (settings.walLatency !== undefined) flags.push(`--latency ${rangeText(settings.walLatency)}`);
+  if (settings.walLatency !== undefined) flags.push(`--latency ${formatLatencyRange(settings.walLatency)}`);
   if (settings.backendLatency !== undefined)
-    flags.push(`--backend-latency ${rangeText(settings.backendLatency)}`);
+    flags.push(`--backend-latency ${formatLatencyRange(settings.backendLatency)}`);
   if (settings.full !== undefined) flags.push(flagOf('full', settings.full));
   if (settings.failFsync !== undefined) flags.push(flagOf('fail-fsync', settings.failFsync));
   if (settings.tear !== undefined)

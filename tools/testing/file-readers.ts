@@ -4,15 +4,15 @@ import { deflateRawSync, gunzipSync, gzipSync } from 'node:zlib';
 import { recordings } from '#node/cli/incident/recorded.ts';
 import { detectFileType } from '#base/files/kind.ts';
 import { checkHistoryFile } from '#analysis/jepsen/judge.ts';
-import { shownHistory } from '#analysis/jepsen/shown-history.ts';
-import { readGivenRun } from '#runtime/share/link.ts';
+import { toDisplayHistory } from '#analysis/jepsen/shown-history.ts';
+import { parseSharedRun } from '#runtime/share/link.ts';
 import { readRealSnapshot } from '#runtime/share/real-snapshot.ts';
-import { answerLogs } from '#analysis/incident/answer.ts';
+import { analyzeImportedLogs } from '#analysis/incident/answer.ts';
 import { EMPTY_BYTES } from '#base/bytes.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
 import { EXAMPLES } from '#analysis/reachability/examples.ts';
 import { checkReachability } from '#analysis/reachability/check.ts';
-import { readDrawing } from '#analysis/reachability/read-sketch.ts';
+import { parseSketch } from '#analysis/reachability/read-sketch.ts';
 import { encodeRunSpec } from '#sim/run/spec.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
@@ -68,14 +68,14 @@ a.log:7:2024-05-06T07:08:13.000Z\tinfo\traft/raft.go:77\t8e9e05c52164694d became
 );
 
 function acceptsLog(bytes: Buffer): boolean {
-  const steps = answerLogs([{ name: 'member.log', bytes }], 2024);
+  const steps = analyzeImportedLogs([{ name: 'member.log', bytes }], 2024);
   let step = steps.next();
   while (step.done !== true) step = steps.next();
   return step.value.type === 'told';
 }
 
 function acceptsSketch(file: Buffer): boolean {
-  const read = readDrawing(file.toString());
+  const read = parseSketch(file.toString());
   if (read.type === 'ok') checkReachability(read.drawing, 100);
   return read.type === 'ok';
 }
@@ -85,14 +85,14 @@ function acceptsSketch(file: Buffer): boolean {
  * shield.
  */
 function linkPayload(): Buffer {
-  const read = readGivenRun(RUN.toString());
+  const read = parseSharedRun(RUN.toString());
   if (read.type === 'error') throw new Error(read.message);
   return Buffer.from(encodeRunSpec(read.run.spec));
 }
 
 const linkTo = (payload: Buffer): string =>
   `https://example.com/#run=${deflateRawSync(payload).toString('base64url')}`;
-const acceptsRun = (text: Buffer | string): boolean => readGivenRun(text.toString()).type === 'ok';
+const acceptsRun = (text: Buffer | string): boolean => parseSharedRun(text.toString()).type === 'ok';
 
 const LINK = Buffer.from(`${linkTo(linkPayload())}&head=5.${'0'.repeat(64)}&view.stage=ring`);
 
@@ -138,7 +138,7 @@ export const FILE_READERS: readonly FileReader[] = [
   {
     name: 'histories',
     samples: HISTORIES,
-    accepts: (file) => shownHistory(checkHistoryFile(file.toString())).type !== 'error',
+    accepts: (file) => toDisplayHistory(checkHistoryFile(file.toString())).type !== 'error',
   },
   { name: 'state sketches', samples: texts(...Object.values(EXAMPLES)), accepts: acceptsSketch },
   {

@@ -4,7 +4,7 @@
  * runs in any browser that can open a URL.
  */
 import { User } from './visitor.ts';
-import type { Told } from '../journey-server.ts';
+import type { JourneyReport } from '../journey-server.ts';
 
 /**
  * sessionStorage key set on leaving the first page, so that the state survives if the browser
@@ -20,42 +20,42 @@ const SIZES = [
 ] as const;
 
 const parameters = new URLSearchParams(location.search);
-const visitor = new User();
+const user = new User();
 
-async function tell(told: Told): Promise<void> {
+async function postReport(told: JourneyReport): Promise<void> {
   await fetch(`./told${location.search}`, { method: 'POST', body: JSON.stringify(told) });
 }
 
-const step = (name: string, millis?: number): Promise<void> => tell({ type: 'step', name, millis });
+const step = (name: string, millis?: number): Promise<void> => postReport({ type: 'step', name, millis });
 
 async function faults(): Promise<void> {
   // Follow the hints, which appear only after any notice and the course invitation are dismissed.
-  if (visitor.notices !== '') await visitor.press('Dismiss');
-  await visitor.press('Not now');
-  await visitor.press('Put a key');
-  await visitor.reads('[aria-label="Answers"]', /OK/);
+  if (user.notices !== '') await user.press('Dismiss');
+  await user.press('Not now');
+  await user.press('Put a key');
+  await user.reads('[aria-label="Answers"]', /OK/);
   await step('put');
-  await visitor.press('Show the logs');
-  const first = await visitor.leader();
-  await visitor.press(`Kill ${first.name}`);
-  const second = await visitor.leader(first.term);
+  await user.press('Show the logs');
+  const first = await user.leader();
+  await user.press(`Kill ${first.name}`);
+  const second = await user.leader(first.term);
   await step('another leader after a kill');
-  await visitor.press(`Restart ${first.name}`);
-  await visitor.member(first.name, /follower, term \d+, up/);
-  await visitor.press('Cut the network');
-  await visitor.choose(second.name);
-  await visitor.press('Cut here');
-  await visitor.leader(second.term);
+  await user.press(`Restart ${first.name}`);
+  await user.member(first.name, /follower, term \d+, up/);
+  await user.press('Cut the network');
+  await user.choose(second.name);
+  await user.press('Cut here');
+  await user.leader(second.term);
   await step('another leader after a cut');
-  await visitor.press('Heal');
-  await visitor.member(second.name, /follower, term \d+, up/);
+  await user.press('Heal');
+  await user.member(second.name, /follower, term \d+, up/);
   await step('healed');
 }
 
 async function terminal(): Promise<void> {
-  await visitor.press('Terminal');
-  await visitor.type('etcdctl get foo');
-  await visitor.reads('[aria-label="Terminal output"]', /^bar$/m);
+  await user.press('Terminal');
+  await user.type('etcdctl get foo');
+  await user.reads('[aria-label="Terminal output"]', /^bar$/m);
   await step('terminal');
 }
 
@@ -64,19 +64,19 @@ async function terminal(): Promise<void> {
  * differently.
  */
 async function layouts(): Promise<void> {
-  await visitor.press('Terminal');
-  await visitor.reads('.notice', BACK);
-  await visitor.reads('.request-form', /Send/);
-  await visitor.reads('.log-card', /Log/);
-  for (const [width, height] of SIZES) await visitor.fits(width, height);
+  await user.press('Terminal');
+  await user.reads('.notice', BACK);
+  await user.reads('.request-form', /Send/);
+  await user.reads('.log-card', /Log/);
+  for (const [width, height] of SIZES) await user.fits(width, height);
   await step('layouts');
 }
 
 async function link(run: string): Promise<void> {
-  await visitor.press('Share');
-  const { value } = await visitor.field('A link');
-  await visitor.open(value);
-  await visitor.reads('.run-summary', new RegExp(`^${run}$`));
+  await user.press('Share');
+  const { value } = await user.field('A link');
+  await user.open(value);
+  await user.reads('.run-summary', new RegExp(`^${run}$`));
   await step('link');
 }
 
@@ -88,22 +88,22 @@ const BACK = /You are back where you were/;
 const UNANSWERED = /cluster lives in memory/;
 
 const isBack = async (): Promise<boolean> =>
-  BACK.test(await visitor.reads('.notice', new RegExp(`${BACK.source}|${UNANSWERED.source}`)));
+  BACK.test(await user.reads('.notice', new RegExp(`${BACK.source}|${UNANSWERED.source}`)));
 
-async function comesBack(): Promise<void> {
+async function expectRestored(): Promise<void> {
   if (await isBack()) return;
   await step('the database did not answer');
-  await visitor.reload();
+  await user.reload();
   if (!(await isBack())) throw new Error('the database stays locked');
 }
 
 /** Checks that a reload restores the same run. */
 async function stored(run: string): Promise<void> {
-  await visitor.open();
-  await comesBack();
-  await visitor.reload();
-  await comesBack();
-  await visitor.reads('.run-summary', new RegExp(`^${run}$`));
+  await user.open();
+  await expectRestored();
+  await user.reload();
+  await expectRestored();
+  await user.reads('.run-summary', new RegExp(`^${run}$`));
   await step('reload');
 }
 
@@ -111,17 +111,17 @@ async function stored(run: string): Promise<void> {
  * Checks that the site has a leader, time advances, and it does not mistake another tab for the
  * cluster's owner.
  */
-async function lives(): Promise<void> {
-  await visitor.arrive();
-  const { seconds } = visitor;
-  await visitor.until('time to pass', () => visitor.seconds > seconds);
-  if (/Another tab/.test(visitor.notices)) throw new Error(visitor.notices);
+async function expectRunning(): Promise<void> {
+  await user.arrive();
+  const { seconds } = user;
+  await user.until('time to pass', () => user.seconds > seconds);
+  if (/Another tab/.test(user.notices)) throw new Error(user.notices);
 }
 
 async function go(): Promise<void> {
   await step('begun');
-  await step('first leader', await visitor.open());
-  const run = await visitor.reads('.run-summary', /.+/);
+  await step('first leader', await user.open());
+  const run = await user.reads('.run-summary', /.+/);
   await faults();
   await terminal();
   await link(run);
@@ -133,29 +133,29 @@ async function go(): Promise<void> {
 
 /** Reopens the site in the same tab, then navigates back. */
 async function elsewhere(): Promise<void> {
-  await visitor.open();
-  await lives();
+  await user.open();
+  await expectRunning();
   await step('opened again in the same tab');
   history.back();
 }
 
-async function comeBack(kept: boolean): Promise<void> {
-  if (!kept) await visitor.open();
-  await lives();
+async function restoreEarlierRun(kept: boolean): Promise<void> {
+  if (!kept) await user.open();
+  await expectRunning();
   await step(
     kept ? 'back on a page that the browser had kept' : 'back on a page that the browser made anew',
   );
-  await tell({ type: 'done' });
+  await postReport({ type: 'done' });
 }
 
 function attempt(part: () => Promise<void>): void {
   part().catch((error: unknown) =>
-    tell({ type: 'failed', message: error instanceof Error ? error.message : String(error) }),
+    postReport({ type: 'failed', message: error instanceof Error ? error.message : String(error) }),
   );
 }
 
 addEventListener('pageshow', ({ persisted }) => {
   if (parameters.has('elsewhere')) attempt(elsewhere);
   else if (sessionStorage.getItem(LEFT) === null) attempt(go);
-  else attempt(() => comeBack(persisted));
+  else attempt(() => restoreEarlierRun(persisted));
 });

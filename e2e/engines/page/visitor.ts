@@ -3,9 +3,9 @@
  * visible results.
  */
 
-import { faultsOf } from '../../support/page-faults.ts';
+import { collectLayoutDefects } from '../../support/page-faults.ts';
 
-const LOOK_MILLIS = 50;
+const POLL_MILLIS = 50;
 /** Only catches hangs. A busy machine can be many times slower than an idle one. */
 const LIMIT_MILLIS = 60_000;
 
@@ -33,7 +33,7 @@ export class User {
       if (found !== undefined && found !== false) return found;
       if (performance.now() - began > LIMIT_MILLIS)
         throw new Error(`waited for ${what}; the site says: ${this.#document.body.innerText}`);
-      await new Promise((resolve) => setTimeout(resolve, LOOK_MILLIS));
+      await new Promise((resolve) => setTimeout(resolve, POLL_MILLIS));
     }
   }
 
@@ -113,7 +113,7 @@ export class User {
     let faults: readonly string[] = [];
     await this.until(
       'a whole layout',
-      () => (faults = faultsOf({ fits: true }, view)).length === 0,
+      () => (faults = collectLayoutDefects({ fits: true }, view)).length === 0,
     ).catch(() => {
       throw new Error(`at ${width} × ${height}: ${faults.join('; ')}`);
     });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { BREAK_RECIPES, breakPlan, findBreak } from '#analysis/chaos/break-recipes.ts';
-import { playChecked } from '#analysis/chaos/checked-scenario.ts';
+import { runCheckedScenario } from '#analysis/chaos/checked-scenario.ts';
 import { runChaos } from '#analysis/chaos/run.ts';
 import { shrink } from '#analysis/chaos/shrink.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
@@ -52,7 +52,7 @@ describe('shrinking', () => {
     expect(short?.commands).toBeLessThan(spec.commands.length);
     expect(short?.text).toMatch(/^play new .*\n(?:@.*\n)*play run \d+(?:ms|us)\n$/);
     const play = (broken: readonly BrokenRule[]) =>
-      playChecked(
+      runCheckedScenario(
         { text: short?.text ?? '', broken, disruption: false, atEnd: 'nothing' },
         createEtcdHost(),
       ).violations;

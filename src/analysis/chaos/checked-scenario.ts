@@ -1,8 +1,8 @@
 /** Runs a scenario with all the checks that chaos runs use. */
 
-import { checkStores, type Acknowledged } from '#analysis/chaos/durability.ts';
+import { checkStores, type AcknowledgedPut } from '#analysis/chaos/durability.ts';
 import type { History } from '#analysis/checker/history/operations.ts';
-import { isLevel } from '#analysis/chaos/recovery.ts';
+import { hasConverged } from '#analysis/chaos/recovery.ts';
 import { RunChecks } from '#analysis/chaos/run-checks.ts';
 import type { Property, Violation } from '#analysis/checker/report/violation.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
@@ -46,7 +46,7 @@ export interface CheckedScenario {
   readonly person?: (sim: Simulator, host: SyncNodeHost) => void;
 }
 
-export interface CheckedEnd {
+export interface CheckedScenarioResult {
   readonly violations: readonly Violation[];
   /** The scenario line that failed, if any. */
   readonly failure: ScenarioFailure | undefined;
@@ -54,7 +54,7 @@ export interface CheckedEnd {
 }
 
 /** Runs the scenario to completion. */
-export function playChecked(scenario: CheckedScenario, host: SyncNodeHost): CheckedEnd {
+export function runCheckedScenario(scenario: CheckedScenario, host: SyncNodeHost): CheckedScenarioResult {
   let checks: RunChecks | undefined;
   /**
    * The last step, not yet checked. Its results are applied only after the observer is notified.
@@ -115,7 +115,7 @@ export function finalViolations(
   checks: RunChecks,
   atEnd: 'mended' | 'if-level',
 ): readonly Violation[] {
-  if (isLevel(sim, checks.commitMax))
+  if (hasConverged(sim, checks.commitMax))
     return checkStores(sim, host, acknowledgedPuts(checks.history()));
   if (atEnd === 'if-level') return [];
   const members = sim.core.slots.map(({ name }) => name);
@@ -131,8 +131,8 @@ export function finalViolations(
 }
 
 /** Returns the acknowledged puts of keys that were written only once in the run. */
-export function acknowledgedPuts({ operations }: History): readonly Acknowledged[] {
-  const puts = new Map<string, Acknowledged | undefined>();
+export function acknowledgedPuts({ operations }: History): readonly AcknowledgedPut[] {
+  const puts = new Map<string, AcknowledgedPut | undefined>();
   const deleted: KeyRange[] = [];
   for (const { request, outcome } of operations) {
     if (request.type !== 'txn') continue;

@@ -15,7 +15,7 @@ import { decodeTraceEvent, forEachRecord, TRACE_SCHEMA } from '#etcd/trace/event
 type Command = TimedCommand['command'];
 
 /** Required coverage items, by group. */
-export const COVERAGE_LISTED: Readonly<Record<string, readonly string[]>> = {
+export const REQUIRED_COVERAGE: Readonly<Record<string, readonly string[]>> = {
   message: [
     'MsgProp',
     'MsgApp',
@@ -97,7 +97,7 @@ const RAFT_BY_ID = new Map<number, string>(
   Object.entries(RAFT_EVENTS).map(([type, { id }]) => [id, type]),
 );
 const HAPPENINGS = new Map<number, string>(
-  (COVERAGE_LISTED['happening'] ?? []).flatMap((type) => {
+  (REQUIRED_COVERAGE['happening'] ?? []).flatMap((type) => {
     const entry = Object.entries(TRACE_SCHEMA).find(([name]) => name === type);
     return entry === undefined ? [] : [[entry[1].kind, type] as const];
   }),
@@ -132,7 +132,7 @@ export class Coverage implements TraceSink {
 
   /** Returns the required items that never occurred. */
   missing(): readonly string[] {
-    return Object.entries(COVERAGE_LISTED).flatMap(([group, names]) =>
+    return Object.entries(REQUIRED_COVERAGE).flatMap(([group, names]) =>
       names.filter((name) => this.count(group, name) === 0).map((name) => `${group}: ${name}`),
     );
   }

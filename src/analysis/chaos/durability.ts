@@ -7,12 +7,12 @@ import type { Violation } from '#analysis/checker/report/violation.ts';
 import { equalBytes, fromUtf8, utf8 } from '#base/bytes.ts';
 import { encodePlain, type Serializable } from '#base/serializable.ts';
 import { presentMembers } from '#analysis/chaos/recovery.ts';
-import type { HashAnswer } from '#etcd/server/contract/inspection.ts';
+import type { HashInspection } from '#etcd/server/contract/inspection.ts';
 import type { SyncNodeHost } from '#sim/state/member-host.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
 /** An acknowledged put. Each key is written once. */
-export interface Acknowledged {
+export interface AcknowledgedPut {
   readonly key: string;
   readonly revision: number;
 }
@@ -26,7 +26,7 @@ const KEYS_MAX = 1_000_000;
 export function checkStores(
   sim: Simulator,
   host: SyncNodeHost,
-  acknowledged: readonly Acknowledged[],
+  acknowledged: readonly AcknowledgedPut[],
 ): readonly Violation[] {
   const violations: Violation[] = [];
   let first:
@@ -76,20 +76,20 @@ export function checkStores(
   return violations;
 }
 
-/** Formats a member's `HashAnswer`. */
+/** Formats a member's `HashInspection`. */
 function hashOf(answer: Serializable): string {
   // A `hash` inspection returns this type.
-  const { hash, revision, compactRevision } = answer as unknown as HashAnswer;
+  const { hash, revision, compactRevision } = answer as unknown as HashInspection;
   return `${hash} at revision ${revision}, compacted at ${compactRevision}`;
 }
 
-interface KeyAnswer {
+interface InspectedKey {
   readonly key: Uint8Array;
   readonly modRevision: number | bigint;
 }
 
 function revisionsOf(store: Serializable): ReadonlyMap<string, number> {
   // A `keys` inspection returns this shape.
-  const keys = (store as { readonly keys?: readonly KeyAnswer[] } | undefined)?.keys ?? [];
+  const keys = (store as { readonly keys?: readonly InspectedKey[] } | undefined)?.keys ?? [];
   return new Map(keys.map((k) => [fromUtf8(k.key), Number(k.modRevision)]));
 }

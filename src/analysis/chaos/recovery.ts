@@ -15,7 +15,7 @@ export const SETTLE_MICROS = 500_000;
 /**
  * Returns commands that heal the network and disks, stop the clients and restart stopped members.
  */
-export const mendingCommands = (
+export const healingCommands = (
   sim: Simulator,
   walLatency: RunOptions['walLatency'],
 ): readonly TimedCommand['command'][] => [
@@ -46,7 +46,7 @@ export function presentMembers({ core }: Simulator): readonly SimMember[] {
  * Returns whether there is a leader and all members have the same applied index, covering
  * everything ever committed.
  */
-export function isLevel(sim: Simulator, commitMax: number): boolean {
+export function hasConverged(sim: Simulator, commitMax: number): boolean {
   if (leaderSimMember(sim.core) === undefined) return false;
   const slots = presentMembers(sim);
   const applied = new Set(

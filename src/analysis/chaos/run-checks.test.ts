@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 
-import { playChecked } from '#analysis/chaos/checked-scenario.ts';
+import { runCheckedScenario } from '#analysis/chaos/checked-scenario.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 
 it('a forced assertion failure is not reported as a violation', () => {
@@ -12,7 +12,7 @@ it('a forced assertion failure is not reported as a violation', () => {
     'play restart all',
     'play run 3s',
   ];
-  const { violations, failure } = playChecked(
+  const { violations, failure } = runCheckedScenario(
     { text: `${lines.join('\n')}\n`, broken: [], disruption: false, atEnd: 'nothing' },
     createEtcdHost(),
   );

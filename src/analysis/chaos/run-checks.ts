@@ -5,7 +5,7 @@
  */
 
 import { FORCED_FAILURE } from '#etcd/server/member/halt.ts';
-import type { ChangesAnswer } from '#etcd/server/contract/inspection.ts';
+import type { ChangesInspection } from '#etcd/server/contract/inspection.ts';
 import { describeEntry } from '#etcd/server/member/entry-label.ts';
 import { equalBytes } from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
@@ -18,7 +18,7 @@ import type { ChangeLog } from '#analysis/checker/history/change-log.ts';
 import { LiveChecks } from '#analysis/checker/live/all.ts';
 import { SafetyChecker, type LogCellProbe } from '#analysis/checker/raft/safety.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
-import { isBegun, type SimMember } from '#sim/state/sim-member.ts';
+import { isDataDirInitialized, type SimMember } from '#sim/state/sim-member.ts';
 import type { SyncNodeHost } from '#sim/state/member-host.ts';
 import type { StepBatch, Simulator } from '#sim/simulator/simulator.ts';
 import type { SimListener } from '#sim/state/sim-state.ts';
@@ -125,7 +125,7 @@ export class RunChecks {
       if (begun.includes(actor)) continue;
       const slot = sim.core.slots[actor - 1];
       if (slot === undefined) continue;
-      if (slot.life === 'crashed' && this.#judged.get(actor) !== slot.incarnation && isDefect(slot))
+      if (slot.life === 'crashed' && this.#judged.get(actor) !== slot.incarnation && isUnexpectedCrash(slot))
         this.#crashes.push({
           property: 'crash',
           members: [slot.name],
@@ -181,12 +181,12 @@ export interface CheckedFaults {
  * an injected disk failure or corruption, and a join that is rejected because the cluster changed
  * meanwhile (the member has no data yet).
  */
-function isDefect(slot: SimMember): boolean {
+function isUnexpectedCrash(slot: SimMember): boolean {
   const { disk, ended } = slot;
   if (ended === 'assertion' && slot.crash?.startsWith(FORCED_FAILURE) === true) return false;
   if (ended === 'disk' && (disk.full || disk.failFsync)) return false;
   if (ended === 'start' && disk.isCorrupt) return false;
-  return isBegun(slot);
+  return isDataDirInitialized(slot);
 }
 
 // An `entries` inspection returns this type.
@@ -194,8 +194,8 @@ const entriesOf = (answer: Serializable): readonly Entry[] =>
   (answer as unknown as readonly Entry[] | undefined) ?? [];
 
 // A `changes` inspection returns this type.
-const changesOf = (answer: Serializable): ChangesAnswer =>
-  (answer as unknown as ChangesAnswer | undefined) ?? { changes: [] };
+const changesOf = (answer: Serializable): ChangesInspection =>
+  (answer as unknown as ChangesInspection | undefined) ?? { changes: [] };
 
 /** FNV-1a. */
 function digestOf(text: string): number {

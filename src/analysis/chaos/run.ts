@@ -6,17 +6,17 @@
 
 import { endpointOf } from '#base/text/member-urls.ts';
 import {
-  isLevel,
-  mendingCommands,
+  hasConverged,
+  healingCommands,
   RECOVERY_MICROS,
   SETTLE_MICROS,
 } from '#analysis/chaos/recovery.ts';
 import { RunChecks } from '#analysis/chaos/run-checks.ts';
-import { drawFault, quietMicros, type FaultMix } from '#analysis/chaos/fault-plans/mix.ts';
-import { giveUpDamaged } from '#analysis/chaos/fault-plans/machines.ts';
+import { pickFault, quietMicros, type FaultMix } from '#analysis/chaos/fault-plans/mix.ts';
+import { removeCorruptedMember } from '#analysis/chaos/fault-plans/machines.ts';
 import { startAdded } from '#analysis/chaos/fault-plans/membership.ts';
 import type { GuidedPlan } from '#analysis/chaos/fault-plans/guided-faults.ts';
-import { checkStores, type Acknowledged } from '#analysis/chaos/durability.ts';
+import { checkStores, type AcknowledgedPut } from '#analysis/chaos/durability.ts';
 import { trafficCommands, type TrafficPlan } from '#analysis/chaos/traffic-plan.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
 import { simTime, type NodeId, type SimTime } from '#base/brand.ts';
@@ -93,7 +93,7 @@ class ChaosRun {
   readonly #sim: Simulator;
   readonly #checks: RunChecks;
   readonly #more: Violation[] = [];
-  readonly #acknowledged: Acknowledged[] = [];
+  readonly #acknowledged: AcknowledgedPut[] = [];
   readonly #logs = new Map<number, LogEnd>();
   /** IDs of members that joined after the start. */
   readonly #joined = new Set<NodeId>();
@@ -110,7 +110,7 @@ class ChaosRun {
     const names = memberConfigs(plan.seed, plan.options).map(({ name }) => name);
     this.#checks = new RunChecks(names, host, plan.options.profile, plan.mix);
     const listener = extended(this.#checks.listener, {
-      output: (_process: string, _stderr: boolean, data: Uint8Array) => this.#hear(fromUtf8(data)),
+      output: (_process: string, _stderr: boolean, data: Uint8Array) => this.#parseOutput(fromUtf8(data)),
     });
     const sink = plan.sink === undefined ? {} : { sink: plan.sink };
     this.#sim = Simulator.begin({
@@ -127,7 +127,7 @@ class ChaosRun {
     this.#startWriters();
     const end = this.#sim.now + this.#plan.micros;
     const { plan } = this.#plan.mix;
-    if (plan === undefined) this.#rollDice(end);
+    if (plan === undefined) this.#injectRandomFaults(end);
     else this.#follow(plan(this.#sim, this.#random), end);
     if (this.#isClean()) this.#recover();
     if (this.#isClean()) this.#more.push(...checkStores(this.#sim, this.#host, this.#acknowledged));
@@ -148,12 +148,12 @@ class ChaosRun {
     };
   }
 
-  #rollDice(end: number): void {
+  #injectRandomFaults(end: number): void {
     const { mix } = this.#plan;
     while (this.#sim.now < end && this.#isClean()) {
       this.#playTo(Math.min(end, this.#sim.now + quietMicros(mix, this.#random)));
       if (!this.#isClean()) return;
-      for (const command of drawFault(mix, this.#sim, this.#random)) this.#submit(command);
+      for (const command of pickFault(mix, this.#sim, this.#random)) this.#submit(command);
     }
   }
 
@@ -178,7 +178,7 @@ class ChaosRun {
     return this.#checks.isClean && this.#more.length === 0;
   }
 
-  #hear(text: string): void {
+  #parseOutput(text: string): void {
     if (text.startsWith('Leadership transferred')) this.#transfers++;
     if (/^Member +[0-9a-f]+ (?:added|removed|promoted)/.test(text)) this.#changes++;
     const ack = /^ack (\S+) (\d+)$/.exec(text.trim());
@@ -264,7 +264,7 @@ class ChaosRun {
   /** Heals all faults, stops the writers, and waits for the members to converge. */
   #recover(): void {
     this.#mendedAt = this.#sim.now;
-    for (const command of mendingCommands(this.#sim, this.#plan.options.walLatency))
+    for (const command of healingCommands(this.#sim, this.#plan.options.walLatency))
       this.#submit(command);
     const limit = this.#sim.now + RECOVERY_MICROS;
     let giveUpAt = this.#sim.now + GIVE_UP_MICROS;
@@ -273,13 +273,13 @@ class ChaosRun {
       // Start any members that were added earlier, or there may be no quorum.
       for (const command of startAdded(this.#sim)) this.#submit(command);
       if (this.#sim.now >= giveUpAt) {
-        for (const command of giveUpDamaged(this.#sim)) this.#submit(command);
+        for (const command of removeCorruptedMember(this.#sim)) this.#submit(command);
         giveUpAt = this.#sim.now + GIVE_UP_MICROS;
       }
-      if (!isLevel(this.#sim, this.#checks.commitMax)) continue;
+      if (!hasConverged(this.#sim, this.#checks.commitMax)) continue;
       // As in etcd, HashKV may include revisions that physical compaction has not yet removed.
       this.#playTo(this.#sim.now + SETTLE_MICROS);
-      if (isLevel(this.#sim, this.#checks.commitMax)) return;
+      if (hasConverged(this.#sim, this.#checks.commitMax)) return;
     }
     if (this.#isClean())
       this.#more.push({

@@ -3,9 +3,9 @@
  * edited.
  */
 
-import { simCommandLine } from '#terminal/sim-command-line.ts';
-import { timeText } from '#terminal/text/time-text.ts';
-import { newLine } from '#sim/run/new-line.ts';
+import { formatSimCommand } from '#terminal/sim-command-line.ts';
+import { formatCommandTime } from '#terminal/text/time-text.ts';
+import { formatPlayNew } from '#sim/run/new-line.ts';
 import type { RunOptions } from '#sim/run/options.ts';
 import type { RunSpec, TimedCommand } from '#sim/run/spec.ts';
 
@@ -14,7 +14,7 @@ import type { RunSpec, TimedCommand } from '#sim/run/spec.ts';
  * scenario.
  */
 export const firstLine = (seed: number, options: RunOptions): string =>
-  newLine(seed, { ...options, broken: [] });
+  formatPlayNew(seed, { ...options, broken: [] });
 
 /** Returns a command's scenario line, or undefined if it has none (such as files and stdin). */
 function commandLine(command: TimedCommand['command']): string | undefined {
@@ -30,7 +30,7 @@ function commandLine(command: TimedCommand['command']): string | undefined {
     case 'launch':
       return undefined;
     default:
-      return simCommandLine(command);
+      return formatSimCommand(command);
   }
 }
 
@@ -57,8 +57,8 @@ export function scenarioText(first: string, lines: readonly TimedLine[], endAt: 
   const run = Math.max(1, endAt - last);
   return [
     first,
-    ...lines.map(({ at, text }) => `@${timeText(at)} ${text}`),
-    `play run ${timeText(run)}`,
+    ...lines.map(({ at, text }) => `@${formatCommandTime(at)} ${text}`),
+    `play run ${formatCommandTime(run)}`,
     '',
   ].join('\n');
 }

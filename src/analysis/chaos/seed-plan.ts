@@ -5,7 +5,7 @@ import type { ChaosPlan } from '#analysis/chaos/run.ts';
 import {
   EVERY_FAULT,
   POINTS_MIX,
-  SELDOM_FAULTS,
+  RARE_FAULTS,
   type FaultMix,
 } from '#analysis/chaos/fault-plans/mix.ts';
 import { trafficOf, variedTraffic } from '#analysis/chaos/traffic-plan.ts';
@@ -23,7 +23,7 @@ const POINTS_TRAFFIC = { compactMs: 500, requireLeader: true } as const;
  * eight, and all faults at random otherwise.
  */
 export const mixOfSeed = (seed: number): FaultMix =>
-  seed % 4 === 0 ? SELDOM_FAULTS : seed % 8 === 6 ? POINTS_MIX : EVERY_FAULT;
+  seed % 4 === 0 ? RARE_FAULTS : seed % 8 === 6 ? POINTS_MIX : EVERY_FAULT;
 
 /** @param micros duration of fault injection, in virtual time */
 export function seedPlan(
@@ -35,7 +35,7 @@ export function seedPlan(
   profile?: RunOptions['profile'],
 ): ChaosPlan {
   const isPoints = mix.name === POINTS_MIX.name;
-  const isSeldom = mix.name === SELDOM_FAULTS.name || isPoints;
+  const isSeldom = mix.name === RARE_FAULTS.name || isPoints;
   const isVaried = mix.name === EVERY_FAULT.name || isSeldom;
   const drawn = (isVaried ? variedOptions : chaosOptions)(seed, nodes, broken, profile);
   const options = isSeldom ? { ...drawn, snapshotCount: 50, snapshotCatchUpEntries: 10 } : drawn;

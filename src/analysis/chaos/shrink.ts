@@ -6,7 +6,7 @@
 
 import {
   FINAL_PROPERTIES,
-  playChecked,
+  runCheckedScenario,
   type CheckedScenario,
 } from '#analysis/chaos/checked-scenario.ts';
 import {
@@ -21,10 +21,10 @@ import type { RunSpec } from '#sim/run/spec.ts';
 import type { SyncNodeHost } from '#sim/state/member-host.ts';
 
 /** Maximum number of runs spent removing commands. */
-const PLAYS_MAX = 250;
+const RUNS_MAX = 250;
 
 /** A run that violated a property. */
-export interface Finding {
+export interface FailingRun {
   readonly spec: RunSpec;
   readonly property: Property;
   /** Virtual time at the end of the run, in µs. */
@@ -53,20 +53,20 @@ export interface ShrunkScenario {
  * @returns undefined if the run cannot be written as a scenario, or if that scenario does not
  * violate the property
  */
-export function shrink(finding: Finding, newHost: () => SyncNodeHost): ShrunkScenario | undefined {
+export function shrink(finding: FailingRun, newHost: () => SyncNodeHost): ShrunkScenario | undefined {
   const lines = scenarioLines(finding.spec);
-  return lines === undefined ? undefined : new Shrinking(finding, newHost).run(lines);
+  return lines === undefined ? undefined : new Shrinker(finding, newHost).run(lines);
 }
 
-class Shrinking {
-  readonly #finding: Finding;
+class Shrinker {
+  readonly #finding: FailingRun;
   readonly #newHost: () => SyncNodeHost;
   #options: RunOptions;
   #plays = 0;
   /** Lines that are never removed. */
   #tail: readonly TimedLine[] = [];
 
-  constructor(finding: Finding, newHost: () => SyncNodeHost) {
+  constructor(finding: FailingRun, newHost: () => SyncNodeHost) {
     this.#finding = finding;
     this.#newHost = newHost;
     this.#options = finding.spec.options;
@@ -108,14 +108,14 @@ class Shrinking {
     for (let size = Math.max(1, Math.ceil(lines.length / 2)); ;) {
       let isShorter = false;
       // Start from the end, since later faults are more often irrelevant.
-      for (let end = lines.length; end > 0 && this.#plays < PLAYS_MAX; end -= size) {
+      for (let end = lines.length; end > 0 && this.#plays < RUNS_MAX; end -= size) {
         const candidate = [...lines.slice(0, Math.max(0, end - size)), ...lines.slice(end)];
         if (candidate.length === lines.length || this.#play(candidate, endAt) === undefined)
           continue;
         lines = candidate;
         isShorter = true;
       }
-      if (this.#plays >= PLAYS_MAX || (size === 1 && !isShorter)) return lines;
+      if (this.#plays >= RUNS_MAX || (size === 1 && !isShorter)) return lines;
       size = Math.max(1, Math.floor(size / 2));
     }
   }
@@ -156,7 +156,7 @@ class Shrinking {
       clockRateMax,
       atEnd: FINAL_PROPERTIES.has(property) ? 'mended' : 'nothing',
     };
-    const { violations, failure } = playChecked(scenario, this.#newHost());
+    const { violations, failure } = runCheckedScenario(scenario, this.#newHost());
     return failure === undefined
       ? violations.find((violation) => violation.property === property)
       : undefined;

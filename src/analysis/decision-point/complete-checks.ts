@@ -6,7 +6,7 @@
 import { finalViolations } from '#analysis/chaos/checked-scenario.ts';
 import { RunChecks } from '#analysis/chaos/run-checks.ts';
 import type { CompleteChecks, EtcdHost, TargetOutcome } from '#analysis/decision-point/outcome.ts';
-import { beginCourse, type PlayedRun } from '#analysis/decision-point/replay.ts';
+import { startReplay, type ReplayableRun } from '#analysis/decision-point/replay.ts';
 import { assertDefined } from '#base/assert.ts';
 import { simTime } from '#base/brand.ts';
 import { advanceTo } from '#sim/hosts/player.ts';
@@ -39,9 +39,9 @@ function createChecks(): CompleteChecks {
  * Returns the first violation that the complete checks find in a run without a base checkpoint,
  * optionally limited to one property. Returns undefined if there is none.
  */
-export function completelyChecked(run: PlayedRun, property?: string): TargetOutcome | undefined {
+export function findCompleteCheckOutcome(run: ReplayableRun, property?: string): TargetOutcome | undefined {
   const checks = createChecks();
-  const { sim, host } = beginCourse(run, checks);
+  const { sim, host } = startReplay(run, checks);
   advanceTo(sim, host, simTime(run.until), (instant) => checks.look(sim, instant));
   const found = checks
     .violations(sim, host)

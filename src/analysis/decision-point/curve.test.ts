@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 
-import { evenly, sampleCurve, steepest, type CurvePlan } from '#analysis/decision-point/curve.ts';
+import { evenlySpaced, sampleCurve, steepest, type CurvePlan } from '#analysis/decision-point/curve.ts';
 
 /** Samples a curve with known probabilities, and returns it with the steps that were requested. */
 function sample(chance: (instant: number) => number, plan: Partial<CurvePlan> = {}) {
-  const whole = { first: evenly(1000, 10), end: 1000, each: 10, most: 300, ...plan };
+  const whole = { first: evenlySpaced(1000, 10), end: 1000, each: 10, most: 300, ...plan };
   const asked: number[] = [];
   const steps = sampleCurve(whole);
   for (
@@ -31,7 +31,7 @@ describe('sampleCurve', () => {
 
   it('does not refine a curve with no sharp rise', () => {
     const { asked, step } = sample((instant) => instant / 1000);
-    expect(asked).toEqual(evenly(1000, 10));
+    expect(asked).toEqual(evenlySpaced(1000, 10));
     expect(step?.rise).toBeCloseTo(0.1);
     expect(sample(() => 1).step).toBeUndefined();
   });
@@ -49,8 +49,8 @@ describe('sampleCurve', () => {
   });
 
   it('spaces samples evenly, even with few steps', () => {
-    expect(evenly(10, 5)).toEqual([0, 2, 4, 6, 8]);
-    expect(evenly(2, 5)).toEqual([0, 1]);
-    expect(evenly(0, 5)).toEqual([0]);
+    expect(evenlySpaced(10, 5)).toEqual([0, 2, 4, 6, 8]);
+    expect(evenlySpaced(2, 5)).toEqual([0, 1]);
+    expect(evenlySpaced(0, 5)).toEqual([0]);
   });
 });

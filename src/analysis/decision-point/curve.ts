@@ -5,16 +5,16 @@
  */
 
 /** How many replays from a given step index produced the outcome. */
-export interface Point {
+export interface CurveSample {
   readonly instant: number;
   readonly yes: number;
   readonly of: number;
 }
 
 /** A rise in the outcome's probability (0 to 1) between two adjacent sampled points. */
-export interface Step {
-  readonly from: Point;
-  readonly to: Point;
+export interface CurveRise {
+  readonly from: CurveSample;
+  readonly to: CurveSample;
   readonly rise: number;
 }
 
@@ -32,14 +32,14 @@ export interface CurvePlan {
 /** Smaller rises (0 to 1) are not decisive, since they may be sampling noise. */
 export const RISE_MIN = 0.2;
 
-const share = ({ yes, of }: Point): number => yes / of;
+const share = ({ yes, of }: CurveSample): number => yes / of;
 
 /**
  * Returns the steepest rise between adjacent points. Ties go to the later one, which is closer to
  * the outcome.
  */
-export function steepest(points: readonly Point[]): Step | undefined {
-  let found: Step | undefined;
+export function steepest(points: readonly CurveSample[]): CurveRise | undefined {
+  let found: CurveRise | undefined;
   for (const [i, to] of points.entries()) {
     const from = points[i - 1];
     if (from === undefined) continue;
@@ -55,9 +55,9 @@ export function* sampleCurve({
   end,
   each,
   most,
-}: CurvePlan): Generator<number, readonly Point[], number> {
-  const known = new Map<number, Point>([[end, { instant: end, yes: each, of: each }]]);
-  const sorted = (): readonly Point[] => [...known.values()].sort((a, b) => a.instant - b.instant);
+}: CurvePlan): Generator<number, readonly CurveSample[], number> {
+  const known = new Map<number, CurveSample>([[end, { instant: end, yes: each, of: each }]]);
+  const sorted = (): readonly CurveSample[] => [...known.values()].sort((a, b) => a.instant - b.instant);
   let left = Math.floor(most / each);
   for (const instant of new Set(first)) {
     if (known.has(instant) || left === 0) continue;
@@ -75,6 +75,6 @@ export function* sampleCurve({
 }
 
 /** Returns up to `count` evenly spaced integers from 0 up to, but excluding, `end`. */
-export const evenly = (end: number, count: number): readonly number[] => [
+export const evenlySpaced = (end: number, count: number): readonly number[] => [
   ...new Set(Array.from({ length: count }, (_, i) => Math.floor((i * end) / count))),
 ];

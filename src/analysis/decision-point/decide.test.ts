@@ -1,28 +1,28 @@
 import { describe, expect, it } from 'vitest';
 
-import { completelyChecked } from '#analysis/decision-point/complete-checks.ts';
-import { decideAll, type Answer, type DecisionPoint } from '#analysis/decision-point/decide.ts';
+import { findCompleteCheckOutcome } from '#analysis/decision-point/complete-checks.ts';
+import { findDecisionPointSync, type DecisionPointResult, type DecisionPoint } from '#analysis/decision-point/decide.ts';
 import type { TargetOutcome } from '#analysis/decision-point/outcome.ts';
-import { fallenIn, type PlayedRun } from '#analysis/decision-point/replay.ts';
+import { firstViolatedProperty, type ReplayableRun } from '#analysis/decision-point/replay.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 
-function played(...lines: readonly string[]): PlayedRun {
+function played(...lines: readonly string[]): ReplayableRun {
   const loaded = loadScenario('test', lines.join('\n'), PROGRAMS);
   if (loaded.type === 'error') throw new Error(loaded.message);
   return { spec: loaded.spec, programs: PROGRAMS, base: undefined, until: loaded.end };
 }
 
-const ask = (run: PlayedRun, outcome: TargetOutcome, seed = 1, most = 120): Answer =>
-  decideAll({ run, outcome, seed, most });
+const ask = (run: ReplayableRun, outcome: TargetOutcome, seed = 1, most = 120): DecisionPointResult =>
+  findDecisionPointSync({ run, outcome, seed, most });
 
-function decided(run: PlayedRun, outcome: TargetOutcome): DecisionPoint {
+function decided(run: ReplayableRun, outcome: TargetOutcome): DecisionPoint {
   const answer = ask(run, outcome);
   if (answer.type !== 'decided') throw new Error('the run does not come to that');
   return answer;
 }
 
-const timeOf = (run: PlayedRun, type: string): number =>
+const timeOf = (run: ReplayableRun, type: string): number =>
   run.spec.commands.find(({ command }) => command.type === type)?.at ?? NaN;
 
 const ELECTION = played(
@@ -39,14 +39,14 @@ describe('decision point analysis', () => {
   it('handles a violation that only the complete checks detect', () => {
     const lines = ['play until "leader"', 'play run 200ms', 'play isolate leader', 'play run 11s'];
     const run = played('play new --nodes 3 --seed 7 --break no-check-quorum', ...lines);
-    expect(fallenIn(run)).toBeUndefined();
-    const outcome = completelyChecked(run);
+    expect(firstViolatedProperty(run)).toBeUndefined();
+    const outcome = findCompleteCheckOutcome(run);
     expect(outcome).toMatchObject({ property: 'stale-leader' });
     expect(outcome && ask(run, outcome, 1, 30)).toMatchObject({
       steps: [{ at: timeOf(run, 'isolate'), from: 0, to: 1 }],
     });
-    expect(completelyChecked(run, 'election-safety')).toBeUndefined();
-    expect(completelyChecked(played('play new --nodes 3 --seed 7', ...lines))).toBeUndefined();
+    expect(findCompleteCheckOutcome(run, 'election-safety')).toBeUndefined();
+    expect(findCompleteCheckOutcome(played('play new --nodes 3 --seed 7', ...lines))).toBeUndefined();
   });
 
   it("attributes an election to the leader's death and to its followers' earlier randomized timeouts", () => {

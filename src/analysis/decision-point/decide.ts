@@ -7,19 +7,19 @@
  */
 
 import {
-  evenly,
+  evenlySpaced,
   RISE_MIN,
   sampleCurve,
   steepest,
-  type Point,
+  type CurveSample,
 } from '#analysis/decision-point/curve.ts';
 import { isIntervention } from '#analysis/decision-point/interventions.ts';
 import type { TargetOutcome } from '#analysis/decision-point/outcome.ts';
 import {
-  courseOf,
+  runBaseline,
   replaysFrom,
-  type Line,
-  type PlayedRun,
+  type ReplayMode,
+  type ReplayableRun,
 } from '#analysis/decision-point/replay.ts';
 import { createPrng } from '#base/prng.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
@@ -32,12 +32,12 @@ export const REPLAYS_MAX = 10_000;
  * Maximum replays per step, budget permitting. Without interventions randomness matters less, so
  * fewer are enough.
  */
-const EACH: Readonly<Record<Line, number>> = { recorded: 24, untouched: 8 };
+const REPLAYS_PER_STEP: Readonly<Record<ReplayMode, number>> = { recorded: 24, untouched: 8 };
 /**
  * Number of initial steps sampled for the recorded curve, and of interventions sampled for the
  * untouched one.
  */
-const PLACES = 10;
+const INITIAL_SAMPLES = 10;
 const INTERVENTIONS = 5;
 /** Fraction of the replay budget for the untouched curve. */
 const UNTOUCHED_SHARE = 0.35;
@@ -50,13 +50,13 @@ export interface CurvePoint {
 }
 
 export interface Curve {
-  readonly line: Line;
+  readonly line: ReplayMode;
   readonly points: readonly CurvePoint[];
 }
 
 /** A jump in the outcome's probability. */
 export interface DecisiveStep {
-  readonly line: Line;
+  readonly line: ReplayMode;
   /** Times of the last step before the jump and of the step that caused it, in virtual µs. */
   readonly before: number;
   readonly at: number;
@@ -79,16 +79,16 @@ export interface DecisionPoint {
 }
 
 /** The analysis result. `absent` means that replaying the run does not produce the outcome. */
-export type Answer = DecisionPoint | { readonly type: 'absent' };
+export type DecisionPointResult = DecisionPoint | { readonly type: 'absent' };
 
 /** Replays completed, out of the maximum. */
-export interface Progress {
+export interface ReplayProgress {
   readonly done: number;
   readonly of: number;
 }
 
-export interface Question {
-  readonly run: PlayedRun;
+export interface DecisionPointQuery {
+  readonly run: ReplayableRun;
   readonly outcome: TargetOutcome;
   /** Seeds the replays. The same seed gives the same result. */
   readonly seed: number;
@@ -96,11 +96,11 @@ export interface Question {
   readonly most: number;
 }
 
-type FoundLine = readonly [Line, readonly Point[]];
+type FoundLine = readonly [ReplayMode, readonly CurveSample[]];
 
 /** Runs the analysis, yielding progress after each replay. */
-export function* decide({ run, outcome, seed, most }: Question): Generator<Progress, Answer, void> {
-  const course = courseOf(run, outcome);
+export function* findDecisionPoint({ run, outcome, seed, most }: DecisionPointQuery): Generator<ReplayProgress, DecisionPointResult, void> {
+  const course = runBaseline(run, outcome);
   if (course === undefined) return { type: 'absent' };
   const { instants, outcomeAt, commands } = course;
   const end = instants.length - 1;
@@ -109,16 +109,16 @@ export function* decide({ run, outcome, seed, most }: Question): Generator<Progr
     ({ command, at }) => at > begin && at <= last && isIntervention(command, run.spec.options),
   );
   const draws = createPrng(seed, 'decided');
-  const seeds = Array.from({ length: Math.max(...Object.values(EACH)) }, () => draws.nextUint32());
+  const seeds = Array.from({ length: Math.max(...Object.values(REPLAYS_PER_STEP)) }, () => draws.nextUint32());
   let done = 0;
   const play = function* (
-    line: Line,
+    line: ReplayMode,
     first: readonly number[],
     share: number,
-  ): Generator<Progress, readonly Point[], void> {
+  ): Generator<ReplayProgress, readonly CurveSample[], void> {
     // Each bisection halves an interval between two of the initial steps.
     const places = first.length + Math.ceil(Math.log2((end + 1) / first.length + 1));
-    const each = Math.max(1, Math.min(EACH[line], Math.floor(share / places)));
+    const each = Math.max(1, Math.min(REPLAYS_PER_STEP[line], Math.floor(share / places)));
     const asked = sampleCurve({ first, end, each, most: share });
     let next = asked.next();
     while (next.done !== true) {
@@ -139,7 +139,7 @@ export function* decide({ run, outcome, seed, most }: Question): Generator<Progr
       'untouched',
       yield* play('untouched', around(interventions, instants), Math.floor(most * UNTOUCHED_SHARE)),
     ]);
-  found.unshift(['recorded', yield* play('recorded', evenly(end, PLACES), most - done)]);
+  found.unshift(['recorded', yield* play('recorded', evenlySpaced(end, INITIAL_SAMPLES), most - done)]);
   return {
     type: 'decided',
     outcomeAt,
@@ -164,7 +164,7 @@ function around(
   const some =
     times.length <= INTERVENTIONS
       ? times
-      : evenly(times.length, INTERVENTIONS).map((i) => times[i] ?? 0);
+      : evenlySpaced(times.length, INTERVENTIONS).map((i) => times[i] ?? 0);
   return some.flatMap((at) => {
     const instant = instants.findIndex((time) => time >= at);
     return [instant, Math.max(0, instant - 1)];
@@ -208,8 +208,8 @@ function stepsOf(
  * Runs the analysis to completion.
  * @param told called after each replay
  */
-export function decideAll(question: Question, told?: (progress: Progress) => void): Answer {
-  const steps = decide(question);
+export function findDecisionPointSync(question: DecisionPointQuery, told?: (progress: ReplayProgress) => void): DecisionPointResult {
+  const steps = findDecisionPoint(question);
   for (let next = steps.next(); ; next = steps.next()) {
     if (next.done === true) return next.value;
     told?.(next.value);

@@ -3,7 +3,7 @@
  * a replay.
  */
 
-import type { LogAnswer } from '#etcd/server/contract/inspection.ts';
+import type { LogInspection } from '#etcd/server/contract/inspection.ts';
 import { LiveChecks } from '#analysis/checker/live/all.ts';
 import type { Property, Violation } from '#analysis/checker/report/violation.ts';
 import { Condition, type ConditionSetup } from '#sim/conditions/condition.ts';
@@ -160,7 +160,7 @@ export class OutcomeWatch {
   /**
    * Returns whether the outcome occurred in a replay that ended while it was still undetermined.
    */
-  endsSo(sim: Simulator, host: EtcdHost): boolean {
+  occurredAtEnd(sim: Simulator, host: EtcdHost): boolean {
     const outcome = this.#outcome;
     if (outcome.type !== 'checked') return this.holds(sim, host);
     return (
@@ -214,7 +214,7 @@ function committedTerm(sim: Simulator, host: EtcdHost, index: number): number | 
 /** Returns the term of a running member's entry at an index, or undefined if its log has none. */
 export function termAt(host: EtcdHost, actor: number, index: number): number | undefined {
   const log = host.inspect(actor, { type: 'log', from: index, to: index }) as unknown as
-    | LogAnswer
+    | LogInspection
     | undefined; // A `log` inspection returns this type.
   return log?.cells[0]?.term;
 }

@@ -20,7 +20,7 @@ import { Simulator, type SimSetup } from '#sim/simulator/simulator.ts';
 import { forEachRecord } from '#etcd/trace/event.ts';
 
 /** A recorded run. */
-export interface PlayedRun {
+export interface ReplayableRun {
   readonly spec: RunSpec;
   readonly programs: SimSetup['programs'];
   /** The checkpoint that replays start from, or undefined for the start of the run. */
@@ -45,14 +45,14 @@ export interface BaselineRun {
 /**
  * Replay mode. `recorded` repeats all later commands, and `untouched` omits faults and maintenance.
  */
-export type Line = 'recorded' | 'untouched';
+export type ReplayMode = 'recorded' | 'untouched';
 
 /** How much longer than the original run a replay may take, in election timeouts. */
-const LONGER = 3;
+const EXTRA_ELECTION_TIMEOUTS = 3;
 
 /** Creates a simulator and member host at the starting point for replays. */
-export function beginCourse(
-  { spec, programs, base }: PlayedRun,
+export function startReplay(
+  { spec, programs, base }: ReplayableRun,
   watch: Pick<OutcomeWatch, 'listener'> & Partial<Pick<OutcomeWatch, 'attach'>>,
 ): { readonly sim: Simulator; readonly host: EtcdHost } {
   const host = createEtcdHost();
@@ -63,9 +63,9 @@ export function beginCourse(
 }
 
 /** Replays the run unchanged up to its outcome. Returns undefined if the outcome does not occur. */
-export function courseOf(run: PlayedRun, outcome: TargetOutcome): BaselineRun | undefined {
+export function runBaseline(run: ReplayableRun, outcome: TargetOutcome): BaselineRun | undefined {
   const watch = new OutcomeWatch(outcome, run.spec.options.profile);
-  const { sim, host } = beginCourse(run, watch);
+  const { sim, host } = startReplay(run, watch);
   const instants: number[] = [];
   const commandsTo = (at: number): readonly TimedCommand[] =>
     run.spec.commands.filter((command) => command.at <= at);
@@ -108,13 +108,13 @@ export function courseOf(run: PlayedRun, outcome: TargetOutcome): BaselineRun | 
  * Returns the first property violated in a run, optionally limited to one property, or undefined if
  * there is none.
  */
-export function fallenIn(run: PlayedRun, property?: string): Property | undefined {
+export function firstViolatedProperty(run: ReplayableRun, property?: string): Property | undefined {
   const seen: { sim?: Simulator } = {};
   const checks = new LiveChecks(() => seen.sim, run.spec.options.profile, {
     keeps: false,
     clockRateMax: 1,
   });
-  const { sim, host } = beginCourse(run, checks);
+  const { sim, host } = startReplay(run, checks);
   seen.sim = sim;
   for (
     let next = sim.nextStepAt();
@@ -132,10 +132,10 @@ export function fallenIn(run: PlayedRun, property?: string): Property | undefine
 }
 
 export interface Replay {
-  readonly run: PlayedRun;
+  readonly run: ReplayableRun;
   readonly course: BaselineRun;
   readonly outcome: TargetOutcome;
-  readonly line: Line;
+  readonly line: ReplayMode;
 }
 
 /**
@@ -150,26 +150,26 @@ export function replaysFrom(
   let there: Checkpoint | undefined;
   return (seed) => {
     const watch = new OutcomeWatch(outcome, run.spec.options.profile);
-    const { sim, host } = beginCourse({ ...played, base: there ?? run.base }, watch);
+    const { sim, host } = startReplay({ ...played, base: there ?? run.base }, watch);
     while (there === undefined && (sim.nextStepAt() ?? Infinity) <= at) {
       const instant = runNextStep(sim, host);
       if (instant !== undefined) watch.pass(sim, instant);
     }
     if (!hasChecks(outcome)) there ??= takeCheckpoint(sim, host);
-    return playOn({ run, course, outcome, line }, { sim, host, watch }, seed);
+    return continueWithSeed({ run, course, outcome, line }, { sim, host, watch }, seed);
   };
 }
 
-interface PropertyStatus {
+interface ReplayState {
   readonly sim: Simulator;
   readonly host: EtcdHost;
   readonly watch: OutcomeWatch;
 }
 
 /** Continues the run from its current state with a different seed. */
-function playOn(
+function continueWithSeed(
   { run, course, outcome, line }: Replay,
-  { sim, host, watch }: PropertyStatus,
+  { sim, host, watch }: ReplayState,
   seed: number,
 ): boolean {
   const { spec } = run;
@@ -185,7 +185,7 @@ function playOn(
       isThere(timed) && (line === 'recorded' || !isIntervention(timed.command, spec.options)),
   );
   for (const { actor } of slots) host.machine(actor)?.reseed(seed);
-  const later = (course.instants.at(-1) ?? sim.now) + LONGER * spec.options.electionMicros;
+  const later = (course.instants.at(-1) ?? sim.now) + EXTRA_ELECTION_TIMEOUTS * spec.options.electionMicros;
   const end =
     outcome.type === 'condition'
       ? run.until
@@ -198,7 +198,7 @@ function playOn(
     if (came !== undefined) return came;
   }
   if (end > sim.now) sim.advanceTo(simTime(end));
-  return watch.endsSo(sim, host);
+  return watch.occurredAtEnd(sim, host);
 }
 
 const isEventBefore = (event: number, actor: number, next: number): boolean =>
@@ -206,12 +206,12 @@ const isEventBefore = (event: number, actor: number, next: number): boolean =>
 
 /** Returns the original run's trace records after one time and up to another (virtual µs). */
 export function recordsBetween(
-  run: PlayedRun,
+  run: ReplayableRun,
   after: number,
   to: number,
 ): { readonly sim: Simulator; readonly records: readonly Bytes[] } {
   const records: Bytes[] = [];
-  const { sim, host } = beginCourse(run, { listener: {} });
+  const { sim, host } = startReplay(run, { listener: {} });
   for (let next = sim.nextStepAt(); next !== undefined && next <= to; next = sim.nextStepAt()) {
     runNextStep(sim, host);
     if (sim.played > after)

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 
 import { LOG_BYTES_MAX } from '#base/files/problem.ts';
 import { eventLine } from '#analysis/incident/event-line.ts';
-import { tellAll } from '#analysis/incident/testing/tell-all.ts';
+import { analyzeAll } from '#analysis/incident/testing/tell-all.ts';
 import { analyzeIncident } from '#analysis/incident/analyze.ts';
 import { utf8 } from '#base/bytes.ts';
 
@@ -26,7 +26,7 @@ const named = (name: string, id: string): string =>
   `published local member to cluster through raft\t{"local-member-id": "${id}", "local-member-attributes": "{Name:${name} ClientURLs:[http://10.0.0.1:2379]}"}`;
 
 const told = (...logs: readonly ReturnType<typeof log>[]): readonly string[] =>
-  tellAll(logs).events.map((event) => eventLine(event).slice(17));
+  analyzeAll(logs).events.map((event) => eventLine(event).slice(17));
 
 const lost = (id: string, error: string): string =>
   `peer became inactive (message send to peer failed)\t{"peer-id": "${id}", "error": "failed to read (${error})"}`;
@@ -53,7 +53,7 @@ describe('analyzeIncident', () => {
       msg: 'a1 became leader at term 7',
     };
     const text = `{\n${JSON.stringify(entry, null, 2)}\n${JSON.stringify({ ...entry, msg: 'x' }, null, 2)}\n`;
-    const { events } = tellAll([{ name: 'etcd.log', bytes: utf8(text) }]);
+    const { events } = analyzeAll([{ name: 'etcd.log', bytes: utf8(text) }]);
     expect(events.map(({ what, lines }) => [what, lines])).toEqual([
       ['leader', [{ file: 0, line: 6 }]],
     ]);
@@ -92,7 +92,7 @@ describe('analyzeIncident', () => {
       [2, `${A} became leader at term 5`],
       [9, 'panic: no space left on device'],
     );
-    const { events, successions } = tellAll([
+    const { events, successions } = analyzeAll([
       first,
       log('second', [1, named('second', B)], [11, `${B} became leader at term 6`]),
     ]);
@@ -112,7 +112,7 @@ describe('analyzeIncident', () => {
       `raft.node: ${A} elected leader ${B} at term 5`,
     ];
     expect(
-      tellAll([log('first', [1, asks], [2, asks], [3, follows], [50, asks])]).elections.map(
+      analyzeAll([log('first', [1, asks], [2, asks], [3, follows], [50, asks])]).elections.map(
         ({ tries }) => tries,
       ),
     ).toEqual([2, 1]);
@@ -216,7 +216,7 @@ describe("a member's lane", () => {
       [14, asks(5)],
       [20, `raft.node: ${B} elected leader ${A} at term 5`],
     );
-    const lane = tellAll([first, second]).lanes.find(({ member }) => member === 'second');
+    const lane = analyzeAll([first, second]).lanes.find(({ member }) => member === 'second');
     expect(lane?.spans.map(({ role }) => role)).toEqual(['follower', 'cut', 'follower']);
   });
 });

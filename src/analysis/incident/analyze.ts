@@ -1,58 +1,58 @@
 /** Reconstructs an incident from logs. Each analysis pass builds on the earlier ones. */
 
 import { findAlarms, findChanges, firstMembers } from '#analysis/incident/changes.ts';
-import { findSuccessions } from '#analysis/incident/causes.ts';
-import { byOneClock, compareClocks } from '#analysis/incident/log/clocks.ts';
-import { findCuts } from '#analysis/incident/partitions.ts';
+import { findLeaderChanges } from '#analysis/incident/causes.ts';
+import { alignClocks, compareClocks } from '#analysis/incident/log/clocks.ts';
+import { findPartitions } from '#analysis/incident/partitions.ts';
 import type { Incident, IncidentEvent } from '#analysis/incident/incident.ts';
 import { findLanes } from '#analysis/incident/lanes.ts';
 import { findElections, findLeaderships } from '#analysis/incident/leaders.ts';
-import { findLives } from '#analysis/incident/process-events.ts';
-import { findSpeakers } from '#analysis/incident/log/members.ts';
+import { findProcessEvents } from '#analysis/incident/process-events.ts';
+import { attributeLogs } from '#analysis/incident/log/members.ts';
 import {
   readLogs,
-  type GivenLog,
+  type LogFile,
   type ReadingProgress,
-  type ReadLogs,
+  type ReadLogsResult,
 } from '#analysis/incident/log/read-logs.ts';
-import { eventOf, LogRecord } from '#analysis/incident/record.ts';
+import { eventOf, ObservationIndex } from '#analysis/incident/record.ts';
 import { findStalls } from '#analysis/incident/stalls.ts';
-import { findVanished } from '#analysis/incident/unreachable.ts';
+import { findUnreachable } from '#analysis/incident/unreachable.ts';
 
 /** etcd's default, in milliseconds. */
 const ELECTION_TIMEOUT = 1000;
 
-export type ToldIncident =
+export type IncidentAnalysis =
   | { readonly type: 'ok'; readonly incident: Incident }
-  | Extract<ReadLogs, { readonly type: 'error' }>;
+  | Extract<ReadLogsResult, { readonly type: 'error' }>;
 
 /**
  * Reads the logs of one or more members and reconstructs the incident. Yields progress; stop
  * iterating to cancel.
  */
 export function* analyzeIncident(
-  given: readonly GivenLog[],
+  given: readonly LogFile[],
   year: number,
-): Generator<ReadingProgress, ToldIncident> {
+): Generator<ReadingProgress, IncidentAnalysis> {
   const read = yield* readLogs(given, year);
-  return read.type === 'error' ? read : { type: 'ok', incident: tell(read) };
+  return read.type === 'error' ? read : { type: 'ok', incident: buildIncident(read) };
 }
 
 const byTime = (a: IncidentEvent, b: IncidentEvent): number => a.at - b.at;
 
-function tell(read: Extract<ReadLogs, { readonly type: 'ok' }>): Incident {
-  const speakers = findSpeakers(read);
+function buildIncident(read: Extract<ReadLogsResult, { readonly type: 'ok' }>): Incident {
+  const speakers = attributeLogs(read);
   const clocks = compareClocks(speakers.signs);
-  const signs = byOneClock(speakers.signs, clocks);
+  const signs = alignClocks(speakers.signs, clocks);
   const starts = signs.flatMap(({ told }) => (told.type === 'start' ? [told] : []));
   const electionTimeout =
     starts.find((start) => start.electionTimeout !== undefined)?.electionTimeout ??
     ELECTION_TIMEOUT;
-  const record = new LogRecord(signs, speakers, electionTimeout);
+  const record = new ObservationIndex(signs, speakers, electionTimeout);
   const leaderships = findLeaderships(record);
   const changes = findChanges(record);
-  const running = [...findLives(record), ...findStalls(record), ...changes].toSorted(byTime);
-  const reached = [...running, ...findCuts(record, { leaderships, events: running })].toSorted(
+  const running = [...findProcessEvents(record), ...findStalls(record), ...changes].toSorted(byTime);
+  const reached = [...running, ...findPartitions(record, { leaderships, events: running })].toSorted(
     byTime,
   );
   const leaders = leaderships.map(({ term, leader, at, from, signs: lines }) =>
@@ -60,7 +60,7 @@ function tell(read: Extract<ReadLogs, { readonly type: 'ok' }>): Incident {
   );
   const events = [
     ...reached,
-    ...findVanished(record, leaderships, reached),
+    ...findUnreachable(record, leaderships, reached),
     ...findAlarms(record),
     ...leaders,
   ].toSorted(byTime);
@@ -71,7 +71,7 @@ function tell(read: Extract<ReadLogs, { readonly type: 'ok' }>): Incident {
     lanes: findLanes(record, events, to),
     events,
     elections: findElections(record),
-    successions: findSuccessions(record, leaderships, events),
+    successions: findLeaderChanges(record, leaderships, events),
     electionTimeout,
     version: signs.flatMap(({ told }) =>
       'version' in told && told.version !== undefined ? [told.version] : [],

@@ -1,9 +1,9 @@
 /** Tests for the result that the page receives for imported logs. */
 import { describe, expect, it } from 'vitest';
 
-import { answerLogs, type IncidentAnswer } from '#analysis/incident/answer.ts';
+import { analyzeImportedLogs, type IncidentReportResult } from '#analysis/incident/answer.ts';
 import { lineKey } from '#analysis/incident/log/quote-lines.ts';
-import type { GivenLog } from '#analysis/incident/log/read-logs.ts';
+import type { LogFile } from '#analysis/incident/log/read-logs.ts';
 import { utf8 } from '#base/bytes.ts';
 
 const NOTES = { name: 'notes.txt', bytes: utf8('Dear reader,\n') };
@@ -15,8 +15,8 @@ const LOG = {
   ),
 };
 
-function answer(given: readonly GivenLog[]): IncidentAnswer {
-  const steps = answerLogs(given, 2024);
+function answer(given: readonly LogFile[]): IncidentReportResult {
+  const steps = analyzeImportedLogs(given, 2024);
   let step = steps.next();
   while (step.done !== true) step = steps.next();
   return step.value;

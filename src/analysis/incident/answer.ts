@@ -2,10 +2,10 @@
 
 import type { Incident } from '#analysis/incident/incident.ts';
 import { quoteLines, type Quotes } from '#analysis/incident/log/quote-lines.ts';
-import type { GivenLog, LogProblem, ReadingProgress } from '#analysis/incident/log/read-logs.ts';
+import type { LogFile, LogReadError, ReadingProgress } from '#analysis/incident/log/read-logs.ts';
 import { analyzeIncident } from '#analysis/incident/analyze.ts';
 
-export type IncidentAnswer =
+export type IncidentReportResult =
   | {
       readonly type: 'told';
       readonly incident: Incident;
@@ -13,17 +13,17 @@ export type IncidentAnswer =
       /** Files that were skipped because they are not etcd logs. */
       readonly passedOver: readonly string[];
     }
-  | { readonly type: 'error'; readonly file: string; readonly problem: LogProblem };
+  | { readonly type: 'error'; readonly file: string; readonly problem: LogReadError };
 
 /**
  * Analyzes logs and quotes the supporting lines. If there are several files, those that are not
  * logs are skipped.
  * @param year the year to assume for timestamps without one
  */
-export function* answerLogs(
-  given: readonly GivenLog[],
+export function* analyzeImportedLogs(
+  given: readonly LogFile[],
   year: number,
-): Generator<ReadingProgress, IncidentAnswer> {
+): Generator<ReadingProgress, IncidentReportResult> {
   let logs = given;
   const passedOver: string[] = [];
   for (;;) {

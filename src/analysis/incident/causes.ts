@@ -1,8 +1,8 @@
 /** Infers the likely cause of each leader change from what happened to the previous leader. */
 
-import type { ElectionCause, IncidentEvent, Succession } from '#analysis/incident/incident.ts';
+import type { ElectionCause, IncidentEvent, LeaderChange } from '#analysis/incident/incident.ts';
 import type { Leadership } from '#analysis/incident/leaders.ts';
-import { within, type LogRecord } from '#analysis/incident/record.ts';
+import { within, type ObservationIndex } from '#analysis/incident/record.ts';
 
 const CAUSES: Partial<
   Record<IncidentEvent['what'], 'killed' | 'removed' | 'cut' | 'frozen' | 'slow-disk'>
@@ -14,7 +14,7 @@ const CAUSES: Partial<
   'disk-slow': 'slow-disk',
 };
 
-type Cause = Pick<Succession, 'cause' | 'isSuggested' | 'lines'>;
+type Cause = Pick<LeaderChange, 'cause' | 'isSuggested' | 'lines'>;
 
 const because = (cause: ElectionCause, { isSuggested, lines }: IncidentEvent): Cause => ({
   cause,
@@ -23,7 +23,7 @@ const because = (cause: ElectionCause, { isSuggested, lines }: IncidentEvent): C
 });
 
 function causeOf(
-  record: LogRecord,
+  record: ObservationIndex,
   before: Leadership | undefined,
   leadership: Leadership,
   events: readonly IncidentEvent[],
@@ -92,15 +92,15 @@ function causeOf(
  * Returns whether the logs contain the election itself, rather than only the leader that a joining
  * member found.
  */
-const isElection = (record: LogRecord, { leader, term, signs }: Leadership): boolean =>
+const isElection = (record: ObservationIndex, { leader, term, signs }: Leadership): boolean =>
   signs.some(({ told }) => told.type === 'role') ||
   record.all('vote-given').some(({ about, told }) => about === leader && told.term === term);
 
-export function findSuccessions(
-  record: LogRecord,
+export function findLeaderChanges(
+  record: ObservationIndex,
   leaderships: readonly Leadership[],
   events: readonly IncidentEvent[],
-): readonly Succession[] {
+): readonly LeaderChange[] {
   return leaderships.flatMap((leadership, index) => {
     if (leadership.from === -Infinity || (index === 0 && !isElection(record, leadership)))
       return [];

@@ -5,7 +5,7 @@
 
 import type { IncidentEvent } from '#analysis/incident/incident.ts';
 import type { LogObservation } from '#analysis/incident/log/members.ts';
-import { eventOf, within, type LogRecord } from '#analysis/incident/record.ts';
+import { eventOf, within, type ObservationIndex } from '#analysis/incident/record.ts';
 
 /** Maps each member of a configuration to whether it is a learner. */
 type Configuration = ReadonlyMap<string, boolean>;
@@ -46,7 +46,7 @@ function* differences(
  * Yields the changes in a member's log. A starting process reapplies its log, so changes logged
  * before it publishes itself are old.
  */
-function* changesOf(record: LogRecord, member: string): Generator<Change> {
+function* changesOf(record: ObservationIndex, member: string): Generator<Change> {
   const { nameOf } = record.speakers;
   const own = record.own(member);
   const settled = own.find(
@@ -87,7 +87,7 @@ function* changesOf(record: LogRecord, member: string): Generator<Change> {
   }
 }
 
-export function findChanges(record: LogRecord): readonly IncidentEvent[] {
+export function findChanges(record: ObservationIndex): readonly IncidentEvent[] {
   const byKey = new Map<string, Change[]>();
   for (const member of record.speakers.members)
     for (const change of changesOf(record, member))
@@ -109,7 +109,7 @@ export function findChanges(record: LogRecord): readonly IncidentEvent[] {
 }
 
 /** Finds alarms, matching the nth alarm of a kind in one log with the nth in every other log. */
-export function findAlarms(record: LogRecord): readonly IncidentEvent[] {
+export function findAlarms(record: ObservationIndex): readonly IncidentEvent[] {
   const byKey = new Map<string, LogObservation[]>();
   const counts = new Map<string, number>();
   const newest = new Map<string, { readonly state: string; readonly key: string }>();
@@ -138,7 +138,7 @@ export function findAlarms(record: LogRecord): readonly IncidentEvent[] {
 
 /** Returns the cluster's members at the start of the logs. */
 export function firstMembers(
-  record: LogRecord,
+  record: ObservationIndex,
   changes: readonly IncidentEvent[],
 ): readonly string[] {
   // A replaced member is removed first, then added under the same name.

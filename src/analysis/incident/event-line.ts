@@ -4,7 +4,7 @@
  */
 
 import type { IncidentEvent } from '#analysis/incident/incident.ts';
-import { timeText } from '#analysis/incident/log/time.ts';
+import { formatLogTime } from '#analysis/incident/log/time.ts';
 
 function detailOf({ term, alarm, state }: IncidentEvent): string {
   if (term !== undefined) return ` term ${term}`;
@@ -12,4 +12,4 @@ function detailOf({ term, alarm, state }: IncidentEvent): string {
 }
 
 export const eventLine = (event: IncidentEvent): string =>
-  `${timeText(event.at)} ${event.isSuggested ? '? ' : ''}${event.what} ${event.member}${detailOf(event)}`;
+  `${formatLogTime(event.at)} ${event.isSuggested ? '? ' : ''}${event.what} ${event.member}${detailOf(event)}`;

@@ -106,7 +106,7 @@ export type ElectionCause =
   | { readonly type: 'disturbed'; readonly leader: string; readonly by: string }
   | { readonly type: 'silent'; readonly leader: string };
 
-export interface Succession {
+export interface LeaderChange {
   readonly term: number;
   readonly leader: string;
   readonly at: number;
@@ -124,7 +124,7 @@ export interface Incident {
   /** In time order. */
   readonly events: readonly IncidentEvent[];
   readonly elections: readonly Election[];
-  readonly successions: readonly Succession[];
+  readonly successions: readonly LeaderChange[];
   /** In milliseconds, as logged by the members, or etcd's default. */
   readonly electionTimeout: number;
   readonly version: string | undefined;

@@ -1,7 +1,7 @@
 /** Computes each member's roles over time, for the incident chart. */
 
 import type { IncidentEvent, Lane, RoleSpan } from '#analysis/incident/incident.ts';
-import type { LogRecord } from '#analysis/incident/record.ts';
+import type { ObservationIndex } from '#analysis/incident/record.ts';
 
 const STATES: Partial<Record<IncidentEvent['what'], 'down' | 'cut' | 'frozen'>> = {
   kill: 'down',
@@ -21,7 +21,7 @@ interface Turn {
 }
 
 function laneOf(
-  record: LogRecord,
+  record: ObservationIndex,
   member: string,
   events: readonly IncidentEvent[],
   end: number,
@@ -73,7 +73,7 @@ function laneOf(
 }
 
 export const findLanes = (
-  record: LogRecord,
+  record: ObservationIndex,
   events: readonly IncidentEvent[],
   end: number,
 ): readonly Lane[] => record.speakers.members.map((member) => laneOf(record, member, events, end));

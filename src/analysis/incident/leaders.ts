@@ -2,7 +2,7 @@
 
 import type { Election } from '#analysis/incident/incident.ts';
 import type { LogObservation } from '#analysis/incident/log/members.ts';
-import { firstFrom, LogRecord, within } from '#analysis/incident/record.ts';
+import { firstFrom, ObservationIndex, within } from '#analysis/incident/record.ts';
 
 /** A leader and its term. Raft allows at most one per term. */
 export interface Leadership {
@@ -30,7 +30,7 @@ function* termsOf(own: readonly LogObservation[]): Generator<readonly [LogObserv
  * Returns the times of starts that reset the term, such as a restore from a snapshot. They show up
  * as a member naming a leader that contradicts the one it knew before.
  */
-function startsAnew(record: LogRecord): readonly number[] {
+function termResets(record: ObservationIndex): readonly number[] {
   const starts: number[] = [];
   const known = new Map<
     string,
@@ -53,21 +53,21 @@ function startsAnew(record: LogRecord): readonly number[] {
 }
 
 /** Returns all leaderships in chronological order. */
-export function findLeaderships(record: LogRecord): readonly Leadership[] {
-  const begins = [-Infinity, ...startsAnew(record)];
+export function findLeaderships(record: ObservationIndex): readonly Leadership[] {
+  const begins = [-Infinity, ...termResets(record)];
   if (begins.length === 1) return byTerms(record);
   return begins.flatMap((from, index) => {
     const signs = record.signs.slice(
       firstFrom(record.signs, from),
       firstFrom(record.signs, begins[index + 1] ?? Infinity),
     );
-    const all = byTerms(new LogRecord(signs, record.speakers, record.electionTimeout));
+    const all = byTerms(new ObservationIndex(signs, record.speakers, record.electionTimeout));
     return all.filter((leadership) => index === 0 || leadership.from !== -Infinity);
   });
 }
 
 /** Returns leaderships in term order. */
-function byTerms(record: LogRecord): readonly Leadership[] {
+function byTerms(record: ObservationIndex): readonly Leadership[] {
   const byTerm = new Map<number, LogObservation[]>();
   const leaders = new Map<number, string>();
   const note = (term: number, leader: string, sign: LogObservation): void => {
@@ -111,7 +111,7 @@ interface Attempt {
   readonly signs: LogObservation[];
 }
 
-function outcomeOf(record: LogRecord, { first, signs }: Attempt, to: number): Election['outcome'] {
+function outcomeOf(record: ObservationIndex, { first, signs }: Attempt, to: number): Election['outcome'] {
   if (signs.some(({ told }) => told.type === 'role' && told.role === 'leader')) return 'won';
   const refusals = within(record.all('vote-refused'), first.at - 1, to).filter(
     ({ about }) => about === first.member,
@@ -122,7 +122,7 @@ function outcomeOf(record: LogRecord, { first, signs }: Attempt, to: number): El
   return signs.some(({ told }) => told.type === 'vote-heard') ? 'unknown' : 'alone';
 }
 
-function* attemptsOf(record: LogRecord, member: string): Generator<Election> {
+function* attemptsOf(record: ObservationIndex, member: string): Generator<Election> {
   let open: Attempt | undefined;
   const close = function* (to: LogObservation | undefined): Generator<Election> {
     if (open === undefined) return;
@@ -162,7 +162,7 @@ function* attemptsOf(record: LogRecord, member: string): Generator<Election> {
  * Returns all election attempts in time order, merging a member's consecutive attempts that ended
  * the same way.
  */
-export function findElections(record: LogRecord): readonly Election[] {
+export function findElections(record: ObservationIndex): readonly Election[] {
   const all: Election[] = [];
   for (const member of record.speakers.members) {
     let last: Election | undefined;

@@ -8,10 +8,10 @@ import type { IncidentEvent } from '#analysis/incident/incident.ts';
 import { leadershipAt, type Leadership } from '#analysis/incident/leaders.ts';
 import { isDown } from '#analysis/incident/process-events.ts';
 import type { LogObservation } from '#analysis/incident/log/members.ts';
-import { eventOf, findFrom, within, type LogRecord } from '#analysis/incident/record.ts';
+import { eventOf, findFrom, within, type ObservationIndex } from '#analysis/incident/record.ts';
 
 /** A period in which a member ran without a leader. */
-interface Alone {
+interface LeaderlessPeriod {
   readonly member: string;
   /** Its election attempts, and any step-down for lack of a quorum. */
   readonly troubles: readonly LogObservation[];
@@ -29,8 +29,8 @@ const isOver = ({ told }: LogObservation): boolean =>
   told.type === 'ending' ||
   (told.type === 'role' && told.role === 'leader');
 
-function timesAlone(record: LogRecord, member: string): readonly Alone[] {
-  const all: Alone[] = [];
+function timesAlone(record: ObservationIndex, member: string): readonly LeaderlessPeriod[] {
+  const all: LeaderlessPeriod[] = [];
   let troubles: LogObservation[] = [];
   const close = (to: number): void => {
     const first = troubles[0];
@@ -62,9 +62,9 @@ const talks = ({ told }: LogObservation): boolean =>
  * Groups leaderless members into partition sides. Members on one side lost the leader at about the
  * same time and respond to each other while leaderless.
  */
-function sidesOf(record: LogRecord, all: readonly Alone[]): readonly (readonly Alone[])[] {
-  const sides: Alone[][] = [];
-  const isWith = (one: Alone, other: Alone): boolean =>
+function sidesOf(record: ObservationIndex, all: readonly LeaderlessPeriod[]): readonly (readonly LeaderlessPeriod[])[] {
+  const sides: LeaderlessPeriod[][] = [];
+  const isWith = (one: LeaderlessPeriod, other: LeaderlessPeriod): boolean =>
     one.from - other.from < 3 * record.electionTimeout &&
     within(record.own(one.member), one.from, Math.min(one.to, other.to)).some(
       (sign) => sign.about === other.member && talks(sign) && sign.told.type !== 'stream-up',
@@ -82,8 +82,8 @@ function sidesOf(record: LogRecord, all: readonly Alone[]): readonly (readonly A
  * last heartbeat, and a leader steps down equally long after the last responses.
  */
 function whenCut(
-  record: LogRecord,
-  side: readonly Alone[],
+  record: ObservationIndex,
+  side: readonly LeaderlessPeriod[],
 ): { readonly from: number; readonly to: number } {
   const timeout = record.electionTimeout;
   const members = new Set(side.map(({ member }) => member));
@@ -105,9 +105,9 @@ function whenCut(
  * @param apart all periods in which members were partitioned
  */
 function contact(
-  record: LogRecord,
-  one: Alone,
-  apart: readonly Alone[],
+  record: ObservationIndex,
+  one: LeaderlessPeriod,
+  apart: readonly LeaderlessPeriod[],
 ): LogObservation | undefined {
   const timeout = record.electionTimeout;
   return findFrom(record.signs, one.from + timeout / 10, (sign) => {
@@ -119,7 +119,7 @@ function contact(
   });
 }
 
-interface Known {
+interface KnownEvents {
   readonly leaderships: readonly Leadership[];
   /** Process starts, stops and stalls. */
   readonly events: readonly IncidentEvent[];
@@ -139,9 +139,9 @@ const isFrozen = (events: readonly IncidentEvent[], member: string, at: number):
  * indicates a partition too short for it to campaign.
  */
 function isReplacedUnheard(
-  record: LogRecord,
-  { member, troubles, from, to }: Alone,
-  { leaderships, events }: Known,
+  record: ObservationIndex,
+  { member, troubles, from, to }: LeaderlessPeriod,
+  { leaderships, events }: KnownEvents,
 ): boolean {
   const timeout = record.electionTimeout;
   if (troubles[0]?.told.type !== 'no-quorum') return false;
@@ -160,9 +160,9 @@ function isReplacedUnheard(
  * that is.
  */
 function judge(
-  record: LogRecord,
-  side: readonly Alone[],
-  { leaderships, events }: Known,
+  record: ObservationIndex,
+  side: readonly LeaderlessPeriod[],
+  { leaderships, events }: KnownEvents,
 ): 'cut' | 'suggested' | 'no' {
   const { electionTimeout: timeout, speakers } = record;
   const from = Math.min(...side.map((one) => one.from));
@@ -194,7 +194,7 @@ function judge(
 }
 
 /** Finds partitions and heals from the partitioned members' own logs. */
-export function findCuts(record: LogRecord, known: Known): readonly IncidentEvent[] {
+export function findPartitions(record: ObservationIndex, known: KnownEvents): readonly IncidentEvent[] {
   const alone = record.speakers.members
     .flatMap((member) => timesAlone(record, member))
     .toSorted((a, b) => a.from - b.from);

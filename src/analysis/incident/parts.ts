@@ -9,15 +9,15 @@ import { isDown } from '#analysis/incident/process-events.ts';
 const PART_EVENTS = 200;
 
 /** Returns each part's start time. Terms never decrease within a part. */
-export function partBegins({ events, successions, from }: Incident): readonly number[] {
+export function partStartTimes({ events, successions, from }: Incident): readonly number[] {
   const full = events.filter((_, index) => index > 0 && index % PART_EVENTS === 0);
   const anew = successions.filter(({ cause }) => cause.type === 'anew');
   return [...new Set([from, ...[...full, ...anew].map(({ at }) => at).toSorted((a, b) => a - b)])];
 }
 
-/** Returns one part of an incident, by its index in {@link partBegins}. */
+/** Returns one part of an incident, by its index in {@link partStartTimes}. */
 export function partOf(incident: Incident, part: number): Incident {
-  const begins = partBegins(incident);
+  const begins = partStartTimes(incident);
   const [from, to] = [
     part === 0 ? -Infinity : (begins[part] ?? -Infinity),
     begins[part + 1] ?? Infinity,
@@ -124,8 +124,8 @@ export function resumed(incident: Incident, from: number, to: number): Incident 
 }
 
 /** Returns one part, prepared for reproduction. */
-export function playedPart(incident: Incident, part: number): Incident {
-  const begins = partBegins(incident);
+export function reproduciblePart(incident: Incident, part: number): Incident {
+  const begins = partStartTimes(incident);
   return resumed(
     incident,
     part === 0 ? -Infinity : (begins[part] ?? Infinity),

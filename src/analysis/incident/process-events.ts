@@ -4,7 +4,7 @@
 
 import type { IncidentEvent } from '#analysis/incident/incident.ts';
 import type { LogObservation } from '#analysis/incident/log/members.ts';
-import { eventOf, findFrom, within, type LogRecord } from '#analysis/incident/record.ts';
+import { eventOf, findFrom, within, type ObservationIndex } from '#analysis/incident/record.ts';
 
 /** Allowed clock difference between two machines, in milliseconds. */
 const NEAR = 500;
@@ -43,7 +43,7 @@ function runsOf(own: readonly LogObservation[]): readonly Run[] {
  * none remained.
  */
 function seenEnding(
-  record: LogRecord,
+  record: ObservationIndex,
   member: string,
   from: number,
   to: number,
@@ -72,7 +72,7 @@ const isBroken = ({ told }: LogObservation): boolean =>
   told.type === 'stream-lost' && told.loss === 'broken';
 
 /** Returns the first new connection from a peer to the member after `from`. */
-const backAfter = (record: LogRecord, member: string, from: number): LogObservation | undefined =>
+const backAfter = (record: ObservationIndex, member: string, from: number): LogObservation | undefined =>
   findFrom(
     record.all('stream-up'),
     from,
@@ -80,7 +80,7 @@ const backAfter = (record: LogRecord, member: string, from: number): LogObservat
   );
 
 /** Returns whether the member was removed at about that time, which also closes its connections. */
-const isRemoved = (record: LogRecord, member: string, at: number): boolean =>
+const isRemoved = (record: ObservationIndex, member: string, at: number): boolean =>
   record
     .all('member-removed')
     .some((sign) => sign.about === member && Math.abs(sign.at - at) < RECONNECT);
@@ -90,8 +90,8 @@ const isRemoved = (record: LogRecord, member: string, at: number): boolean =>
  * @param last its last line
  * @param next the first line of the following process
  */
-function unsaidEnd(
-  record: LogRecord,
+function inferUnloggedExit(
+  record: ObservationIndex,
   member: string,
   last: LogObservation | undefined,
   next: LogObservation | undefined,
@@ -121,7 +121,7 @@ function unsaidEnd(
  * Infers the stops and starts of a member without a log from when its connections broke and came
  * back.
  */
-function seenByOthers(record: LogRecord, member: string): readonly IncidentEvent[] {
+function seenByOthers(record: ObservationIndex, member: string): readonly IncidentEvent[] {
   const events: IncidentEvent[] = [];
   for (let from = -Infinity; ;) {
     const seen = seenEnding(record, member, from, Infinity);
@@ -140,13 +140,13 @@ function seenByOthers(record: LogRecord, member: string): readonly IncidentEvent
   }
 }
 
-function livesOf(record: LogRecord, member: string): readonly IncidentEvent[] {
+function livesOf(record: ObservationIndex, member: string): readonly IncidentEvent[] {
   const runs = runsOf(record.own(member));
   const events: IncidentEvent[] = [];
   for (const [index, { begin, signs }] of runs.entries()) {
     const [started, next] = [begin[0], runs[index + 1]?.begin[0]];
     if (started !== undefined) {
-      if (index === 0) events.push(...unsaidEnd(record, member, undefined, started));
+      if (index === 0) events.push(...inferUnloggedExit(record, member, undefined, started));
       const isForced = begin.some(({ told }) => told.type === 'start' && told.isForced === true);
       events.push(eventOf('start', member, begin, isForced ? { isForced } : {}));
     }
@@ -155,7 +155,7 @@ function livesOf(record: LogRecord, member: string): readonly IncidentEvent[] {
     if (ending.length > 0) events.push(eventOf('stop', member, ending, isCrash ? { isCrash } : {}));
     else
       events.push(
-        ...unsaidEnd(
+        ...inferUnloggedExit(
           record,
           member,
           signs.findLast(({ told }) => told.type !== 'killed') ?? begin.at(-1),
@@ -166,7 +166,7 @@ function livesOf(record: LogRecord, member: string): readonly IncidentEvent[] {
   return events;
 }
 
-export function findLives(record: LogRecord): readonly IncidentEvent[] {
+export function findProcessEvents(record: ObservationIndex): readonly IncidentEvent[] {
   return record.speakers.members.flatMap((member) =>
     record.hasLog(member) ? livesOf(record, member) : seenByOthers(record, member),
   );

@@ -3,7 +3,7 @@
  */
 
 import type { EventKind, IncidentEvent } from '#analysis/incident/incident.ts';
-import type { LogObservation, Speakers } from '#analysis/incident/log/members.ts';
+import type { LogObservation, AttributedLogs } from '#analysis/incident/log/members.ts';
 import type { LogEvent } from '#analysis/incident/log/sign.ts';
 
 type OfType<T extends LogEvent['type']> = LogObservation<Extract<LogEvent, { readonly type: T }>>;
@@ -11,14 +11,14 @@ type OfType<T extends LogEvent['type']> = LogObservation<Extract<LogEvent, { rea
 /** Maximum number of lines that an event cites. */
 const LINES_MAX = 12;
 
-export class LogRecord {
+export class ObservationIndex {
   private readonly byType = new Map<LogEvent['type'], LogObservation[]>();
   private readonly byMember = new Map<string, LogObservation[]>();
 
   constructor(
     /** In time order. */
     readonly signs: readonly LogObservation[],
-    readonly speakers: Speakers,
+    readonly speakers: AttributedLogs,
     /** In milliseconds. */
     readonly electionTimeout: number,
   ) {

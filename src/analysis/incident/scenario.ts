@@ -7,7 +7,7 @@
  * therefore steered: no timer expires, and a command starts each term.
  */
 
-import type { Incident, IncidentEvent, Succession } from '#analysis/incident/incident.ts';
+import type { Incident, IncidentEvent, LeaderChange } from '#analysis/incident/incident.ts';
 
 /** Idle periods are shortened to at most this many milliseconds. */
 const IDLE_MAX = 10_000;
@@ -30,14 +30,14 @@ const STEERED = ['--election-timeout 50s', '--prevote=false', '--check-quorum=fa
  * Why no scenario could be written. `otherwise` means that the simulated cluster elected different
  * leaders, and `failure` is the last seed's error.
  */
-export type NoScenario =
+export type NoScenarioReason =
   | { readonly type: 'no-leader' }
   | { readonly type: 'too-many-members'; readonly max: number }
   | { readonly type: 'otherwise'; readonly seeds: number; readonly failure: string };
 
 export type WrittenScenario =
   | { readonly type: 'ok'; readonly text: string }
-  | { readonly type: 'error'; readonly reason: NoScenario };
+  | { readonly type: 'error'; readonly reason: NoScenarioReason };
 
 /** Localized text for the scenario's comments. */
 export interface ScenarioNotes {
@@ -68,7 +68,7 @@ function numbered({ initial, events }: Incident): ReadonlyMap<string, string> {
  * Returns whether no reproduced fault removes the leader, so leadership must be transferred
  * explicitly.
  */
-function isMoved(succession: Succession | undefined): boolean {
+function isMoved(succession: LeaderChange | undefined): boolean {
   const cause = succession?.cause;
   return (
     cause?.type === 'silent' ||
@@ -170,7 +170,7 @@ class Writer {
    * Writes the commands that elect a leader.
    * @param succession the cause, or undefined for the first leader
    */
-  private lead(event: IncidentEvent, succession: Succession | undefined): void {
+  private lead(event: IncidentEvent, succession: LeaderChange | undefined): void {
     const name = this.name(event.member);
     const cause = succession?.cause;
     if (this.isSteered) this.steer(event);

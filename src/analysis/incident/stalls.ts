@@ -5,7 +5,7 @@
 
 import type { IncidentEvent } from '#analysis/incident/incident.ts';
 import type { LogObservation } from '#analysis/incident/log/members.ts';
-import { eventOf, type LogRecord } from '#analysis/incident/record.ts';
+import { eventOf, type ObservationIndex } from '#analysis/incident/record.ts';
 
 /** A period in which a heartbeat or fsync was delayed. */
 interface Delay {
@@ -22,7 +22,7 @@ const APART = 2500;
 /** The lines for one late heartbeat, one per follower, fall within this many milliseconds. */
 const BATCH = 300;
 
-function delaysOf(record: LogRecord, member: string): readonly Delay[] {
+function delaysOf(record: ObservationIndex, member: string): readonly Delay[] {
   const heartbeat = record.electionTimeout / 10;
   const delays: Delay[] = [];
   for (const sign of record.own(member)) {
@@ -53,7 +53,7 @@ function episodes(delays: readonly Delay[]): readonly (readonly Delay[])[] {
 
 const isSync = ({ sign }: Delay): boolean => sign.told.type === 'slow-sync';
 
-function stallsOf(record: LogRecord, member: string): readonly IncidentEvent[] {
+function stallsOf(record: ObservationIndex, member: string): readonly IncidentEvent[] {
   return episodes(delaysOf(record, member)).flatMap((delays): readonly IncidentEvent[] => {
     const [first, last] = [delays[0], delays.at(-1)];
     if (first === undefined || last === undefined) return [];
@@ -75,5 +75,5 @@ function stallsOf(record: LogRecord, member: string): readonly IncidentEvent[] {
   });
 }
 
-export const findStalls = (record: LogRecord): readonly IncidentEvent[] =>
+export const findStalls = (record: ObservationIndex): readonly IncidentEvent[] =>
   record.speakers.members.flatMap((member) => stallsOf(record, member));

@@ -7,7 +7,7 @@ import type { IncidentEvent } from '#analysis/incident/incident.ts';
 import type { Leadership } from '#analysis/incident/leaders.ts';
 import { isDown } from '#analysis/incident/process-events.ts';
 import type { LogObservation } from '#analysis/incident/log/members.ts';
-import { eventOf, findFrom, within, type LogRecord } from '#analysis/incident/record.ts';
+import { eventOf, findFrom, within, type ObservationIndex } from '#analysis/incident/record.ts';
 
 /**
  * etcd's read timeout for an idle connection, and the interval between messages on a healthy one,
@@ -29,7 +29,7 @@ interface Loss {
  * exited.
  */
 function isGoneOtherwise(
-  record: LogRecord,
+  record: ObservationIndex,
   before: Leadership,
   next: Leadership,
   campaign: LogObservation,
@@ -51,7 +51,7 @@ function isGoneOtherwise(
 
 /** Finds leaders that were replaced and followers whose connections timed out. */
 function lossesOf(
-  record: LogRecord,
+  record: ObservationIndex,
   leaderships: readonly Leadership[],
   timeout: number,
 ): readonly Loss[] {
@@ -96,8 +96,8 @@ function lossesOf(
 
 const EXPLAINED = ['kill', 'stop', 'cut', 'freeze', 'disk-slow', 'member-remove'];
 
-export function findVanished(
-  record: LogRecord,
+export function findUnreachable(
+  record: ObservationIndex,
   leaderships: readonly Leadership[],
   known: readonly IncidentEvent[],
 ): readonly IncidentEvent[] {
@@ -107,7 +107,7 @@ export function findVanished(
     const { member, signs } = loss;
     const at = (loss.from + loss.to) / 2;
     const trouble = (one: string): readonly IncidentEvent[] =>
-      [known, found].flatMap((events) => inForce(events, one, loss.from, loss.to + timeout));
+      [known, found].flatMap((events) => activeFaults(events, one, loss.from, loss.to + timeout));
     if (isDown(known, member, at) || trouble(member).length > 0) continue;
     // The member reporting the loss is itself partitioned or frozen.
     if (
@@ -157,7 +157,7 @@ export function findVanished(
  * Returns a member's faults that started by `to` and had not ended before `from`.
  * @param events in time order
  */
-function inForce(
+function activeFaults(
   events: readonly IncidentEvent[],
   member: string,
   from: number,

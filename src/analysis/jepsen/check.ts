@@ -4,7 +4,7 @@ import { searchOrder, type Interval } from '#analysis/checker/guarantees/search.
 import {
   historyModel,
   initialValues,
-  type Counting,
+  type RevisionRules,
   type ModelName,
 } from '#analysis/jepsen/model.ts';
 import type { ClientOperation, HistoryResult } from '#analysis/jepsen/operation.ts';
@@ -103,7 +103,7 @@ const intervalOf = (operation: ClientOperation): Interval<ClientOperation, true>
  * Returns the revision rules. A store starts at revision 1, or later if other keys were written
  * before. A missing key has no version.
  */
-const countingOf = ({ revisions, isVersioned }: HistoryRules, initial: Value): Counting => ({
+const countingOf = ({ revisions, isVersioned }: HistoryRules, initial: Value): RevisionRules => ({
   first: Number(!isVersioned),
   gaps:
     revisions === 'rising'

@@ -7,7 +7,7 @@ import { isRecord } from '#base/serializable.ts';
 // The package's index is CommonJS and would pull the writer into the worker too.
 import { parseEDNString } from 'edn-data/dist/parse.js';
 
-import { eventOf, type HistoryEvent, type ReadEvents } from '#analysis/jepsen/event.ts';
+import { eventOf, type HistoryEvent, type ReadEventsResult } from '#analysis/jepsen/event.ts';
 import { isList, textOf, withLongNumbers, type Plain } from '#analysis/jepsen/value.ts';
 
 const OPTIONS = {
@@ -70,11 +70,11 @@ const lineEnds = (text: string): number => text.split('\n').length - 1;
 /**
  * Parses one map at a time, regardless of line breaks. Each event records the line it starts on.
  */
-export function readEdn(text: string): ReadEvents {
+export function readEdn(text: string): ReadEventsResult {
   const events: HistoryEvent[] = [];
   let [depth, line, begin, end] = [0, 1, 0, 0];
   /** Returns an error if there is unexpected text between the last map and `to`. */
-  const strange = (to: number): ReadEvents | undefined => {
+  const strange = (to: number): ReadEventsResult | undefined => {
     const at = text
       .slice(end, to)
       .split('\n')
@@ -139,7 +139,7 @@ function valueAndError(text: string): { readonly value: Plain; readonly error: P
   }
 }
 
-export function readJepsenLog(text: string): ReadEvents {
+export function readJepsenLog(text: string): ReadEventsResult {
   const events: HistoryEvent[] = [];
   for (const [i, line] of text.split('\n').entries()) {
     const [, process = '', type = '', f = '', rest = 'nil'] = LOGGED.exec(line) ?? [];

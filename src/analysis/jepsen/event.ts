@@ -20,7 +20,7 @@ export interface HistoryEvent {
   readonly hasError: boolean;
 }
 
-export type ReadEvents =
+export type ReadEventsResult =
   | { readonly type: 'ok'; readonly events: readonly HistoryEvent[] }
   | { readonly type: 'error'; readonly line: number; readonly message: string };
 

@@ -4,15 +4,15 @@
  */
 import { describe, expect, it } from 'vitest';
 
-import { checkHistoryFile, type Wanted } from '#analysis/jepsen/judge.ts';
-import { operationText } from '#analysis/jepsen/operation-text.ts';
+import { checkHistoryFile, type HistoryCheckOptions } from '#analysis/jepsen/judge.ts';
+import { formatClientOperation } from '#analysis/jepsen/operation-text.ts';
 
 /** Returns the parse error, the minimal non-linearizable part, or the verdict. */
-function judge(text: string, wanted: Wanted = {}): string | readonly string[] {
+function judge(text: string, wanted: HistoryCheckOptions = {}): string | readonly string[] {
   const judged = checkHistoryFile(text, wanted);
   if (judged.type === 'error') return `line ${judged.line}: ${judged.message}`;
   return judged.verdict.type === 'not linearizable'
-    ? judged.verdict.part.map(operationText)
+    ? judged.verdict.part.map(formatClientOperation)
     : judged.verdict.type;
 }
 

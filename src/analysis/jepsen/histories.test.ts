@@ -4,9 +4,9 @@ import { describe, expect, it } from 'vitest';
 
 import { MODELS } from '#analysis/jepsen/model.ts';
 import { checkHistoryFile } from '#analysis/jepsen/judge.ts';
-import { operationText } from '#analysis/jepsen/operation-text.ts';
-import { shownHistory } from '#analysis/jepsen/shown-history.ts';
-import { typedValue } from '#analysis/jepsen/value.ts';
+import { formatClientOperation } from '#analysis/jepsen/operation-text.ts';
+import { toDisplayHistory } from '#analysis/jepsen/shown-history.ts';
+import { parseTypedValue } from '#analysis/jepsen/value.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
 import { skipIfMissing } from '#base/testing/skip.ts';
 
@@ -15,12 +15,12 @@ function judge(text: string): string | readonly string[] {
   const judged = checkHistoryFile(text);
   if (judged.type === 'error') return `line ${judged.line}: ${judged.message}`;
   return judged.verdict.type === 'not linearizable'
-    ? judged.verdict.part.map(operationText)
+    ? judged.verdict.part.map(formatClientOperation)
     : judged.verdict.type;
 }
 
 /** Returns the result as the page receives it. */
-const shown = (text: string) => shownHistory(checkHistoryFile(text));
+const shown = (text: string) => toDisplayHistory(checkHistoryFile(text));
 
 const json = (...lines: readonly unknown[]) => lines.map((line) => JSON.stringify(line)).join('\n');
 
@@ -291,8 +291,8 @@ describe('a history on the page', () => {
 
   it("keeps the file's timestamps and uses the initial value that the user typed", () => {
     const from = (typed: string) =>
-      shownHistory(
-        checkHistoryFile(json(read('a', 17, 23, '1')), { initial: [typedValue(typed)] }),
+      toDisplayHistory(
+        checkHistoryFile(json(read('a', 17, 23, '1')), { initial: [parseTypedValue(typed)] }),
       );
     for (const typed of ['"1"', '?'])
       expect(from(typed)).toMatchObject({ verdict: 'linearizable' });

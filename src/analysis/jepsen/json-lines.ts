@@ -14,7 +14,7 @@
 
 import * as v from 'valibot';
 
-import type { ClientOperation, HistoryResult, Step } from '#analysis/jepsen/operation.ts';
+import type { ClientOperation, HistoryResult, OperationStep } from '#analysis/jepsen/operation.ts';
 import { eventOf, type HistoryEvent } from '#analysis/jepsen/event.ts';
 import { operationsOf } from '#analysis/jepsen/pair-events.ts';
 import { valueOf, withLongNumbers, type Plain } from '#analysis/jepsen/value.ts';
@@ -55,7 +55,7 @@ const single = v.object({ ...frame, ...step.entries });
 function stepOf(
   { op, key, value, expected, ok }: v.InferOutput<typeof step>,
   isKnown: boolean,
-): Step {
+): OperationStep {
   // A rejected operation changed and observed nothing.
   if (!ok && op !== 'cas' && isKnown)
     return { type: 'read', key, value: undefined, isKnown: false };

@@ -6,14 +6,14 @@ import {
   type HistoryRules,
   type HistoryVerdict,
 } from '#analysis/jepsen/check.ts';
-import { guessModel, unsuited, type ModelName } from '#analysis/jepsen/model.ts';
+import { guessModel, firstUnsupported, type ModelName } from '#analysis/jepsen/model.ts';
 import type { ClientOperation } from '#analysis/jepsen/operation.ts';
-import { operationText } from '#analysis/jepsen/operation-text.ts';
+import { formatClientOperation } from '#analysis/jepsen/operation-text.ts';
 import { readHistory } from '#analysis/jepsen/read-history.ts';
 import { smallestPart } from '#analysis/jepsen/smallest-part.ts';
 import type { Value } from '#analysis/jepsen/value.ts';
 
-export interface Wanted {
+export interface HistoryCheckOptions {
   /** If undefined, it is inferred from the operations. */
   readonly model?: ModelName | undefined;
   /** Candidate initial values. If undefined, the model's defaults apply. */
@@ -32,17 +32,17 @@ export type Judged =
     }
   | { readonly type: 'error'; readonly line: number; readonly message: string };
 
-export function checkHistoryFile(text: string, { model, initial }: Wanted = {}): Judged {
+export function checkHistoryFile(text: string, { model, initial }: HistoryCheckOptions = {}): Judged {
   const history = readHistory(text);
   if (history.type === 'error') return history;
   const { operations, isVersioned } = history;
   const name = model ?? guessModel(operations, isVersioned);
-  const stranger = unsuited(name, operations);
+  const stranger = firstUnsupported(name, operations);
   if (stranger !== undefined)
     return {
       type: 'error',
       line: stranger.lines[0],
-      message: `a ${name} has no such operation: ${operationText(stranger)}`,
+      message: `a ${name} has no such operation: ${formatClientOperation(stranger)}`,
     };
   const rules: HistoryRules = {
     ...rulesFor(name, history),

@@ -4,7 +4,7 @@
  */
 
 import type { Model } from '#analysis/checker/guarantees/search.ts';
-import type { ClientOperation, Step } from '#analysis/jepsen/operation.ts';
+import type { ClientOperation, OperationStep } from '#analysis/jepsen/operation.ts';
 import { HISTORY_MODELS, type HistoryModel } from '#protocol/explain/client-history.ts';
 import { ANYTHING, appended, type Value } from '#analysis/jepsen/value.ts';
 
@@ -12,7 +12,7 @@ export const MODELS = HISTORY_MODELS;
 export type ModelName = HistoryModel;
 
 /** The step types that each model supports. */
-const STEPS: Readonly<Record<ModelName, readonly Step['type'][]>> = {
+const STEPS: Readonly<Record<ModelName, readonly OperationStep['type'][]>> = {
   register: ['read', 'write', 'cas'],
   'cas-register': ['read', 'write', 'cas'],
   'multi-register': ['read', 'write', 'cas', 'append'],
@@ -29,7 +29,7 @@ export function guessModel(
   isVersioned: boolean,
 ): ModelName {
   const steps = operations.flatMap((one) => one.steps);
-  const has = (type: Step['type']): boolean => steps.some((step) => step.type === type);
+  const has = (type: OperationStep['type']): boolean => steps.some((step) => step.type === type);
   if (has('acquire') || has('release')) return 'mutex';
   if (!isVersioned && operations.some(({ revision }) => revision !== undefined)) return 'etcd';
   if (operations.some((one) => one.steps.length > 1)) return 'multi-register';
@@ -38,7 +38,7 @@ export function guessModel(
 }
 
 /** Returns the first operation that the model does not support. */
-export const unsuited = (
+export const firstUnsupported = (
   model: ModelName,
   operations: readonly ClientOperation[],
 ): ClientOperation | undefined =>
@@ -69,7 +69,7 @@ interface State {
 }
 
 /** Returns the value after a step, or `false` if the step is impossible. */
-function after(value: Value, step: Step, isAnswered: boolean): Value | false {
+function after(value: Value, step: OperationStep, isAnswered: boolean): Value | false {
   const isFirstSeen = value === ANYTHING && isAnswered;
   switch (step.type) {
     case 'read':
@@ -91,7 +91,7 @@ function after(value: Value, step: Step, isAnswered: boolean): Value | false {
 }
 
 /** The revision before the first write, and where unrecorded writes may occur. */
-export interface Counting {
+export interface RevisionRules {
   readonly first: number;
   readonly gaps: 'nowhere' | 'before' | 'anywhere';
 }
@@ -100,12 +100,12 @@ export interface Counting {
  * Returns whether a step creates a revision, given the current value. Deleting a missing key and a
  * failed comparison do not.
  */
-function isWrite(value: Value, step: Step, isAnswered: boolean): boolean {
+function isWrite(value: Value, step: OperationStep, isAnswered: boolean): boolean {
   if (step.type === 'cas') return isAnswered ? step.done : value === step.expected;
   return isDelete(step) ? value !== undefined && value !== ANYTHING : step.type !== 'read';
 }
 
-const isDelete = (step: Step): boolean => step.type === 'write' && step.value === undefined;
+const isDelete = (step: OperationStep): boolean => step.type === 'write' && step.value === undefined;
 
 /**
  * Placeholder for any value that was never observed, even as a prefix. It cannot collide with a
@@ -117,7 +117,7 @@ const UNSEEN = 'unseen';
  * Returns a function that maps unobserved values to `UNSEEN`. Each order of concurrent appends
  * yields a different value, so this collapses them into one search state.
  */
-function orUnseen(steps: readonly Step[]): (value: string) => string {
+function orUnseen(steps: readonly OperationStep[]): (value: string) => string {
   const seen = [
     ...new Set(
       steps.flatMap(
@@ -139,9 +139,9 @@ function orUnseen(steps: readonly Step[]): (value: string) => string {
  * @param revisions set if the operations' revisions must match too
  */
 export function historyModel(
-  steps: readonly Step[],
+  steps: readonly OperationStep[],
   initial: Value,
-  revisions: Counting | undefined,
+  revisions: RevisionRules | undefined,
 ): Model<State, ClientOperation, true> {
   const keys = [...new Set(steps.map(({ key }) => key))];
   const told = orUnseen(steps);

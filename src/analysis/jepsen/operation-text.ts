@@ -1,20 +1,20 @@
 /** Formats history operations, using the file's own names. */
 
-import type { ClientOperation, Step } from '#analysis/jepsen/operation.ts';
-import { valueText } from '#analysis/jepsen/value.ts';
-import type { HistoryPlace } from '#protocol/explain/client-history.ts';
+import type { ClientOperation, OperationStep } from '#analysis/jepsen/operation.ts';
+import { formatHistoryValue } from '#analysis/jepsen/value.ts';
+import type { HistoryPosition } from '#protocol/explain/client-history.ts';
 
-function stepText(step: Step): string {
+function stepText(step: OperationStep): string {
   const on = step.key === '' ? '' : ` ${step.key}`;
   switch (step.type) {
     case 'read':
-      return `read${on} → ${step.isKnown ? valueText(step.value) : '?'}`;
+      return `read${on} → ${step.isKnown ? formatHistoryValue(step.value) : '?'}`;
     case 'write':
       return step.value === undefined ? `delete${on}` : `write${on} ${step.value}`;
     case 'append':
-      return `append${on} ${valueText(step.value)}`;
+      return `append${on} ${formatHistoryValue(step.value)}`;
     case 'cas':
-      return `cas${on} ${valueText(step.expected)} → ${valueText(step.value)}${step.done ? '' : ', refused'}`;
+      return `cas${on} ${formatHistoryValue(step.expected)} → ${formatHistoryValue(step.value)}${step.done ? '' : ', refused'}`;
     case 'acquire':
     case 'release':
       return `${step.type}${on}`;
@@ -22,10 +22,10 @@ function stepText(step: Step): string {
 }
 
 /** Formats an operation's steps, without its process or time. */
-export const stepsText = ({ steps }: Pick<ClientOperation, 'steps'>): string =>
+export const formatOperationSteps = ({ steps }: Pick<ClientOperation, 'steps'>): string =>
   steps.map(stepText).join('; ');
 
-export function placeOf({ times, lines, returnedAt }: ClientOperation): HistoryPlace {
+export function placeOf({ times, lines, returnedAt }: ClientOperation): HistoryPosition {
   const [begin, end] = times[0] === undefined ? lines : times;
   return {
     by: times[0] === undefined ? 'line' : 'time',
@@ -38,8 +38,8 @@ export function placeOf({ times, lines, returnedAt }: ClientOperation): HistoryP
  * Formats an operation, such as `process 3: read → 4, 12 to 15`. Uses line numbers if the file has
  * no timestamps.
  */
-export function operationText(operation: ClientOperation): string {
+export function formatClientOperation(operation: ClientOperation): string {
   const { by, begin, end } = placeOf(operation);
   const until = end === undefined ? 'no answer' : `to ${end}`;
-  return `process ${operation.process}: ${stepsText(operation)}, ${by === 'line' ? 'line ' : ''}${begin} ${until}`;
+  return `process ${operation.process}: ${formatOperationSteps(operation)}, ${by === 'line' ? 'line ' : ''}${begin} ${until}`;
 }

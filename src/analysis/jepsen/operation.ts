@@ -3,7 +3,7 @@
 import type { Value } from '#analysis/jepsen/value.ts';
 
 /** One action on one key. Registers and locks use the empty key. */
-export type Step =
+export type OperationStep =
   /** `value` is the result. `isKnown` is false if the response does not include it. */
   | {
       readonly type: 'read';
@@ -27,7 +27,7 @@ export interface ClientOperation {
   readonly lines: readonly [begin: number, end: number | undefined];
   readonly process: string;
   /** Performed atomically, in this order. */
-  readonly steps: readonly Step[];
+  readonly steps: readonly OperationStep[];
   /** Position among the file's events, or the file's own timestamp if every operation has one. */
   readonly invokedAt: number;
   /** Infinity if the outcome is unknown. */

@@ -1,7 +1,7 @@
 /** Pairs each invocation with its completion to form an operation. */
 
 import type { HistoryEvent } from '#analysis/jepsen/event.ts';
-import type { ClientOperation, HistoryResult, Step } from '#analysis/jepsen/operation.ts';
+import type { ClientOperation, HistoryResult, OperationStep } from '#analysis/jepsen/operation.ts';
 import { withoutTuples } from '#analysis/jepsen/tuples.ts';
 import { isList, textOf, valueOf, type Plain } from '#analysis/jepsen/value.ts';
 
@@ -23,10 +23,10 @@ function stepsOf(
   asked: HistoryEvent,
   answered: HistoryEvent | undefined,
   isAnswerCertain: boolean,
-): readonly Step[] | string {
+): readonly OperationStep[] | string {
   const key = asked.key ?? '';
   const value = answered?.value ?? asked.value;
-  const read = (name: string, seen: Plain, isKnown: boolean): Step => ({
+  const read = (name: string, seen: Plain, isKnown: boolean): OperationStep => ({
     type: 'read',
     key: name,
     value: valueOf(seen),
@@ -70,7 +70,7 @@ function stepsOf(
     case 'txn':
       if (!isList(value) || !value.every(isPart))
         return `unknown transaction ${textOf(value) ?? 'nil'}: its parts are r, w and append, each with a key and a value`;
-      return list(value).map((one): Step => {
+      return list(value).map((one): OperationStep => {
         const [what, name, wanted] = list(one);
         const at = textOf(name) ?? '';
         const action = textOf(what)?.replace(/^:/, '') ?? '';

@@ -3,9 +3,9 @@
 import { checkPart } from '#analysis/jepsen/check.ts';
 import type { Judged } from '#analysis/jepsen/judge.ts';
 import type { ClientOperation } from '#analysis/jepsen/operation.ts';
-import { placeOf, stepsText } from '#analysis/jepsen/operation-text.ts';
-import { valueText } from '#analysis/jepsen/value.ts';
-import type { HistoryAnswer } from '#protocol/explain/client-history.ts';
+import { placeOf, formatOperationSteps } from '#analysis/jepsen/operation-text.ts';
+import { formatHistoryValue } from '#analysis/jepsen/value.ts';
+import type { HistoryCheckResult } from '#protocol/explain/client-history.ts';
 
 /** Maximum number of operations to display. */
 const SHOWN_MAX = 200;
@@ -28,7 +28,7 @@ function placesOf(
 
 const isRead = ({ steps }: ClientOperation): boolean => steps.every(({ type }) => type === 'read');
 
-export function shownHistory(judged: Judged): HistoryAnswer {
+export function toDisplayHistory(judged: Judged): HistoryCheckResult {
   if (judged.type === 'error') return judged;
   const { model, operations, rules, verdict } = judged;
   // Recheck the minimal part to find its longest valid order.
@@ -47,7 +47,7 @@ export function shownHistory(judged: Judged): HistoryAnswer {
     verdict: verdict.type,
     model,
     count: operations.length,
-    initial: rules.initial.map(valueText),
+    initial: rules.initial.map(formatHistoryValue),
     operations: shown.map((operation, call) => {
       const isOpen = operation.returnedAt === Infinity;
       return {
@@ -62,7 +62,7 @@ export function shownHistory(judged: Judged): HistoryAnswer {
         key: operation.steps[0]?.key ?? '',
         value: undefined,
         revision: places.get(operation) ?? 0,
-        text: stepsText(operation),
+        text: formatOperationSteps(operation),
         place: placeOf(operation),
         message: '',
         isStuck: stuck.has(operation),

@@ -1,7 +1,7 @@
 /** Minimizes a non-linearizable history to the part that the user needs to see. */
 
 import { checkPart, type HistoryRules } from '#analysis/jepsen/check.ts';
-import type { ClientOperation, Step } from '#analysis/jepsen/operation.ts';
+import type { ClientOperation, OperationStep } from '#analysis/jepsen/operation.ts';
 import { ANYTHING, type Value } from '#analysis/jepsen/value.ts';
 
 /** Step limit for each search while minimizing. Removals that need more are skipped. */
@@ -31,7 +31,7 @@ export function smallestPart(
   const looser = part.some(({ revision }) => revision !== undefined)
     ? [...looserRules(quick)].find((one) => checkPart(part, one).type === 'not linearizable')
     : quick;
-  if (looser === undefined) return { part: shortestBeginning(part, quick), rules };
+  if (looser === undefined) return { part: shortestPrefix(part, quick), rules };
   const strange = part.filter((one) => !isExplained(one, part, rules.initial, false));
   const alone = strange.find((one) => checkPart([one], looser).type === 'not linearizable');
   return {
@@ -50,19 +50,19 @@ function countToFault(sorted: readonly ClientOperation[], rules: HistoryRules): 
   let [right, wrong] = [0, sorted.length];
   while (wrong - right > 1) {
     const half = Math.floor((right + wrong) / 2);
-    if (isWrong(beginningOf(sorted, half), rules)) wrong = half;
+    if (isWrong(prefixOf(sorted, half), rules)) wrong = half;
     else right = half;
   }
   return wrong;
 }
 
 /** Returns the shortest prefix that cannot be ordered. */
-function shortestBeginning(
+function shortestPrefix(
   part: readonly ClientOperation[],
   rules: HistoryRules,
 ): readonly ClientOperation[] {
   const sorted = part.toSorted(byAnswer);
-  let left = beginningOf(sorted, countToFault(sorted, rules));
+  let left = prefixOf(sorted, countToFault(sorted, rules));
   // Reads do not affect revision counts.
   for (const read of left.filter(({ steps }) => steps.every(({ type }) => type === 'read'))) {
     const rest = left.filter((one) => one !== read);
@@ -75,7 +75,7 @@ function shortestBeginning(
  * Returns the first `count` completed operations, plus those that had started by then with an
  * unknown outcome.
  */
-function beginningOf(
+function prefixOf(
   sorted: readonly ClientOperation[],
   count: number,
 ): readonly ClientOperation[] {
@@ -104,8 +104,8 @@ function shrinkToFirstFault(
     const at = answers.findIndex((one) => one === fault);
     return (
       at >= 0 &&
-      !isWrong(beginningOf(answers, at), rules) &&
-      isWrong(beginningOf(answers, at + 1), rules)
+      !isWrong(prefixOf(answers, at), rules) &&
+      isWrong(prefixOf(answers, at + 1), rules)
     );
   };
   const begun = part.filter(({ invokedAt }) => invokedAt <= (fault?.returnedAt ?? Infinity));
@@ -162,7 +162,7 @@ function isExplained(
 }
 
 function isStepExplained(
-  step: Step,
+  step: OperationStep,
   owner: ClientOperation,
   operations: readonly ClientOperation[],
   initial: readonly Value[],
@@ -200,7 +200,7 @@ const contentOf = (value: string): string =>
   value.startsWith('"') ? value.slice(1, -1) : value.replace(/^list/, '');
 
 /** Returns whether a value consists of `base` followed by appended values. */
-function isMadeOf(seen: string, base: Value, steps: readonly Step[]): boolean {
+function isMadeOf(seen: string, base: Value, steps: readonly OperationStep[]): boolean {
   const begin = contentOf(base ?? '');
   if (!contentOf(seen).startsWith(begin) || !steps.some(({ type }) => type === 'append'))
     return contentOf(seen) === '';

@@ -67,7 +67,7 @@ export const withLongNumbers = (text: string, write: (digits: string) => string)
     : text;
 
 /** Formats a value for display. */
-export const valueText = (value: Value): string => value ?? 'nothing';
+export const formatHistoryValue = (value: Value): string => value ?? 'nothing';
 
 /** Appends to a value, concatenating strings or adding a list element. */
 export function appended(value: Value, more: Value): Value {
@@ -80,7 +80,7 @@ export function appended(value: Value, more: Value): Value {
  * Parses a typed value: a number, a string (quoted if ambiguous), `nil` for no value, or `?` for
  * unknown.
  */
-export function typedValue(text: string): Value {
+export function parseTypedValue(text: string): Value {
   if (text === ANYTHING || /^(?:-?\d+(?:\.\d+)?|true|false)$/.test(text)) return text;
   return text === 'nil' ? undefined : valueOf(/^"(.*)"$/.exec(text)?.[1] ?? text);
 }

@@ -3,9 +3,9 @@
 import {
   lastTermOf,
   type StateSketch,
-  type DrawnMember,
+  type SketchMember,
 } from '#analysis/reachability/state-sketch.ts';
-import type { Breach, Place } from '#analysis/reachability/rules.ts';
+import type { RuleViolation, SketchLocation } from '#analysis/reachability/rules.ts';
 
 /** Formats a member in sketch syntax. */
 export function memberLine({
@@ -15,7 +15,7 @@ export function memberLine({
   isDead,
   log,
   committed,
-}: DrawnMember): string {
+}: SketchMember): string {
   const entries = log?.map(
     (term, i) => `${term === 0 ? '_' : term}${i + 1 === committed ? '*' : ''}`,
   ) ?? ['?'];
@@ -33,11 +33,11 @@ function neverThere(drawing: StateSketch, term: number): string {
 }
 
 /** Describes which entry or vote violates the rule. */
-export function breachText(drawing: StateSketch, breach: Breach): string {
+export function formatRuleViolation(drawing: StateSketch, breach: RuleViolation): string {
   const { rule, entry, term, other } = breach;
-  const nameOf = (place: Place | undefined): string => drawing[place?.member ?? 0]?.name ?? '';
+  const nameOf = (place: SketchLocation | undefined): string => drawing[place?.member ?? 0]?.name ?? '';
   const name = nameOf(breach);
-  const before = (place: Place | undefined): string =>
+  const before = (place: SketchLocation | undefined): string =>
     drawing[place?.member ?? 0]?.log?.slice(0, Math.max(0, (place?.entry ?? 0) - 1)).join(' ') ||
     'nothing';
   switch (rule) {

@@ -2,13 +2,13 @@
 import { describe, expect, it } from 'vitest';
 
 import { memberLine } from '#analysis/reachability/answer-text.ts';
-import { checkReachability, type Answer } from '#analysis/reachability/check.ts';
+import { checkReachability, type ReachabilityResult } from '#analysis/reachability/check.ts';
 import { unknownMember } from '#analysis/reachability/state-sketch.ts';
-import { readDrawing } from '#analysis/reachability/read-sketch.ts';
+import { parseSketch } from '#analysis/reachability/read-sketch.ts';
 import { FIGURES } from '#analysis/reachability/testing/figures.ts';
 
-function answerTo(text: string): Answer {
-  const read = readDrawing(text);
+function answerTo(text: string): ReachabilityResult {
+  const read = parseSketch(text);
   if (read.type === 'error') throw new Error(read.message);
   return checkReachability(read.drawing);
 }
@@ -65,7 +65,7 @@ describe('the minimal impossible part', () => {
 describe('parsing a sketch', () => {
   it('accepts comments, blank lines, holes and commit marks', () => {
     expect(
-      readDrawing('# a cluster\n\na leader 3: 1 1* 3 # leads\nb: 1 _ 3 *\nc:\nd: ?\n'),
+      parseSketch('# a cluster\n\na leader 3: 1 1* 3 # leads\nb: 1 _ 3 *\nc:\nd: ?\n'),
     ).toEqual({
       type: 'ok',
       drawing: [
@@ -89,7 +89,7 @@ describe('parsing a sketch', () => {
     ['term: 1', 'term: 1'],
     ['dead dead: 1', 'dead dead: 1'],
   ])('accepts member attributes in any order: %j', (text, line) => {
-    const read = readDrawing(text);
+    const read = parseSketch(text);
     expect(read.type === 'ok' && read.drawing.map(memberLine)).toEqual([line]);
   });
 
@@ -118,7 +118,7 @@ describe('parsing a sketch', () => {
     [Array.from({ length: 10 }, (_, i) => `m${i}: 1`).join('\n'), 10, 'at most 9 members'],
     ['# nothing', 1, 'no member is described'],
   ])('rejects %j with its line number', (text, line, message) => {
-    const read = readDrawing(text);
+    const read = parseSketch(text);
     expect(read).toMatchObject({ type: 'error', line });
     expect(read.type === 'error' && read.message).toContain(message);
   });

@@ -5,13 +5,13 @@
 import { assertDefined } from '#base/assert.ts';
 import { wholeCluster, type StateSketch } from '#analysis/reachability/state-sketch.ts';
 import { prefixesOf, type Prefixes } from '#analysis/reachability/prefixes.ts';
-import { breachOfRules, type Breach } from '#analysis/reachability/rules.ts';
-import { runOf, type LedRun } from '#analysis/reachability/run.ts';
+import { findRuleViolation, type RuleViolation } from '#analysis/reachability/rules.ts';
+import { runOf, type LeaderTermPlan } from '#analysis/reachability/run.ts';
 import { scenarioOf } from '#analysis/reachability/scenario.ts';
-import { findWay } from '#analysis/reachability/search.ts';
+import { findPathToSketch } from '#analysis/reachability/search.ts';
 import { smallestPart } from '#analysis/reachability/smallest-part.ts';
 
-export type Answer =
+export type ReachabilityResult =
   /**
    * `drawing` includes the members that the sketch omitted. `lines` is a scenario that ends in the
    * state and can be run to verify it.
@@ -19,11 +19,11 @@ export type Answer =
   | {
       readonly type: 'possible';
       readonly drawing: StateSketch;
-      readonly run: readonly LedRun[];
+      readonly run: readonly LeaderTermPlan[];
       readonly lines: readonly string[];
     }
   /** `part` is a minimal part that is impossible on its own, and `breach` refers to it. */
-  | { readonly type: 'impossible'; readonly part: StateSketch; readonly breach: Breach }
+  | { readonly type: 'impossible'; readonly part: StateSketch; readonly breach: RuleViolation }
   | { readonly type: 'not-found'; readonly steps: number };
 
 /** Step limit for a search. Typical sketches take a few hundred. */
@@ -32,14 +32,14 @@ export const STEPS_MAX = 100_000;
 const PART_STEPS_MAX = 5000;
 
 /** Checks whether a sketched state is reachable. */
-export function checkReachability(drawn: StateSketch, stepsMax = STEPS_MAX): Answer {
+export function checkReachability(drawn: StateSketch, stepsMax = STEPS_MAX): ReachabilityResult {
   const drawing = wholeCluster(drawn);
-  if (breachOfRules(drawing) === undefined) {
+  if (findRuleViolation(drawing) === undefined) {
     const prefixes = prefixesOf(drawing);
     // First try etcd's behavior, where a leader appends an empty entry. Then try the paper's
     // figures, where a leader may write nothing.
     for (const emptyEntry of [true, false]) {
-      const way = findWay(drawing, prefixes, { emptyEntry, stepsMax });
+      const way = findPathToSketch(drawing, prefixes, { emptyEntry, stepsMax });
       if (way.type === 'undecided') return { type: 'not-found', steps: way.steps };
       if (way.type === 'none') continue;
       const run = runOf(way.elections, prefixes, drawing.length);
@@ -55,13 +55,13 @@ export function checkReachability(drawn: StateSketch, stepsMax = STEPS_MAX): Ans
 }
 
 /** Returns why a state is impossible, or undefined if it is reachable or the search gave up. */
-function breachOf(drawn: StateSketch, stepsMax: number): Breach | undefined {
+function breachOf(drawn: StateSketch, stepsMax: number): RuleViolation | undefined {
   const drawing = wholeCluster(drawn);
-  const broken = breachOfRules(drawing);
+  const broken = findRuleViolation(drawing);
   if (broken !== undefined) return broken;
   const prefixes = prefixesOf(drawing);
   const isPossible = (state: StateSketch, unasked?: number): boolean =>
-    findWay(state, prefixes, {
+    findPathToSketch(state, prefixes, {
       emptyEntry: false,
       stepsMax,
       ...(unasked === undefined ? {} : { unasked }),

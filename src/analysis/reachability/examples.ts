@@ -1,7 +1,7 @@
 /** Example sketches for users to start from. */
 
 import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
-import { readDrawing } from '#analysis/reachability/read-sketch.ts';
+import { parseSketch } from '#analysis/reachability/read-sketch.ts';
 
 /** The figures are from the Raft paper. */
 export const EXAMPLES = {
@@ -30,8 +30,8 @@ export type ExampleName = keyof typeof EXAMPLES;
 export const EXAMPLE_NAMES = Object.keys(EXAMPLES) as readonly ExampleName[];
 
 /** Parses a sketch that is known to be valid. */
-export function drawn(text: string): StateSketch {
-  const read = readDrawing(text);
+export function sketchFromText(text: string): StateSketch {
+  const read = parseSketch(text);
   if (read.type === 'error') throw new TypeError(`line ${read.line}: ${read.message}`);
   return read.drawing;
 }

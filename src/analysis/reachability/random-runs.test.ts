@@ -11,7 +11,7 @@ import { memberLine } from '#analysis/reachability/answer-text.ts';
 import {
   unknownMember,
   type StateSketch,
-  type DrawnMember,
+  type SketchMember,
 } from '#analysis/reachability/state-sketch.ts';
 import { checkReachability } from '#analysis/reachability/check.ts';
 import { Network } from '#etcd/raft/testing/network.ts';
@@ -46,7 +46,7 @@ function act(network: Network, members: number, prng: Prng): void {
 
 /** Sketches the cluster, omitting the first entry, which all members start with. */
 function drawingOf(network: Network): StateSketch {
-  return [...network.peers.values()].map(({ id: name, node, isDown }): DrawnMember => {
+  return [...network.peers.values()].map(({ id: name, node, isDown }): SketchMember => {
     const { core } = node.state();
     const log = Array.from(
       { length: core.log.lastIndex() - 1 },
@@ -204,7 +204,7 @@ const BREAKS: Readonly<Record<string, (drawing: StateSketch) => StateSketch | un
 /** Changes the log of the first matching member. */
 function changed(
   drawing: StateSketch,
-  holds: (member: DrawnMember) => boolean,
+  holds: (member: SketchMember) => boolean,
   change: (log: readonly number[]) => readonly number[],
 ): StateSketch | undefined {
   const place = drawing.findIndex(holds);

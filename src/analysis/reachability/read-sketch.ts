@@ -9,10 +9,10 @@ import {
   MEMBERS_MAX,
   TERM_MAX,
   type StateSketch,
-  type DrawnMember,
+  type SketchMember,
 } from '#analysis/reachability/state-sketch.ts';
 
-export type ReadDrawing =
+export type ParseSketchResult =
   | { readonly type: 'ok'; readonly drawing: StateSketch }
   /** `line` is 1-based. */
   | { readonly type: 'error'; readonly line: number; readonly message: string };
@@ -21,8 +21,8 @@ const LINE = /^([^\s:]+)((?:\s[^:]*)?):(.*)$/;
 const NAME_MAX = 40;
 
 /** Parses a sketch file with LF line endings. */
-export function readDrawing(text: string): ReadDrawing {
-  const drawing: DrawnMember[] = [];
+export function parseSketch(text: string): ParseSketchResult {
+  const drawing: SketchMember[] = [];
   const lines = text.split('\n');
   for (const [i, whole] of lines.entries()) {
     const line = whole.replace(/#.*/, '').trim();
@@ -45,7 +45,7 @@ export function readDrawing(text: string): ReadDrawing {
 }
 
 /** The attributes that follow a member's name. */
-type Said = Pick<DrawnMember, 'leads' | 'term' | 'isDead'>;
+type MemberAttributes = Pick<SketchMember, 'leads' | 'term' | 'isDead'>;
 
 const WORDS: Readonly<Record<string, 'leader' | 'term' | 'dead' | 'alive'>> = {
   leader: 'leader',
@@ -62,7 +62,7 @@ const wordOf = (text: string | undefined): 'leader' | 'term' | 'dead' | 'alive' 
  * Parses `leader 4`, `term 5` and `dead` in any order. Returns an error message if they are
  * invalid.
  */
-function readSaid(text: string): Said | string {
+function readAttributes(text: string): MemberAttributes | string {
   const words = text.split(/[\s,]+/).filter(Boolean);
   const said = new Map<string, number | undefined>();
   for (let i = 0; i < words.length; i++) {
@@ -90,12 +90,12 @@ const needsTerm = (word: string): string =>
   `${word} needs its term, a number from ${word === 'term' ? 0 : 1} to ${TERM_MAX}`;
 
 /** Parses a member's line. Returns an error message if it is invalid. */
-function readMember(line: string): DrawnMember | string {
+function readMember(line: string): SketchMember | string {
   const [, name = '', words = '', entries = ''] = LINE.exec(line) ?? [];
   if (name === '')
     return `not NAME: TERMS or NAME leader TERM: TERMS, such as etcd-1 leader 3: 1 1 3`;
   if (name.length > NAME_MAX) return `a name has at most ${NAME_MAX} characters`;
-  const said = readSaid(words);
+  const said = readAttributes(words);
   if (typeof said === 'string') return said;
   const log = readLog(entries);
   if (typeof log === 'string') return log;
@@ -103,7 +103,7 @@ function readMember(line: string): DrawnMember | string {
   return { name, ...said, ...log };
 }
 
-function readLog(entries: string): Pick<DrawnMember, 'log' | 'committed'> | string {
+function readLog(entries: string): Pick<SketchMember, 'log' | 'committed'> | string {
   const words = entries
     .replaceAll(/(?<!\s)\s+\*/g, '*')
     .trim()

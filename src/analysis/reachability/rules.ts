@@ -17,25 +17,25 @@ export const RULES = [
 export type Rule = (typeof RULES)[number];
 
 /** A member's entry, 1-based. Entry 0 refers to the member itself, such as its leadership. */
-export interface Place {
+export interface SketchLocation {
   readonly member: number;
   readonly entry: number;
 }
 
 /** A rule violation. Members are indexes into the sketch. */
-export interface Breach extends Place {
+export interface RuleViolation extends SketchLocation {
   readonly rule: Rule;
   /** The location that it contradicts, if any. */
-  readonly other: Place | undefined;
+  readonly other: SketchLocation | undefined;
   /** The term involved. */
   readonly term: number;
 }
 
-type Found = Breach | undefined;
+type Found = RuleViolation | undefined;
 const NO_ENTRY = -1;
 
 /** Returns the first violated rule, in the order of {@link RULES}. */
-export function breachOfRules(drawing: StateSketch): Found {
+export function findRuleViolation(drawing: StateSketch): Found {
   return (
     withinLogs(drawing) ??
     betweenMembers(drawing, onePast) ??

@@ -9,7 +9,7 @@ import { bit, type Prefixes } from '#analysis/reachability/prefixes.ts';
 import type { Election } from '#analysis/reachability/search.ts';
 
 /** Replication of the first `length` entries of the leader's log to some members. */
-export interface Reach {
+export interface ReplicationStep {
   readonly length: number;
   readonly members: readonly number[];
   /**
@@ -19,7 +19,7 @@ export interface Reach {
   readonly commits: boolean;
 }
 
-export interface LedRun {
+export interface LeaderTermPlan {
   readonly term: number;
   readonly leader: number;
   readonly voters: readonly number[];
@@ -28,7 +28,7 @@ export interface LedRun {
   /** The entry terms of its final log. */
   readonly log: readonly number[];
   /** Shortest first. */
-  readonly reaches: readonly Reach[];
+  readonly reaches: readonly ReplicationStep[];
 }
 
 /** Returns the terms that had a leader, in order. */
@@ -36,7 +36,7 @@ export function runOf(
   elections: readonly Election[],
   prefixes: Prefixes,
   members: number,
-): readonly LedRun[] {
+): readonly LeaderTermPlan[] {
   const { logs } = prefixes;
   const lengthOf = (log: number): number => assertDefined(logs[log], 'log').length;
   const has = Array.from({ length: members }, () => 0);
@@ -50,7 +50,7 @@ export function runOf(
       reached.set(lengthOf(taken), [...(reached.get(lengthOf(taken)) ?? []), member]);
     }
     has[leader] = log;
-    const reaches: Reach[] = [];
+    const reaches: ReplicationStep[] = [];
     if (committed !== undefined) {
       const length = lengthOf(committed);
       reaches.push({
@@ -79,12 +79,12 @@ export function runOf(
  * Returns members whose own term is above any they took part in. They reach it by campaigning
  * without getting votes.
  */
-export function comeAlone(
+export function loneTermBumps(
   drawing: StateSketch,
-  run: readonly LedRun[],
+  run: readonly LeaderTermPlan[],
 ): readonly { readonly member: number; readonly term: number }[] {
   return drawing.flatMap(({ term }, member) => {
-    const hasPart = ({ leader, voters, reaches }: LedRun): boolean =>
+    const hasPart = ({ leader, voters, reaches }: LeaderTermPlan): boolean =>
       leader === member ||
       voters.includes(member) ||
       reaches.some(({ members }) => members.includes(member));

@@ -4,7 +4,7 @@
  */
 
 import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
-import { comeAlone, type LedRun, type Reach } from '#analysis/reachability/run.ts';
+import { loneTermBumps, type LeaderTermPlan, type ReplicationStep } from '#analysis/reachability/run.ts';
 
 /** A new cluster writes its own entries, up to term 2, before the sketched ones. */
 const TERMS_BEFORE = 2;
@@ -21,7 +21,7 @@ const listOf = (members: readonly number[]): string => members.map(nameOf).join(
 class Writer {
   readonly lines: string[] = [];
   readonly #drawing: StateSketch;
-  readonly #run: readonly LedRun[];
+  readonly #run: readonly LeaderTermPlan[];
   /** Whether leaders start with an empty entry, as in etcd. */
   readonly #emptyEntry: boolean;
   readonly #offset: number;
@@ -30,7 +30,7 @@ class Writer {
   readonly #terms: number[];
   readonly #leading = new Set<number>();
 
-  constructor(drawing: StateSketch, run: readonly LedRun[], emptyEntry: boolean) {
+  constructor(drawing: StateSketch, run: readonly LeaderTermPlan[], emptyEntry: boolean) {
     this.#drawing = drawing;
     this.#run = run;
     this.#emptyEntry = emptyEntry;
@@ -72,7 +72,7 @@ class Writer {
     this.#leading.add(0);
   }
 
-  term({ term, leader, voters, before, log, reaches }: LedRun): void {
+  term({ term, leader, voters, before, log, reaches }: LeaderTermPlan): void {
     this.lines.push('', `# Term ${term}: ${this.#drawing[leader]?.name ?? ''} leads.`);
     this.#elect(leader, voters, term + TERMS_BEFORE);
     let length = this.#emptyEntry ? before + 1 : before;
@@ -127,7 +127,7 @@ class Writer {
     this.lines.push(`play until "last = ${to + this.#offset} on ${nameOf(leader)}" --within 1s`);
   }
 
-  #reach(leader: number, { length, members, commits }: Reach, log: readonly number[]): void {
+  #reach(leader: number, { length, members, commits }: ReplicationStep, log: readonly number[]): void {
     this.#connect(leader, members);
     const index = length + this.#offset;
     const conditions = members.map((member) => this.#ends(member, log.slice(0, length)));
@@ -157,7 +157,7 @@ class Writer {
 
   /** Makes members campaign unsuccessfully until they reach their sketched terms. */
   #raiseTerms(): void {
-    for (const { member, term } of comeAlone(this.#drawing, this.#run)) {
+    for (const { member, term } of loneTermBumps(this.#drawing, this.#run)) {
       this.lines.push(
         '',
         `# ${this.#drawing[member]?.name ?? ''} comes to term ${term}: nobody hears it ask for votes.`,
@@ -202,7 +202,7 @@ class Writer {
 /** Returns the lines of a scenario that ends in the sketched state. */
 export function scenarioOf(
   drawing: StateSketch,
-  run: readonly LedRun[],
+  run: readonly LeaderTermPlan[],
   emptyEntry: boolean,
 ): readonly string[] {
   const writer = new Writer(drawing, run, emptyEntry);

@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 
 import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
 import { prefixesOf } from '#analysis/reachability/prefixes.ts';
-import { breachOfRules } from '#analysis/reachability/rules.ts';
-import { findWay } from '#analysis/reachability/search.ts';
+import { findRuleViolation } from '#analysis/reachability/rules.ts';
+import { findPathToSketch } from '#analysis/reachability/search.ts';
 import { allStates } from '#analysis/reachability/testing/all-states.ts';
 
 const MEMBERS = 3;
@@ -77,8 +77,8 @@ describe('every sketch of three members with short logs', () => {
     const ask = (members: readonly string[], committed: string): void => {
       const drawing = drawingOf(members, committed);
       const isPossible =
-        breachOfRules(drawing) === undefined &&
-        findWay(drawing, prefixesOf(drawing), { emptyEntry: false, stepsMax: 10_000 }).type ===
+        findRuleViolation(drawing) === undefined &&
+        findPathToSketch(drawing, prefixesOf(drawing), { emptyEntry: false, stepsMax: 10_000 }).type ===
           'found';
       if (isPossible) possible++;
       else impossible++;

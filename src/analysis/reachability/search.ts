@@ -34,7 +34,7 @@ export interface Election {
   readonly after: readonly bigint[];
 }
 
-export type Way =
+export type PathSearchResult =
   | { readonly type: 'found'; readonly elections: readonly Election[] }
   | { readonly type: 'none' }
   | { readonly type: 'undecided'; readonly steps: number };
@@ -55,7 +55,7 @@ type Next = (sets: Sets, chosen: readonly number[]) => boolean;
 class OutOfSteps extends Error {}
 
 /** Searches for a run that reaches a sketch that already satisfies the static rules. */
-export function findWay(drawing: StateSketch, prefixes: Prefixes, rules: SearchRules): Way {
+export function findPathToSketch(drawing: StateSketch, prefixes: Prefixes, rules: SearchRules): PathSearchResult {
   const search = new Search(drawing, prefixes, rules);
   try {
     // Runs with fewer leaders that left no entries are simpler and faster to find.

@@ -3,7 +3,7 @@
 import {
   isDescribed,
   unknownMember,
-  type DrawnMember,
+  type SketchMember,
   type StateSketch,
 } from '#analysis/reachability/state-sketch.ts';
 import type { Rule } from '#analysis/reachability/rules.ts';
@@ -40,7 +40,7 @@ function shrink(drawing: StateSketch, isWrong: (part: StateSketch) => boolean): 
 }
 
 /** Returns less specific versions of a member, the least specific first. */
-function lessOf(member: DrawnMember): readonly DrawnMember[] {
+function lessOf(member: SketchMember): readonly SketchMember[] {
   const { name, log, leads, term, isDead, committed } = member;
   if (!isDescribed(member)) return [];
   const said = [

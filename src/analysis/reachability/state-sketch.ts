@@ -4,7 +4,7 @@
  * a member not marked as leader may be one.
  */
 
-export interface DrawnMember {
+export interface SketchMember {
   readonly name: string;
   /** The term in which it is currently leader. */
   readonly leads: number | undefined;
@@ -19,7 +19,7 @@ export interface DrawnMember {
 }
 
 /** A sketch of a whole cluster. */
-export type StateSketch = readonly DrawnMember[];
+export type StateSketch = readonly SketchMember[];
 
 export const HOLE = 0;
 
@@ -29,7 +29,7 @@ export const ENTRIES_MAX = 20;
 export const TERM_MAX = 20;
 
 /** Returns a member with no constraints. */
-export const unknownMember = (name: string): DrawnMember => ({
+export const unknownMember = (name: string): SketchMember => ({
   name,
   leads: undefined,
   term: undefined,
@@ -39,11 +39,11 @@ export const unknownMember = (name: string): DrawnMember => ({
 });
 
 /** Returns whether the member has any constraints. */
-export const isDescribed = ({ leads, term, isDead, log }: DrawnMember): boolean =>
+export const isDescribed = ({ leads, term, isDead, log }: SketchMember): boolean =>
   log !== undefined || leads !== undefined || term !== undefined || isDead;
 
 /** Returns the last term that a member can have taken part in. */
-export const lastTermOf = ({ leads = Infinity, term = Infinity }: DrawnMember): number =>
+export const lastTermOf = ({ leads = Infinity, term = Infinity }: SketchMember): number =>
   Math.min(leads, term);
 
 /** Assumed cluster size, indexed by the number of sketched members. */
@@ -53,7 +53,7 @@ const WHOLE = [0, 3, 5];
 export function wholeCluster(drawn: StateSketch): StateSketch {
   const size = WHOLE[drawn.length] ?? drawn.length;
   const names = new Set(drawn.map(({ name }) => name));
-  const others: DrawnMember[] = [];
+  const others: SketchMember[] = [];
   for (let number = 1; drawn.length + others.length < size; number++) {
     const name = `other-${number}`;
     if (!names.has(name)) others.push(unknownMember(name));

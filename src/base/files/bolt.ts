@@ -31,7 +31,7 @@ export class BoltError extends Error {
   }
 }
 
-export interface Pair {
+export interface BoltPair {
   readonly key: Bytes;
   readonly value: Bytes;
 }
@@ -106,7 +106,7 @@ export class BoltFile {
    * are views into the file.
    * @throws BoltError
    */
-  *bucket(name: Bytes): Generator<Pair> {
+  *bucket(name: Bytes): Generator<BoltPair> {
     for (const { key, value, isBucket } of this.#walk(this.#meta.root, 0, new Set())) {
       if (!isBucket || key.length !== name.length || !key.every((byte, i) => byte === name[i]))
         continue;
@@ -124,7 +124,7 @@ export class BoltFile {
     depth: number,
     seen: Set<number>,
     within?: number,
-  ): Generator<Pair & { readonly isBucket: boolean }> {
+  ): Generator<BoltPair & { readonly isBucket: boolean }> {
     const { pageSize, pages } = this.#meta;
     if (depth > DEPTH_MAX || page >= pages)
       throw new BoltError('damaged', `page ${page} at depth ${depth}`);

@@ -4,12 +4,12 @@
  */
 
 import { decodeText } from '#base/files/text.ts';
-import type { FileProblem } from '#base/files/problem.ts';
+import type { FileReadError } from '#base/files/problem.ts';
 import { unpack } from '#base/files/unpack.ts';
 import { utf8, type Bytes } from '#base/bytes.ts';
 
 /** File types that the page recognizes but does not open. */
-export type OtherKind =
+export type UnsupportedFileType =
   | 'snapshot'
   | 'simulated-snapshot'
   | 'history'
@@ -22,7 +22,7 @@ export type OtherKind =
   | 'data'
   | 'binary';
 
-const NAMES: Readonly<Record<OtherKind, string>> = {
+const NAMES: Readonly<Record<UnsupportedFileType, string>> = {
   snapshot: 'an etcd snapshot',
   'simulated-snapshot': 'a snapshot of a simulated cluster',
   history: 'a history of operations',
@@ -37,21 +37,21 @@ const NAMES: Readonly<Record<OtherKind, string>> = {
 };
 
 /** Describes a file type in English, for terminal and CLI output. */
-export const kindText = (kind: OtherKind): string => NAMES[kind];
+export const describeFileType = (kind: UnsupportedFileType): string => NAMES[kind];
 
 /**
  * The result of file type detection. `run` is a saved run, a trace that includes its run, or a run
  * link. `script` is text whose lines are tried as commands.
  */
-export type GivenFile =
+export type DetectedFile =
   | { readonly type: 'run'; readonly text: string }
   | { readonly type: 'script'; readonly text: string }
   | { readonly type: 'lesson'; readonly text: string }
-  | { readonly type: 'other'; readonly kind: OtherKind }
-  | { readonly type: 'problem'; readonly problem: FileProblem };
+  | { readonly type: 'other'; readonly kind: UnsupportedFileType }
+  | { readonly type: 'problem'; readonly problem: FileReadError };
 
 /** Magic numbers of binary formats. `at` is the byte offset. */
-const MARKS: readonly { readonly kind: OtherKind; readonly at?: number; readonly bytes: Bytes }[] =
+const MAGIC_NUMBERS: readonly { readonly kind: UnsupportedFileType; readonly at?: number; readonly bytes: Bytes }[] =
   [
     { kind: 'simulated-snapshot', bytes: utf8('etcd playground db\n') },
     // A bbolt database starts with a meta page, whose magic number follows the page header.
@@ -80,7 +80,7 @@ const SCRIPT =
 const LESSON = /^(?:\s|#.*\n)*lesson:/;
 
 /** Patterns that identify a text format from its first lines. The first match wins. */
-const TEXTS: readonly { readonly kind: OtherKind; readonly looks: RegExp }[] = [
+const TEXT_PATTERNS: readonly { readonly kind: UnsupportedFileType; readonly looks: RegExp }[] = [
   { kind: 'image', looks: /^\s*(?:<\?xml[^>]*>\s*)?(?:<!--[^>]*>\s*)*<svg\b/ },
   { kind: 'page', looks: /^\s*<(?:!doctype|html|\?xml)\b/i },
   // Jepsen histories as EDN maps, log columns or JSON.
@@ -111,7 +111,7 @@ const TEXTS: readonly { readonly kind: OtherKind; readonly looks: RegExp }[] = [
 /** Number of leading characters examined to detect a text format. */
 const HEAD = 16 * 1024;
 
-const isMarked = (bytes: Bytes, { at = 0, bytes: mark }: (typeof MARKS)[number]): boolean =>
+const hasMagicNumber = (bytes: Bytes, { at = 0, bytes: mark }: (typeof MAGIC_NUMBERS)[number]): boolean =>
   mark.every((byte, i) => bytes[at + i] === byte);
 
 /**
@@ -124,11 +124,11 @@ function isRun(text: string): boolean {
 }
 
 /** Detects a file's type. The result includes the text if the page can open the file. */
-export function detectFileType(file: Bytes): GivenFile {
+export function detectFileType(file: Bytes): DetectedFile {
   const unpacked = unpack(file);
   if (unpacked.type === 'error') return { type: 'problem', problem: unpacked.problem };
   const { bytes } = unpacked;
-  const marked = MARKS.find((mark) => isMarked(bytes, mark));
+  const marked = MAGIC_NUMBERS.find((mark) => hasMagicNumber(bytes, mark));
   if (marked !== undefined) return { type: 'other', kind: marked.kind };
   const decoded = decodeText(bytes);
   if (decoded.type === 'error')
@@ -140,7 +140,7 @@ export function detectFileType(file: Bytes): GivenFile {
   const head = text.slice(0, HEAD);
   if (LESSON.test(head)) return { type: 'lesson', text };
   if (SCRIPT.test(head)) return { type: 'script', text };
-  const known = TEXTS.find(({ looks }) => looks.test(head));
+  const known = TEXT_PATTERNS.find(({ looks }) => looks.test(head));
   if (known !== undefined) return { type: 'other', kind: known.kind };
   return isJson(text) ? { type: 'other', kind: 'data' } : { type: 'script', text };
 }

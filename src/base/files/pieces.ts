@@ -5,19 +5,19 @@
  */
 
 import { isGzip } from '#base/files/is-gzip.ts';
-import type { FileProblem } from '#base/files/problem.ts';
-import { decodeText, isWideText, plainText } from '#base/files/text.ts';
-import { unpackPieces } from '#base/files/unpack.ts';
+import type { FileReadError } from '#base/files/problem.ts';
+import { decodeText, isWideText, normalizeText } from '#base/files/text.ts';
+import { gunzipChunks } from '#base/files/unpack.ts';
 import { concatBytes, EMPTY_BYTES, fromUtf8, type Bytes } from '#base/bytes.ts';
 
 /** Chunk size in bytes. */
-const PIECE = 1024 * 1024;
+const CHUNK_BYTES = 1024 * 1024;
 
 const LINE_END = 0x0a;
 
-function* bytesOf(file: Bytes, max: number): Generator<Bytes, FileProblem | undefined> {
-  if (isGzip(file)) return yield* unpackPieces(file, max);
-  for (let at = 0; at < file.length; at += PIECE) yield file.subarray(at, at + PIECE);
+function* bytesOf(file: Bytes, max: number): Generator<Bytes, FileReadError | undefined> {
+  if (isGzip(file)) return yield* gunzipChunks(file, max);
+  for (let at = 0; at < file.length; at += CHUNK_BYTES) yield file.subarray(at, at + CHUNK_BYTES);
   return undefined;
 }
 
@@ -25,7 +25,7 @@ function* bytesOf(file: Bytes, max: number): Generator<Bytes, FileProblem | unde
  * Yields the text in chunks, then returns the error, if any.
  * @param max size limit in bytes, both before and after decompression
  */
-export function* readPieces(file: Bytes, max: number): Generator<string, FileProblem | undefined> {
+export function* readTextChunks(file: Bytes, max: number): Generator<string, FileReadError | undefined> {
   if (file.length === 0) return { type: 'empty' };
   if (file.length > max) return { type: 'too-large', max, unpacked: false };
   const source = bytesOf(file, max);
@@ -41,16 +41,16 @@ export function* readPieces(file: Bytes, max: number): Generator<string, FilePro
     isFirst = false;
     waiting.push(piece);
     size += piece.length;
-    const end = isWide || size < PIECE ? -1 : piece.lastIndexOf(LINE_END);
+    const end = isWide || size < CHUNK_BYTES ? -1 : piece.lastIndexOf(LINE_END);
     if (end < 0) continue;
     const rest = piece.slice(end + 1);
     waiting[waiting.length - 1] = piece.subarray(0, end + 1);
-    yield plainText(fromUtf8(withoutMark(concatBytes(waiting))));
+    yield normalizeText(fromUtf8(stripBom(concatBytes(waiting))));
     waiting = [rest];
     size = rest.length;
   }
   const last = size === 0 ? EMPTY_BYTES : concatBytes(waiting);
-  if (!isWide) yield plainText(fromUtf8(withoutMark(last)));
+  if (!isWide) yield normalizeText(fromUtf8(stripBom(last)));
   else {
     const text = decodeText(last);
     if (text.type === 'error') return text.problem;
@@ -59,5 +59,5 @@ export function* readPieces(file: Bytes, max: number): Generator<string, FilePro
   return undefined;
 }
 
-const withoutMark = (bytes: Bytes): Bytes =>
+const stripBom = (bytes: Bytes): Bytes =>
   bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf ? bytes.subarray(3) : bytes;

@@ -5,7 +5,7 @@ export const FILE_BYTES_MAX = 64 * 1024 * 1024;
 /** Size limit for log files. */
 export const LOG_BYTES_MAX = 512 * 1024 * 1024;
 
-export type FileProblem =
+export type FileReadError =
   | { readonly type: 'empty' }
   /** `max` is in bytes. `unpacked` is true if the decompressed content exceeds the limit. */
   | { readonly type: 'too-large'; readonly max: number; readonly unpacked: boolean }
@@ -40,7 +40,7 @@ const CODE_PAGES: Readonly<Record<CodePage, string>> = {
 const MIB = 1024 * 1024;
 
 /** Formats a file error in English, for terminal and CLI output. */
-export function problemText(problem: FileProblem): string {
+export function formatFileReadError(problem: FileReadError): string {
   switch (problem.type) {
     case 'empty':
       return 'the file is empty';

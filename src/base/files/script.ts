@@ -1,10 +1,10 @@
 /** The result of reading a script file. */
 
-import { kindText, detectFileType } from '#base/files/kind.ts';
-import { problemText } from '#base/files/problem.ts';
+import { describeFileType, detectFileType } from '#base/files/kind.ts';
+import { formatFileReadError } from '#base/files/problem.ts';
 import type { Bytes } from '#base/bytes.ts';
 
-export type GivenScript =
+export type ReadScriptResult =
   | { readonly type: 'ok'; readonly text: string }
   | { readonly type: 'error'; readonly message: string };
 
@@ -13,14 +13,14 @@ export type GivenScript =
  * type.
  * @param lessons whether to accept lessons too
  */
-export function readScript(file: Bytes, { lessons }: { readonly lessons: boolean }): GivenScript {
+export function readScript(file: Bytes, { lessons }: { readonly lessons: boolean }): ReadScriptResult {
   const given = detectFileType(file);
   if (given.type === 'script' || (lessons && given.type === 'lesson'))
     return { type: 'ok', text: given.text };
-  if (given.type === 'problem') return { type: 'error', message: problemText(given.problem) };
+  if (given.type === 'problem') return { type: 'error', message: formatFileReadError(given.problem) };
   const kind =
     given.type === 'other'
-      ? kindText(given.kind)
+      ? describeFileType(given.kind)
       : given.type === 'run'
         ? 'a saved run, which the page opens'
         : 'a lesson';

@@ -35,7 +35,7 @@ const IN_EXTERNAL_CALL =
  * texts above.
  */
 const OVERLAP = 64;
-/** The first command of a copy (see `copiedKeys`). A run has no other record of its origin. */
+/** The first command of a copy (see `keysToScenario`). A run has no other record of its origin. */
 const COPY = 'curl -s http://127.0.0.1:2379/v3/kv/txn -d {"success":[{"request_put":{"key":"';
 
 /** Whether these etcdctl arguments set a password, which may follow on standard input. */

@@ -1,7 +1,7 @@
 import { gzipSync } from 'fflate';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { problemText } from '#base/files/problem.ts';
+import { formatFileReadError } from '#base/files/problem.ts';
 import { decodeText, readText } from '#base/files/text.ts';
 import { unpack } from '#base/files/unpack.ts';
 import { concatBytes, utf8, type Bytes } from '#base/bytes.ts';
@@ -17,7 +17,7 @@ function utf16(text: string, isLittle: boolean): Bytes {
 
 const message = (file: Bytes): string => {
   const read = readText(file);
-  return read.type === 'error' ? problemText(read.problem) : `text: ${read.text}`;
+  return read.type === 'error' ? formatFileReadError(read.problem) : `text: ${read.text}`;
 };
 
 describe('reading a text file', () => {

@@ -5,28 +5,28 @@
  */
 
 import { isGzip } from '#base/files/is-gzip.ts';
-import type { CodePage, FileProblem } from '#base/files/problem.ts';
+import type { CodePage, FileReadError } from '#base/files/problem.ts';
 import { unpack } from '#base/files/unpack.ts';
 import { fromUtf8, type Bytes } from '#base/bytes.ts';
 
-export type GivenText =
+export type ReadTextResult =
   | { readonly type: 'ok'; readonly text: string }
-  | { readonly type: 'error'; readonly problem: FileProblem };
+  | { readonly type: 'error'; readonly problem: FileReadError };
 
-const failed = (problem: FileProblem): GivenText => ({ type: 'error', problem });
+const failed = (problem: FileReadError): ReadTextResult => ({ type: 'error', problem });
 
 /** Decodes a possibly compressed file, normalizing line endings to LF and stripping ANSI colors. */
-export function readText(file: Bytes): GivenText {
+export function readText(file: Bytes): ReadTextResult {
   const unpacked = unpack(file);
   return unpacked.type === 'error' ? unpacked : decodeText(unpacked.bytes);
 }
 
 /** Decodes a file that must not be compressed. */
-export function decodeText(bytes: Bytes): GivenText {
+export function decodeText(bytes: Bytes): ReadTextResult {
   if (isGzip(bytes)) return failed({ type: 'compressed' });
   const decoded = decode(bytes);
   if (decoded.type === 'error') return decoded;
-  const text = plainText(decoded.text);
+  const text = normalizeText(decoded.text);
   if (text.trim() === '') return failed({ type: 'empty' });
   // eslint-disable-next-line no-control-regex
   const odd = /[\u0000-\u0008\u000e-\u001a\u001c-\u001f\u007f]/.exec(text);
@@ -37,7 +37,7 @@ export function decodeText(bytes: Bytes): GivenText {
 
 /** Normalizes line endings to LF and strips ANSI colors. */
 // eslint-disable-next-line no-control-regex
-export const plainText = (text: string): string =>
+export const normalizeText = (text: string): string =>
   text.replace(/\r\n?/g, '\n').replace(/\u001b\[[\d;]*m/g, '');
 
 const lineOf = (text: string, at: number): number => text.slice(0, at).split(/\r\n?|\n/).length;
@@ -52,7 +52,7 @@ export const isWideText = (head: Bytes): boolean =>
   starts(head, 0, 0, 0xfe, 0xff) ||
   unmarkedUtf16(head) !== undefined;
 
-function decode(bytes: Bytes): GivenText {
+function decode(bytes: Bytes): ReadTextResult {
   if (starts(bytes, 0xef, 0xbb, 0xbf)) return fromStrictUtf8(bytes.subarray(3));
   if (starts(bytes, 0xff, 0xfe, 0, 0) || starts(bytes, 0, 0, 0xfe, 0xff))
     return fromUtf32(bytes, bytes[0] === 0xff);
@@ -83,7 +83,7 @@ function unmarkedUtf16(bytes: Bytes): boolean | undefined {
   return odd > even;
 }
 
-function fromStrictUtf8(bytes: Bytes): GivenText {
+function fromStrictUtf8(bytes: Bytes): ReadTextResult {
   const text = fromUtf8(bytes);
   let [byte, character] = [0, 0];
   // A literal U+FFFD in the file does not indicate a different encoding.
@@ -95,7 +95,7 @@ function fromStrictUtf8(bytes: Bytes): GivenText {
           type: 'code-page',
           line,
           byte: bytes[byte] ?? 0,
-          codePage: probablePage(bytes, text),
+          codePage: guessEncoding(bytes, text),
         });
       }
       const code = char.codePointAt(0) ?? 0;
@@ -110,7 +110,7 @@ function fromStrictUtf8(bytes: Bytes): GivenText {
  * isolated ones.
  * @param text the bytes decoded as UTF-8
  */
-function probablePage(bytes: Bytes, text: string): CodePage {
+function guessEncoding(bytes: Bytes, text: string): CodePage {
   const count = (what: RegExp): number => text.match(what)?.length ?? 0;
   if (count(/[^\p{ASCII}\ufffd]/gu) > count(/\ufffd/g)) return 'utf-8';
   let [pairs, single] = [0, 0];
@@ -124,7 +124,7 @@ function probablePage(bytes: Bytes, text: string): CodePage {
   return pairs > single ? 'gb18030' : 'western';
 }
 
-function fromUtf16(bytes: Bytes, isLittle: boolean): GivenText {
+function fromUtf16(bytes: Bytes, isLittle: boolean): ReadTextResult {
   const units = Math.floor(bytes.length / 2);
   let text = '';
   for (let from = 0; from < units; from += 4096) {
@@ -141,7 +141,7 @@ function fromUtf16(bytes: Bytes, isLittle: boolean): GivenText {
     : failed({ type: 'code-page', line: 1, byte: bytes[0] ?? 0, codePage: 'utf-16' });
 }
 
-function fromUtf32(bytes: Bytes, isLittle: boolean): GivenText {
+function fromUtf32(bytes: Bytes, isLittle: boolean): ReadTextResult {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   let text = '';
   for (let at = 4; at + 4 <= bytes.length; at += 4) {

@@ -2,7 +2,7 @@ import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { detectFileType } from '#base/files/kind.ts';
-import { readPieces } from '#base/files/pieces.ts';
+import { readTextChunks } from '#base/files/pieces.ts';
 import { readText } from '#base/files/text.ts';
 import { unpack } from '#base/files/unpack.ts';
 import { concatBytes, utf8, type Bytes } from '#base/bytes.ts';
@@ -76,7 +76,7 @@ describe('gzip files', () => {
     const file = flipped(gzip('etcdctl put a 1\n'.repeat(100_000)), 20);
     expect(readText(file)).toEqual(DAMAGED);
     expect(detectFileType(file)).toEqual({ ...DAMAGED, type: 'problem' });
-    const pieces = readPieces(file, Infinity);
+    const pieces = readTextChunks(file, Infinity);
     let next = pieces.next();
     expect(next.done).toBe(false);
     while (next.done !== true) next = pieces.next();

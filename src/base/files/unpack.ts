@@ -3,7 +3,7 @@
 import { crc32 } from '#base/files/crc32.ts';
 import { isGzip } from '#base/files/is-gzip.ts';
 import { Gunzip } from 'fflate';
-import { FILE_BYTES_MAX, type FileProblem } from '#base/files/problem.ts';
+import { FILE_BYTES_MAX, type FileReadError } from '#base/files/problem.ts';
 import { concatBytes, type Bytes } from '#base/bytes.ts';
 
 /**
@@ -14,22 +14,22 @@ const CHUNK = 16 * 1024;
 /** A gzip member ends with the CRC-32 and the length of its content. */
 const TRAILER_BYTES = 8;
 
-export type Unpacked =
+export type UnpackResult =
   | { readonly type: 'ok'; readonly bytes: Bytes }
-  | { readonly type: 'error'; readonly problem: FileProblem };
+  | { readonly type: 'error'; readonly problem: FileReadError };
 
-const failed = (problem: FileProblem): Unpacked => ({ type: 'error', problem });
+const failed = (problem: FileReadError): UnpackResult => ({ type: 'error', problem });
 
 /** Returns the file's content, decompressing it if necessary. */
-export function unpack(file: Bytes, max = FILE_BYTES_MAX): Unpacked {
+export function unpack(file: Bytes, max = FILE_BYTES_MAX): UnpackResult {
   if (file.length === 0) return failed({ type: 'empty' });
   if (file.length > max) return failed({ type: 'too-large', max, unpacked: false });
   return isGzip(file) ? gunzip(file, max) : { type: 'ok', bytes: file };
 }
 
-function gunzip(file: Bytes, max: number): Unpacked {
+function gunzip(file: Bytes, max: number): UnpackResult {
   const parts: Bytes[] = [];
-  const pieces = unpackPieces(file, max);
+  const pieces = gunzipChunks(file, max);
   for (let next = pieces.next(); ; next = pieces.next()) {
     if (next.done !== true) parts.push(next.value);
     else
@@ -56,7 +56,7 @@ function lengthWithoutLineEnd(file: Bytes): number {
  * Decompresses a gzip file piece by piece and returns the problem with it, if any. Checksums follow
  * the data, so callers must read to the end before they trust any piece.
  */
-export function* unpackPieces(file: Bytes, max: number): Generator<Bytes, FileProblem | undefined> {
+export function* gunzipChunks(file: Bytes, max: number): Generator<Bytes, FileReadError | undefined> {
   let parts: Bytes[] = [];
   let size = 0;
   let isWhole = false;

@@ -35,7 +35,7 @@ export type Base64Result =
 
 /** Decodes base64, skipping line breaks. Error offsets match Go's. */
 export function fromBase64(text: string): Base64Result {
-  return plain(text) ?? strict(text);
+  return decodeFast(text) ?? decodeStrict(text);
 }
 
 const valueAt = (text: string, at: number): number => VALUES[text.charCodeAt(at)] ?? -1;
@@ -44,7 +44,7 @@ const valueAt = (text: string, at: number): number => VALUES[text.charCodeAt(at)
  * Decodes valid input without line breaks, the common case, many times faster. Returns undefined
  * for any other input.
  */
-function plain(text: string): Base64Result | undefined {
+function decodeFast(text: string): Base64Result | undefined {
   const { length } = text;
   if (length % 4 !== 0) return undefined;
   const padding = text.endsWith('==') ? 2 : text.endsWith('=') ? 1 : 0;
@@ -63,7 +63,7 @@ function plain(text: string): Base64Result | undefined {
   return { type: 'ok', bytes };
 }
 
-function strict(text: string): Base64Result {
+function decodeStrict(text: string): Base64Result {
   const corrupt = (at: number): Base64Result => ({
     type: 'error',
     message: `illegal base64 data at input byte ${at}`,

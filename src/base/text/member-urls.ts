@@ -13,7 +13,7 @@ export type UrlsResult =
  * Returns Go's parse error for a URL, or '' if there is none. Covers plausible member URLs, not all
  * of RFC 3986.
  */
-function parseProblem(text: string): string {
+function goParseError(text: string): string {
   if (/[\u0000-\u001f\u007f]/.test(text)) return 'net/url: invalid control character in URL';
   if (text.startsWith(':')) return 'missing protocol scheme';
   const scheme = /^([a-zA-Z][a-zA-Z0-9+.-]*):/.exec(text)?.[1];
@@ -31,8 +31,8 @@ function parseProblem(text: string): string {
     : '';
 }
 
-function problemOf(text: string): string {
-  const problem = parseProblem(text);
+function validateUrl(text: string): string {
+  const problem = goParseError(text);
   if (problem !== '') return `parse ${goQuote(text)}: ${problem}`;
   const [, scheme = '', host = '', path = ''] =
     /^(?:([a-zA-Z][a-zA-Z0-9+.-]*):)?(?:\/\/([^/?#]*))?([^?#]*)/.exec(text) ?? [];
@@ -44,7 +44,7 @@ function problemOf(text: string): string {
 }
 
 /** Returns etcd's error for the first invalid URL, or undefined if all are valid. */
-export function urlProblem(texts: readonly string[]): string | undefined {
+export function findUrlError(texts: readonly string[]): string | undefined {
   const result = parseUrls(texts);
   return result.ok ? undefined : result.message;
 }
@@ -55,7 +55,7 @@ export function parseUrls(texts: readonly string[]): UrlsResult {
   const urls: string[] = [];
   for (const text of texts) {
     const url = text.trim();
-    const message = problemOf(url);
+    const message = validateUrl(url);
     if (message !== '') return { ok: false, message };
     // Go lowercases the scheme.
     urls.push(url.replace(/^[^:]*/, (scheme) => scheme.toLowerCase()));

@@ -1,3 +1,3 @@
 /** Escapes a string for literal use in a regular expression. */
-export const patternText = (text: string): string =>
+export const escapeRegExp = (text: string): string =>
   text.replace(/[\\^$.*+?()[\]{}|/-]/g, String.raw`\$&`);

@@ -11,7 +11,7 @@ import { toHex, utf8, type Bytes } from '#base/bytes.ts';
 import { decodePlain, encodePlain, isPlainRecord, type Serializable } from '#base/serializable.ts';
 
 /** A certificate's subject or issuer. */
-export type Name = {
+export type DistinguishedName = {
   /** CN, or ''. */
   readonly common: string;
   /** O, or ''. */
@@ -19,8 +19,8 @@ export type Name = {
 };
 
 export type Certificate = {
-  readonly subject: Name;
-  readonly issuer: Name;
+  readonly subject: DistinguishedName;
+  readonly issuer: DistinguishedName;
   /** Hex. */
   readonly serial: string;
   /** Validity period in Unix seconds, inclusive. */
@@ -60,8 +60,8 @@ function pem(type: string, value: Serializable): string {
   return `-----BEGIN ${type}-----\n${lines.join('\n')}\n-----END ${type}-----\n`;
 }
 
-export const certificateText = (certificate: Certificate): string => pem(CERTIFICATE, certificate);
-export const keyText = (key: string): string => pem(KEY, key);
+export const encodeCertificatePem = (certificate: Certificate): string => pem(CERTIFICATE, certificate);
+export const encodeKeyPem = (key: string): string => pem(KEY, key);
 
 /** Returns a file's PEM blocks in order, ignoring any text between them. */
 export function pemBlocks(text: string): readonly PemBlock[] {
@@ -90,14 +90,14 @@ function contentOf({ data }: PemBlock): Serializable {
   }
 }
 
-export function certificateIn(block: PemBlock): Certificate | undefined {
+export function decodeCertificateBlock(block: PemBlock): Certificate | undefined {
   const value = contentOf(block);
   return isPlainRecord(value) && typeof value['signedBy'] === 'string'
     ? (value as unknown as Certificate)
     : undefined; // the hash shows that we encoded it
 }
 
-export function keyIn(block: PemBlock): string | undefined {
+export function decodeKeyBlock(block: PemBlock): string | undefined {
   const value = contentOf(block);
   return typeof value === 'string' ? value : undefined;
 }

@@ -1,16 +1,16 @@
 /** Loads certificates and keys from the files named by flags, with Go's error messages. */
 
 import {
-  certificateIn,
+  decodeCertificateBlock,
   isCertificateBlock,
   isKeyBlock,
-  keyIn,
+  decodeKeyBlock,
   pemBlocks,
   publicKeyOf,
   type Certificate,
 } from '#base/tls/certificate.ts';
 
-export type Loaded<T> =
+export type TlsLoadResult<T> =
   | { readonly type: 'ok'; readonly value: T }
   | { readonly type: 'error'; readonly message: string };
 
@@ -20,10 +20,10 @@ const problem = (message: string): { readonly type: 'error'; readonly message: s
 });
 
 /** Parses a `--cacert` or `--trusted-ca-file` bundle. A file without certificates trusts no CA. */
-export function readAuthorities(text: string): Loaded<readonly Certificate[]> {
+export function readAuthorities(text: string): TlsLoadResult<readonly Certificate[]> {
   const found: Certificate[] = [];
   for (const block of pemBlocks(text)) {
-    const certificate = certificateIn(block);
+    const certificate = decodeCertificateBlock(block);
     if (certificate === undefined)
       return problem(
         isKeyBlock(block) ? 'x509: malformed tbs certificate' : 'x509: malformed certificate',
@@ -34,7 +34,7 @@ export function readAuthorities(text: string): Loaded<readonly Certificate[]> {
 }
 
 /** Loads a certificate and checks it against its key (Go's X509KeyPair). */
-export function readPair(certificateFile: string, keyFile: string): Loaded<Certificate> {
+export function readKeyPair(certificateFile: string, keyFile: string): TlsLoadResult<Certificate> {
   const blocks = pemBlocks(certificateFile);
   const first = blocks.find(isCertificateBlock);
   if (first === undefined) {
@@ -54,9 +54,9 @@ export function readPair(certificateFile: string, keyFile: string): Loaded<Certi
         ? 'tls: failed to find any PEM data in key input'
         : 'tls: found a certificate rather than a key in the PEM for the private key',
     );
-  const certificate = certificateIn(first);
+  const certificate = decodeCertificateBlock(first);
   if (certificate === undefined) return problem('x509: malformed certificate');
-  const key = keyIn(keyBlock);
+  const key = decodeKeyBlock(keyBlock);
   if (key === undefined) return problem('tls: failed to parse private key');
   return publicKeyOf(key) === certificate.publicKey
     ? { type: 'ok', value: certificate }

@@ -2,11 +2,11 @@
 
 import type { Certificate } from '#base/tls/certificate.ts';
 import {
-  curlText,
-  goProblem,
-  goText,
-  openSslProblem,
-  type CertificateProblem,
+  formatCurlCertificateError,
+  verifyLikeGo,
+  formatGoCertificateError,
+  verifyLikeOpenSsl,
+  type CertificateError,
 } from '#base/tls/verify.ts';
 
 /** The TLS library whose messages are reproduced: etcd 3.4's, that of later releases, or curl's. */
@@ -74,7 +74,7 @@ const INTERNAL_ERROR: Alert = {
   openssl: '0A000438:SSL routines::tlsv1 alert internal error',
 };
 
-const ALERTS: Readonly<Record<CertificateProblem['type'], Alert>> = {
+const ALERTS: Readonly<Record<CertificateError['type'], Alert>> = {
   expired: EXPIRED,
   early: EXPIRED,
   'unknown-authority': UNKNOWN_AUTHORITY,
@@ -94,13 +94,13 @@ const alerted = (client: TlsClient, { go, openssl }: Alert): ConnectionFailure =
     : goFailure(`error reading server preface: remote error: tls: ${go}`);
 
 /** Returns the result when the client rejects the server's certificate. */
-function clientRefuses(client: TlsClient, problem: CertificateProblem): Handshake {
+function clientRefuses(client: TlsClient, problem: CertificateError): Handshake {
   if (client.library === 'openssl') {
     const server = problem.type === 'name' ? '' : 'local error: tls: bad record MAC';
-    return { type: 'failed', client: { message: curlText(problem), code: 60 }, server };
+    return { type: 'failed', client: { message: formatCurlCertificateError(problem), code: 60 }, server };
   }
   const prefix = client.library === 'go' ? 'tls: failed to verify certificate: ' : '';
-  const message = `transport: authentication handshake failed: ${prefix}${goText(problem)}`;
+  const message = `transport: authentication handshake failed: ${prefix}${formatGoCertificateError(problem)}`;
   return {
     type: 'failed',
     client: goFailure(message),
@@ -111,18 +111,18 @@ function clientRefuses(client: TlsClient, problem: CertificateProblem): Handshak
 function serverRefuses(
   client: TlsClient,
   server: TlsServer,
-  problem: CertificateProblem,
+  problem: CertificateError,
 ): Handshake {
   const what = server.library === 'go' ? 'certificate' : 'client certificate';
   return {
     type: 'failed',
     client: alerted(client, ALERTS[problem.type]),
-    server: `tls: failed to verify ${what}: ${goText(problem)}`,
+    server: `tls: failed to verify ${what}: ${formatGoCertificateError(problem)}`,
   };
 }
 
 /** Simulates a handshake between a TLS client and a TLS server. */
-export function shakeHands(client: TlsClient, server: TlsServer): Handshake {
+export function performHandshake(client: TlsClient, server: TlsServer): Handshake {
   if (typeof server.certificate === 'string') {
     const failure =
       client.library === 'openssl'
@@ -132,7 +132,7 @@ export function shakeHands(client: TlsClient, server: TlsServer): Handshake {
           );
     return { type: 'failed', client: failure, server: server.certificate };
   }
-  const find = client.library === 'openssl' ? openSslProblem : goProblem;
+  const find = client.library === 'openssl' ? verifyLikeOpenSsl : verifyLikeGo;
   const doubt = client.isTrusting ? undefined : find(server.certificate, client);
   if (doubt !== undefined) return clientRefuses(client, doubt);
   if (server.authorities === undefined) return { type: 'ok', client: client.certificate };
@@ -143,7 +143,7 @@ export function shakeHands(client: TlsClient, server: TlsServer): Handshake {
       server: "tls: client didn't provide a certificate",
     };
   const { authorities, now } = server;
-  const problem = goProblem(client.certificate, { authorities, now, host: undefined });
+  const problem = verifyLikeGo(client.certificate, { authorities, now, host: undefined });
   return problem === undefined
     ? { type: 'ok', client: client.certificate }
     : serverRefuses(client, server, problem);
@@ -153,7 +153,7 @@ export function shakeHands(client: TlsClient, server: TlsServer): Handshake {
  * Returns the error for connecting with TLS to a plain HTTP port, which closes the connection.
  * @param address `host:port`
  */
-export const atPlainPort = (library: TlsLibrary, address: string): ConnectionFailure =>
+export const tlsToPlainPortFailure = (library: TlsLibrary, address: string): ConnectionFailure =>
   library === 'openssl'
     ? { message: `OpenSSL SSL_connect: SSL_ERROR_SYSCALL in connection to ${address} `, code: 35 }
     : goFailure('transport: authentication handshake failed: EOF');
@@ -162,7 +162,7 @@ export const atPlainPort = (library: TlsLibrary, address: string): ConnectionFai
  * The error for sending plain HTTP to a TLS port, which closes the connection. curl prints its own
  * message.
  */
-export const AT_TLS_PORT: ConnectionFailure = {
+export const PLAIN_TO_TLS_PORT_FAILURE: ConnectionFailure = {
   message: 'error reading server preface: EOF',
   code: 52,
 };

@@ -3,7 +3,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 
 import { toHex, utf8 } from '#base/bytes.ts';
-import { publicKeyOf, type Certificate, type Name } from '#base/tls/certificate.ts';
+import { publicKeyOf, type Certificate, type DistinguishedName } from '#base/tls/certificate.ts';
 
 /** A certificate and its private key. */
 export interface Identity {
@@ -12,7 +12,7 @@ export interface Identity {
 }
 
 export interface CertificateRequest {
-  readonly subject: Name;
+  readonly subject: DistinguishedName;
   /** The server's DNS names and IP addresses. */
   readonly hosts: readonly string[];
   /** Unix seconds. */
@@ -25,7 +25,7 @@ export interface CertificateRequest {
 const SERIAL_DIGITS = 40;
 
 /** Returns whether the host is an IPv4 or IPv6 address rather than a name. */
-export const isAddress = (host: string): boolean =>
+export const isIpAddress = (host: string): boolean =>
   /^\d{1,3}(?:\.\d{1,3}){3}$/.test(host) || host.includes(':');
 
 /** @param signer undefined for a self-signed certificate */
@@ -43,8 +43,8 @@ function issue(
     serial: toHex(sha256(utf8(`serial/${seed}`))).slice(0, SERIAL_DIGITS),
     notBefore,
     notAfter,
-    dnsNames: hosts.filter((host) => !isAddress(host)),
-    addresses: hosts.filter(isAddress),
+    dnsNames: hosts.filter((host) => !isIpAddress(host)),
+    addresses: hosts.filter(isIpAddress),
     isAuthority,
     forServers: !isAuthority,
     forClients: !isAuthority,
@@ -58,7 +58,7 @@ function issue(
 export const makeAuthority = (request: Omit<CertificateRequest, 'hosts'>): Identity =>
   issue({ ...request, hosts: [] }, undefined, true);
 /** Issues a server or client certificate. */
-export const issueBy = (authority: Identity, request: CertificateRequest): Identity =>
+export const issueCertificate = (authority: Identity, request: CertificateRequest): Identity =>
   issue(request, authority, false);
 /** Creates a self-signed certificate, like `--auto-tls`. */
 export const selfSigned = (request: CertificateRequest): Identity =>

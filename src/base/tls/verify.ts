@@ -5,11 +5,11 @@
 
 import { civilDate } from '#base/calendar.ts';
 import { goQuote } from '#base/text/go-quote.ts';
-import type { Certificate, Name } from '#base/tls/certificate.ts';
-import { isAddress } from '#base/tls/issue.ts';
+import type { Certificate, DistinguishedName } from '#base/tls/certificate.ts';
+import { isIpAddress } from '#base/tls/issue.ts';
 
 /** The criteria that a certificate is verified against. */
-export interface Demand {
+export interface VerifyOptions {
   readonly authorities: readonly Certificate[];
   /** Unix seconds. */
   readonly now: number;
@@ -17,7 +17,7 @@ export interface Demand {
   readonly host: string | undefined;
 }
 
-export type CertificateProblem =
+export type CertificateError =
   | { readonly type: 'expired' | 'early'; readonly certificate: Certificate; readonly now: number }
   | { readonly type: 'name'; readonly certificate: Certificate; readonly host: string }
   /** `namesake` is a CA with the issuer's name but a different key. */
@@ -30,24 +30,24 @@ export type CertificateProblem =
 
 const SECONDS_PER_DAY = 86_400;
 
-function timeProblem(certificate: Certificate, now: number): CertificateProblem | undefined {
+function checkValidity(certificate: Certificate, now: number): CertificateError | undefined {
   if (now < certificate.notBefore) return { type: 'early', certificate, now };
   return now > certificate.notAfter ? { type: 'expired', certificate, now } : undefined;
 }
 
-const sameName = (a: Name, b: Name): boolean =>
+const sameName = (a: DistinguishedName, b: DistinguishedName): boolean =>
   a.common === b.common && a.organization === b.organization;
 
 /**
  * Checks that the signing CA is trusted and currently valid. Intermediate certificates are not
  * modeled.
  */
-function trustProblem(
+function checkTrust(
   certificate: Certificate,
-  { authorities, now }: Demand,
-): CertificateProblem | undefined {
+  { authorities, now }: VerifyOptions,
+): CertificateError | undefined {
   const signer = authorities.find((one) => one.publicKey === certificate.signedBy);
-  if (signer !== undefined) return timeProblem(signer, now);
+  if (signer !== undefined) return checkValidity(signer, now);
   const namesake = authorities.find(
     (one) => one.isAuthority && sameName(one.subject, certificate.issuer),
   );
@@ -61,48 +61,48 @@ const matches = (pattern: string, host: string): boolean =>
     ? host.replace(/^[^.]+/, '*') === pattern
     : pattern.toLowerCase() === host.toLowerCase();
 
-function nameProblem(
+function checkHostName(
   certificate: Certificate,
   host: string | undefined,
-): CertificateProblem | undefined {
+): CertificateError | undefined {
   if (host === undefined) return undefined;
-  const isMeant = isAddress(host)
+  const isMeant = isIpAddress(host)
     ? certificate.addresses.includes(host)
     : certificate.dnsNames.some((name) => matches(name, host));
   return isMeant ? undefined : { type: 'name', certificate, host };
 }
 
-const usageProblem = (
+const checkKeyUsage = (
   { forServers, forClients }: Certificate,
-  { host }: Demand,
-): CertificateProblem | undefined =>
+  { host }: VerifyOptions,
+): CertificateError | undefined =>
   (host === undefined ? forClients : forServers) ? undefined : { type: 'usage' };
 
 /** Returns the first error that Go would report. */
-export const goProblem = (
+export const verifyLikeGo = (
   certificate: Certificate,
-  demand: Demand,
-): CertificateProblem | undefined =>
-  timeProblem(certificate, demand.now) ??
-  nameProblem(certificate, demand.host) ??
-  trustProblem(certificate, demand) ??
-  usageProblem(certificate, demand);
+  demand: VerifyOptions,
+): CertificateError | undefined =>
+  checkValidity(certificate, demand.now) ??
+  checkHostName(certificate, demand.host) ??
+  checkTrust(certificate, demand) ??
+  checkKeyUsage(certificate, demand);
 
 /**
  * Returns the first error that OpenSSL or curl would report. curl falls back to the common name if
  * there are no SANs.
  */
-export function openSslProblem(
+export function verifyLikeOpenSsl(
   certificate: Certificate,
-  demand: Demand,
-): CertificateProblem | undefined {
+  demand: VerifyOptions,
+): CertificateError | undefined {
   const { dnsNames, addresses, subject } = certificate;
   const isOldStyle = dnsNames.length + addresses.length === 0 && subject.common === demand.host;
   return (
-    trustProblem(certificate, demand) ??
-    timeProblem(certificate, demand.now) ??
-    (isOldStyle ? undefined : nameProblem(certificate, demand.host)) ??
-    usageProblem(certificate, demand)
+    checkTrust(certificate, demand) ??
+    checkValidity(certificate, demand.now) ??
+    (isOldStyle ? undefined : checkHostName(certificate, demand.host)) ??
+    checkKeyUsage(certificate, demand)
   );
 }
 
@@ -118,16 +118,16 @@ export function rfc3339(seconds: number): string {
 function nameText({ dnsNames, addresses, subject }: Certificate, host: string): string {
   if (dnsNames.length + addresses.length === 0 && subject.common === host)
     return 'certificate relies on legacy Common Name field, use SANs instead';
-  if (isAddress(host) && addresses.length === 0)
+  if (isIpAddress(host) && addresses.length === 0)
     return `cannot validate certificate for ${host} because it doesn't contain any IP SANs`;
-  const valid = (isAddress(host) ? addresses : dnsNames).join(', ');
+  const valid = (isIpAddress(host) ? addresses : dnsNames).join(', ');
   return valid === ''
     ? `certificate is not valid for any names, but wanted to match ${host}`
     : `certificate is valid for ${valid}, not ${host}`;
 }
 
 /** Formats the error like Go's crypto/x509. */
-export function goText(problem: CertificateProblem): string {
+export function formatGoCertificateError(problem: CertificateError): string {
   switch (problem.type) {
     case 'expired':
     case 'early': {
@@ -151,7 +151,7 @@ export function goText(problem: CertificateProblem): string {
 }
 
 /** Formats the error like curl. */
-export function curlText(problem: CertificateProblem): string {
+export function formatCurlCertificateError(problem: CertificateError): string {
   switch (problem.type) {
     case 'expired':
       return 'SSL certificate problem: certificate has expired';

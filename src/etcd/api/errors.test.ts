@@ -4,7 +4,7 @@ import {
   ERRORS,
   errorFromStatus,
   httpStatus,
-  statusText,
+  formatGrpcStatus,
   unimplemented,
 } from '#etcd/api/errors.ts';
 
@@ -40,7 +40,7 @@ test('a timed-out proposal may still commit, but a rejected one never does', () 
 });
 
 test('formats errors like a Go client', () => {
-  expect(statusText(ERRORS.LeaseNotFound)).toBe(
+  expect(formatGrpcStatus(ERRORS.LeaseNotFound)).toBe(
     'rpc error: code = NotFound desc = etcdserver: requested lease not found',
   );
   expect(ERRORS.Compacted.message).toBe('etcdserver: mvcc: required revision has been compacted');

@@ -199,7 +199,7 @@ export function errorFromStatus(code: number, message: string): ApiError | undef
 }
 
 /** Formats a status like grpc-go: `rpc error: code = NotFound desc = …`. */
-export const statusText = (error: { readonly code: number; readonly message: string }): string =>
+export const formatGrpcStatus = (error: { readonly code: number; readonly message: string }): string =>
   `rpc error: code = ${codeName(error.code)} desc = ${error.message}`;
 
 /**

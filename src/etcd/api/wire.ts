@@ -44,7 +44,7 @@ export const DEPTH_MAX = 100;
 const POOL: Uint8Array<ArrayBuffer>[] = [];
 const POOL_MAX = 4;
 const BUFFER_BYTES = 1024;
-const KEPT_BYTES_MAX = 64 * 1024;
+const POOLED_BYTES_MAX = 64 * 1024;
 
 /**
  * Growable output buffer with chainable methods. `finish` copies the bytes out and resets the
@@ -141,7 +141,7 @@ export class BinaryWriter {
   finish(): Uint8Array<ArrayBuffer> {
     const out = this.#buffer.slice(0, this.#length);
     this.#length = 0;
-    if (POOL.length < POOL_MAX && this.#buffer.length <= KEPT_BYTES_MAX) POOL.push(this.#buffer);
+    if (POOL.length < POOL_MAX && this.#buffer.length <= POOLED_BYTES_MAX) POOL.push(this.#buffer);
     this.#buffer = EMPTY;
     return out;
   }

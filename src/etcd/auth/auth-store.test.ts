@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { Permission_Type, type Permission } from '#etcd/api/gen/auth.ts';
 import { ERRORS } from '#etcd/api/errors.ts';
-import { AuthStore, NOBODY, passwordHash, ROOT } from '#etcd/auth/auth-store.ts';
+import { AuthStore, ANONYMOUS, passwordHash, ROOT } from '#etcd/auth/auth-store.ts';
 import { isCovered } from '#etcd/auth/permission.ts';
-import { Tokens, TOKEN_TTL_MICROS } from '#etcd/auth/tokens.ts';
+import { SimpleTokenStore, TOKEN_TTL_MICROS } from '#etcd/auth/tokens.ts';
 import { simTime } from '#base/brand.ts';
 import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
 import { Reader, Writer } from '#base/codec.ts';
@@ -83,8 +83,8 @@ describe('AuthStore', () => {
     const alice = { username: 'alice', revision: store.revision };
     expect(store.refuse(alice, 'read', utf8('foo'), EMPTY_BYTES)).toBeUndefined();
     expect(store.refuse(alice, 'write', utf8('foo'), EMPTY_BYTES)).toBe(ERRORS.PermissionDenied);
-    expect(store.refuse(NOBODY, 'read', utf8('foo'), EMPTY_BYTES)).toBe(ERRORS.UserEmpty);
-    expect(store.refuseAdmin(alice)).toBe(ERRORS.PermissionDenied);
+    expect(store.refuse(ANONYMOUS, 'read', utf8('foo'), EMPTY_BYTES)).toBe(ERRORS.UserEmpty);
+    expect(store.checkAdmin(alice)).toBe(ERRORS.PermissionDenied);
     store.addRole('other');
     expect(store.refuse(alice, 'read', utf8('foo'), EMPTY_BYTES)).toBe(ERRORS.AuthOldRevision);
   });
@@ -110,7 +110,7 @@ describe('AuthStore', () => {
 
 describe('tokens', () => {
   it('expire only after going unused for the TTL', () => {
-    const tokens = new Tokens();
+    const tokens = new SimpleTokenStore();
     tokens.issue('t.1', 'alice', simTime(0));
     expect(tokens.use('t.1', simTime(TOKEN_TTL_MICROS - 1))).toBe('alice');
     expect(tokens.use('t.1', simTime(2 * TOKEN_TTL_MICROS - 2))).toBe('alice');

@@ -25,7 +25,7 @@ export interface AuthInfo {
   readonly revision: number;
 }
 
-export const NOBODY: AuthInfo = { username: '', revision: 0 };
+export const ANONYMOUS: AuthInfo = { username: '', revision: 0 };
 
 interface User {
   readonly hash: string;
@@ -186,7 +186,7 @@ export class AuthStore {
   }
 
   /** Returns an error unless the user has admin rights. */
-  refuseAdmin({ username, revision }: AuthInfo): AuthOutcome {
+  checkAdmin({ username, revision }: AuthInfo): AuthOutcome {
     if (!this.#isEnabled) return undefined;
     if (username === '' && revision === 0) return ERRORS.UserEmpty;
     return this.#isRoot(username) ? undefined : ERRORS.PermissionDenied;

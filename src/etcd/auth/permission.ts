@@ -16,12 +16,12 @@ interface Interval {
   readonly end: Bytes;
 }
 
-const BEHIND_ALL: Bytes = new Uint8Array(0);
+const AFTER_ALL_KEYS: Bytes = new Uint8Array(0);
 
 const isFromKey = (rangeEnd: Bytes): boolean => rangeEnd.length === 1 && rangeEnd[0] === 0;
 
 function intervalOf(key: Bytes, rangeEnd: Bytes): Interval {
-  if (isFromKey(rangeEnd)) return { start: key, end: BEHIND_ALL };
+  if (isFromKey(rangeEnd)) return { start: key, end: AFTER_ALL_KEYS };
   if (rangeEnd.length > 0) return { start: key, end: rangeEnd };
   const next = new Uint8Array(key.length + 1);
   next.set(key);
@@ -29,7 +29,7 @@ function intervalOf(key: Bytes, rangeEnd: Bytes): Interval {
 }
 
 /** Compares two interval bounds. */
-function compareEnds(a: Bytes, b: Bytes): number {
+function compareBounds(a: Bytes, b: Bytes): number {
   if (a.length === 0 || b.length === 0) return (a.length === 0 ? 1 : 0) - (b.length === 0 ? 1 : 0);
   return compareBytes(a, b);
 }
@@ -38,8 +38,8 @@ function compareEnds(a: Bytes, b: Bytes): number {
  * Returns whether two intervals overlap by etcd's definition: `a` is neither left nor right of `b`.
  */
 function isOverlapping(a: Interval, b: Interval): boolean {
-  const isLeft = compareEnds(a.start, b.start) < 0 && compareEnds(a.end, b.start) <= 0;
-  return !isLeft && compareEnds(a.start, b.end) < 0;
+  const isLeft = compareBounds(a.start, b.start) < 0 && compareBounds(a.end, b.start) <= 0;
+  return !isLeft && compareBounds(a.start, b.end) < 0;
 }
 
 /** Returns whether a permission's range contains any keys. 3.5 rejects those that do not. */
@@ -63,15 +63,15 @@ export function isCovered(
     .filter((p) => allows(p.permType, wanted))
     .map((p) => intervalOf(p.key, p.rangeEnd))
     .filter((granted) => isOverlapping(asked, granted))
-    .sort((a, b) => compareEnds(a.start, b.start));
+    .sort((a, b) => compareBounds(a.start, b.start));
   const [first, ...others] = touching;
-  if (first === undefined || compareEnds(first.start, asked.start) > 0) return false;
+  if (first === undefined || compareBounds(first.start, asked.start) > 0) return false;
   // Any overlapping permission covers a single key.
   if (rangeEnd.length === 0) return true;
   let covered = first.end;
   for (const { start, end } of others) {
-    if (compareEnds(covered, start) < 0) return false;
-    if (compareEnds(end, covered) > 0) covered = end;
+    if (compareBounds(covered, start) < 0) return false;
+    if (compareBounds(end, covered) > 0) covered = end;
   }
-  return compareEnds(covered, asked.end) >= 0;
+  return compareBounds(covered, asked.end) >= 0;
 }

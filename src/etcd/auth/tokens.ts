@@ -17,7 +17,7 @@ interface Token {
 }
 
 /** Mutable; owned by the member. */
-export class Tokens {
+export class SimpleTokenStore {
   readonly #tokens = new Map<string, Token>();
   readonly #ttlMicros: number;
 
@@ -52,8 +52,8 @@ export class Tokens {
   }
 
   /** @throws DecodeError */
-  static restore(r: Reader, ttlMicros = TOKEN_TTL_MICROS): Tokens {
-    const tokens = new Tokens(ttlMicros);
+  static restore(r: Reader, ttlMicros = TOKEN_TTL_MICROS): SimpleTokenStore {
+    const tokens = new SimpleTokenStore(ttlMicros);
     for (let n = r.varint(); n > 0; n--) {
       const token = r.text();
       tokens.#tokens.set(token, { user: r.text(), expiresAt: simTime(r.varint()) });

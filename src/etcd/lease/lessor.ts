@@ -244,7 +244,7 @@ export class Lessor {
   }
 
   /** Drops unpersisted checkpoints after a restart. */
-  forgetUnstored(): void {
+  dropUnpersistedCheckpoints(): void {
     if (this.#checkpoints !== 'persisted')
       for (const lease of this.#leases.values()) lease.remaining = 0n;
   }

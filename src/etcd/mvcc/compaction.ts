@@ -6,10 +6,10 @@
 
 import { compactedError, futureRevisionError, type MvccError } from '#etcd/mvcc/errors.ts';
 import { Writer } from '#base/codec.ts';
-import { setPair } from '#etcd/mvcc/keys/key-value-codec.ts';
+import { writeHashInput } from '#etcd/mvcc/keys/key-value-codec.ts';
 import type { StoredRevision } from '#etcd/mvcc/keys/record.ts';
 import {
-  FRESH_HASH,
+  INITIAL_COMPACTION_HASH,
   type CompactionHash,
   type PendingCompaction,
   type StoreState,
@@ -19,13 +19,13 @@ import {
 export const COMPACTION_BATCH = 1000;
 
 /** A scheduled compaction whose physical pass has not run yet. */
-export interface Compacted {
+export interface ScheduledCompaction {
   readonly type: 'scheduled';
   readonly compactRevision: number;
 }
 
 /** Schedules a compaction. Rejects a future revision, or one at or below the compact revision. */
-export function compact(state: StoreState, at: number): Compacted | MvccError {
+export function compact(state: StoreState, at: number): ScheduledCompaction | MvccError {
   if (at <= state.compactRevision) return compactedError(state.compactRevision);
   if (at > state.currentRevision) return futureRevisionError(state.currentRevision);
   const follows = state.compactRevision === state.finishedCompactRevision;
@@ -81,7 +81,7 @@ function endPass(state: StoreState, { revision, follows }: PendingCompaction): F
   state.pendingCompactions.shift();
   state.compactionCursor = 0;
   state.finishedCompactRevision = revision;
-  state.compactionHash = FRESH_HASH;
+  state.compactionHash = INITIAL_COMPACTION_HASH;
   return {
     revision,
     since,
@@ -104,7 +104,7 @@ function hashBatch(
   for (const change of changes) {
     const isGone = gone.has(change);
     keeps ||= !isGone;
-    setPair(pair, change);
+    writeHashInput(pair, change);
     const before = all;
     all = pair.crc(all);
     if (!isGone || change.modRevision > state.finishedCompactRevision)

@@ -59,7 +59,7 @@ const elementSize = (c: StoredRevision): number =>
   ELEMENT_BYTES + REVISION_BYTES + (c.tombstone ? 1 : 0) + keyValueSize(c);
 const pagesFor = (bytes: number): number => Math.ceil(bytes / PAGE_BYTES);
 
-function forgetSize(leaf: Leaf): void {
+function invalidateSize(leaf: Leaf): void {
   leaf.bytes = PAGE_HEADER_BYTES;
   leaf.counted = 0;
 }
@@ -115,7 +115,7 @@ export class DbSize {
 
   /** Records an in-place modification, which only an injected fault makes. */
   altered(change: StoredRevision): void {
-    forgetSize(this.#leafOf(change));
+    invalidateSize(this.#leafOf(change));
   }
 
   removed(gone: ReadonlySet<StoredRevision>): void {
@@ -124,7 +124,7 @@ export class DbSize {
     for (const change of gone) touched.add(this.#leafOf(change));
     for (const leaf of touched) {
       leaf.changes = leaf.changes.filter((c) => !gone.has(c));
-      forgetSize(leaf);
+      invalidateSize(leaf);
       leaf.dirty = true;
       if (leaf.changes.length === 0) this.#emptiedPages.push(leaf.pages);
     }

@@ -12,7 +12,7 @@ import {
   encodeBackendKey,
   encodeKeyValue,
   encodeRevision,
-  setPair,
+  writeHashInput,
 } from '#etcd/mvcc/keys/key-value-codec.ts';
 import { keyAt } from '#etcd/mvcc/keys/key-index.ts';
 import type { StoredRevision } from '#etcd/mvcc/keys/record.ts';
@@ -61,7 +61,7 @@ export function hashKv(state: StoreState, at: number): HashKvResult | MvccError 
   const pair = new Writer();
   for (const c of changes) {
     if (kept.size > 0 && c.modRevision <= compactRevision && !kept.has(c)) continue;
-    setPair(pair, c);
+    writeHashInput(pair, c);
     hash = pair.crc(hash);
   }
   return {

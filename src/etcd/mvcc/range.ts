@@ -48,7 +48,7 @@ export interface RangeSource {
 }
 
 /** Evaluates a range request, or returns an error if its revision cannot be read. */
-export function rangeOf(source: RangeSource, request: RangeRequest): RangeResult | MvccError {
+export function evaluateRange(source: RangeSource, request: RangeRequest): RangeResult | MvccError {
   const current = source.currentRevision;
   const asked = request.revision ?? 0;
   if (asked > current) return futureRevisionError(current);
@@ -68,7 +68,7 @@ export function rangeOf(source: RangeSource, request: RangeRequest): RangeResult
     if (request.countOnly !== true && kvs.length < fetchMax) kvs.push(found);
   });
 
-  if (needsAll(request) || (request.sortTarget ?? 'key') !== 'key') kvs = shape(kvs, request);
+  if (needsAll(request) || (request.sortTarget ?? 'key') !== 'key') kvs = filterAndSort(kvs, request);
   const more = limit > 0 && kvs.length > limit;
   if (more) kvs = kvs.slice(0, limit);
   if (request.keysOnly === true) kvs = kvs.map((kv) => ({ ...kv, value: EMPTY_BYTES }));
@@ -82,7 +82,7 @@ const needsAll = (r: RangeRequest): boolean =>
   (r.minCreateRevision ?? 0) !== 0 ||
   (r.maxCreateRevision ?? 0) !== 0;
 
-function shape(all: readonly KeyValue[], r: RangeRequest): KeyValue[] {
+function filterAndSort(all: readonly KeyValue[], r: RangeRequest): KeyValue[] {
   const maxMod = r.maxModRevision ?? 0;
   const minMod = r.minModRevision ?? 0;
   const maxCreate = r.maxCreateRevision ?? 0;

@@ -67,7 +67,7 @@ interface Resp {
   readonly error?: string;
   readonly hash?: number;
   readonly succeeded?: boolean;
-  readonly responses?: readonly Answer[];
+  readonly responses?: readonly ResponseOp[];
   readonly kvs?: readonly KeyJson[];
   readonly count?: string;
   readonly more?: boolean;
@@ -76,7 +76,7 @@ interface Resp {
   readonly prev_kvs?: readonly KeyJson[];
 }
 
-interface Answer {
+interface ResponseOp {
   readonly response_put?: Resp;
   readonly response_range?: Resp;
   readonly response_delete_range?: Resp;
@@ -155,7 +155,7 @@ class Replay {
   #txn(txn: WriteTxn, req: Req, resp: Resp): void {
     const branch: readonly Op[] = (resp.succeeded === true ? req.success : req.failure) ?? [];
     for (const [i, op] of branch.entries()) {
-      const answer: Answer = resp.responses?.[i] ?? {};
+      const answer: ResponseOp = resp.responses?.[i] ?? {};
       if (op.request_txn !== undefined) this.#txn(txn, op.request_txn, answer.response_txn ?? {});
       if (op.request_put !== undefined)
         this.#op(txn, 'put', op.request_put, answer.response_put ?? {});

@@ -67,7 +67,7 @@ class Links implements LeaseLinks {
 }
 
 /** Captures a store's observable state for comparison. */
-function portrait(store: MvccStore): unknown {
+function observableState(store: MvccStore): unknown {
   const current = store.currentRevision;
   return [
     Array.from({ length: current + 2 }, (_, at) =>
@@ -130,9 +130,9 @@ test('every readable revision matches the model across compactions and restores'
           } else if (a.type === 'step') store.compactStep();
           else if (a.type === 'commit') store.size.commit();
           else {
-            const before = portrait(store);
+            const before = observableState(store);
             store = new MvccStore({ profile: p }, decodeStore(encodeStore(store), links));
-            expect(portrait(store)).toEqual(before);
+            expect(observableState(store)).toEqual(before);
           }
           expect(store.currentRevision).toBe(model.revision);
         }

@@ -55,12 +55,12 @@ export interface CompactionHash {
 }
 
 const HASH_SEED = crc32c(utf8('key'));
-export const FRESH_HASH: CompactionHash = { kept: HASH_SEED, all: HASH_SEED, keeps: false };
+export const INITIAL_COMPACTION_HASH: CompactionHash = { kept: HASH_SEED, all: HASH_SEED, keeps: false };
 
 /** No-op links for a store without a lessor. */
 export const NO_LEASES: LeaseLinks = { attach: () => undefined, detach: () => undefined };
 
-export const freshState = (profile: MvccProfile, leases: LeaseLinks): StoreState => ({
+export const createStoreState = (profile: MvccProfile, leases: LeaseLinks): StoreState => ({
   profile,
   leases,
   index: new KeyIndex(),
@@ -70,7 +70,7 @@ export const freshState = (profile: MvccProfile, leases: LeaseLinks): StoreState
   compactRevision: -1,
   pendingCompactions: [],
   compactionCursor: 0,
-  compactionHash: FRESH_HASH,
+  compactionHash: INITIAL_COMPACTION_HASH,
   finishedCompactRevision: -1,
   writing: false,
 });

@@ -7,21 +7,21 @@
 import { revision, type LeaseId, type Revision } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { keyRange } from '#etcd/mvcc/keys/byte-key.ts';
-import { compact, compactStep, type Compacted } from '#etcd/mvcc/compaction.ts';
+import { compact, compactStep, type ScheduledCompaction } from '#etcd/mvcc/compaction.ts';
 import type { DbSize } from '#etcd/mvcc/db-size.ts';
 import type { MvccError } from '#etcd/mvcc/errors.ts';
 import { hashBackend, hashKv, type BackendBucket, type HashKvResult } from '#etcd/mvcc/hash.ts';
 import { keyAt, type KeyHistory } from '#etcd/mvcc/keys/key-index.ts';
-import { rangeOf, type RangeRequest, type RangeResult } from '#etcd/mvcc/range.ts';
+import { evaluateRange, type RangeRequest, type RangeResult } from '#etcd/mvcc/range.ts';
 import type { KeyValue, LeaseLinks, StoredRevision } from '#etcd/mvcc/keys/record.ts';
 import {
-  FRESH_HASH,
-  freshState,
+  INITIAL_COMPACTION_HASH,
+  createStoreState,
   NO_LEASES,
   type MvccProfile,
   type StoreState,
 } from '#etcd/mvcc/store-state.ts';
-import { WriteTxn, type Committed } from '#etcd/mvcc/write-txn.ts';
+import { WriteTxn, type WriteTxnResult } from '#etcd/mvcc/write-txn.ts';
 
 export interface MvccOptions {
   readonly profile: MvccProfile;
@@ -37,7 +37,7 @@ export class MvccStore {
    * @param state decoded state to use instead, with its own profile and lease links
    */
   constructor(options: MvccOptions, state?: StoreState) {
-    this.#state = state ?? freshState(options.profile, options.leases ?? NO_LEASES);
+    this.#state = state ?? createStoreState(options.profile, options.leases ?? NO_LEASES);
   }
 
   get profile(): MvccProfile {
@@ -79,7 +79,7 @@ export class MvccStore {
   }
 
   range(request: RangeRequest): RangeResult | MvccError {
-    return rangeOf(this.#state, request);
+    return evaluateRange(this.#state, request);
   }
 
   /**
@@ -87,7 +87,7 @@ export class MvccStore {
    * revision cannot be read.
    */
   get(key: Bytes, at = 0): KeyValue | undefined {
-    const result = rangeOf(this.#state, { key, revision: at });
+    const result = evaluateRange(this.#state, { key, revision: at });
     return result.type === 'range' ? result.kvs[0] : undefined;
   }
 
@@ -95,26 +95,26 @@ export class MvccStore {
    * Opens a write transaction. Only one may be open at a time.
    * @param onEnd called when it ends, after the revision has advanced
    */
-  writeTxn(onEnd?: (committed: Committed) => void): WriteTxn {
+  writeTxn(onEnd?: (committed: WriteTxnResult) => void): WriteTxn {
     return new WriteTxn(this.#state, onEnd);
   }
 
   /** Runs a put in its own transaction. */
-  put(key: Bytes, value: Bytes, lease?: LeaseId): Committed {
+  put(key: Bytes, value: Bytes, lease?: LeaseId): WriteTxnResult {
     const txn = this.writeTxn();
     txn.put(key, value, lease);
     return txn.end();
   }
 
   /** Runs a delete in its own transaction. */
-  deleteRange(key: Bytes, rangeEnd?: Bytes): Committed {
+  deleteRange(key: Bytes, rangeEnd?: Bytes): WriteTxnResult {
     const txn = this.writeTxn();
     txn.deleteRange(key, rangeEnd);
     return txn.end();
   }
 
   /** Schedules a compaction. Reads below `at` fail from now on. */
-  compact(at: number): Compacted | MvccError {
+  compact(at: number): ScheduledCompaction | MvccError {
     return compact(this.#state, at);
   }
 
@@ -135,7 +135,7 @@ export class MvccStore {
       follows: false,
     }));
     state.compactionCursor = 0;
-    state.compactionHash = FRESH_HASH;
+    state.compactionHash = INITIAL_COMPACTION_HASH;
   }
 
   /** Runs the physical pass to completion. */

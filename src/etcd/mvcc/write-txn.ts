@@ -10,12 +10,12 @@ import { leaseId, revision, type LeaseId, type Revision } from '#base/brand.ts';
 import { bytesToKey, keyRange } from '#etcd/mvcc/keys/byte-key.ts';
 import type { MvccError } from '#etcd/mvcc/errors.ts';
 import { keyAt, type KeyHistory } from '#etcd/mvcc/keys/key-index.ts';
-import { rangeOf, type RangeRequest, type RangeResult } from '#etcd/mvcc/range.ts';
+import { evaluateRange, type RangeRequest, type RangeResult } from '#etcd/mvcc/range.ts';
 import type { KeyValue, StoredRevision } from '#etcd/mvcc/keys/record.ts';
 import type { StoreState } from '#etcd/mvcc/store-state.ts';
 
 /** The result of a write transaction. */
-export interface Committed {
+export interface WriteTxnResult {
   /** The store's revision after the transaction. */
   readonly revision: Revision;
   readonly changes: readonly StoredRevision[];
@@ -28,7 +28,7 @@ const ZERO_REVISION = revision(0);
 export class WriteTxn {
   readonly #state: StoreState;
   readonly #main: Revision;
-  readonly #onEnd: ((committed: Committed) => void) | undefined;
+  readonly #onEnd: ((committed: WriteTxnResult) => void) | undefined;
   readonly #changes: StoredRevision[] = [];
   #ended = false;
 
@@ -36,7 +36,7 @@ export class WriteTxn {
    * Use `MvccStore.writeTxn`.
    * @param onEnd called once at the end, after the store's revision has advanced
    */
-  constructor(state: StoreState, onEnd?: (committed: Committed) => void) {
+  constructor(state: StoreState, onEnd?: (committed: WriteTxnResult) => void) {
     assert(!state.writing, 'write transaction: one is already open');
     state.writing = true;
     this.#state = state;
@@ -56,7 +56,7 @@ export class WriteTxn {
   /** Reads a range, including this transaction's changes. */
   range(request: RangeRequest): RangeResult | MvccError {
     const { index, compactRevision } = this.#state;
-    return rangeOf({ index, currentRevision: this.revision, compactRevision }, request);
+    return evaluateRange({ index, currentRevision: this.revision, compactRevision }, request);
   }
 
   /**
@@ -107,7 +107,7 @@ export class WriteTxn {
   }
 
   /** Commits the changes as the store's latest revision. */
-  end(): Committed {
+  end(): WriteTxnResult {
     assert(!this.#ended, 'write transaction: ended twice');
     this.#ended = true;
     const state = this.#state;

@@ -166,7 +166,7 @@ export interface RaftState {
  * Copies the state with a fixed property order. New and restored nodes must share a hidden class,
  * or V8 deoptimizes the code.
  */
-export const coreFrom = (from: RaftState): RaftState => ({
+export const createRaftState = (from: RaftState): RaftState => ({
   settings: from.settings,
   id: from.id,
   emit: from.emit,

@@ -36,7 +36,7 @@ export type RaftError =
  * Returns etcd's message for an error. The last three are our own, for cases where etcd would stop
  * or continue in an invalid state.
  */
-export function raftErrorText(error: RaftError): string {
+export function formatRaftError(error: RaftError): string {
   switch (error.type) {
     case 'proposal-dropped':
       return 'raft proposal dropped';

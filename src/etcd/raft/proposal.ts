@@ -100,7 +100,7 @@ function checkConfChange(
 ): Proposal {
   if (proposal.type === 'EntryNormal') return proposal;
   const change = decodeConfChange(proposal.type, proposal.data);
-  const reason = refusalOf(core, role, change);
+  const reason = rejectionReason(core, role, change);
   if (reason === undefined || core.settings.disableConfChangeValidation) {
     assert(
       index > role.pendingConfIndex,
@@ -125,7 +125,7 @@ function checkConfChange(
  * Returns why a configuration change is not allowed now. Only one may be pending (dissertation
  * §4.1), and a joint configuration must be left first.
  */
-function refusalOf(
+function rejectionReason(
   core: RaftState,
   role: LeaderRole,
   change: ConfChange,

@@ -8,7 +8,7 @@ import { logIndex, NO_NODE, term } from '#base/brand.ts';
 import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
 import { createPrng } from '#base/prng.ts';
 import { describeReady } from '#etcd/raft/text/describe.ts';
-import { raftErrorText } from '#etcd/raft/error.ts';
+import { formatRaftError } from '#etcd/raft/error.ts';
 import { MemoryStorage } from '#etcd/raft/log/memory-storage.ts';
 import { APPEND_THREAD, APPLY_THREAD, type Message, type MessageType } from '#etcd/raft/message.ts';
 import { RawNode } from '#etcd/raft/raw-node.ts';
@@ -245,13 +245,13 @@ describe('input validation', () => {
       reject: false,
     } as Message);
     expect(error).toEqual({ type: 'step-local-message', message: type });
-    expect(error && raftErrorText(error)).toBe('raft: cannot step raft local message');
+    expect(error && formatRaftError(error)).toBe('raft: cannot step raft local message');
   });
 
   it('rejects responses from an untracked node', () => {
     const error = new TestNode().node.step(msgAppResp({ from: 9, term: 1 }, 1));
     expect(error).toEqual({ type: 'peer-not-found', peer: id(9) });
-    expect(error && raftErrorText(error)).toBe('raft: cannot step as peer not found');
+    expect(error && formatRaftError(error)).toBe('raft: cannot step as peer not found');
   });
 
   it('rejects an unknown message type', () => {
@@ -262,7 +262,7 @@ describe('input validation', () => {
       term: term(1),
     } as unknown as Message);
     expect(error).toEqual({ type: 'unknown-message', message: 'MsgWhat' });
-    expect(error && raftErrorText(error)).toBe('raft: unknown message type MsgWhat');
+    expect(error && formatRaftError(error)).toBe('raft: unknown message type MsgWhat');
   });
 
   it.each<readonly [string, Message, string]>([
@@ -300,7 +300,7 @@ describe('input validation', () => {
     const lone = new TestNode();
     const before = lone.status;
     const error = lone.node.step(message);
-    expect(error && raftErrorText(error)).toBe(`raft: ${text}`);
+    expect(error && formatRaftError(error)).toBe(`raft: ${text}`);
     expect(lone.status).toEqual(before);
   });
 
@@ -378,7 +378,7 @@ describe('input validation', () => {
         { ...snapshot, confState: { ...snapshot.confState, ...changed } },
       ),
     );
-    expect(error && raftErrorText(error)).toBe(`raft: malformed MsgSnap: ${text}`);
+    expect(error && formatRaftError(error)).toBe(`raft: malformed MsgSnap: ${text}`);
     expect([lone.status, lone.node.hasReady()]).toEqual([before, false]);
   });
 
@@ -386,7 +386,7 @@ describe('input validation', () => {
     const error = new TestNode().node.step(
       msgSnap({ from: 2, term: 2 }, snapshotAt(9, 3, [1, 2, 3])),
     );
-    expect(error && raftErrorText(error)).toBe(
+    expect(error && formatRaftError(error)).toBe(
       'raft: malformed MsgSnap: term of the snapshot is 3, expected 2',
     );
     expect(
@@ -436,7 +436,7 @@ describe('input validation', () => {
     const lone = new TestNode().lead();
     const error = lone.node.proposeBatch([{ type: 'EntryConfChange', data: Uint8Array.of(7) }]);
     expect(error?.type).toBe('malformed-conf-change');
-    expect(error && raftErrorText(error)).toBe(
+    expect(error && formatRaftError(error)).toBe(
       'raft: malformed configuration change: field number 0 at offset 1',
     );
     expect(

@@ -17,7 +17,7 @@ import { isTracked, type Configuration } from '#etcd/raft/membership/configurati
 import type { RaftState, RaftSettings } from '#etcd/raft/core.ts';
 import { decide } from '#etcd/raft/takeover/decide.ts';
 import type { Proposal } from '#etcd/raft/log/entry.ts';
-import { raftErrorText, type StepResult } from '#etcd/raft/error.ts';
+import { formatRaftError, type StepResult } from '#etcd/raft/error.ts';
 import {
   isLocalMessage,
   isResponseMessage,
@@ -29,9 +29,9 @@ import {
   acceptReady,
   collectReady,
   hasReady,
-  initialMarks,
+  initialPrevReadyState,
   type Ready,
-  type ReadyMarks,
+  type PrevReadyState,
 } from '#etcd/raft/ready.ts';
 import { applyConfChange } from '#etcd/raft/reconfigure.ts';
 import { settingsOf, startCore, type RaftConfig } from '#etcd/raft/start.ts';
@@ -46,13 +46,13 @@ const NO_TERM = termOf(0);
 /** A node's checkpointed state, excluding its storage. See checkpoint.ts. */
 export interface RawNodeState {
   readonly core: RaftState;
-  readonly marks: ReadyMarks;
+  readonly marks: PrevReadyState;
   readonly stepsOnAdvance: readonly Message[];
 }
 
 export class RawNode {
   readonly #core: RaftState;
-  readonly #marks: ReadyMarks;
+  readonly #marks: PrevReadyState;
   /** Messages that {@link RawNode.advance} will step for the outstanding Ready. */
   #stepsOnAdvance: readonly Message[];
   #isReadyOut: boolean;
@@ -70,7 +70,7 @@ export class RawNode {
    */
   static start(config: RaftConfig): RawNode {
     const core = startCore(settingsOf(config));
-    return new RawNode({ core, marks: initialMarks(core), stepsOnAdvance: [] });
+    return new RawNode({ core, marks: initialPrevReadyState(core), stepsOnAdvance: [] });
   }
 
   /** Resumes a node from a checkpoint (checkpoint.ts). */
@@ -222,7 +222,7 @@ export class RawNode {
       const error = step(this.#core, message);
       assert(
         error === undefined,
-        () => `a node's own answer is refused: ${error === undefined ? '' : raftErrorText(error)}`,
+        () => `a node's own answer is refused: ${error === undefined ? '' : formatRaftError(error)}`,
       );
     }
   }

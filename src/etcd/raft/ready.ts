@@ -46,7 +46,7 @@ export interface Ready {
 }
 
 /** The states in the last Ready, used to detect changes. */
-export interface ReadyMarks {
+export interface PrevReadyState {
   softState: SoftState;
   hardState: HardState;
 }
@@ -61,10 +61,10 @@ export const softStateOf = (core: RaftState): SoftState => ({
   role: core.role.type,
 });
 
-const softStateChanged = (core: RaftState, marks: ReadyMarks): boolean =>
+const softStateChanged = (core: RaftState, marks: PrevReadyState): boolean =>
   marks.softState.lead !== core.lead || marks.softState.role !== core.role.type;
 
-function changedHardState(core: RaftState, marks: ReadyMarks): HardState | undefined {
+function changedHardState(core: RaftState, marks: PrevReadyState): HardState | undefined {
   const { hardState: last } = marks;
   if (last.term === core.term && last.vote === core.vote && last.commit === core.log.committed)
     return undefined;
@@ -73,7 +73,7 @@ function changedHardState(core: RaftState, marks: ReadyMarks): HardState | undef
 }
 
 /** Returns whether {@link collectReady} would return any work. */
-export function hasReady(core: RaftState, marks: ReadyMarks): boolean {
+export function hasReady(core: RaftState, marks: PrevReadyState): boolean {
   const { log } = core;
   return (
     core.messages.length > 0 ||
@@ -88,7 +88,7 @@ export function hasReady(core: RaftState, marks: ReadyMarks): boolean {
 }
 
 /** Builds a Ready without marking its work as taken. */
-export function collectReady(core: RaftState, marks: ReadyMarks): Ready {
+export function collectReady(core: RaftState, marks: PrevReadyState): Ready {
   const { log, settings } = core;
   const entries = log.unstable.nextEntries();
   const hardState = changedHardState(core, marks);
@@ -190,7 +190,7 @@ export const storageApplyResponse = (core: RaftState, entries: readonly Entry[])
  * @returns the self-addressed messages that {@link RawNode.advance} will step, in order; none with
  * asynchronous storage
  */
-export function acceptReady(core: RaftState, marks: ReadyMarks, ready: Ready): readonly Message[] {
+export function acceptReady(core: RaftState, marks: PrevReadyState, ready: Ready): readonly Message[] {
   if (ready.softState !== undefined) marks.softState = ready.softState;
   if (ready.hardState !== undefined) marks.hardState = ready.hardState;
   if (core.readStates.length > 0) core.readStates = [];
@@ -212,7 +212,7 @@ export function acceptReady(core: RaftState, marks: ReadyMarks, ready: Ready): r
   return steps;
 }
 
-export const initialMarks = (core: RaftState): ReadyMarks => ({
+export const initialPrevReadyState = (core: RaftState): PrevReadyState => ({
   softState: softStateOf(core),
   hardState: hardStateOf(core),
 });

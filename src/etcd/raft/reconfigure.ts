@@ -2,7 +2,7 @@
 
 import { assert } from '#base/assert.ts';
 import { logIndex, NO_NODE, type NodeId } from '#base/brand.ts';
-import { changeConfiguration, confChangeErrorText } from '#etcd/raft/membership/conf-changer.ts';
+import { changeConfiguration, formatConfChangeError } from '#etcd/raft/membership/conf-changer.ts';
 import { toV2, type ConfChange } from '#etcd/raft/membership/conf-change-entry.ts';
 import {
   isLearner,
@@ -29,7 +29,7 @@ export function applyConfChange(core: RaftState, change: ConfChange): ConfState 
   assert(outcome.ok, () =>
     outcome.ok
       ? ''
-      : `configuration change refused when applied: ${confChangeErrorText(outcome.error)}`,
+      : `configuration change refused when applied: ${formatConfChangeError(outcome.error)}`,
   );
   return switchConfiguration(core, outcome.config, outcome.fresh);
 }

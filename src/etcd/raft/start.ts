@@ -9,7 +9,7 @@ import {
   voterIds,
 } from '#etcd/raft/membership/configuration.ts';
 import { restoreConfiguration } from '#etcd/raft/membership/conf-changer.ts';
-import { coreFrom, type RaftState, type RaftSettings } from '#etcd/raft/core.ts';
+import { createRaftState, type RaftState, type RaftSettings } from '#etcd/raft/core.ts';
 import { NO_LIMIT } from '#etcd/raft/log/entry.ts';
 import { isStorageThread } from '#etcd/raft/message.ts';
 import { RaftLog } from '#etcd/raft/log/raft-log.ts';
@@ -82,7 +82,7 @@ export function startCore(settings: RaftSettings): RaftState {
   const { storage, onEvent: emit, id } = settings;
   const { hardState, confState } = storage.initialState();
   const log = new RaftLog(storage, emit, settings.maxCommittedSizePerReady);
-  const core = coreFrom({
+  const core = createRaftState({
     settings,
     id,
     emit,

@@ -4,7 +4,7 @@ import { NO_NODE, type LogIndex, type NodeId, type Term } from '#base/brand.ts';
 import { compareIds, type Configuration } from '#etcd/raft/membership/configuration.ts';
 import type { RaftState } from '#etcd/raft/core.ts';
 import type { ProgressView } from '#etcd/raft/replication/progress.ts';
-import { viewOf } from '#etcd/raft/replication/replicate.ts';
+import { peerProgressView } from '#etcd/raft/replication/replicate.ts';
 import type { RoleType } from '#etcd/raft/state.ts';
 
 /** A plain-data copy of a node's current state. */
@@ -66,5 +66,5 @@ export function progressOf(core: RaftState): ReadonlyMap<NodeId, ProgressView> {
   const { role } = core;
   if (role.type !== 'leader') return NO_PROGRESS;
   const sorted = [...role.progress].sort(([a], [b]) => compareIds(a, b));
-  return new Map(sorted.map(([id, progress]) => [id, viewOf(core, id, progress)]));
+  return new Map(sorted.map(([id, progress]) => [id, peerProgressView(core, id, progress)]));
 }

@@ -7,7 +7,7 @@ import { describe, expect, it } from 'vitest';
 import { concatBytes, fromUtf8 } from '#base/bytes.ts';
 import { MS, TestCluster } from '#etcd/server/testing/cluster.ts';
 
-interface Answer {
+interface TestResponse {
   readonly status: number;
   readonly headers: readonly string[];
   readonly body: string;
@@ -15,13 +15,13 @@ interface Answer {
 
 type Headers = readonly (readonly [string, string])[];
 
-function ask(
+function sendRequest(
   c: TestCluster,
   method: string,
   target: string,
   body: string,
   headers: Headers = [],
-): Answer {
+): TestResponse {
   const record = c.record(c.http(0, method, target, body, headers));
   c.run(500 * MS);
   return {
@@ -31,9 +31,9 @@ function ask(
   };
 }
 
-const post = (c: TestCluster, target: string, body: string, headers: Headers = []): Answer =>
-  ask(c, 'POST', target, body, headers);
-const alone = (profile: '3.4.23' | '3.5' = '3.4.23'): TestCluster =>
+const post = (c: TestCluster, target: string, body: string, headers: Headers = []): TestResponse =>
+  sendRequest(c, 'POST', target, body, headers);
+const singleNode = (profile: '3.4.23' | '3.5' = '3.4.23'): TestCluster =>
   new TestCluster({ nodes: 1, config: { profile } }).boot();
 const errorOf = (message: string, code: number): string => {
   const text = JSON.stringify(message);
@@ -42,7 +42,7 @@ const errorOf = (message: string, code: number): string => {
 
 describe('transactions', () => {
   it('go through the log when nested, even if read-only', () => {
-    const c = alone();
+    const c = singleNode();
     const before = c.status(0).applied;
     post(c, '/v3/kv/txn', '{"failure":[{"request_txn":{}}]}');
     expect(c.status(0).applied).toBe(before + 1);
@@ -51,7 +51,7 @@ describe('transactions', () => {
   it.each(['{"key":"YQ==","result":9}', '{"key":"YQ==","target":9}'])(
     'succeed when the comparison is unknown to etcd: %s',
     (compare) => {
-      expect(post(alone(), '/v3/kv/txn', `{"compare":[${compare}]}`).body).toBe(
+      expect(post(singleNode(), '/v3/kv/txn', `{"compare":[${compare}]}`).body).toBe(
         '{"succeeded":true}',
       );
     },
@@ -60,7 +60,7 @@ describe('transactions', () => {
 
 describe('watches from a negative revision', () => {
   it('receive no past events in 3.4, nor do watchers that sync in the same pass', () => {
-    const c = alone();
+    const c = singleNode();
     post(c, '/v3/kv/put', '{"key":"YQ=="}');
     const create = (start: number): string =>
       `{"create_request":{"key":"YQ==","start_revision":${start}}}`;
@@ -73,7 +73,7 @@ describe('watches from a negative revision', () => {
 
   it('are also accepted in 3.5', () => {
     const { body } = post(
-      alone('3.5'),
+      singleNode('3.5'),
       '/v3/watch',
       '{"create_request":{"key":"YQ==","start_revision":-1}}',
     );
@@ -86,7 +86,7 @@ describe('a token while auth is disabled', () => {
   const token: Headers = [['Authorization', 'x']];
 
   it('is rejected by 3.4', () => {
-    const c = alone();
+    const c = singleNode();
     expect(post(c, '/v3/kv/range', '{"key":"YQ=="}', token).body).toBe(
       errorOf('etcdserver: invalid auth token', 16),
     );
@@ -102,15 +102,15 @@ describe('a token while auth is disabled', () => {
   });
 
   it('is ignored by 3.5', () => {
-    expect(post(alone('3.5'), '/v3/kv/range', '{"key":"YQ=="}', token).status).toBe(200);
+    expect(post(singleNode('3.5'), '/v3/kv/range', '{"key":"YQ=="}', token).status).toBe(200);
   });
 });
 
 it('a grant reports a missing role first in 3.4 and a missing permission first in 3.5', () => {
-  expect(post(alone(), '/v3/auth/role/grant', '{"name":"r"}').body).toContain(
+  expect(post(singleNode(), '/v3/auth/role/grant', '{"name":"r"}').body).toContain(
     'role name not found',
   );
-  expect(post(alone('3.5'), '/v3/auth/role/grant', '{"name":"r"}').body).toContain(
+  expect(post(singleNode('3.5'), '/v3/auth/role/grant', '{"name":"r"}').body).toContain(
     'permission not given',
   );
 });
@@ -119,7 +119,7 @@ describe('an alarm raised while auth is enabled', () => {
   const withAlarm = (
     profile: '3.4.23' | '3.5',
   ): { readonly c: TestCluster; readonly asRoot: Headers } => {
-    const c = alone(profile);
+    const c = singleNode(profile);
     post(c, '/v3/auth/user/add', '{"name":"root","password":"pw"}');
     post(c, '/v3/auth/user/grant', '{"user":"root","role":"root"}');
     post(c, '/v3/auth/enable', '{}');
@@ -152,7 +152,7 @@ describe('an alarm raised while auth is enabled', () => {
 });
 
 it('operations in a nested transaction skip permission checks', () => {
-  const c = alone();
+  const c = singleNode();
   for (const [path, body] of [
     ['user/add', '{"name":"root","password":"pw"}'],
     ['user/grant', '{"user":"root","role":"root"}'],
@@ -170,7 +170,7 @@ it('operations in a nested transaction skip permission checks', () => {
 });
 
 describe('the gateway', () => {
-  const c = alone();
+  const c = singleNode();
 
   it.each([
     ['/v3/kv/range', '{"key":[97]}', 200, '{}'],
@@ -238,7 +238,7 @@ describe('the gateway', () => {
     ['[]', 400, '{"message":"Invalid json body"}'],
     ['{"LEVEL":"debug"}', 204, ''],
   ])('validates the log level in 3.4: %s', (body, status, text) => {
-    const answer = ask(c, 'PUT', '/config/local/log', body);
+    const answer = sendRequest(c, 'PUT', '/config/local/log', body);
     expect([answer.status, answer.body]).toEqual([status, text]);
   });
 });
@@ -250,28 +250,28 @@ describe('v2 users and roles', () => {
       config: { profile: '3.4.23', settings: { enableV2: true } },
     }).boot();
     const before = c.status(0).applied;
-    expect(ask(c, 'DELETE', '/v2/auth/roles/r', '').body).toBe(
+    expect(sendRequest(c, 'DELETE', '/v2/auth/roles/r', '').body).toBe(
       `{"message":"auth: Role r doesn't exist."}`,
     );
     expect(c.status(0).applied).toBe(before + 5); // Three directories, "enabled", and the delete.
-    expect(ask(c, 'DELETE', '/v2/auth/users/u', '').status).toBe(404);
+    expect(sendRequest(c, 'DELETE', '/v2/auth/users/u', '').status).toBe(404);
     expect(c.status(0).applied).toBe(before + 6);
   });
 });
 
 describe('numbers in JSON', () => {
   it('are parsed without unescaping when quoted', () => {
-    const refused = post(alone(), '/v3/lease/timetolive', String.raw`{"ID":"\u0059Q=="}`);
+    const refused = post(singleNode(), '/v3/lease/timetolive', String.raw`{"ID":"\u0059Q=="}`);
     expect(refused).toMatchObject({
       status: 400,
       body: errorOf(String.raw`invalid character '\\' looking for beginning of value`, 3),
     });
-    expect(post(alone(), '/v3/kv/range', '{"key":"YQ==","limit":" 5 "}').status).toBe(200);
+    expect(post(singleNode(), '/v3/kv/range', '{"key":"YQ==","limit":" 5 "}').status).toBe(200);
   });
 
   it.each(['-0', '"-0"'])('cannot be signed in an unsigned field, even if zero: %s', (zero) => {
     const message = 'json: cannot unmarshal number -0 into Go value of type uint64';
-    const c = alone();
+    const c = singleNode();
     expect(post(c, '/v3/cluster/member/promote', `{"ID":${zero}}`)).toMatchObject({
       status: 400,
       body: errorOf(message, 3),

@@ -9,10 +9,10 @@ const FOLDER = new URL('../../../testdata/responses/', import.meta.url);
 /** Recordings spell out the method and full path of anything but a gateway POST. */
 const METHODS: ReadonlySet<string> = new Set(['GET', 'HEAD', 'POST', 'PUT', 'DELETE']);
 /** How long the recorder waited before keeping a partial response. */
-const PATIENCE_MICROS = 1500 * MS;
+const RECORDER_TIMEOUT_MICROS = 1500 * MS;
 
 /** Replays one recorded request. `=name` saves the response's token and `@name` sends it. */
-function play(c: TestCluster, request: string, tokens: Map<string, string>): string {
+function replayRequest(c: TestCluster, request: string, tokens: Map<string, string>): string {
   const [first = '', ...rest] = request.split(' ');
   const isPlain = METHODS.has(first);
   const isMarked = first.startsWith('@') || first.startsWith('=');
@@ -22,7 +22,7 @@ function play(c: TestCluster, request: string, tokens: Map<string, string>): str
   const text = body.length === 0 && !isPlain ? '{}' : body.join(' ');
   const id = c.http(0, isPlain ? first : 'POST', isPlain ? path : `/v3/${path}`, text, headers);
   const record = c.record(id);
-  const end = c.now + PATIENCE_MICROS;
+  const end = c.now + RECORDER_TIMEOUT_MICROS;
   while (record.end === undefined && c.now < end) c.instant();
   if (record.end === undefined) c.item(0, { type: 'call-cancel', id, cause: NO_EVENT });
   c.run(5 * MS);
@@ -42,7 +42,7 @@ describe('a single member matches responses recorded from 3.4.23', () => {
       .filter((text) => text.trim() !== '' && !text.startsWith('#'));
     for (const exchange of nonEmpty(exchanges, `requests in ${file}`)) {
       const [request = '', ...answer] = exchange.replace(/\n+$/, '').split(' => ');
-      expect(`${request} => ${play(c, request, tokens)}`).toBe(
+      expect(`${request} => ${replayRequest(c, request, tokens)}`).toBe(
         `${request} => ${answer.join(' => ')}`,
       );
     }

@@ -24,7 +24,7 @@ import { WatcherHub, type WatchOptions, type WatchResult } from '#etcd/v2store/w
 export type V2Result =
   | { readonly ok: true; readonly event: V2Event }
   | { readonly ok: false; readonly error: V2Error };
-type Found =
+type LookupResult =
   | { readonly ok: true; readonly node: TreeNode }
   | { readonly ok: false; readonly code: V2Code; readonly cause: string };
 
@@ -54,8 +54,8 @@ export interface Creation {
 const EXPIRATION_MIN = 946_684_800_000_000_000n;
 const UNIQUE_DIGITS = 20;
 
-const found = (node: TreeNode): Found => ({ ok: true, node });
-const missed = (code: V2Code, cause: string): Found => ({ ok: false, code, cause });
+const found = (node: TreeNode): LookupResult => ({ ok: true, node });
+const missed = (code: V2Code, cause: string): LookupResult => ({ ok: false, code, cause });
 
 /** Mutable and owned by the state machine. */
 export class V2Store {
@@ -83,7 +83,7 @@ export class V2Store {
   get(key: string, listing: Listing, now: bigint): V2Result {
     const path = cleanKey(key);
     const at = this.#find(path);
-    if (!at.ok) return this.#refuse('gets', at.code, at.cause);
+    if (!at.ok) return this.#fail('gets', at.code, at.cause);
     return this.#done('gets', {
       action: 'get',
       node: listingOf(at.node, path, listing, now),
@@ -105,14 +105,14 @@ export class V2Store {
     const path = cleanKey(key);
     const before = this.#find(path);
     if (!before.ok && (before.code !== V2Code.KeyNotFound || lifetime.refresh))
-      return this.#refuse('sets', before.code, before.cause);
-    const refusal = this.#refuseToMake(path, before, true);
-    if (refusal !== undefined) return this.#refuse('sets', refusal.code, refusal.cause);
+      return this.#fail('sets', before.code, before.cause);
+    const refusal = this.#validateCreate(path, before, true);
+    if (refusal !== undefined) return this.#fail('sets', refusal.code, refusal.cause);
     const value = lifetime.refresh && before.ok ? before.node.value : creation.value;
     const prevNode = before.ok ? viewOf(before.node, path, now) : undefined;
     if (before.ok) this.expiring.delete(before.node); // The old node is being replaced.
-    const event = this.#make('set', path, { ...creation, value }, now);
-    return this.#tell('sets', prevNode === undefined ? event : { ...event, prevNode }, lifetime);
+    const event = this.#createNode('set', path, { ...creation, value }, now);
+    return this.#publishChange('sets', prevNode === undefined ? event : { ...event, prevNode }, lifetime);
   }
 
   /**
@@ -126,9 +126,9 @@ export class V2Store {
     const before = this.#find(path);
     // As in etcd, a file in the parent path counts as two failures.
     if (!before.ok && before.code === V2Code.NotDir) this.stats.inc('setsFail');
-    const refusal = this.#refuseToMake(path, before, false);
-    if (refusal !== undefined) return this.#refuse('create', refusal.code, refusal.cause);
-    return this.#tell('create', this.#make('create', path, creation, now), FOREVER);
+    const refusal = this.#validateCreate(path, before, false);
+    if (refusal !== undefined) return this.#fail('create', refusal.code, refusal.cause);
+    return this.#publishChange('create', this.#createNode('create', path, creation, now), FOREVER);
   }
 
   /**
@@ -144,12 +144,12 @@ export class V2Store {
     takesDirectories = true,
   ): V2Result {
     const path = cleanKey(key);
-    if (this.#readOnly.has(path)) return this.#refuseUncounted('update', V2Code.RootReadOnly, '/');
+    if (this.#readOnly.has(path)) return this.#failCountedAsSuccess('update', V2Code.RootReadOnly, '/');
     const at = this.#find(path);
-    if (!at.ok) return this.#refuse('update', at.code, at.cause);
+    if (!at.ok) return this.#fail('update', at.code, at.cause);
     const { node } = at;
     if (isDirectory(node) && value !== '')
-      return this.#refuseUncounted('update', V2Code.NotFile, path);
+      return this.#failCountedAsSuccess('update', V2Code.NotFile, path);
     if (isDirectory(node) && !takesDirectories) {
       this.stats.inc('updateSuccess');
       return {
@@ -161,7 +161,7 @@ export class V2Store {
     this.index++;
     if (!isDirectory(node)) this.#write(node, lifetime.refresh ? node.value : value);
     this.#setExpiration(node, lifetime.expiration);
-    return this.#tell(
+    return this.#publishChange(
       'update',
       { action: 'update', node: this.#changed(node, path, now), prevNode, ...this.#now() },
       lifetime,
@@ -177,13 +177,13 @@ export class V2Store {
   ): V2Result {
     const path = cleanKey(key);
     if (this.#readOnly.has(path))
-      return this.#refuseUncounted('compareAndSwap', V2Code.RootReadOnly, '/');
+      return this.#failCountedAsSuccess('compareAndSwap', V2Code.RootReadOnly, '/');
     const at = this.#find(path);
-    if (!at.ok) return this.#refuse('compareAndSwap', at.code, at.cause);
+    if (!at.ok) return this.#fail('compareAndSwap', at.code, at.cause);
     const { node } = at;
-    if (isDirectory(node)) return this.#refuse('compareAndSwap', V2Code.NotFile, path);
+    if (isDirectory(node)) return this.#fail('compareAndSwap', V2Code.NotFile, path);
     const difference = differenceOf(node, expected);
-    if (difference !== '') return this.#refuse('compareAndSwap', V2Code.TestFailed, difference);
+    if (difference !== '') return this.#fail('compareAndSwap', V2Code.TestFailed, difference);
     const prevNode = viewOf(node, path, now);
     this.index++;
     this.#write(node, lifetime.refresh ? node.value : value);
@@ -194,7 +194,7 @@ export class V2Store {
       prevNode,
       ...this.#now(),
     };
-    return this.#tell('compareAndSwap', event, lifetime);
+    return this.#publishChange('compareAndSwap', event, lifetime);
   }
 
   /** Deletes a file, an empty directory (`dir`) or a whole subtree (`recursive`). */
@@ -204,14 +204,14 @@ export class V2Store {
     now: bigint,
   ): V2Result {
     const path = cleanKey(key);
-    if (this.#readOnly.has(path)) return this.#refuseUncounted('delete', V2Code.RootReadOnly, '/');
+    if (this.#readOnly.has(path)) return this.#failCountedAsSuccess('delete', V2Code.RootReadOnly, '/');
     const at = this.#find(path);
-    if (!at.ok) return this.#refuse('delete', at.code, at.cause);
+    if (!at.ok) return this.#fail('delete', at.code, at.cause);
     const { children } = at.node;
     if (children !== undefined && !dir && !recursive)
-      return this.#refuse('delete', V2Code.NotFile, path);
+      return this.#fail('delete', V2Code.NotFile, path);
     if (children !== undefined && !recursive && children.size > 0)
-      return this.#refuse('delete', V2Code.DirNotEmpty, path);
+      return this.#fail('delete', V2Code.DirNotEmpty, path);
     return this.#done('delete', this.#remove('delete', at.node, path, now));
   }
 
@@ -219,12 +219,12 @@ export class V2Store {
   compareAndDelete(key: string, expected: Comparison, now: bigint): V2Result {
     const path = cleanKey(key);
     const at = this.#find(path);
-    if (!at.ok) return this.#refuse('compareAndDelete', at.code, at.cause);
+    if (!at.ok) return this.#fail('compareAndDelete', at.code, at.cause);
     if (isDirectory(at.node))
-      return this.#refuseUncounted('compareAndDelete', V2Code.NotFile, path);
+      return this.#failCountedAsSuccess('compareAndDelete', V2Code.NotFile, path);
     const difference = differenceOf(at.node, expected);
     if (difference !== '')
-      return this.#refuseUncounted('compareAndDelete', V2Code.TestFailed, difference);
+      return this.#failCountedAsSuccess('compareAndDelete', V2Code.TestFailed, difference);
     return this.#done('compareAndDelete', this.#remove('compareAndDelete', at.node, path, now));
   }
 
@@ -269,13 +269,13 @@ export class V2Store {
   }
 
   /** Completes a change by notifying watchers. A refresh is only added to the history. */
-  #tell(family: StatFamily, event: V2Event, { refresh }: Lifetime): V2Result {
+  #publishChange(family: StatFamily, event: V2Event, { refresh }: Lifetime): V2Result {
     if (refresh) this.hub.remember({ ...event, isRefresh: true });
     else this.hub.notify(event);
     return this.#done(family, event);
   }
 
-  #refuse(family: StatFamily, code: V2Code, cause: string): V2Result {
+  #fail(family: StatFamily, code: V2Code, cause: string): V2Result {
     this.stats.inc(`${family}Fail`);
     return { ok: false, error: v2Error(code, cause, this.index) };
   }
@@ -284,7 +284,7 @@ export class V2Store {
    * Returns an error that etcd counts as a success, because these paths do not set the variable
    * that its counter checks.
    */
-  #refuseUncounted(family: StatFamily, code: V2Code, cause: string): V2Result {
+  #failCountedAsSuccess(family: StatFamily, code: V2Code, cause: string): V2Result {
     this.stats.inc(`${family}Success`);
     return { ok: false, error: v2Error(code, cause, this.index) };
   }
@@ -293,7 +293,7 @@ export class V2Store {
     return { etcdIndex: this.index, isRefresh: false };
   }
 
-  #find(path: string): Found {
+  #find(path: string): LookupResult {
     let node = this.root;
     let at = '/';
     for (const name of segmentsOf(path)) {
@@ -307,9 +307,9 @@ export class V2Store {
   }
 
   /** Returns the error that prevents creating a key, if any. */
-  #refuseToMake(
+  #validateCreate(
     path: string,
-    before: Found,
+    before: LookupResult,
     replaces: boolean,
   ): { readonly code: V2Code; readonly cause: string } | undefined {
     if (this.#readOnly.has(path)) return { code: V2Code.RootReadOnly, cause: '/' };
@@ -319,7 +319,7 @@ export class V2Store {
   }
 
   /** Creates a node and any missing parent directories. */
-  #make(action: Action, path: string, { dir, value, lifetime }: Creation, now: bigint): V2Event {
+  #createNode(action: Action, path: string, { dir, value, lifetime }: Creation, now: bigint): V2Event {
     const index = ++this.index;
     const names = segmentsOf(path);
     let parent = this.root;

@@ -2,7 +2,7 @@
 
 import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import type { Disk } from '#etcd/wal/disk.ts';
-import type { DiskDamage, DiskFaults, FlipPlace } from '#etcd/wal/disk-faults.ts';
+import type { DiskDamage, DiskFaults, BitFlipLocation } from '#etcd/wal/disk-faults.ts';
 import { folderDisk } from '#etcd/wal/folder-disk.ts';
 import { forEachPayload } from '#etcd/wal/open-wal.ts';
 import { parseSnapshotName } from '#etcd/wal/segment-name.ts';
@@ -18,13 +18,13 @@ export function damageDisk(disk: DamageableDisk, damage: DiskDamage): void {
   else flipBit(disk, damage.folder, damage.file, damage.place);
 }
 
-function flipBit(disk: DamageableDisk, folder: string, file: string, place: FlipPlace): void {
+function flipBit(disk: DamageableDisk, folder: string, file: string, place: BitFlipLocation): void {
   const name = folder + (newestOf(folderDisk(disk, folder), file) ?? file);
   const size = disk.size(name) ?? 0;
   if (size === 0) return;
   if (place.type === 'offset') disk.corrupt(name, Math.min(place.offset, size - 1), 0);
   else if (name.endsWith('.wal'))
-    disk.corrupt(name, drawnOffset(disk.read(name) ?? EMPTY_BYTES, place.draw), place.draw % 8);
+    disk.corrupt(name, pickPayloadOffset(disk.read(name) ?? EMPTY_BYTES, place.draw), place.draw % 8);
   else disk.corrupt(name, Math.floor(place.draw / 8) % size, place.draw % 8);
 }
 
@@ -40,7 +40,7 @@ function newestOf(disk: Disk, file: string): string | undefined {
  * Picks a payload byte in any record but the last. The checksum detects corruption there, whereas a
  * corrupted length could be mistaken for a torn write.
  */
-function drawnOffset(segment: Bytes, draw: number): number {
+function pickPayloadOffset(segment: Bytes, draw: number): number {
   const ranges: { readonly from: number; readonly length: number }[] = [];
   forEachPayload(segment, (from, length) => {
     if (length > 0) ranges.push({ from, length });

@@ -13,7 +13,7 @@ export const NO_DISK_FAULTS: DiskFaults = { full: false, failFsync: false };
  * Where to flip a bit: at a byte offset (clamped to the last byte), or at a position derived from a
  * random number.
  */
-export type FlipPlace =
+export type BitFlipLocation =
   | { readonly type: 'offset'; readonly offset: number }
   | { readonly type: 'drawn'; readonly draw: number };
 
@@ -28,5 +28,5 @@ export type DiskDamage =
       readonly type: 'flip';
       readonly folder: string;
       readonly file: string;
-      readonly place: FlipPlace;
+      readonly place: BitFlipLocation;
     };

@@ -65,7 +65,7 @@ export class MemoryDisk implements Disk {
   }
 
   append(name: string, bytes: Bytes): void {
-    this.#refuse(name);
+    this.#throwIfFull(name);
     this.#remember(name, false);
     let file = this.#files.get(name);
     if (file === undefined) {
@@ -84,7 +84,7 @@ export class MemoryDisk implements Disk {
   }
 
   replace(name: string, bytes: Bytes): void {
-    this.#refuse(name);
+    this.#throwIfFull(name);
     this.#remember(name, true);
     this.#rewrites++;
     this.#files.set(name, { buffer: bytes.slice(), length: bytes.length, blocks: [] });
@@ -286,10 +286,10 @@ export class MemoryDisk implements Disk {
   }
 
   reserve(): void {
-    this.#refuse('');
+    this.#throwIfFull('');
   }
 
-  #refuse(name: string): void {
+  #throwIfFull(name: string): void {
     if (this.faults.full)
       throw new DiskError(
         'full',

@@ -41,12 +41,12 @@ export interface WalFailure {
   readonly reason: WalFailureReason;
   readonly message: string;
   /** Segment and byte offset of the bad record, if there is one. */
-  readonly place: WalPlace | undefined;
+  readonly place: WalLocation | undefined;
   /** Set for a checksum mismatch. */
   readonly crc: { readonly stored: number; readonly computed: number } | undefined;
 }
 
-export interface WalPlace {
+export interface WalLocation {
   readonly file: string;
   readonly offset: number;
 }
@@ -73,7 +73,7 @@ interface Progress {
   snapshotSeen: boolean;
 }
 
-const failure = (reason: WalFailureReason, message: string, place?: WalPlace): WalFailure => ({
+const failure = (reason: WalFailureReason, message: string, place?: WalLocation): WalFailure => ({
   type: 'wal-failure',
   reason,
   message,
@@ -94,7 +94,7 @@ const crcFailure = (
   crc: { stored, computed },
 });
 
-function take(seen: Progress, record: WalRecord, from: SnapshotMark): WalFailure | undefined {
+function applyRecord(seen: Progress, record: WalRecord, from: SnapshotMark): WalFailure | undefined {
   switch (record.type) {
     case 'entry': {
       const { entry } = record;
@@ -210,7 +210,7 @@ const HEADER_RECORDS = 3;
  * Reports whether a segment has a complete header. One that does not was being created during a
  * power loss and never held data.
  */
-function isBegun(bytes: Uint8Array): boolean {
+function hasCompleteHeader(bytes: Uint8Array): boolean {
   let crc: number | undefined;
   for (let offset = 0, n = 0; n < HEADER_RECORDS; n++) {
     const result = readSafely(bytes, offset, crc);
@@ -226,10 +226,10 @@ function isBegun(bytes: Uint8Array): boolean {
  * Deletes the last segment if its header is incomplete.
  * @returns the number of bytes deleted
  */
-function dropUnbegun(disk: Disk): number {
+function dropIncompleteSegment(disk: Disk): number {
   const last = listSegments(disk).at(-1);
   const bytes = last === undefined ? undefined : disk.read(last.name);
-  if (last === undefined || bytes === undefined || last.sequence === 0 || isBegun(bytes)) return 0;
+  if (last === undefined || bytes === undefined || last.sequence === 0 || hasCompleteHeader(bytes)) return 0;
   disk.remove(last.name);
   disk.flush();
   return bytes.length;
@@ -244,7 +244,7 @@ export function openWal(
   from: SnapshotMark,
   segmentBytesMax: number,
 ): OpenedWal | WalFailure {
-  let tornBytes = dropUnbegun(disk);
+  let tornBytes = dropIncompleteSegment(disk);
   let tornFile: string | undefined;
   const all = listSegments(disk);
   const first = all.findLastIndex((s) => s.index <= from.index);
@@ -303,7 +303,7 @@ export function openWal(
           return crcFailure(segment.name, offset, result.record.crc, before);
         }
       }
-      const refused = take(seen, result.record, from);
+      const refused = applyRecord(seen, result.record, from);
       if (refused !== undefined) return refused;
       crc = result.crc;
       offset = result.next;

@@ -31,7 +31,7 @@ export function saveSnapshotFile(disk: Disk, file: SnapshotFile): number {
   return bytes.length;
 }
 
-function readSound(disk: Disk, name: string): Bytes | undefined {
+function readVerified(disk: Disk, name: string): Bytes | undefined {
   const bytes = disk.read(name);
   if (bytes === undefined) return undefined;
   try {
@@ -66,7 +66,7 @@ export function loadNewestSnapshot(disk: Disk, known: readonly SnapshotMark[]): 
     .filter((c) => known.some((m) => m.index === c.index && m.term === c.term))
     .toSorted((a, b) => b.index - a.index);
   for (const { name, index, term: t } of candidates) {
-    const data = readSound(disk, name);
+    const data = readVerified(disk, name);
     if (data !== undefined)
       return { file: { mark: { index: logIndex(index), term: term(t) }, data }, broken };
     disk.replace(`${name}.broken`, disk.read(name) ?? new Uint8Array(0));

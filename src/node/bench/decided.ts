@@ -4,14 +4,14 @@
  */
 
 import { rowOf, type Row } from '#node/bench/measure/bench-row.ts';
-import { courseOf, replaysFrom, type PlayedRun } from '#analysis/decision-point/replay.ts';
+import { runBaseline, replaysFrom, type ReplayableRun } from '#analysis/decision-point/replay.ts';
 import { REPLAYS } from '#analysis/decision-point/decide.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 
 const REPETITIONS = 5;
 /** Number of starting points, the same as in a real search. */
-const PLACES = 20;
+const START_POINTS = 20;
 
 /** Three members, two writes per second, and the leader killed after eight seconds. */
 const RUN = `play new --nodes 3 --seed 7
@@ -34,7 +34,7 @@ const cpuSeconds = (): number => {
 export function rows(): readonly Row[] {
   const loaded = loadScenario('decided', RUN, PROGRAMS);
   if (loaded.type === 'error') throw new Error(loaded.message);
-  const run: PlayedRun = {
+  const run: ReplayableRun = {
     spec: loaded.spec,
     programs: PROGRAMS,
     base: undefined,
@@ -42,20 +42,20 @@ export function rows(): readonly Row[] {
   };
   const outcome = ['etcd-1', 'etcd-2', 'etcd-3']
     .map((member) => ({ type: 'leader', member, term: 3 }) as const)
-    .find((each) => courseOf(run, each));
-  const course = outcome && courseOf(run, outcome);
+    .find((each) => runBaseline(run, each));
+  const course = outcome && runBaseline(run, outcome);
   if (outcome === undefined || course === undefined) throw new Error('nobody leads at the end');
   const { instants } = course;
   const times: number[] = [];
   for (let repetition = 0; repetition < REPETITIONS; repetition++) {
     const began = cpuSeconds();
-    for (let place = 0; place < PLACES; place++) {
+    for (let place = 0; place < START_POINTS; place++) {
       const line = place % 3 === 0 ? 'untouched' : 'recorded';
       const comes = replaysFrom(
         { run, course, outcome, line },
-        instants[Math.floor((place * instants.length) / PLACES)] ?? 0,
+        instants[Math.floor((place * instants.length) / START_POINTS)] ?? 0,
       );
-      for (let seed = 0; seed < REPLAYS / PLACES; seed++) comes(seed);
+      for (let seed = 0; seed < REPLAYS / START_POINTS; seed++) comes(seed);
     }
     times.push(cpuSeconds() - began);
   }

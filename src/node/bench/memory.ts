@@ -42,7 +42,7 @@ function describe({ at, parts }: Sample): string {
   return `${(at / 60_000).toFixed(1)} min: ${(heapBytes(parts) / MEBIBYTE).toFixed(1)} MiB (${held.join(', ')})`;
 }
 
-interface Situation {
+interface MemoryScenario {
   readonly what: string;
   /** Flags for `play new`. */
   readonly flags: string;
@@ -51,7 +51,7 @@ interface Situation {
 }
 
 const LOAD = 'play traffic start --rate 2';
-const SITUATIONS: readonly Situation[] = [
+const SCENARIOS: readonly MemoryScenario[] = [
   { what: 'idle', flags: '', lines: [] },
   { what: '2 puts/s', flags: '', lines: [LOAD] },
   {
@@ -79,7 +79,7 @@ async function leastOf(heap: HeapUsage): Promise<readonly HeapPart[]> {
 async function hour(
   browser: Browser,
   address: string,
-  { what, flags, lines }: Situation,
+  { what, flags, lines }: MemoryScenario,
 ): Promise<readonly Row[]> {
   // The page's CSP would block strings evaluated by Playwright.
   const context = await browser.newContext({
@@ -133,7 +133,7 @@ export async function rows(): Promise<readonly Row[]> {
   try {
     const rows: Row[] = [];
     const only = process.env['MEMORY_ONLY'];
-    for (const situation of SITUATIONS)
+    for (const situation of SCENARIOS)
       if (only === undefined || situation.what === only)
         rows.push(...(await hour(browser, address, situation)));
     return rows;

@@ -23,7 +23,7 @@ const MILLIS = 2000;
 const CLIENTS = [1, 100];
 
 const PROGRAM = fileURLToPath(new URL('../cli/etcd-playground.ts', import.meta.url));
-const TELL_AND_WAIT = 'console.log(process.env.ETCDCTL_ENDPOINTS);setInterval(()=>{},1e9)';
+const PRINT_ENDPOINTS_SCRIPT = 'console.log(process.env.ETCDCTL_ENDPOINTS);setInterval(()=>{},1e9)';
 
 interface Cluster {
   readonly endpoints: readonly string[];
@@ -31,8 +31,8 @@ interface Cluster {
 }
 
 /** Starts a headless cluster in a separate process, as a user would. */
-async function beginHeadless(): Promise<Cluster> {
-  const beside = ['--', process.execPath, '-e', TELL_AND_WAIT];
+async function startHeadless(): Promise<Cluster> {
+  const beside = ['--', process.execPath, '-e', PRINT_ENDPOINTS_SCRIPT];
   const child = spawn(
     process.execPath,
     ['--import', 'tsx', PROGRAM, '--headless', '--client-port', '0', ...beside],
@@ -52,7 +52,7 @@ async function beginHeadless(): Promise<Cluster> {
 }
 
 /** Starts a cluster in a Chromium page, which renders it during the benchmark. */
-async function beginInPage(): Promise<Cluster> {
+async function startInPage(): Promise<Cluster> {
   const browser = await chromium.launch(CHROMIUM);
   const child = spawn(
     process.execPath,
@@ -131,8 +131,8 @@ export async function rows(): Promise<readonly Row[]> {
   if (given !== undefined) return measure('ports', given.split(','));
   const all: Row[] = [];
   for (const [name, begin] of [
-    ['ports', beginHeadless],
-    ['ports of the page', beginInPage],
+    ['ports', startHeadless],
+    ['ports of the page', startInPage],
   ] as const) {
     const cluster = await begin();
     try {

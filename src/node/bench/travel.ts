@@ -5,10 +5,10 @@
 
 import { rowOf, type Row } from '#node/bench/measure/bench-row.ts';
 import { ChunkPool } from '#runtime/time-travel/chunk-pool.ts';
-import { PAST_INTERVAL_MICROS, CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
+import { CHECKPOINT_INTERVAL_MICROS, CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import { WarmUp } from '#runtime/time-travel/replay/warm-up.ts';
-import { proveGap, replayTo, type Replay } from '#runtime/time-travel/replay/replica.ts';
+import { verifyInterval, replayTo, type Replay } from '#runtime/time-travel/replay/replica.ts';
 import { createPrng } from '#base/prng.ts';
 import { ETCD_KIND } from '#sim/hosts/etcd-members.ts';
 import { SHELL } from '#runtime/terminal/shell.ts';
@@ -89,8 +89,8 @@ export async function rows(): Promise<readonly Row[]> {
   const whole = (wallMicros() - began) / 1e6;
   known = undefined; // In a browser tab, these members run in other threads.
   for (const from of warmedUp) {
-    const gap = past.takeUnproved(from);
-    if (gap !== undefined) await proveGap(gap, replay);
+    const gap = past.takeUnverified(from);
+    if (gap !== undefined) await verifyInterval(gap, replay);
   }
   const draws = createPrng(seed, 'seeks');
   const seeks: number[] = [];
@@ -109,7 +109,7 @@ export async function rows(): Promise<readonly Row[]> {
       `travel: an instant of ${run}`,
       'ms',
       seeks,
-      `checkpoints ${PAST_INTERVAL_MICROS / 1e6} s apart`,
+      `checkpoints ${CHECKPOINT_INTERVAL_MICROS / 1e6} s apart`,
     ),
     rowOf(
       `travel: processor time of an instant of ${run}`,

@@ -6,7 +6,7 @@
 import { rowOf, type Row } from '#node/bench/measure/bench-row.ts';
 import { simTime } from '#base/brand.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
-import { advanceTo, playWhileNot } from '#sim/hosts/player.ts';
+import { advanceTo, advanceUntil } from '#sim/hosts/player.ts';
 import { leaderName } from '#sim/conditions/answers.ts';
 import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
@@ -30,7 +30,7 @@ function cluster(
     programs: LOAD_PROGRAMS,
   });
   const host = createEtcdHost();
-  if (!playWhileNot(sim, host, () => leaderName(sim) !== undefined, simTime(30_000_000)))
+  if (!advanceUntil(sim, host, () => leaderName(sim) !== undefined, simTime(30_000_000)))
     throw new Error('no leader within 30 virtual seconds');
   return { sim, host };
 }

@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 
 import { BREAK_RECIPES, findBreak } from '#analysis/chaos/break-recipes.ts';
 import { shrink } from '#analysis/chaos/shrink.ts';
-import { violationText } from '#analysis/checker/report/violation.ts';
+import { formatViolation } from '#analysis/checker/report/violation.ts';
 import { BROKEN_RULES, type BrokenRule } from '#base/broken-rule.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 
@@ -21,7 +21,7 @@ const HEAD =
   '| rule | what holds without the break | faults | seeds needed | found by | commands of the run | of the scenario |\n|---|---|---|---|---|---|---|\n';
 
 /** Saves the scenario for a known etcd issue. known-issues.test.ts checks its result. */
-function keepDefect(rule: BrokenRule, issue: number, said: string, text: string): void {
+function saveKnownIssue(rule: BrokenRule, issue: number, said: string, text: string): void {
   const head = `# etcd's issue ${issue}, brought back by --break ${rule}. What holds without it: ${said}.\n`;
   const play = `# npm run scenario -- testdata/regressions/${rule}.play --check --break ${rule}\n`;
   writeFileSync(
@@ -42,10 +42,10 @@ function rowOf(rule: BrokenRule): string | undefined {
     createEtcdHost,
   );
   console.log(
-    `== ${rule}, seed ${found.seed}\n${short === undefined ? violationText(violation) : `${short.text}# ${violationText(short.violation)}`}`,
+    `== ${rule}, seed ${found.seed}\n${short === undefined ? formatViolation(violation) : `${short.text}# ${formatViolation(short.violation)}`}`,
   );
   const { issue } = recipe;
-  if (issue !== undefined && short !== undefined) keepDefect(rule, issue, recipe.rule, short.text);
+  if (issue !== undefined && short !== undefined) saveKnownIssue(rule, issue, recipe.rule, short.text);
   const cells = [
     `\`${rule}\``,
     issue === undefined ? recipe.rule : `${recipe.rule} (etcd issue ${issue})`,

@@ -11,13 +11,13 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { Coverage, COVERAGE_LISTED } from '#analysis/chaos/coverage.ts';
+import { Coverage, REQUIRED_COVERAGE } from '#analysis/chaos/coverage.ts';
 import { readArguments, replayCommand, USAGE } from '#node/cli/chaos/arguments.ts';
 import { runSeeds } from '#node/cli/chaos/seed-pool.ts';
 import type { SeedReport } from '#node/cli/chaos/seed-run.ts';
 
 function printCoverage(coverage: Coverage): void {
-  for (const [group, names] of Object.entries(COVERAGE_LISTED))
+  for (const [group, names] of Object.entries(REQUIRED_COVERAGE))
     console.error(
       `${group}: ${names.map((name) => `${name} ${coverage.count(group, name)}`).join(', ')}`,
     );

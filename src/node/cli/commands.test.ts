@@ -9,8 +9,8 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { readArguments } from '#node/cli/chaos/arguments.ts';
 
 /** Timeout in ms. Each test spawns processes, which is slow on a busy machine. */
-const PATIENCE = 300_000;
-vi.setConfig({ testTimeout: PATIENCE });
+const TIMEOUT_MILLIS = 300_000;
+vi.setConfig({ testTimeout: TIMEOUT_MILLIS });
 
 const ROOT = fileURLToPath(new URL('../../../', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'commands-'));
@@ -29,7 +29,7 @@ function run(command: string, ...args: string[]) {
     {
       cwd: ROOT,
       encoding: 'utf8',
-      timeout: PATIENCE,
+      timeout: TIMEOUT_MILLIS,
     },
   );
   return { status, stdout, stderr, last: stdout.trimEnd().split('\n').at(-1) ?? '' };

@@ -9,21 +9,21 @@
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 
-import { completelyChecked } from '#analysis/decision-point/complete-checks.ts';
+import { findCompleteCheckOutcome } from '#analysis/decision-point/complete-checks.ts';
 import {
-  decideAll,
+  findDecisionPointSync,
   REPLAYS,
   REPLAYS_MAX,
-  type Answer,
+  type DecisionPointResult,
   type DecisionPoint,
   type DecisiveStep,
-  type Progress,
+  type ReplayProgress,
 } from '#analysis/decision-point/decide.ts';
 import type { TargetOutcome } from '#analysis/decision-point/outcome.ts';
-import { fallenIn, recordsBetween, type PlayedRun } from '#analysis/decision-point/replay.ts';
-import { hasMoments } from '#terminal/predicate/predicate-eval.ts';
+import { firstViolatedProperty, recordsBetween, type ReplayableRun } from '#analysis/decision-point/replay.ts';
+import { hasMomentaryPart } from '#terminal/predicate/predicate-eval.ts';
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
-import { simCommandLine } from '#terminal/sim-command-line.ts';
+import { formatSimCommand } from '#terminal/sim-command-line.ts';
 import { readScript } from '#base/files/script.ts';
 import { BROKEN_RULES, type BrokenRule } from '#base/broken-rule.ts';
 import { traceLine } from '#runtime/time-travel/replay/trace-text.ts';
@@ -62,36 +62,36 @@ const EXITS = { answered: 0, absent: 1, unread: 2 } as const;
 const BAR = 24;
 
 /** An unreadable file or condition. */
-class Refusal extends Error {}
+class InputError extends Error {}
 /** Invalid command-line arguments. */
-class Misuse extends Refusal {}
+class UsageError extends InputError {}
 
 /**
  * Runs a file to its end. For a lesson, uses its last cluster.
  * @throws Refusal
  */
-function readRun(file: string, broken: readonly BrokenRule[]): PlayedRun {
+function readRun(file: string, broken: readonly BrokenRule[]): ReplayableRun {
   let bytes: Uint8Array;
   try {
     bytes = readFileSync(file === '-' ? 0 : file);
   } catch (error) {
-    throw new Refusal(
+    throw new InputError(
       `cannot read ${file}: ${error instanceof Error ? error.message : String(error)}`,
     );
   }
   const read = readScript(bytes, { lessons: true });
-  if (read.type !== 'ok') throw new Refusal(`${file}: ${read.message}`);
+  if (read.type !== 'ok') throw new InputError(`${file}: ${read.message}`);
   if (!isLesson(read.text)) {
     const loaded = loadScenario(file, read.text, LOAD_PROGRAMS, Infinity, broken);
-    if (loaded.type === 'error') throw new Refusal(loaded.message);
+    if (loaded.type === 'error') throw new InputError(loaded.message);
     return { spec: loaded.spec, programs: LOAD_PROGRAMS, base: undefined, until: loaded.end };
   }
   const lesson = readLesson(read.text);
-  if (lesson.type === 'error') throw new Refusal(`${file}:${lesson.line}: ${lesson.message}`);
+  if (lesson.type === 'error') throw new InputError(`${file}:${lesson.line}: ${lesson.message}`);
   const { beats, problem } = playLessonSync(lesson.lesson, { broken });
   const last = beats.at(-1);
   if (problem !== undefined || last === undefined)
-    throw new Refusal(`${file}:${problem?.line ?? 1}: ${problem?.message ?? 'nothing is played'}`);
+    throw new InputError(`${file}:${problem?.line ?? 1}: ${problem?.message ?? 'nothing is played'}`);
   return { spec: last.spec, programs: LOAD_PROGRAMS, base: undefined, until: last.to };
 }
 
@@ -99,16 +99,16 @@ function readRun(file: string, broken: readonly BrokenRule[]): PlayedRun {
  * Parses the outcome to investigate. Returns undefined if it is a violation that did not occur.
  * @throws Refusal
  */
-function readOutcome(text: string, run: PlayedRun): TargetOutcome | undefined {
+function readOutcome(text: string, run: ReplayableRun): TargetOutcome | undefined {
   const parsed = parsePredicate(text);
   if (parsed.type === 'error')
-    throw new Refusal(`${text}: ${parsed.message} (at ${parsed.column})`);
+    throw new InputError(`${text}: ${parsed.message} (at ${parsed.column})`);
   const condition = parsed.predicate;
-  if (hasMoments(condition)) throw new Refusal(`${text}: a moment is not how a run ends`);
+  if (hasMomentaryPart(condition)) throw new InputError(`${text}: a moment is not how a run ends`);
   if (condition.type !== 'violated') return { type: 'condition', condition };
-  const property = fallenIn(run, condition.property);
+  const property = firstViolatedProperty(run, condition.property);
   return property === undefined
-    ? completelyChecked(run, condition.property)
+    ? findCompleteCheckOutcome(run, condition.property)
     : { type: 'guarantee', property };
 }
 
@@ -129,18 +129,18 @@ function curveLines({ curves }: DecisionPoint): readonly string[] {
 
 /** Describes a decisive step by its commands or, if there were none, by the members' events. */
 function stepLines(
-  run: PlayedRun,
+  run: ReplayableRun,
   { at, before, from, to, interventions }: DecisiveStep,
 ): readonly string[] {
   const head = `${seconds(at)}: ${percent(from)} before, ${percent(to)} after; just before is ${seconds(before)}`;
   if (interventions.length > 0)
-    return ['', head, ...interventions.map(({ command }) => `  ${simCommandLine(command) ?? ''}`)];
+    return ['', head, ...interventions.map(({ command }) => `  ${formatSimCommand(command) ?? ''}`)];
   const { sim, records } = recordsBetween(run, before, at);
   const nameOf = (actor: number): string =>
     sim.core.slots[actor - 1]?.name ?? sim.core.clients.get(actor)?.name ?? `${actor}`;
   const lines = records
     .map((record) => traceLine(record, nameOf))
-    .filter(({ kind }) => TOLD.test(kind));
+    .filter(({ kind }) => RANDOM_EVENT_KINDS.test(kind));
   return [
     '',
     head,
@@ -152,13 +152,13 @@ function stepLines(
 }
 
 /** Event kinds whose outcome depends on chance. */
-const TOLD = /^(became-|timeout|voted|vote-|message-lost|call-failed)/;
+const RANDOM_EVENT_KINDS = /^(became-|timeout|voted|vote-|message-lost|call-failed)/;
 
 /**
  * Updates a progress line on a TTY, since a long run under load takes minutes. Passing undefined
  * clears it.
  */
-function showProgress(progress: Progress | undefined): void {
+function showProgress(progress: ReplayProgress | undefined): void {
   if (process.stderr.isTTY)
     process.stderr.write(
       `\r\u001B[K${progress === undefined ? '' : `${progress.done} of ${progress.of} replays`}`,
@@ -182,23 +182,23 @@ function main(args: readonly string[]): number {
     return EXITS.answered;
   }
   const [file, ...words] = positionals;
-  if (file === undefined) throw new Misuse('a file is missing');
+  if (file === undefined) throw new UsageError('a file is missing');
   const [most, seed] = [Number(values.replays), Number(values.seed)];
   if (!Number.isInteger(most) || most < 1 || most > REPLAYS_MAX)
-    throw new Misuse(`--replays: a whole number from 1 to ${REPLAYS_MAX}`);
-  if (!Number.isSafeInteger(seed) || seed < 0) throw new Misuse('--seed: a whole number from 0');
+    throw new UsageError(`--replays: a whole number from 1 to ${REPLAYS_MAX}`);
+  if (!Number.isSafeInteger(seed) || seed < 0) throw new UsageError('--seed: a whole number from 0');
   const broken = values.break.map((name) => {
     const rule = BROKEN_RULES.find((known) => known === name);
-    if (rule === undefined) throw new Misuse(`--break: one of ${BROKEN_RULES.join(', ')}`);
+    if (rule === undefined) throw new UsageError(`--break: one of ${BROKEN_RULES.join(', ')}`);
     return rule;
   });
   const run = readRun(file, broken);
   const text = words.length === 0 ? 'violated' : words.join(' ');
   const outcome = readOutcome(text, run);
-  const answer: Answer =
+  const answer: DecisionPointResult =
     outcome === undefined
       ? { type: 'absent' }
-      : decideAll({ run, outcome, seed, most }, showProgress);
+      : findDecisionPointSync({ run, outcome, seed, most }, showProgress);
   showProgress(undefined);
   if (values.json === true) console.log(JSON.stringify(answer));
   else if (answer.type === 'absent') console.log('absent');
@@ -208,7 +208,7 @@ function main(args: readonly string[]): number {
 
 function report(
   text: string,
-  run: PlayedRun,
+  run: ReplayableRun,
   outcome: TargetOutcome | undefined,
   decision: DecisionPoint,
 ): void {
@@ -232,9 +232,9 @@ try {
   process.exitCode = main(process.argv.slice(2));
 } catch (error) {
   const isMisuse =
-    error instanceof Misuse ||
+    error instanceof UsageError ||
     (error instanceof Error && 'code' in error && String(error.code).startsWith('ERR_PARSE_ARGS'));
-  if (!(error instanceof Refusal) && !isMisuse) throw error;
+  if (!(error instanceof InputError) && !isMisuse) throw error;
   console.error(isMisuse ? `${error.message}\n${USAGE}` : error.message);
   process.exitCode = EXITS.unread;
 }

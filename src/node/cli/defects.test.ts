@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
 import { BREAK_RECIPES } from '#analysis/chaos/break-recipes.ts';
-import { playChecked } from '#analysis/chaos/checked-scenario.ts';
+import { runCheckedScenario } from '#analysis/chaos/checked-scenario.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 
@@ -12,7 +12,7 @@ function found(rule: BrokenRule, broken: readonly BrokenRule[]) {
     new URL(`../../../testdata/regressions/${rule}.play`, import.meta.url),
     'utf8',
   );
-  const { violations, failure } = playChecked(
+  const { violations, failure } = runCheckedScenario(
     { text, broken, disruption: false, atEnd: 'nothing' },
     createEtcdHost(),
   );

@@ -8,11 +8,11 @@
  */
 
 import { exitOnSignals } from '#node/cli/exit-on-signals.ts';
-import { operationText } from '#node/differential/operation.ts';
-import { playSequence, shrink, type Played } from '#node/differential/play.ts';
+import { formatOperation } from '#node/differential/operation.ts';
+import { runSequence, shrink, type SequenceResult } from '#node/differential/play.ts';
 import {
   flagsOf,
-  generate,
+  generateSequence,
   SEQUENCE_PROFILES,
   type SequenceProfile,
 } from '#node/differential/generate.ts';
@@ -76,15 +76,15 @@ function readArguments(args: readonly string[]): Arguments | string {
 const profileOf = (a: Arguments, seed: number): SequenceProfile =>
   a.profile ?? SEQUENCE_PROFILES[seed % SEQUENCE_PROFILES.length] ?? 'mixed';
 
-async function runSeed(a: Arguments, seed: number, etcd: SimulatedEtcd): Promise<Played> {
+async function runSeed(a: Arguments, seed: number, etcd: SimulatedEtcd): Promise<SequenceResult> {
   const profile = profileOf(a, seed);
-  const play = (operations: readonly Operation[]): Promise<Played> =>
-    playSequence(
+  const play = (operations: readonly Operation[]): Promise<SequenceResult> =>
+    runSequence(
       operations,
       () => startRealEtcd({ program: a.program, args: flagsOf(profile), port: a.port }),
       () => Promise.resolve(new SimulatedTarget(etcd, flagsOf(profile))),
     );
-  const operations = generate(seed, profile, a.operations);
+  const operations = generateSequence(seed, profile, a.operations);
   const played = await play(operations);
   const replay = `npm run differential -- --seeds ${seed} --ops ${a.operations} --profile ${profile}${a.program === 'etcd' ? '' : ` --etcd ${a.program}`}`;
   if (played.stopped) {
@@ -92,7 +92,7 @@ async function runSeed(a: Arguments, seed: number, etcd: SimulatedEtcd): Promise
     console.log(
       `seed ${seed}: real etcd stopped or hung at step ${played.steps + 1}; the rest was not played`,
     );
-    if (fatal !== undefined) console.log(`  ${operationText(fatal, BASE)}`);
+    if (fatal !== undefined) console.log(`  ${formatOperation(fatal, BASE)}`);
   }
   if (played.difference === undefined) return played;
   const least = a.shrinks
@@ -102,7 +102,7 @@ async function runSeed(a: Arguments, seed: number, etcd: SimulatedEtcd): Promise
         difference: played.difference,
       };
   console.log(`seed ${seed} (${profile}): step ${played.difference.at + 1} differs`);
-  for (const op of least.operations) console.log(`  ${operationText(op, BASE)}`);
+  for (const op of least.operations) console.log(`  ${formatOperation(op, BASE)}`);
   console.log(`${least.difference.text}\n  replay: ${replay}`);
   return played;
 }

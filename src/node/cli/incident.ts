@@ -10,15 +10,15 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 
 import { explain } from '#node/cli/incident/explain.ts';
-import { playableScenario } from '#node/cli/incident/scenario.ts';
-import { kindText } from '#base/files/kind.ts';
-import { LOG_BYTES_MAX, problemText } from '#base/files/problem.ts';
+import { reproducibleScenario } from '#node/cli/incident/scenario.ts';
+import { describeFileType } from '#base/files/kind.ts';
+import { LOG_BYTES_MAX, formatFileReadError } from '#base/files/problem.ts';
 import { eventLine } from '#analysis/incident/event-line.ts';
 import type { Incident } from '#analysis/incident/incident.ts';
-import type { GivenLog, LogProblem } from '#analysis/incident/log/read-logs.ts';
-import { partBegins, playedPart } from '#analysis/incident/parts.ts';
+import type { LogFile, LogReadError } from '#analysis/incident/log/read-logs.ts';
+import { partStartTimes, reproduciblePart } from '#analysis/incident/parts.ts';
 import { analyzeIncident } from '#analysis/incident/analyze.ts';
-import { timeText } from '#analysis/incident/log/time.ts';
+import { formatLogTime } from '#analysis/incident/log/time.ts';
 import { chineseIncident } from '#analysis/incident/messages/zh.ts';
 import { englishIncident } from '#analysis/incident/messages/en.ts';
 
@@ -42,14 +42,14 @@ docker compose logs, compressed by gzip, with several members in one; a folder i
 const LOG_NAME = /\.(?:(?:log|txt)(?:[.-][\w.-]{0,254}[\w-])?|gz)$/i;
 
 /** An unreadable input. The message is shown to the user. */
-class Refused extends Error {}
+class InputError extends Error {}
 
-const told = (problem: LogProblem): string => {
-  if (problem.type !== 'no-log') return problemText(problem);
-  return `not an etcd log${problem.kind === undefined ? '' : `: it looks like ${kindText(problem.kind)}`}`;
+const formatLogError = (problem: LogReadError): string => {
+  if (problem.type !== 'no-log') return formatFileReadError(problem);
+  return `not an etcd log${problem.kind === undefined ? '' : `: it looks like ${describeFileType(problem.kind)}`}`;
 };
 
-interface Named {
+interface InputFile {
   readonly file: string;
   /**
    * Whether the file was found by scanning a folder. Such files are skipped if they are not etcd
@@ -58,31 +58,31 @@ interface Named {
   readonly isFound: boolean;
 }
 
-function filesOf(path: string): readonly Named[] {
+function filesOf(path: string): readonly InputFile[] {
   const status = statSync(path, { throwIfNoEntry: false });
-  if (status === undefined) throw new Refused(`${path}: no such file`);
+  if (status === undefined) throw new InputError(`${path}: no such file`);
   if (!status.isDirectory()) return [{ file: path, isFound: false }];
   const names = readdirSync(path).filter(
     (name) => LOG_NAME.test(name) && statSync(join(path, name)).isFile(),
   );
-  if (names.length === 0) throw new Refused(`${path}: no log files in this folder`);
+  if (names.length === 0) throw new InputError(`${path}: no log files in this folder`);
   return names.toSorted().map((name) => ({ file: join(path, name), isFound: true }));
 }
 
-function read(file: string): GivenLog {
+function read(file: string): LogFile {
   // Reject an oversized file before reading it.
   if (statSync(file).size > LOG_BYTES_MAX)
-    throw new Refused(
-      `${file}: ${problemText({ type: 'too-large', max: LOG_BYTES_MAX, unpacked: false })}`,
+    throw new InputError(
+      `${file}: ${formatFileReadError({ type: 'too-large', max: LOG_BYTES_MAX, unpacked: false })}`,
     );
   try {
     return { name: file, bytes: new Uint8Array(readFileSync(file)) };
   } catch (error) {
-    throw new Refused(`${file}: ${error instanceof Error ? error.message : String(error)}`);
+    throw new InputError(`${file}: ${error instanceof Error ? error.message : String(error)}`);
   }
 }
 
-function tell(paths: readonly string[]): Incident {
+function analyzeFiles(paths: readonly string[]): Incident {
   const files = paths.flatMap(filesOf);
   let logs = files.map(({ file }) => read(file));
   const year = new Date(
@@ -94,11 +94,11 @@ function tell(paths: readonly string[]): Incident {
     while (step.done !== true) step = steps.next();
     const result = step.value;
     if (result.type === 'ok') return result.incident;
-    const message = `${result.file}: ${told(result.problem)}`;
+    const message = `${result.file}: ${formatLogError(result.problem)}`;
     const isOther =
       files.some(({ file, isFound }) => file === result.file && isFound) &&
       ['no-log', 'empty'].includes(result.problem.type);
-    if (!isOther || logs.length === 1) throw new Refused(message);
+    if (!isOther || logs.length === 1) throw new InputError(message);
     console.error(`${message}, passed over`);
     logs = logs.filter(({ name }) => name !== result.file);
   }
@@ -113,7 +113,7 @@ const asJson = (incident: Incident): string =>
     (key, value: unknown) =>
       TIMES.includes(key) && typeof value === 'number'
         ? Number.isFinite(value)
-          ? timeText(value)
+          ? formatLogTime(value)
           : null
         : value,
     2,
@@ -138,16 +138,16 @@ function main(args: readonly string[]): number {
   }
   if (values.lang !== 'en' && values.lang !== 'zh') throw new Error('--lang: en or zh');
   if (positionals.length === 0) throw new Error('no file');
-  const incident = tell(positionals);
+  const incident = analyzeFiles(positionals);
   const words = values.lang === 'zh' ? chineseIncident : englishIncident;
   if (values.json === true) console.log(asJson(incident));
   else if (values.explain === true) console.log(explain(incident, words).join('\n'));
   else if (values.scenario === true) {
-    const [part, parts] = [Number(values.part), partBegins(incident).length];
+    const [part, parts] = [Number(values.part), partStartTimes(incident).length];
     if (!Number.isInteger(part) || part < 1 || part > parts)
       throw new Error(`--part: from 1 to ${parts} for these logs`);
     if (parts > 1) console.error(words.onePart(part, parts));
-    const scenario = playableScenario(playedPart(incident, part - 1), words.notes);
+    const scenario = reproducibleScenario(reproduciblePart(incident, part - 1), words.notes);
     if (scenario.type === 'error') {
       console.error(words.noScenario(scenario.reason));
       return 1;
@@ -161,6 +161,6 @@ try {
   process.exitCode = main(process.argv.slice(2));
 } catch (error) {
   const message = error instanceof Error ? error.message : String(error);
-  console.error(error instanceof Refused ? message : `${message}\n${USAGE}`);
+  console.error(error instanceof InputError ? message : `${message}\n${USAGE}`);
   process.exitCode = 2;
 }

@@ -10,42 +10,42 @@
 import { readFileSync, statSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 
-import { kindText, detectFileType } from '#base/files/kind.ts';
-import { FILE_BYTES_MAX, problemText } from '#base/files/problem.ts';
+import { describeFileType, detectFileType } from '#base/files/kind.ts';
+import { FILE_BYTES_MAX, formatFileReadError } from '#base/files/problem.ts';
 import { readText } from '#base/files/text.ts';
 import { checkHistoryFile } from '#analysis/jepsen/judge.ts';
 import { MODELS, type ModelName } from '#analysis/jepsen/model.ts';
-import { operationText } from '#analysis/jepsen/operation-text.ts';
-import { typedValue } from '#analysis/jepsen/value.ts';
+import { formatClientOperation } from '#analysis/jepsen/operation-text.ts';
+import { parseTypedValue } from '#analysis/jepsen/value.ts';
 
 const USAGE = `usage: npm run linearizable -- [--model ${MODELS.join('|')}] [--initial VALUE] FILE…`;
 
-interface Wanted {
+interface CheckOptions {
   readonly model: ModelName | undefined;
   readonly initial: string | undefined;
 }
 
 /** What is said of a file, and its verdict; throws what is wrong with the file. */
-function judge(
+function checkFile(
   file: string,
-  { model, initial }: Wanted,
+  { model, initial }: CheckOptions,
 ): { readonly lines: readonly string[]; readonly verdict: string } {
   // Reject an oversized file before reading it.
   if (statSync(file).size > FILE_BYTES_MAX)
-    throw new Error(problemText({ type: 'too-large', max: FILE_BYTES_MAX, unpacked: false }));
+    throw new Error(formatFileReadError({ type: 'too-large', max: FILE_BYTES_MAX, unpacked: false }));
   const bytes = new Uint8Array(readFileSync(file));
   const text = readText(bytes);
-  if (text.type === 'error') throw new Error(problemText(text.problem));
+  if (text.type === 'error') throw new Error(formatFileReadError(text.problem));
   const judged = checkHistoryFile(text.text, {
     model,
-    initial: initial === undefined ? undefined : [typedValue(initial)],
+    initial: initial === undefined ? undefined : [parseTypedValue(initial)],
   });
   if (judged.type === 'error') {
     const given = detectFileType(bytes);
     const isOther = given.type === 'other' && given.kind !== 'history' && given.kind !== 'data';
     throw new Error(
       isOther
-        ? `not a history: it looks like ${kindText(given.kind)}`
+        ? `not a history: it looks like ${describeFileType(given.kind)}`
         : `line ${judged.line}: ${judged.message}`,
     );
   }
@@ -79,7 +79,7 @@ function judge(
         lines: [
           `${file}: not linearizable`,
           head,
-          ...part.map((one) => `    ${operationText(one)}`),
+          ...part.map((one) => `    ${formatClientOperation(one)}`),
         ],
         verdict: verdict.type,
       };
@@ -100,7 +100,7 @@ function main(args: readonly string[]): number {
   let [wrong, unchecked] = [0, 0];
   for (const file of files) {
     try {
-      const { lines, verdict } = judge(file, { model, initial: values.initial });
+      const { lines, verdict } = checkFile(file, { model, initial: values.initial });
       if (verdict === 'not linearizable') wrong++;
       if (verdict === 'undecided') unchecked++;
       console.log(lines.join('\n'));

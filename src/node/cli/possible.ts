@@ -15,7 +15,7 @@ import { readFileSync } from 'node:fs';
 import { ENTRIES_MAX, MEMBERS_MAX, TERM_MAX } from '#analysis/reachability/state-sketch.ts';
 import { STEPS_MAX } from '#analysis/reachability/check.ts';
 import { RULES } from '#analysis/reachability/rules.ts';
-import { POSSIBLE_EXITS, possibleState } from '#analysis/reachability/play-command/possible.ts';
+import { REACHABILITY_EXIT_CODES, runReachabilityCommand } from '#analysis/reachability/play-command/possible.ts';
 
 const USAGE =
   'usage: npm run possible -- FILE      (- reads standard input, --help explains the file)';
@@ -63,16 +63,16 @@ function main(args: readonly string[]): number {
           ? 'a file is missing'
           : `one file at a time, not ${more[0]} too`;
     console.error(`${problem}\n${USAGE}`);
-    return POSSIBLE_EXITS.unread;
+    return REACHABILITY_EXIT_CODES.unread;
   }
   let bytes: Uint8Array;
   try {
     bytes = new Uint8Array(readFileSync(file === '-' ? 0 : file));
   } catch (error) {
     console.error(`cannot read ${file}: ${error instanceof Error ? error.message : String(error)}`);
-    return POSSIBLE_EXITS.unread;
+    return REACHABILITY_EXIT_CODES.unread;
   }
-  const { problem, lines, code } = possibleState(bytes);
+  const { problem, lines, code } = runReachabilityCommand(bytes);
   if (problem !== undefined) console.error(`${file === '-' ? 'standard input' : file}: ${problem}`);
   else console.log(lines.join('\n'));
   return code;

@@ -4,15 +4,15 @@
  */
 
 import type { BrokenRule } from '#base/broken-rule.ts';
-import { adviceOn } from '#runtime/lessons/lint.ts';
-import { checkRules, playLessonSync, rightOf } from '#runtime/lessons/check-lesson.ts';
-import type { LessonProblem } from '#runtime/lessons/lesson.ts';
+import { lintLesson } from '#runtime/lessons/lint.ts';
+import { checkRules, playLessonSync, correctAnswersOf } from '#runtime/lessons/check-lesson.ts';
+import type { LessonError } from '#runtime/lessons/lesson.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
 
 /** Runs a lesson file, prints the results and returns the exit code. */
 export function reportLesson(file: string, text: string, broken: readonly BrokenRule[]): number {
   const read = readLesson(text);
-  if (read.type === 'error') return refuse(file, [read]);
+  if (read.type === 'error') return reportErrors(file, [read]);
   const { lesson } = read;
   const played = playLessonSync(lesson, {
     broken,
@@ -22,19 +22,19 @@ export function reportLesson(file: string, text: string, broken: readonly Broken
   console.log(`\n${lesson.title[language] ?? ''}`);
   for (const [i, beat] of played.beats.entries()) {
     const { type, text: said } = lesson.beats[i] ?? { type: 'see', text: lesson.title };
-    const right = beat.choices.length === 0 ? '' : ` → ${rightOf(beat).join(', ') || 'none'}`;
+    const right = beat.choices.length === 0 ? '' : ` → ${correctAnswersOf(beat).join(', ') || 'none'}`;
     console.log(
       `${`${i + 1}`.padStart(3)} ${(beat.to / 1e6).toFixed(3).padStart(8)} s  ${type}: ${said[language] ?? ''}${right}`,
     );
   }
-  if (played.problem !== undefined) return refuse(file, [played.problem]);
+  if (played.problem !== undefined) return reportErrors(file, [played.problem]);
   if (broken.length > 0) return 0;
-  for (const { line, message } of adviceOn(lesson, played))
+  for (const { line, message } of lintLesson(lesson, played))
     console.log(`${file}:${line}: could be better: ${message}`);
-  return refuse(file, checkRules(lesson, played));
+  return reportErrors(file, checkRules(lesson, played));
 }
 
-function refuse(file: string, problems: readonly LessonProblem[]): number {
+function reportErrors(file: string, problems: readonly LessonError[]): number {
   for (const { line, message } of problems)
     console.error(`${file}:${line}: ${message.replaceAll('\n', '\n  ')}`);
   return problems.length === 0 ? 0 : 1;

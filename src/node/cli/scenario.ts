@@ -10,9 +10,9 @@
 
 import { closeSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 
-import { playChecked } from '#analysis/chaos/checked-scenario.ts';
-import { SeenViolations } from '#analysis/checker/live/seen-violations.ts';
-import { violationText, type Violation } from '#analysis/checker/report/violation.ts';
+import { runCheckedScenario } from '#analysis/chaos/checked-scenario.ts';
+import { ViolationMonitor } from '#analysis/checker/live/seen-violations.ts';
+import { formatViolation, type Violation } from '#analysis/checker/report/violation.ts';
 import { reportLesson } from '#node/cli/scenario-lesson.ts';
 import { readScript } from '#base/files/script.ts';
 import { BROKEN_RULES, type BrokenRule } from '#base/broken-rule.ts';
@@ -20,7 +20,7 @@ import { isLesson } from '#runtime/lessons/lesson-lines.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { loadScenario, type LoadedScenario } from '#sim/scenario/load.ts';
-import { possibleState } from '#analysis/reachability/play-command/possible.ts';
+import { runReachabilityCommand } from '#analysis/reachability/play-command/possible.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import type { OutputSink } from '#sim/scenario/scenario.ts';
 import type { ScenarioFailure } from '#sim/scenario/scenario.ts';
@@ -109,7 +109,7 @@ function main(args: readonly string[]): number {
     console.error(
       `${read.file}:${failure.line}: ${failure.text}\n  ${failure.message.replaceAll('\n', '\n  ')}`,
     );
-  for (const violation of end.violations) console.log(violationText(violation));
+  for (const violation of end.violations) console.log(formatViolation(violation));
   if (read.check) console.log(`${end.violations.length} violations`);
   if (read.hash) console.log(`trace sha256 ${end.hash}`);
   return failure === undefined && end.violations.length === 0 ? 0 : 1;
@@ -130,15 +130,15 @@ function play(
   const output: OutputSink = (_process, _stderr, data) => void process.stdout.write(data);
   const load = (file: string, script: string): LoadedScenario =>
     loadScenario(file, script, PROGRAMS);
-  const setup = { text, broken, print, output, load, possible: possibleState, ...sink };
+  const setup = { text, broken, print, output, load, possible: runReachabilityCommand, ...sink };
   if (check) {
-    const { violations, failure, traceHash } = playChecked(
+    const { violations, failure, traceHash } = runCheckedScenario(
       { ...setup, disruption: calm, atEnd: 'if-level' },
       createEtcdHost(),
     );
     return { violations, failure, hash: traceHash };
   }
-  const seen = new SeenViolations();
+  const seen = new ViolationMonitor();
   const looking = { listener: seen.listener, violations: seen.names };
   const { failure, sim } = playScenarioSync(
     { ...setup, ...looking, programs: PROGRAMS },

@@ -5,7 +5,7 @@
 
 import { writeFileSync } from 'node:fs';
 
-import { PARTS } from '#node/tutorials/examples.ts';
+import { TUTORIAL_SECTIONS } from '#node/tutorials/examples.ts';
 import { tutorialsTable } from '#node/tutorials/table.ts';
 
-writeFileSync(new URL('../../../docs/tutorials.md', import.meta.url), tutorialsTable(PARTS));
+writeFileSync(new URL('../../../docs/tutorials.md', import.meta.url), tutorialsTable(TUTORIAL_SECTIONS));

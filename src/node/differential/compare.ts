@@ -8,7 +8,7 @@
  * - file sizes
  */
 
-import type { Answer } from '#node/differential/operation.ts';
+import type { TargetResponse } from '#node/differential/operation.ts';
 
 /**
  * Server-assigned values by capture name. Later steps use the newest value for a name, and
@@ -43,7 +43,7 @@ const SHOWN_MAX = 1200;
 const UNKNOWN = '1';
 
 /** Replaces `{{name}}` placeholders with the values captured from this server. */
-export const substituted = (text: string, captures: Captures): string =>
+export const substituteCaptures = (text: string, captures: Captures): string =>
   text.replace(/\{\{(\w+)\}\}/g, (_, name: string) => captures.get(name) ?? UNKNOWN);
 
 /** Converts an ID to hex, as it appears in error messages. */
@@ -58,7 +58,7 @@ function canonicalBody(body: string, captures: Captures): string {
     const hex = hexOf(value);
     if (hex !== undefined) text = text.replaceAll(hex, `{{hex ${name}}}`);
   }
-  return streamsApart(text)
+  return groupByWatcher(text)
     .replace(/"(dbSize|dbSizeInUse)":"\d+"/g, '"$1":"…"')
     .replace(
       /"(members|alarms)":\[([^[\]]*(?:\[[^\]]*\][^[\]]*)*)\]/g,
@@ -84,7 +84,7 @@ function canonicalBody(body: string, captures: Captures): string {
  * Groups watch responses by watcher, because watchers on one stream are notified in arbitrary
  * order.
  */
-function streamsApart(body: string): string {
+function groupByWatcher(body: string): string {
   if (!body.startsWith('{"result":')) return body;
   const watcher = (line: string): number => Number(/"watch_id":"(-?\d+)"/.exec(line)?.[1] ?? 0);
   return body
@@ -128,10 +128,10 @@ function withAppliedOf(expected: string, actual: string): string {
  * Normalizes values that depend on Go map order or on the leader's own proposals: the order of v2
  * key listings, the Raft index and timestamps.
  */
-export function loosened(answer: Answer): Answer {
+export function normalizeV2Response(answer: TargetResponse): TargetResponse {
   const body = answer.body
     .split(/(?<=\n)/)
-    .map(loosenedLine)
+    .map(normalizeV2Line)
     .join('');
   // A timestamp's length depends on its nanoseconds, and the omitted body of a HEAD response may
   // contain one.
@@ -142,7 +142,7 @@ export function loosened(answer: Answer): Answer {
   return { ...answer, headers, body };
 }
 
-function loosenedLine(line: string): string {
+function normalizeV2Line(line: string): string {
   if (!line.startsWith('{')) return line;
   const timeless = line
     .replace(/"expiration":"[^"]*"/g, '"expiration":"…"')
@@ -163,12 +163,12 @@ const sortedNodes = (item: Listing): Listing => ({
 });
 
 /** Date and connection headers, which are unrelated to etcd's behavior. */
-const LEFT_OUT = /^(?:date|connection|keep-alive):/i;
+const IGNORED_HEADERS = /^(?:date|connection|keep-alive):/i;
 const LENGTH = /^(?:content-length|transfer-encoding):/i;
 
-function headersOf({ headers }: Answer, withLength: boolean): string {
+function headersOf({ headers }: TargetResponse, withLength: boolean): string {
   return headers
-    .filter((line) => !LEFT_OUT.test(line) && (withLength || !LENGTH.test(line)))
+    .filter((line) => !IGNORED_HEADERS.test(line) && (withLength || !LENGTH.test(line)))
     .join('\n');
 }
 
@@ -176,9 +176,9 @@ function headersOf({ headers }: Answer, withLength: boolean): string {
  * Describes the differences between two responses, or returns undefined if they match.
  * @param headOnly skips the bodies, which are machine-dependent
  */
-export function answersDiffer(
-  expected: { readonly answer: Answer; readonly captures: Captures },
-  actual: { readonly answer: Answer; readonly captures: Captures },
+export function diffResponses(
+  expected: { readonly answer: TargetResponse; readonly captures: Captures },
+  actual: { readonly answer: TargetResponse; readonly captures: Captures },
   headOnly = false,
 ): string | undefined {
   const [a, b] = [expected.answer, actual.answer];

@@ -6,11 +6,11 @@
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { describe, expect, it } from 'vitest';
-import { answersDiffer, Captures } from '#node/differential/compare.ts';
-import { generate, SEQUENCE_PROFILES } from '#node/differential/generate.ts';
+import { diffResponses, Captures } from '#node/differential/compare.ts';
+import { generateSequence, SEQUENCE_PROFILES } from '#node/differential/generate.ts';
 import { HttpTarget } from '#node/differential/http-target.ts';
-import { operationText, post, type Answer, type Operation } from '#node/differential/operation.ts';
-import { playSequence, shrink, type Played, withAlarmOf } from '#node/differential/play.ts';
+import { formatOperation, post, type TargetResponse, type Operation } from '#node/differential/operation.ts';
+import { runSequence, shrink, type SequenceResult, retryUntilSameAlarm } from '#node/differential/play.ts';
 import { SimulatedTarget } from '#node/differential/simulated.ts';
 import type { Target } from '#node/differential/target.ts';
 
@@ -18,7 +18,7 @@ const BASE = 'http://127.0.0.1:2379';
 const simulated = (): Promise<Target> =>
   Promise.resolve(new SimulatedTarget({ version: '3.4.23', gateway: '1' }, []));
 
-type Spoil = (path: string, body: string, answer: string) => string;
+type ResponseMutator = (path: string, body: string, answer: string) => string;
 
 /** A server whose responses are transformed by `spoil`. */
 class FakeEtcd extends HttpTarget {
@@ -39,7 +39,7 @@ class FakeEtcd extends HttpTarget {
   }
 }
 
-async function fakeEtcd(spoil: Spoil): Promise<Target> {
+async function fakeEtcd(spoil: ResponseMutator): Promise<Target> {
   const inner = await simulated();
   const server = createServer((request, response) => {
     const chunks: Buffer[] = [];
@@ -75,11 +75,11 @@ async function fakeEtcd(spoil: Spoil): Promise<Target> {
 }
 
 const playAgainst =
-  (spoil: Spoil) =>
-  (operations: readonly Operation[]): Promise<Played> =>
-    playSequence(operations, () => fakeEtcd(spoil), simulated);
+  (spoil: ResponseMutator) =>
+  (operations: readonly Operation[]): Promise<SequenceResult> =>
+    runSequence(operations, () => fakeEtcd(spoil), simulated);
 
-const honest: Spoil = (_path, _body, answer) => answer;
+const honest: ResponseMutator = (_path, _body, answer) => answer;
 const SEQUENCE: readonly Operation[] = [
   post('/v3/kv/put', { key: 'YQ==', value: 'MQ==' }),
   post('/v3/kv/put', { key: 'Yg==', value: 'MQ==', prev_kv: true }),
@@ -103,7 +103,7 @@ describe('running a sequence against an HTTP server', () => {
     const { difference } = await play(SEQUENCE);
     expect(difference?.at).toBe(3);
     const least = difference === undefined ? undefined : await shrink(SEQUENCE, difference, play);
-    expect(least?.operations.map((op) => operationText(op, BASE))).toEqual([
+    expect(least?.operations.map((op) => formatOperation(op, BASE))).toEqual([
       `curl -i --data-binary '{"key":"YQ=="}' ${BASE}/v3/kv/put`,
       `curl -i --data-binary '{"key":"Yg=="}' ${BASE}/v3/kv/put`,
       `curl -i --data-binary '{"key":"YQ==","range_end":"AA==","limit":2}' ${BASE}/v3/kv/range`,
@@ -113,7 +113,7 @@ describe('running a sequence against an HTTP server', () => {
 });
 
 describe('response comparison', () => {
-  const answer = (body: string, more: Partial<Answer> = {}): Answer => ({
+  const answer = (body: string, more: Partial<TargetResponse> = {}): TargetResponse => ({
     outcome: 'ended',
     status: 200,
     headers: [],
@@ -122,8 +122,8 @@ describe('response comparison', () => {
   });
   const of = (
     captured: Readonly<Record<string, string>>,
-    one: Answer,
-  ): { readonly answer: Answer; readonly captures: Captures } => {
+    one: TargetResponse,
+  ): { readonly answer: TargetResponse; readonly captures: Captures } => {
     const captures = new Captures();
     for (const [name, value] of Object.entries(captured)) captures.add(name, value);
     return { answer: one, captures };
@@ -138,12 +138,12 @@ describe('response comparison', () => {
       { lease: '7587875713415643142' },
       answer('{"ID":"7587875713415643142","TTL":"100000","keys":["Yg==","YQ=="],"dbSize":"8192"}'),
     );
-    expect(answersDiffer(real, here)).toBeUndefined();
+    expect(diffResponses(real, here)).toBeUndefined();
     const member = (id: string): string => `{"ID":"${id}","peerURLs":["http://a:1"]}`;
     const members = (...ids: readonly string[]): string =>
       `{"members":[${ids.map(member).join(',')}]}`;
     expect(
-      answersDiffer(of({}, answer(members('1', '2'))), of({}, answer(members('2', '1')))),
+      diffResponses(of({}, answer(members('1', '2'))), of({}, answer(members('2', '1')))),
     ).toBeUndefined();
   });
 
@@ -163,25 +163,25 @@ describe('response comparison', () => {
       answer('{}', { headers: ['Content-Length: 3'] }),
     ],
   ])('detects a difference: %s', (_, real, here) => {
-    expect(answersDiffer(of({}, real), of({}, here))).toBeDefined();
+    expect(diffResponses(of({}, real), of({}, here))).toBeDefined();
   });
 });
 
 describe('sequence generation', () => {
   it.each(SEQUENCE_PROFILES)('is deterministic for a given seed with profile %s', (profile) => {
-    expect(generate(3, profile, 40)).toEqual(generate(3, profile, 40));
-    expect(generate(3, profile, 40)).not.toEqual(generate(4, profile, 40));
+    expect(generateSequence(3, profile, 40)).toEqual(generateSequence(3, profile, 40));
+    expect(generateSequence(3, profile, 40)).not.toEqual(generateSequence(4, profile, 40));
   });
 });
 
 it('accepts an alarm in /health only if real etcd also reports it on a retry', async () => {
-  const alarm = (name: string): Answer => ({
+  const alarm = (name: string): TargetResponse => ({
     outcome: 'ended',
     status: 503,
     headers: [],
     body: `{"health":"false","reason":"ALARM ${name}"}`,
   });
   const [ours, other] = [alarm('NOSPACE'), alarm('CORRUPT')];
-  expect(await withAlarmOf(ours, other, () => Promise.resolve(ours))).toBe(ours);
-  expect(await withAlarmOf(ours, other, () => Promise.resolve(other))).toBe(other);
+  expect(await retryUntilSameAlarm(ours, other, () => Promise.resolve(ours))).toBe(ours);
+  expect(await retryUntilSameAlarm(ours, other, () => Promise.resolve(other))).toBe(other);
 });

@@ -9,7 +9,7 @@ export type Choice<T> = readonly [weight: number, make: () => T];
 export type Fields = Record<string, unknown>;
 
 /** Seeded random source for one sequence. Mutable. */
-export class Draw {
+export class RandomSource {
   readonly #prng: Prng;
 
   constructor(seed: number, profile: string) {

@@ -1,6 +1,6 @@
 /** Generates user and role requests, and other requests that exercise permissions. */
 
-import { b64, type Draw, type Fields } from '#node/differential/draw.ts';
+import { b64, type RandomSource, type Fields } from '#node/differential/draw.ts';
 import { maintenanceOperation } from '#node/differential/generate-cluster.ts';
 import {
   deleteRequest,
@@ -11,7 +11,7 @@ import {
 } from '#node/differential/generate-kv.ts';
 import {
   anyLease,
-  LOOK_MILLIS,
+  OBSERVE_MILLIS,
   ownLease,
   watchBody,
 } from '#node/differential/generate-services.ts';
@@ -19,21 +19,21 @@ import { post, type Operation, type RequestOperation } from '#node/differential/
 
 const USERS = ['root', 'alice', 'bob', ''] as const;
 const ROLES = ['root', 'reader', 'writer', ''] as const;
-const user = (d: Draw): string =>
+const user = (d: RandomSource): string =>
   d.weighted([
     [4, () => 'root'],
     [6, () => d.of('alice', 'bob')],
     [0.5, () => d.of(...USERS)],
   ]);
-const role = (d: Draw): string =>
+const role = (d: RandomSource): string =>
   d.weighted([
     [3, () => 'root'],
     [6, () => d.of('reader', 'writer')],
     [0.5, () => d.of(...ROLES)],
   ]);
-const password = (d: Draw): string => d.of('pw', 'pw', 'pw', 'other', '');
+const password = (d: RandomSource): string => d.of('pw', 'pw', 'pw', 'other', '');
 
-const permission = (d: Draw): Fields => ({
+const permission = (d: RandomSource): Fields => ({
   permType: d.of<unknown>('READ', 'WRITE', 'READWRITE', 2, 7),
   ...d.weighted<Fields>([
     [3, () => ({ key: key(d) })],
@@ -45,7 +45,7 @@ const permission = (d: Draw): Fields => ({
 });
 
 /** Adds a user's token, an invalid token or no token. */
-function withToken(d: Draw, op: RequestOperation): RequestOperation {
+function withToken(d: RandomSource, op: RequestOperation): RequestOperation {
   const token = d.weighted<string | undefined>([
     [4, () => '{{root}}'],
     [3, () => '{{alice}}'],
@@ -64,7 +64,7 @@ const authenticate = (name: string, word: string): RequestOperation =>
   );
 
 /** Returns the setup for most auth sequences. Each password check takes real etcd 0.1 s. */
-export function authBeginning(d: Draw): readonly Operation[] {
+export function authSetup(d: RandomSource): readonly Operation[] {
   const all: readonly Operation[] = [
     post('/v3/auth/user/add', { name: 'root', password: 'pw' }),
     post('/v3/auth/role/add', { name: 'root' }),
@@ -83,7 +83,7 @@ export function authBeginning(d: Draw): readonly Operation[] {
   return all.filter(() => d.chance(0.97));
 }
 
-export function authOperation(d: Draw): Operation {
+export function authOperation(d: RandomSource): Operation {
   const plain = d.weighted<RequestOperation>([
     [
       1,
@@ -128,8 +128,8 @@ export function authOperation(d: Draw): Operation {
     [0.7, () => post('/v3/lease/revoke', { ID: anyLease(d) })],
     [0.7, () => post('/v3/lease/timetolive', { ID: anyLease(d), keys: true })],
     [0.4, () => post('/v3/lease/leases', {})],
-    [0.4, () => post('/v3/lease/keepalive', { ID: anyLease(d) }, { lookMillis: LOOK_MILLIS })],
-    [0.7, () => post('/v3/watch', watchBody(d), { lookMillis: LOOK_MILLIS })],
+    [0.4, () => post('/v3/lease/keepalive', { ID: anyLease(d) }, { lookMillis: OBSERVE_MILLIS })],
+    [0.7, () => post('/v3/watch', watchBody(d), { lookMillis: OBSERVE_MILLIS })],
     [0.5, () => maintenanceOperation(d)],
     [0.3, () => post('/v3/cluster/member/list', {})],
     [0.2, () => post('/v3/cluster/member/remove', { ID: '5' })],

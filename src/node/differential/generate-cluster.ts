@@ -1,6 +1,6 @@
 /** Generates requests for the cluster and maintenance services. */
 
-import type { Draw } from '#node/differential/draw.ts';
+import type { RandomSource } from '#node/differential/draw.ts';
 import { gateway, putRequest } from '#node/differential/generate-kv.ts';
 import { ownLease } from '#node/differential/generate-services.ts';
 import { post, type Operation, type RequestOperation } from '#node/differential/operation.ts';
@@ -9,7 +9,7 @@ import { post, type Operation, type RequestOperation } from '#node/differential/
  * Generates a maintenance request. Omits those that crash real etcd 3.4.23: activating an alarm
  * without a type, and unknown actions.
  */
-export function maintenanceOperation(d: Draw): RequestOperation {
+export function maintenanceOperation(d: RandomSource): RequestOperation {
   const self = '10276657743932975437';
   return d.weighted<RequestOperation>([
     [3, () => post('/v3/maintenance/status', {})],
@@ -79,7 +79,7 @@ const UNUSED_PORTS = 25_500;
  * Generates a membership request. Only adds learners, since a second voter that never starts would
  * break quorum. Updates only use valid URLs, because invalid ones crash real etcd 3.4.23.
  */
-export function clusterOperation(d: Draw, serial: number): Operation {
+export function clusterOperation(d: RandomSource, serial: number): Operation {
   const url = (): string =>
     d.weighted([
       [6, () => `http://127.0.0.1:${UNUSED_PORTS + serial}`],

@@ -4,7 +4,7 @@
  * invalid UTF-8 or prefixes of others, and revisions close to those that exist.
  */
 
-import { b64, type Draw, type Fields } from '#node/differential/draw.ts';
+import { b64, type RandomSource, type Fields } from '#node/differential/draw.ts';
 import { post, type Operation } from '#node/differential/operation.ts';
 
 const KEYS: readonly Buffer[] = [
@@ -27,7 +27,7 @@ const KEYS: readonly Buffer[] = [
   Buffer.from([1]),
   Buffer.from([0xc3, 0xbf]),
 ];
-const NOBODY = 4040;
+const UNKNOWN_LEASE = 4040;
 const FROM_ALL = 'AA==';
 
 /** Returns the range end for all keys with this prefix. */
@@ -37,14 +37,14 @@ function prefixEnd(key: Buffer): string {
   return end.toString('base64');
 }
 
-const key = (d: Draw): Buffer => KEYS[d.below(KEYS.length)] ?? Buffer.from('a');
-const name = (d: Draw): string => key(d).toString('base64');
+const key = (d: RandomSource): Buffer => KEYS[d.below(KEYS.length)] ?? Buffer.from('a');
+const name = (d: RandomSource): string => key(d).toString('base64');
 /** Picks a revision that is likely to exist at this step. */
-const revision = (d: Draw, step: number): number => d.below(Math.max(2, Math.ceil(step * 0.6))) + 1;
-const lease = (d: Draw): number =>
-  d.chance(0.25) ? NOBODY : d.chance(0.3) ? 0 : 100 + d.below(11);
+const revision = (d: RandomSource, step: number): number => d.below(Math.max(2, Math.ceil(step * 0.6))) + 1;
+const lease = (d: RandomSource): number =>
+  d.chance(0.25) ? UNKNOWN_LEASE : d.chance(0.3) ? 0 : 100 + d.below(11);
 
-function interval(d: Draw): Fields {
+function interval(d: RandomSource): Fields {
   const from = key(d);
   return d.weighted<Fields>([
     [4, () => ({ key: from.toString('base64') })],
@@ -55,7 +55,7 @@ function interval(d: Draw): Fields {
   ]);
 }
 
-const value = (d: Draw): string =>
+const value = (d: RandomSource): string =>
   d.weighted<string>([
     [2, () => b64(`v${d.below(5)}`)],
     [2, () => b64('键值')],
@@ -64,7 +64,7 @@ const value = (d: Draw): string =>
     [2, () => b64('x'.repeat(d.below(60)))],
   ]);
 
-const range = (d: Draw, step: number): Fields => ({
+const range = (d: RandomSource, step: number): Fields => ({
   ...interval(d),
   ...d.fields(
     [0.3, 'limit', () => d.below(4)],
@@ -81,7 +81,7 @@ const range = (d: Draw, step: number): Fields => ({
   ),
 });
 
-const put = (d: Draw): Fields => ({
+const put = (d: RandomSource): Fields => ({
   key: name(d),
   ...d.fields(
     [0.94, 'value', () => value(d)],
@@ -92,12 +92,12 @@ const put = (d: Draw): Fields => ({
   ),
 });
 
-const deletion = (d: Draw): Fields => ({
+const deletion = (d: RandomSource): Fields => ({
   ...interval(d),
   ...d.fields([0.4, 'prev_kv', () => true]),
 });
 
-function comparison(d: Draw, step: number): Fields {
+function comparison(d: RandomSource, step: number): Fields {
   const target = d.of('VERSION', 'CREATE', 'MOD', 'VALUE', 'LEASE');
   const amounts: Readonly<Record<typeof target, () => Fields>> = {
     VERSION: () => ({ version: d.below(4) }),
@@ -115,7 +115,7 @@ function comparison(d: Draw, step: number): Fields {
   };
 }
 
-function step(d: Draw, at: number, depth: number): Fields {
+function step(d: RandomSource, at: number, depth: number): Fields {
   return d.weighted<Fields>([
     [4, () => ({ request_put: put(d) })],
     [4, () => ({ request_range: range(d, at) })],
@@ -124,7 +124,7 @@ function step(d: Draw, at: number, depth: number): Fields {
   ]);
 }
 
-const txn = (d: Draw, at: number, depth = 0): Fields =>
+const txn = (d: RandomSource, at: number, depth = 0): Fields =>
   d.fields(
     [0.78, 'compare', () => d.list(1, 3, () => comparison(d, at))],
     [0.76, 'success', () => d.list(1, 3, () => step(d, at, depth))],
@@ -135,7 +135,7 @@ const txn = (d: Draw, at: number, depth = 0): Fields =>
  * Generates one gateway request.
  * @param at number of preceding steps
  */
-export function gatewayOperation(d: Draw, at: number): Operation {
+export function gatewayOperation(d: RandomSource, at: number): Operation {
   return d.weighted<Operation>([
     [35, () => post('/v3/kv/put', put(d))],
     [23, () => post('/v3/kv/range', range(d, at))],
@@ -154,10 +154,10 @@ export function gatewayOperation(d: Draw, at: number): Operation {
       2.7,
       () =>
         post('/v3/lease/timetolive', {
-          ID: d.chance(0.3) ? NOBODY : 100 + d.below(11),
+          ID: d.chance(0.3) ? UNKNOWN_LEASE : 100 + d.below(11),
           keys: true,
         }),
     ],
-    [2.4, () => post('/v3/lease/revoke', { ID: d.chance(0.4) ? NOBODY : 100 + d.below(11) })],
+    [2.4, () => post('/v3/lease/revoke', { ID: d.chance(0.4) ? UNKNOWN_LEASE : 100 + d.below(11) })],
   ]);
 }

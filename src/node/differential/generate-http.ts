@@ -3,7 +3,7 @@
  * headers.
  */
 
-import type { Draw } from '#node/differential/draw.ts';
+import type { RandomSource } from '#node/differential/draw.ts';
 import {
   deleteRequest,
   putRequest,
@@ -237,7 +237,7 @@ const FIELD_NAMES = [
 ] as const;
 
 /** Corrupts a valid body in one place. */
-function spoilt(d: Draw, body: string): string {
+function corruptBody(d: RandomSource, body: string): string {
   const at = d.below(body.length + 1);
   return d.weighted<string>([
     [2, () => body.slice(0, at)],
@@ -254,24 +254,24 @@ function spoilt(d: Draw, body: string): string {
   ]);
 }
 
-function replacedValue(d: Draw, body: string): string {
+function replacedValue(d: RandomSource, body: string): string {
   const places = [...body.matchAll(/:("[^"]*"|-?\d+|true|false)/g)];
   const chosen = places[d.below(Math.max(places.length, 1))];
   if (chosen === undefined) return body;
   return `${body.slice(0, chosen.index)}:${d.of(...ODD_VALUES)}${body.slice(chosen.index + chosen[0].length)}`;
 }
 
-function oddBody(d: Draw): string {
+function oddBody(d: RandomSource): string {
   return d.weighted<string>([
     [2, () => d.of(...ODD_TEXTS)],
     [4, () => oneOfUnion(d.list(1, 3, () => [d.of(...FIELD_NAMES), d.of(...ODD_VALUES)]))],
     [
       4,
       () =>
-        spoilt(
+        corruptBody(
           d,
           JSON.stringify(
-            d.of(putRequest, rangeRequest, deleteRequest, (draw: Draw) => txnRequest(draw))(d),
+            d.of(putRequest, rangeRequest, deleteRequest, (draw: RandomSource) => txnRequest(draw))(d),
           ),
         ),
     ],
@@ -297,7 +297,7 @@ const WATCH_UNION: ReadonlySet<string> = new Set([
  * Generates an HTTP request. Bodies and paths are chosen independently, so most bodies do not match
  * the endpoint's message type.
  */
-export function httpOperation(d: Draw): RequestOperation {
+export function httpOperation(d: RandomSource): RequestOperation {
   return d.weighted<RequestOperation>([
     [6, () => post(d.of(...REQUEST_PATHS), oddBody(d))],
     [1, () => post(d.of(...STREAM_PATHS), oddBody(d), { lookMillis: 400 })],

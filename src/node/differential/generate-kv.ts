@@ -3,13 +3,13 @@
  * compactions. Most are ordinary, and some are edge cases.
  */
 
-import { b64, type Draw, type Fields } from '#node/differential/draw.ts';
+import { b64, type RandomSource, type Fields } from '#node/differential/draw.ts';
 import { post, type Operation } from '#node/differential/operation.ts';
 
 const KEYS = ['a', 'ab', 'b', 'ba', 'c', 'foo', 'foo/1', 'foo/2', 'foo/20', 'z', 'é'] as const;
 const LEASES = ['0', '1', '77', '78', '79', '4000000000000000001'] as const;
 
-export const key = (d: Draw): string =>
+export const key = (d: RandomSource): string =>
   d.weighted<string>([
     [30, () => b64(d.of(...KEYS))],
     [1, () => 'AA=='],
@@ -21,7 +21,7 @@ export const key = (d: Draw): string =>
  * Generates a key range: single key, explicit end (possibly reversed), prefix, from-key or all
  * keys.
  */
-function rangeFields(d: Draw): Fields {
+function rangeFields(d: RandomSource): Fields {
   const start = key(d);
   return d.weighted<Fields>([
     [4, () => ({ key: start })],
@@ -34,7 +34,7 @@ function rangeFields(d: Draw): Fields {
   ]);
 }
 
-const revision = (d: Draw): unknown =>
+const revision = (d: RandomSource): unknown =>
   d.weighted<unknown>([
     [10, () => 1 + d.below(30)],
     [2, () => `${1 + d.below(60)}`],
@@ -45,7 +45,7 @@ const revision = (d: Draw): unknown =>
   ]);
 
 /** Generates a range request. Omits invalid sort targets, which crash real etcd 3.4.23. */
-export function rangeRequest(d: Draw): Fields {
+export function rangeRequest(d: RandomSource): Fields {
   return {
     ...rangeFields(d),
     ...d.fields(
@@ -64,7 +64,7 @@ export function rangeRequest(d: Draw): Fields {
   };
 }
 
-const value = (d: Draw): string =>
+const value = (d: RandomSource): string =>
   d.weighted<string>([
     [10, () => b64(`v${d.below(9)}`)],
     [2, () => ''],
@@ -73,7 +73,7 @@ const value = (d: Draw): string =>
     [0.1, () => b64('y'.repeat(3000))],
   ]);
 
-export function putRequest(d: Draw): Fields {
+export function putRequest(d: RandomSource): Fields {
   return {
     key: key(d),
     ...d.fields(
@@ -86,12 +86,12 @@ export function putRequest(d: Draw): Fields {
   };
 }
 
-export const deleteRequest = (d: Draw): Fields => ({
+export const deleteRequest = (d: RandomSource): Fields => ({
   ...rangeFields(d),
   ...d.fields([0.5, 'prev_kv', () => true]),
 });
 
-function compare(d: Draw): Fields {
+function compare(d: RandomSource): Fields {
   const target = d.of('VERSION', 'CREATE', 'MOD', 'VALUE', 'LEASE');
   const amount = (): unknown =>
     d.weighted<unknown>([
@@ -118,10 +118,10 @@ function compare(d: Draw): Fields {
   };
 }
 
-const rangeFieldsOfCompare = (d: Draw): Fields =>
+const rangeFieldsOfCompare = (d: RandomSource): Fields =>
   d.chance(0.2) ? rangeFields(d) : { key: key(d) };
 
-function requestOp(d: Draw, depth: number): Fields {
+function requestOp(d: RandomSource, depth: number): Fields {
   return d.weighted<Fields>([
     [5, () => ({ request_range: rangeRequest(d) })],
     [5, () => ({ request_put: putRequest(d) })],
@@ -133,7 +133,7 @@ function requestOp(d: Draw, depth: number): Fields {
   ]);
 }
 
-export function txnRequest(d: Draw, depth = 0): Fields {
+export function txnRequest(d: RandomSource, depth = 0): Fields {
   return d.fields(
     [0.8, 'compare', () => d.list(0, 3, () => compare(d))],
     [0.9, 'success', () => d.list(0, depth === 0 ? 4 : 2, () => requestOp(d, depth))],
@@ -144,9 +144,9 @@ export function txnRequest(d: Draw, depth = 0): Fields {
 const PREFIXES = ['/v3', '/v3', '/v3', '/v3beta'] as const;
 
 /** Prepends a random gateway prefix to a path. */
-export const gateway = (d: Draw, path: string): string => `${d.of(...PREFIXES)}${path}`;
+export const gateway = (d: RandomSource, path: string): string => `${d.of(...PREFIXES)}${path}`;
 
-export function kvOperation(d: Draw): Operation {
+export function kvOperation(d: RandomSource): Operation {
   return d.weighted<Operation>([
     [10, () => post(gateway(d, '/kv/range'), rangeRequest(d))],
     [10, () => post(gateway(d, '/kv/put'), putRequest(d))],

@@ -1,6 +1,6 @@
 /** Generates requests for the lease, watch, lock and election services. */
 
-import { b64, type Draw, type Fields } from '#node/differential/draw.ts';
+import { b64, type RandomSource, type Fields } from '#node/differential/draw.ts';
 import {
   deleteRequest,
   gateway,
@@ -11,18 +11,18 @@ import {
 } from '#node/differential/generate-kv.ts';
 import { post, type Operation } from '#node/differential/operation.ts';
 
-export const LOOK_MILLIS = 400;
+export const OBSERVE_MILLIS = 400;
 const LEASE_ID = String.raw`"ID":"(\d+)"`;
 
-export const ownLease = (d: Draw): string => d.of('77', '78', '79', '4000000000000000001');
-export const anyLease = (d: Draw): unknown =>
+export const ownLease = (d: RandomSource): string => d.of('77', '78', '79', '4000000000000000001');
+export const anyLease = (d: RandomSource): unknown =>
   d.weighted<unknown>([
     [8, () => ownLease(d)],
     [3, () => `{{lease${d.below(2)}}}`],
     [1, () => d.of('0', '5', '-1')],
   ]);
 
-export function leaseOperation(d: Draw): Operation {
+export function leaseOperation(d: RandomSource): Operation {
   return d.weighted<Operation>([
     [
       5,
@@ -62,7 +62,7 @@ export function leaseOperation(d: Draw): Operation {
     [2, () => post(gateway(d, d.of('/lease/leases', '/kv/lease/leases')), {})],
     [
       2,
-      () => post(gateway(d, '/lease/keepalive'), { ID: anyLease(d) }, { lookMillis: LOOK_MILLIS }),
+      () => post(gateway(d, '/lease/keepalive'), { ID: anyLease(d) }, { lookMillis: OBSERVE_MILLIS }),
     ],
     [4, () => post('/v3/kv/put', { key: key(d), value: b64('l'), lease: anyLease(d) })],
     [1, () => post('/v3/kv/range', rangeRequest(d))],
@@ -72,7 +72,7 @@ export function leaseOperation(d: Draw): Operation {
 }
 
 /** Grants a lease with the minimum TTL and waits for it to expire. */
-export function expiry(d: Draw): readonly Operation[] {
+export function expiry(d: RandomSource): readonly Operation[] {
   return [
     post('/v3/lease/grant', { ID: '4242', TTL: d.of(-1, 0, 1, 2) }),
     ...d.list(1, 3, () => post('/v3/kv/put', { key: key(d), value: b64('short'), lease: '4242' })),
@@ -83,7 +83,7 @@ export function expiry(d: Draw): readonly Operation[] {
   ];
 }
 
-const createRequest = (d: Draw): Fields => ({
+const createRequest = (d: RandomSource): Fields => ({
   ...d.weighted<Fields>([
     [5, () => ({ key: key(d) })],
     [3, () => ({ key: 'AA==', range_end: 'AA==' })],
@@ -102,7 +102,7 @@ const createRequest = (d: Draw): Fields => ({
 });
 
 /** Generates the body of a watch stream: one or more concatenated requests. */
-export function watchBody(d: Draw): string {
+export function watchBody(d: RandomSource): string {
   const one = (): string =>
     JSON.stringify(
       d.weighted<Fields>([
@@ -119,9 +119,9 @@ export function watchBody(d: Draw): string {
 }
 
 /** Generates either a brief watch or one that stays open during other requests. */
-export function watchOperations(d: Draw, serial: number): readonly Operation[] {
+export function watchOperations(d: RandomSource, serial: number): readonly Operation[] {
   const path = gateway(d, '/watch');
-  if (d.chance(0.3)) return [post(path, watchBody(d), { lookMillis: LOOK_MILLIS })];
+  if (d.chance(0.3)) return [post(path, watchBody(d), { lookMillis: OBSERVE_MILLIS })];
   const name = `watch${serial}`;
   const during = d.list(1, 5, () =>
     d.weighted<Operation>([
@@ -135,7 +135,7 @@ export function watchOperations(d: Draw, serial: number): readonly Operation[] {
 }
 
 /** Generates a request for the server-side lock and election services. */
-export function lockOperation(d: Draw): Operation {
+export function lockOperation(d: RandomSource): Operation {
   const name = (): string => b64(d.of('l', 'm'));
   const lease = (): unknown =>
     d.weighted<unknown>([
@@ -173,7 +173,7 @@ export function lockOperation(d: Draw): Operation {
     [2, () => post('/v3/election/leader', { name: name() })],
     [1, () => post('/v3/election/proclaim', { leader: leader(n), value: b64('w') })],
     [1, () => post('/v3/election/resign', { leader: leader(n) })],
-    [0.7, () => post('/v3/election/observe', { name: name() }, { lookMillis: LOOK_MILLIS })],
+    [0.7, () => post('/v3/election/observe', { name: name() }, { lookMillis: OBSERVE_MILLIS })],
     [1, () => post('/v3/lease/revoke', { ID: d.of('77', '78') })],
     [1, () => post('/v3/kv/range', { key: 'AA==', range_end: 'AA==' })],
   ]);

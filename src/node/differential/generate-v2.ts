@@ -3,7 +3,7 @@
  * invalid input.
  */
 
-import type { Draw } from '#node/differential/draw.ts';
+import type { RandomSource } from '#node/differential/draw.ts';
 import type { Operation, RequestOperation } from '#node/differential/operation.ts';
 
 const KEYS = [
@@ -37,7 +37,7 @@ const ODD_NUMBERS = [
   ' 3',
 ] as const;
 /** How long to observe a long-polling request. */
-const LOOK_MILLIS = 250;
+const OBSERVE_MILLIS = 250;
 
 /**
  * Options for a v2 sequence. Keys with a TTL make the leader submit its own proposals, so the Raft
@@ -47,11 +47,11 @@ export interface V2Style {
   readonly hasTtl: boolean;
 }
 
-const bool = (d: Draw): string => (d.chance(0.93) ? d.of('true', 'false') : d.of(...ODD_BOOLS));
-const index = (d: Draw): string => (d.chance(0.9) ? `${d.below(30)}` : d.of(...ODD_NUMBERS));
-const value = (d: Draw): string => d.of('1', '2', 'v w', '', '值', '{"a":1}', 'x=y&z', '+');
-const key = (d: Draw): string => (d.chance(0.95) ? d.of(...KEYS) : d.of(...ODD_KEYS));
-const path = (d: Draw): string => `/v2/keys${encodeURI(key(d))}`;
+const bool = (d: RandomSource): string => (d.chance(0.93) ? d.of('true', 'false') : d.of(...ODD_BOOLS));
+const index = (d: RandomSource): string => (d.chance(0.9) ? `${d.below(30)}` : d.of(...ODD_NUMBERS));
+const value = (d: RandomSource): string => d.of('1', '2', 'v w', '', '值', '{"a":1}', 'x=y&z', '+');
+const key = (d: RandomSource): string => (d.chance(0.95) ? d.of(...KEYS) : d.of(...ODD_KEYS));
+const path = (d: RandomSource): string => `/v2/keys${encodeURI(key(d))}`;
 
 function params(pairs: readonly (readonly [string, unknown])[]): string {
   return pairs.map(([name, text]) => `${name}=${encodeURIComponent(String(text))}`).join('&');
@@ -59,7 +59,7 @@ function params(pairs: readonly (readonly [string, unknown])[]): string {
 
 /** Builds a key request with its parameters in the query string or a form body. */
 function keyed(
-  d: Draw,
+  d: RandomSource,
   method: string,
   pairs: readonly (readonly [string, unknown])[],
   style: V2Style,
@@ -75,13 +75,13 @@ function keyed(
     headers: inForm ? [FORM] : [],
     body: inForm ? text : undefined,
     isLoose: style.hasTtl || !pairs.some(([name, on]) => name === 'sorted' && on === 'true'),
-    ...(waits ? { lookMillis: LOOK_MILLIS } : {}),
+    ...(waits ? { lookMillis: OBSERVE_MILLIS } : {}),
   };
 }
 
 /** Includes each parameter with its own probability. */
 function some(
-  d: Draw,
+  d: RandomSource,
   ...choices: readonly (readonly [chance: number, name: string, make: () => unknown])[]
 ): (readonly [string, unknown])[] {
   return choices.flatMap(([chance, name, make]) =>
@@ -89,10 +89,10 @@ function some(
   );
 }
 
-const ttl = (d: Draw): string =>
+const ttl = (d: RandomSource): string =>
   d.chance(0.9) ? `${100 + d.below(900)}` : d.of('', 'x', '-5', '1e3');
 
-function write(d: Draw, style: V2Style): RequestOperation {
+function write(d: RandomSource, style: V2Style): RequestOperation {
   return keyed(
     d,
     'PUT',
@@ -111,7 +111,7 @@ function write(d: Draw, style: V2Style): RequestOperation {
   );
 }
 
-const remove = (d: Draw, style: V2Style): RequestOperation =>
+const remove = (d: RandomSource, style: V2Style): RequestOperation =>
   keyed(
     d,
     'DELETE',
@@ -125,7 +125,7 @@ const remove = (d: Draw, style: V2Style): RequestOperation =>
     style,
   );
 
-const read = (d: Draw, style: V2Style): RequestOperation =>
+const read = (d: RandomSource, style: V2Style): RequestOperation =>
   keyed(
     d,
     d.chance(0.93) ? 'GET' : 'HEAD',
@@ -139,7 +139,7 @@ const read = (d: Draw, style: V2Style): RequestOperation =>
     style,
   );
 
-const wait = (d: Draw, style: V2Style): RequestOperation =>
+const wait = (d: RandomSource, style: V2Style): RequestOperation =>
   keyed(
     d,
     'GET',
@@ -199,7 +199,7 @@ const BODIES = [
  * Generates a request for a non-key endpoint. Never adds a member, which would break a
  * single-member cluster.
  */
-function page(d: Draw): RequestOperation {
+function page(d: RandomSource): RequestOperation {
   const method = d.weighted<string>([
     [6, () => 'GET'],
     [2, () => d.of('PUT', 'POST', 'DELETE')],
@@ -219,7 +219,7 @@ function page(d: Draw): RequestOperation {
   };
 }
 
-const inOrder = (d: Draw, style: V2Style): RequestOperation =>
+const inOrder = (d: RandomSource, style: V2Style): RequestOperation =>
   keyed(
     d,
     'POST',
@@ -233,7 +233,7 @@ const inOrder = (d: Draw, style: V2Style): RequestOperation =>
   );
 
 /** Writes a key that expires during the sequence. */
-const expiry = (d: Draw, style: V2Style): readonly Operation[] => {
+const expiry = (d: RandomSource, style: V2Style): readonly Operation[] => {
   const op = keyed(d, 'PUT', [['value', '1'], ['ttl', 1]], style); // prettier-ignore
   const where = op.path.replace(/\?.*/, '');
   const look: RequestOperation = {
@@ -248,7 +248,7 @@ const expiry = (d: Draw, style: V2Style): readonly Operation[] => {
 };
 
 /** Generates the next operation, or occasionally three. */
-export function v2Operations(d: Draw, style: V2Style): readonly Operation[] {
+export function v2Operations(d: RandomSource, style: V2Style): readonly Operation[] {
   return d.weighted<readonly Operation[]>([
     [10, () => [write(d, style)]],
     [7, () => [read(d, style)]],

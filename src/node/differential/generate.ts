@@ -3,9 +3,9 @@
  * sequence, so changing any random draw invalidates old seeds.
  */
 
-import { Draw } from '#node/differential/draw.ts';
+import { RandomSource } from '#node/differential/draw.ts';
 import { kvOperation } from '#node/differential/generate-kv.ts';
-import { authBeginning, authOperation } from '#node/differential/generate-auth.ts';
+import { authSetup, authOperation } from '#node/differential/generate-auth.ts';
 import { clusterOperation } from '#node/differential/generate-cluster.ts';
 import {
   expiry,
@@ -28,13 +28,13 @@ const afterPause = (op: Operation): readonly Operation[] =>
     ? [{ type: 'pass', millis: CHANGE_PAUSE_MILLIS }, op]
     : [op];
 
-type Part = (d: Draw, serial: number) => readonly Operation[];
+type Part = (d: RandomSource, serial: number) => readonly Operation[];
 
 const PARTS = {
   kv: (d) => [kvOperation(d)],
   lease: (d) => (d.chance(0.01) ? expiry(d) : [leaseOperation(d)]),
   watch: (d, serial) => (d.chance(0.3) ? watchOperations(d, serial) : [kvOperation(d)]),
-  auth: (d, serial) => (serial === 0 ? authBeginning(d) : [authOperation(d)]),
+  auth: (d, serial) => (serial === 0 ? authSetup(d) : [authOperation(d)]),
   cluster: (d, serial) => afterPause(clusterOperation(d, serial)),
   lock: (d) => [lockOperation(d)],
   http: (d) => [httpOperation(d)],
@@ -96,12 +96,12 @@ const ENDING: readonly Operation[] = [
  * Generates a sequence.
  * @param length minimum number of steps, excluding the final reads
  */
-export function generate(
+export function generateSequence(
   seed: number,
   profile: SequenceProfile,
   length: number,
 ): readonly Operation[] {
-  const d = new Draw(seed, profile);
+  const d = new RandomSource(seed, profile);
   const operations: Operation[] = [];
   for (let serial = 0; operations.length < length; serial++)
     operations.push(...PARTS[profile](d, serial));

@@ -3,11 +3,11 @@
  */
 
 import { Agent, request as httpRequest, type ClientRequest, type IncomingMessage } from 'node:http';
-import { TargetGone, type Target } from '#node/differential/target.ts';
-import type { Answer, RequestOperation } from '#node/differential/operation.ts';
+import { TargetStoppedError, type Target } from '#node/differential/target.ts';
+import type { TargetResponse, RequestOperation } from '#node/differential/operation.ts';
 
 /** Timeout for requests that should complete. etcd's own timeout is 7 s. */
-const ANSWER_MILLIS = 12_000;
+const RESPONSE_TIMEOUT_MILLIS = 12_000;
 /** Time for a stream to settle before the next step and before it is read. */
 const SETTLE_MILLIS = 300;
 
@@ -17,7 +17,7 @@ interface Transfer {
   readonly client: ClientRequest;
   readonly chunks: Buffer[];
   response: IncomingMessage | undefined;
-  outcome: Answer['outcome'];
+  outcome: TargetResponse['outcome'];
   /** Resolves when the transfer completes or fails. */
   readonly ended: Promise<void>;
 }
@@ -25,7 +25,7 @@ interface Transfer {
 const pairs = (flat: readonly string[]): string[] =>
   flat.flatMap((name, i) => (i % 2 === 0 ? [`${name}: ${flat[i + 1] ?? ''}`] : []));
 
-function answerOf(transfer: Transfer): Answer {
+function toResponse(transfer: Transfer): TargetResponse {
   const { response, chunks, outcome } = transfer;
   if (response === undefined)
     return { outcome: outcome === 'ended' ? 'broken' : outcome, status: 0, headers: [], body: '' };
@@ -84,7 +84,7 @@ export class HttpTarget implements Target {
     let resolve: () => void = () => undefined;
     const ended = new Promise<void>((done) => (resolve = done));
     const transfer: Transfer = { client, chunks: [], response: undefined, outcome: 'open', ended };
-    const end = (outcome: Answer['outcome']): void => {
+    const end = (outcome: TargetResponse['outcome']): void => {
       if (transfer.outcome === 'open') transfer.outcome = outcome;
       resolve();
     };
@@ -99,21 +99,21 @@ export class HttpTarget implements Target {
     return transfer;
   }
 
-  async ask(request: RequestOperation): Promise<Answer> {
+  async ask(request: RequestOperation): Promise<TargetResponse> {
     const answer = await this.attempt(request);
     if (answer.outcome === 'broken' && !(await this.#isAlive()))
-      throw new TargetGone('the server has stopped');
+      throw new TargetStoppedError('the server has stopped');
     return answer;
   }
 
   /** Sends a request without checking whether the server is still alive if it fails. */
-  protected async attempt(request: RequestOperation): Promise<Answer> {
+  protected async attempt(request: RequestOperation): Promise<TargetResponse> {
     const transfer = this.#begin(request);
-    const look = request.lookMillis ?? ANSWER_MILLIS;
+    const look = request.lookMillis ?? RESPONSE_TIMEOUT_MILLIS;
     let timer: NodeJS.Timeout | undefined;
     await Promise.race([transfer.ended, new Promise((done) => (timer = setTimeout(done, look)))]);
     clearTimeout(timer);
-    const answer = answerOf(transfer);
+    const answer = toResponse(transfer);
     if (answer.outcome === 'open') {
       // Give the server time to notice the disconnect and undo the call's effects.
       transfer.client.destroy();
@@ -134,12 +134,12 @@ export class HttpTarget implements Target {
     await sleep(SETTLE_MILLIS);
   }
 
-  async close(name: string): Promise<Answer> {
+  async close(name: string): Promise<TargetResponse> {
     await sleep(SETTLE_MILLIS);
     const transfer = this.#streams.get(name);
     this.#streams.delete(name);
     if (transfer === undefined) throw new Error(`no stream ${name}`);
-    const answer = answerOf(transfer);
+    const answer = toResponse(transfer);
     transfer.client.destroy();
     return answer;
   }

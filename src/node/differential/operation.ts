@@ -41,7 +41,7 @@ export type Operation =
  * A target's response. The outcome is `open` if it was still in progress when read, and `broken` if
  * the connection closed before it was complete.
  */
-export interface Answer {
+export interface TargetResponse {
   readonly outcome: 'ended' | 'open' | 'broken';
   readonly status: number;
   /** `Name: value` lines in the order received. */
@@ -64,7 +64,7 @@ export const post = (
 });
 
 /** Returns the curl arguments for a request, excluding `-i`. */
-export function curlWords(
+export function curlArgs(
   op: Pick<RequestOperation, 'method' | 'headers' | 'body'>,
   url: string,
 ): readonly string[] {
@@ -81,7 +81,7 @@ export function curlWords(
  * Formats a step as a shell command.
  * @param base base URL, such as `http://127.0.0.1:2379`
  */
-export function operationText(op: Operation, base: string): string {
+export function formatOperation(op: Operation, base: string): string {
   const line = (words: readonly string[]): string =>
     ['curl', ...words]
       .map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : inSingleQuotes(word)))
@@ -92,10 +92,10 @@ export function operationText(op: Operation, base: string): string {
         op.capture === undefined
           ? ''
           : `   # {{${op.capture.name}}} is ${op.capture.pattern} of the answer`;
-      return line(['-i', ...curlWords(op, `${base}${op.path}`)]) + capture;
+      return line(['-i', ...curlArgs(op, `${base}${op.path}`)]) + capture;
     }
     case 'open':
-      return `${line(['-iN', ...curlWords({ method: 'POST', headers: [], body: op.body }, `${base}${op.path}`)])} &   # ${op.name}`;
+      return `${line(['-iN', ...curlArgs({ method: 'POST', headers: [], body: op.body }, `${base}${op.path}`)])} &   # ${op.name}`;
     case 'close':
       return `kill -INT …   # ${op.name}`;
     case 'pass':

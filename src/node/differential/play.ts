@@ -3,9 +3,9 @@
  * sequences.
  */
 
-import { answersDiffer, Captures, loosened, substituted } from '#node/differential/compare.ts';
-import { TargetGone, type MakeTarget, type Target } from '#node/differential/target.ts';
-import type { Answer, Operation, RequestOperation } from '#node/differential/operation.ts';
+import { diffResponses, Captures, normalizeV2Response, substituteCaptures } from '#node/differential/compare.ts';
+import { TargetStoppedError, type TargetFactory, type Target } from '#node/differential/target.ts';
+import type { TargetResponse, Operation, RequestOperation } from '#node/differential/operation.ts';
 
 export interface Difference {
   /** Index of the step in the sequence. */
@@ -18,7 +18,7 @@ export interface Difference {
   readonly text: string;
 }
 
-export interface Played {
+export interface SequenceResult {
   readonly difference: Difference | undefined;
   /** Number of steps compared. */
   readonly steps: number;
@@ -34,7 +34,7 @@ interface Side {
 }
 
 function filledIn(op: RequestOperation, captures: Captures): RequestOperation {
-  const fill = (text: string): string => substituted(text, captures);
+  const fill = (text: string): string => substituteCaptures(text, captures);
   return {
     ...op,
     path: fill(op.path),
@@ -44,7 +44,7 @@ function filledIn(op: RequestOperation, captures: Captures): RequestOperation {
 }
 
 /** Performs a step and returns its response, or undefined if there is nothing to compare. */
-async function perform(op: Operation, { target, captures }: Side): Promise<Answer | undefined> {
+async function perform(op: Operation, { target, captures }: Side): Promise<TargetResponse | undefined> {
   switch (op.type) {
     case 'request': {
       const answer = await target.ask(filledIn(op, captures));
@@ -56,7 +56,7 @@ async function perform(op: Operation, { target, captures }: Side): Promise<Answe
       return answer;
     }
     case 'open':
-      await target.open(op.name, op.path, substituted(op.body, captures));
+      await target.open(op.name, op.path, substituteCaptures(op.body, captures));
       return undefined;
     case 'close':
       return target.close(op.name);
@@ -68,21 +68,21 @@ async function perform(op: Operation, { target, captures }: Side): Promise<Answe
 
 const ALARMED = /^\{"health":"false","reason":"ALARM /;
 /** With two alarms active, real etcd reports the second about one time in eight. */
-const HEALTH_ASKS_MAX = 200;
+const HEALTH_RETRIES_MAX = 200;
 
 /**
  * Retries `/health` on real etcd until it reports the same alarm as the simulator. With several
  * alarms, it reports whichever comes first in a Go map. The probe has no side effects.
  */
-export async function withAlarmOf(
-  actual: Answer,
-  first: Answer,
-  askAgain: () => Promise<Answer>,
-): Promise<Answer> {
+export async function retryUntilSameAlarm(
+  actual: TargetResponse,
+  first: TargetResponse,
+  askAgain: () => Promise<TargetResponse>,
+): Promise<TargetResponse> {
   let answer = first;
   for (
     let n = 0;
-    n < HEALTH_ASKS_MAX &&
+    n < HEALTH_RETRIES_MAX &&
     answer.body !== actual.body &&
     ALARMED.test(answer.body) &&
     ALARMED.test(actual.body);
@@ -96,13 +96,13 @@ async function playOn(
   operations: readonly Operation[],
   real: Side,
   simulated: Side,
-): Promise<Played> {
+): Promise<SequenceResult> {
   for (const [at, op] of operations.entries()) {
-    let expected: Answer | undefined;
+    let expected: TargetResponse | undefined;
     try {
       expected = await perform(op, real);
     } catch (error) {
-      if (error instanceof TargetGone) return { difference: undefined, steps: at, stopped: true };
+      if (error instanceof TargetStoppedError) return { difference: undefined, steps: at, stopped: true };
       throw error;
     }
     // Real etcd never responds to a membership change that Raft ignored, so the remaining steps
@@ -117,13 +117,13 @@ async function playOn(
     const actual = await perform(op, simulated);
     if (expected === undefined || actual === undefined) continue;
     if (op.type === 'request')
-      expected = await withAlarmOf(actual, expected, () =>
+      expected = await retryUntilSameAlarm(actual, expected, () =>
         real.target.ask(filledIn(op, real.captures)),
       );
     const headOnly = op.type === 'request' && op.headOnly === true;
     const isLoose = op.type === 'request' && op.isLoose === true;
-    const [wanted, got] = isLoose ? [loosened(expected), loosened(actual)] : [expected, actual];
-    const text = answersDiffer(
+    const [wanted, got] = isLoose ? [normalizeV2Response(expected), normalizeV2Response(actual)] : [expected, actual];
+    const text = diffResponses(
       { answer: wanted, captures: real.captures },
       { answer: got, captures: simulated.captures },
       headOnly,
@@ -140,11 +140,11 @@ const kindOf = (op: Operation, text: string): string =>
     .join(' ');
 
 /** Runs a sequence against fresh instances of both targets. */
-export async function playSequence(
+export async function runSequence(
   operations: readonly Operation[],
-  real: MakeTarget,
-  simulated: MakeTarget,
-): Promise<Played> {
+  real: TargetFactory,
+  simulated: TargetFactory,
+): Promise<SequenceResult> {
   const first = await real(operations);
   try {
     const second = await simulated(operations);
@@ -165,7 +165,7 @@ export async function playSequence(
 /** Limit on shrink attempts, since each one starts a server. */
 const SHRINK_PLAYS_MAX = 120;
 
-export interface Shrunk {
+export interface ShrinkResult {
   readonly operations: readonly Operation[];
   readonly difference: Difference;
 }
@@ -178,12 +178,12 @@ export interface Shrunk {
 export async function shrink(
   whole: readonly Operation[],
   difference: Difference,
-  play: (operations: readonly Operation[]) => Promise<Played>,
-): Promise<Shrunk> {
-  let best: Shrunk = { operations: whole.slice(0, difference.at + 1), difference };
+  play: (operations: readonly Operation[]) => Promise<SequenceResult>,
+): Promise<ShrinkResult> {
+  let best: ShrinkResult = { operations: whole.slice(0, difference.at + 1), difference };
   let plays = 0;
   const attempt = async (candidate: readonly Operation[]): Promise<boolean> => {
-    if (plays++ >= SHRINK_PLAYS_MAX || !isWhole(candidate)) return false;
+    if (plays++ >= SHRINK_PLAYS_MAX || !hasValidStreams(candidate)) return false;
     const found = (await play(candidate)).difference;
     if (found === undefined || found.kind !== difference.kind) return false;
     best = { operations: candidate.slice(0, found.at + 1), difference: found };
@@ -218,7 +218,7 @@ export async function shrink(
 }
 
 /** Returns whether every closed stream was opened first. */
-function isWhole(operations: readonly Operation[]): boolean {
+function hasValidStreams(operations: readonly Operation[]): boolean {
   const open = new Set<string>();
   for (const op of operations) {
     if (op.type === 'open') open.add(op.name);

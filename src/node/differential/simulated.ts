@@ -4,12 +4,12 @@
  */
 
 import {
-  Lab,
-  labOptions,
+  ReplayCluster,
+  replayOptions,
   type ProcessOutput,
   type RecordedCluster,
 } from '#node/conformance/etcd/lab.ts';
-import { curlWords, type Answer, type RequestOperation } from '#node/differential/operation.ts';
+import { curlArgs, type TargetResponse, type RequestOperation } from '#node/differential/operation.ts';
 import type { Target } from '#node/differential/target.ts';
 
 const BASE = 'http://127.0.0.1:2379';
@@ -18,7 +18,7 @@ const SETTLE_MICROS = 300_000;
 const TRAILER = 'Grpc-Trailer-Content-Type: application/grpc\r\n';
 
 /** Parses the output of `curl -i`. */
-function answerOf({ stdout, code }: ProcessOutput): Answer {
+function parseCurlOutput({ stdout, code }: ProcessOutput): TargetResponse {
   const outcome =
     code === '0' ? 'ended' : code === '28' || code.startsWith('signal') ? 'open' : 'broken';
   const cut = stdout.indexOf('\r\n\r\n');
@@ -40,18 +40,18 @@ export type SimulatedEtcd = Pick<RecordedCluster, 'version' | 'gateway'>;
 
 /** Mutable; owns a simulator. */
 export class SimulatedTarget implements Target {
-  readonly #lab: Lab;
+  readonly #lab: ReplayCluster;
   readonly #streams = new Map<string, string>();
 
   /** @throws Error if the version or a flag is unknown */
   constructor(etcd: SimulatedEtcd, args: readonly string[]) {
-    const options = labOptions({ cluster: 'single', ...etcd, args });
+    const options = replayOptions({ cluster: 'single', ...etcd, args });
     if (typeof options === 'string') throw new Error(options);
-    this.#lab = new Lab(options);
+    this.#lab = new ReplayCluster(options);
     this.#lab.begin(undefined);
   }
 
-  ask(request: RequestOperation): Promise<Answer> {
+  ask(request: RequestOperation): Promise<TargetResponse> {
     const limit = request.lookMillis === undefined ? [] : ['-m', `${request.lookMillis / 1000}`];
     const words = [
       'curl',
@@ -59,9 +59,9 @@ export class SimulatedTarget implements Target {
       '-i',
       '-N',
       ...limit,
-      ...curlWords(request, `${BASE}${request.path}`),
+      ...curlArgs(request, `${BASE}${request.path}`),
     ];
-    const answer = answerOf(this.#lab.run(words));
+    const answer = parseCurlOutput(this.#lab.run(words));
     if (answer.outcome === 'open') this.#lab.pass(SETTLE_MICROS);
     return Promise.resolve(answer);
   }
@@ -74,19 +74,19 @@ export class SimulatedTarget implements Target {
         '-s',
         '-i',
         '-N',
-        ...curlWords({ method: 'POST', headers: [], body }, `${BASE}${path}`),
+        ...curlArgs({ method: 'POST', headers: [], body }, `${BASE}${path}`),
       ]),
     );
     this.#lab.pass(SETTLE_MICROS);
     return Promise.resolve();
   }
 
-  close(name: string): Promise<Answer> {
+  close(name: string): Promise<TargetResponse> {
     const process = this.#streams.get(name);
     if (process === undefined) return Promise.reject(new Error(`no stream ${name}`));
     this.#streams.delete(name);
     this.#lab.pass(SETTLE_MICROS);
-    return Promise.resolve(answerOf(this.#lab.finish(process, 'INT')));
+    return Promise.resolve(parseCurlOutput(this.#lab.finish(process, 'INT')));
   }
 
   pass(millis: number): Promise<void> {

@@ -3,16 +3,16 @@
  * broken server in tests.
  */
 
-import type { Answer, Operation, RequestOperation } from '#node/differential/operation.ts';
+import type { TargetResponse, Operation, RequestOperation } from '#node/differential/operation.ts';
 
 /** A fresh single-member cluster. */
 export interface Target {
-  /** @throws TargetGone if the server has stopped */
-  ask(request: RequestOperation): Promise<Answer>;
+  /** @throws TargetStoppedError if the server has stopped */
+  ask(request: RequestOperation): Promise<TargetResponse>;
   /** Opens a named stream and waits for it to settle. */
   open(name: string, path: string, body: string): Promise<void>;
   /** Closes a stream and returns its output so far. */
-  close(name: string): Promise<Answer>;
+  close(name: string): Promise<TargetResponse>;
   pass(millis: number): Promise<void>;
   dispose(): Promise<void>;
 }
@@ -21,9 +21,9 @@ export interface Target {
  * Error thrown when a server exits unexpectedly. Real etcd panics on a few requests, and the
  * simulator should not reproduce that.
  */
-export class TargetGone extends Error {
+export class TargetStoppedError extends Error {
   override readonly name = 'TargetGone';
 }
 
 /** Creates a fresh target for a sequence. */
-export type MakeTarget = (operations: readonly Operation[]) => Promise<Target>;
+export type TargetFactory = (operations: readonly Operation[]) => Promise<Target>;

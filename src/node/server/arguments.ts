@@ -3,7 +3,7 @@
 import { parseArgs, type ParseArgsConfig } from 'node:util';
 
 import type { RunOptionsInput } from '#terminal/sim-command.ts';
-import { PROFILE_CHOICE, profileOf } from '#base/etcd-version.ts';
+import { PROFILE_CHOICES_TEXT, profileOf } from '#base/etcd-version.ts';
 import { readEndpoints } from '#runtime/remote/endpoints.ts';
 
 export interface HeadlessArguments {
@@ -87,7 +87,7 @@ const PORT_MAX = 65_535;
 
 class UsageError extends Error {}
 
-function whole(
+function parseIntegerFlag(
   name: string,
   text: string | undefined,
   min: number,
@@ -185,7 +185,7 @@ export function readArguments(args: readonly string[], env: Environment = {}): A
       throw new UsageError(
         `--${misplaced} ${isHeadless ? 'is nothing for --headless' : 'needs --headless'}`,
       );
-    const clientPort = whole('client-port', values['client-port'], 0, CLIENT_PORT_MAX);
+    const clientPort = parseIntegerFlag('client-port', values['client-port'], 0, CLIENT_PORT_MAX);
     if (!isHeadless) {
       const [extra = command[0]] = positionals;
       if (extra !== undefined)
@@ -203,7 +203,7 @@ export function readArguments(args: readonly string[], env: Environment = {}): A
       return {
         type: 'site',
         host,
-        port: whole('port', values.port, 0, PORT_MAX),
+        port: parseIntegerFlag('port', values.port, 0, PORT_MAX),
         clientPort,
         open: values['no-open'] !== true,
         attach,
@@ -216,12 +216,12 @@ export function readArguments(args: readonly string[], env: Environment = {}): A
     if (cut !== -1 && command.length === 0) throw new UsageError('a command must follow --');
     const profile = profileOf(values.profile);
     if (values.profile !== undefined && profile === undefined)
-      throw new UsageError(`--profile: ${PROFILE_CHOICE}, not ${JSON.stringify(values.profile)}`);
+      throw new UsageError(`--profile: ${PROFILE_CHOICES_TEXT}, not ${JSON.stringify(values.profile)}`);
     if (values['enable-v2'] === true && profile === '3.6')
       throw new UsageError('--enable-v2: etcd 3.6 has no v2 API any more');
     const cluster = {
-      seed: whole('seed', values.seed, 0, Number.MAX_SAFE_INTEGER),
-      nodes: whole('nodes', values.nodes, 1, NODES_MAX),
+      seed: parseIntegerFlag('seed', values.seed, 0, Number.MAX_SAFE_INTEGER),
+      nodes: parseIntegerFlag('nodes', values.nodes, 1, NODES_MAX),
       profile,
       enableV2: values['enable-v2'],
       clientPort,

@@ -14,7 +14,7 @@ import { testCluster, type TestCluster } from '#node/server/testing/test-cluster
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
-import { runScript } from '#sim/simulator/script.ts';
+import { formatRunAsScenario } from '#sim/simulator/script.ts';
 
 const put = (key: string, value: string | Uint8Array): PutRequest => ({
   ...PutRequest.decode(EMPTY_BYTES),
@@ -173,7 +173,7 @@ describe('client ports of a headless cluster', () => {
     if (sim === undefined) throw new Error('there was a world');
     expect([...sim.core.clients.values()].map(({ name }) => name)).toContain('tester-1');
     const again = playScenarioSync(
-      { text: runScript(sim), programs: PROGRAMS, print: () => undefined, output: () => undefined },
+      { text: formatRunAsScenario(sim), programs: PROGRAMS, print: () => undefined, output: () => undefined },
       createEtcdHost(),
     );
     expect(again.failure).toBeUndefined();

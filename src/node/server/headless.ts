@@ -5,17 +5,17 @@
 
 import { once } from 'node:events';
 
-import { SeenViolations } from '#analysis/checker/live/seen-violations.ts';
+import { ViolationMonitor } from '#analysis/checker/live/seen-violations.ts';
 import type { RunOptionsInput, SimCommand } from '#terminal/sim-command.ts';
-import { passTo, playNext, type Steps } from '#sim/hosts/driver-requests.ts';
+import { passTo, playNext, type DriverGenerator } from '#sim/hosts/driver-requests.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { membersToTrim } from '#sim/hosts/log-limit.ts';
 import { leaderName } from '#sim/conditions/answers.ts';
 import { ExternalClients } from '#sim/external-clients/clients.ts';
-import { addressesOf, placesOf } from '#sim/external-clients/places.ts';
+import { addressesOf, memberPortsOf } from '#sim/external-clients/places.ts';
 import { simTime } from '#base/brand.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
-import { possibleState } from '#analysis/reachability/play-command/possible.ts';
+import { runReachabilityCommand } from '#analysis/reachability/play-command/possible.ts';
 import type { ScenarioProgress } from '#sim/scenario/progress.ts';
 import { playScenario, type ScenarioFailure } from '#sim/scenario/scenario.ts';
 import type { TraceSink } from '#sim/state/trace-log.ts';
@@ -43,7 +43,7 @@ export interface HeadlessSetup {
   readonly recordedBytesMax?: number;
 }
 
-export interface HeadlessEnd {
+export interface HeadlessResult {
   readonly failure: ScenarioFailure | undefined;
   /** Scenario position, if the cluster was stopped before the scenario finished. */
   readonly unfinished: ScenarioProgress | undefined;
@@ -69,7 +69,7 @@ const LOCAL_LATENCIES: RunOptionsInput = {
 const IDLE_MICROS = 1_000_000;
 
 /** Runs the simulator indefinitely. */
-function* runForever(sim: Simulator): Steps<never> {
+function* runForever(sim: Simulator): DriverGenerator<never> {
   for (;;) {
     if (sim.nextStepAt() === undefined) yield* passTo(sim, simTime(sim.now + IDLE_MICROS));
     else yield* playNext(sim);
@@ -82,7 +82,7 @@ function* runForever(sim: Simulator): Steps<never> {
  */
 export class HeadlessCluster {
   readonly #setup: HeadlessSetup;
-  readonly #seen = new SeenViolations();
+  readonly #seen = new ViolationMonitor();
   readonly #clock: WallClock;
   readonly #ports: MemberPorts;
   #clients = new ExternalClients();
@@ -134,7 +134,7 @@ export class HeadlessCluster {
         );
         this.#instants++;
         this.#warnIfTooLong(sim);
-        this.#ports.update(placesOf(sim, hostPort));
+        this.#ports.update(memberPortsOf(sim, hostPort));
         if (leaderName(sim) !== undefined) this.#events.dispatchEvent(new Event('leader'));
       },
     });
@@ -149,7 +149,7 @@ export class HeadlessCluster {
   get endpoints(): readonly string[] {
     return this.#sim === undefined
       ? []
-      : placesOf(this.#sim, this.#setup.hostPort).map(({ port }) => `http://127.0.0.1:${port}`);
+      : memberPortsOf(this.#sim, this.#setup.hostPort).map(({ port }) => `http://127.0.0.1:${port}`);
   }
 
   /**
@@ -169,8 +169,8 @@ export class HeadlessCluster {
    * @param played called when the scenario finishes
    * @throws Error if a port cannot be opened
    */
-  async play(played: () => void): Promise<HeadlessEnd> {
-    let end: HeadlessEnd;
+  async play(played: () => void): Promise<HeadlessResult> {
+    let end: HeadlessResult;
     try {
       end = await this.#play(played);
     } finally {
@@ -180,7 +180,7 @@ export class HeadlessCluster {
     return end;
   }
 
-  async #play(played: () => void): Promise<HeadlessEnd> {
+  async #play(played: () => void): Promise<HeadlessResult> {
     const { text, cluster, print, trace, recordedBytesMax = 0 } = this.#setup;
     const { call, member } = this.#seen.listener;
     let progress: (() => ScenarioProgress | undefined) | undefined;
@@ -203,7 +203,7 @@ export class HeadlessCluster {
         },
         violations: this.#seen.names,
         load: (file, script) => loadScenario(file, script, PROGRAMS),
-        possible: possibleState,
+        possible: runReachabilityCommand,
         onStart: (report) => (progress = report),
         ...(trace === undefined ? {} : { trace }),
       }),

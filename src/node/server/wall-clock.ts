@@ -1,7 +1,7 @@
 /** Runs the simulator in real time and submits external client input between steps. */
 
-import type { Steps } from '#sim/hosts/driver-requests.ts';
-import { supplyFor, type ScenarioWatcher } from '#sim/scenario/driver.ts';
+import type { DriverGenerator } from '#sim/hosts/driver-requests.ts';
+import { handleDriverRequest, type ScenarioWatcher } from '#sim/scenario/driver.ts';
 import type { SyncNodeHost } from '#sim/state/member-host.ts';
 import { simTime, type SimTime } from '#base/brand.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
@@ -52,13 +52,13 @@ export class WallClock {
   }
 
   /** Runs the steps in real time. Returns their result, or undefined if stopped. */
-  async play<T>(steps: Steps<T>): Promise<T | undefined> {
+  async play<T>(steps: DriverGenerator<T>): Promise<T | undefined> {
     for (let next = steps.next(); ;) {
       if (next.done === true) return next.value;
       const demand = next.value;
       if (demand.type === 'reset') this.#zero = performance.now();
       if (demand.type !== 'pass') {
-        next = steps.next(supplyFor(demand, this.#host, this.#watcher));
+        next = steps.next(handleDriverRequest(demand, this.#host, this.#watcher));
         continue;
       }
       const come = await this.#pass(demand.sim, demand.until);

@@ -28,7 +28,7 @@ export interface Example {
 }
 
 /** Examples that run in order on one cluster. */
-export interface Part {
+export interface TutorialSection {
   readonly title: string;
   readonly nodes: 1 | 3;
   readonly v2?: true;
@@ -41,7 +41,7 @@ const ok = (id: string, paste: string, ...says: string[]): Example => ({
   outcome: 'works',
   says,
 });
-const told = (id: string, paste: string, ...says: string[]): Example => ({
+const explained = (id: string, paste: string, ...says: string[]): Example => ({
   id,
   paste,
   outcome: 'explained',
@@ -63,12 +63,12 @@ const CONFIG_FILES = [1, 2, 3]
 
 const OFFICIAL = 'etcd, etcdctl and etcdutl are here already';
 
-export const PARTS: readonly Part[] = [
+export const TUTORIAL_SECTIONS: readonly TutorialSection[] = [
   {
     title: 'Docker and a first key (S0)',
     nodes: 1,
     examples: [
-      told(
+      explained(
         'S0-3',
         'docker image pull gcr.io/etcd-development/etcd:v3.5.13\n\ndocker volume create etcd-data\n\ndocker netowrk create etcd-network',
         'there are no containers here',
@@ -107,7 +107,7 @@ export const PARTS: readonly Part[] = [
         'docker exec etcd /usr/local/bin/etcdctl put foo bar\ndocker exec etcd /usr/local/bin/etcdctl get foo',
         'OK\nfoo\nbar\n',
       ),
-      told('S0-10', 'docker image pull tzfun/etcd-workbench:1.1.2', 'there are no containers here'),
+      explained('S0-10', 'docker image pull tzfun/etcd-workbench:1.1.2', 'there are no containers here'),
     ],
   },
   {
@@ -178,12 +178,12 @@ export const PARTS: readonly Part[] = [
     title: 'Installation and the first keys (S2)',
     nodes: 1,
     examples: [
-      told(
+      explained(
         'S2-9',
         'wget https://github.com/etcd-io/etcd/releases/download/v3.5.15/etcd-v3.5.15-linux-amd64.tar.gz',
         OFFICIAL,
       ),
-      told(
+      explained(
         'S2-9b',
         'tar zxvf etcd-v3.5.15-linux-amd64.tar.gz\nln -s etcd-v3.5.15-linux-amd64 etcd',
         OFFICIAL,
@@ -301,17 +301,17 @@ export const PARTS: readonly Part[] = [
     title: 'A cluster from files and scripts (S4)',
     nodes: 3,
     examples: [
-      told(
+      explained(
         'S4-1',
         '2  git clone https://gitee.com/hcrwang/etcd.git',
         'no repositories are fetched here',
       ),
-      told('S4-1b', 'tar -C /usr/local -xzf go1.15.3.linux-amd64.tar.gz', OFFICIAL),
+      explained('S4-1b', 'tar -C /usr/local -xzf go1.15.3.linux-amd64.tar.gz', OFFICIAL),
       ok(
         'S4-1c',
         'export GOPATH=~/.go # 在home目录下的go目录\nexport PATH=$PATH:/usr/local/go/bin',
       ),
-      told('S4-1d', '$ go env -w GO111MODULE=on', 'nothing is built here'),
+      explained('S4-1d', '$ go env -w GO111MODULE=on', 'nothing is built here'),
       ok('S4-1e', '$ echo "export GO111MODULE=on" >> ~/.profile\n$ source ~/.profile'),
       {
         id: 'S4-2',
@@ -328,7 +328,7 @@ export const PARTS: readonly Part[] = [
         '"action":"set"',
         'snap\nwal\n',
       ),
-      told('S4-3', './etcd --enable-v3', 'flag provided but not defined: -enable-v3'),
+      explained('S4-3', './etcd --enable-v3', 'flag provided but not defined: -enable-v3'),
       ok('S4-5', CONFIG_FILES),
       {
         id: 'S4-6',
@@ -339,7 +339,7 @@ export const PARTS: readonly Part[] = [
         says: ['0\n', "nohup: ignoring input and appending output to 'nohup.out'"],
         wait: STARTED,
       },
-      told('S4-6b', '1  chmod +x start.sh', 'everything may be read and run'),
+      explained('S4-6b', '1  chmod +x start.sh', 'everything may be read and run'),
       ok(
         'S4-7',
         'xmge@xmge-Vostro-3667:~/show/etcd_cluster/etcd1$ ./etcdctl member list',
@@ -376,7 +376,7 @@ export const PARTS: readonly Part[] = [
         '"action":"set"',
         '"value":"Hello world"',
       ),
-      told(
+      explained(
         'S4-10b',
         '→ client curl http://127.0.0.1:4001/v2/keys/message -XPUT -d value="hello world"',
         'Failed to connect to 127.0.0.1 port 4001',

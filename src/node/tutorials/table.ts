@@ -1,6 +1,6 @@
 /** Renders the examples as the tables in docs/tutorials.md. */
 
-import type { Example, Part } from '#node/tutorials/examples.ts';
+import type { Example, TutorialSection } from '#node/tutorials/examples.ts';
 
 const HEAD = `# Tutorials
 
@@ -26,7 +26,7 @@ function cell(text: string, length: number): string {
 }
 
 /** Returns the contents of docs/tutorials.md. */
-export function tutorialsTable(parts: readonly Part[]): string {
+export function tutorialsTable(parts: readonly TutorialSection[]): string {
   const all = parts.flatMap((part) => part.examples);
   const count = (outcome: Example['outcome']): number =>
     all.filter((e) => e.outcome === outcome).length;

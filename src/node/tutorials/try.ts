@@ -1,11 +1,11 @@
 /** Pastes tutorial examples into a shell on a simulated cluster and checks their output. */
 
 import { cleanPaste } from '#terminal/text/paste.ts';
-import type { Example, Part } from '#node/tutorials/examples.ts';
+import type { Example, TutorialSection } from '#node/tutorials/examples.ts';
 import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 
 /** An example's output and the expected strings missing from it. */
-export interface Tried {
+export interface ExampleResult {
   readonly example: Example;
   readonly printed: string;
   readonly missing: readonly string[];
@@ -18,7 +18,7 @@ const COLUMNS = 100;
 const comparable = (text: string): string => text.replace(/\b[0-9a-f]{16}\b/g, 'ID');
 
 /** Runs a section's examples in order. */
-export function tryPart(part: Part): readonly Tried[] {
+export function runSection(part: TutorialSection): readonly ExampleResult[] {
   const lab = new ShellFixture({ nodes: part.nodes, enableV2: part.v2 === true }, {}, COLUMNS);
   lab.pass(2000);
   const watching: {
@@ -26,7 +26,7 @@ export function tryPart(part: Part): readonly Tried[] {
     readonly printed: () => string;
     readonly end: () => void;
   }[] = [];
-  const tried = part.examples.flatMap((example): readonly Tried[] => {
+  const tried = part.examples.flatMap((example): readonly ExampleResult[] => {
     if (example.before !== undefined) lab.line(example.before);
     const begun = lab.begin(cleanPaste(example.paste), undefined);
     if (example.watches === true) {
@@ -43,18 +43,18 @@ export function tryPart(part: Part): readonly Tried[] {
     }
     lab.finish(begun.run);
     lab.pass(example.wait ?? SETTLE_MILLIS);
-    return [judged(example, begun.printed().all)];
+    return [checkExample(example, begun.printed().all)];
   });
   return [
     ...tried,
     ...watching.map(({ example, printed, end }) => {
       end();
-      return judged(example, printed());
+      return checkExample(example, printed());
     }),
   ].toSorted((a, b) => part.examples.indexOf(a.example) - part.examples.indexOf(b.example));
 }
 
-function judged(example: Example, printed: string): Tried {
+function checkExample(example: Example, printed: string): ExampleResult {
   const missing = example.says.filter(
     (text) => !printed.includes(text) && !comparable(printed).includes(comparable(text)),
   );

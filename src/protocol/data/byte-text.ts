@@ -14,7 +14,7 @@ function isControl(text: string): boolean {
 }
 
 /** Decodes bytes as text. Returns undefined if they are not UTF-8 or contain control characters. */
-export function textOf(bytes: Bytes): string | undefined {
+export function decodePrintable(bytes: Bytes): string | undefined {
   const text = textOfBytes(bytes);
   return /\p{Cs}/u.test(text) || isControl(text) ? undefined : text;
 }
@@ -22,7 +22,7 @@ export function textOf(bytes: Bytes): string | undefined {
 /** Returns text unchanged, and escapes nonprintable bytes of binary data as `\xNN`. */
 export function showBytes(bytes: Bytes): string {
   return (
-    textOf(bytes) ??
+    decodePrintable(bytes) ??
     Array.from(bytes, (b) =>
       b >= 0x20 && b < 0x7f ? String.fromCharCode(b) : `\\x${b.toString(16).padStart(2, '0')}`,
     ).join('')
@@ -61,7 +61,7 @@ const JSON_TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|\{\s*\}|\[\s*\]|[{}[\],:]|[^\s{}[\]
  * serializing the parsed value would round large integers and drop duplicate keys.
  */
 export function prettyJson(bytes: Bytes): string | undefined {
-  const text = textOf(bytes);
+  const text = decodePrintable(bytes);
   if (text === undefined || !/^\s*[[{]/.test(text)) return undefined;
   try {
     JSON.parse(text);

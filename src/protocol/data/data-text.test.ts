@@ -10,7 +10,7 @@ import {
   shellWord,
   showBytes,
   showLine,
-  textOf,
+  decodePrintable,
 } from '#protocol/data/byte-text.ts';
 import { prefixEnd } from '#protocol/data/data.ts';
 import { listRows, treeRows } from '#protocol/data/key-tree.ts';
@@ -20,7 +20,7 @@ import { parseTxnResult, txnInput, txnLine, type Txn } from '#protocol/data/txn-
 describe('byte formatting', () => {
   it('shows text as is and escapes binary data', () => {
     expect(showBytes(utf8('键 = 1'))).toBe('键 = 1');
-    expect(textOf(Uint8Array.of(0xff, 0x41))).toBeUndefined();
+    expect(decodePrintable(Uint8Array.of(0xff, 0x41))).toBeUndefined();
     expect(showBytes(Uint8Array.of(0xff, 0x41))).toBe('\\xffA');
     expect(showBytes(Uint8Array.of(0x1b, 0x5b))).toBe('\\x1b[');
     expect(showLine(utf8('a\nb'))).toBe('a⏎b');
@@ -43,7 +43,7 @@ describe('byte formatting', () => {
   });
 
   it('count as text when they contain a real U+FFFD', () => {
-    expect(textOf(utf8('a\ufffd'))).toBe('a\ufffd');
+    expect(decodePrintable(utf8('a\ufffd'))).toBe('a\ufffd');
   });
 
   it('show invisible characters in a command', () => {

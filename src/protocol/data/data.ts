@@ -23,7 +23,7 @@ export interface DataFlags {
 }
 
 /** Fields common to all responses: the time, the responding member and any etcd error. */
-export interface Answered {
+export interface DataResponseBase {
   readonly at: number;
   readonly member: string;
   /** Set if the member is down or etcd rejected the request. */
@@ -67,7 +67,7 @@ export interface StoredKey {
   readonly lease: string;
 }
 
-export interface RangeAnswer extends Answered {
+export interface RangeQueryResult extends DataResponseBase {
   readonly type: 'range';
   readonly revision: number;
   readonly compactRevision: number;
@@ -101,7 +101,7 @@ export interface StoredChange extends StoredKey {
   readonly before: Bytes | undefined;
 }
 
-export interface ChangesAnswer extends Answered {
+export interface ChangesQueryResult extends DataResponseBase {
   readonly type: 'changes';
   readonly revision: number;
   readonly compactRevision: number;
@@ -144,7 +144,7 @@ export interface WatcherCount {
   readonly pending: number;
 }
 
-export interface WatchersAnswer extends Answered {
+export interface WatchersQueryResult extends DataResponseBase {
   readonly type: 'watchers';
   readonly watchers: readonly WatcherView[];
   /** Provided by sources that cannot list individual watchers. */
@@ -180,7 +180,7 @@ export interface LeaseRow {
   readonly keyCount: number | undefined;
 }
 
-export interface LeasesAnswer extends Answered {
+export interface LeasesQueryResult extends DataResponseBase {
   readonly type: 'leases';
   /** Whether this member tracks lease expiry. */
   readonly isPrimary: boolean;
@@ -215,7 +215,7 @@ export interface RoleView {
   }[];
 }
 
-export interface AuthAnswer extends Answered {
+export interface AuthQueryResult extends DataResponseBase {
   readonly type: 'auth';
   readonly enabled: boolean;
   readonly revision: number;
@@ -240,7 +240,7 @@ export interface V2Node {
   readonly modifiedIndex: number;
 }
 
-export interface V2Answer extends Answered {
+export interface V2QueryResult extends DataResponseBase {
   readonly type: 'v2';
   readonly enabled: boolean;
   readonly index: number;
@@ -292,7 +292,7 @@ export interface ClusterRow {
   readonly alarms: readonly string[];
 }
 
-export interface ClusterAnswer extends Answered {
+export interface ClusterQueryResult extends DataResponseBase {
   readonly type: 'cluster';
   readonly version: string;
   readonly rows: readonly ClusterRow[];
@@ -322,7 +322,7 @@ export interface TrafficBucket {
   readonly p99: number;
 }
 
-export interface TrafficAnswer extends Answered {
+export interface TrafficQueryResult extends DataResponseBase {
   readonly type: 'traffic';
   /** `none` if the load generator was never started in this run. */
   readonly state: 'none' | 'running' | 'stopped';
@@ -353,23 +353,23 @@ export type DataQuery =
   | ClusterQuery
   | TrafficQuery;
 
-export type DataAnswer =
-  | RangeAnswer
-  | ChangesAnswer
-  | WatchersAnswer
-  | LeasesAnswer
-  | AuthAnswer
-  | V2Answer
-  | ClusterAnswer
-  | TrafficAnswer;
+export type DataResponse =
+  | RangeQueryResult
+  | ChangesQueryResult
+  | WatchersQueryResult
+  | LeasesQueryResult
+  | AuthQueryResult
+  | V2QueryResult
+  | ClusterQueryResult
+  | TrafficQueryResult;
 
 /** Response type for a query type. */
-export type AnswerTo<Q extends DataQuery> = Extract<DataAnswer, { readonly type: Q['type'] }>;
+export type ResponseFor<Q extends DataQuery> = Extract<DataResponse, { readonly type: Q['type'] }>;
 
 /** Source of data for the data views. */
 export interface DataSource {
   readonly flags: DataFlags;
-  ask<Q extends DataQuery>(query: Q): Promise<AnswerTo<Q>>;
+  ask<Q extends DataQuery>(query: Q): Promise<ResponseFor<Q>>;
 }
 
 /** Returns the range end for a prefix, or `\0` (unbounded) if no key sorts after it. */

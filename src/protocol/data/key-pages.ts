@@ -5,10 +5,10 @@
  */
 
 import type { Bytes } from '#base/bytes.ts';
-import type { RangeAnswer, RangeQuery, StoredKey } from '#protocol/data/data.ts';
+import type { RangeQueryResult, RangeQuery, StoredKey } from '#protocol/data/data.ts';
 import { includesBytes } from '#protocol/data/key-range.ts';
 
-type AskRange = (query: RangeQuery) => Promise<RangeAnswer>;
+type AskRange = (query: RangeQuery) => Promise<RangeQueryResult>;
 
 /** A range of up to this many keys is cheap enough to count on every refresh. */
 const RECOUNTED_MAX = 2000;
@@ -16,7 +16,7 @@ const RECOUNTED_MAX = 2000;
 const SCAN_BATCH = 5000;
 
 /** `count` covers this page and all later ones. */
-export interface KeyPage extends RangeAnswer {
+export interface KeyPage extends RangeQueryResult {
   /** The first key of the next page; undefined on the last page. */
   readonly next: Bytes | undefined;
   /** The revision at which the keys were read. */

@@ -10,7 +10,7 @@ export const SNAPSHOT_BYTES_MAX = 512 * 1024 * 1024;
 export const COPY_KEYS_MAX = 1000;
 export const COPY_BYTES_MAX = 1024 * 1024;
 
-export type SnapshotProblem =
+export type SnapshotErrorKind =
   | 'no-snapshot'
   | 'cut-off'
   /** The trailing SHA-256 does not match the contents. */
@@ -20,7 +20,7 @@ export type SnapshotProblem =
   | 'too-large'
   | 'unreadable';
 
-export type SnapshotAnswer =
+export type SnapshotImportResult =
   | {
       readonly type: 'ok';
       readonly revision: number;
@@ -33,4 +33,4 @@ export type SnapshotAnswer =
       /** Scenario that starts a cluster with these keys. */
       readonly text: string;
     }
-  | { readonly type: 'error'; readonly problem: SnapshotProblem; readonly detail: string };
+  | { readonly type: 'error'; readonly problem: SnapshotErrorKind; readonly detail: string };

@@ -24,13 +24,13 @@ export interface HistoryOptions {
  * Position of an operation in its file: timestamps if the file has them, otherwise line numbers.
  * `end` is undefined if there was no response.
  */
-export interface HistoryPlace {
+export interface HistoryPosition {
   readonly by: 'time' | 'line';
   readonly begin: string;
   readonly end: string | undefined;
 }
 
-export type HistoryAnswer =
+export type HistoryCheckResult =
   | {
       readonly type: 'judged';
       readonly verdict: 'linearizable' | 'not linearizable' | 'undecided';
@@ -43,6 +43,6 @@ export type HistoryAnswer =
        * A minimal non-linearizable subset if the check failed, otherwise the first operations.
        * Times are the file's timestamps or positions in it.
        */
-      readonly operations: readonly (ClientOperation & { readonly place: HistoryPlace })[];
+      readonly operations: readonly (ClientOperation & { readonly place: HistoryPosition })[];
     }
   | { readonly type: 'error'; readonly line: number; readonly message: string };

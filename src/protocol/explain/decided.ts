@@ -5,17 +5,17 @@
 
 import type { SafetyProperty } from '#protocol/safety.ts';
 
-interface Fallen {
+interface ViolationOutcome {
   readonly type: 'guarantee';
   readonly property: SafetyProperty;
 }
 /** The first leader in this term or a later one. */
-interface Elected {
+interface ElectionOutcome {
   readonly type: 'leader';
   readonly member: string;
   readonly term: number;
 }
-interface Written {
+interface EntryOutcome {
   readonly type: 'entry';
   readonly index: number;
   readonly term: number;
@@ -23,10 +23,10 @@ interface Written {
 }
 
 /** An outcome of the displayed run. */
-export type AskedOutcome =
-  | Fallen
-  | Elected
-  | Written
+export type QueriedOutcome =
+  | ViolationOutcome
+  | ElectionOutcome
+  | EntryOutcome
   /**
    * A client request that failed or was abandoned, identified by the event that opened its call.
    */
@@ -34,9 +34,9 @@ export type AskedOutcome =
 
 /** An outcome in a form that can be recognized in a different replay. */
 export type ReplayedOutcome =
-  | Fallen
-  | Elected
-  | Written
+  | ViolationOutcome
+  | ElectionOutcome
+  | EntryOutcome
   | { readonly type: 'failed'; readonly process: string }
   | { readonly type: 'refused'; readonly client: string; readonly call: number };
 
@@ -51,10 +51,10 @@ export interface ReplayedRun {
 }
 
 /** `recorded` replays all later commands. `untouched` omits later faults and maintenance. */
-export type DecidedLine = 'recorded' | 'untouched';
+export type ReplayVariant = 'recorded' | 'untouched';
 
-export interface DecidedCurve {
-  readonly line: DecidedLine;
+export interface DecisionCurve {
+  readonly line: ReplayVariant;
   /**
    * For each start time, the number of replays that reached the outcome (`yes`) and the total
    * (`of`).
@@ -63,8 +63,8 @@ export interface DecidedCurve {
 }
 
 /** A point where the outcome's probability jumped. */
-export interface DecidedStep {
-  readonly line: DecidedLine;
+export interface DecisionPointView {
+  readonly line: ReplayVariant;
   /** The last time before the jump, and the time of the jump. */
   readonly before: number;
   readonly at: number;
@@ -79,13 +79,13 @@ export interface DecidedStep {
  * `absent` means that replaying the run does not reach the outcome, because the checkers' earlier
  * state was discarded.
  */
-export type DecidedAnswer =
+export type DecisionPointResult =
   | {
       readonly type: 'decided';
       readonly outcomeAt: number;
-      readonly curves: readonly DecidedCurve[];
+      readonly curves: readonly DecisionCurve[];
       /** Largest jump first. */
-      readonly steps: readonly DecidedStep[];
+      readonly steps: readonly DecisionPointView[];
       readonly replays: number;
     }
   | { readonly type: 'absent' };

@@ -1,25 +1,25 @@
 /** Read-only queries that explain the run at the displayed time. */
 
-import type { AskedOutcome, ReplayedRun } from '#protocol/explain/decided.ts';
+import type { QueriedOutcome, ReplayedRun } from '#protocol/explain/decided.ts';
 import type {
   MemberInspection,
   MemberLogLine,
   MemberLogQuery,
 } from '#protocol/explain/member-inspection.ts';
 import type { Operations, OperationsQuery } from '#protocol/explain/operations.ts';
-import type { RequestLife, RequestSummary } from '#protocol/explain/request-life.ts';
+import type { RequestLifecycle, RequestSummary } from '#protocol/explain/request-life.ts';
 import type { Selection } from '#protocol/selection.ts';
-import type { RelatedEvents, WhyAnswer } from '#protocol/explain/why.ts';
+import type { RelatedEvents, WhyExplanation } from '#protocol/explain/why.ts';
 
 export interface Explainer {
   /** Explains the state of the selection, or of the cluster if nothing is selected. */
-  why(selection: Selection | undefined): Promise<WhyAnswer>;
+  why(selection: Selection | undefined): Promise<WhyExplanation>;
   /** Returns the causes and effects of the selection. */
   related(selection: Selection): Promise<RelatedEvents>;
   /** Returns the retained requests, newest first. */
   requests(): Promise<readonly RequestSummary[]>;
   /** Returns the stages of a request, or undefined if it is no longer retained. */
-  requestLife(id: number): Promise<RequestLife | undefined>;
+  requestLife(id: number): Promise<RequestLifecycle | undefined>;
   /** Returns a member's detailed state, or undefined if it is not running. */
   inspectMember(member: string): Promise<MemberInspection | undefined>;
   /** Returns the most recent lines of a member's server log, oldest first. */
@@ -33,5 +33,5 @@ export interface Explainer {
    * discarded.
    * @param at approximate time of the outcome (virtual µs)
    */
-  replayed(asked: AskedOutcome, at: number): Promise<ReplayedRun | undefined>;
+  replayed(asked: QueriedOutcome, at: number): Promise<ReplayedRun | undefined>;
 }

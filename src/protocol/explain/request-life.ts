@@ -3,7 +3,7 @@
  * and members and clients identified by name.
  */
 
-export type LifeStageKind =
+export type LifecycleStageKind =
   /** From the client to its member. */
   | 'call'
   /** From a follower to the leader. */
@@ -29,8 +29,8 @@ export type LifeStageKind =
   /** A watcher is notified. */
   | 'watch';
 
-export interface LifeStage {
-  readonly kind: LifeStageKind;
+export interface LifecycleStage {
+  readonly kind: LifecycleStageKind;
   /** Where the stage took place or ended. */
   readonly lane: string;
   /** Sender, if the stage is a message. */
@@ -59,7 +59,7 @@ export interface RequestSummary {
   readonly outcome: RequestOutcome;
 }
 
-export interface RequestLife extends RequestSummary {
+export interface RequestLifecycle extends RequestSummary {
   /** Member that received the request. */
   readonly member: string | undefined;
   /** Index of its log entry, or undefined for a read. */
@@ -67,5 +67,5 @@ export interface RequestLife extends RequestSummary {
   readonly error: string;
   readonly revision: number;
   /** Ordered by start time. */
-  readonly stages: readonly LifeStage[];
+  readonly stages: readonly LifecycleStage[];
 }

@@ -423,7 +423,7 @@ export interface WhyReason {
   readonly of: number | undefined;
 }
 
-export interface WhyAnswer {
+export interface WhyExplanation {
   readonly question: WhyQuestion;
   /** Reasons, most immediate first. */
   readonly reasons: readonly WhyReason[];
@@ -438,7 +438,7 @@ export interface RelatedEvents {
   /** Log entries written by these events. */
   readonly entries: readonly RelatedEntry[];
   /** Times of these events, deduplicated per side. */
-  readonly instants: readonly RelatedInstant[];
+  readonly instants: readonly RelatedTime[];
 }
 
 export type RelatedSide = 'cause' | 'effect';
@@ -450,7 +450,7 @@ export interface RelatedEntry extends LogPosition {
 }
 
 /** Time (virtual µs) of an event on the causal path. */
-export interface RelatedInstant {
+export interface RelatedTime {
   readonly at: number;
   readonly side: RelatedSide;
 }

@@ -17,10 +17,10 @@ const ROOT = 'etcd-playground';
  */
 const LOCK_WAIT_MILLIS = 2500;
 /** Time for the page to render its first frame on two slow cores. */
-const FIRST_PICTURE_MILLIS = 80;
+const FIRST_FRAME_MILLIS = 80;
 /** Messages between tabs that let a second tab skip waiting for a lock that it will not get. */
-const WHOSE = 'whose?';
-const MINE = 'mine';
+const OWNER_QUERY = 'whose?';
+const OWNER_REPLY = 'mine';
 
 /** Returns the storage path for a scope. */
 const folderOf = (scope: string): readonly string[] => [
@@ -39,15 +39,15 @@ function takeLock(name: string): Promise<boolean> {
     const timer = setTimeout(() => giveUp.abort(), LOCK_WAIT_MILLIS);
     // A worker that is shutting down no longer replies.
     others.onmessage = ({ data }) => {
-      if (data === MINE) giveUp.abort();
+      if (data === OWNER_REPLY) giveUp.abort();
     };
     const hold = (): Promise<never> => {
       clearTimeout(timer);
       owned.add(name);
       others.onmessage = ({ data }) => {
-        if (data === WHOSE) others.postMessage(MINE);
+        if (data === OWNER_QUERY) others.postMessage(OWNER_REPLY);
       };
-      others.postMessage(MINE);
+      others.postMessage(OWNER_REPLY);
       resolve(true);
       return new Promise(() => undefined); // Hold the lock until the worker exits.
     };
@@ -58,7 +58,7 @@ function takeLock(name: string): Promise<boolean> {
       if (giveUp.signal.aborted) resolve(false);
       else reject(error);
     });
-    others.postMessage(WHOSE);
+    others.postMessage(OWNER_QUERY);
   });
 }
 
@@ -129,7 +129,7 @@ export const browserEnvironment = (ended: AbortSignal): Environment => ({
     after(millis, () => {
       if (!ended.aborted) run();
     }),
-  yieldToPage: () => new Promise((resolve) => setTimeout(resolve, FIRST_PICTURE_MILLIS)),
+  yieldToPage: () => new Promise((resolve) => setTimeout(resolve, FIRST_FRAME_MILLIS)),
   // Some browsers do not support nested workers.
   spawn: 'Worker' in globalThis ? () => takeWorker(ended) : undefined,
   programs,

@@ -7,11 +7,11 @@
 import { expose } from 'comlink';
 import { createController } from '#runtime/controller.ts';
 import type { SimController } from '#protocol/controller.ts';
-import type { DecidedAnswer, ReplayedRun } from '#protocol/explain/decided.ts';
+import type { DecisionPointResult, ReplayedRun } from '#protocol/explain/decided.ts';
 import { browserEnvironment } from '#runtime/browser/browser-environment.ts';
 
 /** Minimum interval between progress messages, in milliseconds. */
-const OFTEN = 80;
+const PROGRESS_INTERVAL_MILLIS = 80;
 
 /**
  * Services exposed alongside the controller. Names must not overlap, or one would shadow the other.
@@ -24,11 +24,11 @@ const replayer = {
   findDecision: async (
     run: ReplayedRun,
     onProgress: (part: number) => void,
-  ): Promise<DecidedAnswer> => {
-    const { answerDecided } = await import('#runtime/controller/decided.ts');
+  ): Promise<DecisionPointResult> => {
+    const { findDecisionPoints } = await import('#runtime/controller/decided.ts');
     let told = 0;
-    return answerDecided(run, ({ done, of }) => {
-      if (performance.now() - told < OFTEN) return;
+    return findDecisionPoints(run, ({ done, of }) => {
+      if (performance.now() - told < PROGRESS_INTERVAL_MILLIS) return;
       told = performance.now();
       onProgress(done / of);
     });

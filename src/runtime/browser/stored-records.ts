@@ -3,13 +3,13 @@
  */
 
 import { deleteDB, openDB, type IDBPDatabase } from 'idb';
-import type { Records } from '#runtime/workers/environment.ts';
+import type { RecordStorage } from '#runtime/workers/environment.ts';
 import type { Bytes } from '#base/bytes.ts';
 
 const STORE = 'records';
 
 /** Timeout for an unresponsive database. */
-const ANSWER_MILLIS = 5000;
+const TIMEOUT_MILLIS = 5000;
 
 /**
  * In WebKit, a transaction whose worker exits right after `commit()` neither completes nor aborts,
@@ -26,11 +26,11 @@ async function openDatabase(name: string): Promise<IDBPDatabase> {
   return database;
 }
 
-function inTime<T>(answer: Promise<T>): Promise<T> {
+function withTimeout<T>(answer: Promise<T>): Promise<T> {
   return new Promise((resolve, reject) => {
     const timer = setTimeout(
       () => reject(new Error('the database does not answer')),
-      ANSWER_MILLIS,
+      TIMEOUT_MILLIS,
     );
     answer.then(resolve, reject).finally(() => clearTimeout(timer));
   });
@@ -41,9 +41,9 @@ function inTime<T>(answer: Promise<T>): Promise<T> {
  * @param folder path of the first release's data in the origin private file system
  * @param ended closes the database once pending writes finish
  */
-export async function openRecords(folder: readonly string[], ended: AbortSignal): Promise<Records> {
+export async function openRecords(folder: readonly string[], ended: AbortSignal): Promise<RecordStorage> {
   const name = folder.join('/');
-  const database = await inTime(openDatabase(name));
+  const database = await withTimeout(openDatabase(name));
   opened.set(name, database);
   ended.addEventListener('abort', () => database.close());
   const endsWithTab = hangsAfterCommit(navigator.userAgent);
@@ -66,8 +66,8 @@ export async function openRecords(folder: readonly string[], ended: AbortSignal)
       if (!endsWithTab) transaction.commit();
       await done;
     },
-    readFirstForm: () => readFiles([...folder, 'run']),
-    removeFirstForm: () => removeFolder(folder),
+    readLegacyFiles: () => readFiles([...folder, 'run']),
+    removeLegacyFiles: () => removeFolder(folder),
   };
 }
 

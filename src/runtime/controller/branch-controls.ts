@@ -1,6 +1,6 @@
 /** Controller methods for branches and bookmarks. */
 
-import { simCommandLine } from '#terminal/sim-command-line.ts';
+import { formatSimCommand } from '#terminal/sim-command-line.ts';
 import type { Session } from '#runtime/controller/session.ts';
 import type { BranchControls } from '#protocol/controller.ts';
 
@@ -11,7 +11,7 @@ export function branchControls(session: Session): BranchControls {
   const change = (act: () => void): Promise<void> =>
     session.turn(async () => {
       act();
-      session.keepBranches();
+      session.saveBranches();
     });
 
   return {
@@ -25,7 +25,7 @@ export function branchControls(session: Session): BranchControls {
     renameBranch: (id, name) => change(() => travel.branches.rename(id, name)),
     deleteBranch: (id) =>
       session.turn(async () => {
-        if (travel.branches.delete(id)) session.keepBranches();
+        if (travel.branches.delete(id)) session.saveBranches();
       }),
     compareBranches: (a, b) =>
       session.ask(async () => {
@@ -34,8 +34,8 @@ export function branchControls(session: Session): BranchControls {
       }),
     undo: () =>
       session.withRun(async (run) => {
-        const beneath = session.earlier.beneath(run);
-        if (beneath !== undefined) return session.comeBack(beneath);
+        const undoTarget = session.earlier.undoTarget(run);
+        if (undoTarget !== undefined) return session.restoreEarlierRun(undoTarget);
         const undone = await travel.beforeLastCommand(run);
         if (undone === undefined) return;
         session.halt(run);
@@ -46,7 +46,7 @@ export function branchControls(session: Session): BranchControls {
         session.updates.tell({
           type: 'undone',
           left,
-          line: simCommandLine(undone.last.command) ?? '',
+          line: formatSimCommand(undone.last.command) ?? '',
         });
       }),
     bookmark: (at, name) => change(() => travel.branches.bookmark(at, name)),

@@ -1,7 +1,7 @@
 /** Controller methods for breakpoints. `play break` is the terminal equivalent. */
 
 import type { Session } from '#runtime/controller/session.ts';
-import type { BreakpointAnswer } from '#protocol/breakpoint.ts';
+import type { AddBreakpointResult } from '#protocol/breakpoint.ts';
 import type { BreakpointControls } from '#protocol/controller.ts';
 
 export function breakpointControls(session: Session): BreakpointControls {
@@ -9,7 +9,7 @@ export function breakpointControls(session: Session): BreakpointControls {
   return {
     breakpoints: () => session.ask(() => breakpoints.list()),
     addBreakpoint: async (condition) => {
-      let answer: BreakpointAnswer = { type: 'error', message: 'the engine failed', column: 0 };
+      let answer: AddBreakpointResult = { type: 'error', message: 'the engine failed', column: 0 };
       await session.turn(async () => {
         answer = await breakpoints.add(condition);
       });

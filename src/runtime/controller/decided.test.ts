@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 import { Page } from '#runtime/testing/test-page.ts';
-import { answerDecided } from '#runtime/controller/decided.ts';
-import type { AskedOutcome, DecidedAnswer } from '#protocol/explain/decided.ts';
+import { findDecisionPoints } from '#runtime/controller/decided.ts';
+import type { QueriedOutcome, DecisionPointResult } from '#protocol/explain/decided.ts';
 
 const SECOND = 1_000_000;
 
@@ -16,10 +16,10 @@ async function begin(line = 'play new --nodes 3 --seed 7'): Promise<Page> {
   return page;
 }
 
-async function ask(page: Page, asked: AskedOutcome): Promise<DecidedAnswer> {
+async function ask(page: Page, asked: QueriedOutcome): Promise<DecisionPointResult> {
   const run = await page.controller.replayed(asked, page.frame.now);
   if (run === undefined) throw new Error('nothing is known of it');
-  return answerDecided(structuredClone(run), () => undefined);
+  return findDecisionPoints(structuredClone(run), () => undefined);
 }
 
 describe('decision point analysis', () => {

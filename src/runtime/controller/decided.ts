@@ -3,8 +3,8 @@
  * another thread.
  */
 
-import { decideAll, REPLAYS, type Progress } from '#analysis/decision-point/decide.ts';
-import { simCommandLine } from '#terminal/sim-command-line.ts';
+import { findDecisionPointSync, REPLAYS, type ReplayProgress } from '#analysis/decision-point/decide.ts';
+import { formatSimCommand } from '#terminal/sim-command-line.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import type { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import { isTrace } from '#runtime/explain/event-index.ts';
@@ -13,8 +13,8 @@ import { decodeCheckpoint, encodeCheckpoint } from '#sim/simulator/checkpoint.ts
 import { decodeRunSpec, encodeRunSpec } from '#sim/run/spec.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import type {
-  AskedOutcome,
-  DecidedAnswer,
+  QueriedOutcome,
+  DecisionPointResult,
   ReplayedOutcome,
   ReplayedRun,
 } from '#protocol/explain/decided.ts';
@@ -23,8 +23,8 @@ import type {
  * Virtual µs to replay before the outcome in a long run, and the longest run that is replayed from
  * the start.
  */
-const REACH = 20_000_000;
-const SHORT = 40_000_000;
+const LOOKBACK_MICROS = 20_000_000;
+const SHORT_RUN_MICROS = 40_000_000;
 
 /**
  * Returns the run to replay for an outcome, or undefined if the outcome is no longer retained.
@@ -32,7 +32,7 @@ const SHORT = 40_000_000;
  * @param head end of the branch
  */
 export function replayedRun(
-  asked: AskedOutcome,
+  asked: QueriedOutcome,
   at: number,
   {
     q,
@@ -49,7 +49,7 @@ export function replayedRun(
   const outcome = asked.type === 'request' ? requestOutcome(q, asked.id) : asked;
   if (outcome === undefined) return undefined;
   const base =
-    past.floor === 0 && at <= SHORT ? undefined : past.nearest(Math.max(past.floor, at - REACH));
+    past.floor === 0 && at <= SHORT_RUN_MICROS ? undefined : past.nearest(Math.max(past.floor, at - LOOKBACK_MICROS));
   return {
     outcome,
     spec: encodeRunSpec(run.sim.spec()),
@@ -76,20 +76,20 @@ function requestOutcome(q: ExplainContext, id: number): ReplayedOutcome | undefi
  * Finds the decision points, which takes seconds.
  * @throws DecodeError if the run cannot be decoded
  */
-export function answerDecided(
+export function findDecisionPoints(
   { outcome, spec, base, until }: ReplayedRun,
-  told: (progress: Progress) => void,
-): DecidedAnswer {
+  told: (progress: ReplayProgress) => void,
+): DecisionPointResult {
   const read = decodeRunSpec(spec);
   if (read.type === 'error') throw new Error(`${read.where} ${read.message}`);
   const run = { spec: read.spec, programs: PROGRAMS, base: base && decodeCheckpoint(base), until };
-  const answer = decideAll({ run, outcome, seed: read.spec.seed, most: REPLAYS }, told);
+  const answer = findDecisionPointSync({ run, outcome, seed: read.spec.seed, most: REPLAYS }, told);
   if (answer.type === 'absent') return answer;
   return {
     ...answer,
     steps: answer.steps.map(({ interventions, ...step }) => ({
       ...step,
-      commands: interventions.map(({ command }) => simCommandLine(command) ?? ''),
+      commands: interventions.map(({ command }) => formatSimCommand(command) ?? ''),
     })),
   };
 }

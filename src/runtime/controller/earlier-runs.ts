@@ -16,7 +16,7 @@ import type { TimedCommand } from '#sim/run/spec.ts';
 const EARLIER_RUNS_MAX = 4;
 
 /** A run's position in the undo history. */
-interface Place {
+interface RunEntry {
   /** Stays the same when the run is replaced and restored. */
   readonly id: number;
   /** Commands that the run started with, as opposed to those the user entered. */
@@ -25,18 +25,18 @@ interface Place {
   readonly instead: number | undefined;
 }
 
-export interface LeftRun {
+export interface ReplacedRun {
   readonly stored: StoredRun;
   /** Whether the tab's storage held a different run at the time. */
   readonly guarded: boolean;
 }
 
 interface Earlier {
-  readonly run: LeftRun;
-  readonly place: Place;
+  readonly run: ReplacedRun;
+  readonly place: RunEntry;
 }
 
-const FIRST: Place = { id: 0, given: [], instead: undefined };
+const FIRST: RunEntry = { id: 0, given: [], instead: undefined };
 
 // Commands are plain data but lack an index signature.
 const isSame = (a: TimedCommand | undefined, b: TimedCommand | undefined): boolean =>
@@ -51,7 +51,7 @@ export class EarlierRuns {
   #next = 1;
 
   /** Saves the current run before it is replaced, and returns its ID. */
-  leave(run: LeftRun): number {
+  leave(run: ReplacedRun): number {
     const place = this.#place;
     this.#left = [...this.#left, { run, place }].slice(-EARLIER_RUNS_MAX);
     return place.id;
@@ -73,7 +73,7 @@ export class EarlierRuns {
   }
 
   /** Records that a run from `take` is current again. */
-  cameBack({ place }: Earlier): void {
+  markRestored({ place }: Earlier): void {
     this.#place = place;
   }
 
@@ -88,7 +88,7 @@ export class EarlierRuns {
    * Returns the run to restore when the start of the current one is undone. Returns undefined if
    * there is none or the user has issued commands since.
    */
-  beneath(run: LiveRun): number | undefined {
+  undoTarget(run: LiveRun): number | undefined {
     const { instead } = this.#place;
     return this.#left.some(({ place }) => place.id === instead) && !this.isTouched(run)
       ? instead
@@ -106,7 +106,7 @@ export class EarlierRuns {
  * steps.
  * @param origin first checkpoint of a run that started from non-empty disks
  */
-export async function storedNow(
+export async function toStoredRun(
   run: LiveRun,
   travel: TimeTravel,
   origin: StoredRun['origin'],

@@ -3,24 +3,24 @@
  */
 
 import type { Session } from '#runtime/controller/session.ts';
-import type { Answers } from '#runtime/explain/explain.ts';
-import { inquiryOf, type ExplainContext } from '#runtime/explain/context.ts';
+import type { ExplainQueries } from '#runtime/explain/explain.ts';
+import { createExplainContext, type ExplainContext } from '#runtime/explain/context.ts';
 import type { Explainer } from '#protocol/explain/explainer.ts';
 
 export function explainer(session: Session): Explainer {
   /** @param otherwise result to return if there is no run */
   const inquire = async <T>(
     otherwise: T,
-    ask: (answers: Answers, q: ExplainContext) => T | Promise<T>,
+    ask: (answers: ExplainQueries, q: ExplainContext) => T | Promise<T>,
   ): Promise<T> => {
-    const { answers } = await import('#runtime/explain/explain.ts');
+    const { explainQueries } = await import('#runtime/explain/explain.ts');
     return session.ask(() => {
       const { run, travel } = session;
       return run === undefined
         ? otherwise
         : ask(
-            answers,
-            inquiryOf(travel.looking ?? run, travel.whole.windowOf(run), (at) =>
+            explainQueries,
+            createExplainContext(travel.looking ?? run, travel.whole.windowOf(run), (at) =>
               travel.recall(run, at),
             ),
           );

@@ -3,9 +3,9 @@ import { expect, it } from 'vitest';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 import { fromUtf8, utf8 } from '#base/bytes.ts';
-import { externalLine } from '#sim/external-clients/input.ts';
+import { encodeExternalInput } from '#sim/external-clients/input.ts';
 import { readFromTab, textToTab, type FromTab } from '#sim/external-clients/wire.ts';
-import { copiedKeys } from '#sim/scenario/copied-keys.ts';
+import { keysToScenario } from '#sim/scenario/copied-keys.ts';
 
 const SECOND = 1_000_000;
 const PORT = 12_379;
@@ -22,7 +22,7 @@ async function served() {
    */
   const post = async (target: string, body: string): Promise<() => string> => {
     const connection = ++connections;
-    const line = externalLine({
+    const line = encodeExternalInput({
       do: 'http',
       call: 1,
       method: 'POST',
@@ -52,7 +52,7 @@ async function served() {
 it('serves a copied cluster on the requested ports with all keys present for the first client', async () => {
   const { page, told, post } = await served();
   const keys = Array.from({ length: 250 }, (_, i) => ({ key: utf8(`k${i}`), value: utf8('v') }));
-  const { text } = copiedKeys({ keys, bytesMax: Infinity, voters: 1, version: '' });
+  const { text } = keysToScenario({ keys, bytesMax: Infinity, voters: 1, version: '' });
   expect(await page.controller.openCopy(text)).toBeUndefined();
   await page.until(() => told.length > 0, SECOND);
   expect(told).toMatchObject([{ places: [{ port: PORT }] }]);

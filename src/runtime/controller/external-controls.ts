@@ -7,16 +7,16 @@ import type { Session } from '#runtime/controller/session.ts';
 import { SLICE_MILLIS } from '#runtime/playback/playback.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import { DEFAULT_HOST_PORT } from '#base/text/host-ports.ts';
-import { ExternalClients, type ExternalLine } from '#sim/external-clients/clients.ts';
+import { ExternalClients, type ExternalConnectionHandle } from '#sim/external-clients/clients.ts';
 import { readExternalInput } from '#sim/external-clients/input.ts';
-import { addressesOf, placesOf } from '#sim/external-clients/places.ts';
+import { addressesOf, memberPortsOf } from '#sim/external-clients/places.ts';
 import { EXTERNAL_PROGRAM } from '#sim/external-clients/program.ts';
 import { readToTab, textFromTab, type FromTab, type ToTab } from '#sim/external-clients/wire.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import type { ExternalControls } from '#protocol/controller.ts';
 
 /** Wall ms between polls of member state. */
-const LOOK_MILLIS = 50;
+const POLL_MILLIS = 50;
 /** Wall µs after the last connection closes before the previous speed is restored. */
 const SPEED_REST_MICROS = 5_000_000;
 /**
@@ -26,11 +26,11 @@ const SPEED_REST_MICROS = 5_000_000;
 const PROMPT_MICROS = 100_000;
 
 export function externalControls(session: Session): ExternalControls {
-  let carried: CarriedClients | undefined;
+  let carried: RelayedClients | undefined;
   return {
     serveExternal: async (tell, clientPort = DEFAULT_HOST_PORT) => {
       carried?.end();
-      carried = new CarriedClients(session, tell, clientPort);
+      carried = new RelayedClients(session, tell, clientPort);
     },
     receiveExternal: async (text) => carried?.hear(text),
     endExternal: async () => {
@@ -41,14 +41,14 @@ export function externalControls(session: Session): ExternalControls {
 }
 
 /** External clients relayed by the server. Mutable; lives as long as the server is connected. */
-class CarriedClients {
+class RelayedClients {
   readonly #session: Session;
   readonly #tell: (text: string) => void;
   readonly #clientPort: number;
   #sim: Simulator | undefined;
   #clients = new ExternalClients();
-  readonly #lines = new Map<number, ExternalLine>();
-  #untold: FromTab[] = [];
+  readonly #lines = new Map<number, ExternalConnectionHandle>();
+  #unsent: FromTab[] = [];
   #told = '';
   #isSettling = false;
   #isOver = false;
@@ -56,10 +56,10 @@ class CarriedClients {
   /** Whether the simulator may contain processes from connections that predate `#meet`. */
   #hasFormerClients = false;
   /** Time of the last client input, in wall µs. */
-  #heardAt = -Infinity;
+  #lastInputAt = -Infinity;
   #cancelWaking: (() => void) | undefined;
   /** Whether the `clients-wait` notice was sent during the current pause. */
-  #isWaitTold = false;
+  #isWaitReported = false;
   /**
    * Last time a client was connected, in wall µs. Only set while we have forced real-time speed.
    */
@@ -81,7 +81,7 @@ class CarriedClients {
 
   hear(text: string): void {
     for (const message of readToTab(text) ?? []) this.#take(message);
-    this.#heardAt = this.#session.environment.now();
+    this.#lastInputAt = this.#session.environment.now();
     this.#settleSoon();
   }
 
@@ -106,18 +106,18 @@ class CarriedClients {
 
   /** Queues a message. Messages from the same task are sent as one batch. */
   #say(message: FromTab): void {
-    this.#untold.push(message);
-    if (this.#untold.length > 1) return;
+    this.#unsent.push(message);
+    if (this.#unsent.length > 1) return;
     queueMicrotask(() => {
-      const text = textFromTab(this.#untold);
-      this.#untold = [];
+      const text = textFromTab(this.#unsent);
+      this.#unsent = [];
       if (!this.#isOver) this.#tell(text);
     });
   }
 
   #look(): void {
     if (this.#isOver && !this.#clients.isWaiting) return;
-    this.#session.environment.after(LOOK_MILLIS, () => {
+    this.#session.environment.after(POLL_MILLIS, () => {
       this.#settleSoon();
       this.#look();
     });
@@ -143,7 +143,7 @@ class CarriedClients {
     const { environment } = this.#session;
     this.#cancelWaking?.();
     this.#cancelWaking = undefined;
-    if (environment.now() - this.#heardAt > PROMPT_MICROS) return;
+    if (environment.now() - this.#lastInputAt > PROMPT_MICROS) return;
     const millis = await this.#session.playDue(run);
     if (millis >= SLICE_MILLIS) return;
     this.#cancelWaking = environment.after(Math.ceil(millis), () => {
@@ -154,29 +154,29 @@ class CarriedClients {
 
   #settle(run: LiveRun): void {
     const session = this.#session;
-    if (run.sim !== this.#sim) this.#meet(run.sim);
+    if (run.sim !== this.#sim) this.#attach(run.sim);
     const isLooking = session.travel.looking !== undefined;
     if (isLooking && !this.#wasLooking) this.#disconnectAll();
     this.#wasLooking = isLooking;
-    this.#pace();
+    this.#updateSpeed();
     // Requests wait while the simulation is paused or showing the past.
     if (session.isPlaying && !isLooking) {
-      this.#isWaitTold = false;
+      this.#isWaitReported = false;
       if (this.#hasFormerClients) this.#endFormerClients(run);
       if (this.#clients.isWaiting) {
         run.catchUp();
         this.#clients.submit(run.sim);
-        run.keepCommands();
+        run.saveCommands();
       }
-    } else if (this.#clients.hasAsked && !this.#isWaitTold) {
-      this.#isWaitTold = true;
+    } else if (this.#clients.hasAsked && !this.#isWaitReported) {
+      this.#isWaitReported = true;
       void session.turn(() => session.updates.tell({ type: 'clients-wait' }));
     }
     const silent = Array.from(this.#lines).flatMap(([connection, line]) =>
       line.isSilent(run.sim) ? [connection] : [],
     );
     const requestBytesMax = run.sim.options.maxRequestBytes;
-    const places = placesOf(run.sim, this.#clientPort);
+    const places = memberPortsOf(run.sim, this.#clientPort);
     const addresses = addressesOf(run.sim, this.#clientPort);
     const members = { tell: 'members', places, addresses, silent, requestBytesMax } as const;
     const text = JSON.stringify(members);
@@ -194,7 +194,7 @@ class CarriedClients {
   }
 
   /** Attaches to a new simulator, for a different run or a different time in the same run. */
-  #meet(sim: Simulator): void {
+  #attach(sim: Simulator): void {
     this.#disconnectAll();
     this.#clients = new ExternalClients();
     this.#sim = sim;
@@ -224,7 +224,7 @@ class CarriedClients {
    * Switches to real-time speed while clients are connected, because their timeouts use the wall
    * clock. Does not override a speed that the user chose.
    */
-  #pace(): void {
+  #updateSpeed(): void {
     const { playback, environment } = this.#session;
     const now = environment.now();
     if (this.#lines.size > 0) {

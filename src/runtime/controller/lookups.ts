@@ -1,11 +1,11 @@
 /** Read-only queries about the run at the displayed time. They leave no trace events. */
 
 import type { Session } from '#runtime/controller/session.ts';
-import { answerQuery } from '#runtime/data/answer-query.ts';
+import { runDataQuery } from '#runtime/data/answer-query.ts';
 import { readLogWindow } from '#runtime/data/read-log.ts';
-import type { Lookups } from '#protocol/controller.ts';
+import type { RunQueries } from '#protocol/controller.ts';
 
-export function lookups(session: Session): Lookups {
+export function lookups(session: Session): RunQueries {
   return {
     log: (query) => session.ask(() => readLogWindow(session.shown, query)),
     history: (query) => session.ask(() => session.travel.whole.historyOf(session.run, query)),
@@ -13,7 +13,7 @@ export function lookups(session: Session): Lookups {
       session.ask(() => {
         const run = session.shown;
         if (run === undefined) throw new Error('there is no run yet');
-        return answerQuery(run, query);
+        return runDataQuery(run, query);
       }),
   };
 }

@@ -3,13 +3,13 @@
 import type { ProgramRegistry } from '#terminal/program.ts';
 import { detectFileType } from '#base/files/kind.ts';
 import type { RunExport } from '#runtime/share/give-run.ts';
-import { readGivenRun } from '#runtime/share/link.ts';
+import { parseSharedRun } from '#runtime/share/link.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
 import type { RunSpec } from '#sim/run/spec.ts';
 import type { OpenFileError } from '#protocol/shared-run.ts';
 
-export type ReadFile =
+export type ImportedFile =
   | { readonly type: 'run'; readonly run: RunExport }
   | { readonly type: 'lesson'; readonly text: string }
   /**
@@ -24,13 +24,13 @@ export type ReadFile =
     }
   | { readonly type: 'error'; readonly reason: OpenFileError };
 
-const failed = (reason: OpenFileError): ReadFile => ({ type: 'error', reason });
+const failed = (reason: OpenFileError): ImportedFile => ({ type: 'error', reason });
 
 /**
  * Detects a file's type and parses it.
  * @param name file name for messages
  */
-export function readGivenFile(name: string, file: Bytes, programs: ProgramRegistry): ReadFile {
+export function readImportedFile(name: string, file: Bytes, programs: ProgramRegistry): ImportedFile {
   const given = detectFileType(file);
   switch (given.type) {
     case 'problem':
@@ -39,7 +39,7 @@ export function readGivenFile(name: string, file: Bytes, programs: ProgramRegist
     case 'lesson':
       return given;
     case 'run': {
-      const read = readGivenRun(given.text);
+      const read = parseSharedRun(given.text);
       return read.type === 'ok'
         ? { type: 'run', run: read.run }
         : failed({ type: 'run', where: read.where, message: read.message });

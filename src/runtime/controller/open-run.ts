@@ -3,9 +3,9 @@
 import type { Environment } from '#runtime/workers/environment.ts';
 import { LiveRun, type LiveRunSetup } from '#runtime/run/live-run.ts';
 import { WorkerMemberHost } from '#runtime/workers/members.ts';
-import { replayOlder, replayStored, viewOf } from '#runtime/run/reopen.ts';
+import { replayOlder, replayStored, parseCheckpointView } from '#runtime/run/reopen.ts';
 import type { RunStore } from '#runtime/run/store.ts';
-import { playedBy, type StoredRun, type TakeOver } from '#runtime/run/stored-run.ts';
+import { engineVersionOf, type StoredRun, type EngineHandover } from '#runtime/run/stored-run.ts';
 import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
 import type { RunSpec } from '#sim/run/spec.ts';
 import { restoreInfo, type Checkpoint } from '#sim/simulator/checkpoint.ts';
@@ -48,7 +48,7 @@ export type ReopenResult =
       readonly type: 'open';
       readonly run: LiveRun;
       /** Set if a different engine version produced the run. */
-      readonly takeOver: TakeOver | undefined;
+      readonly takeOver: EngineHandover | undefined;
     }
   | { readonly type: 'broken'; readonly detail: string };
 
@@ -72,7 +72,7 @@ export async function reopenRun(
   const { programs, memberKind } = setup.environment;
   try {
     const { replayed, takeOver } =
-      playedBy(stored) === ENGINE_VERSION
+      engineVersionOf(stored) === ENGINE_VERSION
         ? { replayed: replayStored(stored, programs, memberKind), takeOver: undefined }
         : replayOlder(stored, programs, memberKind);
     const run = liveRun(setup, { spec, store, resumed: replayed.resumed });
@@ -98,7 +98,7 @@ export async function moveTo(
     now: replica.playhead,
     paused: true,
     trace: [],
-    ...viewOf(view),
+    ...parseCheckpointView(view),
   };
   const run = liveRun(setup, { spec: replica.sim.spec(), store, resumed });
   await restoreMembers(run, checkpoint.members);

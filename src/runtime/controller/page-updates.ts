@@ -17,7 +17,7 @@ import type { ViewOptions } from '#protocol/shared-run.ts';
 import type { Frame } from '#protocol/frame.ts';
 
 /** Relative speed changes below this threshold do not trigger an update. */
-const RATE_SHARE = 0.02;
+const RATE_CHANGE_THRESHOLD = 0.02;
 
 /**
  * `playing` means that the user has not paused. `running` additionally requires that the page is
@@ -43,7 +43,7 @@ export class PageUpdates {
   #feedReset = false;
   #timelineStale = false;
   #branchesStale = false;
-  #toldRate = 0;
+  #sentRate = 0;
   #stopped: BreakpointHit | undefined;
   #opened: ViewOptions | undefined;
   #lesson: Update['lesson'];
@@ -80,13 +80,13 @@ export class PageUpdates {
   }
 
   /** Resends the feed, timeline and branches because a different time is now displayed. */
-  showAnew(): void {
+  resetView(): void {
     this.#feedReset = true;
     this.#timelineStale = true;
     this.#branchesStale = true;
   }
 
-  tapeChanged(): void {
+  timelineChanged(): void {
     this.#timelineStale = true;
   }
 
@@ -108,7 +108,7 @@ export class PageUpdates {
     this.#notices.push(notice);
   }
 
-  tellEnded(events: readonly TerminalEvent[]): void {
+  queueTerminalEvents(events: readonly TerminalEvent[]): void {
     this.#ended.push(...events);
   }
 
@@ -119,7 +119,7 @@ export class PageUpdates {
 
   /** Whether the page is extrapolating with an outdated speed. */
   get wasToldOtherRate(): boolean {
-    return Math.abs(this.#playback.rate - this.#toldRate) > RATE_SHARE * this.#toldRate;
+    return Math.abs(this.#playback.rate - this.#sentRate) > RATE_CHANGE_THRESHOLD * this.#sentRate;
   }
 
   /** Sends pending changes to the page. */
@@ -147,12 +147,12 @@ export class PageUpdates {
   #update(run: LiveRun, shown: LiveRun, time: PlayState): Update {
     const [news, tape] = [shown.feed.take(), run.tape.take()];
     const isWhole = this.#travel.whole.recordedHead < 0;
-    const forgotten = this.#travel.takeForgotten();
+    const forgotten = this.#travel.takeEvictionNotice();
     if (forgotten !== undefined) this.tell(forgotten);
     const update: Update = {
       frame: this.#frame(run, shown, time),
       feed: this.#feedReset ? shown.recentFacts : news,
-      tape: this.#timelineStale ? this.#travel.whole.tapeOf(run) : isWhole ? tape : undefined,
+      tape: this.#timelineStale ? this.#travel.whole.timelineOf(run) : isWhole ? tape : undefined,
       terminal: [...this.#ended.splice(0), ...run.terminals.take()],
       notices: this.#notices,
       feedReset: this.#feedReset,
@@ -178,7 +178,7 @@ export class PageUpdates {
   #frame(run: LiveRun, shown: LiveRun, { playing, running }: PlayState): Frame {
     const looking = shown !== run;
     const rate = running && !looking ? this.#playback.rate : 0;
-    this.#toldRate = rate;
+    this.#sentRate = rate;
     const now = shown.playhead;
     const until =
       rate === 0 ? now : Math.min(shown.sim.nextStepAt() ?? now, this.#playback.until ?? Infinity);

@@ -2,9 +2,9 @@
 
 import type { Session } from '#runtime/controller/session.ts';
 import { stateToText } from '#runtime/share/given-state.ts';
-import { readGivenFile } from '#runtime/controller/open-file.ts';
+import { readImportedFile } from '#runtime/controller/open-file.ts';
 import { shareRun } from '#runtime/share/give-run.ts';
-import { readGivenRun } from '#runtime/share/link.ts';
+import { parseSharedRun } from '#runtime/share/link.ts';
 import { traceJson } from '#runtime/share/trace-json.ts';
 import { optionsFromInput } from '#sim/run/options.ts';
 import { newRunSpec } from '#sim/run/spec.ts';
@@ -18,11 +18,11 @@ async function openCopy(session: Session, text: string): Promise<OpenFileError |
   // Queue both tasks back to back. A command before the last put would start a branch with missing
   // keys.
   await Promise.all([
-    session.replace(() => session.keeper.beginSpec(loaded.spec)),
+    session.replace(() => session.keeper.startSpec(loaded.spec)),
     session.withRun(async (run) => {
       while ((run.sim.nextStepAt() ?? Infinity) <= loaded.end && (await run.runNextStep()))
         await session.stops(run);
-      run.keepPresent();
+      run.savePosition();
     }),
   ]);
   return undefined;
@@ -42,7 +42,7 @@ export function runControls(session: Session): RunControls {
     newRun: (options) => session.replace(() => keeper.begin(options)),
     startOver: () => session.startOver(() => keeper.startOver()),
     deleteStored: () => session.startOver(() => keeper.deleteAll()),
-    bringBack: (id) => session.turn(() => session.comeBack(id)),
+    bringBack: (id) => session.turn(() => session.restoreEarlierRun(id)),
     share: (view = {}) =>
       session.ask(async () => {
         requireCommandsLead();
@@ -70,14 +70,14 @@ export function runControls(session: Session): RunControls {
       return traceJson(environment, run.sim.spec(), Math.floor(run.playhead));
     },
     openFile: async (name, file, terminal, toEnd = false) => {
-      const read = readGivenFile(name, file, environment.programs);
+      const read = readImportedFile(name, file, environment.programs);
       if (read.type === 'error' || read.type === 'lesson') return read;
       await session.replace(() => {
-        if (read.type === 'run') return keeper.openGiven(read.run);
-        session.updates.tellEnded([
+        if (read.type === 'run') return keeper.openShared(read.run);
+        session.updates.queueTerminalEvents([
           { type: 'output', terminal, stderr: false, text: read.printed },
         ]);
-        const run = keeper.beginSpec(read.spec);
+        const run = keeper.startSpec(read.spec);
         if (toEnd) session.travel.whole.reaches(read.end);
         return run;
       });
@@ -85,9 +85,9 @@ export function runControls(session: Session): RunControls {
     },
     openCopy: (text) => openCopy(session, text),
     openRun: async (text) => {
-      const read = readGivenRun(text);
+      const read = parseSharedRun(text);
       if (read.type === 'error') return read;
-      await session.replace(() => keeper.openGiven(read.run));
+      await session.replace(() => keeper.openShared(read.run));
       return { type: 'ok' };
     },
   };

@@ -7,13 +7,13 @@
 import type { RunOptionsInput } from '#terminal/sim-command.ts';
 import type { Environment, Storage } from '#runtime/workers/environment.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
-import { storedNow, type LeftRun } from '#runtime/controller/earlier-runs.ts';
+import { toStoredRun, type ReplacedRun } from '#runtime/controller/earlier-runs.ts';
 import { moveTo, openNewRun, reopenRun, type OpenSetup } from '#runtime/controller/open-run.ts';
-import { givenAsStored } from '#runtime/share/given-state.ts';
+import { sharedToStoredRun } from '#runtime/share/given-state.ts';
 import { RunStore } from '#runtime/run/store.ts';
 import type { StoredRun } from '#runtime/run/stored-run.ts';
 import type { RunExport } from '#runtime/share/give-run.ts';
-import type { GivenRunResult } from '#runtime/share/link.ts';
+import type { SharedRunResult } from '#runtime/share/link.ts';
 import type { TimeTravel } from '#runtime/time-travel/time-travel.ts';
 import { optionsFromInput } from '#sim/run/options.ts';
 import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
@@ -27,23 +27,23 @@ export type RunEvents = Pick<
 >;
 
 /** Callback invoked just before a shared run starts. */
-export interface GivenEvents {
-  readonly onGiven: (given: RunExport) => void;
+export interface SharedRunEvents {
+  readonly onSharedRun: (given: RunExport) => void;
 }
 
 /** Parses a link. The parser is loaded lazily because most users arrive without one. */
-async function readLink(fragment: string): Promise<GivenRunResult | undefined> {
-  const { fragmentToRun, readGivenRun } = await import('#runtime/share/link.ts');
-  return fragment.startsWith('{') ? readGivenRun(fragment) : fragmentToRun(fragment);
+async function readLink(fragment: string): Promise<SharedRunResult | undefined> {
+  const { fragmentToRun, parseSharedRun } = await import('#runtime/share/link.ts');
+  return fragment.startsWith('{') ? parseSharedRun(fragment) : fragmentToRun(fragment);
 }
 
 /** Mutable; owned by the session and called from its queue. */
-export class RunKeeper {
+export class RunManager {
   readonly #environment: Environment;
   readonly #events: RunEvents;
   readonly #notify: (notice: Notice) => void;
   readonly #travel: TimeTravel;
-  readonly #onGiven: GivenEvents['onGiven'];
+  readonly #onSharedRun: SharedRunEvents['onSharedRun'];
   #scope = '';
   #storage: Storage = { type: 'refused', detail: '' };
   #store: RunStore | undefined;
@@ -55,10 +55,10 @@ export class RunKeeper {
   constructor(
     environment: Environment,
     travel: TimeTravel,
-    events: RunEvents & GivenEvents,
+    events: RunEvents & SharedRunEvents,
     notify: (notice: Notice) => void,
   ) {
-    this.#onGiven = events.onGiven;
+    this.#onSharedRun = events.onSharedRun;
     this.#travel = travel;
     this.#environment = environment;
     this.#events = events;
@@ -77,7 +77,7 @@ export class RunKeeper {
     return this.#origin !== undefined;
   }
 
-  #beginAnew(): void {
+  #resetHistory(): void {
     this.#travel.begin({ branches: undefined, checkpoint: undefined, origin: undefined });
     this.#origin = undefined;
   }
@@ -94,7 +94,7 @@ export class RunKeeper {
     const linked = fragment === '' ? undefined : await readLink(fragment);
     if (linked?.type === 'ok') {
       await this.#environment.loadCommands();
-      return this.openGiven(linked.run);
+      return this.openShared(linked.run);
     }
     if (linked?.type === 'error')
       this.#notify({ type: 'bad-link', detail: `${linked.where} ${linked.message}`.trim() });
@@ -102,17 +102,17 @@ export class RunKeeper {
   }
 
   /** Starts a shared run, in memory only. */
-  async openGiven(given: RunExport): Promise<LiveRun> {
+  async openShared(given: RunExport): Promise<LiveRun> {
     this.#guarded = true;
     const whole = given.spec.engine === ENGINE_VERSION ? undefined : await this.#openWhole(given);
     if (whole !== undefined) return whole;
-    this.#beginAnew();
+    this.#resetHistory();
     if (given.head !== undefined) this.#travel.whole.reaches(given.head.at);
     for (const { at, name } of given.bookmarks ?? []) this.#travel.branches.bookmark(at, name);
     const made = given.spec.engine;
     if (made !== ENGINE_VERSION)
       this.#notify({ type: 'other-engine', made, present: ENGINE_VERSION });
-    this.#onGiven(given);
+    this.#onSharedRun(given);
     return openNewRun(this.#setup(), given.spec, undefined);
   }
 
@@ -121,11 +121,11 @@ export class RunKeeper {
    * undefined if it has no usable state.
    */
   async #openWhole(given: RunExport): Promise<LiveRun | undefined> {
-    const stored = givenAsStored(given);
+    const stored = sharedToStoredRun(given);
     const opened = stored && (await reopenRun(this.#setup(), stored, undefined));
     if (stored === undefined || opened?.type !== 'open') return undefined;
     const { run, takeOver } = opened;
-    this.#comeBack({ ...stored, checkpoint: takeOver?.from, takeOver });
+    this.#restoreEarlierRun({ ...stored, checkpoint: takeOver?.from, takeOver });
     for (const { at, name } of given.bookmarks ?? []) this.#travel.branches.bookmark(at, name);
     this.#notify({
       type: 'other-engine',
@@ -133,7 +133,7 @@ export class RunKeeper {
       present: ENGINE_VERSION,
       isWhole: true,
     });
-    this.#onGiven({ ...given, head: undefined });
+    this.#onSharedRun({ ...given, head: undefined });
     return run;
   }
 
@@ -155,7 +155,7 @@ export class RunKeeper {
       const reopened = await reopenRun(this.#setup(), stored.run, this.#store);
       if (reopened.type === 'open') {
         const { run, takeOver } = reopened;
-        this.#comeBack(
+        this.#restoreEarlierRun(
           takeOver === undefined
             ? stored.run
             : { ...stored.run, checkpoint: takeOver.from, takeOver },
@@ -173,7 +173,7 @@ export class RunKeeper {
   }
 
   /** Restores the history of a reopened run. */
-  #comeBack({ spec, branches, checkpoint, origin, takeOver }: StoredRun): void {
+  #restoreEarlierRun({ spec, branches, checkpoint, origin, takeOver }: StoredRun): void {
     const from = takeOver?.from;
     const takenOver = from && { spec, from, isPastLost: takeOver?.isPastLost === true };
     this.#travel.begin({ branches, checkpoint, origin, takenOver });
@@ -185,7 +185,7 @@ export class RunKeeper {
    * is known.
    * @returns whether there was a new result
    */
-  keepProof(run: LiveRun): boolean {
+  saveReplayCheck(run: LiveRun): boolean {
     const [from, proof] = [this.#travel.takenOverFrom, this.#travel.takeProof()];
     if (proof === undefined) return false;
     const isPastLost = proof === 'other';
@@ -197,39 +197,39 @@ export class RunKeeper {
     return true;
   }
 
-  /** Captures the current run for {@link RunKeeper.bringBack}. */
-  async leave(run: LiveRun): Promise<LeftRun> {
-    return { stored: await storedNow(run, this.#travel, this.#origin), guarded: this.#guarded };
+  /** Captures the current run for {@link RunManager.bringBack}. */
+  async leave(run: LiveRun): Promise<ReplacedRun> {
+    return { stored: await toStoredRun(run, this.#travel, this.#origin), guarded: this.#guarded };
   }
 
   /** Replaces the current run with an earlier one, at the time it was left. */
-  async bringBack({ stored, guarded }: LeftRun): Promise<LiveRun> {
+  async bringBack({ stored, guarded }: ReplacedRun): Promise<LiveRun> {
     this.#guarded = guarded;
     const store = guarded ? undefined : this.#store;
     store?.put(stored);
     const reopened = await reopenRun(this.#setup(), stored, store);
     if (reopened.type !== 'open') throw new Error(reopened.detail);
-    this.#comeBack(stored);
-    reopened.run.keepPresent();
+    this.#restoreEarlierRun(stored);
+    reopened.run.savePosition();
     return reopened.run;
   }
 
   /** Replaces the current run with a new cluster. */
   begin(input: RunOptionsInput): LiveRun {
     const { seed, options } = optionsFromInput({ seed: this.#environment.newSeed(), ...input });
-    return this.beginSpec(newRunSpec(seed, options));
+    return this.startSpec(newRunSpec(seed, options));
   }
 
   /** Replaces the current run with one that starts at time 0 and runs its commands as scheduled. */
-  beginSpec(spec: RunSpec): LiveRun {
-    this.#beginAnew();
+  startSpec(spec: RunSpec): LiveRun {
+    this.#resetHistory();
     return openNewRun(this.#setup(), spec, this.#guarded ? undefined : this.#store);
   }
 
   /** Starts a lesson's cluster, in memory only. */
-  beginLesson(spec: RunSpec): LiveRun {
+  startLesson(spec: RunSpec): LiveRun {
     this.#guarded = true;
-    this.#beginAnew();
+    this.#resetHistory();
     return openNewRun(this.#setup(), spec, undefined);
   }
 
@@ -251,12 +251,12 @@ export class RunKeeper {
     const kept = { at: run.played, ...(await run.checkpoint()) };
     this.#travel.past.add(kept);
     store?.checkpoint(kept);
-    run.keepPresent();
+    run.savePosition();
     return run;
   }
 
   /** Saves the branches of a persisted run. */
-  keepBranches(run: LiveRun): void {
+  saveBranches(run: LiveRun): void {
     this.storeOf(run)?.branches(this.#travel.save(run));
   }
 

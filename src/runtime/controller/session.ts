@@ -10,10 +10,10 @@ import type { Environment } from '#runtime/workers/environment.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import { PageUpdates } from '#runtime/controller/page-updates.ts';
 import { Playback, SLICE_MILLIS } from '#runtime/playback/playback.ts';
-import { RunKeeper, type GivenEvents, type RunEvents } from '#runtime/controller/run-keeper.ts';
+import { RunManager, type SharedRunEvents, type RunEvents } from '#runtime/controller/run-keeper.ts';
 import { runToFile, type RunExport } from '#runtime/share/give-run.ts';
 import { TimeTravel } from '#runtime/time-travel/time-travel.ts';
-import { compareGiven } from '#runtime/share/trace-check.ts';
+import { verifySharedTrace } from '#runtime/share/trace-check.ts';
 import { SerialQueue } from '#runtime/playback/serial-queue.ts';
 import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
 import type { ManualAction } from '#base/manual-action.ts';
@@ -33,7 +33,7 @@ export interface Guide {
 }
 
 /** Manual control of a member (`runtime/takeover/takeover.ts`). */
-export interface Decider {
+export interface ManualControl {
   /** Whether the simulation is waiting for a decision about a message. */
   readonly isAsked: boolean;
   /**
@@ -52,7 +52,7 @@ export class Session {
   readonly environment: Environment;
   readonly playback: Playback;
   readonly travel: TimeTravel;
-  readonly keeper: RunKeeper;
+  readonly keeper: RunManager;
   readonly breakpoints = new Breakpoints(() => this.#run);
   readonly updates: PageUpdates;
   readonly earlier = new EarlierRuns();
@@ -62,7 +62,7 @@ export class Session {
   /** Undefined unless a lesson is open. */
   guide: Guide | undefined;
   /** Undefined unless a member is controlled manually. */
-  decider: Decider | undefined;
+  decider: ManualControl | undefined;
   /** The run most recently opened by a lesson. */
   #ofLesson: LiveRun | undefined;
   /** Export data of the run being opened, if it is a shared run. */
@@ -71,9 +71,9 @@ export class Session {
   #visible = true;
   #failed = false;
   /** Whether steps have run since the last page update. */
-  #untold = false;
+  #hasUnsentSteps = false;
   /** Whether the branches have unsaved changes. */
-  #branchesUnkept = false;
+  #hasUnsavedBranches = false;
 
   constructor(environment: Environment) {
     this.environment = environment;
@@ -82,21 +82,21 @@ export class Session {
     this.travel = new TimeTravel(environment, (detail) =>
       this.#fail(new Error(detail), { fatal: false }),
     );
-    const events: RunEvents & GivenEvents = {
-      onGiven: (given) => void (this.#given = given),
+    const events: RunEvents & SharedRunEvents = {
+      onSharedRun: (given) => void (this.#given = given),
       onBranched: (before) => this.#branch(before),
       head: () => this.travel.whole.recordedHead,
       onNewRun: (next) =>
         void this.replace(() =>
           next.type === 'options'
             ? this.keeper.begin(next.options)
-            : this.keeper.beginSpec(next.spec),
+            : this.keeper.startSpec(next.spec),
         ),
       onBreak: (action) => this.breakpoints.command(action),
       onRefused: () => undefined,
-      onAssertion: (member, message) => this.#tellFailure(message, member, message),
+      onAssertion: (member, message) => this.#reportFailure(message, member, message),
     };
-    this.keeper = new RunKeeper(environment, this.travel, events, (notice) =>
+    this.keeper = new RunManager(environment, this.travel, events, (notice) =>
       this.updates.tell(notice),
     );
     this.updates = new PageUpdates(
@@ -164,23 +164,23 @@ export class Session {
     // slow machine.
     if (given?.head !== undefined && given.view['time'] === 'stands') {
       this.halt(run);
-      run.keepPresent();
+      run.savePosition();
     }
     this.playback.reset();
     this.#checkpoints.reset(run, this.travel.past);
     this.travel.whole.arrive(run);
-    this.updates.showAnew();
+    this.updates.resetView();
     await this.breakpoints.meet(run);
     if (given === undefined) return;
     this.updates.opened(given.view);
-    void this.#checkGiven(given, run);
+    void this.#verifySharedRun(given, run);
   }
 
   /** Replays a shared run in the background and reports whether its trace matches the original. */
-  async #checkGiven(given: RunExport, run: LiveRun): Promise<void> {
-    const notice = await compareGiven(given, (at) => this.travel.learnGiven(run, at));
+  async #verifySharedRun(given: RunExport, run: LiveRun): Promise<void> {
+    const notice = await verifySharedTrace(given, (at) => this.travel.replaySharedRun(run, at));
     await this.turn(() => {
-      this.updates.tapeChanged();
+      this.updates.timelineChanged();
       if (notice !== undefined) this.updates.tell(notice);
     });
   }
@@ -201,7 +201,7 @@ export class Session {
       await this.#install(run);
       for (const line of ahead?.lines ?? [])
         await run.terminals.execute(ahead?.terminal ?? '', line);
-      run.keepCommands();
+      run.saveCommands();
       if (left?.touched === true)
         this.updates.tell({ type: 'replaced', left: left.id, back: false });
     });
@@ -218,14 +218,14 @@ export class Session {
   }
 
   /** Restores a replaced run at the time it was left. Must be called from the queue. */
-  async comeBack(id: number): Promise<void> {
+  async restoreEarlierRun(id: number): Promise<void> {
     const earlier = this.earlier.take(id);
     if (earlier === undefined) return;
     this.endLesson();
     const left = await this.#leave();
     await this.#close();
     const run = await this.keeper.bringBack(earlier.run);
-    this.earlier.cameBack(earlier);
+    this.earlier.markRestored(earlier);
     await this.#install(run);
     if (left !== undefined) this.updates.tell({ type: 'replaced', left: left.id, back: true });
   }
@@ -259,7 +259,7 @@ export class Session {
     // Keep the run from before the lesson so that it can be restored.
     const left = this.#run === this.#ofLesson ? undefined : await this.#leave();
     await this.#close();
-    const run = this.keeper.beginLesson(spec);
+    const run = this.keeper.startLesson(spec);
     run.paused = true;
     if (left !== undefined) this.earlier.began(spec.commands, left.id);
     await this.#install(run);
@@ -275,7 +275,7 @@ export class Session {
 
   /** Stops viewing the past and returns the current run. Must be called from the queue. */
   leavePast(): LiveRun | undefined {
-    if (this.travel.looking !== undefined) this.updates.showAnew();
+    if (this.travel.looking !== undefined) this.updates.resetView();
     this.travel.leave();
     return this.#run;
   }
@@ -285,7 +285,7 @@ export class Session {
     const run = this.#run;
     this.#run = undefined;
     run?.terminals.endAll();
-    this.updates.tellEnded(run?.terminals.take() ?? []);
+    this.updates.queueTerminalEvents(run?.terminals.take() ?? []);
     await run?.host.dispose();
   }
 
@@ -315,17 +315,17 @@ export class Session {
    * Queues an action on the current run. If a past time is displayed, first moves the run there.
    */
   withRun(act: (run: LiveRun) => Promise<void> | void): Promise<void> {
-    this.travel.beginLook();
+    this.travel.startSeek();
     return this.turn(async () => {
-      await this.#comeAlong();
+      await this.#moveToViewedTime();
       if (this.#run === undefined) return;
       await act(this.#run);
-      if (this.#branchesUnkept) this.keepBranches();
+      if (this.#hasUnsavedBranches) this.saveBranches();
     });
   }
 
   /** Moves the members to the displayed time. */
-  async #comeAlong(): Promise<void> {
+  async #moveToViewedTime(): Promise<void> {
     const [run, replica] = [this.#run, this.travel.looking];
     if (run === undefined || replica === undefined) return;
     await this.moveTo(run, replica, (moved) => this.travel.moved(run, moved));
@@ -337,26 +337,26 @@ export class Session {
    */
   async moveTo(run: LiveRun, replica: LiveRun, settle: (moved: LiveRun) => void): Promise<LiveRun> {
     run.terminals.endAll();
-    this.updates.tellEnded(run.terminals.take());
+    this.updates.queueTerminalEvents(run.terminals.take());
     const moved = await this.keeper.move(run, replica, settle);
     this.#run = moved;
     this.#playing = false;
     this.playback.reset();
     this.#checkpoints.reset(moved, this.travel.past);
-    this.updates.showAnew();
+    this.updates.resetView();
     await this.breakpoints.meet(moved);
-    this.keepBranches();
+    this.saveBranches();
     this.guide?.moved(run, moved);
     this.decider?.moved(moved);
     return moved;
   }
 
   /** Saves the branches and includes them in the next page update. */
-  keepBranches(): void {
+  saveBranches(): void {
     if (this.#run === undefined) return;
-    this.#branchesUnkept = false;
+    this.#hasUnsavedBranches = false;
     this.updates.branchesChanged();
-    this.keeper.keepBranches(this.#run);
+    this.keeper.saveBranches(this.#run);
   }
 
   /** Creates a branch after a command was accepted in the past. */
@@ -367,14 +367,14 @@ export class Session {
     const at = Math.max(run.played, Math.floor(run.sim.now));
     const left = this.travel.branched(before, at);
     this.updates.tell({ type: 'branched', left: left.id, pending, at });
-    this.updates.tapeChanged();
-    this.#branchesUnkept = true;
+    this.updates.timelineChanged();
+    this.#hasUnsavedBranches = true;
   }
 
   resume(run: LiveRun): void {
     this.#playing = true;
     run.paused = false;
-    run.keepPresent();
+    run.savePosition();
   }
 
   halt(run: LiveRun): void {
@@ -416,8 +416,8 @@ export class Session {
   async #slice(): Promise<void> {
     const run = this.#run;
     if (run !== undefined) {
-      this.travel.fillPast(run);
-      if (this.keeper.keepProof(run)) await this.#push();
+      this.travel.backfillCheckpoints(run);
+      if (this.keeper.saveReplayCheck(run)) await this.#push();
     }
     if (run === undefined || !this.#isRunning) {
       this.playback.halt();
@@ -446,15 +446,15 @@ export class Session {
       }
       const played = await this.playback.slice(run, this.stops);
       await this.guide?.passed();
-      run.keepPresent();
+      run.savePosition();
       this.#checkpoints.store(this.keeper.storeOf(run));
       this.travel.warmUp(run);
-      if (this.travel.whole.arrive(run)) this.updates.tapeChanged();
-      if (this.#branchesUnkept) this.keepBranches();
-      this.#untold ||= played > 0 || this.updates.isLate || this.updates.wasToldOtherRate;
+      if (this.travel.whole.arrive(run)) this.updates.timelineChanged();
+      if (this.#hasUnsavedBranches) this.saveBranches();
+      this.#hasUnsentSteps ||= played > 0 || this.updates.isLate || this.updates.wasToldOtherRate;
       if (
-        this.#untold &&
-        (!this.#isRunning || (mayDraw && (this.updates.isLate || this.playback.isPictureDue())))
+        this.#hasUnsentSteps &&
+        (!this.#isRunning || (mayDraw && (this.updates.isLate || this.playback.isFrameDue())))
       )
         await this.#push();
     } catch (error) {
@@ -467,7 +467,7 @@ export class Session {
   async #push(): Promise<void> {
     const run = this.#run;
     if (run === undefined) return;
-    this.#untold = false;
+    this.#hasUnsentSteps = false;
     try {
       await this.keeper.save();
       await this.updates.push(run, { playing: this.#playing, running: this.#isRunning });
@@ -479,7 +479,7 @@ export class Session {
 
   #fail(error: unknown, { fatal }: { readonly fatal: boolean }): void {
     const detail = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
-    this.#tellFailure(
+    this.#reportFailure(
       detail,
       undefined,
       error instanceof Error ? `${detail}\n${error.stack ?? ''}` : detail,
@@ -489,7 +489,7 @@ export class Session {
     this.#playing = false;
   }
 
-  #tellFailure(detail: string, member: string | undefined, trace: string): void {
+  #reportFailure(detail: string, member: string | undefined, trace: string): void {
     const run =
       this.#run === undefined ? '' : runToFile({ ...this.#run.sim.spec(), engine: ENGINE_VERSION });
     const who = member === undefined ? '' : `${member}: `;

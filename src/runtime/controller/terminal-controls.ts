@@ -2,7 +2,7 @@
 
 import { cleanPaste } from '#terminal/text/paste.ts';
 import { completeLine } from '#runtime/terminal/completion.ts';
-import { completionFacts } from '#runtime/terminal/completion-facts.ts';
+import { completionSourcesOf } from '#runtime/terminal/completion-facts.ts';
 import type { Session } from '#runtime/controller/session.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import type { TerminalControls } from '#protocol/controller.ts';
@@ -13,7 +13,7 @@ const PAUSED_COMMANDS_MAX = 50;
 export function terminalControls(session: Session): TerminalControls {
   /** Saves submitted commands and, if paused, runs the steps that apply them. */
   const settle = async (run: LiveRun): Promise<void> => {
-    for (let n = 0; n < PAUSED_COMMANDS_MAX && run.keepCommands() > 0 && !session.isPlaying; n++) {
+    for (let n = 0; n < PAUSED_COMMANDS_MAX && run.saveCommands() > 0 && !session.isPlaying; n++) {
       if (await run.runNextStep()) await session.stops(run);
     }
   };
@@ -24,7 +24,7 @@ export function terminalControls(session: Session): TerminalControls {
         run.catchUp();
         await run.terminals.execute(terminal, line);
         await settle(run);
-        if (!session.isPlaying && run === session.run) run.terminals.sayNeedsTime();
+        if (!session.isPlaying && run === session.run) run.terminals.reportNeedsTime();
       }),
     input: (terminal, text, end) =>
       session.withRun(async (run) => {
@@ -43,7 +43,7 @@ export function terminalControls(session: Session): TerminalControls {
         const run = session.shown;
         return run === undefined
           ? { from: cursor, words: [] }
-          : completeLine(line, cursor, completionFacts(run, terminal));
+          : completeLine(line, cursor, completionSourcesOf(run, terminal));
       }),
     /** Return a single chunk, since the shell handles multi-line input itself. */
     cleanPaste: async (text) => {

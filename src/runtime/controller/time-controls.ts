@@ -10,17 +10,17 @@ export function timeControls(session: Session): TimeControls {
 
   /** Pauses and displays a different time. */
   const look = (at: (run: LiveRun, lookNumber: number) => Promise<void>): Promise<void> => {
-    const lookNumber = travel.beginLook();
+    const lookNumber = travel.startSeek();
     return session.turn(async () => {
       const { run } = session;
       if (run === undefined || session.hasFailed) return;
       const before = travel.looking;
       if (session.isPlaying) {
         session.halt(run);
-        run.keepPresent();
+        run.savePosition();
       }
       await at(run, lookNumber);
-      if (before !== undefined || travel.looking !== undefined) session.updates.showAnew();
+      if (before !== undefined || travel.looking !== undefined) session.updates.resetView();
     });
   };
 
@@ -31,14 +31,14 @@ export function timeControls(session: Session): TimeControls {
         const { run } = session;
         if (run === undefined || travel.looking !== undefined) return;
         session.halt(run);
-        run.keepPresent();
+        run.savePosition();
       }),
     step: (size) =>
       session.withRun(async (run) => {
         session.halt(run);
         await playStep(run, size, session.stops);
-        run.keepPresent();
-        if (travel.whole.arrive(run)) session.updates.tapeChanged();
+        run.savePosition();
+        if (travel.whole.arrive(run)) session.updates.timelineChanged();
       }),
     seek: (at) => look((run, lookNumber) => travel.look(run, at, lookNumber)),
     stepBack: (size) => look((run, lookNumber) => travel.lookBack(run, size, lookNumber)),

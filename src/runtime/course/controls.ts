@@ -13,9 +13,9 @@ export function lessonControls(session: Session): LessonControls {
     });
 
   return {
-    lessonHeads: async (files) => {
-      const { headsOf } = await import('#runtime/course/open-lesson.ts');
-      return headsOf(files);
+    lessonSummaries: async (files) => {
+      const { summarizeLessons } = await import('#runtime/course/open-lesson.ts');
+      return summarizeLessons(files);
     },
     lessonSheet: async (name, text) => {
       const { sheetFor } = await import('#runtime/course/open-lesson.ts');

@@ -1,12 +1,12 @@
 /** Checks that a task preserved every acknowledged value that was not deliberately deleted. */
 
 import type { TimedCommand } from '#sim/run/spec.ts';
-import type { KeysAnswer } from '#etcd/server/contract/inspection.ts';
+import type { KeysInspection } from '#etcd/server/contract/inspection.ts';
 import { fromUtf8, utf8 } from '#base/bytes.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 
 /** Mod revision by key. */
-export type Keys = ReadonlyMap<string, number>;
+export type KeyRevisions = ReadonlyMap<string, number>;
 
 /** More than any lesson uses. */
 const KEYS_MAX = 10_000;
@@ -21,7 +21,7 @@ const ALL = {
 /**
  * Returns the keys of the most up-to-date member. Prefers the leader, whose state is authoritative.
  */
-export async function keysOf(run: LiveRun): Promise<Keys | undefined> {
+export async function keysOf(run: LiveRun): Promise<KeyRevisions | undefined> {
   const running = run.sim.core.slots.filter(
     ({ life, status }) => life === 'up' && status !== undefined,
   );
@@ -30,7 +30,7 @@ export async function keysOf(run: LiveRun): Promise<Keys | undefined> {
   const [newest] = running.sort((a, b) => rank(b) - rank(a));
   if (newest === undefined) return undefined;
   // A `keys` inspection returns this type.
-  const answer = (await run.ask(newest.actor, ALL)) as unknown as KeysAnswer | undefined;
+  const answer = (await run.ask(newest.actor, ALL)) as unknown as KeysInspection | undefined;
   if (answer === undefined) return undefined;
   return new Map(answer.keys.map(({ key, modRevision }) => [fromUtf8(key), Number(modRevision)]));
 }
@@ -45,8 +45,8 @@ const mayDelete = (commands: readonly TimedCommand[]): boolean =>
 
 /** Returns the keys that have disappeared or reverted to an older revision. */
 export const lostKeys = (
-  before: Keys,
-  now: Keys,
+  before: KeyRevisions,
+  now: KeyRevisions,
   commands: readonly TimedCommand[],
 ): readonly string[] =>
   [...before]

@@ -4,15 +4,15 @@
  * are merged in if the lesson remains valid. Otherwise, the lesson continues in its own cluster.
  */
 
-import { simCommandLine } from '#terminal/sim-command-line.ts';
+import { formatSimCommand } from '#terminal/sim-command-line.ts';
 import type { Guide, Session } from '#runtime/controller/session.ts';
 import { Takeover } from '#runtime/takeover/takeover.ts';
-import { keysOf, lostKeys, type Keys } from '#runtime/course/kept-data.ts';
+import { keysOf, lostKeys, type KeyRevisions } from '#runtime/course/kept-data.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import { planLesson } from '#runtime/course/plan-lesson.ts';
 import type { Lesson } from '#runtime/lessons/lesson.ts';
-import { choose, enter, stand, viewOf, type LessonState } from '#runtime/lessons/lesson-state.ts';
-import type { Done, PlayedStep, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
+import { chooseAnswer, enterLessonStep, finishLessonStep, lessonViewOf, type LessonState } from '#runtime/lessons/lesson-state.ts';
+import type { LearnerSolution, PlayedStep, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
 import { Condition } from '#sim/conditions/condition.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
 import type { LessonView } from '#protocol/lesson.ts';
@@ -22,16 +22,16 @@ const isSame = (a: readonly TimedCommand[], b: readonly TimedCommand[]): boolean
   JSON.stringify(a) === JSON.stringify(b);
 
 /** Virtual µs to wait for the response to a learner's command. Shorter than an election. */
-const ANSWER_MICROS = 500_000;
+const RESPONSE_WAIT_MICROS = 500_000;
 
 /**
  * Virtual µs between checks for lost keys, and the time allowed for a new leader to apply its log.
  */
-const LOOK_MICROS = 100_000;
+const LOSS_CHECK_MICROS = 100_000;
 const CATCH_UP_MICROS = 1_000_000;
 
 const linesOf = (commands: readonly TimedCommand[]): readonly string[] =>
-  commands.flatMap(({ command }) => simCommandLine(command) ?? []);
+  commands.flatMap(({ command }) => formatSimCommand(command) ?? []);
 
 /** Mutable; one per open lesson, owned by the session. */
 export class LessonGuide implements Guide {
@@ -42,7 +42,7 @@ export class LessonGuide implements Guide {
   readonly #model: PlayedLesson;
   #played: PlayedLesson;
   /** The learner's actions, which replace the lesson's own. */
-  #done: readonly Done[] = [];
+  #done: readonly LearnerSolution[] = [];
   #state: LessonState;
   /** The run being guided. A run that replaces it does not belong to the lesson. */
   #run: LiveRun | undefined;
@@ -53,7 +53,7 @@ export class LessonGuide implements Guide {
   /**
    * For a task that must preserve data: the acknowledged keys and the command count at its start.
    */
-  #kept: { readonly keys: Keys; readonly commands: number } | undefined;
+  #kept: { readonly keys: KeyRevisions; readonly commands: number } | undefined;
   /**
    * When the goal was first reached with keys missing, and when that was last checked, in virtual
    * µs.
@@ -71,13 +71,13 @@ export class LessonGuide implements Guide {
     this.#lesson = lesson;
     this.#model = played;
     this.#played = played;
-    this.#state = enter(lesson, 0);
+    this.#state = enterLessonStep(lesson, 0);
     this.#pace = session.playback.pace;
   }
 
   get view(): LessonView {
     return {
-      ...viewOf(this.#name, this.#lesson, this.#played, this.#state, this.#isAnew),
+      ...lessonViewOf(this.#name, this.#lesson, this.#played, this.#state, this.#isAnew),
       lost: this.#lost,
       ways: this.#ways,
     };
@@ -94,7 +94,7 @@ export class LessonGuide implements Guide {
     this.#session.playback.until = undefined;
     this.#played = this.#model;
     this.#done = [];
-    this.#state = enter(this.#lesson, Math.min(Math.max(0, beat), this.#lesson.beats.length - 1));
+    this.#state = enterLessonStep(this.#lesson, Math.min(Math.max(0, beat), this.#lesson.beats.length - 1));
     const { spec, before, from } = this.#beat;
     this.#run = await this.#session.openAt(
       { ...spec, commands: spec.commands.slice(0, before) },
@@ -130,10 +130,10 @@ export class LessonGuide implements Guide {
       Takeover.begin(this.#session, run, beat.takes);
     if (this.#state.phase === 'playing') await this.#play();
     else if (this.#state.phase === 'doing') this.#resume();
-    this.#tell();
+    this.#publish();
   }
 
-  #tell(): void {
+  #publish(): void {
     this.#session.updates.lesson = this.view;
   }
 
@@ -144,7 +144,7 @@ export class LessonGuide implements Guide {
   /** Runs to the end of the lesson step using the lesson's own commands. */
   async #play(): Promise<void> {
     const { spec, before, to } = this.#beat;
-    this.#run?.sim.foresee(spec.commands.slice(before));
+    this.#run?.sim.scheduleTentative(spec.commands.slice(before));
     this.#session.playback.until = to;
     this.#resume();
     await this.passed();
@@ -164,10 +164,10 @@ export class LessonGuide implements Guide {
     if ((run.sim.nextStepAt() ?? Infinity) <= playback.until) return;
     playback.until = undefined;
     this.#session.halt(run);
-    run.keepPresent();
-    if (this.#hasStrayed(run) && !(await this.#takeOver(run))) await this.#showEnd();
-    this.#state = stand(this.#state);
-    this.#tell();
+    run.savePosition();
+    if (this.#hasDiverged(run) && !(await this.#mergeLearnerActions(run))) await this.#showEnd();
+    this.#state = finishLessonStep(this.#state);
+    this.#publish();
   }
 
   /** Checks the goal after a simulation step. Returns whether to pause there. */
@@ -182,8 +182,8 @@ export class LessonGuide implements Guide {
         goal.answer(question, await run.ask(question.actor, question.inspection));
     if (!look.holds || !(await this.#isKept(run))) return false;
     this.#reachedAt = run.played;
-    this.#state = stand(this.#state);
-    this.#tell();
+    this.#state = finishLessonStep(this.#state);
+    this.#publish();
     return this.#settle(run, run.played);
   }
 
@@ -194,7 +194,7 @@ export class LessonGuide implements Guide {
   async #isKept(run: LiveRun): Promise<boolean> {
     const kept = this.#kept;
     if (kept === undefined) return true;
-    if (this.#lossAt !== undefined && run.played < this.#lossAt.last + LOOK_MICROS) return false;
+    if (this.#lossAt !== undefined && run.played < this.#lossAt.last + LOSS_CHECK_MICROS) return false;
     const own = run.sim.spec().commands.slice(kept.commands);
     const now = await keysOf(run);
     const lost = now === undefined ? [] : lostKeys(kept.keys, now, own);
@@ -207,7 +207,7 @@ export class LessonGuide implements Guide {
     this.#lossAt = { first: this.#lossAt?.first ?? run.played, last: run.played };
     if (run.played < this.#lossAt.first + CATCH_UP_MICROS || this.#lost.length > 0) return false;
     this.#lost = lost;
-    this.#tell();
+    this.#publish();
     return false;
   }
 
@@ -216,7 +216,7 @@ export class LessonGuide implements Guide {
    * paused.
    */
   #settle(run: LiveRun, since: number): boolean {
-    if (run.terminals.busy && run.played < since + ANSWER_MICROS) return false;
+    if (run.terminals.busy && run.played < since + RESPONSE_WAIT_MICROS) return false;
     this.#goal = undefined;
     this.#session.halt(run);
     return true;
@@ -227,7 +227,7 @@ export class LessonGuide implements Guide {
   }
 
   /** Returns whether the run has diverged from the lesson's plan. */
-  #hasStrayed(run: LiveRun): boolean {
+  #hasDiverged(run: LiveRun): boolean {
     const { spec, to } = this.#beat;
     return (
       run !== this.#session.run ||
@@ -240,7 +240,7 @@ export class LessonGuide implements Guide {
    * Merges the learner's actions into the lesson. Returns whether the lesson is still valid with
    * them.
    */
-  async #takeOver(run: LiveRun): Promise<boolean> {
+  async #mergeLearnerActions(run: LiveRun): Promise<boolean> {
     if (run !== this.#session.run) return false;
     const { beat } = this.#state;
     const done = [
@@ -248,7 +248,7 @@ export class LessonGuide implements Guide {
       { beat, commands: run.sim.spec().commands, at: Math.floor(run.playhead) },
     ];
     const played = await planLesson(this.#lesson, done, this.#session.environment);
-    if (played.problem !== undefined || !this.#isStillSo(played)) return false;
+    if (played.problem !== undefined || !this.#hasSameAnswers(played)) return false;
     this.#played = played;
     this.#done = done;
     return true;
@@ -258,7 +258,7 @@ export class LessonGuide implements Guide {
    * Returns whether the correct answers still match the lesson's explanations. Click targets may
    * differ.
    */
-  #isStillSo(played: PlayedLesson): boolean {
+  #hasSameAnswers(played: PlayedLesson): boolean {
     return this.#lesson.beats.every((beat, i) => {
       if (beat.type !== 'predict' || beat.click !== undefined) return true;
       const [now, model] = [played, this.#model].map(({ beats }) =>
@@ -278,11 +278,11 @@ export class LessonGuide implements Guide {
 
   /** Answers the current question. */
   async choose(name: string): Promise<void> {
-    const next = choose(this.#state, this.#played, name);
+    const next = chooseAnswer(this.#state, this.#played, name);
     if (next === this.#state) return;
     this.#state = next;
     await this.#play();
-    this.#tell();
+    this.#publish();
   }
 
   /** Advances to the next lesson step. Returns true if the lesson is finished. */
@@ -296,8 +296,8 @@ export class LessonGuide implements Guide {
     const goesOn =
       run !== undefined &&
       run === this.#run &&
-      (!this.#hasStrayed(run) || (await this.#takeOver(run)));
-    this.#state = enter(this.#lesson, beat + 1);
+      (!this.#hasDiverged(run) || (await this.#mergeLearnerActions(run)));
+    this.#state = enterLessonStep(this.#lesson, beat + 1);
     const { cluster, from } = this.#beat;
     if (goesOn && cluster === before.cluster && from === this.#played.beats[beat]?.to)
       await this.#enter();
@@ -323,7 +323,7 @@ export class LessonGuide implements Guide {
     this.#goal = undefined;
     this.#state = { ...this.#state, phase: 'playing' };
     await this.#play();
-    this.#tell();
+    this.#publish();
   }
 
   /** Leaves the cluster to the learner and restores the previous speed. */

@@ -3,7 +3,7 @@
 import type { Session } from '#runtime/controller/session.ts';
 import { LessonGuide } from '#runtime/course/lesson-guide.ts';
 import { planLesson } from '#runtime/course/plan-lesson.ts';
-import { isQuiz, type LessonProblem } from '#runtime/lessons/lesson.ts';
+import { isQuiz, type LessonError } from '#runtime/lessons/lesson.ts';
 import { sheetOf } from '#runtime/lessons/lesson-sheet.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
 import type { LessonSummary, LessonSheet } from '#protocol/lesson.ts';
@@ -13,7 +13,7 @@ export async function openLesson(
   session: Session,
   name: string,
   text: string,
-): Promise<{ readonly type: 'ok'; readonly guide: LessonGuide } | LessonProblem> {
+): Promise<{ readonly type: 'ok'; readonly guide: LessonGuide } | LessonError> {
   const read = readLesson(text);
   if (read.type === 'error') return read;
   const played = await planLesson(read.lesson, [], session.environment);
@@ -34,8 +34,8 @@ export async function sheetFor(
   return played.problem === undefined ? sheetOf(name, read.lesson, played) : undefined;
 }
 
-/** See `lessonHeads` in protocol/controller.ts. */
-export const headsOf = (
+/** See `lessonSummaries` in protocol/controller.ts. */
+export const summarizeLessons = (
   files: readonly (readonly [name: string, text: string])[],
 ): readonly LessonSummary[] =>
   files.flatMap(([name, text]) => {

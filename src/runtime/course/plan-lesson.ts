@@ -6,9 +6,9 @@
 import type { ReplayEnvironment } from '#runtime/time-travel/replay/replica.ts';
 import type { Lesson } from '#runtime/lessons/lesson.ts';
 import { playLesson } from '#runtime/lessons/play-lesson.ts';
-import type { Done, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
+import type { LearnerSolution, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
 import { InProcessHost } from '#sim/hosts/in-process-host.ts';
-import { supplyFor } from '#sim/scenario/driver.ts';
+import { handleDriverRequest } from '#sim/scenario/driver.ts';
 
 /** Wall µs to simulate before yielding. */
 const TURN_MICROS = 20_000;
@@ -18,14 +18,14 @@ const STEPS_MAX = 400_000;
 /** Simulates a lesson, using the learner's own actions for the steps in `done`. */
 export async function planLesson(
   lesson: Lesson,
-  done: readonly Done[],
+  done: readonly LearnerSolution[],
   environment: ReplayEnvironment,
 ): Promise<PlayedLesson> {
   const host = new InProcessHost(environment.memberKind);
   const steps = playLesson(lesson, { programs: environment.programs, done });
   let turn = environment.now();
   let instants = 0;
-  for (let next = steps.next(); ; next = steps.next(supplyFor(next.value, host))) {
+  for (let next = steps.next(); ; next = steps.next(handleDriverRequest(next.value, host))) {
     if (next.done === true) return next.value;
     if (next.value.type !== 'work') continue;
     if (++instants > STEPS_MAX)

@@ -7,9 +7,9 @@ import { readTraffic } from '#runtime/data/read-traffic.ts';
 import { readAuth, readV2 } from '#runtime/data/read-users.ts';
 import { readWatchers } from '#runtime/data/read-watchers.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
-import type { DataAnswer, DataQuery } from '#protocol/data/data.ts';
+import type { DataResponse, DataQuery } from '#protocol/data/data.ts';
 
-export async function answerQuery(run: ReadableRun, query: DataQuery): Promise<DataAnswer> {
+export async function runDataQuery(run: ReadableRun, query: DataQuery): Promise<DataResponse> {
   switch (query.type) {
     case 'range':
       return readRange(run, query);

@@ -4,17 +4,17 @@ import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import type { Serializable } from '#base/serializable.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
-import type { Answered } from '#protocol/data/data.ts';
+import type { DataResponseBase } from '#protocol/data/data.ts';
 
-export type Asked =
+export type MemberQueryResult =
   | { readonly slot: SimMember; readonly answer: Serializable }
   | { readonly error: string };
 
-export async function askMember(
+export async function queryMember(
   run: ReadableRun,
   member: string,
   question: InspectQuery,
-): Promise<Asked> {
+): Promise<MemberQueryResult> {
   const slot = run.sim.core.slots.find((s) => s.name === member);
   if (slot === undefined) return { error: `no member ${JSON.stringify(member)}` };
   const notRunning = { error: `${member} is not running` };
@@ -24,7 +24,7 @@ export async function askMember(
 }
 
 /** Returns the fields common to all data responses. */
-export const answered = (run: ReadableRun, member: string, error?: string): Answered => ({
+export const responseBase = (run: ReadableRun, member: string, error?: string): DataResponseBase => ({
   at: Math.floor(run.playhead),
   member,
   error,

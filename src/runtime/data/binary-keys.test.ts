@@ -6,16 +6,16 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { runToFile, runToFragment } from '#runtime/share/give-run.ts';
-import { readGivenRun } from '#runtime/share/link.ts';
+import { parseSharedRun } from '#runtime/share/link.ts';
 import { bytesOfText, concatBytes, fromUtf8, textOfBytes, utf8, type Bytes } from '#base/bytes.ts';
 import { anyArgument, anyBytes, anyKey } from '#base/testing/any-bytes.ts';
 import { base64 } from '#base/text/base64.ts';
 import { hexEscapes } from '#base/text/byte-escapes.ts';
-import { copiedKeys } from '#sim/scenario/copied-keys.ts';
+import { keysToScenario } from '#sim/scenario/copied-keys.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
 import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
-import { runScript } from '#sim/simulator/script.ts';
+import { formatRunAsScenario } from '#sim/simulator/script.ts';
 import { shellWord } from '#protocol/data/byte-text.ts';
 import { prefixEnd } from '#protocol/data/data.ts';
 import { deleteLine, putLine, watchLine } from '#protocol/data/key-commands.ts';
@@ -201,10 +201,10 @@ describe('a run with arbitrary bytes', () => {
         }
         const spec = lab.sim.spec();
         const given = { spec: { commands: spec.commands } };
-        expect(readGivenRun(runToFragment(spec))).toMatchObject({ run: given });
-        expect(readGivenRun(fromUtf8(utf8(runToFile(spec))))).toMatchObject({ run: given });
+        expect(parseSharedRun(runToFragment(spec))).toMatchObject({ run: given });
+        expect(parseSharedRun(fromUtf8(utf8(runToFile(spec))))).toMatchObject({ run: given });
         expect(
-          loadScenario('saved.play', fromUtf8(utf8(runScript(lab.sim))), PROGRAMS),
+          loadScenario('saved.play', fromUtf8(utf8(formatRunAsScenario(lab.sim))), PROGRAMS),
         ).toMatchObject(given);
       }),
       { numRuns: 5 },
@@ -214,7 +214,7 @@ describe('a run with arbitrary bytes', () => {
   it('can start from a copy or snapshot of a real cluster', () => {
     fc.assert(
       fc.property(anyPairs, (keys) => {
-        const { text } = copiedKeys({ keys, bytesMax: Infinity, voters: 1, version: '' });
+        const { text } = keysToScenario({ keys, bytesMax: Infinity, voters: 1, version: '' });
         const loaded = loadScenario('copy.play', `${text}${LIST}\n`, PROGRAMS);
         if (loaded.type === 'error') throw new Error(loaded.message);
         const listed = parsePairs(loaded.printed.slice(loaded.printed.lastIndexOf('{"header"')));

@@ -4,7 +4,7 @@ import { createController } from '#runtime/controller.ts';
 import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
 import { fromUtf8, utf8 } from '#base/bytes.ts';
 import type { TerminalEvent } from '#protocol/controller.ts';
-import { prefixEnd, type AnswerTo, type DataQuery } from '#protocol/data/data.ts';
+import { prefixEnd, type ResponseFor, type DataQuery } from '#protocol/data/data.ts';
 import type { Frame } from '#protocol/frame.ts';
 
 const SECOND = 1_000_000;
@@ -60,10 +60,10 @@ class Tab {
     expect(await this.tab.passUntil(() => now() >= until, 10 * micros)).toBe(true);
   }
 
-  async ask<Q extends DataQuery>(query: Q): Promise<AnswerTo<Q>> {
+  async ask<Q extends DataQuery>(query: Q): Promise<ResponseFor<Q>> {
     const answer = await this.controller.data(query);
     expect(answer.type).toBe(query.type);
-    return answer as AnswerTo<Q>; // The type is asserted on the previous line.
+    return answer as ResponseFor<Q>; // The type is asserted on the previous line.
   }
 }
 

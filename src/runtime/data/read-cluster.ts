@@ -3,27 +3,27 @@
  * non-member machines.
  */
 
-import { answered, askMember } from '#runtime/data/ask-member.ts';
+import { responseBase, queryMember } from '#runtime/data/ask-member.ts';
 import { idToHex } from '#runtime/frame/actor-names.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
-import type { DiskAnswer, MembersAnswer } from '#etcd/server/contract/inspection.ts';
+import type { DiskInspection, MembersInspection } from '#etcd/server/contract/inspection.ts';
 import { nodeId, type NodeId } from '#base/brand.ts';
-import { worldTime, type SimMember } from '#sim/state/sim-member.ts';
-import type { ClusterAnswer, ClusterQuery, ClusterRow } from '#protocol/data/data.ts';
+import { memberTimeToSimTime, type SimMember } from '#sim/state/sim-member.ts';
+import type { ClusterQueryResult, ClusterQuery, ClusterRow } from '#protocol/data/data.ts';
 
-type ConfiguredMember = MembersAnswer['members'][number];
+type ConfiguredMember = MembersInspection['members'][number];
 
 export async function readCluster(
   run: ReadableRun,
   { member }: ClusterQuery,
-): Promise<ClusterAnswer> {
-  const asked = await askMember(run, member, { type: 'members' });
+): Promise<ClusterQueryResult> {
+  const asked = await queryMember(run, member, { type: 'members' });
   const { slots } = run.sim.core;
   // A `members` inspection returns this type, and both sides are the same build.
-  const known: MembersAnswer =
+  const known: MembersInspection =
     'error' in asked
       ? { version: '', alarms: [], raised: [], members: [] }
-      : (asked.answer as unknown as MembersAnswer);
+      : (asked.answer as unknown as MembersInspection);
   const leader = slots
     .filter((s) => s.life === 'up' && s.status?.role === 'leader')
     .sort((a, b) => (b.status?.term ?? 0) - (a.status?.term ?? 0))[0];
@@ -53,7 +53,7 @@ export async function readCluster(
   const others = slots.filter(
     (slot) => !names.has(slot.name) && !inCluster.some(({ name }) => name === slot.name),
   );
-  const rows = [...inCluster, ...(await Promise.all(others.map((slot) => outside(run, slot))))];
+  const rows = [...inCluster, ...(await Promise.all(others.map((slot) => nonMemberRow(run, slot))))];
   const voters = known.members.filter((one) => !one.isLearner).length;
   return {
     type: 'cluster',
@@ -63,7 +63,7 @@ export async function readCluster(
     quorum: Math.floor(voters / 2) + 1,
     leader: leader?.name ?? '',
     lastIndex: leader?.status?.lastIndex ?? 0,
-    ...answered(run, member, 'error' in asked ? asked.error : undefined),
+    ...responseBase(run, member, 'error' in asked ? asked.error : undefined),
   };
 }
 
@@ -88,7 +88,7 @@ async function configured(
   };
 }
 
-async function outside(run: ReadableRun, slot: SimMember): Promise<ClusterRow> {
+async function nonMemberRow(run: ReadableRun, slot: SimMember): Promise<ClusterRow> {
   return {
     name: slot.name,
     id: slot.status === undefined ? '' : idToHex(slot.status.id),
@@ -107,7 +107,7 @@ async function statusOf(run: ReadableRun, slot: SimMember): Promise<ClusterRow['
   if (status === undefined || (slot.life !== 'up' && slot.life !== 'frozen')) return undefined;
   const answer = await run.ask(slot.actor, { type: 'disk' });
   if (answer === undefined) return undefined;
-  const disk = answer as unknown as DiskAnswer; // A `disk` inspection returns this type.
+  const disk = answer as unknown as DiskInspection; // A `disk` inspection returns this type.
   return {
     version: slot.config.profile,
     role: status.role,
@@ -117,6 +117,6 @@ async function statusOf(run: ReadableRun, slot: SimMember): Promise<ClusterRow['
     dbSize: disk.dbSize,
     dbSizeInUse: disk.dbSizeInUse,
     quota: disk.quota,
-    busyUntil: disk.defragmentedAt === -1 ? undefined : worldTime(slot, disk.defragmentedAt),
+    busyUntil: disk.defragmentedAt === -1 ? undefined : memberTimeToSimTime(slot, disk.defragmentedAt),
   };
 }

@@ -1,16 +1,16 @@
 /** Reads a member's keys at a revision, and their change history. */
 
-import { answered, askMember } from '#runtime/data/ask-member.ts';
+import { responseBase, queryMember } from '#runtime/data/ask-member.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import { idToHex } from '#runtime/frame/actor-names.ts';
-import type { KeyChangesAnswer, KeysAnswer } from '#etcd/server/contract/inspection.ts';
+import type { KeyChangesInspection, KeysInspection } from '#etcd/server/contract/inspection.ts';
 import { nodeId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import {
   VALUE_BYTES_MAX,
-  type ChangesAnswer,
+  type ChangesQueryResult,
   type ChangesQuery,
-  type RangeAnswer,
+  type RangeQueryResult,
   type RangeQuery,
   type StoredKey,
 } from '#protocol/data/data.ts';
@@ -48,32 +48,32 @@ function storedKey(kv: Stored, max: number): StoredKey {
 const cut = (value: Bytes, max: number): Bytes =>
   value.length > max ? value.slice(0, max) : value;
 
-export async function readRange(run: ReadableRun, query: RangeQuery): Promise<RangeAnswer> {
+export async function readRange(run: ReadableRun, query: RangeQuery): Promise<RangeQueryResult> {
   const { member, key, rangeEnd, revision } = query;
   const nothing = { type: 'range' as const, revision: 0, compactRevision: 0, count: 0, keys: [] };
   const limit = Math.min(KEYS_MAX, Math.max(1, query.limit));
-  const asked = await askMember(run, member, { type: 'keys', key, rangeEnd, revision, limit });
-  if ('error' in asked) return { ...nothing, ...answered(run, member, asked.error) };
+  const asked = await queryMember(run, member, { type: 'keys', key, rangeEnd, revision, limit });
+  if ('error' in asked) return { ...nothing, ...responseBase(run, member, asked.error) };
   // A `keys` inspection returns this type, and both sides are the same build.
-  const found = asked.answer as unknown as KeysAnswer;
+  const found = asked.answer as unknown as KeysInspection;
   const at = { revision: found.revision, compactRevision: found.compactRevision };
   // Match what a client sees. The server prefixes store errors with its name.
   if (found.error !== '')
-    return { ...nothing, ...at, ...answered(run, member, `etcdserver: ${found.error}`) };
+    return { ...nothing, ...at, ...responseBase(run, member, `etcdserver: ${found.error}`) };
   const max = found.keys.length > MANY ? LISTED_BYTES_MAX : VALUE_BYTES_MAX;
   return {
     type: 'range',
     ...at,
     count: found.count,
     keys: found.keys.map((kv) => storedKey(kv, max)),
-    ...answered(run, member),
+    ...responseBase(run, member),
   };
 }
 
-export async function readChanges(run: ReadableRun, query: ChangesQuery): Promise<ChangesAnswer> {
+export async function readChanges(run: ReadableRun, query: ChangesQuery): Promise<ChangesQueryResult> {
   const { member, key, rangeEnd, before } = query;
   const limit = Math.min(CHANGES_MAX, Math.max(1, query.limit));
-  const asked = await askMember(run, member, { type: 'key-changes', key, rangeEnd, before, limit });
+  const asked = await queryMember(run, member, { type: 'key-changes', key, rangeEnd, before, limit });
   if ('error' in asked)
     return {
       type: 'changes',
@@ -81,10 +81,10 @@ export async function readChanges(run: ReadableRun, query: ChangesQuery): Promis
       compactRevision: 0,
       more: false,
       changes: [],
-      ...answered(run, member, asked.error),
+      ...responseBase(run, member, asked.error),
     };
   // A `key-changes` inspection returns this type.
-  const found = asked.answer as unknown as KeyChangesAnswer;
+  const found = asked.answer as unknown as KeyChangesInspection;
   const max =
     rangeEnd.length > 0 && found.changes.length > MANY ? LISTED_BYTES_MAX : VALUE_BYTES_MAX;
   return {
@@ -97,6 +97,6 @@ export async function readChanges(run: ReadableRun, query: ChangesQuery): Promis
       tombstone: change.tombstone,
       before: change.before === undefined ? undefined : cut(change.before, max),
     })),
-    ...answered(run, member),
+    ...responseBase(run, member),
   };
 }

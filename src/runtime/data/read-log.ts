@@ -2,7 +2,7 @@
 
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import { EMPTY_DETAIL } from '#runtime/frame/member-detail.ts';
-import type { LogAnswer } from '#etcd/server/contract/inspection.ts';
+import type { LogInspection } from '#etcd/server/contract/inspection.ts';
 import type { LogQuery, LogWindow } from '#protocol/controller.ts';
 import type { LogCell } from '#protocol/frame.ts';
 
@@ -22,7 +22,7 @@ export async function readLogWindow(
       // A stopped member does not respond, so fall back to the cells cached before it stopped.
       const answer = await run.ask(actor, { type: 'log', from, to });
       // A `log` inspection returns this type (inspection.ts), and both sides are the same build.
-      const asked = answer === undefined ? undefined : (answer as unknown as LogAnswer).cells;
+      const asked = answer === undefined ? undefined : (answer as unknown as LogInspection).cells;
       const known =
         asked ??
         (run.details.get(actor) ?? EMPTY_DETAIL).cells.filter(

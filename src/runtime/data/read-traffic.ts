@@ -1,6 +1,6 @@
 /** Aggregates the load generator's per-client measurements by time bucket. */
 
-import { answered } from '#runtime/data/ask-member.ts';
+import { responseBase } from '#runtime/data/ask-member.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import { loadProcesses, loadStateOf } from '#sim/traffic/load-commands.ts';
 import {
@@ -9,7 +9,7 @@ import {
   percentile,
   type LoadBucket,
 } from '#sim/traffic/load-stats.ts';
-import type { TrafficAnswer, TrafficBucket } from '#protocol/data/data.ts';
+import type { TrafficQueryResult, TrafficBucket } from '#protocol/data/data.ts';
 
 const BUCKETS_MAX = 120;
 
@@ -23,7 +23,7 @@ function shown(at: number, buckets: readonly LoadBucket[]): TrafficBucket {
   };
 }
 
-export function readTraffic(run: ReadableRun): TrafficAnswer {
+export function readTraffic(run: ReadableRun): TrafficQueryResult {
   const states = loadProcesses(run.sim.core).map(loadStateOf);
   const byTime = new Map<number, LoadBucket[]>();
   for (const { stats } of states)
@@ -59,6 +59,6 @@ export function readTraffic(run: ReadableRun): TrafficAnswer {
     },
     skipped: states.reduce((sum, { stats }) => sum + stats.skipped, 0),
     kinds: [...kinds].map(([kind, counts]) => ({ kind, ...counts })),
-    ...answered(run, ''),
+    ...responseBase(run, ''),
   };
 }

@@ -1,11 +1,11 @@
 /** Reads the watchers of all members, with the command that opened each. */
 
-import { answered } from '#runtime/data/ask-member.ts';
+import { responseBase } from '#runtime/data/ask-member.ts';
 import { terminalOf } from '#runtime/frame/actor-names.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
-import type { WatchersAnswer as MemberAnswer } from '#etcd/server/contract/inspection.ts';
+import type { WatchersInspection as MemberAnswer } from '#etcd/server/contract/inspection.ts';
 import { actorName } from '#sim/state/sim-state.ts';
-import type { WatcherView, WatchersAnswer } from '#protocol/data/data.ts';
+import type { WatcherView, WatchersQueryResult } from '#protocol/data/data.ts';
 
 /** Maximum watchers per response. */
 const WATCHERS_MAX = 500;
@@ -21,7 +21,7 @@ function askedRevision(argv: readonly string[]): number | undefined {
   return at !== -1 && text !== undefined && /^[1-9]\d{0,14}$/.test(text) ? Number(text) : undefined;
 }
 
-export async function readWatchers(run: ReadableRun): Promise<WatchersAnswer> {
+export async function readWatchers(run: ReadableRun): Promise<WatchersQueryResult> {
   const { core } = run.sim;
   const watchers: WatcherView[] = [];
   for (const slot of core.slots) {
@@ -54,5 +54,5 @@ export async function readWatchers(run: ReadableRun): Promise<WatchersAnswer> {
       });
     }
   }
-  return { type: 'watchers', watchers, ...answered(run, '') };
+  return { type: 'watchers', watchers, ...responseBase(run, '') };
 }

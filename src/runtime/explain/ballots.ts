@@ -6,16 +6,16 @@ import { NO_NODE } from '#base/brand.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import { isRaft, isTrace, type IndexedEvent, type RaftOf } from '#runtime/explain/event-index.ts';
 import {
-  about,
+  eventReason,
   idName,
-  journeyOf,
+  deliveryOf,
   nameOf,
   simMemberAt,
-  state,
+  stateReason,
   votersOf,
   type ExplainContext,
 } from '#runtime/explain/context.ts';
-import { cutBefore, lastHeard, lifeBefore, lossOf } from '#runtime/explain/reach.ts';
+import { cutBefore, lastLeaderMessage, processStatusAt, lossOf } from '#runtime/explain/reach.ts';
 import type { BallotReason, WhyReason } from '#protocol/explain/why.ts';
 
 type Ballot = RaftOf<'vote-cast' | 'vote-rejected' | 'vote-ignored-in-lease'>;
@@ -45,12 +45,12 @@ export function ballotsOf(
     if (said !== undefined && isRaft(said, BALLOTS)) {
       const granted = said.raft.type === 'vote-cast';
       return [
-        about({ type: 'ballot', ...names, granted, pre }, said),
+        eventReason({ type: 'ballot', ...names, granted, pre }, said),
         ...(granted ? [] : whyRefused(context, said, said.raft)),
       ];
     }
     const { reason, known } = unanswered(context, candidate, voter, from, message);
-    return [state(context, { type: 'no-ballot', ...names, reason }, known)];
+    return [stateReason(context, { type: 'no-ballot', ...names, reason }, known)];
   });
 }
 
@@ -62,7 +62,7 @@ function unanswered(
   from: number,
   message: string,
 ): { readonly reason: BallotReason; readonly known: IndexedEvent | undefined } {
-  const { life, known } = lifeBefore(context, voter.actor, context.end);
+  const { life, known } = processStatusAt(context, voter.actor, context.end);
   if (life !== 'up') return { reason: life, known };
   for (const way of [
     [candidate.actor, voter.actor],
@@ -80,7 +80,7 @@ function unanswered(
       event.message === message &&
       event.to === voter.status?.id,
   )?.known;
-  const journey = asked === undefined ? undefined : journeyOf(context, asked);
+  const journey = asked === undefined ? undefined : deliveryOf(context, asked);
   // A candidate only requests votes once its own vote is durable.
   if (journey === undefined) return { reason: 'not-asked', known: undefined };
   if (journey.end === undefined) return { reason: 'on-the-way', known: asked };
@@ -101,7 +101,7 @@ export function whyRefused(
   const candidate = idName(context, event.peer);
   if (event.type === 'vote-cast') return [];
   if (event.type === 'vote-ignored-in-lease' || event.reason === 'follows-a-leader') {
-    const heard = lastHeard(context, known.actor, known.place);
+    const heard = lastLeaderMessage(context, known.actor, known.place);
     const from =
       heard !== undefined && isTrace(heard, ['message-delivered'])
         ? nameOf(context, heard.trace.from)
@@ -117,7 +117,7 @@ export function whyRefused(
       from === leader && passed < (simMemberAt(context, known.actor)?.config.electionMicros ?? 0)
         ? passed
         : undefined;
-    return [state(context, { type: 'in-lease', voter, leader, micros }, heard, known)];
+    return [stateReason(context, { type: 'in-lease', voter, leader, micros }, heard, known)];
   }
   switch (event.reason) {
     case 'voted-for-other': {
@@ -136,12 +136,12 @@ export function whyRefused(
             ['vote-cast'],
             (each) => each.message === 'MsgVote' && each.term === event.term,
           )?.known;
-      return [about({ type: 'voted-for', voter, votedFor, term: event.term }, actorNames)];
+      return [eventReason({ type: 'voted-for', voter, votedFor, term: event.term }, actorNames)];
     }
     case 'log-not-up-to-date':
       return [comparedLogs(context, known, event)];
     case 'lower-term':
-      return [about({ type: 'older-term', from: candidate, own: event.term }, known)];
+      return [eventReason({ type: 'older-term', from: candidate, own: event.term }, known)];
   }
 }
 
@@ -152,7 +152,7 @@ function comparedLogs(context: ExplainContext, known: IndexedEvent, event: Ballo
   ];
   const behind = theirs.term < own.term || (theirs.term === own.term && theirs.index < own.index);
   const names = { voter: nameOf(context, known.actor), candidate: idName(context, event.peer) };
-  return state(context, { type: 'compared-logs', ...names, own, theirs, behind }, known, known);
+  return stateReason(context, { type: 'compared-logs', ...names, own, theirs, behind }, known, known);
 }
 
 /** Explains a granted vote. */

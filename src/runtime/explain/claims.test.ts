@@ -7,7 +7,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { FAULT_MIXES } from '#analysis/chaos/fault-plans/mix.ts';
 import { createPrng } from '#base/prng.ts';
-import { liesIn, Tally, type Questioning } from '#runtime/explain/testing/ask-all.ts';
+import { findFalseClaims, Tally, type QuerySampling } from '#runtime/explain/testing/ask-all.ts';
 import { REASON_KINDS } from '#runtime/explain/testing/claims.ts';
 import { randomRun } from '#runtime/explain/testing/random-run.ts';
 import type { WhyFact, WhyQuestion } from '#protocol/explain/why.ts';
@@ -17,7 +17,7 @@ const MICROS = 6_000_000;
 /**
  * Simulating a run costs more than querying it, as does each past time that an explanation needs.
  */
-const HOW: Questioning = { present: 120, past: 30, share: 0.1, replayed: 0.1 };
+const HOW: QuerySampling = { present: 120, past: 30, share: 0.1, replayed: 0.1 };
 
 /** One seed per fault mix. Of those tried, these produce the most kinds of reasons. */
 const SEEDS: Readonly<Record<string, number>> = {
@@ -55,7 +55,7 @@ const QUESTIONS: readonly WhyQuestion['type'][] = [
   'term',
 ];
 /** Reasons that these runs produce rarely or never. Every other kind must occur. */
-const SELDOM: ReadonlySet<string> = new Set<WhyFact['type']>([
+const RARE_REASONS: ReadonlySet<string> = new Set<WhyFact['type']>([
   'answer-on-the-way',
   'backs-up',
   'compacted',
@@ -75,7 +75,7 @@ const SELDOM: ReadonlySet<string> = new Set<WhyFact['type']>([
   'watch-from',
 ]);
 
-async function expectNoLies(
+async function expectTrueClaims(
   seed: number,
   name: string,
   micros: number,
@@ -84,7 +84,7 @@ async function expectNoLies(
   const mix = FAULT_MIXES[name];
   if (mix === undefined) throw new Error(`no mix ${name}`);
   expect(
-    await liesIn(randomRun(seed, mix, micros), createPrng(seed, 'why/instants'), HOW, tally),
+    await findFalseClaims(randomRun(seed, mix, micros), createPrng(seed, 'why/instants'), HOW, tally),
     `seed ${seed}, ${name}`,
   ).toEqual([]);
 }
@@ -92,11 +92,11 @@ async function expectNoLies(
 it('gives only true explanations at thousands of present and past times', async () => {
   const tally = new Tally();
   for (const mix of Object.keys(FAULT_MIXES))
-    await expectNoLies(SEEDS[mix] ?? 1, mix, MICROS, tally);
+    await expectTrueClaims(SEEDS[mix] ?? 1, mix, MICROS, tally);
   expect(tally.present + tally.past).toBeGreaterThanOrEqual(2000);
   expect(tally.past).toBeGreaterThanOrEqual(400);
   expect(QUESTIONS.filter((kind) => (tally.questions.get(kind) ?? 0) < 20)).toEqual([]);
-  expect(REASON_KINDS.filter((kind) => !tally.claims.has(kind) && !SELDOM.has(kind))).toEqual([]);
+  expect(REASON_KINDS.filter((kind) => !tally.claims.has(kind) && !RARE_REASONS.has(kind))).toEqual([]);
 });
 
 // `npm run fuzz` uses this test to cover other seeds.
@@ -105,7 +105,7 @@ it('gives only true explanations for any seed and fault mix', () =>
     fc.asyncProperty(
       fc.integer({ min: 1, max: 1_000_000_000 }),
       fc.constantFrom(...Object.keys(FAULT_MIXES)),
-      (seed, mix) => expectNoLies(seed, mix, MICROS / 2, new Tally()),
+      (seed, mix) => expectTrueClaims(seed, mix, MICROS / 2, new Tally()),
     ),
     { numRuns: 1, endOnFailure: true },
   ));

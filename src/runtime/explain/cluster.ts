@@ -3,16 +3,16 @@
 import { NO_NODE } from '#base/brand.ts';
 import { isRaft, type IndexedEvent } from '#runtime/explain/event-index.ts';
 import {
-  about,
-  askRaft,
-  happened,
+  eventReason,
+  queryRaft,
+  feedReasons,
   idName,
   leaderOf,
   majorityOf,
   simMemberNamed,
   simMemberOfId,
-  slots,
-  state,
+  simMembers,
+  stateReason,
   ticksToMicros,
   votersOf,
   type ExplainContext,
@@ -26,15 +26,15 @@ import {
   whySteppedDown,
   winOf,
 } from '#runtime/explain/election.ts';
-import { hasLost, whyBehind, whyEntry, whyStale } from '#runtime/explain/replication.ts';
-import { cutBefore, lifeBefore, notServing } from '#runtime/explain/reach.ts';
+import { hasLostQuorum, whyBehind, whyEntry, whyStale } from '#runtime/explain/replication.ts';
+import { cutBefore, processStatusAt, notServing } from '#runtime/explain/reach.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
-import { canComeBack, worldTime } from '#sim/state/sim-member.ts';
-import { isPlain } from '#sim/state/links.ts';
+import { canRecoverFromDisk, memberTimeToSimTime } from '#sim/state/sim-member.ts';
+import { isDefaultLink } from '#sim/state/links.ts';
 import type { MemberRole } from '#protocol/frame.ts';
 import type { WhyQuestion, WhyReason } from '#protocol/explain/why.ts';
 
-interface Answer {
+interface Explanation {
   readonly question: WhyQuestion;
   readonly reasons: readonly WhyReason[];
   /** The event being explained. */
@@ -48,7 +48,7 @@ const isElecting = (slot: SimMember): boolean =>
   (slot.status?.role === 'candidate' || slot.status?.role === 'pre-candidate');
 
 /** Explains why the current leader was elected, or why there is none. */
-export async function whyCluster(context: ExplainContext): Promise<Answer> {
+export async function whyCluster(context: ExplainContext): Promise<Explanation> {
   const leader = leaderOf(context);
   if (leader !== undefined) {
     const term = leader.status?.term ?? 0;
@@ -57,10 +57,10 @@ export async function whyCluster(context: ExplainContext): Promise<Answer> {
       ...(await whyLeadsNow(context, leader)),
     };
   }
-  const electing = slots(context).filter(isElecting);
+  const electing = simMembers(context).filter(isElecting);
   const fresh =
     electing.length === 0 &&
-    slots(context).every(
+    simMembers(context).every(
       (slot) => slot.life === 'up' && slot.incarnation <= 1 && (slot.status?.term ?? 0) <= 1,
     );
   const question: WhyQuestion = fresh
@@ -76,9 +76,9 @@ export async function whyCluster(context: ExplainContext): Promise<Answer> {
 async function whyLeadsNow(
   context: ExplainContext,
   leader: SimMember,
-): Promise<Omit<Answer, 'question'>> {
+): Promise<Omit<Explanation, 'question'>> {
   const won = await winOf(context, leader.status?.term ?? 0, leader.actor);
-  const raft = hasLost(context, leader) ? await askRaft(context, leader) : undefined;
+  const raft = hasLostQuorum(context, leader) ? await queryRaft(context, leader) : undefined;
   const stale = raft === undefined ? [] : whyStale(context, leader, raft);
   return {
     reasons: [...stale, ...(won === undefined ? [] : whyLeads(won.q, won.known))],
@@ -95,7 +95,7 @@ export function whyNoLeader(
   context: ExplainContext,
   near: SimMember | undefined,
 ): readonly WhyReason[] {
-  const asks = near ?? slots(context).find((slot) => slot.life === 'up') ?? slots(context)[0];
+  const asks = near ?? simMembers(context).find((slot) => slot.life === 'up') ?? simMembers(context)[0];
   if (asks === undefined) return [];
   const voters = votersOf(context, asks);
   if (voters.count === 0) return [];
@@ -107,7 +107,7 @@ export function whyNoLeader(
     .filter((id) => simMemberOfId(context, id) === undefined)
     .map((id) => idName(context, id));
   const reasons: WhyReason[] = [
-    state(context, {
+    stateReason(context, {
       type: 'alive',
       up: living.map(({ name }) => name),
       down: [...gone.map(({ name }) => name), ...unborn],
@@ -115,7 +115,7 @@ export function whyNoLeader(
       of: voters.count,
     }),
     ...gone.flatMap((slot) =>
-      happened(context, lifeBefore(context, slot.actor, context.end).known),
+      feedReasons(context, processStatusAt(context, slot.actor, context.end).known),
     ),
   ];
   if (living.length < needed) return reasons;
@@ -126,7 +126,7 @@ export function whyNoLeader(
     leader === undefined || leader === near
       ? []
       : [
-          state(context, {
+          stateReason(context, {
             type: 'leads-elsewhere',
             leader: leader.name,
             term: leader.status?.term ?? 0,
@@ -177,11 +177,11 @@ function splitOf(
   );
   const parted = context.index.lastTrace(context.end, ['network-partitioned'])?.known;
   if (named.every((side) => side.length < needed))
-    return state(context, { type: 'split', sides: named, needed }, parted);
+    return stateReason(context, { type: 'split', sides: named, needed }, parted);
   const own = near === undefined ? -1 : sides.findIndex((side) => side.includes(near.actor));
   const side = named[own];
   if (near === undefined || side === undefined || side.length >= needed) return undefined;
-  return state(
+  return stateReason(
     context,
     { type: 'minority-side', member: near.name, side, needed, of: voters.count },
     parted,
@@ -203,7 +203,7 @@ function electionReasons(
     );
     return term === undefined || rivals.length < 2
       ? []
-      : [state(context, { type: 'split-vote', term, candidates: rivals.map(({ name }) => name) })];
+      : [stateReason(context, { type: 'split-vote', term, candidates: rivals.map(({ name }) => name) })];
   });
   const ballots = electing.flatMap((slot) => campaignBallots(context, slot));
   if (electing.length > 0)
@@ -213,7 +213,7 @@ function electionReasons(
       ...electing.slice(0, 1).flatMap((slot) => whyCampaign(context, slot.actor, context.end)),
     ];
   // Include voters that were added after the queried member last had contact with the cluster.
-  const next = slots(context)
+  const next = simMembers(context)
     .filter(({ cluster }) => living.some((slot) => slot.cluster?.id === cluster?.id))
     .flatMap((slot) => {
       const left = timeoutIn(context, slot);
@@ -232,7 +232,7 @@ function electionReasons(
   return [
     ...(next === undefined
       ? []
-      : [state(context, { type: 'next-timeout', member: next.slot.name, micros: next.left })]),
+      : [stateReason(context, { type: 'next-timeout', member: next.slot.name, micros: next.left })]),
     ...silent,
     ...(silent.length === 0 ? stepped : []),
   ];
@@ -249,7 +249,7 @@ function timeoutIn(context: ExplainContext, slot: SimMember): number | undefined
   )
     return undefined;
   const ticks = Math.max(0, status.electionTimeout - status.electionElapsed - 1);
-  const fires = worldTime(slot, status.nextTickAt + ticksToMicros(context, ticks));
+  const fires = memberTimeToSimTime(slot, status.nextTickAt + ticksToMicros(context, ticks));
   return Math.max(0, fires - context.now);
 }
 
@@ -268,7 +268,7 @@ type MemberState = Extract<WhyQuestion, { readonly type: 'member' }>['state'];
 function stateOf(context: ExplainContext, slot: SimMember): MemberState {
   if (slot.life !== 'up') return slot.life;
   const role: MemberRole = slot.status?.role ?? 'follower';
-  if (role === 'leader') return hasLost(context, slot) ? 'stale-leader' : 'leader';
+  if (role === 'leader') return hasLostQuorum(context, slot) ? 'stale-leader' : 'leader';
   if (role !== 'follower') return role;
   if ((slot.status?.lead ?? NO_NODE) === NO_NODE) return 'leaderless';
   return 'follower';
@@ -278,7 +278,7 @@ function stateOf(context: ExplainContext, slot: SimMember): MemberState {
 export async function whyMember(
   context: ExplainContext,
   name: string,
-): Promise<Answer | undefined> {
+): Promise<Explanation | undefined> {
   const slot = simMemberNamed(context, name);
   if (slot === undefined) return undefined;
   const lead =
@@ -309,22 +309,22 @@ async function memberReasons(
   slot: SimMember,
   what: MemberState,
   behind: readonly WhyReason[],
-): Promise<Omit<Answer, 'question'>> {
+): Promise<Omit<Explanation, 'question'>> {
   switch (what) {
     case 'dead':
     case 'crashed':
     case 'frozen': {
-      const { known } = lifeBefore(context, slot.actor, context.end);
+      const { known } = processStatusAt(context, slot.actor, context.end);
       const crash =
         slot.crash === undefined
           ? []
-          : [about({ type: 'crash', member: slot.name, reason: slot.crash }, known)];
+          : [eventReason({ type: 'crash', member: slot.name, reason: slot.crash }, known)];
       const helps =
-        what === 'frozen' || !canComeBack(slot)
+        what === 'frozen' || !canRecoverFromDisk(slot)
           ? []
-          : [state(context, { type: 'restart-helps', member: slot.name })];
+          : [stateReason(context, { type: 'restart-helps', member: slot.name })];
       return {
-        reasons: [...(crash.length > 0 ? crash : happened(context, known)), ...helps],
+        reasons: [...(crash.length > 0 ? crash : feedReasons(context, known)), ...helps],
         root: known,
       };
     }
@@ -363,7 +363,7 @@ async function memberReasons(
         lead === NO_NODE
           ? []
           : [
-              about(
+              eventReason(
                 {
                   type: 'follows',
                   member: slot.name,
@@ -386,7 +386,7 @@ async function memberReasons(
       const after =
         fell === undefined
           ? []
-          : [...happened(context, fell.known), ...whySteppedDown(context, fell.known, fell.event)];
+          : [...feedReasons(context, fell.known), ...whySteppedDown(context, fell.known, fell.event)];
       const won =
         lead === NO_NODE
           ? undefined
@@ -396,7 +396,7 @@ async function memberReasons(
           ...behind,
           ...follows,
           ...after,
-          ...(won === undefined ? [] : happened(won.q, won.known)),
+          ...(won === undefined ? [] : feedReasons(won.q, won.known)),
         ],
         root: found?.known,
       };
@@ -405,7 +405,7 @@ async function memberReasons(
 }
 
 /** Explains the state of one direction of a link. */
-export function whyLink(context: ExplainContext, from: string, to: string): Answer | undefined {
+export function whyLink(context: ExplainContext, from: string, to: string): Explanation | undefined {
   const [a, b] = [simMemberNamed(context, from), simMemberNamed(context, to)];
   if (a === undefined || b === undefined) return undefined;
   const cut = cutBefore(context, a.actor, b.actor, context.end);
@@ -416,7 +416,7 @@ export function whyLink(context: ExplainContext, from: string, to: string): Answ
     ['link-changed'],
     (event) => event.from === a.actor && event.to === b.actor,
   );
-  const isChanged = link !== undefined && !isPlain({ ...link, cut: false });
+  const isChanged = link !== undefined && !isDefaultLink({ ...link, cut: false });
   const blocked = links.isCut(a.actor, b.actor);
   const question: WhyQuestion = {
     type: 'link',
@@ -426,17 +426,17 @@ export function whyLink(context: ExplainContext, from: string, to: string): Answ
   };
   const reasons = [
     ...(blocked
-      ? [state(context, { type: 'blocked', from, to }, cut.known), ...happened(context, cut.known)]
+      ? [stateReason(context, { type: 'blocked', from, to }, cut.known), ...feedReasons(context, cut.known)]
       : []),
     ...(isChanged && changed !== undefined
       ? [
-          about({ type: 'link-setting', from, to, setting: changed.event.setting }, changed.known),
-          ...happened(context, changed.known),
+          eventReason({ type: 'link-setting', from, to, setting: changed.event.setting }, changed.known),
+          ...feedReasons(context, changed.known),
         ]
       : []),
     ...[a, b]
       .filter((slot) => slot.life !== 'up')
-      .flatMap((slot) => happened(context, lifeBefore(context, slot.actor, context.end).known)),
+      .flatMap((slot) => feedReasons(context, processStatusAt(context, slot.actor, context.end).known)),
   ];
   return { question, reasons, root: cut.known ?? changed?.known };
 }

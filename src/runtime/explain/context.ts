@@ -10,11 +10,11 @@ import type { ActorNames } from '#runtime/frame/actor-names.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import { sentKind } from '#runtime/frame/message-text.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
-import type { RaftAnswer } from '#etcd/server/contract/inspection.ts';
+import type { RaftInspection } from '#etcd/server/contract/inspection.ts';
 import {
   isTrace,
   type EventIndex,
-  type Found,
+  type EventMatch,
   type IndexedEvent,
   type TraceOf,
 } from '#runtime/explain/event-index.ts';
@@ -23,7 +23,7 @@ import type { TimelineItem } from '#protocol/feed.ts';
 import type { MessageView } from '#protocol/frame.ts';
 import type { WhyFact, WhyReason } from '#protocol/explain/why.ts';
 
-export interface AskedRun extends ReadableRun {
+export interface ExplainedRun extends ReadableRun {
   /** The most recent part of the trace. */
   readonly window: TraceWindow;
   /** Leader and start time of each term, retained longer than the trace. */
@@ -36,7 +36,7 @@ export interface ExplainContext {
   readonly end: number;
   /** Displayed time in virtual µs. */
   readonly now: number;
-  readonly run: AskedRun;
+  readonly run: ExplainedRun;
   readonly actorNames: ActorNames;
   /**
    * Returns the context for an earlier time (virtual µs), or undefined if that time is no longer
@@ -46,27 +46,27 @@ export interface ExplainContext {
 }
 
 /** Returns the run at a past time, or undefined if that time is no longer retained. */
-export type Recall = (at: number) => Promise<AskedRun | undefined> | undefined;
+export type RecallRun = (at: number) => Promise<ExplainedRun | undefined> | undefined;
 
 /**
  * Creates an explanation context.
  * @param shown the current run, or a replica at a past time
  * @param window the branch's retained trace
  */
-export function inquiryOf(shown: AskedRun, window: TraceWindow, recall: Recall): ExplainContext {
+export function createExplainContext(shown: ExplainedRun, window: TraceWindow, recall: RecallRun): ExplainContext {
   const index = window.index();
   const now = shown.playhead;
   const earlier = async (at: number): Promise<ExplainContext | undefined> => {
     const then = await recall(at);
     // After a reload, little of the branch's trace is retained, so the replayed window may reach
     // further back.
-    return then && inquiryOf(then, then.window.since < window.since ? then.window : window, recall);
+    return then && createExplainContext(then, then.window.since < window.since ? then.window : window, recall);
   };
   return { index, end: index.endAt(now), now, run: shown, actorNames: shown.actorNames, earlier };
 }
 
 /** Creates a reason about a past event, which stays true from then on. */
-export const about = (fact: WhyFact, known: IndexedEvent | undefined): WhyReason => ({
+export const eventReason = (fact: WhyFact, known: IndexedEvent | undefined): WhyReason => ({
   fact,
   event: known?.id ?? 0,
   at: known?.at,
@@ -77,30 +77,30 @@ export const about = (fact: WhyFact, known: IndexedEvent | undefined): WhyReason
  * Creates a reason about the state at the queried time, or at the time of the event `when`.
  * @param known the event that caused the state
  */
-export const state = (
+export const stateReason = (
   context: ExplainContext,
   fact: WhyFact,
   known?: IndexedEvent,
   when?: IndexedEvent,
 ): WhyReason => ({
-  ...about(fact, known),
+  ...eventReason(fact, known),
   of: when?.at ?? context.now,
 });
 
 /** Returns a reason for the event's feed item, if it has one. */
-export function happened(
+export function feedReasons(
   context: ExplainContext,
   known: IndexedEvent | undefined,
 ): readonly WhyReason[] {
   const item = known === undefined ? undefined : context.index.itemOf(known.id);
-  return item === undefined ? [] : [about({ type: 'happened', item }, known)];
+  return item === undefined ? [] : [eventReason({ type: 'happened', item }, known)];
 }
 
-export const slots = (context: ExplainContext): readonly SimMember[] => context.run.sim.core.slots;
+export const simMembers = (context: ExplainContext): readonly SimMember[] => context.run.sim.core.slots;
 export const simMemberNamed = (context: ExplainContext, name: string): SimMember | undefined =>
-  slots(context).find((slot) => slot.name === name);
+  simMembers(context).find((slot) => slot.name === name);
 export const simMemberAt = (context: ExplainContext, actor: number): SimMember | undefined =>
-  slots(context)[actor - 1];
+  simMembers(context)[actor - 1];
 export const simMemberOfId = (context: ExplainContext, id: NodeId): SimMember | undefined =>
   context.run.sim.core.slotById.get(id);
 export const nameOf = (context: ExplainContext, actor: number): string =>
@@ -130,37 +130,37 @@ export function votersOf(context: ExplainContext, slot: SimMember, place = conte
 
 /** Returns the running leader with the highest term. */
 export function leaderOf(context: ExplainContext): SimMember | undefined {
-  return slots(context)
+  return simMembers(context)
     .filter((slot) => slot.life === 'up' && slot.status?.role === 'leader')
     .sort((a, b) => (b.status?.term ?? 0) - (a.status?.term ?? 0))[0];
 }
 
 /** Returns a member's Raft state, or undefined if it is not running. */
-export async function askRaft(
+export async function queryRaft(
   context: ExplainContext,
   slot: SimMember,
-): Promise<RaftAnswer | undefined> {
+): Promise<RaftInspection | undefined> {
   const answer = await context.run.ask(slot.actor, { type: 'raft' });
   // A `raft` inspection returns this type, and both sides are the same build.
-  return answer === undefined ? undefined : (answer as unknown as RaftAnswer);
+  return answer === undefined ? undefined : (answer as unknown as RaftInspection);
 }
 
 /** A sent message and its delivery or loss. */
-export interface Journey {
+export interface MessageDelivery {
   readonly sent: IndexedEvent;
   readonly kind: MessageView['kind'];
   readonly from: number;
   readonly to: number;
-  readonly end: Found<TraceOf<'message-delivered'>> | Found<TraceOf<'message-lost'>> | undefined;
+  readonly end: EventMatch<TraceOf<'message-delivered'>> | EventMatch<TraceOf<'message-lost'>> | undefined;
 }
 
 /** Returns the delivery record of a peer message, or undefined for any other event. */
-export function journeyOf(context: ExplainContext, sent: IndexedEvent): Journey | undefined {
+export function deliveryOf(context: ExplainContext, sent: IndexedEvent): MessageDelivery | undefined {
   if (!isTrace(sent, ['message-sent'])) return undefined;
   const kind = sentKind(sent.trace);
   const to = simMemberOfId(context, nodeId(sent.trace.to))?.actor;
   if (kind === undefined || to === undefined) return undefined;
-  let end: Journey['end'];
+  let end: MessageDelivery['end'];
   for (const known of context.index.effectsOf(sent.id)) {
     if (known.place >= context.end || end !== undefined) continue;
     if (isTrace(known, ['message-delivered'])) end = { known, event: known.trace };
@@ -173,9 +173,9 @@ const lossOf = (text: string): 'cut' | 'loss' | 'dead' | 'tls' | 'dropped' =>
   text === 'cut' || text === 'loss' || text === 'dead' || text === 'tls' ? text : 'dropped';
 
 /** Converts a delivery record to a fact. */
-export function journeyFact(
+export function deliveryFact(
   context: ExplainContext,
-  { sent, kind, from, to, end }: Journey,
+  { sent, kind, from, to, end }: MessageDelivery,
 ): WhyFact {
   const names = { kind, from: nameOf(context, from), to: nameOf(context, to) };
   if (end === undefined)
@@ -189,9 +189,9 @@ export function journeyFact(
 /**
  * Converts a delivery record to a reason. An in-flight message is described as of the queried time.
  */
-export function journeyReason(context: ExplainContext, journey: Journey): WhyReason {
-  const fact = journeyFact(context, journey);
-  return journey.end === undefined ? state(context, fact, journey.sent) : about(fact, journey.sent);
+export function deliveryReason(context: ExplainContext, journey: MessageDelivery): WhyReason {
+  const fact = deliveryFact(context, journey);
+  return journey.end === undefined ? stateReason(context, fact, journey.sent) : eventReason(fact, journey.sent);
 }
 
 /** Returns the user command that an event records, if any. */

@@ -1,15 +1,15 @@
 /** Explains a key's value, a lease's remaining time and a watch's state. */
 
 import { fromUtf8, toHex, utf8 } from '#base/bytes.ts';
-import type { KeysAnswer, LeasesAnswer } from '#etcd/server/contract/inspection.ts';
+import type { KeysInspection, LeasesInspection } from '#etcd/server/contract/inspection.ts';
 import {
-  about,
-  happened,
+  eventReason,
+  feedReasons,
   leaderOf,
   nameOf,
   simMemberNamed,
-  slots,
-  state,
+  simMembers,
+  stateReason,
   type ExplainContext,
 } from '#runtime/explain/context.ts';
 import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
@@ -17,7 +17,7 @@ import { commitOf, whyCommitted } from '#runtime/explain/replication.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import type { WhyQuestion, WhyReason } from '#protocol/explain/why.ts';
 
-interface Answer {
+interface Explanation {
   readonly question: WhyQuestion;
   readonly reasons: readonly WhyReason[];
   readonly root: IndexedEvent | undefined;
@@ -27,17 +27,17 @@ interface Answer {
  * Returns the member whose store represents the cluster: the leader, or else the one with the
  * highest applied index.
  */
-function speaker(context: ExplainContext): SimMember | undefined {
-  const up = slots(context).filter((slot) => slot.life === 'up' && slot.status !== undefined);
+function authoritativeMember(context: ExplainContext): SimMember | undefined {
+  const up = simMembers(context).filter((slot) => slot.life === 'up' && slot.status !== undefined);
   return (
     leaderOf(context) ?? up.sort((a, b) => (b.status?.applied ?? 0) - (a.status?.applied ?? 0))[0]
   );
 }
 
 /** Explains which request gave a key its value. */
-export async function whyKey(context: ExplainContext, key: string): Promise<Answer> {
+export async function whyKey(context: ExplainContext, key: string): Promise<Explanation> {
   const question: WhyQuestion = { type: 'key', key };
-  const slot = speaker(context);
+  const slot = authoritativeMember(context);
   if (slot === undefined) return { question, reasons: [], root: undefined };
   const bytes = utf8(key);
   const answer = await context.run.ask(slot.actor, {
@@ -48,9 +48,9 @@ export async function whyKey(context: ExplainContext, key: string): Promise<Answ
     limit: 1,
   });
   // A `keys` inspection returns this type, and both sides are the same build.
-  const found = (answer as unknown as KeysAnswer | undefined)?.keys[0];
+  const found = (answer as unknown as KeysInspection | undefined)?.keys[0];
   const value = found === undefined ? undefined : fromUtf8(found.value);
-  const now = state(context, {
+  const now = stateReason(context, {
     type: 'key-state',
     key,
     value,
@@ -72,7 +72,7 @@ export async function whyKey(context: ExplainContext, key: string): Promise<Answ
     question,
     reasons: [
       now,
-      ...happened(context, applied.known),
+      ...feedReasons(context, applied.known),
       ...(commit === undefined ? [] : whyCommitted(context, commit, applied.event.index)),
     ],
     root: applied.known,
@@ -83,18 +83,18 @@ export async function whyKey(context: ExplainContext, key: string): Promise<Answ
  * Explains a lease's remaining time and attached keys.
  * @param lease lease ID in hex
  */
-export async function whyLease(context: ExplainContext, lease: string): Promise<Answer> {
+export async function whyLease(context: ExplainContext, lease: string): Promise<Explanation> {
   const question: WhyQuestion = { type: 'lease', lease };
-  const slot = speaker(context);
+  const slot = authoritativeMember(context);
   if (slot === undefined) return { question, reasons: [], root: undefined };
   const answer = await context.run.ask(slot.actor, { type: 'leases' });
-  const found = (answer as unknown as LeasesAnswer | undefined)?.leases.find(
+  const found = (answer as unknown as LeasesInspection | undefined)?.leases.find(
     ({ id }) => id.toString(16) === lease.replace(/^0+/, ''),
   ); // A `leases` inspection returns this type.
   if (found === undefined)
     return {
       question,
-      reasons: [state(context, { type: 'lease-gone', lease, member: slot.name })],
+      reasons: [stateReason(context, { type: 'lease-gone', lease, member: slot.name })],
       root: undefined,
     };
   const fact = {
@@ -106,7 +106,7 @@ export async function whyLease(context: ExplainContext, lease: string): Promise<
       found.expiresAt === undefined ? undefined : Math.max(0, found.expiresAt - context.now),
     keys: found.keys.map((key) => fromUtf8(key)),
   } as const;
-  return { question, reasons: [state(context, fact)], root: undefined };
+  return { question, reasons: [stateReason(context, fact)], root: undefined };
 }
 
 /** Explains why a watch is open or was canceled. */
@@ -116,7 +116,7 @@ export function whyWatch(
   client: string,
   call: number,
   watch: number,
-): Answer | undefined {
+): Explanation | undefined {
   const slot = simMemberNamed(context, member);
   const isIt = (event: {
     readonly client: number;
@@ -150,7 +150,7 @@ export function whyWatch(
   );
   return {
     question,
-    reasons: [...happened(context, created?.known), ...happened(context, told?.known)],
+    reasons: [...feedReasons(context, created?.known), ...feedReasons(context, told?.known)],
     root: told?.known ?? created?.known,
   };
 }
@@ -176,7 +176,7 @@ export function whyWatchEnded(context: ExplainContext, known: IndexedEvent): rea
     created === undefined
       ? []
       : [
-          about(
+          eventReason(
             {
               type: 'watch-from',
               member,
@@ -192,14 +192,14 @@ export function whyWatchEnded(context: ExplainContext, known: IndexedEvent): rea
       ['applied'],
       (event, each) => each.actor === known.actor && /compact/.test(event.what),
     );
-    const revision = slots(context)[known.actor - 1]?.status?.compactRevision ?? 0;
+    const revision = simMembers(context)[known.actor - 1]?.status?.compactRevision ?? 0;
     return [
       ...from,
-      about({ type: 'compacted', member, revision }, compaction?.known),
-      ...happened(context, compaction?.known),
+      eventReason({ type: 'compacted', member, revision }, compaction?.known),
+      ...feedReasons(context, compaction?.known),
     ];
   }
   if (reason === '')
-    return [...from, about({ type: 'closed-by-client', client: nameOf(context, client) }, known)];
-  return [...from, about({ type: 'server-refused', text: reason }, known)];
+    return [...from, eventReason({ type: 'closed-by-client', client: nameOf(context, client) }, known)];
+  return [...from, eventReason({ type: 'server-refused', text: reason }, known)];
 }

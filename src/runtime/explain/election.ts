@@ -6,19 +6,19 @@
 import { nodeId } from '#base/brand.ts';
 import { isRaft, isTrace, type IndexedEvent, type RaftOf } from '#runtime/explain/event-index.ts';
 import {
-  about,
-  happened,
+  eventReason,
+  feedReasons,
   idName,
   majorityOf,
   nameOf,
   simMemberAt,
   simMemberOfId,
-  state,
+  stateReason,
   ticksToMicros,
   votersOf,
   type ExplainContext,
 } from '#runtime/explain/context.ts';
-import { lastHeard, silenceOf } from '#runtime/explain/reach.ts';
+import { lastLeaderMessage, silenceOf } from '#runtime/explain/reach.ts';
 import { BALLOTS } from '#runtime/explain/ballots.ts';
 import { sentKind } from '#runtime/frame/message-text.ts';
 import type { SilenceReason, WhyReason } from '#protocol/explain/why.ts';
@@ -39,14 +39,14 @@ export function whyCampaign(
   if (event.reason !== 'timeout') {
     const by = event.reason === 'transfer' ? 'leader' : 'visitor';
     const asked = context.index.get(known.cause);
-    return [about({ type: 'asked-to-campaign', member, by }, asked ?? known)];
+    return [eventReason({ type: 'asked-to-campaign', member, by }, asked ?? known)];
   }
   const told = context.index.itemOf(known.id)?.fact;
   const time =
     told?.type === 'election-timeout'
       ? { micros: told.afterMicros, skipped: told.skipped }
       : { micros: ticksToMicros(context, event.ticks), skipped: false };
-  const timed = about({ type: 'timed-out', member, ticks: event.ticks, ...time }, known);
+  const timed = eventReason({ type: 'timed-out', member, ticks: event.ticks, ...time }, known);
   return [timed, ...whySilent(context, actor, known)];
 }
 
@@ -58,19 +58,19 @@ export function whySilent(
 ): readonly WhyReason[] {
   const member = nameOf(context, actor);
   const place = when?.place ?? context.end;
-  const heard = lastHeard(context, actor, place);
+  const heard = lastLeaderMessage(context, actor, place);
   const began = context.index.lastTrace(
     place,
     ['member-started'],
     (event) => event.member === actor,
   )?.known;
   if (began !== undefined && (heard === undefined || heard.place < began.place))
-    return [state(context, { type: 'never-heard', member }, began, when)];
+    return [stateReason(context, { type: 'never-heard', member }, began, when)];
   // A member that started before the retained trace may have had contact with a leader.
   if (heard === undefined || !isTrace(heard, ['message-delivered'])) return [];
   const speaker = heard.trace.from;
   const leader = nameOf(context, speaker);
-  const last = state(
+  const last = stateReason(
     context,
     { type: 'last-heard', member, leader, before: (when?.at ?? context.now) - heard.at },
     heard,
@@ -79,8 +79,8 @@ export function whySilent(
   const { reason, known } = silenceOf(context, speaker, actor, place);
   const silent = (why: SilenceReason, since: IndexedEvent | undefined): readonly WhyReason[] => [
     last,
-    state(context, { type: 'silent', member: leader, to: member, reason: why }, since, when),
-    ...happened(context, since),
+    stateReason(context, { type: 'silent', member: leader, to: member, reason: why }, since, when),
+    ...feedReasons(context, since),
   ];
   if (reason !== 'unknown') return silent(reason, known);
   const stopped = context.index.lastRaft(place, speaker, [
@@ -101,7 +101,7 @@ function countAt(context: ExplainContext, { actor, place }: IndexedEvent): numbe
 }
 
 /** An election win and a context that contains it. */
-export interface Win {
+export interface ElectionWin {
   readonly q: ExplainContext;
   readonly known: IndexedEvent;
 }
@@ -116,7 +116,7 @@ export async function winOf(
   context: ExplainContext,
   term: number,
   winner?: number,
-): Promise<Win | undefined> {
+): Promise<ElectionWin | undefined> {
   const find = (at: ExplainContext): IndexedEvent | undefined =>
     at.index.lastOf(
       at.end,
@@ -149,7 +149,7 @@ export function whyLeads(context: ExplainContext, won: IndexedEvent): readonly W
     counted === undefined || of === 0
       ? []
       : [
-          about(
+          eventReason(
             { type: 'majority', have: counted.event.granted, needed: majorityOf(of), of },
             counted.known,
           ),
@@ -161,7 +161,7 @@ export function whyLeads(context: ExplainContext, won: IndexedEvent): readonly W
       isRaft(known, ['vote-received']) &&
       known.raft.message === 'MsgVoteResp'
         ? [
-            about(
+            eventReason(
               {
                 type: 'ballot',
                 voter: idName(context, known.raft.peer),
@@ -169,7 +169,7 @@ export function whyLeads(context: ExplainContext, won: IndexedEvent): readonly W
                 granted: !known.raft.rejected,
                 pre: false,
               },
-              castBehind(context, known),
+              voteCastEvent(context, known),
             ),
           ]
         : [],
@@ -182,7 +182,7 @@ export function whyLeads(context: ExplainContext, won: IndexedEvent): readonly W
 }
 
 /** Returns the event in which a received vote was cast. */
-function castBehind(context: ExplainContext, received: IndexedEvent): IndexedEvent {
+function voteCastEvent(context: ExplainContext, received: IndexedEvent): IndexedEvent {
   const delivered = context.index.get(received.cause);
   if (delivered === undefined || !isTrace(delivered, ['message-delivered'])) return received;
   const candidate = simMemberAt(context, received.actor)?.status?.id;
@@ -209,7 +209,7 @@ export function whyCandidate(context: ExplainContext, known: IndexedEvent): read
   const won =
     isOwn && voters > 0
       ? [
-          about(
+          eventReason(
             {
               type: 'pre-vote-won',
               member: nameOf(context, known.actor),
@@ -243,7 +243,7 @@ export function whySteppedDown(
       .filter((slot) => slot !== leader && !active.includes(slot.name))
       .map((slot) => {
         const silence = silenceOf(context, slot.actor, known.actor, known.place);
-        return state(
+        return stateReason(
           context,
           { type: 'silent', member: slot.name, to: leader.name, reason: silence.reason },
           silence.known,
@@ -257,7 +257,7 @@ export function whySteppedDown(
       needed: majorityOf(voters.count),
       of: voters.count,
     } as const;
-    return [about(facts, check.known), ...silent];
+    return [eventReason(facts, check.known), ...silent];
   }
   return whyNewerTerm(context, known);
 }
@@ -274,7 +274,7 @@ export function whyNewerTerm(context: ExplainContext, known: IndexedEvent): read
       : undefined;
   const kind =
     sent !== undefined && isTrace(sent, ['message-sent']) ? sentKind(sent.trace) : undefined;
-  const reason = about(
+  const reason = eventReason(
     { type: 'newer-term', from: idName(context, peer), term: messageTerm, own: term, kind },
     higher.known,
   );
@@ -288,7 +288,7 @@ export function whyNewerTerm(context: ExplainContext, known: IndexedEvent): read
   );
   return [
     reason,
-    ...happened(context, role?.known),
+    ...feedReasons(context, role?.known),
     ...(role === undefined ? [] : whyCampaign(context, other.actor, role.known.place)),
   ];
 }

@@ -8,7 +8,7 @@ import type { RaftEvent, RaftEventType } from '#etcd/raft/event.ts';
 import type { TraceEvent, TraceKind } from '#etcd/trace/event.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 
-interface KnownBase {
+interface IndexedEventBase {
   readonly id: EventId;
   readonly cause: EventId;
   /** Virtual µs. */
@@ -21,22 +21,22 @@ interface KnownBase {
 }
 
 /** A non-Raft event from the simulator, a member or a client. */
-export interface KnownTrace extends KnownBase {
+export interface IndexedTraceEvent extends IndexedEventBase {
   readonly trace: Exclude<TraceEvent, { readonly type: 'raft' }>;
   readonly raft: undefined;
 }
 
 /** An event from a member's Raft node. */
-export interface KnownRaft extends KnownBase {
+export interface IndexedRaftEvent extends IndexedEventBase {
   readonly trace: undefined;
   readonly raft: RaftEvent;
 }
 
-export type IndexedEvent = KnownTrace | KnownRaft;
+export type IndexedEvent = IndexedTraceEvent | IndexedRaftEvent;
 export type TraceOf<K extends TraceKind> = Extract<TraceEvent, { readonly type: K }>;
 export type RaftOf<K extends RaftEventType> = Extract<RaftEvent, { readonly type: K }>;
 /** A matched event and its typed payload. */
-export interface Found<E> {
+export interface EventMatch<E> {
   readonly known: IndexedEvent;
   readonly event: E;
 }
@@ -149,7 +149,7 @@ export class EventIndex implements EventListener {
     before: number,
     types: readonly K[],
     holds: (event: TraceOf<K>, known: IndexedEvent) => boolean = () => true,
-  ): Found<TraceOf<K>> | undefined {
+  ): EventMatch<TraceOf<K>> | undefined {
     const known = this.lastOf(
       before,
       types,
@@ -164,7 +164,7 @@ export class EventIndex implements EventListener {
     actor: number,
     types: readonly K[],
     holds: (event: RaftOf<K>, known: IndexedEvent) => boolean = () => true,
-  ): Found<RaftOf<K>> | undefined {
+  ): EventMatch<RaftOf<K>> | undefined {
     const known = this.lastOf(
       before,
       types,
@@ -212,7 +212,7 @@ function countWhile(
 export function isTrace<K extends TraceKind>(
   known: IndexedEvent,
   types: readonly K[],
-): known is KnownTrace & { readonly trace: Exclude<TraceOf<K>, { readonly type: 'raft' }> } {
+): known is IndexedTraceEvent & { readonly trace: Exclude<TraceOf<K>, { readonly type: 'raft' }> } {
   return known.trace !== undefined && isAmong(types, known.trace.type);
 }
 
@@ -220,7 +220,7 @@ export function isTrace<K extends TraceKind>(
 export function isRaft<K extends RaftEventType>(
   known: IndexedEvent,
   types: readonly K[],
-): known is KnownRaft & { readonly raft: RaftOf<K> } {
+): known is IndexedRaftEvent & { readonly raft: RaftOf<K> } {
   return known.raft !== undefined && isAmong(types, known.raft.type);
 }
 

@@ -1,19 +1,19 @@
 /** Explains a trace event with type-specific reasons and its causal chain. */
 
 import {
-  about,
-  happened,
+  eventReason,
+  feedReasons,
   idName,
-  journeyOf,
-  journeyReason,
+  deliveryOf,
+  deliveryReason,
   nameOf,
   type ExplainContext,
 } from '#runtime/explain/context.ts';
 import {
   isTrace,
   type IndexedEvent,
-  type KnownRaft,
-  type KnownTrace,
+  type IndexedRaftEvent,
+  type IndexedTraceEvent,
 } from '#runtime/explain/event-index.ts';
 import {
   whyCandidate,
@@ -42,7 +42,7 @@ export function eventReasons(context: ExplainContext, known: IndexedEvent): read
   return known.raft === undefined ? traceReasons(context, known) : raftReasons(context, known);
 }
 
-function raftReasons(context: ExplainContext, known: KnownRaft): readonly WhyReason[] {
+function raftReasons(context: ExplainContext, known: IndexedRaftEvent): readonly WhyReason[] {
   const { raft } = known;
   switch (raft.type) {
     case 'election-started':
@@ -81,7 +81,7 @@ function raftReasons(context: ExplainContext, known: KnownRaft): readonly WhyRea
         (each) => each.raft?.type === 'became-leader' && each.raft.term === raft.term,
       );
       return [
-        about(
+        eventReason(
           {
             type: 'follows',
             member: nameOf(context, known.actor),
@@ -90,7 +90,7 @@ function raftReasons(context: ExplainContext, known: KnownRaft): readonly WhyRea
           },
           known,
         ),
-        ...happened(context, won),
+        ...feedReasons(context, won),
       ];
     }
     default:
@@ -98,19 +98,19 @@ function raftReasons(context: ExplainContext, known: KnownRaft): readonly WhyRea
   }
 }
 
-function traceReasons(context: ExplainContext, known: KnownTrace): readonly WhyReason[] {
+function traceReasons(context: ExplainContext, known: IndexedTraceEvent): readonly WhyReason[] {
   const event = known.trace;
   switch (event.type) {
     case 'message-lost': {
       const sent = context.index.get(event.sent);
-      const journey = sent === undefined ? undefined : journeyOf(context, sent);
+      const journey = sent === undefined ? undefined : deliveryOf(context, sent);
       return journey === undefined ? [] : whyLost(context, journey);
     }
     case 'watch-cancelled':
       return whyWatchEnded(context, known);
     case 'member-crashed':
       return [
-        about(
+        eventReason(
           { type: 'crash', member: nameOf(context, event.member), reason: event.reason },
           known,
         ),
@@ -148,12 +148,12 @@ function linkOf(
   effect: IndexedEvent,
 ): readonly WhyReason[] {
   if (isTrace(known, ['message-sent'])) {
-    const journey = journeyOf(context, known);
-    return journey === undefined ? [] : [journeyReason(context, journey)];
+    const journey = deliveryOf(context, known);
+    return journey === undefined ? [] : [deliveryReason(context, journey)];
   }
   if (isTrace(known, ['message-delivered'])) return [];
   // Collapse the events of one decision into a single link, using the one that appears in the feed.
-  const own = happened(context, known);
+  const own = feedReasons(context, known);
   if (own.length > 0 || known.cause === effect.id) return own;
   const twin = context.index
     .between(known.place - 6, known.place + 7)
@@ -165,5 +165,5 @@ function linkOf(
         context.index.itemOf(each.id) !== undefined &&
         each.place <= known.place,
     );
-  return happened(context, twin);
+  return feedReasons(context, twin);
 }

@@ -3,20 +3,20 @@
  */
 
 import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
-import { happened, nameOf, type ExplainContext } from '#runtime/explain/context.ts';
+import { feedReasons, nameOf, type ExplainContext } from '#runtime/explain/context.ts';
 import { inspectMember, memberLog, memberMetrics } from '#runtime/explain/member-inspection.ts';
 import { relatedTo } from '#runtime/explain/related.ts';
-import { requestLifeOf, requestsOf } from '#runtime/explain/request-life.ts';
+import { requestLifecycleOf, requestsOf } from '#runtime/explain/request-life.ts';
 import { whyCluster, whyLink, whyMember, whyEntryNow } from '#runtime/explain/cluster.ts';
 import { whyKey, whyLease, whyWatch } from '#runtime/explain/data.ts';
 import { whyLeads, winOf } from '#runtime/explain/election.ts';
 import { chainOf, eventReasons } from '#runtime/explain/event.ts';
 import { whyMessage } from '#runtime/explain/message.ts';
-import { callBehind, whyClient, whyRequest } from '#runtime/explain/request.ts';
+import { callOfEvent, whyClient, whyRequest } from '#runtime/explain/request.ts';
 import type { Selection } from '#protocol/selection.ts';
-import type { WhyAnswer, WhyQuestion, WhyReason } from '#protocol/explain/why.ts';
+import type { WhyExplanation, WhyQuestion, WhyReason } from '#protocol/explain/why.ts';
 
-interface Part {
+interface Explanation {
   readonly question: WhyQuestion;
   readonly reasons: readonly WhyReason[];
   readonly root: IndexedEvent | undefined;
@@ -28,9 +28,9 @@ interface Part {
 async function whyOf(
   context: ExplainContext,
   selection: Selection | undefined,
-): Promise<WhyAnswer> {
-  const part = (await partOf(context, selection)) ??
-    (await forgottenPart(context, selection)) ?? {
+): Promise<WhyExplanation> {
+  const part = (await explainSelection(context, selection)) ??
+    (await explainByReplay(context, selection)) ?? {
       question: { type: 'forgotten' },
       reasons: [],
       root: undefined,
@@ -51,10 +51,10 @@ async function whyOf(
   return { question: part.question, reasons, chain };
 }
 
-async function partOf(
+async function explainSelection(
   context: ExplainContext,
   selection: Selection | undefined,
-): Promise<Part | undefined> {
+): Promise<Explanation | undefined> {
   switch (selection?.type) {
     case undefined:
       return whyCluster(context);
@@ -64,7 +64,7 @@ async function partOf(
       return whyEvent(context, selection.id);
     case 'message': {
       const known = context.index.get(selection.id);
-      return known && (whyMessage(context, known) ?? whyUntold(context, known));
+      return known && (whyMessage(context, known) ?? whyHiddenEvent(context, known));
     }
     case 'entry':
       return whyEntryNow(context, selection.member, selection.index, selection.term);
@@ -86,10 +86,10 @@ async function partOf(
 }
 
 /** Explains an event that is no longer retained by replaying its time. */
-async function forgottenPart(
+async function explainByReplay(
   context: ExplainContext,
   selection: Selection | undefined,
-): Promise<Part | undefined> {
+): Promise<Explanation | undefined> {
   if (
     selection?.type !== 'event' ||
     context.index.get(selection.id) !== undefined ||
@@ -101,18 +101,18 @@ async function forgottenPart(
 }
 
 /** Explains an event. Request and response events are explained as their request. */
-async function whyEvent(context: ExplainContext, id: number): Promise<Part | undefined> {
+async function whyEvent(context: ExplainContext, id: number): Promise<Explanation | undefined> {
   const known = context.index.get(id);
   if (known === undefined) return undefined;
   if (isTrace(known, ['request-received', 'request-answered', 'request-proposed', 'call-opened'])) {
-    const call = callBehind(context, known);
+    const call = callOfEvent(context, known);
     const request = call === undefined ? undefined : await whyRequest(context, call.id);
     if (request !== undefined) return request;
   }
   const message = isTrace(known, ['message-sent']) ? whyMessage(context, known) : undefined;
   if (message !== undefined) return message;
   const item = context.index.itemOf(id);
-  if (item === undefined) return whyUntold(context, known);
+  if (item === undefined) return whyHiddenEvent(context, known);
   return { question: { type: 'event', item }, reasons: eventReasons(context, known), root: known };
 }
 
@@ -120,10 +120,10 @@ async function whyEvent(context: ExplainContext, id: number): Promise<Part | und
  * Explains an event without a feed item, which reasons and log lines can link to. Falls back to, in
  * order: its message or request, a feed item from the same step, its cause, and its member.
  */
-async function whyUntold(context: ExplainContext, known: IndexedEvent): Promise<Part | undefined> {
+async function whyHiddenEvent(context: ExplainContext, known: IndexedEvent): Promise<Explanation | undefined> {
   if (isTrace(known, ['message-delivered', 'message-lost']))
     return whyEvent(context, known.trace.sent);
-  const call = callBehind(context, known);
+  const call = callOfEvent(context, known);
   if (call !== undefined) return whyRequest(context, call.id);
   const told = context.index
     .effectsOf(known.cause)
@@ -138,13 +138,13 @@ async function whyUntold(context: ExplainContext, known: IndexedEvent): Promise<
   );
 }
 
-async function whyTerm(context: ExplainContext, term: number): Promise<Part> {
+async function whyTerm(context: ExplainContext, term: number): Promise<Explanation> {
   const won = await winOf(context, term);
   if (won !== undefined) {
     const { q: then, known } = won;
     return {
       question: { type: 'term', term },
-      reasons: [...happened(then, known), ...whyLeads(then, known)],
+      reasons: [...feedReasons(then, known), ...whyLeads(then, known)],
       root: known,
       rootIn: then,
     };
@@ -156,7 +156,7 @@ async function whyTerm(context: ExplainContext, term: number): Promise<Part> {
   return {
     question: { type: 'term', term },
     reasons: [
-      ...happened(context, began),
+      ...feedReasons(context, began),
       ...(began === undefined ? [] : eventReasons(context, began)),
     ],
     root: began,
@@ -175,13 +175,13 @@ function distinct(reasons: readonly WhyReason[]): readonly WhyReason[] {
 }
 
 /** All explanation queries. This module is loaded on first use. */
-export const answers = {
+export const explainQueries = {
   why: whyOf,
   related: relatedTo,
   requests: requestsOf,
-  life: requestLifeOf,
+  life: requestLifecycleOf,
   member: inspectMember,
   log: memberLog,
   metrics: memberMetrics,
 };
-export type Answers = typeof answers;
+export type ExplainQueries = typeof explainQueries;

@@ -5,10 +5,10 @@
 
 import { nodeId } from '#base/brand.ts';
 import { decodePlain, type Serializable } from '#base/serializable.ts';
-import type { DiskAnswer } from '#etcd/server/contract/inspection.ts';
+import type { DiskInspection } from '#etcd/server/contract/inspection.ts';
 import { LOG_LEVELS } from '#etcd/server/contract/log-lines.ts';
 import { logLine } from '#etcd/raft/text/log-text.ts';
-import { askRaft, idName, simMemberNamed, type ExplainContext } from '#runtime/explain/context.ts';
+import { queryRaft, idName, simMemberNamed, type ExplainContext } from '#runtime/explain/context.ts';
 import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
 import type {
   LogLevelName,
@@ -30,12 +30,12 @@ export async function inspectMember(
   const slot = simMemberNamed(context, name);
   if (slot === undefined) return undefined;
   const [raft, plain] = await Promise.all([
-    askRaft(context, slot),
+    queryRaft(context, slot),
     context.run.ask(slot.actor, { type: 'disk' }),
   ]);
   if (raft === undefined || plain === undefined) return undefined;
   // A `disk` inspection returns this type, and both sides are the same build.
-  const disk = plain as unknown as DiskAnswer;
+  const disk = plain as unknown as DiskInspection;
   const wal = disk.files.filter((file) => file.name.endsWith('.wal'));
   const nameOrNone = (id: bigint): string | undefined =>
     id === 0n ? undefined : idName(context, id);

@@ -1,22 +1,22 @@
 /** Explains whether a message is in flight, delivered or lost, and why. */
 
 import {
-  about,
+  eventReason,
   commandOf,
-  happened,
-  journeyFact,
-  journeyOf,
+  feedReasons,
+  deliveryFact,
+  deliveryOf,
   nameOf,
   simMemberAt,
-  state,
+  stateReason,
   type ExplainContext,
-  type Journey,
+  type MessageDelivery,
 } from '#runtime/explain/context.ts';
-import { cutBefore, lifeBefore } from '#runtime/explain/reach.ts';
+import { cutBefore, processStatusAt } from '#runtime/explain/reach.ts';
 import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
 import type { WhyQuestion, WhyReason } from '#protocol/explain/why.ts';
 
-interface Answer {
+interface Explanation {
   readonly question: WhyQuestion;
   readonly reasons: readonly WhyReason[];
   readonly root: IndexedEvent | undefined;
@@ -26,17 +26,17 @@ interface Answer {
  * Explains a peer message or a client call message.
  * @param sent the event that sent it
  */
-export function whyMessage(context: ExplainContext, sent: IndexedEvent): Answer | undefined {
-  const journey = journeyOf(context, sent);
+export function whyMessage(context: ExplainContext, sent: IndexedEvent): Explanation | undefined {
+  const journey = deliveryOf(context, sent);
   if (journey === undefined) return whyCallMessage(context, sent);
-  const fact = journeyFact(context, journey);
+  const fact = deliveryFact(context, journey);
   if (fact.type !== 'message') return undefined;
   const { kind, from, to } = fact;
   const reasons = fact.state === 'lost' ? whyLost(context, journey) : [];
   return {
     question: { type: 'message', kind, from, to, state: fact.state },
     reasons: [
-      journey.end === undefined ? state(context, fact, sent) : about(fact, journey.end.known),
+      journey.end === undefined ? stateReason(context, fact, sent) : eventReason(fact, journey.end.known),
       ...reasons,
     ],
     root: sent,
@@ -46,18 +46,18 @@ export function whyMessage(context: ExplainContext, sent: IndexedEvent): Answer 
 /** Explains why a message was lost. */
 export function whyLost(
   context: ExplainContext,
-  { sent, from, to, end }: Journey,
+  { sent, from, to, end }: MessageDelivery,
 ): readonly WhyReason[] {
   if (end?.event.type !== 'message-lost') return [];
   const names = { from: nameOf(context, from), to: nameOf(context, to) };
   switch (end.event.reason) {
     case 'cut': {
-      const cut = cutOnTheWay(context, from, to, sent, end.known);
+      const cut = cutInFlight(context, from, to, sent, end.known);
       return cut === undefined
         ? []
         : [
-            state(context, { type: 'blocked', ...names }, cut.known, cut.when),
-            ...happened(context, cut.known),
+            stateReason(context, { type: 'blocked', ...names }, cut.known, cut.when),
+            ...feedReasons(context, cut.known),
           ];
     }
     case 'loss': {
@@ -67,27 +67,27 @@ export function whyLost(
         (event) => event.from === from && event.to === to,
       );
       return [
-        state(context, { type: 'by-chance', ...names }, changed?.known, sent),
-        ...happened(context, changed?.known),
+        stateReason(context, { type: 'by-chance', ...names }, changed?.known, sent),
+        ...feedReasons(context, changed?.known),
       ];
     }
     case 'tls':
       return [];
     case 'dead': {
-      const { known } = lifeBefore(context, to, end.known.place);
-      return happened(context, known);
+      const { known } = processStatusAt(context, to, end.known.place);
+      return feedReasons(context, known);
     }
     default: {
       const command = context.index.last(end.known.place, (known) => {
         const line = commandOf(known);
         return line?.type === 'message' && line.event === sent.id;
       });
-      if (command !== undefined) return [about({ type: 'dropped-by-visitor' }, command)];
+      if (command !== undefined) return [eventReason({ type: 'dropped-by-visitor' }, command)];
       return [
-        state(
+        stateReason(
           context,
           { type: 'inbox-full', member: nameOf(context, to) },
-          lifeBefore(context, to, end.known.place).known,
+          processStatusAt(context, to, end.known.place).known,
           end.known,
         ),
       ];
@@ -99,7 +99,7 @@ export function whyLost(
  * Finds the partition that dropped a message. It existed at send time or started while the message
  * was in flight, and may have healed before the loss was detected.
  */
-function cutOnTheWay(
+function cutInFlight(
   context: ExplainContext,
   from: number,
   to: number,
@@ -120,7 +120,7 @@ function cutOnTheWay(
  * Explains a call message, response or watch event. Returns undefined if it is neither in flight
  * nor delivered.
  */
-function whyCallMessage(context: ExplainContext, known: IndexedEvent): Answer | undefined {
+function whyCallMessage(context: ExplainContext, known: IndexedEvent): Explanation | undefined {
   const delivered = isTrace(known, ['call-delivered'])
     ? known
     : context.index.effectsOf(known.id).find((each) => isTrace(each, ['call-delivered']));
@@ -140,7 +140,7 @@ function whyCallMessage(context: ExplainContext, known: IndexedEvent): Answer | 
   return {
     question: { type: 'message', ...names, state },
     reasons: [
-      about({ type: 'message', ...names, state, micros, loss: undefined }, arrived ?? root),
+      eventReason({ type: 'message', ...names, state, micros, loss: undefined }, arrived ?? root),
     ],
     root,
   };

@@ -1,27 +1,27 @@
 /** Explains which voters have acknowledged an entry to the leader, and why the others have not. */
 
-import type { RaftAnswer } from '#etcd/server/contract/inspection.ts';
+import type { RaftInspection } from '#etcd/server/contract/inspection.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import type { IndexedEvent } from '#runtime/explain/event-index.ts';
 import {
-  journeyOf,
+  deliveryOf,
   majorityOf,
-  state,
+  stateReason,
   votersOf,
   type ExplainContext,
 } from '#runtime/explain/context.ts';
-import { cutBefore, lifeBefore, lossOf } from '#runtime/explain/reach.ts';
+import { cutBefore, processStatusAt, lossOf } from '#runtime/explain/reach.ts';
 import type { MissingReason, WhyReason } from '#protocol/explain/why.ts';
 
 /** Returns why the leader lacks a voter's acknowledgment of an index. */
-export function missingOf(
+export function missingAckReason(
   context: ExplainContext,
   leader: SimMember,
   voter: SimMember,
   index: number,
-  raft: RaftAnswer,
+  raft: RaftInspection,
 ): { readonly reason: MissingReason; readonly known: IndexedEvent | undefined } {
-  const { life, known } = lifeBefore(context, voter.actor, context.end);
+  const { life, known } = processStatusAt(context, voter.actor, context.end);
   if (life !== 'up') return { reason: life, known };
   for (const [from, to] of [
     [leader.actor, voter.actor],
@@ -83,7 +83,7 @@ function notArrived(
   context: ExplainContext,
   sent: IndexedEvent,
 ): { readonly reason: MissingReason; readonly known: IndexedEvent } | undefined {
-  const journey = journeyOf(context, sent);
+  const journey = deliveryOf(context, sent);
   if (journey === undefined || journey.end?.event.type === 'message-delivered') return undefined;
   return journey.end === undefined
     ? { reason: 'on-the-way', known: sent }
@@ -95,7 +95,7 @@ export function acknowledgements(
   context: ExplainContext,
   leader: SimMember,
   index: number,
-  raft: RaftAnswer,
+  raft: RaftInspection,
 ): { readonly reasons: readonly WhyReason[]; readonly have: number; readonly needed: number } {
   const voters = votersOf(context, leader);
   const match = (slot: SimMember): number =>
@@ -105,7 +105,7 @@ export function acknowledgements(
   const holders = voters.slots.filter((slot) => match(slot) >= index);
   const missing = voters.slots.filter((slot) => match(slot) < index);
   const needed = majorityOf(voters.count);
-  const held = state(context, {
+  const held = stateReason(context, {
     type: 'holders',
     index,
     holders: holders.map(({ name }) => name),
@@ -114,7 +114,7 @@ export function acknowledgements(
   });
   const lacks = missing.map((voter) => {
     if (voter === leader)
-      return state(context, {
+      return stateReason(context, {
         type: 'missing-ack',
         index,
         leader: leader.name,
@@ -122,8 +122,8 @@ export function acknowledgements(
         reason: 'saving',
         match: match(voter),
       });
-    const { reason, known } = missingOf(context, leader, voter, index, raft);
-    return state(
+    const { reason, known } = missingAckReason(context, leader, voter, index, raft);
+    return stateReason(
       context,
       {
         type: 'missing-ack',

@@ -7,10 +7,10 @@ import { NO_NODE } from '#base/brand.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import { isTrace, type IndexedEvent, type TraceOf } from '#runtime/explain/event-index.ts';
 import {
-  askRaft,
+  queryRaft,
   nameOf,
   simMemberAt,
-  state,
+  stateReason,
   type ExplainContext,
 } from '#runtime/explain/context.ts';
 import type { ProcessStatus } from '#protocol/frame.ts';
@@ -45,13 +45,13 @@ interface Life {
 }
 
 /** Returns a member's process status at a trace position, and the event that caused it. */
-export function lifeBefore(context: ExplainContext, actor: number, place: number): Life {
+export function processStatusAt(context: ExplainContext, actor: number, place: number): Life {
   const found = context.index.lastTrace(place, LIFE_EVENTS, (event) => event.member === actor);
-  if (found === undefined) return { life: lifeUnheard(context, actor, place), known: undefined };
+  if (found === undefined) return { life: inferProcessStatus(context, actor, place), known: undefined };
   const { known, event } = found;
   if (event.type !== 'member-wiped') return { life: LIFE[event.type], known };
   // A wipe does not count as the cause if the member was already down.
-  const before = lifeBefore(context, actor, known.place);
+  const before = processStatusAt(context, actor, known.place);
   return before.life === 'up' || before.life === 'frozen'
     ? { life: 'dead', known }
     : { life: 'dead', known: before.known };
@@ -61,7 +61,7 @@ export function lifeBefore(context: ExplainContext, actor: number, place: number
  * Infers a status when no earlier event is retained, from the next status change or else the
  * current status.
  */
-function lifeUnheard(context: ExplainContext, actor: number, place: number): ProcessStatus {
+function inferProcessStatus(context: ExplainContext, actor: number, place: number): ProcessStatus {
   const next = context.index
     .between(place, context.end)
     .find((known) => isTrace(known, LIFE_EVENTS) && known.trace.member === actor);
@@ -119,7 +119,7 @@ export function silenceOf(
   listener: number,
   place: number,
 ): { readonly reason: SilenceReason; readonly known: IndexedEvent | undefined } {
-  const { life, known } = lifeBefore(context, speaker, place);
+  const { life, known } = processStatusAt(context, speaker, place);
   if (life !== 'up') return { reason: life, known };
   const cut = cutBefore(context, speaker, listener, place);
   if (cut.cut) return { reason: 'cut', known: cut.known };
@@ -136,7 +136,7 @@ export function silenceOf(
 const FROM_LEADER: ReadonlySet<string> = new Set(['MsgApp', 'MsgHeartbeat', 'MsgSnap']);
 
 /** Returns the last leader message delivered to a member. */
-export function lastHeard(
+export function lastLeaderMessage(
   context: ExplainContext,
   actor: number,
   place: number,
@@ -153,7 +153,7 @@ export function lastHeard(
 }
 
 /** Returns whether two members are running and can reach each other. */
-export function areInTouch(context: ExplainContext, a: SimMember, b: SimMember): boolean {
+export function areConnected(context: ExplainContext, a: SimMember, b: SimMember): boolean {
   const { links } = context.run.sim.core;
   return (
     a.life === 'up' &&
@@ -172,11 +172,11 @@ export async function notServing(
   slot: SimMember,
 ): Promise<readonly WhyReason[]> {
   if (slot.life !== 'up') return [];
-  const raft = await askRaft(context, slot);
+  const raft = await queryRaft(context, slot);
   if (raft === undefined || raft.serving) return [];
-  const started = lifeBefore(context, slot.actor, context.end).known;
+  const started = processStatusAt(context, slot.actor, context.end).known;
   const waitsFor = raft.lead === NO_NODE ? 'leader' : 'publishing';
   return [
-    state(context, { type: 'not-serving', member: slot.name, waitsFor, held: raft.held }, started),
+    stateReason(context, { type: 'not-serving', member: slot.name, waitsFor, held: raft.held }, started),
   ];
 }

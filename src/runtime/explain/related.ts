@@ -8,7 +8,7 @@ import { appendOf } from '#runtime/explain/replication.ts';
 import type {
   RelatedEntry,
   RelatedEvents,
-  RelatedInstant,
+  RelatedTime,
   RelatedSide,
 } from '#protocol/explain/why.ts';
 
@@ -56,7 +56,7 @@ export function relatedTo(context: ExplainContext, selection: Selection): Relate
     const known = context.index.get(id);
     return known === undefined ? [] : [{ known, side }];
   });
-  return { causes, effects, entries: entriesOf(context, sided), instants: instantsOf(sided) };
+  return { causes, effects, entries: entriesOf(context, sided), instants: timesOf(sided) };
 }
 
 type Sided = readonly { readonly known: IndexedEvent; readonly side: RelatedSide }[];
@@ -72,8 +72,8 @@ function entriesOf(context: ExplainContext, sided: Sided): readonly RelatedEntry
   return entries;
 }
 
-function instantsOf(sided: Sided): readonly RelatedInstant[] {
-  const instants = new Map<string, RelatedInstant>();
+function timesOf(sided: Sided): readonly RelatedTime[] {
+  const instants = new Map<string, RelatedTime>();
   for (const { known, side } of sided) instants.set(`${side} ${known.at}`, { at: known.at, side });
   return [...instants.values()];
 }

@@ -4,39 +4,39 @@
  */
 
 import { nodeId } from '#base/brand.ts';
-import type { LogAnswer, RaftAnswer } from '#etcd/server/contract/inspection.ts';
-import { worldTime, type SimMember } from '#sim/state/sim-member.ts';
+import type { LogInspection, RaftInspection } from '#etcd/server/contract/inspection.ts';
+import { memberTimeToSimTime, type SimMember } from '#sim/state/sim-member.ts';
 import {
   isRaft,
   isTrace,
-  type Found,
+  type EventMatch,
   type IndexedEvent,
   type RaftOf,
 } from '#runtime/explain/event-index.ts';
 import {
-  about,
-  askRaft,
-  happened,
+  eventReason,
+  queryRaft,
+  feedReasons,
   idName,
   leaderOf,
   majorityOf,
   nameOf,
   simMemberAt,
   simMemberNamed,
-  state,
+  stateReason,
   ticksToMicros,
   votersOf,
   type ExplainContext,
 } from '#runtime/explain/context.ts';
-import { areInTouch, lifeBefore } from '#runtime/explain/reach.ts';
-import { acknowledgements, missingOf } from '#runtime/explain/missing.ts';
+import { areConnected, processStatusAt } from '#runtime/explain/reach.ts';
+import { acknowledgements, missingAckReason } from '#runtime/explain/missing.ts';
 import type { WhyQuestion, WhyReason } from '#protocol/explain/why.ts';
 
 /** Finds the retained event in which a leader committed an index by quorum. */
 export function commitOf(
   context: ExplainContext,
   index: number,
-): Found<RaftOf<'commit-advanced'>> | undefined {
+): EventMatch<RaftOf<'commit-advanced'>> | undefined {
   const known = context.index.lastOf(
     context.end,
     ['commit-advanced'],
@@ -58,13 +58,13 @@ export function commitOf(
  */
 export function whyCommitted(
   context: ExplainContext,
-  { known, event }: Found<RaftOf<'commit-advanced'>>,
+  { known, event }: EventMatch<RaftOf<'commit-advanced'>>,
   index: number,
 ): readonly WhyReason[] {
   const holders = event.acks.map((id) => idName(context, id));
   const leader = simMemberAt(context, known.actor);
   const of = leader === undefined ? holders.length : votersOf(context, leader, known.place).count;
-  const held = state(
+  const held = stateReason(
     context,
     { type: 'holders', index: event.index, holders, needed: majorityOf(of), of },
     known,
@@ -74,9 +74,9 @@ export function whyCommitted(
   const own = context.index.lastRaft(known.place, known.actor, ['became-leader'])?.event.term;
   const covered =
     own !== undefined && index < event.index
-      ? [about({ type: 'covered-by-own-term', index: event.index, term: own }, known)]
+      ? [eventReason({ type: 'covered-by-own-term', index: event.index, term: own }, known)]
       : [];
-  return [held, ...covered, ...happened(context, acknowledged)];
+  return [held, ...covered, ...feedReasons(context, acknowledged)];
 }
 
 /**
@@ -90,7 +90,7 @@ async function termAt(
 ): Promise<number | undefined> {
   const answer = await context.run.ask(slot.actor, { type: 'log', from: index, to: index });
   // A `log` inspection returns this type, and both sides are the same build.
-  const log = answer as unknown as LogAnswer | undefined;
+  const log = answer as unknown as LogInspection | undefined;
   const cells = log?.cells ?? context.run.details.get(slot.actor)?.cells ?? [];
   return cells.find((cell) => cell.index === index)?.term ?? appliedTerm(context, slot, index);
 }
@@ -109,12 +109,12 @@ const appliedTerm = (
 export function whyStale(
   context: ExplainContext,
   leader: SimMember,
-  raft: RaftAnswer,
+  raft: RaftInspection,
 ): readonly WhyReason[] {
   const hears = votersOf(context, leader).slots.filter(
-    (slot) => slot !== leader && areInTouch(context, slot, leader),
+    (slot) => slot !== leader && areConnected(context, slot, leader),
   );
-  const claims = state(context, {
+  const claims = stateReason(context, {
     type: 'claims',
     member: leader.name,
     hears: hears.map(({ name }) => name),
@@ -130,13 +130,13 @@ export function whyStale(
       active && status.voters.some((voter) => voter === id && voter !== status.id),
   );
   const checks = heard.length + 1 < majorityOf(status.voters.length) ? 1 : 2;
-  const at = worldTime(
+  const at = memberTimeToSimTime(
     leader,
     status.nextTickAt + ticksToMicros(context, checks * ticks - raft.electionElapsed - 1),
   );
   return [
     claims,
-    state(context, {
+    stateReason(context, {
       type: 'will-step-down',
       member: leader.name,
       micros: Math.max(0, at - context.now),
@@ -190,7 +190,7 @@ export async function whyEntry(
   if (leading === undefined)
     return {
       question: entryQuestion(member, index, 'uncommitted'),
-      reasons: [...happened(context, root)],
+      reasons: [...feedReasons(context, root)],
       root,
     };
   const theirs = leading === slot ? term : await termAt(context, leading, index);
@@ -205,16 +205,16 @@ export async function whyEntry(
     };
   if ((leading.status?.commit ?? 0) >= index) {
     const commit = commitOf(context, index);
-    const untold = state(
+    const untold = stateReason(
       context,
       { type: 'not-told', member, leader: leading.name, commit: leading.status?.commit ?? 0 },
       commit?.known,
     );
-    const { life, known } = lifeBefore(context, slot.actor, context.end);
+    const { life, known } = processStatusAt(context, slot.actor, context.end);
     const silence =
       life === 'up'
         ? []
-        : [state(context, { type: 'silent', member, to: leading.name, reason: life }, known)];
+        : [stateReason(context, { type: 'silent', member, to: leading.name, reason: life }, known)];
     return {
       question: entryQuestion(member, index, 'not-known-committed'),
       reasons: [
@@ -225,14 +225,14 @@ export async function whyEntry(
       root,
     };
   }
-  const raft = await askRaft(context, leading);
+  const raft = await queryRaft(context, leading);
   if (raft === undefined)
     return { question: entryQuestion(member, index, 'uncommitted'), reasons: [], root };
   const acks = acknowledgements(context, leading, index, raft);
   const rule =
     acks.have >= acks.needed && term < (leading.status?.term ?? 0)
       ? [
-          state(context, {
+          stateReason(context, {
             type: 'own-term-rule',
             index,
             entryTerm: term,
@@ -241,7 +241,7 @@ export async function whyEntry(
         ]
       : [];
   const stale =
-    acks.have < acks.needed && hasLost(context, leading) ? whyStale(context, leading, raft) : [];
+    acks.have < acks.needed && hasLostQuorum(context, leading) ? whyStale(context, leading, raft) : [];
   const rival =
     leader !== undefined && leader !== leading
       ? replacedBy(context, leader, index, term, await termAt(context, leader, index))
@@ -254,10 +254,10 @@ export async function whyEntry(
 }
 
 /** Returns whether a leader cannot reach a quorum of its voters. */
-export function hasLost(context: ExplainContext, leader: SimMember): boolean {
+export function hasLostQuorum(context: ExplainContext, leader: SimMember): boolean {
   const voters = votersOf(context, leader);
   const heard = voters.slots.filter(
-    (slot) => slot === leader || areInTouch(context, slot, leader),
+    (slot) => slot === leader || areConnected(context, slot, leader),
   ).length;
   return heard < majorityOf(voters.count);
 }
@@ -269,7 +269,7 @@ function replacedBy(
   ownTerm: number,
   theirTerm: number | undefined,
 ): readonly WhyReason[] {
-  const other = state(context, {
+  const other = stateReason(context, {
     type: 'other-leader',
     leader: leader.name,
     term: leader.status?.term ?? 0,
@@ -278,7 +278,7 @@ function replacedBy(
   if (theirTerm === ownTerm) return [other];
   return [
     other,
-    state(context, { type: 'will-be-replaced', leader: leader.name, index, ownTerm, theirTerm }),
+    stateReason(context, { type: 'will-be-replaced', leader: leader.name, index, ownTerm, theirTerm }),
   ];
 }
 
@@ -300,7 +300,7 @@ function committedReasons(
     told === undefined || news === undefined || !isTrace(news, ['message-delivered'])
       ? []
       : [
-          about(
+          eventReason(
             {
               type: 'told-commit',
               member: slot.name,
@@ -313,7 +313,7 @@ function committedReasons(
   const applied = slot.status?.applied ?? 0;
   const waits =
     applied < index
-      ? [state(context, { type: 'not-applied', member: slot.name, index, applied })]
+      ? [stateReason(context, { type: 'not-applied', member: slot.name, index, applied })]
       : [];
   return [...reasons, ...fromLeader, ...waits];
 }
@@ -333,7 +333,7 @@ function goneReasons(
     ? []
     : [
         ...whyConflict(context, conflict.known, conflict.event),
-        ...happened(context, conflict.known),
+        ...feedReasons(context, conflict.known),
       ];
 }
 
@@ -344,7 +344,7 @@ export function whyConflict(
   event: RaftOf<'conflict-found'>,
 ): readonly WhyReason[] {
   const reasons: WhyReason[] = [
-    about(
+    eventReason(
       {
         type: 'conflict',
         member: nameOf(context, known.actor),
@@ -361,8 +361,8 @@ export function whyConflict(
   );
   return [
     ...reasons,
-    about({ type: 'never-committed', index: event.index }, known),
-    ...happened(context, won),
+    eventReason({ type: 'never-committed', index: event.index }, known),
+    ...feedReasons(context, won),
   ];
 }
 
@@ -388,13 +388,13 @@ export function whyAppendRefused(
   known: IndexedEvent,
 ): readonly WhyReason[] {
   const refusal = isRaft(known, ['append-rejection-received'])
-    ? refusalBehind(context, known)
+    ? rejectionEvent(context, known)
     : known;
   if (refusal === undefined || !isRaft(refusal, ['append-rejected'])) return [];
   const { peer, index, logTerm, ownTerm } = refusal.raft;
   const follower = nameOf(context, refusal.actor);
   const leader = idName(context, peer);
-  const mismatch = about(
+  const mismatch = eventReason(
     { type: 'log-mismatch', follower, leader, index, leaderTerm: logTerm, ownTerm },
     refusal,
   );
@@ -409,12 +409,12 @@ export function whyAppendRefused(
   if (snapshot !== undefined) return [mismatch, ...whySnapshot(context, snapshot, snapshot.raft)];
   return [
     mismatch,
-    about({ type: 'backs-up', leader, follower, to: back.raft.progress.next - 1 }, back),
+    eventReason({ type: 'backs-up', leader, follower, to: back.raft.progress.next - 1 }, back),
   ];
 }
 
 /** Returns the follower's rejection event for a rejection that the leader received. */
-function refusalBehind(context: ExplainContext, received: IndexedEvent): IndexedEvent | undefined {
+function rejectionEvent(context: ExplainContext, received: IndexedEvent): IndexedEvent | undefined {
   const delivered = context.index.get(received.cause);
   if (delivered === undefined || !isTrace(delivered, ['message-delivered'])) return undefined;
   return context.index.lastRaft(delivered.place, delivered.trace.from, ['append-rejected'])?.known;
@@ -432,7 +432,7 @@ export function whySnapshot(
     (_event, each) => each.actor === known.actor,
   );
   return [
-    about(
+    eventReason(
       {
         type: 'needs-snapshot',
         member: idName(context, nodeId(event.peer)),
@@ -441,7 +441,7 @@ export function whySnapshot(
       },
       known,
     ),
-    ...happened(context, compacted?.known),
+    ...feedReasons(context, compacted?.known),
   ];
 }
 
@@ -452,14 +452,14 @@ export async function whyBehind(
 ): Promise<readonly WhyReason[]> {
   const leader = leaderOf(context);
   if (leader === undefined || leader === slot) return [];
-  const raft = await askRaft(context, leader);
+  const raft = await queryRaft(context, leader);
   const progress = raft?.progress.find(({ id }) => id === slot.status?.id);
   const last = leader.status?.lastIndex ?? 0;
   if (raft === undefined || progress === undefined || progress.match >= last) return [];
   const kind =
     progress.state === 'replicate' || progress.state === 'snapshot' ? progress.state : 'probe';
-  const { reason, known } = missingOf(context, leader, slot, progress.match + 1, raft);
-  const behind = state(context, {
+  const { reason, known } = missingAckReason(context, leader, slot, progress.match + 1, raft);
+  const behind = stateReason(context, {
     type: 'behind',
     member: slot.name,
     by: last - progress.match,
@@ -467,7 +467,7 @@ export async function whyBehind(
     last,
     state: kind,
   });
-  const lacks = state(
+  const lacks = stateReason(
     context,
     {
       type: 'missing-ack',

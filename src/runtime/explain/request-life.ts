@@ -1,6 +1,6 @@
 /** Derives a request's timed lifecycle stages from the trace. */
 
-import { nameOf, type ExplainContext, type Journey } from '#runtime/explain/context.ts';
+import { nameOf, type ExplainContext, type MessageDelivery } from '#runtime/explain/context.ts';
 import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
 import {
   isStreamCall,
@@ -11,9 +11,9 @@ import {
 } from '#runtime/explain/request-trace.ts';
 import { labelOf } from '#runtime/explain/request.ts';
 import type {
-  LifeStage,
-  LifeStageKind,
-  RequestLife,
+  LifecycleStage,
+  LifecycleStageKind,
+  RequestLifecycle,
   RequestSummary,
 } from '#protocol/explain/request-life.ts';
 
@@ -88,7 +88,7 @@ function briefOf(context: ExplainContext, opened: IndexedEvent): RequestSummary 
 class Stages {
   readonly #context: ExplainContext;
   readonly #decisive: ReadonlySet<number>;
-  readonly list: LifeStage[] = [];
+  readonly list: LifecycleStage[] = [];
 
   constructor(context: ExplainContext, decisive: ReadonlySet<number>) {
     this.#context = context;
@@ -97,7 +97,7 @@ class Stages {
 
   /** Adds a stage between two events. `end` is undefined if it is still in progress. */
   span(
-    kind: LifeStageKind,
+    kind: LifecycleStageKind,
     actor: number,
     begin: IndexedEvent | undefined,
     end: IndexedEvent | undefined,
@@ -118,7 +118,7 @@ class Stages {
     });
   }
 
-  journey(kind: LifeStageKind, journey: Journey | undefined): void {
+  journey(kind: LifecycleStageKind, journey: MessageDelivery | undefined): void {
     if (journey === undefined) return;
     this.span(kind, journey.to, journey.sent, journey.end?.known, journey.from);
     const last = this.list.at(-1);
@@ -149,7 +149,7 @@ function decisiveOf(context: ExplainContext, trace: RequestTrace): ReadonlySet<n
  * Returns a request's lifecycle, or undefined if it is no longer retained.
  * @param id the event that opened the call
  */
-export function requestLifeOf(context: ExplainContext, id: number): RequestLife | undefined {
+export function requestLifecycleOf(context: ExplainContext, id: number): RequestLifecycle | undefined {
   const trace = traceRequest(context, id);
   if (trace === undefined) return undefined;
   const stages = new Stages(context, decisiveOf(context, trace));

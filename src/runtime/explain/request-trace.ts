@@ -7,17 +7,17 @@ import { nodeId } from '#base/brand.ts';
 import {
   isRaft,
   isTrace,
-  type Found,
+  type EventMatch,
   type IndexedEvent,
   type RaftOf,
   type TraceOf,
 } from '#runtime/explain/event-index.ts';
 import {
-  journeyOf,
+  deliveryOf,
   simMemberOfId,
-  slots,
+  simMembers,
   type ExplainContext,
-  type Journey,
+  type MessageDelivery,
 } from '#runtime/explain/context.ts';
 
 /** A disk write and its fsync. */
@@ -29,41 +29,41 @@ export interface SaveTrace {
 /** Replication of the entry to one follower. */
 export interface ReplicaTrace {
   readonly actor: number;
-  readonly sent: Journey | undefined;
+  readonly sent: MessageDelivery | undefined;
   readonly appended: IndexedEvent | undefined;
   readonly save: SaveTrace | undefined;
-  readonly ack: Journey | undefined;
+  readonly ack: MessageDelivery | undefined;
 }
 
 export interface RequestTrace {
-  readonly opened: Found<TraceOf<'call-opened'>>;
+  readonly opened: EventMatch<TraceOf<'call-opened'>>;
   readonly client: number;
-  readonly delivered: Found<TraceOf<'call-delivered'>> | undefined;
+  readonly delivered: EventMatch<TraceOf<'call-delivered'>> | undefined;
   readonly received: IndexedEvent | undefined;
-  readonly proposed: Found<TraceOf<'request-proposed'>> | undefined;
-  readonly forward: Journey | undefined;
+  readonly proposed: EventMatch<TraceOf<'request-proposed'>> | undefined;
+  readonly forward: MessageDelivery | undefined;
   /** The leader that receives the proposal. */
   readonly leader: number | undefined;
-  readonly appended: Found<RaftOf<'entries-appended'>> | undefined;
+  readonly appended: EventMatch<RaftOf<'entries-appended'>> | undefined;
   readonly index: number | undefined;
   readonly leaderSave: SaveTrace | undefined;
   readonly replicas: readonly ReplicaTrace[];
-  readonly commit: Found<RaftOf<'commit-advanced'>> | undefined;
+  readonly commit: EventMatch<RaftOf<'commit-advanced'>> | undefined;
   /** Events in which each member learned of the commit and applied the entry. */
   readonly told: readonly IndexedEvent[];
   readonly applied: readonly IndexedEvent[];
   readonly readWaiting: IndexedEvent | undefined;
-  readonly readAsked: Journey | undefined;
-  readonly readConfirmed: Found<TraceOf<'read-confirmed'>> | undefined;
-  readonly answered: Found<TraceOf<'request-answered'>> | undefined;
+  readonly readAsked: MessageDelivery | undefined;
+  readonly readConfirmed: EventMatch<TraceOf<'read-confirmed'>> | undefined;
+  readonly answered: EventMatch<TraceOf<'request-answered'>> | undefined;
   readonly reply: IndexedEvent | undefined;
-  readonly ended: Found<TraceOf<'call-ended'>> | undefined;
+  readonly ended: EventMatch<TraceOf<'call-ended'>> | undefined;
   readonly cancelled: IndexedEvent | undefined;
-  readonly failed: Found<TraceOf<'call-failed'>> | undefined;
+  readonly failed: EventMatch<TraceOf<'call-failed'>> | undefined;
   readonly watched: readonly IndexedEvent[];
 }
 
-type Own = Pick<
+type CallEvents = Pick<
   RequestTrace,
   | 'delivered'
   | 'received'
@@ -77,7 +77,7 @@ type Own = Pick<
 >;
 type Writable<T> = { -readonly [K in keyof T]: T[K] };
 
-const NOTHING: Own = {
+const NOTHING: CallEvents = {
   delivered: undefined,
   received: undefined,
   proposed: undefined,
@@ -95,8 +95,8 @@ function ownEvents(
   opened: IndexedEvent,
   client: number,
   call: number,
-): Own {
-  const own: Writable<Own> = { ...NOTHING };
+): CallEvents {
+  const own: Writable<CallEvents> = { ...NOTHING };
   for (const known of context.index.between(opened.place, context.end)) {
     const event = known.trace;
     if (event === undefined || !('call' in event) || event.call !== call) continue;
@@ -139,7 +139,7 @@ function sentBy(
   context: ExplainContext,
   cause: IndexedEvent | undefined,
   message: string,
-): Journey | undefined {
+): MessageDelivery | undefined {
   if (cause === undefined) return undefined;
   const isIt = (known: IndexedEvent): boolean =>
     isTrace(known, ['message-sent']) &&
@@ -151,13 +151,13 @@ function sentBy(
     context.index
       .between(cause.place, Math.min(cause.place + 64, context.end))
       .find((known) => known.at === cause.at && known.actor === cause.actor && isIt(known));
-  return sent === undefined ? undefined : journeyOf(context, sent);
+  return sent === undefined ? undefined : deliveryOf(context, sent);
 }
 
 /** Counts the member's earlier proposals in the same step, whose entries precede this one. */
 function placeInBatch(
   context: ExplainContext,
-  { known }: Found<TraceOf<'request-proposed'>>,
+  { known }: EventMatch<TraceOf<'request-proposed'>>,
 ): number {
   return context.index
     .between(known.place - 200, known.place)
@@ -169,10 +169,10 @@ function placeInBatch(
 
 function appendedBy(
   context: ExplainContext,
-  proposed: Found<TraceOf<'request-proposed'>>,
+  proposed: EventMatch<TraceOf<'request-proposed'>>,
   leader: number,
-  forward: Journey | undefined,
-): Found<RaftOf<'entries-appended'>> | undefined {
+  forward: MessageDelivery | undefined,
+): EventMatch<RaftOf<'entries-appended'>> | undefined {
   const isIt = (known: IndexedEvent): boolean =>
     known.actor === leader && isRaft(known, ['entries-appended']) && known.raft.proposed;
   const known =
@@ -217,10 +217,10 @@ function replicaOf(
   from: IndexedEvent,
   index: number,
 ): ReplicaTrace {
-  const id = slots(context)[actor - 1]?.status?.id;
-  let sent: Journey | undefined;
+  const id = simMembers(context)[actor - 1]?.status?.id;
+  let sent: MessageDelivery | undefined;
   let appended: IndexedEvent | undefined;
-  let ack: Journey | undefined;
+  let ack: MessageDelivery | undefined;
   for (const known of context.index.between(from.place, context.end)) {
     if (ack?.end?.event.type === 'message-delivered') break;
     if (
@@ -232,7 +232,7 @@ function replicaOf(
       const carries = known.trace.index < index && index <= known.trace.index + known.trace.entries;
       // A lost append is resent. Use the one that was delivered.
       if (carries && appended === undefined && sent?.end?.event.type !== 'message-delivered')
-        sent = journeyOf(context, known) ?? sent;
+        sent = deliveryOf(context, known) ?? sent;
     } else if (
       known.actor === actor &&
       isRaft(known, ['entries-appended']) &&
@@ -242,7 +242,7 @@ function replicaOf(
       appended ??= known;
     else if (appended !== undefined && known.actor === actor && isTrace(known, ['message-sent'])) {
       if (known.trace.message === 'MsgAppResp' && !known.trace.reject && known.trace.index >= index)
-        ack = journeyOf(context, known) ?? ack;
+        ack = deliveryOf(context, known) ?? ack;
     }
   }
   return { actor, sent, appended, save: saveOf(context, appended), ack };
@@ -294,9 +294,9 @@ const NO_ENTRY: EntryTrace = {
 
 function entryTrace(
   context: ExplainContext,
-  proposed: Own['proposed'],
+  proposed: CallEvents['proposed'],
   leader: number | undefined,
-  forward: Journey | undefined,
+  forward: MessageDelivery | undefined,
 ): EntryTrace {
   if (proposed === undefined || leader === undefined) return NO_ENTRY;
   const appended = appendedBy(context, proposed, leader, forward);
@@ -331,7 +331,7 @@ function entryTrace(
     appended,
     index,
     leaderSave: saveOf(context, appended.known),
-    replicas: slots(context)
+    replicas: simMembers(context)
       .filter(({ actor, status }) => actor !== leader && status !== undefined)
       .map(({ actor }) => replicaOf(context, actor, leader, appended.known, index)),
     commit:
@@ -387,7 +387,7 @@ function hasEntry(
 
 function confirmedBy(
   context: ExplainContext,
-  { readWaiting, answered }: Own,
+  { readWaiting, answered }: CallEvents,
 ): RequestTrace['readConfirmed'] {
   if (readWaiting === undefined) return undefined;
   const known =

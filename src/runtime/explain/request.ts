@@ -7,16 +7,16 @@ import { endpointOf } from '#base/text/member-urls.ts';
 import { NO_NODE, nodeId } from '#base/brand.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import {
-  about,
-  askRaft,
-  happened,
-  journeyReason,
+  eventReason,
+  queryRaft,
+  feedReasons,
+  deliveryReason,
   nameOf,
   simMemberAt,
-  state,
+  stateReason,
   type ExplainContext,
 } from '#runtime/explain/context.ts';
-import { cutBefore, lifeBefore, notServing, silenceOf } from '#runtime/explain/reach.ts';
+import { cutBefore, processStatusAt, notServing, silenceOf } from '#runtime/explain/reach.ts';
 import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
 import {
   isStreamCall,
@@ -25,10 +25,10 @@ import {
   type RequestTrace,
 } from '#runtime/explain/request-trace.ts';
 import { whyEntryNow, whyNoLeader } from '#runtime/explain/cluster.ts';
-import { hasLost, whyCommitted, whyStale } from '#runtime/explain/replication.ts';
+import { hasLostQuorum, whyCommitted, whyStale } from '#runtime/explain/replication.ts';
 import type { WhyQuestion, WhyReason } from '#protocol/explain/why.ts';
 
-interface Answer {
+interface Explanation {
   readonly question: WhyQuestion;
   readonly reasons: readonly WhyReason[];
   readonly root: IndexedEvent | undefined;
@@ -38,12 +38,12 @@ interface Answer {
  * Explains a request.
  * @param id the event that opened its call
  */
-export async function whyRequest(context: ExplainContext, id: number): Promise<Answer | undefined> {
+export async function whyRequest(context: ExplainContext, id: number): Promise<Explanation | undefined> {
   const trace = traceRequest(context, id);
   if (trace === undefined) return undefined;
   const member =
     trace.delivered === undefined
-      ? memberAsked(context, trace)?.name
+      ? targetMember(context, trace)?.name
       : nameOf(context, trace.delivered.event.member);
   const outcome = outcomeOf(trace);
   const state = isStreamCall(trace.opened.event.method)
@@ -64,7 +64,7 @@ async function requestReasons(
   context: ExplainContext,
   trace: RequestTrace,
   what: Extract<WhyQuestion, { readonly type: 'request' }>['state'],
-): Promise<Omit<Answer, 'question'>> {
+): Promise<Omit<Explanation, 'question'>> {
   const { opened, answered, ended, failed, cancelled } = trace;
   const client = nameOf(context, trace.client);
   switch (what) {
@@ -82,18 +82,18 @@ async function requestReasons(
       // Terminating a process cancels its calls.
       const signal = cancelled === undefined ? undefined : context.index.get(cancelled.cause);
       const isEnded = signal !== undefined && isTrace(signal, ['process-signalled', 'command']);
-      const gaveUp = about({ type: isEnded ? 'closed-by-client' : 'deadline', client }, cancelled);
+      const gaveUp = eventReason({ type: isEnded ? 'closed-by-client' : 'deadline', client }, cancelled);
       return { reasons: [gaveUp, ...(await lastReasons(context, trace))], root: cancelled };
     }
     case 'waiting':
       return { reasons: await stuckReasons(context, trace), root: opened.known };
     case 'streams':
-      return { reasons: [state(context, { type: 'streams' }, opened.known)], root: opened.known };
+      return { reasons: [stateReason(context, { type: 'streams' }, opened.known)], root: opened.known };
     case 'closed': {
       const end = cancelled ?? ended?.known;
       return {
         reasons:
-          cancelled === undefined ? [] : [about({ type: 'closed-by-client', client }, cancelled)],
+          cancelled === undefined ? [] : [eventReason({ type: 'closed-by-client', client }, cancelled)],
         root: end,
       };
     }
@@ -108,7 +108,7 @@ export function labelOf({ opened }: RequestTrace): string {
 }
 
 /** Returns the member at the endpoint that the client used. */
-function memberAsked(context: ExplainContext, trace: RequestTrace): SimMember | undefined {
+function targetMember(context: ExplainContext, trace: RequestTrace): SimMember | undefined {
   const open = context.run.sim.core.clients.get(trace.client)?.calls.get(trace.opened.event.call);
   if (open !== undefined) return simMemberAt(context, open.member);
   const { endpoint } = trace.opened.event;
@@ -135,7 +135,7 @@ function errorOf({ answered, ended, failed }: RequestTrace): {
 }
 
 const errorReasons = (trace: RequestTrace): readonly WhyReason[] => [
-  about(
+  eventReason(
     { type: 'error', ...errorOf(trace) },
     trace.answered?.known ?? trace.ended?.known ?? trace.failed?.known,
   ),
@@ -168,10 +168,10 @@ async function lastReasons(
 function doneReasons(context: ExplainContext, trace: RequestTrace): readonly WhyReason[] {
   const { answered, commit, readConfirmed, index } = trace;
   if (commit !== undefined && index !== undefined)
-    return [...happened(context, answered?.known), ...whyCommitted(context, commit, index)];
+    return [...feedReasons(context, answered?.known), ...whyCommitted(context, commit, index)];
   return [
-    ...happened(context, answered?.known),
-    ...(readConfirmed === undefined ? [] : happened(context, readConfirmed.known)),
+    ...feedReasons(context, answered?.known),
+    ...(readConfirmed === undefined ? [] : feedReasons(context, readConfirmed.known)),
   ];
 }
 
@@ -186,11 +186,11 @@ async function stuckReasons(
   if (delivered === undefined || received === undefined) return notReceived(context, trace);
   const member = simMemberAt(context, received.actor);
   if (member === undefined) return [];
-  const { life, known } = lifeBefore(context, member.actor, context.end);
+  const { life, known } = processStatusAt(context, member.actor, context.end);
   if (life !== 'up')
     return [
-      state(context, { type: 'endpoint-silent', member: member.name, reason: life }, known),
-      ...happened(context, known),
+      stateReason(context, { type: 'endpoint-silent', member: member.name, reason: life }, known),
+      ...feedReasons(context, known),
     ];
   if (trace.readWaiting !== undefined) return readReasons(context, trace, member);
   if (trace.proposed === undefined)
@@ -203,8 +203,8 @@ function answerHeld(context: ExplainContext, trace: RequestTrace): readonly WhyR
   const client = nameOf(context, trace.client);
   const cut = cutBefore(context, trace.answered?.known.actor ?? 0, trace.client, context.end);
   return cut.cut
-    ? [state(context, { type: 'held-by-network', client, member }, cut.known)]
-    : [state(context, { type: 'answer-on-the-way', member, client }, trace.answered?.known)];
+    ? [stateReason(context, { type: 'held-by-network', client, member }, cut.known)]
+    : [stateReason(context, { type: 'answer-on-the-way', member, client }, trace.answered?.known)];
 }
 
 /** Explains a request that its member has not accepted yet. */
@@ -212,18 +212,18 @@ async function notReceived(
   context: ExplainContext,
   trace: RequestTrace,
 ): Promise<readonly WhyReason[]> {
-  const member = memberAsked(context, trace);
+  const member = targetMember(context, trace);
   if (member === undefined) return [];
-  const { life, known } = lifeBefore(context, member.actor, context.end);
+  const { life, known } = processStatusAt(context, member.actor, context.end);
   if (life !== 'up')
     return [
-      state(context, { type: 'endpoint-silent', member: member.name, reason: life }, known),
-      ...happened(context, known),
+      stateReason(context, { type: 'endpoint-silent', member: member.name, reason: life }, known),
+      ...feedReasons(context, known),
     ];
   const cut = cutBefore(context, trace.client, member.actor, context.end);
   if (cut.cut)
     return [
-      state(
+      stateReason(
         context,
         { type: 'held-by-network', client: nameOf(context, trace.client), member: member.name },
         cut.known,
@@ -246,14 +246,14 @@ async function notReceived(
   } as const;
   return lost === undefined
     ? [
-        state(
+        stateReason(
           context,
           { ...call, state: 'travels', micros: undefined, loss: undefined },
           trace.opened.known,
         ),
       ]
     : [
-        about(
+        eventReason(
           {
             ...call,
             state: 'lost',
@@ -271,7 +271,7 @@ const isTlsLoss = (known: IndexedEvent): boolean =>
 /** Explains a request whose member has no leader to propose it to. */
 function noLeaderReasons(context: ExplainContext, member: SimMember): readonly WhyReason[] {
   return [
-    state(context, { type: 'waits-for-leader', member: member.name }),
+    stateReason(context, { type: 'waits-for-leader', member: member.name }),
     ...whyNoLeader(context, member),
   ];
 }
@@ -286,7 +286,7 @@ async function readReasons(
     const applied = member.status?.applied ?? 0;
     return applied < readConfirmed.event.index
       ? [
-          state(
+          stateReason(
             context,
             {
               type: 'waits-to-apply',
@@ -301,18 +301,18 @@ async function readReasons(
   }
   const lead = member.status?.lead ?? nodeId(0n);
   const leader = lead === 0n ? undefined : context.run.sim.core.slotById.get(lead);
-  const waits = state(
+  const waits = stateReason(
     context,
     { type: 'waits-for-read-index', member: member.name, leader: leader?.name },
     readWaiting,
   );
   if (leader === undefined) return [waits, ...whyNoLeader(context, member)];
-  const asked = readAsked === undefined ? [] : [journeyReason(context, readAsked)];
+  const asked = readAsked === undefined ? [] : [deliveryReason(context, readAsked)];
   const silent =
     leader === member ? undefined : silenceOf(context, leader.actor, member.actor, context.end);
   const isLeading = leader.life === 'up' && leader.status?.role === 'leader';
-  if (isLeading && (leader === member || hasLost(context, leader))) {
-    const raft = hasLost(context, leader) ? await askRaft(context, leader) : undefined;
+  if (isLeading && (leader === member || hasLostQuorum(context, leader))) {
+    const raft = hasLostQuorum(context, leader) ? await queryRaft(context, leader) : undefined;
     return [waits, ...asked, ...(raft === undefined ? [] : whyStale(context, leader, raft))];
   }
   const reason = silent?.reason === 'unknown' && !isLeading ? 'not-leading' : silent?.reason;
@@ -322,7 +322,7 @@ async function readReasons(
     ...asked,
     ...(reason === undefined || reason === 'unknown'
       ? []
-      : [state(context, { ...why, reason }, silent?.known)]),
+      : [stateReason(context, { ...why, reason }, silent?.known)]),
   ];
 }
 
@@ -335,13 +335,13 @@ async function writeReasons(
   const leading = leader === undefined ? undefined : simMemberAt(context, leader);
   if (forward !== undefined && leading !== undefined) {
     const arrived = forward.end?.event.type === 'message-delivered';
-    const passed = state(
+    const passed = stateReason(
       context,
       { type: 'forwarded-to', member: member.name, leader: leading.name, arrived },
       proposed?.known,
     );
     if (!arrived || index === undefined)
-      return [passed, journeyReason(context, forward), ...leaderSilent(context, leading, member)];
+      return [passed, deliveryReason(context, forward), ...leaderSilent(context, leading, member)];
   }
   if (index === undefined || leading === undefined) return [];
   if (commit === undefined) {
@@ -360,10 +360,10 @@ async function writeReasons(
       leader: committer.name,
       commit: committed,
     } as const;
-    return [state(context, untold, commit.known), ...leaderSilent(context, committer, member)];
+    return [stateReason(context, untold, commit.known), ...leaderSilent(context, committer, member)];
   }
   return [
-    state(context, { type: 'waits-to-apply', member: member.name, index, applied }, commit.known),
+    stateReason(context, { type: 'waits-to-apply', member: member.name, index, applied }, commit.known),
   ];
 }
 
@@ -376,8 +376,8 @@ function leaderSilent(
   return reason === 'unknown'
     ? []
     : [
-        state(context, { type: 'silent', member: leader.name, to: member.name, reason }, known),
-        ...happened(context, known),
+        stateReason(context, { type: 'silent', member: leader.name, to: member.name, reason }, known),
+        ...feedReasons(context, known),
       ];
 }
 
@@ -385,7 +385,7 @@ function leaderSilent(
 export async function whyClient(
   context: ExplainContext,
   name: string,
-): Promise<Answer | undefined> {
+): Promise<Explanation | undefined> {
   const client = [...context.run.sim.core.clients.values()].find((each) => each.name === name);
   const opened =
     client === undefined
@@ -401,7 +401,7 @@ export async function whyClient(
 }
 
 /** Returns the event that opened the call that this event belongs to, if any. */
-export function callBehind(context: ExplainContext, known: IndexedEvent): IndexedEvent | undefined {
+export function callOfEvent(context: ExplainContext, known: IndexedEvent): IndexedEvent | undefined {
   const event = known.trace;
   if (event === undefined || !('call' in event)) return undefined;
   const client = 'client' in event ? event.client : known.actor;

@@ -38,7 +38,7 @@ export class TraceWindow {
   /** Adds the complete records of one step. */
   add(bytes: Bytes): void {
     if (bytes.length === 0) return;
-    this.#blocks.push({ bytes, at: instantOf(bytes) });
+    this.#blocks.push({ bytes, at: firstTimestamp(bytes) });
     this.#bytes += bytes.length;
     if (this.#bytes > this.#limit) this.#forget();
   }
@@ -89,7 +89,7 @@ export class TraceWindow {
 }
 
 /** Returns the timestamp of a block's first record. */
-function instantOf(block: Bytes): number {
+function firstTimestamp(block: Bytes): number {
   const record = new Reader(new Reader(block).bytes());
   record.varint();
   record.varint();

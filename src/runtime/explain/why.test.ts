@@ -1,19 +1,19 @@
 /** Checks explanations against what actually happened in the run. */
 import { describe, expect, it } from 'vitest';
 import { LiveRunFixture } from '#runtime/testing/live-run-fixture.ts';
-import { answers } from '#runtime/explain/explain.ts';
-import { inquiryOf } from '#runtime/explain/context.ts';
+import { explainQueries } from '#runtime/explain/explain.ts';
+import { createExplainContext } from '#runtime/explain/context.ts';
 import { TraceWindow } from '#runtime/explain/trace-window.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 import type { Selection } from '#protocol/selection.ts';
-import type { WhyAnswer, WhyFact } from '#protocol/explain/why.ts';
+import type { WhyExplanation, WhyFact } from '#protocol/explain/why.ts';
 
-const { why: whyOf, related: relatedTo, requests: requestsOf, life: requestLifeOf } = answers;
+const { why: whyOf, related: relatedTo, requests: requestsOf, life: requestLifeOf } = explainQueries;
 const SECOND = 1_000_000;
 const eventOf = (item: FeedItem): Selection => ({ type: 'event', id: item.id, at: item.at });
 
 function factsOf<T extends WhyFact['type']>(
-  answer: WhyAnswer,
+  answer: WhyExplanation,
   type: T,
 ): readonly Extract<WhyFact, { readonly type: T }>[] {
   return answer.reasons.flatMap(({ fact }) =>
@@ -687,7 +687,7 @@ describe('selecting a reason', () => {
     await lab.type(`play kill ${leader}`);
     await lab.until(() => lab.leader !== undefined && lab.leader !== leader);
     const { reasons } = await whyOf(lab.inquiry, undefined);
-    const behind = async (type: WhyFact['type']): Promise<WhyAnswer['question']> => {
+    const behind = async (type: WhyFact['type']): Promise<WhyExplanation['question']> => {
       const { event: id = 0, at = 0 } = reasons.find(({ fact }) => fact.type === type) ?? {};
       return (await whyOf(lab.inquiry, { type: 'event', id, at })).question;
     };
@@ -718,7 +718,7 @@ describe('event from before a reload', () => {
     const won = lab.fact('became-leader');
     const nothing = new TraceWindow(lab.run.actorNames);
     const answer = await whyOf(
-      inquiryOf(lab.run, nothing, (at) => lab.recall(at)),
+      createExplainContext(lab.run, nothing, (at) => lab.recall(at)),
       eventOf(won),
     );
     expect(answer.question).toMatchObject({ type: 'event', item: { id: won.id } });
@@ -732,7 +732,7 @@ describe('message from before a reload', () => {
     await lab.untilLeader();
     await lab.pass(2 * SECOND);
     const sent = lab.fact('replicated');
-    const context = inquiryOf(lab.run, new TraceWindow(lab.run.actorNames), (at) => lab.recall(at));
+    const context = createExplainContext(lab.run, new TraceWindow(lab.run.actorNames), (at) => lab.recall(at));
     expect((await whyOf(context, eventOf(sent))).reasons).toMatchObject([
       { fact: { type: 'message', state: 'travels' }, of: sent.at },
     ]);
@@ -763,7 +763,7 @@ describe('leader elected before the retained trace', () => {
     const leader = await lab.untilLeader();
     await lab.pass(2 * SECOND);
     const term = lab.slot(leader).status?.term ?? 0;
-    const context = inquiryOf(lab.run, new TraceWindow(lab.run.actorNames), (at) => lab.recall(at));
+    const context = createExplainContext(lab.run, new TraceWindow(lab.run.actorNames), (at) => lab.recall(at));
     const selections: readonly (Selection | undefined)[] = [
       undefined,
       { type: 'member', name: leader },

@@ -26,7 +26,7 @@ const HEARTBEATS_MAX = 2_000;
 const FLIGHTS_MAX = 6_000;
 const SPANS_MAX = 3_000;
 /** Maximum flights per response. The newest are kept. */
-const ANSWER_MAX = 1_500;
+const RESPONSE_FLIGHTS_MAX = 1_500;
 /** Maximum send times to track for messages that have not arrived yet. */
 const SENT_MAX = 10_000;
 
@@ -141,7 +141,7 @@ export class HistoryBuilder {
         this.#actorNames.actorName(i + 1),
       ),
       clients: [...this.#clients],
-      flights: flights.slice(-ANSWER_MAX),
+      flights: flights.slice(-RESPONSE_FLIGHTS_MAX),
       roles: this.#roles.filter((record) => record.at <= to),
       lives: this.#lives.filter((record) => record.at <= to),
       saves: this.#saves

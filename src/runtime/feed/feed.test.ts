@@ -6,7 +6,7 @@ import { buildFrame, actorNamesOf } from '#runtime/frame/build.ts';
 import { TimelineBuilder } from '#runtime/feed/timeline.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { leaderName } from '#sim/conditions/answers.ts';
-import { advanceTo, playWhileNot } from '#sim/hosts/player.ts';
+import { advanceTo, advanceUntil } from '#sim/hosts/player.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { newRunSpec } from '#sim/run/spec.ts';
@@ -18,7 +18,7 @@ import type { Frame, MessageView } from '#protocol/frame.ts';
 const SECOND = 1_000_000;
 
 /** Test fixture: a simulator with an event feed attached. */
-class Stage {
+class FeedFixture {
   readonly sim: Simulator;
   readonly host = createEtcdHost();
   readonly feed: FeedBuilder;
@@ -52,7 +52,7 @@ class Stage {
 
   until(holds: () => boolean): void {
     expect(
-      playWhileNot(this.sim, this.host, holds, simTime(this.sim.now + 60 * SECOND), () =>
+      advanceUntil(this.sim, this.host, holds, simTime(this.sim.now + 60 * SECOND), () =>
         this.collect(),
       ),
     ).toBe(true);
@@ -113,7 +113,7 @@ class Stage {
 }
 
 describe('event feed when the leader is isolated and then reconnected', () => {
-  const stage = new Stage();
+  const stage = new FeedFixture();
   let old = '';
   let fresh = '';
   let isolated: Frame;
@@ -225,7 +225,7 @@ describe('event feed when the leader is isolated and then reconnected', () => {
 
 describe('in-flight messages', () => {
   it('include their kind, fields and the point where they are lost', () => {
-    const stage = new Stage();
+    const stage = new FeedFixture();
     const leader = stage.leader();
     stage.playTo(stage.sim.now + SECOND);
     const other = leader === 'etcd-1' ? 'etcd-2' : 'etcd-1';

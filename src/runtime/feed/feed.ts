@@ -11,8 +11,8 @@ import { activityOf, Labels } from '#runtime/frame/labels.ts';
 import type { SimCommand } from '#terminal/sim-command.ts';
 import { externalRequestLabel } from '#sim/external-clients/labels.ts';
 import { memberOfEvent, type ActorNames } from '#runtime/frame/actor-names.ts';
-import { eventFact, type EventMemory } from '#runtime/feed/sim-facts.ts';
-import { newRaftMemory, raftFact, type RaftMemory } from '#runtime/feed/raft-facts.ts';
+import { traceFeedEvent, type EventMemory } from '#runtime/feed/sim-facts.ts';
+import { newRaftMemory, raftFeedEvent, type RaftMemory } from '#runtime/feed/raft-facts.ts';
 import { decodePlain } from '#base/serializable.ts';
 import { decodeEvent } from '#etcd/raft/codec/event-codec.ts';
 import type { RaftEvent } from '#etcd/raft/event.ts';
@@ -30,12 +30,12 @@ const PENDING_MAX = 500;
 const EAGER_BYTES_MAX = 256 * 1024;
 const MEMORY_MAX = 20_000;
 
-const LIFE_KINDS: ReadonlySet<number> = new Set<number>([
+const ESSENTIAL_KINDS: ReadonlySet<number> = new Set<number>([
   ...Array.from({ length: 30 }, (_, kind) => kind),
   TRACE_SCHEMA.raft.kind,
 ]);
 /** Raft event types that are still decoded under heavy load. */
-const LIFE_RAFT_TYPES: ReadonlySet<RaftEvent['type']> = new Set<RaftEvent['type']>([
+const ESSENTIAL_RAFT_TYPES: ReadonlySet<RaftEvent['type']> = new Set<RaftEvent['type']>([
   'became-follower',
   'became-pre-candidate',
   'became-candidate',
@@ -107,8 +107,8 @@ export class FeedBuilder {
     this.#bytes += block.length;
     const from = this.#pending.length;
     forEachRecord(block, (record) => {
-      if (!eager && !this.#concernsLife(record)) return;
-      const event = this.#dated(decodeTraceEvent(record));
+      if (!eager && !this.#isEssential(record)) return;
+      const event = this.#withSimTime(decodeTraceEvent(record));
       if (event.type === 'raft') this.#addRaft(event, eager);
       else this.#addEvent(event);
     });
@@ -119,18 +119,18 @@ export class FeedBuilder {
   }
 
   /** Returns whether an event is reported even under heavy load. Reads only the record's header. */
-  #concernsLife(record: Bytes): boolean {
+  #isEssential(record: Bytes): boolean {
     const r = new Reader(record);
     const [id, , at, kind] = [r.varint(), r.varint(), r.varint(), r.varint()];
     if (eventActor(eventIdFromNumber(id)) === SIMULATOR) this.#now = at;
-    return LIFE_KINDS.has(kind);
+    return ESSENTIAL_KINDS.has(kind);
   }
 
   /**
    * Corrects an event's timestamp. Members use their own clock, which may be skewed, so this takes
    * the time of the preceding simulator event.
    */
-  #dated(event: TraceEvent): TraceEvent {
+  #withSimTime(event: TraceEvent): TraceEvent {
     const actor = eventActor(event.id);
     if (actor === SIMULATOR) this.#now = event.at;
     return this.#now === undefined || event.at === this.#now || actor > this.#actorNames.members
@@ -172,7 +172,7 @@ export class FeedBuilder {
 
   #addRaft(event: Extract<TraceEvent, { readonly type: 'raft' }>, eager: boolean): void {
     const raft = decodeEvent(event.event);
-    if (!eager && !LIFE_RAFT_TYPES.has(raft.type)) return;
+    if (!eager && !ESSENTIAL_RAFT_TYPES.has(raft.type)) return;
     const actor = eventActor(event.id);
     const label = this.#labels.note(
       event.id,
@@ -184,7 +184,7 @@ export class FeedBuilder {
     this.#listener?.addRaft(event.id, event.at, raft, event.cause, label);
     const memory = this.#raft.get(actor) ?? this.#newRaftMemory(actor);
     this.#raft.set(actor, memory);
-    const fact = raftFact(raft, memory, this.#actorNames, label, event.at);
+    const fact = raftFeedEvent(raft, memory, this.#actorNames, label, event.at);
     if (fact !== undefined)
       this.#push(event, fact, memberOfEvent(this.#actorNames, event.id), memory.term);
   }
@@ -193,7 +193,7 @@ export class FeedBuilder {
    * Records the leaders at the end of the restored feed, so that their next events are reported as
    * a leader's.
    */
-  knowLeaders(leaders: ReadonlyMap<string, number>): void {
+  restoreLeaders(leaders: ReadonlyMap<string, number>): void {
     for (const [name, term] of leaders) this.#leaders.set(name, term);
   }
 
@@ -226,7 +226,7 @@ export class FeedBuilder {
     );
     this.#noteRequest(event, label);
     this.#listener?.add(event, label);
-    const found = eventFact(event, this.#memory, this.#actorNames, label);
+    const found = traceFeedEvent(event, this.#memory, this.#actorNames, label);
     if (found !== undefined)
       this.#push(
         event,

@@ -5,8 +5,8 @@ import {
   type Operation,
   type Request,
 } from '#analysis/checker/history/operations.ts';
-import { requestText } from '#analysis/checker/history/text.ts';
-import { rememberIn } from '#analysis/checker/report/remember.ts';
+import { formatHistoryRequest } from '#analysis/checker/history/text.ts';
+import { setBounded } from '#analysis/checker/report/remember.ts';
 import { keyToBytes } from '#etcd/mvcc/keys/byte-key.ts';
 import { showLine } from '#protocol/data/byte-text.ts';
 import {
@@ -44,7 +44,7 @@ export class OperationLog {
 
   /** @param member name of the member that the request was sent to, if any */
   opened(raw: Opened, member: string | undefined): void {
-    rememberIn(this.#entries, operationName(raw), { member, raw }, OPERATIONS_MAX);
+    setBounded(this.#entries, operationName(raw), { member, raw }, OPERATIONS_MAX);
   }
 
   closed(raw: Operation): void {
@@ -79,7 +79,7 @@ function viewOf(
   member: string | undefined,
 ): ClientOperation {
   const { client, call, request, invokedAt, returnedAt = Infinity, outcome } = operation;
-  const text = requestText(request);
+  const text = formatHistoryRequest(request);
   return {
     client,
     call,

@@ -51,7 +51,7 @@ const REFUSALS = {
  * @param label label of the related request, or ''
  * @param at time in virtual µs
  */
-export function raftFact(
+export function raftFeedEvent(
   event: RaftEvent,
   memory: RaftMemory,
   actorNames: ActorNames,

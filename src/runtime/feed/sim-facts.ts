@@ -7,7 +7,7 @@ import { eventActor, nodeId, type EventId } from '#base/brand.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import { INNER_CLIENT } from '#etcd/server/state/outbox.ts';
 import { decodePlain } from '#base/serializable.ts';
-import { simCommandLine } from '#terminal/sim-command-line.ts';
+import { formatSimCommand } from '#terminal/sim-command-line.ts';
 import type { ActorNames } from '#runtime/frame/actor-names.ts';
 import type { SimCommand } from '#terminal/sim-command.ts';
 import type { TraceEvent } from '#etcd/trace/event.ts';
@@ -53,16 +53,16 @@ const memberSides = (text: string): readonly (readonly string[])[] =>
  * Returns the feed event for a trace event, if any. Also returns the affected member if it is not
  * the event's actor.
  */
-export function eventFact(
+export function traceFeedEvent(
   event: TraceEvent,
   memory: EventMemory,
   actorNames: ActorNames,
   label: string,
 ): { readonly fact: FeedEvent; readonly member?: string } | undefined {
-  return simFact(event, memory, actorNames) ?? memberFact(event, memory, actorNames, label);
+  return simFeedEvent(event, memory, actorNames) ?? memberFeedEvent(event, memory, actorNames, label);
 }
 
-function simFact(
+function simFeedEvent(
   event: TraceEvent,
   memory: EventMemory,
   actorNames: ActorNames,
@@ -77,7 +77,7 @@ function simFact(
   switch (event.type) {
     case 'command': {
       // Encoded by the simulator.
-      const line = simCommandLine(decodePlain(event.command) as unknown as SimCommand);
+      const line = formatSimCommand(decodePlain(event.command) as unknown as SimCommand);
       return line === undefined ? undefined : { fact: { type: 'command', line } };
     }
     case 'member-started':
@@ -175,7 +175,7 @@ function acknowledged(
   return { type: 'acknowledged', index: sent.index, from: actorNames.actorName(event.from) };
 }
 
-function memberFact(
+function memberFeedEvent(
   event: TraceEvent,
   memory: EventMemory,
   actorNames: ActorNames,

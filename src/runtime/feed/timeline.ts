@@ -18,7 +18,7 @@ export interface TimelineState {
 }
 
 /** Events that end a member's leadership. */
-const ENDS: ReadonlySet<FeedEvent['type']> = new Set([
+const LEADERSHIP_END_EVENTS: ReadonlySet<FeedEvent['type']> = new Set([
   'stepped-down',
   'killed',
   'crashed',
@@ -90,7 +90,7 @@ export class TimelineBuilder {
       this.#changed = true;
     }
     if (item.fact.type === 'became-leader') this.#lead(item);
-    else if (ENDS.has(item.fact.type)) this.#endLeading(item);
+    else if (LEADERSHIP_END_EVENTS.has(item.fact.type)) this.#endLeading(item);
   }
 
   #lead(item: FeedItem): void {

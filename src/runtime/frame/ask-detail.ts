@@ -7,14 +7,14 @@ import { nodeId } from '#base/brand.ts';
 import type { ActorNames } from '#runtime/frame/actor-names.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import { CELLS_MAX, type MemberDetail } from '#runtime/frame/member-detail.ts';
-import type { LogAnswer, RaftAnswer } from '#etcd/server/contract/inspection.ts';
+import type { LogInspection, RaftInspection } from '#etcd/server/contract/inspection.ts';
 import type { PeerProgress } from '#protocol/frame.ts';
 
 const stateOf = (state: string): PeerProgress['state'] =>
   state === 'replicate' || state === 'snapshot' ? state : 'probe';
 
 /** Returns undefined if the member is not running. */
-export async function askDetail(
+export async function queryMemberDetail(
   run: ReadableRun,
   actor: number,
   actorNames: ActorNames,
@@ -28,10 +28,10 @@ export async function askDetail(
   ]);
   if (log === undefined || raft === undefined) return undefined;
   // The member returns these types (see inspection.ts), and both sides come from the same build.
-  return detailOf(log as unknown as LogAnswer, raft as unknown as RaftAnswer, actorNames);
+  return detailOf(log as unknown as LogInspection, raft as unknown as RaftInspection, actorNames);
 }
 
-function detailOf(log: LogAnswer, raft: RaftAnswer, actorNames: ActorNames): MemberDetail {
+function detailOf(log: LogInspection, raft: RaftInspection, actorNames: ActorNames): MemberDetail {
   const name = (id: bigint): string => actorNames.nodeName(nodeId(id));
   return {
     cells: log.cells,

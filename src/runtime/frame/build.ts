@@ -10,10 +10,10 @@ import { idToHex, type ActorNames } from '#runtime/frame/actor-names.ts';
 import { clockView, linkSettings } from '#runtime/frame/fault-view.ts';
 import { activityOf } from '#runtime/frame/labels.ts';
 import type { MemberDetail } from '#runtime/frame/member-detail.ts';
-import { hasFollowing, memberView } from '#runtime/frame/member-view.ts';
-import { isQuorumPossible, remedyOf, rescueOf } from '#runtime/frame/possible-quorum.ts';
+import { hasQuorumSupport, memberView } from '#runtime/frame/member-view.ts';
+import { isQuorumPossible, suggestRemedy, membersToRestart } from '#runtime/frame/possible-quorum.ts';
 import type { ClientActor } from '#sim/state/client.ts';
-import { isPlain, type Link } from '#sim/state/links.ts';
+import { isDefaultLink, type Link } from '#sim/state/links.ts';
 import { actorName } from '#sim/state/sim-state.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import type { SafetyView } from '#protocol/safety.ts';
@@ -42,7 +42,7 @@ export interface FrameTime {
 }
 
 /** Metadata that is constant for a run. */
-export type RunFacts = Pick<RunView, 'generation' | 'storage' | 'secondTab' | 'engine'>;
+export type RunMetadata = Pick<RunView, 'generation' | 'storage' | 'secondTab' | 'engine'>;
 
 /** Creates a name resolver for a simulator's actors. */
 export function actorNamesOf(sim: () => Simulator): ActorNames {
@@ -66,7 +66,7 @@ export function actorNamesOf(sim: () => Simulator): ActorNames {
 
 export function buildFrame(
   sim: Simulator,
-  facts: RunFacts,
+  facts: RunMetadata,
   time: FrameTime,
   { messages, crowd }: Pick<Frame, 'messages' | 'crowd'>,
   details: ReadonlyMap<number, MemberDetail>,
@@ -86,7 +86,7 @@ export function buildFrame(
     crowd,
     links: core.links
       .all()
-      .filter((link) => !isPlain(link))
+      .filter((link) => !isDefaultLink(link))
       .map((link) => linkView(link, actorNames)),
     partition: core.links.sides.map((side) => side.map((actor) => actorNames.actorName(actor))),
     headline: headlineOf(sim, members),
@@ -95,7 +95,7 @@ export function buildFrame(
   };
 }
 
-function runView({ options, seed, core }: Simulator, facts: RunFacts): RunView {
+function runView({ options, seed, core }: Simulator, facts: RunMetadata): RunView {
   return {
     ...facts,
     profile: releasesOf(core).join(' + '),
@@ -154,7 +154,7 @@ function headlineOf(sim: Simulator, members: readonly MemberView[]): Headline {
   const { slots } = sim.core;
   const leaders = slots.filter((s) => s.life === 'up' && s.status?.role === 'leader');
   const working = leaders
-    .filter((s) => s.status !== undefined && hasFollowing(s.status, slots))
+    .filter((s) => s.status !== undefined && hasQuorumSupport(s.status, slots))
     .sort((a, b) => (b.status?.term ?? 0) - (a.status?.term ?? 0))[0];
   if (working?.status !== undefined) {
     const stale = leaders
@@ -176,8 +176,8 @@ function headlineOf(sim: Simulator, members: readonly MemberView[]): Headline {
       m.term <= BOOTSTRAP_TERM && m.role === 'follower' && m.incarnation <= 1 && m.life === 'up',
   );
   const quorumPossible = isQuorumPossible(sim);
-  const rescue = quorumPossible ? [] : rescueOf(sim);
-  const remedy = quorumPossible || rescue.length > 0 ? undefined : remedyOf(sim);
+  const rescue = quorumPossible ? [] : membersToRestart(sim);
+  const remedy = quorumPossible || rescue.length > 0 ? undefined : suggestRemedy(sim);
   if (isFresh && remedy === undefined) return { type: 'booting' };
   return { type: 'no-leader', electing, quorumPossible, rescue, ...(remedy && { remedy }) };
 }

@@ -3,10 +3,10 @@ import { describe, expect, it } from 'vitest';
 import { FeedBuilder } from '#runtime/feed/feed.ts';
 import { actorNamesOf } from '#runtime/frame/build.ts';
 import { memberFaults } from '#runtime/frame/fault-view.ts';
-import { playLines } from '#sim/testing/play-lines.ts';
+import { runScenarioLines } from '#sim/testing/play-lines.ts';
 import { englishFact } from '#web/i18n/en/cluster/facts.ts';
 
-const RUN = playLines(
+const RUN = runScenarioLines(
   'play new --nodes 3 --seed 8',
   'play until "leader = etcd-1"',
   'play disk 2 --latency spiky:2ms..80ms --full --tear 4 --corrupt',
@@ -34,7 +34,7 @@ describe('fault views', () => {
       clock: { rate: 1.5, offsetMicros: 1_000_000 },
       walLatency: undefined,
     });
-    const sound = playLines('play new --nodes 1', 'play run 1s').sim.core;
+    const sound = runScenarioLines('play new --nodes 1', 'play run 1s').sim.core;
     expect(sound.slots.map((slot) => memberFaults(slot, sound.options))).toEqual([undefined]);
   });
 

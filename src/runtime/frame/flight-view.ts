@@ -11,13 +11,13 @@ import { decodeMessage } from '#etcd/raft/codec/message-codec.ts';
 import { MESSAGE_TYPES } from '#etcd/raft/message.ts';
 import type { ScheduledEvent, SimEvent, InFlightMessage } from '#sim/state/event-queue.ts';
 import { FIRST_CLIENT } from '#sim/state/links.ts';
-import type { CrowdView, MessageView } from '#protocol/frame.ts';
+import type { MessageOverflowView, MessageView } from '#protocol/frame.ts';
 
 /**
  * An in-flight message that the user is likely to follow. `endsAt` is when it arrives or is lost,
  * in virtual µs.
  */
-export interface Followed {
+export interface FollowedMessage {
   readonly id: number;
   readonly endsAt: number;
 }
@@ -27,7 +27,7 @@ const DRAWN_MAX = 200;
 
 const RAFT_TYPES: ReadonlySet<string> = new Set(MESSAGE_TYPES);
 
-interface Known {
+interface CachedMessage {
   /** Undefined if the message is not drawn. */
   readonly view: MessageView | undefined;
   readonly followed: boolean;
@@ -36,7 +36,7 @@ interface Known {
 /** Mutable. Owned by the simulation worker. */
 export class FlightView {
   readonly #actorNames: ActorNames;
-  #known = new Map<number, Known>();
+  #known = new Map<number, CachedMessage>();
   /**
    * Highest index acknowledged between each pair of members. Used to avoid following repeated
    * acknowledgments.
@@ -53,12 +53,12 @@ export class FlightView {
     methodOf: (client: number, call: number) => string | undefined,
   ): {
     readonly messages: readonly MessageView[];
-    readonly crowd: readonly CrowdView[];
-    readonly followed: readonly Followed[];
+    readonly crowd: readonly MessageOverflowView[];
+    readonly followed: readonly FollowedMessage[];
   } {
-    const known = new Map<number, Known>();
+    const known = new Map<number, CachedMessage>();
     const messages: MessageView[] = [];
-    const followed: Followed[] = [];
+    const followed: FollowedMessage[] = [];
     for (const { at, item } of entries) {
       const flight = flightOf(item);
       if (flight === undefined) continue;
@@ -74,7 +74,7 @@ export class FlightView {
       if (one.followed) followed.push({ id: key, endsAt: at });
     }
     this.#known = known;
-    let crowd: readonly CrowdView[] = [];
+    let crowd: readonly MessageOverflowView[] = [];
     if (messages.length > DRAWN_MAX) {
       messages.sort((a, b) => a.arrivesAt - b.arrivesAt);
       crowd = crowdOf(messages.splice(DRAWN_MAX));
@@ -87,7 +87,7 @@ export class FlightView {
     item: SimEvent,
     flight: InFlightMessage,
     methodOf: (client: number, call: number) => string | undefined,
-  ): Known {
+  ): CachedMessage {
     const base = {
       id: flight.sent,
       from: this.#actorNames.actorName(flight.from),
@@ -113,7 +113,7 @@ export class FlightView {
     bytes: Uint8Array,
     flight: InFlightMessage,
     base: Omit<MessageView, 'kind'>,
-  ): Known {
+  ): CachedMessage {
     // Peer messages that are not Raft messages, such as lease requests, are drawn as forwarded
     // requests.
     if (!RAFT_TYPES.has(flight.kind))
@@ -141,8 +141,8 @@ export class FlightView {
   }
 }
 
-function crowdOf(messages: readonly MessageView[]): readonly CrowdView[] {
-  const counted = new Map<string, CrowdView>();
+function crowdOf(messages: readonly MessageView[]): readonly MessageOverflowView[] {
+  const counted = new Map<string, MessageOverflowView>();
   for (const { from, to, kind } of messages) {
     const key = `${from}\n${to}\n${kind}`;
     counted.set(key, { from, to, kind, count: (counted.get(key)?.count ?? 0) + 1 });

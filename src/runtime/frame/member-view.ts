@@ -8,7 +8,7 @@ import { idToHex, type ActorNames } from '#runtime/frame/actor-names.ts';
 import { EMPTY_DETAIL, type MemberDetail } from '#runtime/frame/member-detail.ts';
 import type { MemberStatus } from '#etcd/server/contract/step.ts';
 import type { RunOptions } from '#sim/run/options.ts';
-import { canComeBack, worldTime, type SimMember } from '#sim/state/sim-member.ts';
+import { canRecoverFromDisk, memberTimeToSimTime, type SimMember } from '#sim/state/sim-member.ts';
 import type { LogView, MemberView } from '#protocol/frame.ts';
 
 /**
@@ -27,7 +27,7 @@ function isFollowing(status: MemberStatus, leader: MemberStatus): boolean {
  * Returns whether a quorum of the leader's voters follow it in its term. `slots` contains all
  * members of the run.
  */
-export function hasFollowing(leader: MemberStatus, slots: readonly SimMember[]): boolean {
+export function hasQuorumSupport(leader: MemberStatus, slots: readonly SimMember[]): boolean {
   const following = slots.filter(
     (s) =>
       s.life === 'up' &&
@@ -48,7 +48,7 @@ function timerOf(
   heartbeatMicros: number,
 ): MemberView['timer'] {
   if (status.role === 'leader' || slot.life !== 'up') return undefined;
-  const at = (clock: number): number => worldTime(slot, clock);
+  const at = (clock: number): number => memberTimeToSimTime(slot, clock);
   const left = Math.max(0, status.electionTimeout - status.electionElapsed - 1);
   const firesAt = status.nextTickAt + left * heartbeatMicros;
   return {
@@ -120,7 +120,7 @@ export function memberView(
       status !== undefined &&
       slot.life === 'up' &&
       status.role === 'leader' &&
-      !hasFollowing(status, slots),
+      !hasQuorumSupport(status, slots),
     term: shown.term,
     vote: name(status?.vote),
     lead: name(status?.lead),
@@ -137,7 +137,7 @@ export function memberView(
     saving: slot.life === 'up' && (status?.saving ?? 0) !== 0,
     ...(inForce === undefined ? {} : { inForce }),
     ...(slot.ended === undefined ? {} : { ended: slot.ended }),
-    ...(slot.life === 'up' || slot.life === 'frozen' || canComeBack(slot) ? {} : { isLost: true }),
+    ...(slot.life === 'up' || slot.life === 'frozen' || canRecoverFromDisk(slot) ? {} : { isLost: true }),
     log:
       status === undefined
         ? { compactedTo: 0, bootstrapTo: 0, cells: [] }

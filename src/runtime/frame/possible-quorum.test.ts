@@ -4,7 +4,7 @@
  */
 import { expect, it } from 'vitest';
 import { LiveRunFixture } from '#runtime/testing/live-run-fixture.ts';
-import { isQuorumPossible, rescueOf } from '#runtime/frame/possible-quorum.ts';
+import { isQuorumPossible, membersToRestart } from '#runtime/frame/possible-quorum.ts';
 import { headlineIn } from '#runtime/explain/testing/page-claims.ts';
 import type { Headline } from '#protocol/frame.ts';
 
@@ -16,7 +16,7 @@ it('suggests restarting the fewest reachable members that still have their data'
     await lab.type(line);
     await lab.pass(1000);
     expect(isQuorumPossible(lab.run.sim)).toBe(false);
-    return rescueOf(lab.run.sim);
+    return membersToRestart(lab.run.sim);
   };
   expect(await after('play kill etcd-1 etcd-2 etcd-3 etcd-4')).toEqual(['etcd-1', 'etcd-2']);
   expect(await after('play wipe etcd-1')).toEqual(['etcd-2', 'etcd-3']);

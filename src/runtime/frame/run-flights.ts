@@ -1,8 +1,8 @@
 /** Tracks a run's in-flight messages for rendering, and its pending requests for adaptive speed. */
 
-import { FlightView, type Followed } from '#runtime/frame/flight-view.ts';
+import { FlightView, type FollowedMessage } from '#runtime/frame/flight-view.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
-import type { CrowdView, MessageView } from '#protocol/frame.ts';
+import type { MessageOverflowView, MessageView } from '#protocol/frame.ts';
 
 /** Mutable. One per run. */
 export class RunFlights {
@@ -18,8 +18,8 @@ export class RunFlights {
   /** Returns the in-flight messages. */
   look(): {
     readonly messages: readonly MessageView[];
-    readonly crowd: readonly CrowdView[];
-    readonly followed: readonly Followed[];
+    readonly crowd: readonly MessageOverflowView[];
+    readonly followed: readonly FollowedMessage[];
   } {
     const { core } = this.#run.sim;
     const seen = this.#view.look(

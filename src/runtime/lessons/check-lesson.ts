@@ -1,11 +1,11 @@
 /** Runs a lesson on in-process members and validates it. */
 
-import type { Lesson, LessonProblem } from '#runtime/lessons/lesson.ts';
+import type { Lesson, LessonError } from '#runtime/lessons/lesson.ts';
 import { playLesson, type LessonSetup } from '#runtime/lessons/play-lesson.ts';
 import type { PlayedStep, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
-import { supplyFor } from '#sim/scenario/driver.ts';
+import { handleDriverRequest } from '#sim/scenario/driver.ts';
 
 /** Runs a lesson to completion. */
 export function playLessonSync(
@@ -14,20 +14,20 @@ export function playLessonSync(
 ): PlayedLesson {
   const host = createEtcdHost();
   const steps = playLesson(lesson, { programs: PROGRAMS, ...setup });
-  for (let next = steps.next(); ; next = steps.next(supplyFor(next.value, host)))
+  for (let next = steps.next(); ; next = steps.next(handleDriverRequest(next.value, host)))
     if (next.done === true) return next.value;
 }
 
 /** Returns the names of a question's correct answers. */
-export const rightOf = (beat: PlayedStep | undefined): readonly string[] =>
+export const correctAnswersOf = (beat: PlayedStep | undefined): readonly string[] =>
   beat?.choices.filter(({ isTrue }) => isTrue).map(({ name }) => name) ?? [];
 
 /** Reports questions whose answer does not change when the Raft rule they name is broken. */
-export function checkRules(lesson: Lesson, played: PlayedLesson): readonly LessonProblem[] {
+export function checkRules(lesson: Lesson, played: PlayedLesson): readonly LessonError[] {
   return lesson.beats.flatMap((beat, i) => {
     if (beat.type !== 'predict' || beat.rule === undefined) return [];
     const broken = playLessonSync(lesson, { broken: [beat.rule] }).beats[i];
-    if (broken !== undefined && rightOf(broken).join() !== rightOf(played.beats[i]).join())
+    if (broken !== undefined && correctAnswersOf(broken).join() !== correctAnswersOf(played.beats[i]).join())
       return [];
     const found =
       broken === undefined

@@ -2,14 +2,14 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
-import { decideAll } from '#analysis/decision-point/decide.ts';
+import { findDecisionPointSync } from '#analysis/decision-point/decide.ts';
 import type { TargetOutcome } from '#analysis/decision-point/outcome.ts';
-import { courseOf, fallenIn } from '#analysis/decision-point/replay.ts';
+import { runBaseline, firstViolatedProperty } from '#analysis/decision-point/replay.ts';
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
 import { playLessonSync } from '#runtime/lessons/check-lesson.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
-import { DEFECT_IDS, defectFile } from '#protocol/defects.ts';
+import { KNOWN_ISSUE_IDS, knownIssueFile } from '#protocol/defects.ts';
 
 /** The command that triggers each issue. */
 const PLANTED: Readonly<Record<string, string>> = {
@@ -50,9 +50,9 @@ function expectStepAt(
   fault: string | undefined,
   most: number,
 ): void {
-  const answer = decideAll({ run, outcome, seed: 1, most });
+  const answer = findDecisionPointSync({ run, outcome, seed: 1, most });
   const step = answer.type === 'decided' ? answer.steps[0] : undefined;
-  const instants = courseOf(run, outcome)?.instants ?? [];
+  const instants = runBaseline(run, outcome)?.instants ?? [];
   expect(step?.interventions.map(({ command }) => JSON.stringify(command)).join()).toContain(fault);
   expect(instants.indexOf(step?.at ?? NaN) - instants.indexOf(step?.before ?? NaN)).toBe(1);
 }
@@ -60,7 +60,7 @@ function expectStepAt(
 function runOf(id: string) {
   const read = readLesson(
     readFileSync(
-      new URL(`../../../content/known-issues/${defectFile(id)}`, import.meta.url),
+      new URL(`../../../content/known-issues/${knownIssueFile(id)}`, import.meta.url),
       'utf8',
     ),
   );
@@ -71,9 +71,9 @@ function runOf(id: string) {
 }
 
 describe('decision points of known etcd issues', () => {
-  const runs = DEFECT_IDS.map((id) => ({ id, run: runOf(id) }));
+  const runs = KNOWN_ISSUE_IDS.map((id) => ({ id, run: runOf(id) }));
   const broken = runs.flatMap(({ id, run }) => {
-    const property = fallenIn(run);
+    const property = firstViolatedProperty(run);
     return property === undefined ? [] : [{ id, run, property }];
   });
 

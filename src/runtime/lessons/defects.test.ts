@@ -2,32 +2,32 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
-import { adviceOn } from '#runtime/lessons/lint.ts';
+import { lintLesson } from '#runtime/lessons/lint.ts';
 import { playLessonSync } from '#runtime/lessons/check-lesson.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
-import { DEFECT_IDS, defectFile } from '#protocol/defects.ts';
+import { KNOWN_ISSUE_IDS, knownIssueFile } from '#protocol/defects.ts';
 
 const FOLDER = new URL('../../../content/known-issues/', import.meta.url);
 
 /** Output that clients must receive, for issues whose script does not check it. */
-const HEARD: Readonly<Record<string, RegExp>> = {
+const EXPECTED_OUTPUT: Readonly<Record<string, RegExp>> = {
   'issue-15271': /"mod_revision":"33"/,
   'issue-18089': /^PUT\na\n2$/m,
   'issue-8980': /no leader/,
 };
 /** Output that clients must not receive. */
-const UNHEARD: Readonly<Record<string, RegExp>> = { 'issue-18089': /DELETE/ };
+const FORBIDDEN_OUTPUT: Readonly<Record<string, RegExp>> = { 'issue-18089': /DELETE/ };
 
 describe('known issues', () => {
   it('lists every file in the known-issues directory', () => {
     const files = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' }).map((file) =>
       file.replace('\\', '/'),
     );
-    expect(files.toSorted()).toEqual(['mended', ...DEFECT_IDS.map(defectFile)].toSorted());
+    expect(files.toSorted()).toEqual(['mended', ...KNOWN_ISSUE_IDS.map(knownIssueFile)].toSorted());
   });
 
-  it.each(DEFECT_IDS)('%s', (id) => {
-    const text = readFileSync(new URL(defectFile(id), FOLDER), 'utf8');
+  it.each(KNOWN_ISSUE_IDS)('%s', (id) => {
+    const text = readFileSync(new URL(knownIssueFile(id), FOLDER), 'utf8');
     expect(text).toMatch(/^see: Reported: /m);
     expect(text, 'whether it is mended').toMatch(
       /^because: .*(?:still (?:works )?so|no(?:t a)? defect|(?:mended in|since) 3\.\d)/im,
@@ -39,12 +39,12 @@ describe('known issues', () => {
     expect(played.problem).toBeUndefined();
     expect(lesson.beats.map(({ type }) => type)).toEqual(['see', 'understand']);
     expect(lesson.languages).toEqual(['en', 'zh-CN']);
-    expect(adviceOn(lesson, played)).toEqual([]);
+    expect(lintLesson(lesson, played)).toEqual([]);
     expect(lesson.source?.['en']).toBe(
       `https://github.com/etcd-io/etcd/issues/${id.replace('issue-', '')}`,
     );
     const heard = played.beats.flatMap((beat) => beat.heard.map(({ answer }) => answer)).join('\n');
-    expect(heard).toMatch(HEARD[id] ?? /^/);
-    if (UNHEARD[id] !== undefined) expect(heard).not.toMatch(UNHEARD[id]);
+    expect(heard).toMatch(EXPECTED_OUTPUT[id] ?? /^/);
+    if (FORBIDDEN_OUTPUT[id] !== undefined) expect(heard).not.toMatch(FORBIDDEN_OUTPUT[id]);
   });
 });

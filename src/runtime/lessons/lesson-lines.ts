@@ -5,11 +5,11 @@
 
 import { parseScenarioLine } from '#terminal/scenario-line.ts';
 import { lastLineOfCommand } from '#terminal/shell/parse.ts';
-import type { LessonProblem } from '#runtime/lessons/lesson.ts';
+import type { LessonError } from '#runtime/lessons/lesson.ts';
 import type { LessonText } from '#protocol/lesson.ts';
 
 /** Directive keywords. See docs/lessons.md. */
-const WORDS = [
+const KEYWORDS = [
   'lesson',
   'chapter',
   'belief',
@@ -38,11 +38,11 @@ const WORDS = [
   'keep',
   'take',
 ] as const;
-export type LessonWord = (typeof WORDS)[number];
+export type LessonKeyword = (typeof KEYWORDS)[number];
 
 /** A `keyword: text` line in a lesson. */
-export interface Said {
-  readonly word: LessonWord;
+export interface LessonDirective {
+  readonly word: LessonKeyword;
   readonly line: number;
   /** The raw text after the keyword. */
   readonly value: string;
@@ -52,7 +52,7 @@ export interface Said {
 
 export interface LessonLines {
   readonly type: 'ok';
-  readonly said: readonly Said[];
+  readonly said: readonly LessonDirective[];
   /** See {@link Lesson.script}. */
   readonly script: string;
   readonly languages: readonly string[];
@@ -75,20 +75,20 @@ export function isLesson(text: string): boolean {
   return first !== undefined && /^\s*lesson:/.test(first);
 }
 
-const wordOf = (text: string): LessonWord | undefined => WORDS.find((word) => word === text);
-const problem = (line: number, message: string): LessonProblem => ({
+const wordOf = (text: string): LessonKeyword | undefined => KEYWORDS.find((word) => word === text);
+const problem = (line: number, message: string): LessonError => ({
   type: 'error',
   line,
   message,
 });
 
 /** Splits a lesson into directives and script. */
-export function readLines(text: string): LessonLines | LessonProblem {
+export function parseLessonLines(text: string): LessonLines | LessonError {
   if (text.length > CHARACTERS_MAX)
     return problem(1, `a lesson has at most ${CHARACTERS_MAX} characters`);
   const lines = linesOf(text);
   const said: {
-    readonly word: LessonWord;
+    readonly word: LessonKeyword;
     readonly line: number;
     readonly value: string;
     readonly others: Map<string, string>;
@@ -124,7 +124,7 @@ export function readLines(text: string): LessonLines | LessonProblem {
     else
       return problem(
         at + 1,
-        `${name}: is no word of a lesson, nor a language of its title. The words are ${WORDS.join(', ')}`,
+        `${name}: is no word of a lesson, nor a language of its title. The words are ${KEYWORDS.join(', ')}`,
       );
   }
   const own = said.find(({ word }) => word === 'language')?.value ?? FIRST_LANGUAGE;
@@ -146,7 +146,7 @@ export function readLines(text: string): LessonLines | LessonProblem {
  * Returns the index of the last line of the command that starts at `first`. All lines inside an
  * open loop belong to the command, even if they look like directives.
  */
-function endOfCommand(lines: readonly string[], first: number): number | LessonProblem {
+function endOfCommand(lines: readonly string[], first: number): number | LessonError {
   const parsed = parseScenarioLine(lines[first] ?? '');
   if (parsed.type === 'error') return problem(first + 1, parsed.message);
   if (parsed.body.type !== 'command' || !parsed.body.open) return first;

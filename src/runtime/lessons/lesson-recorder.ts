@@ -1,41 +1,41 @@
 /** Observes a lesson's scenario as it runs and records the result of each lesson step. */
 
-import type { SeenViolations } from '#analysis/checker/live/seen-violations.ts';
+import type { ViolationMonitor } from '#analysis/checker/live/seen-violations.ts';
 import { simTime } from '#base/brand.ts';
 import type { ResponseRecorder } from '#runtime/lessons/response-recorder.ts';
-import type { QuestionStep, LessonStep, Lesson, LessonProblem } from '#runtime/lessons/lesson.ts';
-import type { Done, PlayedStep, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
-import { Grader, type Choice } from '#runtime/lessons/verdict.ts';
-import { watchOf, type Watch } from '#runtime/lessons/watch.ts';
+import type { QuestionStep, LessonStep, Lesson, LessonError } from '#runtime/lessons/lesson.ts';
+import type { LearnerSolution, PlayedStep, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
+import { Grader, type GradedChoice } from '#runtime/lessons/verdict.ts';
+import { createConditionTracker, type ConditionTracker } from '#runtime/lessons/watch.ts';
 import {
   playBefore,
   playNext,
-  type Steps,
+  type DriverGenerator,
   type DriverResponse,
 } from '#sim/hosts/driver-requests.ts';
 import type { StepBatch, Simulator } from '#sim/simulator/simulator.ts';
 
 /** State tracked for the lesson step in progress. */
-interface Watched {
+interface ActiveLessonStep {
   readonly beat: LessonStep;
   readonly from: number;
   /** Number of commands sent to the cluster before this step. */
   readonly before: number;
   readonly grader: Grader | undefined;
-  readonly goal: Watch | undefined;
+  readonly goal: ConditionTracker | undefined;
 }
 
-export interface CourseSetting {
+export interface LessonRecorderOptions {
   /**
    * Whether the run must match everything the lesson states. False when a Raft rule is deliberately
    * broken.
    */
   readonly isStrict: boolean;
-  readonly done: readonly Done[];
+  readonly done: readonly LearnerSolution[];
   readonly heard: ResponseRecorder;
 }
 
-const problem = (line: number, message: string): LessonProblem => ({
+const problem = (line: number, message: string): LessonError => ({
   type: 'error',
   line,
   message,
@@ -46,23 +46,23 @@ const NO_CLUSTER = 'a lesson begins with its cluster: play new must stand before
 export class LessonRecorder {
   readonly #lesson: Lesson;
   readonly #lines: readonly string[];
-  readonly #violations: SeenViolations;
-  readonly #setting: CourseSetting;
+  readonly #violations: ViolationMonitor;
+  readonly #setting: LessonRecorderOptions;
   readonly #beats: PlayedStep[] = [];
-  #problem: LessonProblem | undefined;
+  #problem: LessonError | undefined;
   /** The current lesson step, or undefined during a hidden section. */
-  #watched: Watched | undefined;
+  #watched: ActiveLessonStep | undefined;
   /**
    * Watchers for `moment:` conditions, keyed by line. They run in every cluster because a step may
    * refer to an earlier moment.
    */
-  #moments = new Map<number, Watch>();
+  #moments = new Map<number, ConditionTracker>();
   #cluster = -1;
   #line = 0;
   /** Number of commands in the current hidden section, including the current one. */
   #unseen = 0;
 
-  constructor(lesson: Lesson, violations: SeenViolations, setting: CourseSetting) {
+  constructor(lesson: Lesson, violations: ViolationMonitor, setting: LessonRecorderOptions) {
     this.#lesson = lesson;
     this.#lines = lesson.script.split('\n');
     this.#violations = violations;
@@ -73,7 +73,7 @@ export class LessonRecorder {
     return { beats: this.#beats, problem: this.#problem };
   }
 
-  fail(found: LessonProblem): void {
+  fail(found: LessonError): void {
     this.#problem ??= found;
   }
 
@@ -92,7 +92,7 @@ export class LessonRecorder {
   }
 
   /** Called before a line runs. */
-  *line(line: number, sim: Simulator | undefined): Steps<DriverResponse> {
+  *line(line: number, sim: Simulator | undefined): DriverGenerator<DriverResponse> {
     this.#line = line;
     if (this.#lesson.separators.includes(line) && sim !== undefined) {
       yield* this.#close(sim);
@@ -117,7 +117,7 @@ export class LessonRecorder {
   }
 
   /** Replays the learner's commands in place of the step's own, then continues after the step. */
-  *#redo({ commands, at }: Done, index: number, sim: Simulator): Steps<DriverResponse> {
+  *#redo({ commands, at }: LearnerSolution, index: number, sim: Simulator): DriverGenerator<DriverResponse> {
     const known = sim.spec().commands;
     if (JSON.stringify(known) !== JSON.stringify(commands.slice(0, known.length)))
       this.fail(problem(this.#line, 'the cluster had left the way of the lesson before this beat'));
@@ -137,7 +137,7 @@ export class LessonRecorder {
   }
 
   /** Observes simulation steps that the recorder runs itself. */
-  *#watching(steps: Steps<void>): Steps<void> {
+  *#watching(steps: DriverGenerator<void>): DriverGenerator<void> {
     for (let next = steps.next(); next.done !== true;) {
       const demand = next.value;
       if (demand.type === 'played') yield* this.instant(demand.instant, demand.sim);
@@ -145,16 +145,16 @@ export class LessonRecorder {
     }
   }
 
-  *#open(beat: LessonStep, sim: Simulator): Steps<void> {
+  *#open(beat: LessonStep, sim: Simulator): DriverGenerator<void> {
     let grader: Grader | undefined;
-    let goal: Watch | undefined;
+    let goal: ConditionTracker | undefined;
     if (beat.type === 'predict') {
       const begun = Grader.begin(beat, sim, this.#violations.names);
       if (!(begun instanceof Grader)) return this.fail(begun);
       grader = begun;
     }
     if (beat.type === 'do') {
-      const watch = watchOf(beat.goal.text, sim, this.#violations.names);
+      const watch = createConditionTracker(beat.goal.text, sim, this.#violations.names);
       if (typeof watch === 'string') return this.fail(problem(beat.goal.line, watch));
       if (yield* watch.holds(sim))
         return this.fail(problem(beat.goal.line, 'this goal is reached before anything was done'));
@@ -165,13 +165,13 @@ export class LessonRecorder {
   }
 
   /** Called after each simulation step. */
-  *instant({ work }: StepBatch, sim: Simulator): Steps<void> {
+  *instant({ work }: StepBatch, sim: Simulator): DriverGenerator<void> {
     const actors = work.map(({ actor }) => actor);
     this.#violations.played(sim, actors);
     for (const { moment } of this.#lesson.beats) {
       if (moment === undefined) continue;
       const known =
-        this.#moments.get(moment.line) ?? watchOf(moment.text, sim, this.#violations.names);
+        this.#moments.get(moment.line) ?? createConditionTracker(moment.text, sim, this.#violations.names);
       // The member it names belongs to a different cluster in this lesson.
       if (typeof known === 'string') continue;
       this.#moments.set(moment.line, known);
@@ -182,7 +182,7 @@ export class LessonRecorder {
     if (goal !== undefined) yield* goal.played(sim, actors);
   }
 
-  *#close(sim: Simulator): Steps<void> {
+  *#close(sim: Simulator): DriverGenerator<void> {
     if (this.#watched === undefined) return;
     const { beat, from, before, grader, goal } = this.#watched;
     this.#watched = undefined;
@@ -199,7 +199,7 @@ export class LessonRecorder {
       heard: this.#setting.heard.take(),
     });
     if (!this.#setting.isStrict) return;
-    if (beat.type === 'predict') this.#hold(beat, choices);
+    if (beat.type === 'predict') this.#checkOneCorrect(beat, choices);
     if (this.#setting.done.some((each) => each.beat === this.#beats.length - 1)) return;
     if (goal?.hasHeld === false && beat.type === 'do')
       this.fail(problem(beat.goal.line, 'this goal is not reached by the commands of its beat'));
@@ -208,7 +208,7 @@ export class LessonRecorder {
   }
 
   /** Checks that exactly one answer is correct. */
-  #hold(beat: QuestionStep, choices: readonly Choice[]): void {
+  #checkOneCorrect(beat: QuestionStep, choices: readonly GradedChoice[]): void {
     const right = choices.filter(({ isTrue }) => isTrue).map(({ name }) => name);
     if (right.length === 1) return;
     const found =
@@ -219,7 +219,7 @@ export class LessonRecorder {
   }
 
   /** Called when the script ends or fails. */
-  *end(sim: Simulator): Steps<void> {
+  *end(sim: Simulator): DriverGenerator<void> {
     if (this.#watched === undefined) this.fail(problem(this.#line, NO_CLUSTER));
     yield* this.#close(sim);
   }

@@ -29,7 +29,7 @@ const FIRST_PHASE: Readonly<Record<LessonStep['type'], LessonPhase>> = {
 };
 
 /** Returns the initial state of a lesson step. */
-export const enter = (lesson: Lesson, beat: number): LessonState => ({
+export const enterLessonStep = (lesson: Lesson, beat: number): LessonState => ({
   beat,
   phase: FIRST_PHASE[lesson.beats[beat]?.type ?? 'see'],
   chosen: undefined,
@@ -39,7 +39,7 @@ export const enter = (lesson: Lesson, beat: number): LessonState => ({
  * Records an answer. A question can be answered only once, with one of its choices. An empty name
  * reveals the answer without choosing.
  */
-export function choose(state: LessonState, played: PlayedLesson, name: string): LessonState {
+export function chooseAnswer(state: LessonState, played: PlayedLesson, name: string): LessonState {
   const isThere =
     name === '' ||
     played.beats[state.beat]?.choices.some((choice) => choice.name === name) === true;
@@ -49,7 +49,7 @@ export function choose(state: LessonState, played: PlayedLesson, name: string): 
 }
 
 /** Marks the step as finished, after it has played to the end or its goal is reached. */
-export const stand = (state: LessonState): LessonState =>
+export const finishLessonStep = (state: LessonState): LessonState =>
   state.phase === 'asking' ? state : { ...state, phase: 'standing' };
 
 /** Returns the panels open at a step, as set by the most recent `show:`. */
@@ -58,7 +58,7 @@ function panelsAt(lesson: Lesson, beat: number): readonly LessonPanel[] {
 }
 
 /** Builds the UI view of a lesson. Results stay hidden until the step has finished. */
-export function viewOf(
+export function lessonViewOf(
   name: string,
   lesson: Lesson,
   played: PlayedLesson,
@@ -101,11 +101,11 @@ export function viewOf(
     lost: [],
     ways: undefined,
     asked:
-      isSeen && state.beat + 1 === lesson.beats.length && isQuiz(lesson) ? askedIn(lesson) : [],
+      isSeen && state.beat + 1 === lesson.beats.length && isQuiz(lesson) ? quizQuestionsOf(lesson) : [],
   };
 }
 
-const askedIn = ({ beats }: Lesson): readonly QuizQuestion[] =>
+const quizQuestionsOf = ({ beats }: Lesson): readonly QuizQuestion[] =>
   beats.flatMap((each, beat) =>
     each.type === 'predict' ? [{ beat, text: each.text, again: each.again }] : [],
   );

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
-import { adviceOn } from '#runtime/lessons/lint.ts';
-import { checkRules, playLessonSync, rightOf } from '#runtime/lessons/check-lesson.ts';
+import { lintLesson } from '#runtime/lessons/lint.ts';
+import { checkRules, playLessonSync, correctAnswersOf } from '#runtime/lessons/check-lesson.ts';
 import { isLesson } from '#runtime/lessons/lesson-lines.ts';
 import { sheetOf } from '#runtime/lessons/lesson-sheet.ts';
-import { enter, stand, viewOf } from '#runtime/lessons/lesson-state.ts';
+import { enterLessonStep, finishLessonStep, lessonViewOf } from '#runtime/lessons/lesson-state.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
 
 const CLUSTER = `play new --nodes 3 --seed 7
@@ -103,7 +103,7 @@ describe('lessons', () => {
   it('find the correct member to click by running the step', () => {
     const found = play(lessonOf(ASKED, 'play kill leader', 'play until leader --within 20s'));
     expect(found).toBeTypeOf('object');
-    if (typeof found === 'object') expect(rightOf(found.played.beats[0])).toEqual(['etcd-3']);
+    if (typeof found === 'object') expect(correctAnswersOf(found.played.beats[0])).toEqual(['etcd-3']);
   });
 
   it("continue from the learner's own solution to a task", () => {
@@ -121,7 +121,7 @@ describe('lessons', () => {
     if (typeof found !== 'object') throw new Error(found);
     const { lesson, played } = found;
     expect(played.beats.map(({ cluster }) => cluster)).toEqual([0, 0, 1]);
-    expect(rightOf(played.beats[1])).toEqual(['etcd-3']);
+    expect(correctAnswersOf(played.beats[1])).toEqual(['etcd-3']);
     const [first] = played.beats;
     const own = {
       at: (first?.from ?? 0) + 500_000,
@@ -130,7 +130,7 @@ describe('lessons', () => {
     const commands = [...(first?.spec.commands.slice(0, first.before) ?? []), own];
     const done = playLessonSync(lesson, { done: [{ beat: 0, commands, at: own.at + 100_000 }] });
     expect(done.problem).toBeUndefined();
-    expect(rightOf(done.beats[1])).toEqual(['etcd-1']);
+    expect(correctAnswersOf(done.beats[1])).toEqual(['etcd-1']);
     expect(done.beats[0]).toMatchObject({ to: own.at + 100_000, spec: { commands } });
   });
 
@@ -149,8 +149,8 @@ describe('lessons', () => {
         again: ['03-first-election', '06-how-many'],
       },
     ];
-    const view = (beat: number, state = enter(found.lesson, beat)) =>
-      viewOf('', found.lesson, found.played, stand(state), false);
+    const view = (beat: number, state = enterLessonStep(found.lesson, beat)) =>
+      lessonViewOf('', found.lesson, found.played, finishLessonStep(state), false);
     expect(view(1).asked).toEqual(asked);
     expect(view(0).asked).toEqual([]);
     expect(readLesson('lesson: One\nsee: Look\nagain: 01-one')).toMatchObject({
@@ -190,7 +190,7 @@ describe('lessons', () => {
     const found = play(lessonOf(asked, ...cut));
     expect(found).toBeTypeOf('object');
     if (typeof found !== 'object') return;
-    expect(rightOf(found.played.beats[0])).toEqual(['2']);
+    expect(correctAnswersOf(found.played.beats[0])).toEqual(['2']);
     expect(checkRules(found.lesson, found.played)).toEqual([]);
   });
 
@@ -274,7 +274,7 @@ describe('lessons', () => {
     );
     if (typeof found !== 'object') throw new Error(found);
     expect(
-      adviceOn(found.lesson, found.played).map(
+      lintLesson(found.lesson, found.played).map(
         ({ line, message }) => `${line} ${message.slice(0, 15)}`,
       ),
     ).toEqual(['5 a long sentence', '8 idea: is missin']);

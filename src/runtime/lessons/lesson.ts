@@ -6,7 +6,7 @@
 
 import type { Predicate } from '#terminal/predicate/predicate.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
-import type { DecidedQuestion, LessonPanel, LessonText } from '#protocol/lesson.ts';
+import type { DecisionPointQuestion, LessonPanel, LessonText } from '#protocol/lesson.ts';
 
 /** A condition and its 1-based line number. */
 export interface LessonCondition {
@@ -59,7 +59,7 @@ interface StepBase {
   /** A state sketch, as text, that the learner can check for reachability. */
   readonly draw: string | undefined;
   /** An outcome of the step whose decision point the learner can look for. */
-  readonly decided: DecidedQuestion | undefined;
+  readonly decided: DecisionPointQuestion | undefined;
 }
 
 export interface TextStep extends StepBase {
@@ -113,7 +113,7 @@ export const isQuiz = ({ beats }: Lesson): boolean =>
   beats.some((beat) => beat.type === 'predict' && beat.again.length > 0);
 
 /** An error in a lesson, with its line number. */
-export interface LessonProblem {
+export interface LessonError {
   readonly type: 'error';
   readonly line: number;
   readonly message: string;

@@ -4,11 +4,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
-import { adviceOn } from '#runtime/lessons/lint.ts';
+import { lintLesson } from '#runtime/lessons/lint.ts';
 import { checkRules, playLessonSync } from '#runtime/lessons/check-lesson.ts';
 import { isQuiz } from '#runtime/lessons/lesson.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
-import { isOfCourse } from '#protocol/lesson.ts';
+import { isCourseLesson } from '#protocol/lesson.ts';
 import { SCENARIO_IDS } from '#protocol/scenario.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
 
@@ -20,7 +20,7 @@ const FILES = nonEmpty(readdirSync(FOLDER), 'lessons');
 describe('course lessons', () => {
   it.each([...FILES, ...SCENARIO_IDS.map((id) => `${id}.play`)])('%s', (file) => {
     const read = readLesson(
-      readFileSync(new URL(file, isOfCourse(file) ? FOLDER : SCENARIOS), 'utf8'),
+      readFileSync(new URL(file, isCourseLesson(file) ? FOLDER : SCENARIOS), 'utf8'),
     );
     if (read.type === 'error') throw new Error(`${file}:${read.line}: ${read.message}`);
     const { lesson } = read;
@@ -28,7 +28,7 @@ describe('course lessons', () => {
     expect(played.problem).toBeUndefined();
     expect(played.beats).toHaveLength(lesson.beats.length);
     expect(lesson.languages).toEqual(['en', 'zh-CN']);
-    expect(adviceOn(lesson, played)).toEqual([]);
+    expect(lintLesson(lesson, played)).toEqual([]);
     expect(checkRules(lesson, played)).toEqual([]);
     const named = lesson.beats.flatMap((beat) => (beat.type === 'predict' ? beat.again : []));
     for (const name of named) expect(FILES).toContain(`${name}.play`);

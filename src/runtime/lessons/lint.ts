@@ -2,7 +2,7 @@
  * Readability checks for valid lessons. The bundled lessons must pass them (see lessons.test.ts).
  */
 
-import type { LessonStep, Lesson, LessonProblem } from '#runtime/lessons/lesson.ts';
+import type { LessonStep, Lesson, LessonError } from '#runtime/lessons/lesson.ts';
 import type { PlayedLesson } from '#runtime/lessons/played-lesson.ts';
 import type { LessonText } from '#protocol/lesson.ts';
 
@@ -14,8 +14,8 @@ const STEP_WORDS_MAX = 30;
 const CHARACTERS = 2;
 
 /** Returns readability warnings with their line numbers. */
-export function adviceOn(lesson: Lesson, { beats }: PlayedLesson): readonly LessonProblem[] {
-  const advice: LessonProblem[] = [];
+export function lintLesson(lesson: Lesson, { beats }: PlayedLesson): readonly LessonError[] {
+  const advice: LessonError[] = [];
   const say = (line: number, message: string): void =>
     void advice.push({ type: 'error', line, message });
   const extra = lesson.beats[STEPS_MAX];

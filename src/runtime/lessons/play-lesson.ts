@@ -3,16 +3,16 @@
  * replays the same commands at the same times, so the user sees exactly what was graded here.
  */
 
-import { SeenViolations } from '#analysis/checker/live/seen-violations.ts';
+import { ViolationMonitor } from '#analysis/checker/live/seen-violations.ts';
 import type { ProgramRegistry } from '#terminal/program.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import { LessonRecorder } from '#runtime/lessons/lesson-recorder.ts';
 import { ResponseRecorder } from '#runtime/lessons/response-recorder.ts';
 import type { Lesson } from '#runtime/lessons/lesson.ts';
-import type { Done, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
+import type { LearnerSolution, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
 import { playScenario } from '#sim/scenario/scenario.ts';
-import type { Steps, DriverResponse } from '#sim/hosts/driver-requests.ts';
+import type { DriverGenerator, DriverResponse } from '#sim/hosts/driver-requests.ts';
 
 /** The client that runs lesson commands, representing the learner. */
 export const LESSON_CLIENT = 'you';
@@ -22,14 +22,14 @@ export interface LessonSetup {
   /** Raft rules to break deliberately in the lesson's clusters. */
   readonly broken?: readonly BrokenRule[];
   /** The learner's solutions, at most one per step, in step order. */
-  readonly done?: readonly Done[];
+  readonly done?: readonly LearnerSolution[];
   /** Receives terminal output. */
   readonly print?: (text: string) => void;
 }
 
 /** Runs a lesson to the end or to the first error. */
-export function* playLesson(lesson: Lesson, setup: LessonSetup): Steps<PlayedLesson> {
-  const violations = new SeenViolations();
+export function* playLesson(lesson: Lesson, setup: LessonSetup): DriverGenerator<PlayedLesson> {
+  const violations = new ViolationMonitor();
   const { programs, broken = [], print = () => undefined } = setup;
   const heard = new ResponseRecorder(LESSON_CLIENT);
   const scenario = playScenario({
@@ -50,7 +50,7 @@ export function* playLesson(lesson: Lesson, setup: LessonSetup): Steps<PlayedLes
     done: setup.done ?? [],
     heard,
   });
-  const end = yield* lookingOn(scenario, course);
+  const end = yield* runWithRecorder(scenario, course);
   if (end !== undefined) {
     const { failure, sim } = end;
     if (failure !== undefined)
@@ -68,7 +68,7 @@ export function* playLesson(lesson: Lesson, setup: LessonSetup): Steps<PlayedLes
  * Runs `steps` while the recorder observes them.
  * @returns undefined if the recorder reported an error first
  */
-function* lookingOn<T>(steps: Steps<T>, course: LessonRecorder): Steps<T | undefined> {
+function* runWithRecorder<T>(steps: DriverGenerator<T>, course: LessonRecorder): DriverGenerator<T | undefined> {
   for (let next = steps.next(); ;) {
     if (next.done === true) return next.value;
     const demand = next.value;

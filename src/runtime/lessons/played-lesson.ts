@@ -1,12 +1,12 @@
 /** Results of running a lesson. */
 
-import type { LessonProblem } from '#runtime/lessons/lesson.ts';
-import type { HeardAnswer } from '#protocol/lesson.ts';
-import type { Choice } from '#runtime/lessons/verdict.ts';
+import type { LessonError } from '#runtime/lessons/lesson.ts';
+import type { LessonClientResponse } from '#protocol/lesson.ts';
+import type { GradedChoice } from '#runtime/lessons/verdict.ts';
 import type { RunSpec, TimedCommand } from '#sim/run/spec.ts';
 
 /** The commands that a learner ran in place of a step's own. */
-export interface Done {
+export interface LearnerSolution {
   /** Index of the lesson step. */
   readonly beat: number;
   /** All commands sent to the cluster since it started. */
@@ -26,9 +26,9 @@ export interface PlayedStep {
   /** Number of those commands that precede this step. */
   readonly before: number;
   /** Graded choices, if the step is a question. */
-  readonly choices: readonly Choice[];
+  readonly choices: readonly GradedChoice[];
   /** The last few client responses. */
-  readonly heard: readonly HeardAnswer[];
+  readonly heard: readonly LessonClientResponse[];
   /** Time at which the step's `moment:` condition became true. */
   readonly moment: number | undefined;
 }
@@ -37,5 +37,5 @@ export interface PlayedLesson {
   /** The steps that ran before the end or the first error. */
   readonly beats: readonly PlayedStep[];
   /** The first error. It may be the result of a deliberately broken Raft rule. */
-  readonly problem: LessonProblem | undefined;
+  readonly problem: LessonError | undefined;
 }

@@ -9,24 +9,24 @@ import type {
   LessonAnswer,
   LessonClick,
   LessonCondition,
-  LessonProblem,
+  LessonError,
   TextStep,
 } from '#runtime/lessons/lesson.ts';
-import { readLines, type LessonWord, type Said } from '#runtime/lessons/lesson-lines.ts';
-import { readDrawing } from '#analysis/reachability/read-sketch.ts';
+import { parseLessonLines, type LessonKeyword, type LessonDirective } from '#runtime/lessons/lesson-lines.ts';
+import { parseSketch } from '#analysis/reachability/read-sketch.ts';
 import { EVENT_KINDS } from '#sim/conditions/moment-events.ts';
 import {
-  DECIDED_QUESTIONS,
+  DECISION_POINT_QUESTIONS,
   LESSON_PANELS,
-  type DecidedQuestion,
+  type DecisionPointQuestion,
   type LessonPanel,
 } from '#protocol/lesson.ts';
 
-export type LessonResult = { readonly type: 'ok'; readonly lesson: Lesson } | LessonProblem;
+export type LessonResult = { readonly type: 'ok'; readonly lesson: Lesson } | LessonError;
 
 const STEPS = ['see', 'predict', 'do', 'understand'] as const;
-const HEAD: readonly LessonWord[] = ['lesson', 'chapter', 'belief', 'language', 'source'];
-const OF_EACH_STEP: readonly LessonWord[] = [
+const HEAD: readonly LessonKeyword[] = ['lesson', 'chapter', 'belief', 'language', 'source'];
+const OF_EACH_STEP: readonly LessonKeyword[] = [
   'because',
   'source',
   'moment',
@@ -36,20 +36,20 @@ const OF_EACH_STEP: readonly LessonWord[] = [
   'decided',
 ];
 /** Additional keywords allowed in each step type. */
-const OF_STEP: Readonly<Record<(typeof STEPS)[number], readonly LessonWord[]>> = {
+const OF_STEP: Readonly<Record<(typeof STEPS)[number], readonly LessonKeyword[]>> = {
   see: [],
   understand: [],
   predict: ['answer', 'click', 'if', 'ever', 'never', 'idea', 'rule', 'again'],
   do: ['goal', 'hint', 'keep', 'take'],
 };
 /** Keywords that may be repeated. */
-const REPEATED: readonly LessonWord[] = ['answer', 'if', 'ever', 'never', 'idea'];
+const REPEATED: readonly LessonKeyword[] = ['answer', 'if', 'ever', 'never', 'idea'];
 const STEPS_MAX = 50;
 /** Answers are selected with the keys 1 to 9. */
 const ANSWERS_MAX = 9;
 
 /** Aborts parsing. Caught in `readLesson`. */
-class Wrong extends Error {
+class LessonSyntaxError extends Error {
   readonly line: number;
   constructor(line: number, message: string) {
     super(message);
@@ -57,20 +57,20 @@ class Wrong extends Error {
   }
 }
 
-const isStep = (word: LessonWord): word is (typeof STEPS)[number] =>
+const isStep = (word: LessonKeyword): word is (typeof STEPS)[number] =>
   STEPS.some((beat) => beat === word);
 
 /** Parses a lesson, or returns the first error and its line. */
 export function readLesson(text: string): LessonResult {
-  const lines = readLines(text);
+  const lines = parseLessonLines(text);
   if (lines.type === 'error') return lines;
   const { said, script, languages, separators } = lines;
   try {
     const firstStep = said.findIndex(({ word }) => isStep(word));
     const [title, ...head] = said.slice(0, firstStep === -1 ? undefined : firstStep);
-    if (title?.word !== 'lesson') throw new Wrong(1, 'a lesson begins with lesson: and its title');
-    hold([title, ...head], HEAD, 'before the first beat');
-    if (firstStep === -1) throw new Wrong(title.line, `a lesson needs a beat: ${STEPS.join(', ')}`);
+    if (title?.word !== 'lesson') throw new LessonSyntaxError(1, 'a lesson begins with lesson: and its title');
+    checkDirectives([title, ...head], HEAD, 'before the first beat');
+    if (firstStep === -1) throw new LessonSyntaxError(title.line, `a lesson needs a beat: ${STEPS.join(', ')}`);
     const beats: LessonStep[] = [];
     for (let at = firstStep; at < said.length;) {
       const next = said.findIndex(({ word }, i) => i > at && isStep(word));
@@ -79,16 +79,16 @@ export function readLesson(text: string): LessonResult {
       at = end;
     }
     if (beats.length > STEPS_MAX)
-      throw new Wrong(beats[STEPS_MAX]?.line ?? 1, `a lesson has at most ${STEPS_MAX} beats`);
+      throw new LessonSyntaxError(beats[STEPS_MAX]?.line ?? 1, `a lesson has at most ${STEPS_MAX} beats`);
     const idle = separators.find(
       (line) => line < (beats[0]?.line ?? 0) || line > (beats.at(-1)?.line ?? 0),
     );
     if (idle !== undefined)
-      throw new Wrong(
+      throw new LessonSyntaxError(
         idle,
         '--- stands between two beats: what follows it is played unseen, up to the next',
       );
-    const of = (word: LessonWord) => head.find((each) => each.word === word)?.text;
+    const of = (word: LessonKeyword) => head.find((each) => each.word === word)?.text;
     const lesson = {
       title: title.text,
       chapter: of('chapter'),
@@ -101,26 +101,26 @@ export function readLesson(text: string): LessonResult {
     };
     return { type: 'ok', lesson };
   } catch (error) {
-    if (error instanceof Wrong) return { type: 'error', line: error.line, message: error.message };
+    if (error instanceof LessonSyntaxError) return { type: 'error', line: error.line, message: error.message };
     throw error;
   }
 }
 
 /** Rejects misplaced and duplicate directives. */
-function hold(said: readonly Said[], allowed: readonly LessonWord[], where: string): void {
+function checkDirectives(said: readonly LessonDirective[], allowed: readonly LessonKeyword[], where: string): void {
   for (const [i, { word, line }] of said.entries()) {
-    if (!allowed.includes(word)) throw new Wrong(line, `${word}: does not belong ${where}`);
+    if (!allowed.includes(word)) throw new LessonSyntaxError(line, `${word}: does not belong ${where}`);
     const isSecond = said.slice(0, i).some((each) => each.word === word);
-    if (isSecond && !REPEATED.includes(word)) throw new Wrong(line, `${word}: stands there twice`);
+    if (isSecond && !REPEATED.includes(word)) throw new LessonSyntaxError(line, `${word}: stands there twice`);
   }
 }
 
-function readStep([first, ...rest]: readonly Said[]): LessonStep {
+function readStep([first, ...rest]: readonly LessonDirective[]): LessonStep {
   if (first === undefined || !isStep(first.word))
     throw new TypeError('a beat begins with its word');
   const { word: type, line, text } = first;
-  hold(rest, [...OF_EACH_STEP, ...OF_STEP[type]], `in the beat ${type}:`);
-  const find = (word: LessonWord): Said | undefined => rest.find((each) => each.word === word);
+  checkDirectives(rest, [...OF_EACH_STEP, ...OF_STEP[type]], `in the beat ${type}:`);
+  const find = (word: LessonKeyword): LessonDirective | undefined => rest.find((each) => each.word === word);
   const [moment, pace, show, draw] = [find('moment'), find('pace'), find('show'), find('draw')];
   const decided = find('decided');
   const base: Omit<TextStep, 'type'> = {
@@ -131,7 +131,7 @@ function readStep([first, ...rest]: readonly Said[]): LessonStep {
     moment: moment === undefined ? undefined : readCondition(moment),
     pace: pace === undefined ? undefined : readSpeed(pace),
     show: show === undefined ? undefined : readPanels(show),
-    draw: draw === undefined ? undefined : drawnState(draw),
+    draw: draw === undefined ? undefined : readSketchDirective(draw),
     decided: decided === undefined ? undefined : readDecided(decided),
   };
   switch (type) {
@@ -140,10 +140,10 @@ function readStep([first, ...rest]: readonly Said[]): LessonStep {
       return { type, ...base };
     case 'do': {
       const goal = find('goal');
-      if (goal === undefined) throw new Wrong(line, 'do: needs a goal:');
+      if (goal === undefined) throw new LessonSyntaxError(line, 'do: needs a goal:');
       const keep = find('keep');
       if (keep !== undefined && keep.value !== 'data')
-        throw new Wrong(keep.line, 'keep: is data: no confirmed value may be lost');
+        throw new LessonSyntaxError(keep.line, 'keep: is data: no confirmed value may be lost');
       const hint = find('hint')?.text;
       return {
         type,
@@ -166,26 +166,26 @@ function readStep([first, ...rest]: readonly Said[]): LessonStep {
   }
 }
 
-function readCondition({ value, line }: Said): LessonCondition {
+function readCondition({ value, line }: LessonDirective): LessonCondition {
   const parsed = parsePredicate(value, { events: EVENT_KINDS });
-  if (parsed.type === 'error') throw new Wrong(line, parsed.message);
+  if (parsed.type === 'error') throw new LessonSyntaxError(line, parsed.message);
   return { line, text: value, predicate: parsed.predicate };
 }
 
-function readMember(take: Said | undefined): string | undefined {
+function readMember(take: LessonDirective | undefined): string | undefined {
   if (take !== undefined && !/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/.test(take.value))
-    throw new Wrong(
+    throw new LessonSyntaxError(
       take.line,
       'take: is the name of the member that the learner decides for, such as etcd-3',
     );
   return take?.value;
 }
 
-function readSpeed({ value, line }: Said): number {
+function readSpeed({ value, line }: LessonDirective): number {
   const [, over = '', under = '1'] = /^(\d{1,4}(?:\.\d{1,4})?)(?:\/(\d{1,4}))?$/.exec(value) ?? [];
   const pace = Number(over) / Number(under);
   if (over === '' || !Number.isFinite(pace) || pace < 0.0001 || pace > 100)
-    throw new Wrong(
+    throw new LessonSyntaxError(
       line,
       'pace: is a number or a fraction, such as 1/50: virtual seconds in one second',
     );
@@ -196,54 +196,54 @@ const listOf = (text: string, separator: string): string[] =>
   text.split(separator).map((item) => item.trim());
 
 /** Parses a one-line state sketch, with members separated by semicolons. */
-function drawnState({ value, line }: Said): string {
+function readSketchDirective({ value, line }: LessonDirective): string {
   const text = listOf(value, ';').join('\n');
-  const read = readDrawing(text);
-  if (read.type === 'error') throw new Wrong(line, `draw: ${read.message}`);
+  const read = parseSketch(text);
+  if (read.type === 'error') throw new LessonSyntaxError(line, `draw: ${read.message}`);
   return text;
 }
 
-function readDecided({ value, line }: Said): DecidedQuestion {
-  const question = DECIDED_QUESTIONS.find((each) => each === value);
+function readDecided({ value, line }: LessonDirective): DecisionPointQuestion {
+  const question = DECISION_POINT_QUESTIONS.find((each) => each === value);
   if (question === undefined)
-    throw new Wrong(line, `decided: is one of ${DECIDED_QUESTIONS.join(', ')}`);
+    throw new LessonSyntaxError(line, `decided: is one of ${DECISION_POINT_QUESTIONS.join(', ')}`);
   return question;
 }
 
-function readPanels({ value, line }: Said): readonly LessonPanel[] {
+function readPanels({ value, line }: LessonDirective): readonly LessonPanel[] {
   if (value === 'stage') return [];
   return listOf(value, ',').map((name) => {
     const panel = LESSON_PANELS.find((each) => each === name);
     if (panel === undefined)
-      throw new Wrong(line, `show: is stage, or some of ${LESSON_PANELS.join(', ')}`);
+      throw new LessonSyntaxError(line, `show: is stage, or some of ${LESSON_PANELS.join(', ')}`);
     return panel;
   });
 }
 
-function readRule(said: Said | undefined): (typeof BROKEN_RULES)[number] | undefined {
+function readRule(said: LessonDirective | undefined): (typeof BROKEN_RULES)[number] | undefined {
   const rule = BROKEN_RULES.find((each) => each === said?.value);
   if (said !== undefined && rule === undefined)
-    throw new Wrong(said.line, `rule: is one of ${BROKEN_RULES.join(', ')}`);
+    throw new LessonSyntaxError(said.line, `rule: is one of ${BROKEN_RULES.join(', ')}`);
   return rule;
 }
 
 /** Parses a list of lesson names. The caller checks that they exist in the course. */
-function readNames(said: Said | undefined): readonly string[] {
+function readNames(said: LessonDirective | undefined): readonly string[] {
   const names = said === undefined ? [] : listOf(said.value, ',');
   const wrong = names.find((name) => !/^[\w-]+$/.test(name));
   if (said !== undefined && wrong !== undefined)
-    throw new Wrong(said.line, 'again: names lessons of the course, such as 03-first-election');
+    throw new LessonSyntaxError(said.line, 'again: names lessons of the course, such as 03-first-election');
   return names;
 }
 
 /** Parses the `answer:` and `click:` directives, each with the directives that follow it. */
 function readAnswers(
   line: number,
-  said: readonly Said[],
+  said: readonly LessonDirective[],
 ): { readonly answers: readonly LessonAnswer[]; readonly click: LessonClick | undefined } {
   const answers: LessonAnswer[] = [];
   let click: LessonClick | undefined;
-  const owned = new Set<Said>();
+  const owned = new Set<LessonDirective>();
   for (const [i, first] of said.entries()) {
     if (first.word !== 'answer' && first.word !== 'click') continue;
     const next = said.findIndex(
@@ -253,7 +253,7 @@ function readAnswers(
     for (const each of own) owned.add(each);
     const conditions = own.flatMap((each) => conditionOf(each, first));
     if (conditions.length === 0)
-      throw new Wrong(
+      throw new LessonSyntaxError(
         first.line,
         `${first.word}: needs a condition below it: if:, ever: or never:. The run decides what is true`,
       );
@@ -262,32 +262,32 @@ function readAnswers(
       answers.push({ line: first.line, text: first.text, conditions, idea });
     else if (first.value === 'member' || first.value === 'entry')
       click = { line: first.line, on: first.value, conditions, idea };
-    else throw new Wrong(first.line, 'click: is member or entry');
+    else throw new LessonSyntaxError(first.line, 'click: is member or entry');
   }
   const stray = said.find(
     (each) => ['if', 'ever', 'never', 'idea'].includes(each.word) && !owned.has(each),
   );
-  if (stray !== undefined) throw new Wrong(stray.line, `${stray.word}: belongs below an answer:`);
+  if (stray !== undefined) throw new LessonSyntaxError(stray.line, `${stray.word}: belongs below an answer:`);
   if (click !== undefined && answers.length > 0)
-    throw new Wrong(click.line, 'a question is answered by a click or by one of its answers');
+    throw new LessonSyntaxError(click.line, 'a question is answered by a click or by one of its answers');
   if (click === undefined && answers.length < 2)
-    throw new Wrong(line, 'predict: needs two answers at least, or a click:');
+    throw new LessonSyntaxError(line, 'predict: needs two answers at least, or a click:');
   if (answers.length > ANSWERS_MAX)
-    throw new Wrong(line, `a question has at most ${ANSWERS_MAX} answers`);
+    throw new LessonSyntaxError(line, `a question has at most ${ANSWERS_MAX} answers`);
   return { answers, click };
 }
 
-function conditionOf({ word, value, line }: Said, of: Said): readonly AnswerCondition[] {
+function conditionOf({ word, value, line }: LessonDirective, of: LessonDirective): readonly AnswerCondition[] {
   if (word !== 'if' && word !== 'ever' && word !== 'never') return [];
   if (of.word === 'click' && !IT.test(value))
-    throw new Wrong(line, 'the condition of a click says it for what was clicked: leader = it');
-  const parsed = parsePredicate(withIt(value, '1'), { events: EVENT_KINDS });
-  if (parsed.type === 'error') throw new Wrong(line, parsed.message);
+    throw new LessonSyntaxError(line, 'the condition of a click says it for what was clicked: leader = it');
+  const parsed = parsePredicate(substituteClicked(value, '1'), { events: EVENT_KINDS });
+  if (parsed.type === 'error') throw new LessonSyntaxError(line, parsed.message);
   return [{ when: word, line, text: value }];
 }
 
 const IT = /(?<=^|[\s(=])it(?=$|[\s)])/;
 
 /** Replaces `it` in a click condition with the clicked item. */
-export const withIt = (condition: string, it: string): string =>
+export const substituteClicked = (condition: string, it: string): string =>
   condition.replaceAll(new RegExp(IT, 'g'), it);

@@ -1,6 +1,6 @@
 /** Records client responses during a lesson step. */
 
-import type { HeardAnswer } from '#protocol/lesson.ts';
+import type { LessonClientResponse } from '#protocol/lesson.ts';
 
 /** Maximum responses per step. Older ones are dropped. */
 const ANSWERS_MAX = 4;
@@ -13,7 +13,7 @@ const COMMAND = /^(?!.*\n)(?:&(\S+)\s+)?(?:at\s+\S+\s*:\s*)?(.+)/;
 export class ResponseRecorder {
   readonly #client: string;
   readonly #lines = new Map<string, string>();
-  #answers: HeardAnswer[] = [];
+  #answers: LessonClientResponse[] = [];
 
   /** @param client default client for commands that do not name one */
   constructor(client: string) {
@@ -41,7 +41,7 @@ export class ResponseRecorder {
   }
 
   /** Returns the responses recorded since the last call. */
-  take(): readonly HeardAnswer[] {
+  take(): readonly LessonClientResponse[] {
     const taken = this.#answers;
     this.#answers = [];
     return taken;

@@ -1,22 +1,22 @@
 /** Grades a question's answers against the run. */
 
-import type { AnswerCondition, QuestionStep, LessonProblem } from '#runtime/lessons/lesson.ts';
-import { withIt } from '#runtime/lessons/read-lesson.ts';
-import { watchOf, type Watch } from '#runtime/lessons/watch.ts';
-import type { Steps } from '#sim/hosts/driver-requests.ts';
+import type { AnswerCondition, QuestionStep, LessonError } from '#runtime/lessons/lesson.ts';
+import { substituteClicked } from '#runtime/lessons/read-lesson.ts';
+import { createConditionTracker, type ConditionTracker } from '#runtime/lessons/watch.ts';
+import type { DriverGenerator } from '#sim/hosts/driver-requests.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
 /**
  * A choice and whether it is correct. Its name is the 1-based answer number or the clicked item.
  */
-export interface Choice {
+export interface GradedChoice {
   readonly name: string;
   readonly isTrue: boolean;
 }
 
 interface Candidate {
   readonly name: string;
-  readonly conditions: readonly { readonly when: AnswerCondition['when']; readonly watch: Watch }[];
+  readonly conditions: readonly { readonly when: AnswerCondition['when']; readonly watch: ConditionTracker }[];
 }
 
 /** Number of most recent log entries that a click question considers. */
@@ -35,12 +35,12 @@ export class Grader {
     beat: QuestionStep,
     sim: Simulator,
     violations: () => readonly string[],
-  ): Grader | LessonProblem {
+  ): Grader | LessonError {
     const candidates: Candidate[] = [];
     for (const { name, conditions } of choicesOf(beat, sim)) {
       const watched: Candidate['conditions'][number][] = [];
       for (const { when, text, line } of conditions) {
-        const watch = watchOf(text, sim, violations);
+        const watch = createConditionTracker(text, sim, violations);
         if (typeof watch === 'string') return { type: 'error', line, message: watch };
         watched.push({ when, watch });
       }
@@ -50,14 +50,14 @@ export class Grader {
   }
 
   /** Called after each simulation step. */
-  *played(sim: Simulator, actors: readonly number[]): Steps<void> {
+  *played(sim: Simulator, actors: readonly number[]): DriverGenerator<void> {
     for (const { conditions } of this.#candidates)
       for (const { when, watch } of conditions) if (when !== 'if') yield* watch.played(sim, actors);
   }
 
   /** Grades the choices after the question's commands have finished. */
-  *judge(sim: Simulator): Steps<readonly Choice[]> {
-    const choices: Choice[] = [];
+  *judge(sim: Simulator): DriverGenerator<readonly GradedChoice[]> {
+    const choices: GradedChoice[] = [];
     for (const { name, conditions } of this.#candidates) {
       let isTrue = true;
       for (const { when, watch } of conditions)
@@ -86,6 +86,6 @@ function choicesOf(
         );
   return names.map((name) => ({
     name,
-    conditions: click.conditions.map((each) => ({ ...each, text: withIt(each.text, name) })),
+    conditions: click.conditions.map((each) => ({ ...each, text: substituteClicked(each.text, name) })),
   }));
 }

@@ -3,11 +3,11 @@
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
 import { Condition } from '#sim/conditions/condition.ts';
 import { EVENT_KINDS } from '#sim/conditions/moment-events.ts';
-import type { Steps } from '#sim/hosts/driver-requests.ts';
+import type { DriverGenerator } from '#sim/hosts/driver-requests.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
 /** Mutable. Owned by the code that drives the run. */
-export class Watch {
+export class ConditionTracker {
   readonly #condition: Condition;
   #held = false;
   /** Times at which the condition became true in the current simulator, in virtual µs. */
@@ -21,7 +21,7 @@ export class Watch {
    * Returns whether the condition holds now.
    * @param actors members that ran since the last check, or undefined if unknown
    */
-  *holds(sim: Simulator, actors?: readonly number[]): Steps<boolean> {
+  *holds(sim: Simulator, actors?: readonly number[]): DriverGenerator<boolean> {
     this.#condition.played(actors);
     for (;;) {
       const look = this.#condition.look(sim);
@@ -35,7 +35,7 @@ export class Watch {
   }
 
   /** Called after each simulation step. */
-  *played(sim: Simulator, actors: readonly number[]): Steps<void> {
+  *played(sim: Simulator, actors: readonly number[]): DriverGenerator<void> {
     const holds = yield* this.holds(sim, actors);
     if (holds && !this.#held) this.#times.push(sim.now);
     this.#held = holds;
@@ -65,15 +65,15 @@ export class Watch {
  * Creates a watcher for a condition that may name the simulator's members. Returns an error message
  * if it is invalid.
  */
-export function watchOf(
+export function createConditionTracker(
   text: string,
   sim: Simulator,
   violations: () => readonly string[],
-): Watch | string {
+): ConditionTracker | string {
   const parsed = parsePredicate(text, {
     events: EVENT_KINDS,
     members: sim.core.slots.map(({ name }) => name),
   });
   if (parsed.type === 'error') return parsed.message;
-  return new Watch(new Condition({ predicate: parsed.predicate, since: 'last-look', violations }));
+  return new ConditionTracker(new Condition({ predicate: parsed.predicate, since: 'last-look', violations }));
 }

@@ -8,9 +8,9 @@ import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
 import type { BreakAction } from '#terminal/sim-command.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import { Condition } from '#sim/conditions/condition.ts';
-import type { BreakAnswer } from '#sim/conditions/waits.ts';
+import type { BreakCommandResult } from '#sim/conditions/waits.ts';
 import { EVENT_KINDS } from '#sim/conditions/moment-events.ts';
-import type { BreakpointAnswer, BreakpointHit, BreakpointView } from '#protocol/breakpoint.ts';
+import type { AddBreakpointResult, BreakpointHit, BreakpointView } from '#protocol/breakpoint.ts';
 
 /** Maximum number of breakpoints per tab. */
 const BREAKPOINTS_MAX = 32;
@@ -66,8 +66,8 @@ export class Breakpoints {
    * Adds a breakpoint and evaluates it immediately, so that a condition that already holds does not
    * pause playback.
    */
-  async add(text: string): Promise<BreakpointAnswer> {
-    const refused = (message: string): BreakpointAnswer => ({ type: 'error', message, column: 0 });
+  async add(text: string): Promise<AddBreakpointResult> {
+    const refused = (message: string): AddBreakpointResult => ({ type: 'error', message, column: 0 });
     if (text.length > CONDITION_MAX)
       return refused(`a condition has at most ${CONDITION_MAX} characters`);
     if (this.#all.length >= BREAKPOINTS_MAX)
@@ -95,7 +95,7 @@ export class Breakpoints {
     };
     this.#all.push(added);
     this.#changed = true;
-    if (run !== undefined) added.held = await look(added, run, undefined);
+    if (run !== undefined) added.held = await evaluate(added, run, undefined);
     return { type: 'ok', id: added.id };
   }
 
@@ -114,7 +114,7 @@ export class Breakpoints {
     this.#changed ||= found.enabled !== enabled;
     found.enabled = enabled;
     const run = this.#present();
-    if (enabled && run !== undefined) found.held = await look(found, run, undefined);
+    if (enabled && run !== undefined) found.held = await evaluate(found, run, undefined);
     return true;
   }
 
@@ -125,7 +125,7 @@ export class Breakpoints {
   async meet(run: LiveRun): Promise<void> {
     for (const each of this.#all) {
       each.held = undefined;
-      if (each.enabled) each.held = await look(each, run, undefined);
+      if (each.enabled) each.held = await evaluate(each, run, undefined);
     }
     this.#changed ||= this.#all.length > 0;
   }
@@ -140,7 +140,7 @@ export class Breakpoints {
     for (const each of this.#all) {
       if (!each.enabled) continue;
       const before = each.held;
-      each.held = await look(each, run, actors);
+      each.held = await evaluate(each, run, actors);
       const cameToHold =
         each.held && (before === false || !each.condition.holdsWithoutMoment(run.sim));
       if (!cameToHold) continue;
@@ -158,8 +158,8 @@ export class Breakpoints {
   }
 
   /** Executes a `play break` command. */
-  async command(action: BreakAction): Promise<BreakAnswer> {
-    const none = (id: number): BreakAnswer => ({ text: `no breakpoint ${id}`, failed: true });
+  async command(action: BreakAction): Promise<BreakCommandResult> {
+    const none = (id: number): BreakCommandResult => ({ text: `no breakpoint ${id}`, failed: true });
     switch (action.type) {
       case 'add': {
         const added = await this.add(action.condition);
@@ -168,7 +168,7 @@ export class Breakpoints {
           : { text: added.message, failed: true };
       }
       case 'list':
-        return { text: listText(this.list()), failed: false };
+        return { text: formatList(this.list()), failed: false };
       case 'delete':
         return this.remove(action.id) ? { text: '', failed: false } : none(action.id);
       case 'delete-all':
@@ -187,7 +187,7 @@ export class Breakpoints {
 const membersOf = (run: LiveRun | undefined): readonly string[] | undefined =>
   run?.sim.core.slots.map((slot) => slot.name);
 
-async function look(
+async function evaluate(
   { condition }: Breakpoint,
   run: LiveRun,
   actors: readonly number[] | undefined,
@@ -202,7 +202,7 @@ async function look(
 }
 
 /** Formats the list with one breakpoint per line. */
-function listText(list: readonly BreakpointView[]): string {
+function formatList(list: readonly BreakpointView[]): string {
   if (list.length === 0) return 'no breakpoints\n';
   const line = ({ id, condition, enabled, hits, problem }: BreakpointView): string => {
     const state = problem !== undefined ? `, cannot hold: ${problem}` : enabled ? '' : ', disabled';

@@ -11,7 +11,7 @@ describe('Playback', () => {
     const pictures = (millis: number): number => {
       let due = 0;
       for (const end = wall + millis * MILLI; wall < end; wall += 10 * MILLI)
-        if (playback.isPictureDue()) due++;
+        if (playback.isFrameDue()) due++;
       return due;
     };
     expect(pictures(1000)).toBe(100);

@@ -4,7 +4,7 @@
  * not catch up afterward.
  */
 
-import { AdaptiveSpeed, fixedRate, type Scene } from '#runtime/playback/speed.ts';
+import { AdaptiveSpeed, fixedRate, type SpeedInputs } from '#runtime/playback/speed.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import { loadRate } from '#sim/traffic/load-commands.ts';
 import { isQuorumPossible } from '#runtime/frame/possible-quorum.ts';
@@ -22,7 +22,7 @@ const WORK_FASTEST_MICROS = 40_000;
  * Wall time between frames at the fastest speed, in µs. More frames would be unreadable and take
  * CPU time from the members.
  */
-const PICTURE_MICROS = 100_000;
+const FRAME_INTERVAL_MICROS = 100_000;
 /** Maximum wall time that one slice accounts for, so a stalled tab does not catch up. */
 const ELAPSED_MAX = 100_000;
 /** Maximum number of simulation steps in one manual step. */
@@ -31,7 +31,7 @@ const SIM_STEPS_MAX = 20_000;
 const STEP_MICROS_MAX = 60_000_000;
 
 /** Returns whether to pause after the step that just ran. */
-export type Stops = (run: LiveRun) => Promise<boolean>;
+export type StopPredicate = (run: LiveRun) => Promise<boolean>;
 
 /** Mutable. Owned by the controller. */
 export class Playback {
@@ -44,8 +44,8 @@ export class Playback {
   #rate = 0;
   /** Whether the last slice ended before all due steps had run. */
   #isBehind = false;
-  /** Wall time at which {@link isPictureDue} last returned true. */
-  #pictureAt = -Infinity;
+  /** Wall time at which {@link isFrameDue} last returned true. */
+  #lastFrameAt = -Infinity;
   /** Virtual time (µs) at which playback pauses, after running all steps up to and including it. */
   until: number | undefined;
   /** Whether the user prefers reduced motion. */
@@ -61,7 +61,7 @@ export class Playback {
 
   set pace(pace: PlaybackSpeed) {
     this.#pace = pace;
-    if (pace.type !== 'adaptive') this.#adaptive.atHome();
+    if (pace.type !== 'adaptive') this.#adaptive.disableIntroSlowdown();
   }
 
   /** Virtual µs per wall µs as of the last slice, or 0 if the rate is unbounded. */
@@ -85,15 +85,15 @@ export class Playback {
    * Returns whether to render after this slice. Frames are throttled at the fastest speed and with
    * reduced motion.
    */
-  isPictureDue(): boolean {
+  isFrameDue(): boolean {
     if (this.#pace.type !== 'fastest' && !this.reducesMotion) return true;
     const wall = this.#now();
     if (
-      wall - this.#pictureAt <
-      (this.reducesMotion ? REDUCED_MOTION_MILLIS * 1000 : PICTURE_MICROS)
+      wall - this.#lastFrameAt <
+      (this.reducesMotion ? REDUCED_MOTION_MILLIS * 1000 : FRAME_INTERVAL_MICROS)
     )
       return false;
-    this.#pictureAt = wall;
+    this.#lastFrameAt = wall;
     return true;
   }
 
@@ -118,7 +118,7 @@ export class Playback {
    * @param stops called after each step; returning true ends the slice
    * @returns the number of steps run
    */
-  async slice(run: LiveRun, stops: Stops): Promise<number> {
+  async slice(run: LiveRun, stops: StopPredicate): Promise<number> {
     // A round trip to a worker takes much longer than a step.
     await (this.#pace.type === 'fastest' ? run.host.gather() : run.host.spread());
     const wall = this.#now();
@@ -157,7 +157,7 @@ export class Playback {
 
   #rateNow(run: LiveRun): number {
     const fixed = fixedRate(this.#pace);
-    return fixed ?? this.#adaptive.rate(sceneOf(run), this.#running);
+    return fixed ?? this.#adaptive.rate(speedInputsOf(run), this.#running);
   }
 }
 
@@ -176,7 +176,7 @@ async function resume(run: LiveRun, awaited: number): Promise<boolean> {
  */
 const FOLLOWED_RATE_MAX = 20;
 
-function sceneOf(run: LiveRun): Scene {
+function speedInputsOf(run: LiveRun): SpeedInputs {
   if (loadRate(run.sim.core) > FOLLOWED_RATE_MAX)
     return {
       now: run.playhead,
@@ -206,7 +206,7 @@ const STATE_MICROS_MAX = 2_000_000;
 export async function playStep(
   run: LiveRun,
   size: StepSize,
-  stops: Stops = async () => false,
+  stops: StopPredicate = async () => false,
 ): Promise<void> {
   const limit = run.playhead + (size === 'state' ? STATE_MICROS_MAX : STEP_MICROS_MAX);
   const isDone = stepCondition(run, size);

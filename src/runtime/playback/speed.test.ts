@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { Followed } from '#runtime/frame/flight-view.ts';
+import type { FollowedMessage } from '#runtime/frame/flight-view.ts';
 import {
   AdaptiveSpeed,
   FLIGHT_WALL_MICROS,
   fixedRate,
-  type Scene,
+  type SpeedInputs,
 } from '#runtime/playback/speed.ts';
 
 /** A message that is in flight during [from, to) of virtual time. */
@@ -53,11 +53,11 @@ function play({
   const tripWall: number[] = [];
   for (const point of points) {
     while (now < point) {
-      const followed: Followed[] = trips.flatMap((t, id) =>
+      const followed: FollowedMessage[] = trips.flatMap((t, id) =>
         t.from <= now && now < t.to ? [{ id, endsAt: t.to }] : [],
       );
       for (const { id } of followed) if (!startedAt.has(id)) startedAt.set(id, wall);
-      const scene: Scene = {
+      const scene: SpeedInputs = {
         now,
         followed,
         leaderless: now < leaderlessUntil,
@@ -183,7 +183,7 @@ describe('adaptive speed', () => {
   it('drops the first-time slowdown once the user selects a speed', () => {
     const [pace, known] = [new AdaptiveSpeed(), new AdaptiveSpeed()];
     pace.welcome();
-    pace.atHome();
+    pace.disableIntroSlowdown();
     const scene = {
       now: 0,
       followed: [{ id: 1, endsAt: 4000 }],

@@ -10,13 +10,13 @@
  * - A client timeout or lease expiry is reached within 5 s.
  */
 
-import type { Followed } from '#runtime/frame/flight-view.ts';
+import type { FollowedMessage } from '#runtime/frame/flight-view.ts';
 import type { PlaybackSpeed } from '#protocol/frame.ts';
 
 /** Inputs to the adaptive speed. Times are in virtual µs. */
-export interface Scene {
+export interface SpeedInputs {
   readonly now: number;
-  readonly followed: readonly Followed[];
+  readonly followed: readonly FollowedMessage[];
   /** No leader has a quorum, but enough members are up to elect one. */
   readonly leaderless: boolean;
   /** A foreground command from a terminal or form is pending. */
@@ -74,7 +74,7 @@ export class AdaptiveSpeed {
   }
 
   /** Disables the first-time slowdown, because the user has selected a speed. */
-  atHome(): void {
+  disableIntroSlowdown(): void {
     this.#first = { election: false, request: false };
   }
 
@@ -82,7 +82,7 @@ export class AdaptiveSpeed {
    * @param wall total wall time spent playing, in µs, excluding pauses
    * @returns virtual µs per wall µs, valid until the scene changes
    */
-  rate(scene: Scene, wall: number): number {
+  rate(scene: SpeedInputs, wall: number): number {
     this.#remember(scene, wall);
     const first = this.#isFirst(scene);
     let rate = this.#quietRate(scene, wall);
@@ -107,7 +107,7 @@ export class AdaptiveSpeed {
    * Returns whether the first election or first request is in progress. They end when a leader is
    * elected or the call completes.
    */
-  #isFirst({ leaderless, callOpenedAt }: Scene): boolean {
+  #isFirst({ leaderless, callOpenedAt }: SpeedInputs): boolean {
     const { election, request } = this.#first;
     if (!leaderless && this.#leaderlessSeen) this.#first = { ...this.#first, election: false };
     if (callOpenedAt === undefined && this.#callSeen)
@@ -117,7 +117,7 @@ export class AdaptiveSpeed {
     return (election && leaderless) || (request && callOpenedAt !== undefined);
   }
 
-  #remember(scene: Scene, wall: number): void {
+  #remember(scene: SpeedInputs, wall: number): void {
     const seenAt = new Map<number, number>();
     for (const { id } of scene.followed) seenAt.set(id, this.#seenAt.get(id) ?? wall);
     this.#seenAt = seenAt;
@@ -126,7 +126,7 @@ export class AdaptiveSpeed {
     this.#leaderlessSince = scene.leaderless ? (this.#leaderlessSince ?? wall) : undefined;
   }
 
-  #quietRate(scene: Scene, wall: number): number {
+  #quietRate(scene: SpeedInputs, wall: number): number {
     const since = Math.min(this.#waitingSince ?? Infinity, this.#leaderlessSince ?? Infinity);
     if (since === Infinity) return IDLE_RATE;
     const waited = wall - since;
@@ -138,7 +138,7 @@ export class AdaptiveSpeed {
   }
 
   /** @param least minimum wall time that a message is in flight, in µs */
-  #followRate(scene: Scene, wall: number, least: number): number {
+  #followRate(scene: SpeedInputs, wall: number, least: number): number {
     const late = this.#leaderlessSince !== undefined && wall - this.#leaderlessSince > LATE_MICROS;
     let rate = late ? FOLLOW_RATE_LATE : FOLLOW_RATE_MAX;
     for (const { id, endsAt } of scene.followed) {

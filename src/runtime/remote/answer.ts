@@ -1,14 +1,14 @@
 /** Dispatches queries from the remote cluster page. */
 
-import type { CopyQuery, LineQuery, LookQuery } from '#protocol/remote.ts';
+import type { CopyQuery, EtcdctlQuery, RemoteStatusQuery } from '#protocol/remote.ts';
 import { copyKeys } from '#runtime/remote/copy.ts';
-import { readData, type RealQuery } from '#runtime/remote/read-data.ts';
-import type { RealClusterReader } from '#runtime/remote/real-cluster.ts';
+import { readData, type RemoteDataQuery } from '#runtime/remote/read-data.ts';
+import type { RemoteClusterReader } from '#runtime/remote/real-cluster.ts';
 import { runLine } from '#runtime/remote/run-line.ts';
 
-export type Question = LookQuery | CopyQuery | LineQuery | RealQuery;
+export type RemotePageQuery = RemoteStatusQuery | CopyQuery | EtcdctlQuery | RemoteDataQuery;
 
-export function answerAbout(reader: RealClusterReader, query: Question): Promise<unknown> {
+export function handleRemoteQuery(reader: RemoteClusterReader, query: RemotePageQuery): Promise<unknown> {
   switch (query.type) {
     case 'look':
       return reader.look();

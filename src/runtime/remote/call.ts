@@ -4,8 +4,8 @@ import { messageFromJson } from '#etcd/api/json/decode.ts';
 import { messageToJson } from '#etcd/api/json/encode.ts';
 import { GATEWAY_ROUTES } from '#etcd/api/json/gateway.ts';
 import type { Method } from '#etcd/api/rpc.ts';
-import type { GatewayTrouble } from '#runtime/remote/gateway.ts';
-import type { RealClusterReader } from '#runtime/remote/real-cluster.ts';
+import type { GatewayFailure } from '#runtime/remote/gateway.ts';
+import type { RemoteClusterReader } from '#runtime/remote/real-cluster.ts';
 
 const PATHS: ReadonlyMap<string, string> = new Map(
   Array.from(GATEWAY_ROUTES, ([path, method]) => [method.path, `/v3${path}`]),
@@ -29,11 +29,11 @@ export function fromJson<Response>(
 
 /** Calls a method on the member with the given ID. */
 export async function callMember<Request extends object, Response>(
-  reader: RealClusterReader,
+  reader: RemoteClusterReader,
   member: string,
   method: Method<Request, Response>,
   request: Partial<Request> = {},
-): Promise<{ readonly trouble: GatewayTrouble } | { readonly answer: Response }> {
+): Promise<{ readonly trouble: GatewayFailure } | { readonly answer: Response }> {
   const given = await reader.ask(
     member,
     gatewayPathOf(method.path) ?? '',
@@ -47,9 +47,9 @@ export async function callMember<Request extends object, Response>(
 }
 
 /** Returns the fields shared by all data view responses. */
-export const answered = (
+export const baseDataResponse = (
   member: string,
-  trouble?: GatewayTrouble,
+  trouble?: GatewayFailure,
 ): { readonly at: number; readonly member: string; readonly error: string | undefined } => ({
   at: 0,
   member,

@@ -1,19 +1,19 @@
 /** Copies a remote cluster's keys to seed a simulated cluster. */
 
-import { copiedKeys } from '#sim/scenario/copied-keys.ts';
-import type { CopyAnswer, CopyQuery } from '#protocol/remote.ts';
+import { keysToScenario } from '#sim/scenario/copied-keys.ts';
+import type { CopyResponse, CopyQuery } from '#protocol/remote.ts';
 import { keyAfter, prefixRange } from '#protocol/data/key-range.ts';
 import { COPY_BYTES_MAX, COPY_KEYS_MAX } from '#protocol/data/snapshot.ts';
-import type { GatewayTrouble } from '#runtime/remote/gateway.ts';
+import type { GatewayFailure } from '#runtime/remote/gateway.ts';
 import { readPermittedRange, type Kv } from '#runtime/remote/read-range.ts';
-import type { RealClusterReader } from '#runtime/remote/real-cluster.ts';
+import type { RemoteClusterReader } from '#runtime/remote/real-cluster.ts';
 
 /**
  * Values per request. Reading stops once the copy is full, so at most this many are read in vain.
  */
 const BATCH = 20;
 
-const failed = ({ detail }: GatewayTrouble): CopyAnswer => ({
+const failed = ({ detail }: GatewayFailure): CopyResponse => ({
   text: '',
   copied: 0,
   count: 0,
@@ -21,9 +21,9 @@ const failed = ({ detail }: GatewayTrouble): CopyAnswer => ({
 });
 
 export async function copyKeys(
-  reader: RealClusterReader,
+  reader: RemoteClusterReader,
   { member, prefix }: CopyQuery,
-): Promise<CopyAnswer> {
+): Promise<CopyResponse> {
   const wanted = {
     member,
     ...prefixRange(prefix),
@@ -54,6 +54,6 @@ export async function copyKeys(
   const { members } = await reader.look();
   const voters = members.filter(({ isLearner }) => !isLearner).length;
   const version = members.find(({ id }) => id === member)?.status?.version ?? '';
-  const { text, copied } = copiedKeys({ keys, bytesMax: COPY_BYTES_MAX, voters, version });
+  const { text, copied } = keysToScenario({ keys, bytesMax: COPY_BYTES_MAX, voters, version });
   return { text, copied, count: listed.count, error: undefined };
 }

@@ -37,7 +37,7 @@ const bytes = v.optional(
 );
 const header = v.object({ cluster_id: hex, member_id: hex, revision: count });
 
-export const statusAnswer = v.object({
+export const statusResponseSchema = v.object({
   header,
   version: text,
   dbSize: count,
@@ -50,7 +50,7 @@ export const statusAnswer = v.object({
   errors: texts,
 });
 
-export const membersAnswer = v.object({
+export const membersResponseSchema = v.object({
   members: v.optional(
     v.array(
       v.object({
@@ -65,7 +65,7 @@ export const membersAnswer = v.object({
   ),
 });
 
-export const rangeAnswer = v.object({
+export const rangeResponseSchema = v.object({
   header,
   count,
   kvs: v.optional(
@@ -83,10 +83,10 @@ export const rangeAnswer = v.object({
   ),
 });
 
-export const authenticateAnswer = v.object({ token: v.string() });
+export const authenticateResponseSchema = v.object({ token: v.string() });
 
 /** Returns undefined if the text does not match the schema. */
-export function readAnswer<T extends v.GenericSchema>(
+export function parseGatewayResponse<T extends v.GenericSchema>(
   schema: T,
   given: string,
 ): v.InferOutput<T> | undefined {

@@ -3,7 +3,7 @@
 import type { ApiError } from '#etcd/api/errors.ts';
 import type { RemoteFailure } from '#protocol/remote.ts';
 
-export type GatewayAnswer =
+export type GatewayResult =
   | { readonly type: 'ok'; readonly text: string }
   /** `code` is the gRPC status code, if the endpoint sent one. */
   | {
@@ -14,9 +14,9 @@ export type GatewayAnswer =
     };
 
 /** A failed request. */
-export type GatewayTrouble = Extract<GatewayAnswer, { readonly type: 'trouble' }>;
+export type GatewayFailure = Extract<GatewayResult, { readonly type: 'trouble' }>;
 
-export interface GatewayQuestion {
+export interface GatewayRequestOptions {
   readonly url: string;
   readonly path: string;
   /** POST body as plain data, or undefined for a GET. */
@@ -32,10 +32,10 @@ export interface GatewayQuestion {
 }
 
 /** Sends one request, without retries or redirects. */
-export type AskGateway = (question: GatewayQuestion) => Promise<GatewayAnswer>;
+export type GatewayTransport = (question: GatewayRequestOptions) => Promise<GatewayResult>;
 
 /** Size limit of a response body. */
-export const ANSWER_BYTES_MAX = 32 * 1024 * 1024;
+export const RESPONSE_BYTES_MAX = 32 * 1024 * 1024;
 
 /** Collects the body of one response. Mutable. */
 export class ResponseBuffer {
@@ -43,14 +43,14 @@ export class ResponseBuffer {
   text = '';
   #read = 0;
 
-  constructor(until: GatewayQuestion['until']) {
+  constructor(until: GatewayRequestOptions['until']) {
     this.#until = until;
   }
 
   /** @returns whether to stop reading */
   add(part: string): boolean {
     this.text += part;
-    if (this.text.length > ANSWER_BYTES_MAX) return true;
+    if (this.text.length > RESPONSE_BYTES_MAX) return true;
     if (this.#until === undefined) return false;
     for (
       let end = this.text.indexOf('\n', this.#read);
@@ -65,25 +65,25 @@ export class ResponseBuffer {
   }
 
   /** Builds the response from the collected body and the HTTP status. */
-  answer(status: number): GatewayAnswer {
-    return this.text.length > ANSWER_BYTES_MAX ? TOO_LARGE : answerOf(status, this.text);
+  answer(status: number): GatewayResult {
+    return this.text.length > RESPONSE_BYTES_MAX ? TOO_LARGE : classifyResponse(status, this.text);
   }
 }
 
-export const TOO_LARGE: GatewayTrouble = {
+export const TOO_LARGE: GatewayFailure = {
   type: 'trouble',
   kind: 'too-large',
-  detail: `more than ${ANSWER_BYTES_MAX} bytes`,
+  detail: `more than ${RESPONSE_BYTES_MAX} bytes`,
 };
 
-export const timedOut = (millis: number): GatewayTrouble => ({
+export const timedOut = (millis: number): GatewayFailure => ({
   type: 'trouble',
   kind: 'silent',
   detail: `no answer in ${millis} ms`,
 });
 
 /** Whether a request failed with this error of etcd. */
-export const isError = (answer: GatewayAnswer, { message }: ApiError): boolean =>
+export const isError = (answer: GatewayResult, { message }: ApiError): boolean =>
   answer.type === 'trouble' && answer.detail === message;
 
 /** Limits how much of an unknown error page is quoted. */
@@ -92,7 +92,7 @@ const EXCERPT_LENGTH = 200;
 /**
  * Extracts the message and code from a gateway error body. Returns undefined for any other body.
  */
-function refusalIn(text: string): { readonly detail: string; readonly code?: number } | undefined {
+function parseErrorBody(text: string): { readonly detail: string; readonly code?: number } | undefined {
   try {
     const said: unknown = JSON.parse(text);
     if (typeof said !== 'object' || said === null) return undefined;
@@ -108,13 +108,13 @@ function refusalIn(text: string): { readonly detail: string; readonly code?: num
 }
 
 /** Classifies an HTTP response. */
-function answerOf(status: number, text: string): GatewayAnswer {
+function classifyResponse(status: number, text: string): GatewayResult {
   if (status === 200) return { type: 'ok', text };
   if (text.includes('HTTP request to an HTTPS server'))
     return { type: 'trouble', kind: 'wants-tls', detail: text.trim() };
   if (text.startsWith('CommonName of client'))
     return { type: 'trouble', kind: 'common-name', detail: text.trim() };
-  const refusal = refusalIn(text);
+  const refusal = parseErrorBody(text);
   // 404 is either an etcd error (such as an unknown lease) or an unknown path.
   if (
     refusal !== undefined &&

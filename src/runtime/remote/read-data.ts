@@ -6,27 +6,27 @@
 import { ERRORS } from '#etcd/api/errors.ts';
 import {
   VALUE_BYTES_MAX,
-  type AnswerTo,
+  type ResponseFor,
   type AuthQuery,
-  type ChangesAnswer,
+  type ChangesQueryResult,
   type ChangesQuery,
   type LeasesQuery,
-  type RangeAnswer,
+  type RangeQueryResult,
   type RangeQuery,
   type StoredChange,
   type StoredKey,
   type WatchersQuery,
 } from '#protocol/data/data.ts';
-import { answered } from '#runtime/remote/call.ts';
+import { baseDataResponse } from '#runtime/remote/call.ts';
 import { readPermittedRange, readRangeOf, type Kv } from '#runtime/remote/read-range.ts';
 import { readRevisions } from '#runtime/remote/read-revisions.ts';
 import { readLeases } from '#runtime/remote/read-leases.ts';
 import { readUsers } from '#runtime/remote/read-users.ts';
 import { readWatchers } from '#runtime/remote/read-watchers.ts';
-import type { RealClusterReader } from '#runtime/remote/real-cluster.ts';
+import type { RemoteClusterReader } from '#runtime/remote/real-cluster.ts';
 
 /** Queries that the UI can send. */
-export type RealQuery = RangeQuery | ChangesQuery | LeasesQuery | WatchersQuery | AuthQuery;
+export type RemoteDataQuery = RangeQuery | ChangesQuery | LeasesQuery | WatchersQuery | AuthQuery;
 
 const KEYS_MAX = 10_000;
 const CHANGES_MAX = 100;
@@ -43,7 +43,7 @@ const storedKey = (kv: Kv): StoredKey => ({
   lease: kv.lease,
 });
 
-async function readRange(reader: RealClusterReader, query: RangeQuery): Promise<RangeAnswer> {
+async function readRange(reader: RemoteClusterReader, query: RangeQuery): Promise<RangeQueryResult> {
   const limit = Math.min(KEYS_MAX, Math.max(1, query.limit));
   const keysOnly = query.keysOnly === true || (limit > VALUES_MAX && query.rangeEnd.length > 0);
   const { result, readable } = await readPermittedRange(reader, { ...query, limit, keysOnly });
@@ -54,7 +54,7 @@ async function readRange(reader: RealClusterReader, query: RangeQuery): Promise<
       revision: 0,
       count: 0,
       keys: [],
-      ...answered(query.member, result.trouble),
+      ...baseDataResponse(query.member, result.trouble),
     };
   const keys = result.kvs.map((kv) => ({ ...storedKey(kv), isValueOmitted: keysOnly }));
   return {
@@ -62,7 +62,7 @@ async function readRange(reader: RealClusterReader, query: RangeQuery): Promise<
     revision: result.header.revision,
     count: result.count,
     keys,
-    ...answered(query.member),
+    ...baseDataResponse(query.member),
   };
 }
 
@@ -70,7 +70,7 @@ async function readRange(reader: RealClusterReader, query: RangeQuery): Promise<
  * Returns a key's versions since its creation, newest first, by repeatedly reading just before the
  * last mod revision. Range requests cannot reveal history from before a deletion.
  */
-async function readChanges(reader: RealClusterReader, query: ChangesQuery): Promise<ChangesAnswer> {
+async function readChanges(reader: RemoteClusterReader, query: ChangesQuery): Promise<ChangesQueryResult> {
   const { member, key, before, limit } = query;
   const wanted = Math.min(CHANGES_MAX, Math.max(1, limit));
   const versions: Kv[] = [];
@@ -92,7 +92,7 @@ async function readChanges(reader: RealClusterReader, query: ChangesQuery): Prom
         compactRevision: 0,
         more: false,
         changes: [],
-        ...answered(member, found.trouble),
+        ...baseDataResponse(member, found.trouble),
       };
     }
     current ||= found.header.revision;
@@ -113,14 +113,14 @@ async function readChanges(reader: RealClusterReader, query: ChangesQuery): Prom
     compactRevision: 0,
     more: versions.length > wanted,
     changes,
-    ...answered(member),
+    ...baseDataResponse(member),
   };
 }
 
 export function readData(
-  reader: RealClusterReader,
-  query: RealQuery,
-): Promise<AnswerTo<RealQuery>> {
+  reader: RemoteClusterReader,
+  query: RemoteDataQuery,
+): Promise<ResponseFor<RemoteDataQuery>> {
   switch (query.type) {
     case 'range':
       return readRange(reader, query);

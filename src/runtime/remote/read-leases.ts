@@ -8,12 +8,12 @@ import { LeaseService } from '#etcd/api/rpc.ts';
 import {
   LEASE_KEYS_MAX,
   type LeaseRow,
-  type LeasesAnswer,
+  type LeasesQueryResult,
   type LeasesQuery,
 } from '#protocol/data/data.ts';
-import { answered, callMember } from '#runtime/remote/call.ts';
+import { baseDataResponse, callMember } from '#runtime/remote/call.ts';
 import { isDenied, type Failed } from '#runtime/remote/readable-ranges.ts';
-import type { RealClusterReader } from '#runtime/remote/real-cluster.ts';
+import type { RemoteClusterReader } from '#runtime/remote/real-cluster.ts';
 
 /** Each lease takes one request. */
 const PAGE = 50;
@@ -30,9 +30,9 @@ interface LongLists {
   readonly keys: Map<bigint, LeaseKeys>;
 }
 
-const cache = new WeakMap<RealClusterReader, LongLists>();
+const cache = new WeakMap<RemoteClusterReader, LongLists>();
 
-function longLists(reader: RealClusterReader, asked: number | undefined): LongLists {
+function longLists(reader: RemoteClusterReader, asked: number | undefined): LongLists {
   const known = cache.get(reader);
   if (known !== undefined && (asked === undefined || asked === known.asked)) return known;
   const lists: LongLists = { asked, ids: undefined, keys: new Map() };
@@ -41,7 +41,7 @@ function longLists(reader: RealClusterReader, asked: number | undefined): LongLi
 }
 
 async function readLease(
-  reader: RealClusterReader,
+  reader: RemoteClusterReader,
   member: string,
   ID: bigint,
   lists: LongLists,
@@ -82,15 +82,15 @@ async function readLease(
 
 /** `expiresAt` is relative. The UI adds its own clock. */
 export async function readLeases(
-  reader: RealClusterReader,
+  reader: RemoteClusterReader,
   { member, offset = 0, asked }: LeasesQuery,
-): Promise<LeasesAnswer> {
+): Promise<LeasesQueryResult> {
   const lists = longLists(reader, asked);
   let { ids } = lists;
   if (ids === undefined) {
     const found = await callMember(reader, member, LeaseService.LeaseLeases);
     if ('trouble' in found)
-      return { type: 'leases', isPrimary: false, leases: [], ...answered(member, found.trouble) };
+      return { type: 'leases', isPrimary: false, leases: [], ...baseDataResponse(member, found.trouble) };
     // etcd orders them by expiry, which changes with every renewal.
     ids = found.answer.leases.map(({ ID }) => ID).toSorted((a, b) => (a < b ? -1 : 1));
     if (ids.length > RELISTED_MAX) lists.ids = ids;
@@ -105,6 +105,6 @@ export async function readLeases(
     next: offset + PAGE < ids.length ? offset + PAGE : undefined,
     isCached: lists.ids !== undefined || page.some((id) => lists.keys.has(id)),
     // Reading a TTL needs a leader.
-    ...answered(member, rows.find((row) => 'trouble' in row)?.trouble),
+    ...baseDataResponse(member, rows.find((row) => 'trouble' in row)?.trouble),
   };
 }

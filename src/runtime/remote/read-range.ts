@@ -7,16 +7,16 @@ import type * as v from 'valibot';
 
 import { base64 } from '#base/text/base64.ts';
 import type { KeyRange, RangeQuery } from '#protocol/data/data.ts';
-import type { GatewayTrouble } from '#runtime/remote/gateway.ts';
-import { rangeAnswer, readAnswer } from '#runtime/remote/gateway-answers.ts';
+import type { GatewayFailure } from '#runtime/remote/gateway.ts';
+import { rangeResponseSchema, parseGatewayResponse } from '#runtime/remote/gateway-answers.ts';
 import { readPermitted, type Failed } from '#runtime/remote/readable-ranges.ts';
-import type { RealClusterReader } from '#runtime/remote/real-cluster.ts';
+import type { RemoteClusterReader } from '#runtime/remote/real-cluster.ts';
 
-type Found = v.InferOutput<typeof rangeAnswer>;
+type Found = v.InferOutput<typeof rangeResponseSchema>;
 export type Kv = Found['kvs'][number];
 type Wanted = Omit<RangeQuery, 'type'>;
 
-const NOT_UNDERSTOOD: GatewayTrouble = {
+const NOT_UNDERSTOOD: GatewayFailure = {
   type: 'trouble',
   kind: 'not-etcd',
   detail: 'its answer is none of etcd',
@@ -24,7 +24,7 @@ const NOT_UNDERSTOOD: GatewayTrouble = {
 
 /** Sends one Range request. A limit of 0 only counts. */
 export async function readRangeOf(
-  reader: RealClusterReader,
+  reader: RemoteClusterReader,
   wanted: Wanted,
 ): Promise<Found | Failed> {
   const { member, key, rangeEnd, revision, limit, keysOnly = false } = wanted;
@@ -42,12 +42,12 @@ export async function readRangeOf(
   if (answer.type === 'trouble' && answer.kind === 'too-large' && limit > 2)
     return readRangeOf(reader, { ...wanted, limit: Math.max(2, Math.ceil(limit / 10)) });
   if (answer.type === 'trouble') return { trouble: answer };
-  return readAnswer(rangeAnswer, answer.text) ?? { trouble: NOT_UNDERSTOOD };
+  return parseGatewayResponse(rangeResponseSchema, answer.text) ?? { trouble: NOT_UNDERSTOOD };
 }
 
 /** Reads ordered ranges as if they were one, at one revision. */
 async function readParts(
-  reader: RealClusterReader,
+  reader: RemoteClusterReader,
   wanted: Wanted,
   parts: readonly KeyRange[],
 ): Promise<Found | Failed> {
@@ -70,7 +70,7 @@ async function readParts(
 
 /** Reads the keys of a range that the user may read. */
 export const readPermittedRange = (
-  reader: RealClusterReader,
+  reader: RemoteClusterReader,
   wanted: Wanted,
 ): ReturnType<typeof readPermitted<Found>> =>
   readPermitted(reader, wanted.member, { key: wanted.key, rangeEnd: wanted.rangeEnd }, (parts) =>

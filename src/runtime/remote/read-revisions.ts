@@ -6,14 +6,14 @@ import { KVService, WatchService } from '#etcd/api/rpc.ts';
 import type { WatchResponse } from '#etcd/api/gen/rpc.ts';
 import {
   VALUE_BYTES_MAX,
-  type ChangesAnswer,
+  type ChangesQueryResult,
   type ChangesQuery,
   type KeyRange,
   type StoredChange,
 } from '#protocol/data/data.ts';
-import { answered, callMember, fromJson, gatewayPathOf, toJson } from '#runtime/remote/call.ts';
+import { baseDataResponse, callMember, fromJson, gatewayPathOf, toJson } from '#runtime/remote/call.ts';
 import { readPermitted, type Failed } from '#runtime/remote/readable-ranges.ts';
-import type { RealClusterReader } from '#runtime/remote/real-cluster.ts';
+import type { RemoteClusterReader } from '#runtime/remote/real-cluster.ts';
 
 /** Each revision has at least one change, and a watch returns full values. */
 const REVISIONS_MAX = 100;
@@ -25,13 +25,13 @@ function readLine(line: string): WatchResponse | undefined {
   return json === undefined ? undefined : fromJson(WatchService.Watch, json);
 }
 
-type Watched = Pick<ChangesAnswer, 'changes' | 'compactRevision'>;
-type Revisions = Watched & Pick<ChangesAnswer, 'revision' | 'more'>;
+type Watched = Pick<ChangesQueryResult, 'changes' | 'compactRevision'>;
+type Revisions = Watched & Pick<ChangesQueryResult, 'revision' | 'more'>;
 
 export async function readRevisions(
-  reader: RealClusterReader,
+  reader: RemoteClusterReader,
   query: ChangesQuery,
-): Promise<ChangesAnswer> {
+): Promise<ChangesQueryResult> {
   const { member, key, rangeEnd } = query;
   const { result } = await readPermitted(reader, member, { key, rangeEnd }, (parts) =>
     readParts(reader, query, parts),
@@ -43,13 +43,13 @@ export async function readRevisions(
       compactRevision: 0,
       more: false,
       changes: [],
-      ...answered(member, result.trouble),
+      ...baseDataResponse(member, result.trouble),
     };
-  return { type: 'changes', ...result, ...answered(member) };
+  return { type: 'changes', ...result, ...baseDataResponse(member) };
 }
 
 async function readParts(
-  reader: RealClusterReader,
+  reader: RemoteClusterReader,
   query: ChangesQuery,
   parts: readonly KeyRange[],
 ): Promise<Revisions | Failed> {
@@ -67,7 +67,7 @@ async function readParts(
   const changes: StoredChange[] = [];
   let compactRevision = 0;
   for (const found of await Promise.all(
-    parts.map((part) => watched(reader, { member, ...part, first, last })),
+    parts.map((part) => watchRevisions(reader, { member, ...part, first, last })),
   )) {
     if ('trouble' in found)
       return found.trouble.kind === 'too-large' && first < last
@@ -91,8 +91,8 @@ interface RevisionRange extends Pick<ChangesQuery, 'member' | 'key' | 'rangeEnd'
   readonly last: number;
 }
 
-async function watched(
-  reader: RealClusterReader,
+async function watchRevisions(
+  reader: RemoteClusterReader,
   { member, key, rangeEnd, first, last }: RevisionRange,
 ): Promise<Watched | Failed> {
   if (first > last) return { changes: [], compactRevision: 0 };
@@ -119,7 +119,7 @@ async function watched(
   const ended = lines.find(({ canceled }) => canceled);
   const compactRevision = Number(ended?.compactRevision ?? 0n);
   if (compactRevision > first) {
-    const rest = await watched(reader, { member, key, rangeEnd, first: compactRevision, last });
+    const rest = await watchRevisions(reader, { member, key, rangeEnd, first: compactRevision, last });
     return 'trouble' in rest ? rest : { ...rest, compactRevision };
   }
   if (ended !== undefined)

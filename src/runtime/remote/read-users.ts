@@ -5,33 +5,33 @@
 
 import { ERRORS } from '#etcd/api/errors.ts';
 import { AuthService } from '#etcd/api/rpc.ts';
-import type { AuthAnswer, AuthQuery } from '#protocol/data/data.ts';
-import { answered, callMember } from '#runtime/remote/call.ts';
-import { isError, type GatewayTrouble } from '#runtime/remote/gateway.ts';
-import type { RealClusterReader } from '#runtime/remote/real-cluster.ts';
+import type { AuthQueryResult, AuthQuery } from '#protocol/data/data.ts';
+import { baseDataResponse, callMember } from '#runtime/remote/call.ts';
+import { isError, type GatewayFailure } from '#runtime/remote/gateway.ts';
+import type { RemoteClusterReader } from '#runtime/remote/real-cluster.ts';
 
 /** Maximum number of users, and of roles. Reading each one adds a log entry. */
 const NAMES_MAX = 100;
 const KINDS = ['read', 'write', 'readwrite'] as const;
 
 export async function readUsers(
-  reader: RealClusterReader,
+  reader: RemoteClusterReader,
   { member, offset = 0 }: AuthQuery,
-): Promise<AuthAnswer> {
-  const failed = (trouble: GatewayTrouble): AuthAnswer => ({
+): Promise<AuthQueryResult> {
+  const failed = (trouble: GatewayFailure): AuthQueryResult => ({
     type: 'auth',
     enabled: false,
     revision: 0,
     users: [],
     roles: [],
-    ...answered(member, trouble),
+    ...baseDataResponse(member, trouble),
   });
   const users = await callMember(reader, member, AuthService.UserList);
   if ('trouble' in users) return failed(users.trouble);
   const roles = await callMember(reader, member, AuthService.RoleList);
   if ('trouble' in roles) return failed(roles.trouble);
   // A failed request must not look like a user without roles, or a role without permissions.
-  const troubles: GatewayTrouble[] = [];
+  const troubles: GatewayFailure[] = [];
   return {
     type: 'auth',
     enabled: await isEnabled(reader, member),
@@ -62,7 +62,7 @@ export async function readUsers(
         };
       }),
     ),
-    ...answered(member, troubles[0]),
+    ...baseDataResponse(member, troubles[0]),
   };
 }
 
@@ -70,7 +70,7 @@ export async function readUsers(
  * Returns whether auth is enabled. etcd 3.4 has no AuthStatus call, but it rejects Authenticate
  * while auth is disabled.
  */
-async function isEnabled(reader: RealClusterReader, member: string): Promise<boolean> {
+async function isEnabled(reader: RemoteClusterReader, member: string): Promise<boolean> {
   const status = await callMember(reader, member, AuthService.AuthStatus);
   if ('answer' in status) return status.answer.enabled;
   const signedIn = await callMember(reader, member, AuthService.Authenticate);

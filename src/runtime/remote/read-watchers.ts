@@ -3,22 +3,22 @@
  * their keys.
  */
 
-import type { WatchersAnswer } from '#protocol/data/data.ts';
-import { answered } from '#runtime/remote/call.ts';
-import type { RealClusterReader } from '#runtime/remote/real-cluster.ts';
+import type { WatchersQueryResult } from '#protocol/data/data.ts';
+import { baseDataResponse } from '#runtime/remote/call.ts';
+import type { RemoteClusterReader } from '#runtime/remote/real-cluster.ts';
 
-function figure(metrics: string, name: string): number {
+function mvccMetric(metrics: string, name: string): number {
   const at = metrics.indexOf(`\netcd_debugging_mvcc_${name} `);
   return at === -1 ? 0 : Number(/ (\S+)/.exec(metrics.slice(at))?.[1]);
 }
 
-export async function readWatchers(reader: RealClusterReader): Promise<WatchersAnswer> {
+export async function readWatchers(reader: RemoteClusterReader): Promise<WatchersQueryResult> {
   const counts = Array.from(await reader.metrics(), ([member, metrics]) => ({
     member,
-    watchers: figure(metrics, 'watcher_total'),
-    streams: figure(metrics, 'watch_stream_total'),
-    slow: figure(metrics, 'slow_watcher_total'),
-    pending: figure(metrics, 'pending_events_total'),
+    watchers: mvccMetric(metrics, 'watcher_total'),
+    streams: mvccMetric(metrics, 'watch_stream_total'),
+    slow: mvccMetric(metrics, 'slow_watcher_total'),
+    pending: mvccMetric(metrics, 'pending_events_total'),
   }));
-  return { type: 'watchers', watchers: [], counts, ...answered('') };
+  return { type: 'watchers', watchers: [], counts, ...baseDataResponse('') };
 }

@@ -5,8 +5,8 @@ import { AuthService } from '#etcd/api/rpc.ts';
 import type { KeyRange } from '#protocol/data/data.ts';
 import { intersectRanges } from '#protocol/data/key-range.ts';
 import { callMember } from '#runtime/remote/call.ts';
-import type { GatewayTrouble } from '#runtime/remote/gateway.ts';
-import type { RealClusterReader } from '#runtime/remote/real-cluster.ts';
+import type { GatewayFailure } from '#runtime/remote/gateway.ts';
+import type { RemoteClusterReader } from '#runtime/remote/real-cluster.ts';
 
 /**
  * Reading a user or a role adds an entry to the Raft log, so the result is reused for this long.
@@ -15,11 +15,11 @@ const KEPT_MILLIS = 60_000;
 
 type Ranges = readonly KeyRange[] | undefined;
 export interface Failed {
-  readonly trouble: GatewayTrouble;
+  readonly trouble: GatewayFailure;
 }
 
 const cache = new WeakMap<
-  RealClusterReader,
+  RemoteClusterReader,
   { readonly at: number; readonly ranges: Promise<Ranges> }
 >();
 
@@ -28,7 +28,7 @@ export const isDenied = (result: object): boolean =>
   hasFailed(result) && result.trouble.detail.includes('permission denied');
 
 /** etcd lets every user read their own account and their own roles. */
-async function discover(reader: RealClusterReader, member: string): Promise<Ranges> {
+async function discover(reader: RemoteClusterReader, member: string): Promise<Ranges> {
   if (reader.userName === undefined) return undefined;
   const user = await callMember(reader, member, AuthService.UserGet, { name: reader.userName });
   if ('trouble' in user) return undefined;
@@ -42,7 +42,7 @@ async function discover(reader: RealClusterReader, member: string): Promise<Rang
   return ranges;
 }
 
-function readableRanges(reader: RealClusterReader, member: string): Promise<Ranges> {
+function readableRanges(reader: RemoteClusterReader, member: string): Promise<Ranges> {
   const known = cache.get(reader);
   if (known !== undefined && performance.now() - known.at < KEPT_MILLIS) return known.ranges;
   // Discovery needs a quorum and serializable reads do not, so the last result outlives a failure.
@@ -56,7 +56,7 @@ function readableRanges(reader: RealClusterReader, member: string): Promise<Rang
  * @returns the result, and the user's ranges if they were needed
  */
 export async function readPermitted<Result extends object>(
-  reader: RealClusterReader,
+  reader: RemoteClusterReader,
   member: string,
   wanted: KeyRange,
   read: (parts: readonly KeyRange[]) => Promise<Result | Failed>,

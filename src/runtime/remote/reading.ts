@@ -10,7 +10,7 @@ import {
   WatchService,
 } from '#etcd/api/rpc.ts';
 
-const READING: ReadonlySet<string> = new Set(
+const READ_ONLY_METHODS: ReadonlySet<string> = new Set(
   [
     KVService.Range,
     WatchService.Watch,
@@ -28,7 +28,7 @@ const READING: ReadonlySet<string> = new Set(
 );
 
 /** Returns whether a method is read-only. */
-export const isReading = (method: string): boolean => READING.has(method);
+export const isReadOnlyMethod = (method: string): boolean => READ_ONLY_METHODS.has(method);
 
 /** Returns whether a POST to this JSON gateway path is read-only. */
-export const isReadingPath = (path: string): boolean => isReading(gatewayMethod(path)?.path ?? '');
+export const isReadOnlyPath = (path: string): boolean => isReadOnlyMethod(gatewayMethod(path)?.path ?? '');

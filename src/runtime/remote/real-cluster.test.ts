@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { ResponseBuffer, timedOut, type GatewayAnswer } from '#runtime/remote/gateway.ts';
+import { ResponseBuffer, timedOut, type GatewayResult } from '#runtime/remote/gateway.ts';
 import { readLeases } from '#runtime/remote/read-leases.ts';
-import { RealClusterReader } from '#runtime/remote/real-cluster.ts';
+import { RemoteClusterReader } from '#runtime/remote/real-cluster.ts';
 
 it.each(['localhost', 'LOCALHOST', '[::1]', '127.0.0.1'])(
   'matches a dead member that advertises %s to its endpoint',
@@ -12,7 +12,7 @@ it.each(['localhost', 'LOCALHOST', '[::1]', '127.0.0.1'])(
       name: `m${n}`,
       clientURLs: [`http://${host}:${n}`],
     }));
-    const reader = new RealClusterReader([alive, dead], ({ url }) =>
+    const reader = new RemoteClusterReader([alive, dead], ({ url }) =>
       Promise.resolve(
         url === dead
           ? { type: 'trouble', kind: 'refused', detail: '' }
@@ -34,19 +34,19 @@ it.each(['localhost', 'LOCALHOST', '[::1]', '127.0.0.1'])(
 );
 
 const [ONE, TWO] = ['https://a:1', 'https://b:2'];
-const DENIED: GatewayAnswer = {
+const DENIED: GatewayResult = {
   type: 'trouble',
   kind: 'said',
   detail: 'etcdserver: permission denied',
 };
-const ok = (body: object): GatewayAnswer => ({ type: 'ok', text: JSON.stringify(body) });
+const ok = (body: object): GatewayResult => ({ type: 'ok', text: JSON.stringify(body) });
 
 /** A reader of two healthy members. `override` replaces single responses. */
 function readerWith(
-  override: (url: string, path: string) => GatewayAnswer | Promise<GatewayAnswer> | undefined,
-): RealClusterReader {
+  override: (url: string, path: string) => GatewayResult | Promise<GatewayResult> | undefined,
+): RemoteClusterReader {
   const members = ['1', '2', '3'].map((ID) => ({ ID, name: `m${ID}` }));
-  return new RealClusterReader([ONE, TWO], ({ url, path }) => {
+  return new RemoteClusterReader([ONE, TWO], ({ url, path }) => {
     const header = { cluster_id: '9', member_id: url === ONE ? '1' : '2' };
     return Promise.resolve(override(url, path) ?? ok({ header, version: '3.5.16', members }));
   });
@@ -65,7 +65,7 @@ it('asks the next member for the member list, and keeps the last list if none pr
 });
 
 it('does not wait for an endpoint that timed out in the previous poll', async () => {
-  let response: GatewayAnswer | Promise<GatewayAnswer> | undefined;
+  let response: GatewayResult | Promise<GatewayResult> | undefined;
   const reader = readerWith((url) => (url === TWO ? response : undefined));
   await reader.look();
   response = timedOut(1);
@@ -110,7 +110,7 @@ it('quotes an unknown HTTP error instead of blaming the gateway', async () => {
 });
 
 it('recognizes a gateway that a browser cannot read although /version answers', async () => {
-  const blocked: GatewayAnswer = { type: 'trouble', kind: 'no-answer', detail: 'Failed to fetch' };
+  const blocked: GatewayResult = { type: 'trouble', kind: 'no-answer', detail: 'Failed to fetch' };
   const reader = readerWith((url, path) =>
     url === ONE && path === '/version' ? ok({ etcdserver: '3.5.16' }) : blocked,
   );

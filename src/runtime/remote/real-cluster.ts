@@ -6,10 +6,10 @@
 
 import type * as v from 'valibot';
 
-import type { RealCluster, RealEndpoint, RealMember, RealStatus } from '#protocol/remote.ts';
+import type { RemoteClusterView, RemoteEndpoint, RemoteMemberView, RemoteStatus } from '#protocol/remote.ts';
 import { isSameEndpoint } from '#runtime/remote/endpoints.ts';
-import type { AskGateway, GatewayAnswer, GatewayTrouble } from '#runtime/remote/gateway.ts';
-import { membersAnswer, readAnswer, statusAnswer } from '#runtime/remote/gateway-answers.ts';
+import type { GatewayTransport, GatewayResult, GatewayFailure } from '#runtime/remote/gateway.ts';
+import { membersResponseSchema, parseGatewayResponse, statusResponseSchema } from '#runtime/remote/gateway-answers.ts';
 import { Session, type User } from '#runtime/remote/session.ts';
 
 const STATUS_TIMEOUT_MILLIS = 2500;
@@ -20,7 +20,7 @@ const STREAM_TIMEOUT_MILLIS = 3000;
  * others.
  */
 const GRACE_MILLIS = 250;
-const NEVER_REACHED: GatewayTrouble = {
+const NEVER_REACHED: GatewayFailure = {
   type: 'trouble',
   kind: 'silent',
   detail: 'this member was never reached',
@@ -30,21 +30,21 @@ const VERSION = /"etcdserver":\s*"([^"]+)"/;
 /** Version 3.4, encoded as major * 100 + minor. */
 const FIRST_VERSION = 304;
 const ALARM = /memberID:(\d+) alarm:(\w+)/;
-const NOT_ETCD: GatewayTrouble = {
+const NOT_ETCD: GatewayFailure = {
   type: 'trouble',
   kind: 'not-etcd',
   detail: 'its answer is none of etcd',
 };
 
-type Status = v.InferOutput<typeof statusAnswer>;
-type Member = v.InferOutput<typeof membersAnswer>['members'][number];
-type Seen =
+type Status = v.InferOutput<typeof statusResponseSchema>;
+type Member = v.InferOutput<typeof membersResponseSchema>['members'][number];
+type EndpointProbe =
   | { readonly url: string; readonly status: Status }
-  | { readonly url: string; readonly status: undefined; readonly trouble: GatewayTrouble };
-type Answering = Extract<Seen, { status: Status }>;
+  | { readonly url: string; readonly status: undefined; readonly trouble: GatewayFailure };
+type Answering = Extract<EndpointProbe, { status: Status }>;
 
 /** Mutable: caches each endpoint's member ID. */
-export class RealClusterReader {
+export class RemoteClusterReader {
   /** The user whom etcd sees, if known. */
   readonly userName: string | undefined;
   readonly #urls: readonly string[];
@@ -52,7 +52,7 @@ export class RealClusterReader {
   readonly #ids = new Map<string, string>();
   /** Backend quota by endpoint, read from the metrics once per etcd process. */
   readonly #quotas = new Map<string, number | undefined>();
-  readonly #lastSeen = new Map<string, Seen>();
+  readonly #lastSeen = new Map<string, EndpointProbe>();
   /** The last member list that could be read. */
   #listed: { readonly cluster: string; readonly members: readonly Member[] } | undefined;
 
@@ -62,7 +62,7 @@ export class RealClusterReader {
    */
   constructor(
     urls: readonly string[],
-    ask: AskGateway,
+    ask: GatewayTransport,
     user?: User,
     mayWrite = false,
     commonName?: string,
@@ -76,10 +76,10 @@ export class RealClusterReader {
     return this.#session.mayWrite;
   }
 
-  async look(): Promise<RealCluster> {
+  async look(): Promise<RemoteClusterView> {
     const all = await Promise.all(this.#urls.map((url) => this.#poll(url)));
     const first = all.find(({ status }) => status !== undefined)?.status?.header.cluster_id ?? '';
-    const seen = all.map((one): Seen =>
+    const seen = all.map((one): EndpointProbe =>
       one.status === undefined || one.status.header.cluster_id === first
         ? one
         : {
@@ -109,7 +109,7 @@ export class RealClusterReader {
       Promise.all(answering.map(({ url }) => this.#readQuota(url))),
     ]);
     const members = this.#members(listed, answering);
-    const endpoints = seen.map((one, at): RealEndpoint => {
+    const endpoints = seen.map((one, at): RemoteEndpoint => {
       const trouble = one.status === undefined ? one.trouble : signInTroubles[at];
       return {
         url: one.url,
@@ -134,7 +134,7 @@ export class RealClusterReader {
   }
 
   /** Asks the member of this id through one of its endpoints. */
-  async ask(id: string, path: string, body: unknown): Promise<GatewayAnswer> {
+  async ask(id: string, path: string, body: unknown): Promise<GatewayResult> {
     const url = this.#urlOf(id);
     return url === undefined
       ? NEVER_REACHED
@@ -149,7 +149,7 @@ export class RealClusterReader {
     path: string,
     body: unknown,
     until: (line: string) => boolean,
-  ): Promise<GatewayAnswer> {
+  ): Promise<GatewayResult> {
     const url = this.#urlOf(id);
     return url === undefined
       ? NEVER_REACHED
@@ -160,7 +160,7 @@ export class RealClusterReader {
    * Sends a request to an endpoint given as `host:port` or a full URL, as in etcdctl. Returns
    * undefined if it is not a configured endpoint.
    */
-  askAt(address: string, path: string, body: unknown): Promise<GatewayAnswer> | undefined {
+  requestAt(address: string, path: string, body: unknown): Promise<GatewayResult> | undefined {
     const url =
       this.#urls.find((one) => one === address) ??
       this.#urls.find((one) => isSameEndpoint(one, address));
@@ -194,7 +194,7 @@ export class RealClusterReader {
     return urls.find((url) => this.#lastSeen.get(url)?.status !== undefined) ?? urls[0];
   }
 
-  #poll(url: string): Promise<Seen> {
+  #poll(url: string): Promise<EndpointProbe> {
     const last = this.#lastSeen.get(url);
     const next = this.#statusOf(url).then((seen) => {
       this.#lastSeen.set(url, seen);
@@ -205,11 +205,11 @@ export class RealClusterReader {
       return next;
     return Promise.race([
       next,
-      new Promise<Seen>((resolve) => void setTimeout(() => resolve(last), GRACE_MILLIS)),
+      new Promise<EndpointProbe>((resolve) => void setTimeout(() => resolve(last), GRACE_MILLIS)),
     ]);
   }
 
-  async #statusOf(url: string): Promise<Seen> {
+  async #statusOf(url: string): Promise<EndpointProbe> {
     const answer = await this.#session.ask(
       url,
       '/v3/maintenance/status',
@@ -218,7 +218,7 @@ export class RealClusterReader {
     );
     if (answer.type === 'trouble')
       return { url, status: undefined, trouble: await this.#diagnose(url, answer) };
-    const status = readAnswer(statusAnswer, answer.text);
+    const status = parseGatewayResponse(statusResponseSchema, answer.text);
     if (status === undefined || status.header.member_id === '')
       return { url, status: undefined, trouble: NOT_ETCD };
     if (!isTooOld(status.version)) return { url, status };
@@ -230,7 +230,7 @@ export class RealClusterReader {
   }
 
   /** Refines a failed status request by checking whether the endpoint serves etcd's `/version`. */
-  async #diagnose(url: string, trouble: GatewayTrouble): Promise<GatewayTrouble> {
+  async #diagnose(url: string, trouble: GatewayFailure): Promise<GatewayFailure> {
     // etcd rejects a common name without CORS headers, so a browser sees only a network error.
     const mayBeCommonName = trouble.kind === 'no-answer' && url.startsWith('https:');
     if (trouble.kind !== 'not-etcd' && !mayBeCommonName) return trouble;
@@ -246,7 +246,7 @@ export class RealClusterReader {
    * Returns the error if signing in fails. Learners and members without a leader cannot sign anyone
    * in.
    */
-  async #checkSignIn({ url, status }: Seen): Promise<GatewayTrouble | undefined> {
+  async #checkSignIn({ url, status }: EndpointProbe): Promise<GatewayFailure | undefined> {
     return status === undefined || status.isLearner || status.leader === ''
       ? undefined
       : this.#session.checkSignIn(url);
@@ -276,7 +276,7 @@ export class RealClusterReader {
         STATUS_TIMEOUT_MILLIS,
       );
       const members =
-        answer.type === 'ok' ? readAnswer(membersAnswer, answer.text)?.members : undefined;
+        answer.type === 'ok' ? parseGatewayResponse(membersResponseSchema, answer.text)?.members : undefined;
       if (members !== undefined) {
         this.#listed = { cluster, members };
         return { listed: members, error: undefined };
@@ -297,7 +297,7 @@ export class RealClusterReader {
    * Combines the member list with each member's own status.
    * @param answering voters before learners, then by descending applied index
    */
-  #members(listed: readonly Member[], answering: readonly Answering[]): readonly RealMember[] {
+  #members(listed: readonly Member[], answering: readonly Answering[]): readonly RemoteMemberView[] {
     const [newest] = answering;
     if (newest === undefined) return [];
     const known = listed.toSorted((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
@@ -326,7 +326,7 @@ export class RealClusterReader {
     });
   }
 
-  #statusView({ url, status }: Answering): RealStatus {
+  #statusView({ url, status }: Answering): RemoteStatus {
     return {
       version: status.version,
       term: status.raftTerm,

@@ -12,17 +12,17 @@ import type { CallEvent, ProgramEffect, ProgramEvent, ProgramStep } from '#termi
 import { simTime } from '#base/brand.ts';
 import { bytesOfText, fromUtf8, type Bytes } from '#base/bytes.ts';
 import { DEFAULT_PROFILE } from '#base/etcd-version.ts';
-import type { LineAnswer, LineQuery } from '#protocol/remote.ts';
+import type { EtcdctlResponse, EtcdctlQuery } from '#protocol/remote.ts';
 import { fromJson, gatewayPathOf, toJson } from '#runtime/remote/call.ts';
-import { isReading } from '#runtime/remote/reading.ts';
-import type { RealClusterReader } from '#runtime/remote/real-cluster.ts';
+import { isReadOnlyMethod } from '#runtime/remote/reading.ts';
+import type { RemoteClusterReader } from '#runtime/remote/real-cluster.ts';
 
 /** Maximum output that the page shows, in characters. */
 const OUTPUT_MAX = 16 * 1024 * 1024;
 const FAILED = 1;
 const HERE_DOCUMENT = /^([^\n]*) <<'EOF'\n(.*\n)EOF$/s;
 
-const failure = (text: string): LineAnswer => ({
+const failure = (text: string): EtcdctlResponse => ({
   printed: [{ stderr: true, text: `${text}\n` }],
   code: FAILED,
   changes: false,
@@ -33,9 +33,9 @@ const failure = (text: string): LineAnswer => ({
  * any write.
  */
 export function runLine(
-  reader: RealClusterReader,
-  { line, agreed }: LineQuery,
-): Promise<LineAnswer> {
+  reader: RemoteClusterReader,
+  { line, agreed }: EtcdctlQuery,
+): Promise<EtcdctlResponse> {
   const [, command = line, input = ''] = HERE_DOCUMENT.exec(line) ?? [];
   const read = lex(command);
   if (read.type === 'error') return Promise.resolve(failure(`etcd-playground: ${read.message}`));
@@ -56,7 +56,7 @@ export function runLine(
 
 /** A running command. Mutable. */
 class LineRun {
-  readonly #reader: RealClusterReader;
+  readonly #reader: RemoteClusterReader;
   readonly #agreed: boolean;
   readonly #began = performance.now();
   readonly #timers = new Map<number, ReturnType<typeof setTimeout>>();
@@ -65,14 +65,14 @@ class LineRun {
   #state: ProgramStep['state'] = null;
   #size = 0;
   #isOver = false;
-  #end: (answer: LineAnswer) => void = () => undefined;
+  #end: (answer: EtcdctlResponse) => void = () => undefined;
 
-  constructor(reader: RealClusterReader, agreed: boolean) {
+  constructor(reader: RemoteClusterReader, agreed: boolean) {
     this.#reader = reader;
     this.#agreed = agreed;
   }
 
-  run(argv: readonly string[], input: Bytes): Promise<LineAnswer> {
+  run(argv: readonly string[], input: Bytes): Promise<EtcdctlResponse> {
     return new Promise((resolve) => {
       this.#end = resolve;
       const start = {
@@ -141,7 +141,7 @@ class LineRun {
       case 'cancel-timer':
         return clearTimeout(this.#timers.get(effect.timer));
       case 'open':
-        if (!isReading(effect.method) && !this.#agreed) return this.#finish(FAILED, true);
+        if (!isReadOnlyMethod(effect.method) && !this.#agreed) return this.#finish(FAILED, true);
         this.#open.set(effect.call, effect.endpoint);
         return this.#ask(effect.call, effect.endpoint, effect.method, effect.body);
       case 'send':
@@ -176,7 +176,7 @@ class LineRun {
       (method.kind === 'unary' || path === LeaseService.LeaseKeepAlive.path);
     // Codecs always decode to objects.
     const asked = isSupported
-      ? this.#reader.askAt(endpoint, route, toJson(method, method.request.decode(body) as object))
+      ? this.#reader.requestAt(endpoint, route, toJson(method, method.request.decode(body) as object))
       : undefined;
     if (method === undefined || asked === undefined) {
       const message = isSupported

@@ -8,13 +8,13 @@ import { gatewayMethod } from '#etcd/api/json/gateway.ts';
 import { ClusterService, MaintenanceService } from '#etcd/api/rpc.ts';
 import {
   isError,
-  type AskGateway,
-  type GatewayAnswer,
-  type GatewayQuestion,
-  type GatewayTrouble,
+  type GatewayTransport,
+  type GatewayResult,
+  type GatewayRequestOptions,
+  type GatewayFailure,
 } from '#runtime/remote/gateway.ts';
-import { authenticateAnswer, readAnswer } from '#runtime/remote/gateway-answers.ts';
-import { isReadingPath } from '#runtime/remote/reading.ts';
+import { authenticateResponseSchema, parseGatewayResponse } from '#runtime/remote/gateway-answers.ts';
+import { isReadOnlyPath } from '#runtime/remote/reading.ts';
 
 export interface User {
   readonly name: string;
@@ -44,16 +44,16 @@ const PUBLIC_METHODS: ReadonlySet<unknown> = new Set([
   MaintenanceService.Status,
   ClusterService.MemberList,
 ]);
-const needsUser = (answer: GatewayAnswer): boolean =>
+const needsUser = (answer: GatewayResult): boolean =>
   answer.type === 'trouble' &&
   (isTokenExpired(answer.detail) ||
     answer.code === Code.PermissionDenied ||
     answer.code === Code.Unauthenticated);
 
-type SignedIn = { readonly token: string | undefined } | { readonly refused: GatewayTrouble };
+type SignedIn = { readonly token: string | undefined } | { readonly refused: GatewayFailure };
 
 /** The response to a write without `--write`. */
-const READS_ONLY: GatewayAnswer = {
+const READ_ONLY_ERROR: GatewayResult = {
   type: 'trouble',
   kind: 'said',
   detail: 'etcd-playground reads only: start it with --write to change this cluster',
@@ -61,7 +61,7 @@ const READS_ONLY: GatewayAnswer = {
 
 /** Sends all requests to a remote cluster. Mutable: caches a token for each endpoint. */
 export class Session {
-  readonly #ask: AskGateway;
+  readonly #ask: GatewayTransport;
   readonly #user: User | undefined;
   readonly mayWrite: boolean;
   readonly #signedIn = new Map<
@@ -72,7 +72,7 @@ export class Session {
   readonly #accepted = new Set<string>();
 
   /** @param mayWrite allows requests that change the cluster */
-  constructor(ask: AskGateway, user: User | undefined, mayWrite: boolean) {
+  constructor(ask: GatewayTransport, user: User | undefined, mayWrite: boolean) {
     this.#ask = ask;
     this.#user = user;
     this.mayWrite = mayWrite;
@@ -84,9 +84,9 @@ export class Session {
     path: string,
     body: unknown,
     millis: number,
-    until?: GatewayQuestion['until'],
-  ): Promise<GatewayAnswer> {
-    if (!this.mayWrite && body !== undefined && !isReadingPath(path)) return READS_ONLY;
+    until?: GatewayRequestOptions['until'],
+  ): Promise<GatewayResult> {
+    if (!this.mayWrite && body !== undefined && !isReadOnlyPath(path)) return READ_ONLY_ERROR;
     if (body === undefined || PUBLIC_METHODS.has(gatewayMethod(path))) {
       const anonymous = await this.#ask({ url, path, body, token: undefined, millis, until });
       if (this.#user === undefined || !needsUser(anonymous)) return anonymous;
@@ -104,7 +104,7 @@ export class Session {
   }
 
   /** Signs in unless that has been done. Returns the error if it fails. */
-  async checkSignIn(url: string): Promise<GatewayTrouble | undefined> {
+  async checkSignIn(url: string): Promise<GatewayFailure | undefined> {
     const signedIn = await this.#signIn(url);
     return 'refused' in signedIn ? signedIn.refused : undefined;
   }
@@ -139,7 +139,7 @@ export class Session {
       token: undefined,
       millis: SIGN_IN_MILLIS,
     });
-    if (answer.type === 'ok') return { token: readAnswer(authenticateAnswer, answer.text)?.token };
+    if (answer.type === 'ok') return { token: parseGatewayResponse(authenticateResponseSchema, answer.text)?.token };
     if (isError(answer, ERRORS.AuthNotEnabled)) return { token: undefined };
     return {
       refused:

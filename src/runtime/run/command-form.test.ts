@@ -9,12 +9,12 @@ import { describe, expect, it } from 'vitest';
 import { anySimCommand } from '#terminal/testing/any-sim-command.ts';
 import type { SimCommand } from '#terminal/sim-command.ts';
 import { runToFile, runToFragment } from '#runtime/share/give-run.ts';
-import { readGivenRun } from '#runtime/share/link.ts';
+import { parseSharedRun } from '#runtime/share/link.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { advanceTo } from '#sim/hosts/player.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
-import { runScript } from '#sim/simulator/script.ts';
+import { formatRunAsScenario } from '#sim/simulator/script.ts';
 import { newRunSpec, type RunSpec } from '#sim/run/spec.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
@@ -133,14 +133,14 @@ describe('simulator commands', () => {
         const sim = submitted(commands);
         const { hash } = sim.traceHash();
         for (const given of [
-          readGivenRun(runToFile(sim.spec())),
-          readGivenRun(runToFragment(sim.spec())),
+          parseSharedRun(runToFile(sim.spec())),
+          parseSharedRun(runToFragment(sim.spec())),
         ]) {
           if (given.type === 'error') throw new Error(`${given.where} ${given.message}`);
           expect(replayed(given.run.spec)).toBe(hash);
         }
         const setup = {
-          text: runScript(sim),
+          text: formatRunAsScenario(sim),
           programs: PROGRAMS,
           print: () => undefined,
           output: () => undefined,
@@ -194,7 +194,7 @@ describe('an invalid command', () => {
 
   it('is reported with its location when a run file has an unknown field', () => {
     const file = runToFile({ ...empty, commands: [{ at: 5, command: { type: 'heal' } }] });
-    expect(readGivenRun(file.replace('"type":"heal"', '"type":"heal","al":true'))).toEqual({
+    expect(parseSharedRun(file.replace('"type":"heal"', '"type":"heal","al":true'))).toEqual({
       type: 'error',
       where: 'commands.0.command.al (line 7)',
       message: 'there is no such field',

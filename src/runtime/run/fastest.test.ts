@@ -43,7 +43,7 @@ async function momentsOf(page: Page, line: string): Promise<readonly Moment[]> {
  * Checks that the reopened page is at or after the last time shown, and that its run is still
  * reproducible from its commands.
  */
-async function comesBack({ storage, now, oks: answered }: Moment): Promise<void> {
+async function expectRecovery({ storage, now, oks: answered }: Moment): Promise<void> {
   const page = await new Page(storage).boot();
   expect(page.notices).toEqual([expect.objectContaining({ type: 'restored' })]);
   expect(page.frame.now).toBeGreaterThanOrEqual(Math.floor(now));
@@ -80,7 +80,7 @@ describe('a run at the fastest speed', () => {
     expect(oks(page)).toBe(100);
     expect(moments.length).toBeGreaterThan(20);
     expect(moments.length).toBeLessThan(60); // Fewer than one write per put.
-    for (const moment of moments) await comesBack(moment);
+    for (const moment of moments) await expectRecovery(moment);
   });
 
   it('recovers from storage writes during snapshots, compaction, crashes, wipes and joins', async () => {
@@ -104,7 +104,7 @@ play kill etcd-4; play wipe etcd-4; play run 200ms`,
     expect(page.output()).not.toContain('play:');
     expect(page.frame.members.map(({ life }) => life)).toEqual(['up', 'up', 'up', 'dead']);
     expect(moments.length).toBeGreaterThan(25);
-    for (const moment of moments.filter((_, i) => i % 3 === 0)) await comesBack(moment);
+    for (const moment of moments.filter((_, i) => i % 3 === 0)) await expectRecovery(moment);
   });
 
   it('continues normally after recovery', async () => {

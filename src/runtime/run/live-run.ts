@@ -13,7 +13,7 @@ import { MemberDetails } from '#runtime/run/member-details.ts';
 import type { WorkerMemberHost } from '#runtime/workers/members.ts';
 import type { RunStore } from '#runtime/run/store.ts';
 import { RunFlights } from '#runtime/frame/run-flights.ts';
-import { SafetyWatch, type LogRead, type SavedSafety } from '#runtime/run/safety-watch.ts';
+import { SafetyMonitor, type LogRead, type SavedSafety } from '#runtime/run/safety-watch.ts';
 import { TraceWindow } from '#runtime/explain/trace-window.ts';
 import { TimelineBuilder, type TimelineState } from '#runtime/feed/timeline.ts';
 import {
@@ -30,14 +30,14 @@ import { simTime, type SimTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
 import type { Checkpoint } from '#sim/simulator/checkpoint.ts';
-import type { BreakAnswer } from '#sim/conditions/waits.ts';
+import type { BreakCommandResult } from '#sim/conditions/waits.ts';
 import type { MemberResult } from '#sim/state/member-host.ts';
 import type { RunSpec, TimedCommand } from '#sim/run/spec.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 
 /** State restored after a reload, apart from the members. */
-export interface Resumed extends SavedSafety {
+export interface ResumedRunState extends SavedSafety {
   readonly world: Bytes;
   readonly played: number;
   readonly now: number;
@@ -65,10 +65,10 @@ export interface LiveRunSetup {
   readonly host: WorkerMemberHost;
   /** Storage for the run, or undefined if it is not persisted. */
   readonly store: RunStore | undefined;
-  readonly resumed: Resumed | undefined;
+  readonly resumed: ResumedRunState | undefined;
   readonly onNewRun: (next: NextRun) => void;
   /** Handles `play break` commands. Undefined for non-interactive runs. */
-  readonly onBreak?: (action: BreakAction) => Promise<BreakAnswer>;
+  readonly onBreak?: (action: BreakAction) => Promise<BreakCommandResult>;
   /** Returns whether the run started from non-empty disks. Defaults to false. */
   readonly isFromDisks?: () => boolean;
   /** Called when the simulator rejects a recorded command. */
@@ -110,7 +110,7 @@ export class LiveRun {
   /** The command list from before the simulator branched. */
   #left: readonly TimedCommand[] | undefined;
   readonly #recent: FeedItem[];
-  readonly safety: SafetyWatch;
+  readonly safety: SafetyMonitor;
   #actors: readonly number[] = [];
   /** Number of the simulator's commands that have been processed for storage. */
   #notedCommands: number;
@@ -146,10 +146,10 @@ export class LiveRun {
     );
     this.#recent = [...(resumed?.feed ?? [])];
     this.tape = new TimelineBuilder(resumed?.tape);
-    this.feed.knowLeaders(this.tape.leaders);
+    this.feed.restoreLeaders(this.tape.leaders);
     this.flights = new RunFlights(this);
     this.#details = new MemberDetails(this);
-    this.safety = new SafetyWatch(() => this.sim, spec.options.profile, resumed);
+    this.safety = new SafetyMonitor(() => this.sim, spec.options.profile, resumed);
     const starts = spec.commands.flatMap(({ command }) =>
       command.type === 'start' ? [command.process] : [],
     );
@@ -198,7 +198,7 @@ export class LiveRun {
     if (resumed !== undefined) this.#resume(resumed);
   }
 
-  #resume(resumed: Resumed): void {
+  #resume(resumed: ResumedRunState): void {
     this.#details.resume(resumed.details);
     for (const each of resumed.trace) {
       if (each instanceof Uint8Array) this.#block(each);
@@ -279,7 +279,7 @@ export class LiveRun {
     if (this.terminals.busy) {
       await this.terminals.pump(1);
     }
-    this.keepCommands();
+    this.saveCommands();
     return true;
   }
 
@@ -297,11 +297,11 @@ export class LiveRun {
   async pump(): Promise<void> {
     this.catchUp();
     await this.terminals.pump(0);
-    this.keepCommands();
+    this.saveCommands();
   }
 
   /** Saves the playback position. Must be called before updating the UI. */
-  keepPresent(): void {
+  savePosition(): void {
     this.catchUp();
     this.#store?.present({
       now: Math.max(this.sim.now, this.#played),
@@ -337,7 +337,7 @@ export class LiveRun {
    * Stores newly accepted commands and returns their count. Calls `onBranched` if they start a new
    * branch.
    */
-  keepCommands(): number {
+  saveCommands(): number {
     const accepted = this.sim.commandCount - this.#notedCommands;
     if (accepted === 0) return 0;
     const { commands } = this.sim.spec();

@@ -3,7 +3,7 @@
  * changed, and one last time before it is killed.
  */
 
-import { askDetail } from '#runtime/frame/ask-detail.ts';
+import { queryMemberDetail } from '#runtime/frame/ask-detail.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import type { MemberDetail } from '#runtime/frame/member-detail.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
@@ -41,7 +41,7 @@ export class MemberDetails {
   async beforeKills(work: readonly MemberWork[]): Promise<void> {
     for (const { actor, ops } of work) {
       if (!ops.some((op) => op.type === 'kill')) continue;
-      const detail = await askDetail(this.#run, actor, this.#run.actorNames);
+      const detail = await queryMemberDetail(this.#run, actor, this.#run.actorNames);
       if (detail !== undefined) this.#known.set(actor, detail);
     }
   }
@@ -60,7 +60,7 @@ export class MemberDetails {
   }
 
   async #ask(actor: number): Promise<void> {
-    const detail = await askDetail(this.#run, actor, this.#run.actorNames);
+    const detail = await queryMemberDetail(this.#run, actor, this.#run.actorNames);
     if (detail !== undefined) this.#known.set(actor, detail);
   }
 }

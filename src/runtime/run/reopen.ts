@@ -5,10 +5,10 @@
 
 import type { Bytes } from '#base/bytes.ts';
 import { simTime } from '#base/brand.ts';
-import type { Resumed } from '#runtime/run/live-run.ts';
-import { SafetyWatch, type SavedSafety } from '#runtime/run/safety-watch.ts';
+import type { ResumedRunState } from '#runtime/run/live-run.ts';
+import { SafetyMonitor, type SavedSafety } from '#runtime/run/safety-watch.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
-import type { StoredRun, TakeOver } from '#runtime/run/stored-run.ts';
+import type { StoredRun, EngineHandover } from '#runtime/run/stored-run.ts';
 import type { TimelineState } from '#runtime/feed/timeline.ts';
 import type { ProgramRegistry } from '#terminal/program.ts';
 import type { Serializable } from '#base/serializable.ts';
@@ -21,8 +21,8 @@ import { Simulator } from '#sim/simulator/simulator.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 import type { MemoryDisk } from '#etcd/wal/memory-disk.ts';
 
-export interface Replayed {
-  readonly resumed: Resumed;
+export interface ReplayedRun {
+  readonly resumed: ResumedRunState;
   readonly members: readonly MemberCheckpoint[];
 }
 
@@ -34,13 +34,13 @@ export function replayStored(
   run: StoredRun,
   programs: ProgramRegistry,
   kind: MemberKind<MemberMachine, MemoryDisk>,
-): Replayed {
+): ReplayedRun {
   const host = new InProcessHost(kind);
   const { spec, checkpoint, present } = run;
-  const view = viewOf(checkpoint?.view);
+  const view = parseCheckpointView(checkpoint?.view);
   const trace: (Bytes | Violation)[] = [];
   let started: Simulator | undefined = undefined;
-  const safety = new SafetyWatch(
+  const safety = new SafetyMonitor(
     () => started,
     spec.options.profile,
     checkpoint && { ...view, played: checkpoint.at },
@@ -90,7 +90,7 @@ export function replayOlder(
   stored: StoredRun,
   programs: ProgramRegistry,
   kind: MemberKind<MemberMachine, MemoryDisk>,
-): { readonly replayed: Replayed; readonly takeOver: TakeOver } {
+): { readonly replayed: ReplayedRun; readonly takeOver: EngineHandover } {
   const { newest: checkpoint, origin, takeOver } = stored;
   try {
     const isPastLost = takeOver?.isPastLost ?? false;
@@ -108,9 +108,9 @@ export function replayOlder(
 /**
  * Parses a checkpoint's UI state. If it is corrupt, the timeline is lost but the run still loads.
  */
-export function viewOf(
+export function parseCheckpointView(
   view: Serializable,
-): Pick<Resumed, 'feedSeq' | 'tape' | 'feed' | 'details' | keyof SavedSafety> {
+): Pick<ResumedRunState, 'feedSeq' | 'tape' | 'feed' | 'details' | keyof SavedSafety> {
   const empty = {
     feedSeq: 0,
     tape: { marks: [], bands: [] },
@@ -145,7 +145,7 @@ export function viewOf(
     return empty;
   // The feed, timeline and details were written by LiveRun.checkpoint and are protected by a CRC.
   const feed: readonly FeedItem[] = Array.isArray(parts.feed) ? parts.feed : [];
-  const details: Resumed['details'] = Array.isArray(parts.details) ? parts.details : [];
+  const details: ResumedRunState['details'] = Array.isArray(parts.details) ? parts.details : [];
   return {
     feedSeq,
     tape: tape as unknown as TimelineState,

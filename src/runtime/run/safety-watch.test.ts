@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { NO_NODE, nodeId, simTime } from '#base/brand.ts';
 import type { MemberStatus } from '#etcd/server/contract/step.ts';
-import { SafetyWatch } from '#runtime/run/safety-watch.ts';
+import { SafetyMonitor } from '#runtime/run/safety-watch.ts';
 import { createSimMember, type SimMember } from '#sim/state/sim-member.ts';
 import { defaultRunOptions, memberConfigs } from '#sim/run/options.ts';
 
@@ -42,8 +42,8 @@ function slots(...statuses: readonly Partial<MemberStatus>[]): SimMember[] {
   });
 }
 
-const newWatch = (saved?: ReturnType<SafetyWatch['save']>): SafetyWatch =>
-  new SafetyWatch(() => undefined, '3.5', saved && { ...saved, played: 0 });
+const newWatch = (saved?: ReturnType<SafetyMonitor['save']>): SafetyMonitor =>
+  new SafetyMonitor(() => undefined, '3.5', saved && { ...saved, played: 0 });
 
 it("reports each property's state, start time and first violation, even after a reload", () => {
   const watch = newWatch();
@@ -78,11 +78,11 @@ it('compares log tails (Log Matching, §5.3)', () => {
     kind: 'normal',
     label,
   });
-  watch.lookAtLog(1000, 'etcd-1', 'c', [cell(1, 1, 'a=1'), cell(2, 2, 'a=2')]);
-  watch.lookAtLog(1000, 'etcd-2', 'c', [cell(1, 1, 'a=1'), cell(2, 2, 'a=2'), cell(3, 2, 'a=3')]);
-  watch.lookAtLog(1000, 'etcd-3', 'other', [cell(2, 2, 'b')]);
+  watch.checkLogTail(1000, 'etcd-1', 'c', [cell(1, 1, 'a=1'), cell(2, 2, 'a=2')]);
+  watch.checkLogTail(1000, 'etcd-2', 'c', [cell(1, 1, 'a=1'), cell(2, 2, 'a=2'), cell(3, 2, 'a=3')]);
+  watch.checkLogTail(1000, 'etcd-3', 'other', [cell(2, 2, 'b')]);
   expect(watch.take()).toEqual([]);
-  watch.lookAtLog(2000, 'etcd-3', 'c', [cell(1, 2, 'a=1'), cell(2, 2, 'a=2')]);
+  watch.checkLogTail(2000, 'etcd-3', 'c', [cell(1, 2, 'a=1'), cell(2, 2, 'a=2')]);
   expect(watch.take()).toEqual([
     expect.objectContaining({ property: 'log-matching', index: 2, members: ['etcd-1', 'etcd-3'] }),
   ]);

@@ -9,13 +9,13 @@
 
 import type { Bytes } from '#base/bytes.ts';
 import {
-  asPlain,
+  asSerializable,
   decodePlain,
   encodePlain,
   isPlainRecord,
   type Serializable,
 } from '#base/serializable.ts';
-import type { LogAnswer } from '#etcd/server/contract/inspection.ts';
+import type { LogInspection } from '#etcd/server/contract/inspection.ts';
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import { OperationLog } from '#runtime/feed/operations.ts';
 import { CELLS_MAX } from '#runtime/frame/member-detail.ts';
@@ -52,7 +52,7 @@ const LOG_INTERVAL_MICROS = 100_000;
  * The version of {@link Memory}. A checkpoint with another version is treated as one without
  * memory.
  */
-const MEMORY_FORM = 1;
+const MEMORY_VERSION = 1;
 
 /** The parts of a checkpoint's view that belong to the checks. */
 export interface SavedSafety {
@@ -91,7 +91,7 @@ export interface LogRead {
 }
 
 /** Mutable. One per run. */
-export class SafetyWatch {
+export class SafetyMonitor {
   readonly operations: OperationLog;
   readonly #checks: LiveChecks;
   readonly #logs: LogCells;
@@ -147,12 +147,12 @@ export class SafetyWatch {
       nextLogsAt: this.#nextLogsAt,
     };
     const memory: Memory = {
-      form: MEMORY_FORM,
-      state: encodePlain(asPlain(state)),
+      form: MEMORY_VERSION,
+      state: encodePlain(asSerializable(state)),
       blocks,
       operations: this.operations.save(),
     };
-    return { safety: this.#checks.board.save(), safetyMemory: asPlain(memory) };
+    return { safety: this.#checks.board.save(), safetyMemory: asSerializable(memory) };
   }
 
   /** Properties violated since the run started. */
@@ -210,8 +210,8 @@ export class SafetyWatch {
         hasOnlyGrown ? known.lastIndex : 0,
       );
       const check = (answer: Serializable): void => {
-        const log = answer as unknown as LogAnswer | undefined; // The result type of a `log` query.
-        if (log !== undefined) this.lookAtLog(at, name, cluster?.id ?? '', log.cells);
+        const log = answer as unknown as LogInspection | undefined; // The result type of a `log` query.
+        if (log !== undefined) this.checkLogTail(at, name, cluster?.id ?? '', log.cells);
       };
       return [{ actor, question: { type: 'log', from, to: lastIndex }, check }];
     });
@@ -221,7 +221,7 @@ export class SafetyWatch {
    * Checks the tail of a member's log.
    * @param cluster cluster ID in hex
    */
-  lookAtLog(at: number, name: string, cluster: string, cells: readonly LogCellView[]): void {
+  checkLogTail(at: number, name: string, cluster: string, cells: readonly LogCellView[]): void {
     // A restored cluster may have the same ID as the original.
     const restores =
       this.#sim()?.core.slots.reduce((sum, slot) => sum + (slot.restores ?? 0), 0) ?? 0;
@@ -232,7 +232,7 @@ export class SafetyWatch {
 const NO_READS: readonly LogRead[] = [];
 
 function memoryOf(saved: Serializable): Memory | undefined {
-  return isPlainRecord(saved) && saved['form'] === MEMORY_FORM
+  return isPlainRecord(saved) && saved['form'] === MEMORY_VERSION
     ? (saved as unknown as Memory)
     : undefined; // Written by `save` and protected by a CRC.
 }

@@ -14,16 +14,16 @@
 
 import { EMPTY_BYTES, fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
 import { DecodeError, Reader, Writer } from '#base/codec.ts';
-import { asPlain, decodePlain, encodePlain } from '#base/serializable.ts';
+import { asSerializable, decodePlain, encodePlain } from '#base/serializable.ts';
 import { branchesFrom, type BranchState } from '#runtime/run/branches.ts';
-import type { Records } from '#runtime/workers/environment.ts';
+import type { RecordStorage } from '#runtime/workers/environment.ts';
 import { sealCheckpoint, unsealCheckpoint } from '#runtime/run/checksummed.ts';
 import type {
-  Present,
+  StoredPosition,
   StoredCheckpoint,
   StoredResult,
   StoredRun,
-  TakeOver,
+  EngineHandover,
 } from '#runtime/run/stored-run.ts';
 import { readVersion1 } from '#runtime/run/version-1.ts';
 import {
@@ -34,29 +34,29 @@ import {
   type TimedCommand,
 } from '#sim/run/spec.ts';
 
-const FORM = '2';
+const FORMAT_VERSION = '2';
 /** Number of commands per record. */
-const TOGETHER = 100;
+const COMMANDS_PER_RECORD = 100;
 /** Maximum number of writes in flight. The next write waits for the oldest. */
-const UNDER_WAY_MAX = 8;
+const PENDING_WRITES_MAX = 8;
 
 /** Mutable. Owned by the controller. */
 export class RunStore {
-  readonly #records: Records;
+  readonly #records: RecordStorage;
   readonly #onRefused: (detail: string) => void;
   #changes = new Map<string, Bytes | undefined>();
   #commands: readonly TimedCommand[] = [];
   /** Number of stored commands, and of the records that hold them. */
   #stored = 0;
   #parts = 0;
-  #underWay: readonly Promise<void>[] = [];
+  #pendingWrites: readonly Promise<void>[] = [];
   #isRefused = false;
 
   /**
    * @param onRefused called when the browser rejects a write. The stored run stays as it was before
    * that write.
    */
-  constructor(records: Records, onRefused: (detail: string) => void) {
+  constructor(records: RecordStorage, onRefused: (detail: string) => void) {
     this.#records = records;
     this.#onRefused = onRefused;
   }
@@ -77,15 +77,15 @@ export class RunStore {
         const run = readRecords(records);
         this.#commands = run.spec.commands;
         this.#stored = this.#commands.length;
-        this.#parts = Math.ceil(this.#stored / TOGETHER);
+        this.#parts = Math.ceil(this.#stored / COMMANDS_PER_RECORD);
         return { type: 'run', run };
       }
-      const run = readVersion1(await this.#records.readFirstForm());
+      const run = readVersion1(await this.#records.readLegacyFiles());
       if (run === undefined) return { type: 'none' };
       this.put(run);
       await this.save();
-      await Promise.all(this.#underWay);
-      if (this.works) await this.#records.removeFirstForm();
+      await Promise.all(this.#pendingWrites);
+      if (this.works) await this.#records.removeLegacyFiles();
       return { type: 'run', run };
     } catch (error) {
       if (error instanceof DecodeError || error instanceof SyntaxError)
@@ -98,7 +98,7 @@ export class RunStore {
   begin(spec: RunSpec): void {
     for (const name of ['checkpoint', 'standing', 'branches', 'origin', 'engine'])
       this.#changes.set(name, undefined);
-    this.#changes.set('form', utf8(FORM));
+    this.#changes.set('form', utf8(FORMAT_VERSION));
     this.#changes.set('spec', encodeRunSpec({ ...spec, commands: [] }));
     this.commands(spec.commands, true);
     this.present({ now: 0, played: -1, paused: false });
@@ -122,12 +122,12 @@ export class RunStore {
     this.#commands = all;
   }
 
-  present(present: Present): void {
-    this.#changes.set('present', encodePlain(asPlain(present)));
+  present(present: StoredPosition): void {
+    this.#changes.set('present', encodePlain(asSerializable(present)));
   }
 
   branches(state: BranchState): void {
-    this.#changes.set('branches', encodePlain(asPlain(state)));
+    this.#changes.set('branches', encodePlain(asSerializable(state)));
   }
 
   /** Stores a checkpoint at the paused position. It is dropped when the commands branch. */
@@ -140,7 +140,7 @@ export class RunStore {
   }
 
   /** Records that this engine version continues a run from another version. */
-  takeOver({ by, isPastLost, from }: TakeOver): void {
+  takeOver({ by, isPastLost, from }: EngineHandover): void {
     const w = new Writer(1 << 16).text(by).bool(isPastLost);
     this.#changes.set('engine', (from === undefined ? w : w.bytes(sealCheckpoint(from))).finish());
   }
@@ -155,14 +155,14 @@ export class RunStore {
     if (this.#changes.size === 0) return;
     const changes = this.#changes;
     this.#changes = new Map();
-    if (this.#underWay.length >= UNDER_WAY_MAX) await this.#underWay[0];
+    if (this.#pendingWrites.length >= PENDING_WRITES_MAX) await this.#pendingWrites[0];
     const writing = this.#records.write(changes).then(
       () => undefined,
       (error: unknown) => this.#refuse(error),
     );
-    this.#underWay = [...this.#underWay, writing];
+    this.#pendingWrites = [...this.#pendingWrites, writing];
     void writing.then(() => {
-      this.#underWay = this.#underWay.filter((each) => each !== writing);
+      this.#pendingWrites = this.#pendingWrites.filter((each) => each !== writing);
     });
     if (this.#records.endsWithTab === true) await writing;
   }
@@ -175,14 +175,14 @@ export class RunStore {
 
   #encodeCommands(): void {
     const all = this.#commands;
-    for (let at = this.#stored; at < all.length; at += TOGETHER - (at % TOGETHER)) {
-      const part = Math.floor(at / TOGETHER);
+    for (let at = this.#stored; at < all.length; at += COMMANDS_PER_RECORD - (at % COMMANDS_PER_RECORD)) {
+      const part = Math.floor(at / COMMANDS_PER_RECORD);
       this.#changes.set(
         `commands-${part}`,
-        encodePlain(asPlain(all.slice(part * TOGETHER, (part + 1) * TOGETHER))),
+        encodePlain(asSerializable(all.slice(part * COMMANDS_PER_RECORD, (part + 1) * COMMANDS_PER_RECORD))),
       );
     }
-    const parts = Math.ceil(all.length / TOGETHER);
+    const parts = Math.ceil(all.length / COMMANDS_PER_RECORD);
     for (let part = parts; part < this.#parts; part++)
       this.#changes.set(`commands-${part}`, undefined);
     this.#stored = all.length;
@@ -194,7 +194,7 @@ export class RunStore {
 function readRecords(records: ReadonlyMap<string, Bytes>): StoredRun {
   const read = (name: string): Bytes => records.get(name) ?? EMPTY_BYTES;
   const form = fromUtf8(read('form'));
-  if (form !== FORM)
+  if (form !== FORMAT_VERSION)
     throw new DecodeError(`a later version of this page stored it, in form ${form}`);
   const decoded = decodeRunSpec(read('spec'));
   if (decoded.type === 'error')
@@ -219,7 +219,7 @@ function readRecords(records: ReadonlyMap<string, Bytes>): StoredRun {
   const checkpoint = checkpointOf('checkpoint') ?? takeOver?.from ?? origin;
   return {
     spec,
-    present: decodePlain(read('present')) as unknown as Present, // Written by RunStore.present.
+    present: decodePlain(read('present')) as unknown as StoredPosition, // Written by RunStore.present.
     checkpoint,
     newest: stood !== undefined && stood.at > (checkpoint?.at ?? -1) ? stood : checkpoint,
     origin,
@@ -230,7 +230,7 @@ function readRecords(records: ReadonlyMap<string, Bytes>): StoredRun {
   };
 }
 
-function readTakeOver(bytes: Bytes | undefined): TakeOver | undefined {
+function readTakeOver(bytes: Bytes | undefined): EngineHandover | undefined {
   if (bytes === undefined) return undefined;
   const r = new Reader(bytes);
   return {

@@ -6,7 +6,7 @@ import type { Checkpoint } from '#sim/simulator/checkpoint.ts';
 import type { RunSpec } from '#sim/run/spec.ts';
 
 /** The playback position, in virtual µs. */
-export interface Present {
+export interface StoredPosition {
   /** The current time. */
   readonly now: number;
   /** Time of the last step, or -1 before the first. */
@@ -24,7 +24,7 @@ export interface StoredCheckpoint {
 }
 
 /** Records that an engine version continued a run from another version. */
-export interface TakeOver {
+export interface EngineHandover {
   /** The version that continued the run. */
   readonly by: string;
   /**
@@ -42,7 +42,7 @@ export interface TakeOver {
 export interface StoredRun {
   /** Its `engine` is the version that started the run. */
   readonly spec: RunSpec;
-  readonly present: Present;
+  readonly present: StoredPosition;
   /** The latest regular checkpoint. */
   readonly checkpoint: StoredCheckpoint | undefined;
   /**
@@ -58,7 +58,7 @@ export interface StoredRun {
   /** Undefined if the run never branched. */
   readonly branches: BranchState | undefined;
   /** Undefined if only one engine version has played the run. */
-  readonly takeOver: TakeOver | undefined;
+  readonly takeOver: EngineHandover | undefined;
 }
 
 /**
@@ -71,4 +71,4 @@ export type StoredResult =
   | { readonly type: 'broken'; readonly detail: string };
 
 /** Returns the engine version that produced the stored position. */
-export const playedBy = ({ takeOver, spec }: StoredRun): string => takeOver?.by ?? spec.engine;
+export const engineVersionOf = ({ takeOver, spec }: StoredRun): string => takeOver?.by ?? spec.engine;

@@ -15,7 +15,7 @@ import { crc32c } from '#base/crc32c.ts';
 import { decodePlain } from '#base/serializable.ts';
 import { branchesFrom } from '#runtime/run/branches.ts';
 import { unseal, unsealCheckpoint } from '#runtime/run/checksummed.ts';
-import type { Present, StoredCheckpoint, StoredRun } from '#runtime/run/stored-run.ts';
+import type { StoredPosition, StoredCheckpoint, StoredRun } from '#runtime/run/stored-run.ts';
 import { decodeRunSpec, validateRunSpec } from '#sim/run/spec.ts';
 
 const HEADER_BYTES = 512;
@@ -94,7 +94,7 @@ function intact<T>(read: () => T): T | undefined {
   }
 }
 
-function readPresent(bytes: Bytes): Present {
+function readPresent(bytes: Bytes): StoredPosition {
   const cells = [0, 1].flatMap(
     (cell) =>
       intact(() => readCell(bytes.subarray(cell * CELL_BYTES, (cell + 1) * CELL_BYTES))) ?? [],
@@ -104,7 +104,7 @@ function readPresent(bytes: Bytes): Present {
   return newest.present;
 }
 
-function readCell(cell: Bytes): { readonly sequence: number; readonly present: Present } {
+function readCell(cell: Bytes): { readonly sequence: number; readonly present: StoredPosition } {
   const r = new Reader(unseal(new Reader(cell).bytes(), 'cell'));
   const [sequence, now, played] = [r.varint(), r.varint(), r.varint() - 1];
   r.varint(); // Skip the members' disk position, which is no longer used.

@@ -11,7 +11,7 @@
 import { deflateSync } from 'fflate';
 import { toBase64url } from '#runtime/share/base64url.ts';
 import { requireReadable } from '#runtime/share/file-size.ts';
-import { bookmarksToText, type GivenBookmark } from '#runtime/share/given-bookmarks.ts';
+import { bookmarksToText, type SharedBookmark } from '#runtime/share/given-bookmarks.ts';
 import type { RunHead } from '#runtime/run/run-head.ts';
 import { encodeRunSpec, type RunSpec } from '#sim/run/spec.ts';
 import { LINK_CHARACTERS_MAX, type SharedRun, type ViewOptions } from '#protocol/shared-run.ts';
@@ -22,7 +22,7 @@ export interface RunExport {
   readonly head: RunHead | undefined;
   readonly view: ViewOptions;
   /** Omitted if there are none. */
-  readonly bookmarks?: readonly GivenBookmark[];
+  readonly bookmarks?: readonly SharedBookmark[];
   /** The saved state, in files only (see given-state.ts). */
   readonly state?: string | undefined;
 }
@@ -33,15 +33,15 @@ export const VIEW = 'view.';
 export const MARKS = 'marks=';
 /** Key that identifies a run file. Its value is the format version. */
 export const FILE_MARK = 'etcd-playground run';
-export const FILE_FORM = 1;
+export const FILE_FORMAT_VERSION = 1;
 
-type HowGiven = Pick<RunExport, 'head' | 'view' | 'bookmarks' | 'state'>;
-const BARE: HowGiven = { head: undefined, view: {} };
+type ShareOptions = Pick<RunExport, 'head' | 'view' | 'bookmarks' | 'state'>;
+const BARE: ShareOptions = { head: undefined, view: {} };
 
 /** Returns the link fragment, without `#` and with no length limit. */
 export function runToFragment(
   spec: RunSpec,
-  { head, view, bookmarks = [] }: HowGiven = BARE,
+  { head, view, bookmarks = [] }: ShareOptions = BARE,
 ): string {
   const parts = [PREFIX + toBase64url(deflateSync(encodeRunSpec(spec), { level: 9 }))];
   if (head !== undefined) parts.push(`${HEAD}${head.at}.${head.trace}`);
@@ -54,10 +54,10 @@ export function runToFragment(
 /** Formats the run as JSON for a file or bug report, with one command per line. */
 export function runToFile(
   spec: RunSpec,
-  { head, view, bookmarks = [], state }: HowGiven = BARE,
+  { head, view, bookmarks = [], state }: ShareOptions = BARE,
 ): string {
   const parts: [string, unknown][] = [
-    [FILE_MARK, FILE_FORM],
+    [FILE_MARK, FILE_FORMAT_VERSION],
     ['engine', spec.engine],
     ['seed', spec.seed],
     ['options', spec.options],
@@ -77,7 +77,7 @@ export function runToFile(
  * Both ways of giving a run away; a link that browsers may not carry is left out.
  * @throws Error if the file would be too large to open
  */
-export function shareRun(spec: RunSpec, how: HowGiven): SharedRun {
+export function shareRun(spec: RunSpec, how: ShareOptions): SharedRun {
   const file = requireReadable(runToFile(spec, how));
   const fragment = runToFragment(spec, how);
   return {

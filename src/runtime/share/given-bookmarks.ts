@@ -7,7 +7,7 @@ import * as v from 'valibot';
 import { BOOKMARK_NAME_MAX, BOOKMARKS_MAX } from '#runtime/run/branches.ts';
 
 /** A named point in time (virtual µs). */
-export interface GivenBookmark {
+export interface SharedBookmark {
   readonly at: number;
   readonly name: string;
 }
@@ -23,7 +23,7 @@ const schema = v.pipe(
 );
 
 type Checked =
-  | { readonly type: 'ok'; readonly bookmarks: readonly GivenBookmark[] }
+  | { readonly type: 'ok'; readonly bookmarks: readonly SharedBookmark[] }
   | { readonly type: 'error'; readonly where: string; readonly message: string };
 
 export function checkBookmarks(input: unknown): Checked {
@@ -37,7 +37,7 @@ export function checkBookmarks(input: unknown): Checked {
   };
 }
 
-export const bookmarksToText = (bookmarks: readonly GivenBookmark[]): string =>
+export const bookmarksToText = (bookmarks: readonly SharedBookmark[]): string =>
   bookmarks.map(({ at, name }) => `${at}.${encodeURIComponent(name)}`).join(',');
 
 /** @param decode percent-decodes text, returning undefined if it is invalid */

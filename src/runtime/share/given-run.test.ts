@@ -6,7 +6,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createController } from '#runtime/controller.ts';
 import { runToFile, runToFragment, shareRun, type RunExport } from '#runtime/share/give-run.ts';
-import { fragmentToRun, readGivenRun } from '#runtime/share/link.ts';
+import { fragmentToRun, parseSharedRun } from '#runtime/share/link.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
@@ -49,12 +49,12 @@ const given: RunExport = {
 
 describe('a shared run', () => {
   it('round-trips through a file and a link with its head and view options', () => {
-    expect(readGivenRun(runToFile(spec, given))).toEqual({ type: 'ok', run: given });
-    expect(readGivenRun(`https://example.org/play/#${runToFragment(spec, given)}`)).toEqual({
+    expect(parseSharedRun(runToFile(spec, given))).toEqual({ type: 'ok', run: given });
+    expect(parseSharedRun(`https://example.org/play/#${runToFragment(spec, given)}`)).toEqual({
       type: 'ok',
       run: given,
     });
-    expect(readGivenRun(runToFragment(spec, given))).toEqual({ type: 'ok', run: given });
+    expect(parseSharedRun(runToFragment(spec, given))).toEqual({ type: 'ok', run: given });
   });
 
   it('round-trips its bookmarks', () => {
@@ -65,8 +65,8 @@ describe('a shared run', () => {
         { at: 3_000_000, name: '选举.2' },
       ],
     };
-    expect(readGivenRun(runToFile(spec, marked))).toEqual({ type: 'ok', run: marked });
-    expect(readGivenRun(runToFragment(spec, marked))).toEqual({ type: 'ok', run: marked });
+    expect(parseSharedRun(runToFile(spec, marked))).toEqual({ type: 'ok', run: marked });
+    expect(parseSharedRun(runToFragment(spec, marked))).toEqual({ type: 'ok', run: marked });
   });
 
   it.each([
@@ -75,7 +75,7 @@ describe('a shared run', () => {
     [`1.a,2.${'b'.repeat(61)}`, 'bookmarks.1.name'],
     [Array.from({ length: 101 }, (_, at) => `${at}.a`).join(','), 'bookmarks'],
   ])('is rejected if its bookmarks are invalid: %#', (marks, where) => {
-    expect(readGivenRun(`${runToFragment(spec, given)}&marks=${marks}`)).toMatchObject({
+    expect(parseSharedRun(`${runToFragment(spec, given)}&marks=${marks}`)).toMatchObject({
       type: 'error',
       where,
     });
@@ -98,7 +98,7 @@ describe('a shared run', () => {
     const shared = shareRun({ ...spec, commands }, given);
     expect(shared.fragment).toBeUndefined();
     expect(shared.fragmentLength).toBeGreaterThan(LINK_CHARACTERS_MAX);
-    expect(readGivenRun(shared.file)).toMatchObject({ type: 'ok' });
+    expect(parseSharedRun(shared.file)).toMatchObject({ type: 'ok' });
   });
 
   it.each([
@@ -131,7 +131,7 @@ describe('a shared run', () => {
       /text/,
     ],
   ])('is rejected with the location and cause of the error: %#', (text, where, message) => {
-    expect(readGivenRun(text)).toEqual({
+    expect(parseSharedRun(text)).toEqual({
       type: 'error',
       where: expect.stringContaining(where) as string,
       message: expect.stringMatching(message) as string,
@@ -150,9 +150,9 @@ describe('a shared run', () => {
         let text = file;
         for (const { at, cut, put } of changes)
           text = text.slice(0, at) + put + text.slice(at + cut);
-        const read = readGivenRun(text);
+        const read = parseSharedRun(text);
         return read.type === 'ok'
-          ? readGivenRun(runToFile(read.run.spec, read.run)).type === 'ok'
+          ? parseSharedRun(runToFile(read.run.spec, read.run)).type === 'ok'
           : read.message !== '';
       }),
       { numRuns: 300 },
@@ -166,7 +166,7 @@ describe('a shared run', () => {
         fc.array(fc.nat(8), { minLength: 1, maxLength: 5 }),
         fc.jsonValue(),
         (path, put) => {
-          const read = readGivenRun(JSON.stringify(replaced(tree, path, put)));
+          const read = parseSharedRun(JSON.stringify(replaced(tree, path, put)));
           return read.type === 'ok' || read.message !== '';
         },
       ),
@@ -206,7 +206,7 @@ function replaced(tree: unknown, [first, ...rest]: readonly number[], put: unkno
   return Array.isArray(tree) ? next.map(([, value]) => value) : Object.fromEntries(next);
 }
 
-interface Stand {
+interface TestPage {
   readonly tab: TestTab;
   readonly controller: SimController;
   readonly notices: Notice[];
@@ -214,7 +214,7 @@ interface Stand {
   frame: () => Frame | undefined;
 }
 
-async function stand(fragment = ''): Promise<Stand> {
+async function bootPage(fragment = ''): Promise<TestPage> {
   const tab = new TestTab(new FakeStorage());
   const controller = createController(tab.environment);
   const notices: Notice[] = [];
@@ -282,7 +282,7 @@ describe('a link from the first release', () => {
   it('can be shared again in full after only viewing it', async () => {
     const page = await lecture();
     const again = async (): Promise<RunExport> => {
-      const read = readGivenRun((await page.controller.share({ at: '1150000' })).file);
+      const read = parseSharedRun((await page.controller.share({ at: '1150000' })).file);
       if (read.type === 'error') throw new Error(read.message);
       return read.run;
     };
@@ -304,13 +304,13 @@ describe('a link from the first release', () => {
       { at: 2_000_000, name: 'After it' },
     ];
     for (const text of [shared.file, shared.fragment ?? ''])
-      expect(readGivenRun(text)).toMatchObject({ type: 'ok', run: { bookmarks } });
+      expect(parseSharedRun(text)).toMatchObject({ type: 'ok', run: { bookmarks } });
   });
 });
 
 describe('opening a run', () => {
   it('leaves the current run unchanged if the input is invalid', async () => {
-    const page = await stand();
+    const page = await bootPage();
     await page.tab.passUntil(() => page.frame()?.headline.type === 'leader', 10 * SECOND);
     const before = page.frame()?.run;
     expect(await page.controller.openRun(runToFile(spec).replace('kill', 'kiss'))).toMatchObject({
@@ -322,7 +322,7 @@ describe('opening a run', () => {
   });
 
   it('plays it from the start, in memory, and reports its view options', async () => {
-    const page = await stand();
+    const page = await bootPage();
     expect(
       await page.controller.openRun(runToFile(spec, { head: undefined, view: { at: '5' } })),
     ).toEqual({ type: 'ok' });
@@ -332,13 +332,13 @@ describe('opening a run', () => {
 
   /** Returns the file of a short run made by this engine. */
   async function played(): Promise<string> {
-    const page = await stand();
+    const page = await bootPage();
     await page.controller.newRun({ seed: 9 });
     await page.tab.passUntil(() => page.frame()?.headline.type === 'leader', 10 * SECOND);
     return (await page.controller.share()).file;
   }
   const told = async (file: string): Promise<readonly Notice[]> => {
-    const page = await stand();
+    const page = await bootPage();
     await page.controller.openRun(file);
     await page.tab.passUntil(
       () => page.notices.some((notice) => notice.type === 'trace-compared'),

@@ -34,7 +34,7 @@ function stateFromText(text: string): StoredCheckpoint | undefined {
 }
 
 /** Converts a shared run to a stored run. Returns undefined if it has no usable state. */
-export function givenAsStored({ spec, head, state }: RunExport): StoredRun | undefined {
+export function sharedToStoredRun({ spec, head, state }: RunExport): StoredRun | undefined {
   const kept = state === undefined ? undefined : stateFromText(state);
   if (kept === undefined || head === undefined || kept.at > head.at) return undefined;
   const present = { now: head.at, played: kept.at, paused: true };

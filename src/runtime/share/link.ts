@@ -9,7 +9,7 @@ import { bookmarksFromText, checkBookmarks } from '#runtime/share/given-bookmark
 import { fromBase64url } from '#runtime/share/base64url.ts';
 import { FILE_CHARACTERS_MAX } from '#runtime/share/file-size.ts';
 import {
-  FILE_FORM,
+  FILE_FORMAT_VERSION,
   FILE_MARK,
   HEAD,
   MARKS,
@@ -28,7 +28,7 @@ import { VIEW_ENTRIES_MAX, VIEW_VALUE_MAX, type ViewOptions } from '#protocol/sh
  * `where` is the path to the invalid field, with a line number for files. It is empty if the error
  * concerns the whole input.
  */
-export type GivenRunResult =
+export type SharedRunResult =
   | { readonly type: 'ok'; readonly run: RunExport }
   | { readonly type: 'error'; readonly where: string; readonly message: string };
 
@@ -45,7 +45,7 @@ const failed = (
 });
 
 /** Parses a run from a file's text, a link or a link fragment. */
-export function readGivenRun(text: string): GivenRunResult {
+export function parseSharedRun(text: string): SharedRunResult {
   const trimmed = text.trim();
   if (trimmed === '') return failed('it is empty');
   if (trimmed.startsWith('{')) return fileToRun(text);
@@ -60,7 +60,7 @@ export function readGivenRun(text: string): GivenRunResult {
  * Parses the run in a fragment, from any engine version. Returns undefined if the fragment has no
  * run.
  */
-export function fragmentToRun(fragment: string): GivenRunResult | undefined {
+export function fragmentToRun(fragment: string): SharedRunResult | undefined {
   const parts = fragment.replace(/^#/, '').split('&');
   const part = parts.find((p) => p.startsWith(PREFIX));
   if (part === undefined) return undefined;
@@ -88,18 +88,18 @@ export function fragmentToRun(fragment: string): GivenRunResult | undefined {
   const marks = parts.find((p) => p.startsWith(MARKS));
   const marked =
     marks === undefined ? NO_BOOKMARKS : bookmarksFromText(marks.slice(MARKS.length), fromPercent);
-  return givenRun(decoded.spec, head.head, checkView(view), marked);
+  return assembleRun(decoded.spec, head.head, checkView(view), marked);
 }
 
 const NO_BOOKMARKS = checkBookmarks([]);
 
 /** Assembles a run from its parsed parts, or returns the first error. */
-function givenRun(
+function assembleRun(
   spec: RunSpec,
   head: RunHead | undefined,
   looked: ReturnType<typeof checkView>,
   marked: typeof NO_BOOKMARKS,
-): GivenRunResult {
+): SharedRunResult {
   if (looked.type === 'error') return looked;
   if (marked.type === 'error') return marked;
   const { bookmarks } = marked;
@@ -118,7 +118,7 @@ function fromPercent(text: string): string | undefined {
   }
 }
 
-function fileToRun(text: string): GivenRunResult {
+function fileToRun(text: string): SharedRunResult {
   if (text.length > FILE_CHARACTERS_MAX)
     return failed(`the file is longer than ${FILE_CHARACTERS_MAX / 1024 / 1024} Mi characters`);
   let json: unknown;
@@ -145,15 +145,15 @@ function lineOfPosition(text: string, message: string): string {
     : ` (line ${text.slice(0, Number(position)).split('\n').length})`;
 }
 
-function readFile(json: unknown): GivenRunResult {
+function readFile(json: unknown): SharedRunResult {
   if (!isRecord(json)) return failed('not a run: no object at the top');
   if (json[TRACE_MARK] !== undefined) return readTraceFile(json);
   const { [FILE_MARK]: form, head: stood, view, options, bookmarks, state, ...spec } = json;
   if (form === undefined) return failed(`not a run: "${FILE_MARK}" is missing`);
   if (typeof form === 'object') return failed('must be a number', FILE_MARK);
-  if (form !== FILE_FORM)
+  if (form !== FILE_FORMAT_VERSION)
     return failed(
-      `form ${JSON.stringify(form)} is not known, this page reads ${FILE_FORM}`,
+      `form ${JSON.stringify(form)} is not known, this page reads ${FILE_FORMAT_VERSION}`,
       FILE_MARK,
     );
   const checked = checkSpec(spec, options);
@@ -161,7 +161,7 @@ function readFile(json: unknown): GivenRunResult {
   const head = stood === undefined ? { type: 'ok' as const, head: undefined } : checkHead(stood);
   if (head.type === 'error') return head;
   if (state !== undefined && typeof state !== 'string') return failed('must be a text', 'state');
-  const given = givenRun(
+  const given = assembleRun(
     checked.spec,
     head.head,
     checkView(view ?? {}),
@@ -185,7 +185,7 @@ function checkSpec(spec: object, options: unknown): RunSpecResult {
  * Opens a trace file's run paused at its last step, so that any new action comes after the recorded
  * events.
  */
-function readTraceFile({ run, at, traceHash }: Readonly<Record<string, unknown>>): GivenRunResult {
+function readTraceFile({ run, at, traceHash }: Readonly<Record<string, unknown>>): SharedRunResult {
   if (!isRecord(run)) return failed('must be an object', 'run');
   const head = checkHead({ at, trace: traceHash });
   if (head.type === 'error') return head;

@@ -6,7 +6,7 @@ import { readRealSnapshot } from '#runtime/share/real-snapshot.ts';
 import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
-import type { SnapshotAnswer } from '#protocol/data/snapshot.ts';
+import type { SnapshotImportResult } from '#protocol/data/snapshot.ts';
 
 /**
  * Loads the output of `etcdctl snapshot save` for a release. It has 120 pods (one deleted), a key
@@ -17,7 +17,7 @@ const snapshotOf = (release: string): Uint8Array<ArrayBuffer> =>
     gunzipSync(readFileSync(new URL(`testdata/etcd-${release}.db.gz`, import.meta.url))),
   );
 
-const problemOf = (answer: SnapshotAnswer): string =>
+const problemOf = (answer: SnapshotImportResult): string =>
   answer.type === 'error' ? answer.problem : answer.type;
 
 describe.each([['3.4'], ['3.5']])('a snapshot file from etcd %s', (release) => {

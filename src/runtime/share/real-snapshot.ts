@@ -6,7 +6,7 @@
 
 import { sha256 } from '@noble/hashes/sha2.js';
 import { BinaryReader, WireError } from '#etcd/api/wire.ts';
-import { BoltError, BoltFile, type Pair } from '#base/files/bolt.ts';
+import { BoltError, BoltFile, type BoltPair } from '#base/files/bolt.ts';
 import {
   compareBytes,
   EMPTY_BYTES,
@@ -17,12 +17,12 @@ import {
   utf8,
   type Bytes,
 } from '#base/bytes.ts';
-import { copiedKeys } from '#sim/scenario/copied-keys.ts';
+import { keysToScenario } from '#sim/scenario/copied-keys.ts';
 import {
   COPY_BYTES_MAX,
   COPY_KEYS_MAX,
-  type SnapshotAnswer,
-  type SnapshotProblem,
+  type SnapshotImportResult,
+  type SnapshotErrorKind,
 } from '#protocol/data/snapshot.ts';
 
 /** A database is a whole number of sectors, so any remainder is the hash. */
@@ -34,14 +34,14 @@ const KEY_TAG = 10;
 /** Field 5, bytes. */
 const VALUE_TAG = 42;
 
-const failed = (problem: SnapshotProblem, detail: string): SnapshotAnswer => ({
+const failed = (problem: SnapshotErrorKind, detail: string): SnapshotImportResult => ({
   type: 'error',
   problem,
   detail,
 });
 
 /** @param prefix key prefix to filter by, or empty for all keys */
-export function readRealSnapshot(file: Bytes, prefix: Bytes): SnapshotAnswer {
+export function readRealSnapshot(file: Bytes, prefix: Bytes): SnapshotImportResult {
   try {
     const left = file.length % SECTOR_BYTES;
     const bolt = new BoltFile(file);
@@ -87,9 +87,9 @@ function valueIn(encoded: Bytes): Bytes {
  * Returns the first `max` pairs in key order. Avoids a full sort, which would dominate the run time
  * for hundreds of thousands of keys.
  */
-function firstOf(all: Iterable<Pair>, max: number): readonly Pair[] {
-  let first: readonly Pair[] = [];
-  let more: Pair[] = [];
+function firstOf(all: Iterable<BoltPair>, max: number): readonly BoltPair[] {
+  let first: readonly BoltPair[] = [];
+  let more: BoltPair[] = [];
   const merge = (): void => {
     first = [...first, ...more].toSorted((a, b) => compareBytes(a.key, b.key)).slice(0, max);
     more = [];
@@ -104,9 +104,9 @@ function firstOf(all: Iterable<Pair>, max: number): readonly Pair[] {
   return first;
 }
 
-function answerOf(bolt: BoltFile, prefix: Bytes): SnapshotAnswer {
+function answerOf(bolt: BoltFile, prefix: Bytes): SnapshotImportResult {
   /** Values stay encoded, because most are never read. */
-  const newest = new Map<string, Pair>();
+  const newest = new Map<string, BoltPair>();
   // etcd starts at revision 1.
   let revision = 1;
   let isFound = false;
@@ -128,7 +128,7 @@ function answerOf(bolt: BoltFile, prefix: Bytes): SnapshotAnswer {
   );
   const version =
     cluster === undefined ? '' : fromUtf8(cluster.value).split('.').slice(0, 2).join('.');
-  const copy = copiedKeys({
+  const copy = keysToScenario({
     keys: firstOf(newest.values(), COPY_KEYS_MAX).map(({ key, value }) => ({
       key,
       value: valueIn(value),

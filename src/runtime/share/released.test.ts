@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { afterEach, describe, expect, it } from 'vitest';
 import { unpack } from '#runtime/testing/packed-files.ts';
 import { resetEngine, setEngine } from '#runtime/testing/other-engine.ts';
-import { readGivenRun } from '#runtime/share/link.ts';
+import { parseSharedRun } from '#runtime/share/link.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 
@@ -143,7 +143,7 @@ it("reads the same run from the first release's run file and links", () => {
     string
   >; // The shape of the recorded fixture.
   const [file, ...links] = [text('everything.run.json'), `#${stands}`, `#${runs}`].map(
-    readGivenRun,
+    parseSharedRun,
   );
   expect(file).toMatchObject({
     type: 'ok',
@@ -162,7 +162,7 @@ it('opens released scenario links before the end of their run', () => {
   ) as Readonly<Record<string, string>>; // The shape of the recorded fixture.
   expect(Object.keys(links)).toHaveLength(9);
   for (const link of Object.values(links)) {
-    const read = readGivenRun(`#${link}`);
+    const read = parseSharedRun(`#${link}`);
     if (read.type === 'error') throw new Error(read.message);
     const { view, head } = read.run;
     expect(Number(view?.['at'])).toBeLessThan(head?.at ?? 0);

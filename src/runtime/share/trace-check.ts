@@ -28,7 +28,7 @@ export async function traceHashAt(
  * @returns a notice if the hashes differ, or if they match for a run from another engine version;
  * otherwise undefined
  */
-export async function compareGiven(
+export async function verifySharedTrace(
   { head, spec: { engine: made } }: RunExport,
   replay: (at: number) => Promise<string | undefined>,
 ): Promise<Notice | undefined> {

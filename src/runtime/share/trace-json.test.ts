@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
-import { readGivenRun } from '#runtime/share/link.ts';
+import { parseSharedRun } from '#runtime/share/link.ts';
 import { traceJson } from '#runtime/share/trace-json.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { newRunSpec } from '#sim/run/spec.ts';
@@ -53,13 +53,13 @@ describe('traceJson', () => {
   it('produces a file that opens as a run', async () => {
     const { environment } = new TestTab(new FakeStorage());
     const spec = newRunSpec(7, defaultRunOptions());
-    const read = readGivenRun(await traceJson(environment, spec, SECOND));
+    const read = parseSharedRun(await traceJson(environment, spec, SECOND));
     expect(read).toMatchObject({
       type: 'ok',
       run: { spec: { seed: 7, options: spec.options }, head: { at: SECOND } },
     });
     expect(
-      readGivenRun('{"etcd-playground trace":1,"at":1,"traceHash":"0","run":{}}'),
+      parseSharedRun('{"etcd-playground trace":1,"at":1,"traceHash":"0","run":{}}'),
     ).toMatchObject({
       type: 'error',
       where: 'head.trace (line 1)',

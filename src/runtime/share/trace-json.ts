@@ -33,7 +33,7 @@ function toJson(_key: string, value: unknown): unknown {
 }
 
 /** Decodes the payload nested in an event. */
-function openedUp(event: TraceEvent): object {
+function decodePayload(event: TraceEvent): object {
   const actor = eventActor(event.id);
   switch (event.type) {
     case 'raft':
@@ -52,7 +52,7 @@ function openedUp(event: TraceEvent): object {
 }
 
 /** Buffer of the most recent trace events. */
-class Kept {
+class RecentEvents {
   readonly #blocks: { readonly bytes: Bytes; readonly events: number }[] = [];
   #count = 0;
   omitted = 0;
@@ -92,7 +92,7 @@ export async function traceJson(
   spec: RunSpec,
   at: number,
 ): Promise<string> {
-  const kept = new Kept();
+  const kept = new RecentEvents();
   const run: RunSpec = { ...spec, commands: spec.commands.filter((command) => command.at <= at) };
   const sim = Simulator.begin({
     spec: run,
@@ -108,7 +108,7 @@ export async function traceJson(
     await new Promise<void>((resolve) => environment.after(0, resolve));
     turn = environment.now();
   }
-  const lines = kept.events().map((event) => JSON.stringify(openedUp(event), toJson));
+  const lines = kept.events().map((event) => JSON.stringify(decodePayload(event), toJson));
   const head = (omitted: number): string =>
     `${JSON.stringify({ 'etcd-playground trace': 1, run, at, traceHash: sim.traceHash().hash, omitted }).slice(0, -1)},"events":[\n`;
   // Leaves out the oldest events until the file is small enough to be opened again.

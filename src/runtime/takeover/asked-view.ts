@@ -4,10 +4,10 @@ import type { ActorNames } from '#runtime/frame/actor-names.ts';
 import { NO_NODE, nodeId } from '#base/brand.ts';
 import type { Message } from '#etcd/raft/message.ts';
 import type { PendingDecision } from '#sim/takeover/due.ts';
-import type { DecisionPrompt, LogPlace } from '#protocol/takeover.ts';
+import type { DecisionPrompt, TakeoverLogPosition } from '#protocol/takeover.ts';
 
 /** Returns the log position that a message refers to. */
-function placeOf(message: Message): LogPlace {
+function placeOf(message: Message): TakeoverLogPosition {
   if (message.type === 'MsgSnap')
     return { index: message.snapshot.index, term: message.snapshot.term };
   return {
@@ -16,7 +16,7 @@ function placeOf(message: Message): LogPlace {
   };
 }
 
-export function askedView(
+export function decisionPromptOf(
   { event, kind, message, standing, choices }: PendingDecision,
   actorNames: ActorNames,
 ): DecisionPrompt {

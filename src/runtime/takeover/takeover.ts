@@ -5,17 +5,17 @@
  * recorded as a command.
  */
 
-import { askedView } from '#runtime/takeover/asked-view.ts';
-import type { Decider, Session } from '#runtime/controller/session.ts';
+import { decisionPromptOf } from '#runtime/takeover/asked-view.ts';
+import type { ManualControl, Session } from '#runtime/controller/session.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import type { ManualAction } from '#base/manual-action.ts';
 import { guaranteeAtRisk } from '#sim/takeover/consequence.ts';
-import { mayBeAsked, nextQuestion, type PendingDecision } from '#sim/takeover/due.ts';
+import { mayHavePendingDecision, findPendingDecision, type PendingDecision } from '#sim/takeover/due.ts';
 import { isSameDecision } from '#sim/takeover/question.ts';
 import type { TakeoverView, VerdictView } from '#protocol/takeover.ts';
 
 /** Mutable. One per takeover, owned by the session. */
-export class Takeover implements Decider {
+export class Takeover implements ManualControl {
   readonly #session: Session;
   readonly #member: string;
   #run: LiveRun;
@@ -36,13 +36,13 @@ export class Takeover implements Decider {
     session.handBack();
     const takeover = new Takeover(session, run, member);
     session.decider = takeover;
-    run.gate = takeover.#holds;
-    takeover.#tell();
+    run.gate = takeover.#shouldWait;
+    takeover.#publish();
     return takeover;
   }
 
   get view(): TakeoverView {
-    const asked = this.#question && askedView(this.#question, this.#run.actorNames);
+    const asked = this.#question && decisionPromptOf(this.#question, this.#run.actorNames);
     return { member: this.#member, asked, answers: this.#answers, last: this.#last };
   }
 
@@ -50,7 +50,7 @@ export class Takeover implements Decider {
     return this.#question !== undefined;
   }
 
-  #tell(): void {
+  #publish(): void {
     this.#session.updates.takeover = this.view;
   }
 
@@ -58,18 +58,18 @@ export class Takeover implements Decider {
    * Called before each step.
    * @returns whether the step must wait
    */
-  readonly #holds = async (run: LiveRun): Promise<boolean> => {
+  readonly #shouldWait = async (run: LiveRun): Promise<boolean> => {
     const actor = run.sim.core.slots.find(({ name }) => name === this.#member)?.actor ?? 0;
     const isAnswered = (event: number): boolean => this.#answered.has(event);
-    if (!mayBeAsked(run.sim, actor, isAnswered)) return false;
+    if (!mayHavePendingDecision(run.sim, actor, isAnswered)) return false;
     const { programs } = run.sim.core;
-    const question = nextQuestion(run.sim, programs, await run.host.checkpoint(actor), isAnswered);
+    const question = findPendingDecision(run.sim, programs, await run.host.checkpoint(actor), isAnswered);
     if (question === undefined) return false;
     // Stop just before the delivery, so that anything the user does meanwhile happens first.
     run.playhead = Math.max(run.played, question.at - 1);
     if (this.#session.isPlaying) this.#session.halt(run);
     this.#question = question;
-    this.#tell();
+    this.#publish();
     return true;
   };
 
@@ -87,10 +87,10 @@ export class Takeover implements Decider {
       run.catchUp();
       const submitted = run.sim.submit({ type: 'decide', event, ...chosen });
       if (submitted.type === 'error') throw new Error(submitted.message);
-      run.keepCommands();
+      run.saveCommands();
     }
     const risk = isOwn ? undefined : guaranteeAtRisk(kind, chosen, own, message, standing);
-    const asked = askedView(question, run.actorNames);
+    const asked = decisionPromptOf(question, run.actorNames);
     this.#last = {
       asked,
       chosen,
@@ -102,7 +102,7 @@ export class Takeover implements Decider {
     this.#answered.add(event);
     this.#question = undefined;
     this.#answers++;
-    this.#tell();
+    this.#publish();
     this.#session.resume(run);
   }
 
@@ -110,10 +110,10 @@ export class Takeover implements Decider {
   moved(to: LiveRun): void {
     this.#run.gate = undefined;
     this.#run = to;
-    to.gate = this.#holds;
+    to.gate = this.#shouldWait;
     this.#answered.clear();
     this.#question = undefined;
-    this.#tell();
+    this.#publish();
   }
 
   /** Returns control to the member. */

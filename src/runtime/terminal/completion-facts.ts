@@ -3,7 +3,7 @@
 import { endpointOf } from '#base/text/member-urls.ts';
 import { newestRelease } from '#sim/state/releases.ts';
 import { resolvePath } from '#terminal/file-request.ts';
-import type { CompletionFacts } from '#runtime/terminal/completion.ts';
+import type { CompletionSources } from '#runtime/terminal/completion.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import { readRange } from '#runtime/data/read-keys.ts';
 import { bytesOfText, textOfBytes, utf8 } from '#base/bytes.ts';
@@ -14,7 +14,7 @@ import { prefixEnd } from '#protocol/data/data.ts';
 const KEYS_MAX = 500;
 
 /** @param terminal the terminal whose working directory resolves relative paths */
-export function completionFacts(run: ReadableRun, terminal: string): CompletionFacts {
+export function completionSourcesOf(run: ReadableRun, terminal: string): CompletionSources {
   const { core } = run.sim;
   const alive = core.slots.find((slot) => slot.life === 'up');
   return {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { completeLine, type CompletionFacts } from '#runtime/terminal/completion.ts';
+import { completeLine, type CompletionSources } from '#runtime/terminal/completion.ts';
 
-const FACTS: CompletionFacts = {
+const FACTS: CompletionSources = {
   programs: ['etcdctl', 'curl'],
   members: ['etcd-1', 'etcd-2'],
   endpoints: ['127.0.0.1:2379', '127.0.0.1:2479'],

@@ -3,14 +3,14 @@
  * and has no side effects.
  */
 
-import { etcdctlWords } from '#terminal/etcdctl-program.ts';
+import { etcdctlCompletions } from '#terminal/etcdctl-program.ts';
 import { PLAY_COMMANDS } from '#terminal/play/play-command.ts';
 import { SHELL_COMMANDS, TOOLS } from '#terminal/shell/commands/command-table.ts';
 import { CRASH_POINT_NAMES } from '#etcd/server/contract/crash-points.ts';
 import type { Completion } from '#protocol/controller.ts';
 
 /** Simulator data used for completion. */
-export interface CompletionFacts {
+export interface CompletionSources {
   /** Programs that clients can run. */
   readonly programs: readonly string[];
   readonly members: readonly string[];
@@ -59,7 +59,7 @@ function wordsAt(
 export async function completeLine(
   line: string,
   cursor: number,
-  facts: CompletionFacts,
+  facts: CompletionSources,
 ): Promise<Completion> {
   const { words, from } = wordsAt(line, cursor);
   const word = words.at(-1) ?? '';
@@ -81,7 +81,7 @@ interface Candidates {
 async function candidates(
   words: readonly string[],
   word: string,
-  facts: CompletionFacts,
+  facts: CompletionSources,
 ): Promise<Candidates> {
   const [command = ''] = words;
   if (words.length <= 1 && !word.includes('/'))
@@ -110,7 +110,7 @@ async function candidates(
   return fileWords(word, facts);
 }
 
-function playWords(words: readonly string[], word: string, facts: CompletionFacts): Candidates {
+function playWords(words: readonly string[], word: string, facts: CompletionSources): Candidates {
   if (words.length === 2) return { stem: 0, words: PLAY_COMMANDS };
   if (words.at(-2) === '--at') return { stem: 0, words: CRASH_POINT_NAMES };
   return { stem: word.lastIndexOf(',') + 1, words: [...facts.members, ...ROLES] };
@@ -119,10 +119,10 @@ function playWords(words: readonly string[], word: string, facts: CompletionFact
 async function etcdctlCandidates(
   words: readonly string[],
   word: string,
-  facts: CompletionFacts,
+  facts: CompletionSources,
 ): Promise<Candidates> {
   const args = words.slice(1, -1).filter((each) => !each.startsWith('-'));
-  const { commands, flags } = etcdctlWords(facts.profile, args);
+  const { commands, flags } = etcdctlCompletions(facts.profile, args);
   if (word.startsWith('-')) return { stem: 0, words: flags.map((flag) => `--${flag}`) };
   if (commands.length > 0) return { stem: 0, words: commands };
   if (args.length === 1 && KEY_COMMANDS.has(args[0] ?? ''))
@@ -130,7 +130,7 @@ async function etcdctlCandidates(
   return fileWords(word, facts);
 }
 
-function fileWords(word: string, facts: CompletionFacts): Candidates {
+function fileWords(word: string, facts: CompletionSources): Candidates {
   const stem = word.lastIndexOf('/') + 1;
   return { stem, words: facts.files(word.slice(0, stem)) };
 }

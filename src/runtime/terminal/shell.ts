@@ -5,12 +5,12 @@
 import { parseShell } from '#terminal/shell/parse.ts';
 import type { Shell } from '#runtime/terminal/terminals.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
-import { possibleState } from '#analysis/reachability/play-command/possible.ts';
+import { runReachabilityCommand } from '#analysis/reachability/play-command/possible.ts';
 import { ShellSession } from '#sim/shell/session.ts';
 import { readsInput } from '#sim/shell/standard-input.ts';
 
 export const SHELL: Shell = {
-  open: (setting) => new ShellSession({ ...setting, possible: possibleState }),
+  open: (setting) => new ShellSession({ ...setting, possible: runReachabilityCommand }),
   isWhole: (text) => parseShell(text).type !== 'incomplete',
   loadScenario,
   readsInput,

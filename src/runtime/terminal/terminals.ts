@@ -7,14 +7,14 @@
 import { terminalOf } from '#runtime/frame/actor-names.ts';
 import { HOME } from '#terminal/file-request.ts';
 import type { RunOptionsInput } from '#terminal/sim-command.ts';
-import { answerTo, type WaitSources } from '#runtime/terminal/wait-answers.ts';
+import { resolveWait, type WaitSources } from '#runtime/terminal/wait-answers.ts';
 import { memberAt } from '#sim/state/endpoint.ts';
 import type { loadScenario } from '#sim/scenario/load.ts';
 import type { RunSpec } from '#sim/run/spec.ts';
 import { fromUtf8, type Bytes } from '#base/bytes.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
 import type { readsInput } from '#sim/shell/standard-input.ts';
-import type { Run, SessionSetting, ShellSession } from '#sim/shell/session.ts';
+import type { RunningLine, ShellSessionOptions, ShellSession } from '#sim/shell/session.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import type { TerminalEvent } from '#protocol/controller.ts';
 
@@ -32,7 +32,7 @@ const OUTPUT_MAX = 4 * 1024 * 1024;
 const TERMINALS_MAX = 32;
 
 interface Foreground {
-  readonly run: Run | undefined;
+  readonly run: RunningLine | undefined;
   /** A process that survived a reload without its shell. */
   readonly adopted: string | undefined;
 }
@@ -63,7 +63,7 @@ export type NextRun =
  * is loaded only when the user types.
  */
 export interface Shell {
-  readonly open: (setting: Omit<SessionSetting, 'possible'>) => ShellSession;
+  readonly open: (setting: Omit<ShellSessionOptions, 'possible'>) => ShellSession;
   /** Returns whether the text is a complete command, with no open quote or unfinished loop. */
   readonly isWhole: (text: string) => boolean;
   readonly loadScenario: typeof loadScenario;
@@ -101,7 +101,7 @@ export class Terminals {
       if (session.output(process, stderr, data)) return;
     const name = terminalOf(process);
     if (this.#terminals.get(name)?.foreground?.adopted === process)
-      this.#say(name, stderr, fromUtf8(data));
+      this.#emitOutput(name, stderr, fromUtf8(data));
   }
 
   /**
@@ -168,7 +168,7 @@ export class Terminals {
     }
     if (terminal.foreground !== undefined || terminal === this.#leaving) {
       if (terminal.queue.length < QUEUE_MAX) terminal.queue.push(line);
-      else this.#say(name, true, `too many lines wait: at most ${QUEUE_MAX}\n`);
+      else this.#emitOutput(name, true, `too many lines wait: at most ${QUEUE_MAX}\n`);
       return;
     }
     if (!this.#start(terminal, line)) return;
@@ -220,7 +220,7 @@ export class Terminals {
     else if (run !== undefined) terminal.session.input(run, text, end);
     else if (adopted !== undefined) {
       const result = this.#setup.sim().submit({ type: 'stdin', process: adopted, data: text, end });
-      if (result.type === 'error') this.#say(name, true, `${result.message}\n`);
+      if (result.type === 'error') this.#emitOutput(name, true, `${result.message}\n`);
     }
     this.#settle(terminal);
   }
@@ -232,7 +232,7 @@ export class Terminals {
   }
 
   /** Emits `needs-time` for every terminal that is waiting for time to advance. */
-  sayNeedsTime(): void {
+  reportNeedsTime(): void {
     for (const { name, session, foreground } of this.#terminals.values()) {
       const needs =
         foreground !== undefined &&
@@ -309,8 +309,8 @@ export class Terminals {
     terminal.partial = '';
     terminal.printed = 0;
     terminal.isCut = false;
-    const say = (stderr: boolean, data: Bytes): void => this.#print(terminal, stderr, data);
-    const run = terminal.session.run({ text, stdin: undefined, say });
+    const emitOutput = (stderr: boolean, data: Bytes): void => this.#print(terminal, stderr, data);
+    const run = terminal.session.run({ text, stdin: undefined, say: emitOutput });
     terminal.foreground = { run, adopted: undefined };
     this.#settle(terminal);
     return true;
@@ -357,7 +357,7 @@ export class Terminals {
           isOver = false;
           continue;
         }
-        const verdict = await answerTo(
+        const verdict = await resolveWait(
           wait,
           this.#setup,
           this.#instants > (since.get(ticket) ?? this.#instants),
@@ -377,7 +377,7 @@ export class Terminals {
   ): NextRun | string {
     const loaded = this.#setup.shell().loadScenario(file, text, this.#setup.sim().core.programs);
     if (loaded.type === 'error') return loaded.message;
-    this.#say(terminal.name, false, loaded.printed);
+    this.#emitOutput(terminal.name, false, loaded.printed);
     return { type: 'spec', spec: loaded.spec };
   }
 
@@ -394,17 +394,17 @@ export class Terminals {
   #print(terminal: Terminal, stderr: boolean, data: Bytes): void {
     if (terminal.isCut) return;
     terminal.printed += data.length;
-    this.#say(terminal.name, stderr, fromUtf8(data));
+    this.#emitOutput(terminal.name, stderr, fromUtf8(data));
     if (terminal.printed <= OUTPUT_MAX) return;
     terminal.isCut = true;
-    this.#say(
+    this.#emitOutput(
       terminal.name,
       true,
       `\n… more output of this line is not shown (over ${OUTPUT_MAX / 1024 / 1024} MiB); it runs on, Ctrl-C ends it\n`,
     );
   }
 
-  #say(terminal: string, stderr: boolean, text: string): void {
+  #emitOutput(terminal: string, stderr: boolean, text: string): void {
     const last = this.#events.at(-1);
     if (last?.type === 'output' && last.terminal === terminal && last.stderr === stderr) {
       this.#events[this.#events.length - 1] = { ...last, text: last.text + text };

@@ -2,24 +2,24 @@
 
 import type { BreakAction } from '#terminal/sim-command.ts';
 import type { Serializable } from '#base/serializable.ts';
-import type { Question } from '#sim/conditions/answers.ts';
-import type { BreakAnswer, JobWait } from '#sim/conditions/waits.ts';
+import type { ConditionQuery } from '#sim/conditions/answers.ts';
+import type { BreakCommandResult, JobWait } from '#sim/conditions/waits.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
 export interface WaitSources {
   readonly sim: () => Simulator;
   /** Returns the playback position in virtual µs, which is at or after the simulator's time. */
   readonly playhead: () => number;
-  readonly ask: (question: Question) => Promise<Serializable>;
+  readonly ask: (question: ConditionQuery) => Promise<Serializable>;
   /** Handles `play break` commands. */
-  readonly onBreak: (action: BreakAction) => Promise<BreakAnswer>;
+  readonly onBreak: (action: BreakAction) => Promise<BreakCommandResult>;
 }
 
 /**
  * Returns the result of a wait, or undefined if it is still pending.
  * @param hasPlayed whether a step has run since the wait started
  */
-export async function answerTo(
+export async function resolveWait(
   wait: Exclude<JobWait, { readonly type: 'new' | 'load' }>,
   sources: WaitSources,
   hasPlayed: boolean,

@@ -4,11 +4,11 @@ import { CheckpointSpacing } from '#runtime/time-travel/checkpoint-spacing.ts';
 import { ChunkPool } from '#runtime/time-travel/chunk-pool.ts';
 import { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import type { Replay } from '#runtime/time-travel/replay/replica.ts';
-import { AskedInstant } from '#runtime/time-travel/replay/asked-instant.ts';
+import { CachedReplay } from '#runtime/time-travel/replay/asked-instant.ts';
 import { SHELL } from '#runtime/terminal/shell.ts';
 import { LiveRun } from '#runtime/run/live-run.ts';
 import { WorkerMemberHost } from '#runtime/workers/members.ts';
-import { inquiryOf, type ExplainContext } from '#runtime/explain/context.ts';
+import { createExplainContext, type ExplainContext } from '#runtime/explain/context.ts';
 import { ETCD_KIND } from '#sim/hosts/etcd-members.ts';
 import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
@@ -34,8 +34,8 @@ export class LiveRunFixture {
   /** Called after each step. */
   onStep: ((run: LiveRun) => void) | undefined;
   readonly #spacing: CheckpointSpacing;
-  readonly #askedInstant = new AskedInstant();
-  readonly #shownInstant = new AskedInstant();
+  readonly #askedInstant = new CachedReplay();
+  readonly #shownInstant = new CachedReplay();
 
   /** @param commands timed commands that the run starts with */
   constructor(
@@ -64,7 +64,7 @@ export class LiveRunFixture {
 
   /** Context for explaining the present. */
   get inquiry(): ExplainContext {
-    return inquiryOf(this.run, this.run.window, (at) => this.recall(at));
+    return createExplainContext(this.run, this.run.window, (at) => this.recall(at));
   }
 
   /**
@@ -73,7 +73,7 @@ export class LiveRunFixture {
    */
   async lookingBack(at: number): Promise<ExplainContext | undefined> {
     const shown = await this.#shownInstant.at(at, this.#replay);
-    return shown && inquiryOf(shown, this.run.window, (earlier) => this.recall(earlier));
+    return shown && createExplainContext(shown, this.run.window, (earlier) => this.recall(earlier));
   }
 
   /** Returns the run as it was at an earlier time. */

@@ -1,7 +1,7 @@
 /** An in-memory page for tests: a tab, its controller, and all updates received from it. */
 
 import { createController } from '#runtime/controller.ts';
-import { readGivenRun } from '#runtime/share/link.ts';
+import { parseSharedRun } from '#runtime/share/link.ts';
 import { keysOf, type TextKey } from '#runtime/testing/stored-keys.ts';
 import { TestTab, type FakeStorage, type TabOptions } from '#runtime/testing/test-tab.ts';
 import { traceHashAt } from '#runtime/share/trace-check.ts';
@@ -96,7 +96,7 @@ export class Page {
 
   /** Exports the run and returns whether replaying its commands produces the same trace. */
   async isReproducible(): Promise<boolean> {
-    const read = readGivenRun((await this.controller.share()).file);
+    const read = parseSharedRun((await this.controller.share()).file);
     if (read.type === 'error' || read.run.head === undefined)
       throw new Error('the run cannot be read');
     const { head, spec } = read.run;

@@ -3,7 +3,7 @@
  * storage that survives a simulated reload.
  */
 
-import type { Environment, Records, Storage } from '#runtime/workers/environment.ts';
+import type { Environment, RecordStorage, Storage } from '#runtime/workers/environment.ts';
 import type { WorkerPort } from '#runtime/workers/node-client.ts';
 import { decodeRequest, encodeReply } from '#runtime/workers/node-message.ts';
 import { NodeRuntime } from '#runtime/workers/node-runtime.ts';
@@ -13,7 +13,7 @@ import { SHELL } from '#runtime/terminal/shell.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 
 /** Fake browser storage. Outlives a test's tabs. */
-export class FakeStorage implements Records {
+export class FakeStorage implements RecordStorage {
   records: Map<string, Bytes>;
   /** Files in storage format 1, from the first release. */
   firstForm: Map<string, Bytes>;
@@ -48,11 +48,11 @@ export class FakeStorage implements Records {
     this.onWrite?.();
   }
 
-  async readFirstForm(): Promise<ReadonlyMap<string, Bytes>> {
+  async readLegacyFiles(): Promise<ReadonlyMap<string, Bytes>> {
     return this.firstForm;
   }
 
-  async removeFirstForm(): Promise<void> {
+  async removeLegacyFiles(): Promise<void> {
     this.firstForm = new Map();
     this.onWrite?.();
   }

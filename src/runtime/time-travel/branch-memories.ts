@@ -7,7 +7,7 @@ import type { HistoryBuilder } from '#runtime/feed/diagram.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import type { TraceWindow } from '#runtime/explain/trace-window.ts';
 
-export interface Memory {
+export interface BranchHistory {
   readonly history: HistoryBuilder;
   readonly window: TraceWindow;
 }
@@ -16,17 +16,17 @@ export interface Memory {
 const MEMORIES_MAX = 4;
 
 /** Copies the saved history into a restored run, up to the run's position. */
-export function adoptMemory(run: LiveRun, { history, window }: Memory): void {
+export function adoptBranchHistory(run: LiveRun, { history, window }: BranchHistory): void {
   run.history.adopt(history, run.played);
   run.window.adopt(window, run.played);
 }
 
 /** Mutable. One per run. */
-export class BranchMemories {
+export class BranchHistoryCache {
   /** Keyed by branch ID, with the most recently left branch last. */
-  readonly #memories = new Map<number, Memory>();
+  readonly #memories = new Map<number, BranchHistory>();
 
-  keep(id: number, memory: Memory): void {
+  keep(id: number, memory: BranchHistory): void {
     this.#memories.delete(id);
     this.#memories.set(id, memory);
     const [oldest] = this.#memories.keys();
@@ -34,7 +34,7 @@ export class BranchMemories {
   }
 
   /** Removes and returns a branch's saved history, if any. */
-  take(id: number): Memory | undefined {
+  take(id: number): BranchHistory | undefined {
     const memory = this.#memories.get(id);
     this.#memories.delete(id);
     return memory;

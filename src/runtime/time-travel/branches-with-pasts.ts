@@ -1,16 +1,16 @@
 /** The current run's branch tree, with each branch's in-memory checkpoints and history. */
 
-import { BranchMemories, type Memory } from '#runtime/time-travel/branch-memories.ts';
+import { BranchHistoryCache, type BranchHistory } from '#runtime/time-travel/branch-memories.ts';
 import { ChunkPool } from '#runtime/time-travel/chunk-pool.ts';
 import { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import { BranchTree, type Branch } from '#runtime/run/branches.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
 
 /** Mutable. One per run. */
-export class BranchesWithPasts extends BranchTree {
+export class CheckpointedBranchTree extends BranchTree {
   readonly pool = new ChunkPool();
   readonly #pasts = new Map<number, CheckpointCache>();
-  readonly #memories = new BranchMemories();
+  readonly #memories = new BranchHistoryCache();
 
   /** Checkpoints of the current branch. */
   get past(): CheckpointCache {
@@ -31,7 +31,7 @@ export class BranchesWithPasts extends BranchTree {
    * Forks a new branch from the current one at `at`.
    * @returns the old branch
    */
-  leave(before: readonly TimedCommand[], at: number, memory: Memory | undefined): Branch {
+  leave(before: readonly TimedCommand[], at: number, memory: BranchHistory | undefined): Branch {
     const { past } = this;
     const { left, forgotten } = this.fork(before, at);
     this.#pasts.set(this.current.id, past.fork(at));
@@ -44,7 +44,7 @@ export class BranchesWithPasts extends BranchTree {
    * Switches to another branch.
    * @returns its saved history, if any
    */
-  goTo(id: number, memory: Memory): Memory | undefined {
+  goTo(id: number, memory: BranchHistory): BranchHistory | undefined {
     const known = this.#memories.take(id);
     this.#memories.keep(this.current.id, memory);
     this.select(id);

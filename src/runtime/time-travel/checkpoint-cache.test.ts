@@ -4,10 +4,10 @@ import { describe, expect, it } from 'vitest';
 import { BRANCHES_MAX, BranchTree, branchesFrom } from '#runtime/run/branches.ts';
 import { ChunkPool } from '#runtime/time-travel/chunk-pool.ts';
 import {
-  PAST_APART_MAX,
-  PAST_COUNT_MAX,
-  PAST_GAP_MAX,
-  PAST_INTERVAL_MICROS,
+  CHECKPOINT_GAP_SOFT_MAX,
+  CHECKPOINT_COUNT_MAX,
+  CHECKPOINT_GAP_HARD_MAX,
+  CHECKPOINT_INTERVAL_MICROS,
   CheckpointCache,
 } from '#runtime/time-travel/checkpoint-cache.ts';
 import { concatBytes, type Bytes } from '#base/bytes.ts';
@@ -63,31 +63,31 @@ describe('CheckpointCache', () => {
 
   it('stays under its size limit and keeps recent checkpoints densest', () => {
     const past = CheckpointCache.begin(new ChunkPool(), 1_000_000);
-    for (let i = 1; i <= 200; i++) past.add(checkpoint(i * PAST_INTERVAL_MICROS, 50_000));
+    for (let i = 1; i <= 200; i++) past.add(checkpoint(i * CHECKPOINT_INTERVAL_MICROS, 50_000));
     const { times } = past;
     expect(times.length).toBeGreaterThan(10);
     expect(times.length).toBeLessThanOrEqual(20);
-    expect(times.at(-1)).toBe(200 * PAST_INTERVAL_MICROS);
+    expect(times.at(-1)).toBe(200 * CHECKPOINT_INTERVAL_MICROS);
     const gaps = times.slice(1).map((at, i) => at - (times[i] ?? 0));
     expect(gaps.at(-1)).toBeLessThan(gaps[0] ?? 0);
   });
 
   it('evicts the oldest checkpoints and raises the floor when gaps would get too long', () => {
     const past = CheckpointCache.begin(new ChunkPool(), 60_000);
-    for (let i = 1; i <= 200; i++) past.add(checkpoint(i * PAST_INTERVAL_MICROS, 5_000));
+    for (let i = 1; i <= 200; i++) past.add(checkpoint(i * CHECKPOINT_INTERVAL_MICROS, 5_000));
     const { times, floor } = past;
     expect(floor).toBe(times[0]);
     expect(past.nearest(floor - 1)).toBeUndefined();
     for (const [i, at] of times.slice(1).entries())
-      expect(at - (times[i] ?? 0)).toBeLessThanOrEqual(PAST_GAP_MAX);
-    expect(past.fork(floor + PAST_INTERVAL_MICROS).floor).toBe(floor);
+      expect(at - (times[i] ?? 0)).toBeLessThanOrEqual(CHECKPOINT_GAP_HARD_MAX);
+    expect(past.fork(floor + CHECKPOINT_INTERVAL_MICROS).floor).toBe(floor);
   });
 
   it('caps the number of checkpoints without raising the floor early', () => {
     const past = CheckpointCache.begin(new ChunkPool());
-    for (let i = 1; i <= 2 * PAST_COUNT_MAX; i++)
-      past.add(checkpoint(i * PAST_INTERVAL_MICROS, 10));
-    expect(past.times.length).toBe(PAST_COUNT_MAX);
+    for (let i = 1; i <= 2 * CHECKPOINT_COUNT_MAX; i++)
+      past.add(checkpoint(i * CHECKPOINT_INTERVAL_MICROS, 10));
+    expect(past.times.length).toBe(CHECKPOINT_COUNT_MAX);
     expect(past.floor).toBe(0);
   });
 
@@ -98,16 +98,16 @@ describe('CheckpointCache', () => {
       past.add(checkpoint(at, 10));
     for (let at = 601_000_000; at <= 660_000_000; at += 250_000) past.add(checkpoint(at, 10));
     const { times } = past;
-    expect(times).toHaveLength(PAST_COUNT_MAX);
+    expect(times).toHaveLength(CHECKPOINT_COUNT_MAX);
     const gaps = times.slice(1).map((at, i) => at - (times[i] ?? 0));
-    expect(Math.max(...gaps)).toBeLessThanOrEqual(PAST_APART_MAX);
+    expect(Math.max(...gaps)).toBeLessThanOrEqual(CHECKPOINT_GAP_SOFT_MAX);
   });
 
   it('never evicts the origin checkpoint', () => {
     const past = CheckpointCache.begin(new ChunkPool(), 50_000);
     past.add(checkpoint(7, 5_000));
     past.beginsAt(7);
-    for (let i = 1; i <= 20; i++) past.add(checkpoint(i * PAST_INTERVAL_MICROS, 5_000));
+    for (let i = 1; i <= 20; i++) past.add(checkpoint(i * CHECKPOINT_INTERVAL_MICROS, 5_000));
     expect(past.times.length).toBeLessThan(12);
     expect(past.nearest(7)).toEqual(checkpoint(7, 5_000));
   });
@@ -117,9 +117,9 @@ describe('CheckpointCache', () => {
     const past = CheckpointCache.begin(pool);
     const feed = random(1, 20_000);
     for (let i = 1; i <= 10; i++)
-      past.add({ ...checkpoint(i * PAST_INTERVAL_MICROS, 10), view: { feed, safety: i } });
+      past.add({ ...checkpoint(i * CHECKPOINT_INTERVAL_MICROS, 10), view: { feed, safety: i } });
     expect(pool.size).toBeLessThan(25_000);
-    expect(past.nearest(3 * PAST_INTERVAL_MICROS)?.view).toEqual({ feed, safety: 3 });
+    expect(past.nearest(3 * CHECKPOINT_INTERVAL_MICROS)?.view).toEqual({ feed, safety: 3 });
   });
 
   it('shares checkpoints with a fork, which survives clearing the original', () => {

@@ -6,43 +6,43 @@
  */
 
 import type { StoredCheckpoint } from '#runtime/run/stored-run.ts';
-import type { ChunkPool, Pooled } from '#runtime/time-travel/chunk-pool.ts';
+import type { ChunkPool, PooledBytes } from '#runtime/time-travel/chunk-pool.ts';
 import { Reader, Writer } from '#base/codec.ts';
 import { TraceMarks } from '#runtime/time-travel/trace-marks.ts';
-import { partsOf, viewOf } from '#runtime/time-travel/view-parts.ts';
+import { splitView, joinView } from '#runtime/time-travel/view-parts.ts';
 import { decodeCheckpoint, encodeCheckpoint } from '#sim/simulator/checkpoint.ts';
 
 /** Target interval between checkpoints, in virtual µs. */
-export const PAST_INTERVAL_MICROS = 3_000_000;
+export const CHECKPOINT_INTERVAL_MICROS = 3_000_000;
 /** Maximum interval between checkpoints until they have to be thinned, in virtual µs. */
-export const PAST_APART_MAX = 5_000_000;
+export const CHECKPOINT_GAP_SOFT_MAX = 5_000_000;
 /** Memory budget for all of a tab's checkpoints. */
-export const PAST_BYTES_MAX = 96 * 1024 * 1024;
+export const CHECKPOINT_CACHE_BYTES_MAX = 96 * 1024 * 1024;
 /** Maximum number of checkpoints per branch. */
-export const PAST_COUNT_MAX = 360;
+export const CHECKPOINT_COUNT_MAX = 360;
 /**
  * Hard limit on the gap between a branch's checkpoints, in virtual µs. This bounds the length of a
  * replay.
  */
-export const PAST_GAP_MAX = 60_000_000;
+export const CHECKPOINT_GAP_HARD_MAX = 60_000_000;
 
 /** Penalty for creating a wide gap. It outweighs every other cost. */
-const WIDE = 1e6;
+const WIDE_GAP_PENALTY = 1e6;
 
-interface Kept {
+interface CacheEntry {
   readonly at: number;
-  readonly pooled: Pooled;
+  readonly pooled: PooledBytes;
   /** UI state, split into parts because most are unchanged between checkpoints. */
-  readonly view: Pooled;
+  readonly view: PooledBytes;
   /** Each member's state blocks followed by its disk blocks, in member order. */
-  readonly blocks: readonly Pooled[];
+  readonly blocks: readonly PooledBytes[];
 }
 
 /** Mutable. One per branch, with all branches sharing a pool. */
 export class CheckpointCache {
   readonly #pool: ChunkPool;
   readonly #limit: number;
-  #kept: Kept[];
+  #kept: CacheEntry[];
   #floor: number;
   /** Times of the checkpoints that have been checked against a replay. */
   readonly #proved = new Set<number>();
@@ -52,7 +52,7 @@ export class CheckpointCache {
   private constructor(
     pool: ChunkPool,
     limit: number,
-    kept: readonly Kept[],
+    kept: readonly CacheEntry[],
     floor: number,
     marks: TraceMarks,
   ) {
@@ -63,7 +63,7 @@ export class CheckpointCache {
     this.#floor = floor;
   }
 
-  static begin(pool: ChunkPool, limit = PAST_BYTES_MAX): CheckpointCache {
+  static begin(pool: ChunkPool, limit = CHECKPOINT_CACHE_BYTES_MAX): CheckpointCache {
     return new CheckpointCache(pool, limit, [], 0, new TraceMarks());
   }
 
@@ -106,7 +106,7 @@ export class CheckpointCache {
    * verified. `from` is -1 for the start of the run. Returns undefined if there is no such interval
    * or it is already verified.
    */
-  takeUnproved(at: number): { readonly from: number; readonly to: number } | undefined {
+  takeUnverified(at: number): { readonly from: number; readonly to: number } | undefined {
     const i = this.#kept.findIndex((kept) => kept.at > at);
     const from = this.#kept[i - 1]?.at ?? (this.#floor === 0 ? -1 : undefined);
     const to = this.#kept[i]?.at;
@@ -131,12 +131,12 @@ export class CheckpointCache {
     this.#kept.push({
       at,
       pooled: this.#pool.keep(bytes),
-      view: this.#pool.keepWhole(partsOf(view)),
+      view: this.#pool.keepWhole(splitView(view)),
       blocks,
     });
     this.#kept.sort((a, b) => a.at - b.at);
     while (
-      (this.#pool.held > this.#limit || this.#kept.length > PAST_COUNT_MAX) &&
+      (this.#pool.held > this.#limit || this.#kept.length > CHECKPOINT_COUNT_MAX) &&
       this.#kept.length > 1
     )
       this.#thin();
@@ -148,7 +148,7 @@ export class CheckpointCache {
     if (kept === undefined) return undefined;
     const r = new Reader(this.#pool.read(kept.pooled));
     const [time, bare] = [r.varint(), decodeCheckpoint(r.bytes())];
-    const view = viewOf(this.#pool.readWhole(kept.view));
+    const view = joinView(this.#pool.readWhole(kept.view));
     const blocks = kept.blocks.map((each) => this.#pool.readWhole(each));
     const members = bare.members.map((member, i) => ({
       ...member,
@@ -179,7 +179,7 @@ export class CheckpointCache {
    * Takes over the earlier checkpoints of another cache for the same branch and pool, leaving that
    * cache empty.
    */
-  reachBack(earlier: CheckpointCache): void {
+  prependFrom(earlier: CheckpointCache): void {
     const first = this.#kept[0]?.at ?? Infinity;
     const more = earlier.#kept.filter((kept) => kept.at < first);
     earlier.#kept = earlier.#kept.filter((kept) => kept.at >= first);
@@ -208,14 +208,14 @@ export class CheckpointCache {
       if (i === 0 && this.#floor > 0) continue;
       const gap = (this.#kept[i + 1]?.at ?? newest) - (this.#kept[i - 1]?.at ?? 0);
       const cost =
-        gap / (newest - kept.at + PAST_INTERVAL_MICROS) + (gap > PAST_APART_MAX ? WIDE : 0);
-      if (cost < least) [least, victim] = [cost, gap <= PAST_GAP_MAX ? i : undefined];
+        gap / (newest - kept.at + CHECKPOINT_INTERVAL_MICROS) + (gap > CHECKPOINT_GAP_SOFT_MAX ? WIDE_GAP_PENALTY : 0);
+      if (cost < least) [least, victim] = [cost, gap <= CHECKPOINT_GAP_HARD_MAX ? i : undefined];
     }
     this.#drop((_, i) => i === (victim ?? 0));
     if (victim === undefined) this.#floor = this.#kept[0]?.at ?? this.#floor;
   }
 
-  #drop(goes: (kept: Kept, i: number) => boolean): void {
+  #drop(goes: (kept: CacheEntry, i: number) => boolean): void {
     this.#kept = this.#kept.filter((kept, i) => {
       if (!goes(kept, i)) return true;
       for (const each of [kept.pooled, kept.view, ...kept.blocks]) this.#pool.release(each);

@@ -4,8 +4,8 @@ import { CheckpointSpacing } from '#runtime/time-travel/checkpoint-spacing.ts';
 import { ChunkPool } from '#runtime/time-travel/chunk-pool.ts';
 import { Session } from '#runtime/controller/session.ts';
 import {
-  PAST_APART_MAX,
-  PAST_INTERVAL_MICROS,
+  CHECKPOINT_GAP_SOFT_MAX,
+  CHECKPOINT_INTERVAL_MICROS,
   CheckpointCache,
 } from '#runtime/time-travel/checkpoint-cache.ts';
 import { playStep } from '#runtime/playback/playback.ts';
@@ -36,7 +36,7 @@ async function played(
     await session.withRun(async (run) => {
       run.catchUp();
       await run.terminals.execute('main', line);
-      run.keepCommands();
+      run.saveCommands();
     });
     await tab.passUntil(() => session.run !== undefined && session.run.played >= 0, SECOND);
   }
@@ -75,8 +75,8 @@ describe('a new checkpoint', () => {
       wall += waited;
       return spacing.isDue(after(micros, bytes), past);
     };
-    expect(isDue(PAST_INTERVAL_MICROS - 1, 1000)).toBe(false);
-    expect(isDue(PAST_INTERVAL_MICROS, 1000, 0)).toBe(true);
+    expect(isDue(CHECKPOINT_INTERVAL_MICROS - 1, 1000)).toBe(false);
+    expect(isDue(CHECKPOINT_INTERVAL_MICROS, 1000, 0)).toBe(true);
     expect(isDue(SECOND, 100_000)).toBe(true);
     expect(isDue(SECOND, 100_000, 0)).toBe(false);
     expect(isDue(1000, 10_000_000)).toBe(false);
@@ -112,7 +112,7 @@ describe('checkpoints are at most 5 virtual seconds apart', () => {
     const { session } = await played(90, FASTEST, ['play new --nodes 5 --seed 7']);
     expect(session.run?.sim.core.slots).toHaveLength(5);
     expect(session.travel.past.times.length).toBeGreaterThan(18);
-    expect(Math.max(...gapsOf(session))).toBeLessThanOrEqual(PAST_APART_MAX);
+    expect(Math.max(...gapsOf(session))).toBeLessThanOrEqual(CHECKPOINT_GAP_SOFT_MAX);
   });
 
   it('at 20 puts per second, and each matches a replay', async () => {
@@ -120,7 +120,7 @@ describe('checkpoints are at most 5 virtual seconds apart', () => {
       'play new --nodes 5 --seed 7',
       'play traffic start --rate 20',
     ]);
-    expect(Math.max(...gapsOf(session))).toBeLessThanOrEqual(PAST_APART_MAX);
+    expect(Math.max(...gapsOf(session))).toBeLessThanOrEqual(CHECKPOINT_GAP_SOFT_MAX);
     const { run, travel } = session;
     if (run === undefined) throw new Error('no run');
     // Each checkpoint is compared with a replay from the previous one. A mismatch would produce a
@@ -130,7 +130,7 @@ describe('checkpoints are at most 5 virtual seconds apart', () => {
       void told.push(...update.notices.map(({ type }) => type));
     session.halt(run);
     for (const at of [0, ...travel.past.times].slice(0, -1)) {
-      await session.turn(() => travel.look(run, at + SECOND, travel.beginLook()));
+      await session.turn(() => travel.look(run, at + SECOND, travel.startSeek()));
       expect(travel.looking?.played).toBeGreaterThan(at);
       await tab.passUntil(() => false, SECOND);
     }
@@ -145,7 +145,7 @@ describe('checkpoints are at most 5 virtual seconds apart', () => {
       30,
     );
     expect(session.travel.past.times.length).toBeGreaterThan(1);
-    expect(Math.max(...gapsOf(session))).toBeLessThanOrEqual(PAST_APART_MAX);
+    expect(Math.max(...gapsOf(session))).toBeLessThanOrEqual(CHECKPOINT_GAP_SOFT_MAX);
   });
 
   it('at 60x speed and during manual stepping', async () => {
@@ -158,6 +158,6 @@ describe('checkpoints are at most 5 virtual seconds apart', () => {
       await playStep(run, 'term', session.stops);
     });
     expect(session.run?.played).toBeGreaterThan(80 * SECOND);
-    expect(Math.max(...gapsOf(session))).toBeLessThanOrEqual(PAST_APART_MAX);
+    expect(Math.max(...gapsOf(session))).toBeLessThanOrEqual(CHECKPOINT_GAP_SOFT_MAX);
   });
 });

@@ -1,21 +1,21 @@
 /**
  * Decides when to take checkpoints on a branch, during both live playback and replays. Consecutive
- * checkpoints are never more than {@link PAST_APART_MAX} apart, regardless of speed or cost. Replay
+ * checkpoints are never more than {@link CHECKPOINT_GAP_SOFT_MAX} apart, regardless of speed or cost. Replay
  * cost grows with trace size, so busy periods get more checkpoints, as long as they use at most 5%
  * of wall time.
  */
 
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import {
-  PAST_APART_MAX,
-  PAST_INTERVAL_MICROS,
+  CHECKPOINT_GAP_SOFT_MAX,
+  CHECKPOINT_INTERVAL_MICROS,
   type CheckpointCache,
 } from '#runtime/time-travel/checkpoint-cache.ts';
 import type { StoredCheckpoint } from '#runtime/run/stored-run.ts';
 
 /**
  * Trace size that takes about 10 ms to replay. An idle seven-member cluster produces this much in
- * {@link PAST_INTERVAL_MICROS}.
+ * {@link CHECKPOINT_INTERVAL_MICROS}.
  */
 const TRACE_BYTES = 24 * 1024;
 /** Minimum interval between checkpoints under any load, in virtual µs. */
@@ -26,7 +26,7 @@ const COST_SHARE = 20;
 const WALL_LEAST = 60_000;
 
 /** A run's progress so far. */
-export interface Playing {
+export interface RunProgress {
   /** Virtual µs. */
   readonly played: number;
   readonly sim: { readonly traceBytes: number };
@@ -42,7 +42,7 @@ export class CheckpointSpacing {
   #nextWall: number;
 
   /** @param now returns the wall time in µs */
-  constructor(now: () => number, { played, sim }: Playing, past: CheckpointCache) {
+  constructor(now: () => number, { played, sim }: RunProgress, past: CheckpointCache) {
     this.#now = now;
     this.#at = past.times.findLast((at) => at <= played) ?? played;
     this.#traceBytes = sim.traceBytes;
@@ -50,7 +50,7 @@ export class CheckpointSpacing {
   }
 
   /** Returns whether to take a checkpoint after the step that just ran. */
-  isDue(run: Playing, past: CheckpointCache): boolean {
+  isDue(run: RunProgress, past: CheckpointCache): boolean {
     const { played } = run;
     if (past.has(played)) {
       this.#passed(run);
@@ -59,7 +59,7 @@ export class CheckpointSpacing {
     const passed = played - this.#at;
     if (passed < LEAST_MICROS) return false;
     const next = past.next(played) ?? Infinity;
-    if (passed >= PAST_INTERVAL_MICROS && next - this.#at > PAST_APART_MAX) return true;
+    if (passed >= CHECKPOINT_INTERVAL_MICROS && next - this.#at > CHECKPOINT_GAP_SOFT_MAX) return true;
     const isLong = run.sim.traceBytes - this.#traceBytes >= TRACE_BYTES;
     return isLong && next - played >= LEAST_MICROS && this.#now() >= this.#nextWall;
   }
@@ -75,7 +75,7 @@ export class CheckpointSpacing {
     return kept;
   }
 
-  #passed({ played, sim }: Playing): void {
+  #passed({ played, sim }: RunProgress): void {
     this.#at = played;
     this.#traceBytes = sim.traceBytes;
   }

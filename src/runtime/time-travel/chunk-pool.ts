@@ -26,7 +26,7 @@ const PIECE_OVERHEAD = 300;
 const GROUP_MASK = 31;
 const GROUP_MAX = 128;
 
-interface Piece {
+interface Chunk {
   readonly bytes: Bytes;
   /** Checksum of `bytes`. */
   readonly key: number;
@@ -41,16 +41,16 @@ interface Piece {
  * of strings would use more memory than the chunks.
  */
 interface Group {
-  readonly pieces: readonly Piece[];
+  readonly pieces: readonly Chunk[];
   uses: number;
 }
 
 /** Handle to a pooled string. Free it with {@link ChunkPool.release}. */
-export interface Pooled {
+export interface PooledBytes {
   readonly groups: readonly Group[];
 }
 
-const piecesOf = ({ groups }: Pooled): readonly Piece[] => groups.flatMap((group) => group.pieces);
+const piecesOf = ({ groups }: PooledBytes): readonly Chunk[] => groups.flatMap((group) => group.pieces);
 
 /** Gear hash table: a fixed pseudorandom word for each byte value, from a multiplicative hash. */
 const GEAR = Uint32Array.from({ length: 256 }, (_, byte) =>
@@ -70,9 +70,9 @@ function cutAfter(bytes: Bytes, from: number): number {
 
 /** Mutable. Owned by the holder of the strings. */
 export class ChunkPool {
-  readonly #pieces = new Map<number, Piece[]>();
+  readonly #pieces = new Map<number, Chunk[]>();
   /** Chunks by the identity of their source array or their own bytes. */
-  readonly #byObject = new WeakMap<Bytes, Piece>();
+  readonly #byObject = new WeakMap<Bytes, Chunk>();
   #size = 0;
   #count = 0;
 
@@ -87,8 +87,8 @@ export class ChunkPool {
   }
 
   /** Stores a copy of `bytes`. */
-  keep(bytes: Bytes): Pooled {
-    const pieces: Piece[] = [];
+  keep(bytes: Bytes): PooledBytes {
+    const pieces: Chunk[] = [];
     for (let at = 0; at < bytes.length;) {
       const end = cutAfter(bytes, at);
       pieces.push(this.#take(bytes.subarray(at, end)));
@@ -98,7 +98,7 @@ export class ChunkPool {
   }
 
   /** Stores each short string as a single chunk. Storing the same object again is nearly free. */
-  keepWhole(strings: readonly Bytes[]): Pooled {
+  keepWhole(strings: readonly Bytes[]): PooledBytes {
     return this.#grouped(strings.map((bytes) => this.#known(bytes) ?? this.#meet(bytes)));
   }
 
@@ -106,22 +106,22 @@ export class ChunkPool {
    * Returns the strings stored by {@link keepWhole}. They are the pool's own arrays, identical on
    * each call, and must not be modified.
    */
-  readWhole(pooled: Pooled): readonly Bytes[] {
+  readWhole(pooled: PooledBytes): readonly Bytes[] {
     return piecesOf(pooled).map((piece) => piece.bytes);
   }
 
-  #meet(bytes: Bytes): Piece {
+  #meet(bytes: Bytes): Chunk {
     const piece = this.#take(bytes);
     this.#byObject.set(bytes, piece).set(piece.bytes, piece);
     return piece;
   }
 
-  #known(bytes: Bytes): Piece | undefined {
+  #known(bytes: Bytes): Chunk | undefined {
     const piece = this.#byObject.get(bytes);
     return piece === undefined || piece.uses === 0 ? undefined : piece;
   }
 
-  #grouped(pieces: readonly Piece[]): Pooled {
+  #grouped(pieces: readonly Chunk[]): PooledBytes {
     const groups: Group[] = [];
     for (let from = 0; from < pieces.length;) {
       let end = from + 1;
@@ -137,7 +137,7 @@ export class ChunkPool {
     return { groups };
   }
 
-  #group(pieces: readonly Piece[], from: number, end: number): Group {
+  #group(pieces: readonly Chunk[], from: number, end: number): Group {
     const first = assertDefined(pieces[from], 'the first of a group');
     const isSame = (group: Group): boolean =>
       group.pieces.length === end - from &&
@@ -154,17 +154,17 @@ export class ChunkPool {
   }
 
   /** Adds a reference to a pooled string. */
-  share(pooled: Pooled): Pooled {
+  share(pooled: PooledBytes): PooledBytes {
     for (const group of pooled.groups) group.uses++;
     return pooled;
   }
 
   /** Returns a copy of the string. */
-  read(pooled: Pooled): Bytes {
+  read(pooled: PooledBytes): Bytes {
     return concatBytes(piecesOf(pooled).map((piece) => piece.bytes));
   }
 
-  release(pooled: Pooled): void {
+  release(pooled: PooledBytes): void {
     for (const group of pooled.groups) if (--group.uses === 0) this.#disband(group);
   }
 
@@ -175,21 +175,21 @@ export class ChunkPool {
   }
 
   /** Finds or creates the chunk with these bytes. A new chunk has no references. */
-  #take(bytes: Bytes): Piece {
+  #take(bytes: Bytes): Chunk {
     const key = crc32c(bytes);
     const same = this.#pieces.get(key) ?? [];
     const known = same.find((piece) => equalBytes(piece.bytes, bytes));
     if (known !== undefined) return known;
     // Copy a subarray, which would otherwise keep its whole buffer alive.
     const own = bytes.byteLength === bytes.buffer.byteLength ? bytes : bytes.slice();
-    const piece: Piece = { bytes: own, key, uses: 0, groups: [] };
+    const piece: Chunk = { bytes: own, key, uses: 0, groups: [] };
     this.#pieces.set(key, [...same, piece]);
     this.#size += bytes.length;
     this.#count++;
     return piece;
   }
 
-  #drop(piece: Piece): void {
+  #drop(piece: Chunk): void {
     const rest = assertDefined(this.#pieces.get(piece.key), 'pieces of a key').filter(
       (each) => each !== piece,
     );

@@ -23,7 +23,7 @@ import { Simulator } from '#sim/simulator/simulator.ts';
 const SPEED = { turnMicros: 8_000, restMillis: 16 };
 
 /** Result of the replay: the earlier checkpoints if it matched, or `other` if it diverged. */
-export type Proof =
+export type OlderPastResult =
   | { readonly type: 'same'; readonly past: CheckpointCache }
   | { readonly type: 'other' };
 
@@ -46,7 +46,7 @@ export class OlderPast {
   readonly #spec: RunSpec;
   readonly #past: CheckpointCache;
   #isUnderWay = false;
-  #proof: Proof | undefined;
+  #proof: OlderPastResult | undefined;
 
   constructor({ from, origin, spec, isPastLost, pool }: OlderSetup) {
     this.isLost = isPastLost;
@@ -64,7 +64,7 @@ export class OlderPast {
   }
 
   /** Returns the result if it has just become available. */
-  takeProof(): Proof | undefined {
+  takeProof(): OlderPastResult | undefined {
     const proof = this.#proof;
     if (proof === undefined || this.isLost) return undefined;
     this.isLost = proof.type === 'other';
@@ -111,7 +111,7 @@ export class OlderPast {
  * Returns whether a branch shares the run's history up to and including the point where this engine
  * took over.
  */
-export function leadsThere(
+export function sharesOlderPast(
   { head, commands }: Branch,
   { spec, from: { at } }: Pick<OlderSetup, 'spec' | 'from'>,
 ): boolean {

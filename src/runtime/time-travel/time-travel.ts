@@ -4,23 +4,23 @@
  * new branch.
  */
 
-import { adoptMemory } from '#runtime/time-travel/branch-memories.ts';
-import { BranchesWithPasts } from '#runtime/time-travel/branches-with-pasts.ts';
+import { adoptBranchHistory } from '#runtime/time-travel/branch-memories.ts';
+import { CheckpointedBranchTree } from '#runtime/time-travel/branches-with-pasts.ts';
 import type { Branch, BranchState } from '#runtime/run/branches.ts';
 import { compareBranches } from '#runtime/time-travel/replay/compare-branches.ts';
 import type { Environment } from '#runtime/workers/environment.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import {
-  leadsThere,
+  sharesOlderPast,
   OlderPast,
   type OlderSetup,
-  type Proof,
+  type OlderPastResult,
 } from '#runtime/time-travel/older-past.ts';
 import type { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
-import { PastFiller } from '#runtime/time-travel/replay/checkpoint-backfill.ts';
+import { CheckpointBackfill } from '#runtime/time-travel/replay/checkpoint-backfill.ts';
 import { WarmUp } from '#runtime/time-travel/replay/warm-up.ts';
-import { AskedInstant } from '#runtime/time-travel/replay/asked-instant.ts';
-import { proveGap, replayTo, type Replay } from '#runtime/time-travel/replay/replica.ts';
+import { CachedReplay } from '#runtime/time-travel/replay/asked-instant.ts';
+import { verifyInterval, replayTo, type Replay } from '#runtime/time-travel/replay/replica.ts';
 import { WholeBranch } from '#runtime/time-travel/whole-branch.ts';
 import type { StoredCheckpoint } from '#runtime/run/stored-run.ts';
 import { playStep } from '#runtime/playback/playback.ts';
@@ -29,7 +29,7 @@ import type { BranchView, Notice, StepSize } from '#protocol/controller.ts';
 import type { BranchComparison } from '#protocol/branch-comparison.ts';
 
 /** The past of a restored run. All fields are undefined for a new run. */
-export interface KnownPast {
+export interface RestoredPast {
   readonly branches: BranchState | undefined;
   readonly checkpoint: StoredCheckpoint | undefined;
   /** The first checkpoint of a run that cannot be replayed from empty disks. */
@@ -39,7 +39,7 @@ export interface KnownPast {
 }
 
 /** A run with its last command undone. */
-export interface Undone {
+export interface UndoResult {
   readonly replica: LiveRun;
   readonly at: number;
   readonly before: readonly TimedCommand[];
@@ -52,55 +52,55 @@ const IDLE_MILLIS = 300;
 /** Mutable. Owned by the controller, which serializes calls. */
 export class TimeTravel {
   readonly #environment: Environment;
-  #branches = new BranchesWithPasts();
+  #branches = new CheckpointedBranchTree();
   /** The current branch up to its head. */
   readonly whole = new WholeBranch(() => this.looking);
   #replica: LiveRun | undefined;
   /** Checkpoints of a shared run that has been opened but not yet viewed. */
   #unseenPast: CheckpointCache | undefined;
-  readonly #askedInstant = new AskedInstant();
+  readonly #cachedReplay = new CachedReplay();
   #looking = false;
   /** Start time of the run. */
   #origin = 0;
   /** Whether the UI has been notified that early times are unreachable. */
-  #isForgettingTold = false;
+  #isEvictionReported = false;
   /** Seek counter, used to cancel the replays of superseded seeks. */
-  #lookNumber = 0;
+  #seekId = 0;
 
   /** Wall time of the latest seek, in µs. */
   #lookedAt = 0;
 
   readonly #warmUp = new WarmUp();
-  readonly #filler = new PastFiller();
+  readonly #filler = new CheckpointBackfill();
   /** The part of the run played by another engine version, while it is unreachable. */
   #older: OlderPast | undefined;
   /** Whether a replay mismatch has been reported. Only the first is. */
-  #isDifferenceTold = false;
+  #isMismatchReported = false;
   readonly #onDiffers: (detail: string) => void;
 
   /** @param onDiffers called at most once per run if a replay diverges, which indicates a bug */
   constructor(environment: Environment, onDiffers: (detail: string) => void) {
     this.#environment = environment;
     this.#onDiffers = (detail) => {
-      if (!this.#isDifferenceTold) onDiffers(detail);
-      this.#isDifferenceTold = true;
+      if (!this.#isMismatchReported) onDiffers(detail);
+      this.#isMismatchReported = true;
     };
   }
 
   /** Resets the state for a different run. */
-  begin({ branches, checkpoint, origin, takenOver }: KnownPast): void {
-    this.#branches = new BranchesWithPasts(branches);
+  begin({ branches, checkpoint, origin, takenOver }: RestoredPast): void {
+    this.#branches = new CheckpointedBranchTree(branches);
     this.whole.forget();
-    this.#askedInstant.forget();
+    this.#cachedReplay.forget();
     this.#origin = origin?.at ?? 0;
-    this.#isForgettingTold = takenOver !== undefined;
-    this.#isDifferenceTold = false;
+    this.#isEvictionReported = takenOver !== undefined;
+    this.#isMismatchReported = false;
     this.leave();
     this.#older = takenOver && new OlderPast({ ...takenOver, origin, pool: this.branches.pool });
     for (const branch of this.branches.all) {
       const isTakenOver =
         takenOver !== undefined &&
-        (branch === this.branches.current || leadsThere(branch, takenOver));
+        (branch === this.branches.current || sharesOlderPast(branch, takenOver));
       const first = isTakenOver ? takenOver.from : origin;
       if (first === undefined) continue;
       this.branches.pastOf(branch.id).add(first);
@@ -124,9 +124,9 @@ export class TimeTravel {
    * Returns a notice when early times first become unreachable, and again when the user seeks to
    * one.
    */
-  takeForgotten(): Notice | undefined {
-    if (this.#isForgettingTold || this.#earliest <= this.#origin) return undefined;
-    this.#isForgettingTold = true;
+  takeEvictionNotice(): Notice | undefined {
+    if (this.#isEvictionReported || this.#earliest <= this.#origin) return undefined;
+    this.#isEvictionReported = true;
     const since = this.#earliest;
     if (since !== this.#older?.from.at) return { type: 'past-forgotten', since };
     return { type: 'older-past', since, isLost: this.#older.isLost };
@@ -144,13 +144,13 @@ export class TimeTravel {
    * Returns whether a replay matched the other engine version, if that just became known. A match
    * makes earlier times reachable.
    */
-  takeProof(): Proof['type'] | undefined {
+  takeProof(): OlderPastResult['type'] | undefined {
     const older = this.#older;
     const proof = older?.takeProof();
-    if (proof?.type === 'other') this.#isForgettingTold = false;
+    if (proof?.type === 'other') this.#isEvictionReported = false;
     if (proof?.type !== 'same') return proof?.type;
     for (const past of this.branches.pasts)
-      if (past.floor === older?.from.at) past.reachBack(proof.past.fork(past.floor));
+      if (past.floor === older?.from.at) past.prependFrom(proof.past.fork(past.floor));
     proof.past.clear();
     this.#older = undefined;
     return 'same';
@@ -161,7 +161,7 @@ export class TimeTravel {
     return this.branches.past;
   }
 
-  get branches(): BranchesWithPasts {
+  get branches(): CheckpointedBranchTree {
     return this.#branches;
   }
 
@@ -174,7 +174,7 @@ export class TimeTravel {
    * Replays a shared run to its head in the background, so that its full timeline is available.
    * @returns the trace hash at the head, or undefined if the run was replaced in the meantime
    */
-  async learnGiven(run: LiveRun, head: number): Promise<string | undefined> {
+  async replaySharedRun(run: LiveRun, head: number): Promise<string | undefined> {
     const { past, branches } = this;
     this.#unseenPast = past;
     const whole = await replayTo(
@@ -220,48 +220,48 @@ export class TimeTravel {
   recall(run: LiveRun, at: number): Promise<LiveRun | undefined> | undefined {
     return at < this.#earliest
       ? undefined
-      : this.#askedInstant.at(at, this.#replay(run, { onDiffers: this.#onDiffers }));
+      : this.#cachedReplay.at(at, this.#replay(run, { onDiffers: this.#onDiffers }));
   }
 
   /** Starts a seek, canceling any replay in progress. */
-  beginLook(): number {
+  startSeek(): number {
     this.#lookedAt = this.#environment.now();
-    return ++this.#lookNumber;
+    return ++this.#seekId;
   }
 
-  #isOver(lookNumber: number): () => boolean {
-    return () => lookNumber !== this.#lookNumber;
+  #isOver(seekId: number): () => boolean {
+    return () => seekId !== this.#seekId;
   }
 
   /** Backfills checkpoints after a reload while the user is not seeking. Called frequently. */
-  fillPast(run: LiveRun): void {
+  backfillCheckpoints(run: LiveRun): void {
     const { past } = this;
     if (this.#environment.now() - this.#lookedAt < IDLE_MILLIS * 1000) return;
-    const lookNumber = this.#lookNumber;
+    const seekId = this.#seekId;
     if (this.#older?.isOpen === true)
-      return void this.#older.prove(this.#environment, this.#isOver(lookNumber));
+      return void this.#older.prove(this.#environment, this.#isOver(seekId));
     if (!this.#filler.wants(past)) return;
-    const isStale = (): boolean => lookNumber !== this.#lookNumber || past !== this.past;
+    const isStale = (): boolean => seekId !== this.#seekId || past !== this.past;
     void this.#filler.fill(this.#replay(run, { isStale, onDiffers: this.#onDiffers }), run.played);
   }
 
   /**
    * Views a point in time on the current branch.
    * @param at time in virtual µs; at or after the head means the present
-   * @param lookNumber the result of {@link beginLook}, obtained before this call was queued
+   * @param lookNumber the result of {@link startSeek}, obtained before this call was queued
    */
-  async look(run: LiveRun, at: number, lookNumber: number): Promise<void> {
+  async look(run: LiveRun, at: number, seekId: number): Promise<void> {
     const now = Math.max(this.#earliest, Math.floor(at));
-    if (at < now - 1) this.#isForgettingTold = false;
-    if (lookNumber !== this.#lookNumber) return;
+    if (at < now - 1) this.#isEvictionReported = false;
+    if (seekId !== this.#seekId) return;
     if (this.whole.recordedHead < 0 && now >= run.played) return this.leave();
     const replay = this.#replay(run, {
       known: this.#replica,
-      isStale: this.#isOver(lookNumber),
+      isStale: this.#isOver(seekId),
       onDiffers: this.#onDiffers,
     });
     const until = Math.min(now, this.whole.headOf(run));
-    // `learnGiven` adds checkpoints concurrently, and a replay from one of them knows less about
+    // `replaySharedRun` adds checkpoints concurrently, and a replay from one of them knows less about
     // earlier events. Replay the first seek from the start, so that a link shows the same page on
     // fast and slow machines.
     const isFirstLook = this.#unseenPast === this.past && this.whole.recordedHead >= 0;
@@ -273,8 +273,8 @@ export class TimeTravel {
     if (found === undefined) return;
     this.#replica = found;
     this.#looking = true;
-    this.whole.keepTape(run);
-    this.#proveLater(until, replay);
+    this.whole.recordTimeline(run);
+    this.#verifyWhenIdle(until, replay);
   }
 
   /**
@@ -285,7 +285,7 @@ export class TimeTravel {
     const { past } = this;
     const from = this.#warmUp.next(run, past);
     if (from === undefined) return;
-    this.#proveLater(
+    this.#verifyWhenIdle(
       from,
       this.#replay(run, { isStale: () => past !== this.past, onDiffers: this.#onDiffers }),
     );
@@ -295,19 +295,19 @@ export class TimeTravel {
    * After a short idle period, verifies the replay against the next checkpoint. Each checkpoint is
    * verified once.
    */
-  #proveLater(at: number, replay: Replay): void {
+  #verifyWhenIdle(at: number, replay: Replay): void {
     this.#environment.after(IDLE_MILLIS, () => {
       if (replay.isStale()) return;
-      const gap = replay.past.takeUnproved(at);
+      const gap = replay.past.takeUnverified(at);
       if (gap !== undefined)
-        void proveGap(gap, replay).catch((error: unknown) => this.#onDiffers(String(error)));
+        void verifyInterval(gap, replay).catch((error: unknown) => this.#onDiffers(String(error)));
     });
   }
 
   /** Steps backward by the given size. */
-  async lookBack(run: LiveRun, size: StepSize, lookNumber: number): Promise<void> {
+  async lookBack(run: LiveRun, size: StepSize, seekId: number): Promise<void> {
     const from = (this.looking ?? run).played;
-    const replay = this.#replay(run, { isStale: this.#isOver(lookNumber) });
+    const replay = this.#replay(run, { isStale: this.#isOver(seekId) });
     for (const base of [...this.past.times, this.#earliest]
       .filter((time) => time < from)
       .sort((a, b) => b - a)) {
@@ -321,7 +321,7 @@ export class TimeTravel {
         if (steps.played === at) break;
       }
       if (last !== undefined && (last > base || base === this.#earliest))
-        return this.look(run, last, lookNumber);
+        return this.look(run, last, seekId);
     }
   }
 
@@ -336,7 +336,7 @@ export class TimeTravel {
    * up to its head.
    */
   moved(from: LiveRun, run: LiveRun): void {
-    adoptMemory(run, this.whole.memoryOf(from));
+    adoptBranchHistory(run, this.whole.memoryOf(from));
     this.branches.update(from.sim.spec().commands, this.whole.headOf(from));
     this.whole.keep(from);
     this.leave();
@@ -376,19 +376,19 @@ export class TimeTravel {
       return branch === undefined ? undefined : { ...branch, past: this.branches.pastOf(id) };
     });
     if (left === undefined || right === undefined) return undefined;
-    const lookNumber = this.#lookNumber;
+    const seekId = this.#seekId;
     return compareBranches(
       this.#environment,
       run.sim.spec(),
       [left, right],
-      this.#isOver(lookNumber),
+      this.#isOver(seekId),
     );
   }
 
   /** Called when `run`, at the head of another branch, replaces the current run `from`. */
   switched(id: number, from: LiveRun, run: LiveRun): void {
     const memory = this.branches.goTo(id, this.whole.memoryOf(from));
-    if (memory !== undefined) adoptMemory(run, memory);
+    if (memory !== undefined) adoptBranchHistory(run, memory);
     this.whole.forget();
     this.leave();
   }
@@ -398,7 +398,7 @@ export class TimeTravel {
    * Returns undefined if there is none. In the result, `before` is the original command list and
    * `at` is the replica's time.
    */
-  async beforeLastCommand(run: LiveRun): Promise<Undone | undefined> {
+  async beforeLastCommand(run: LiveRun): Promise<UndoResult | undefined> {
     const spec = run.sim.spec();
     const last = spec.commands.findLast((command) => command.at <= run.playhead);
     if (last === undefined || last.at < this.#earliest) return undefined;
@@ -413,9 +413,9 @@ export class TimeTravel {
    * Called when `run`, without the undone command, replaces the current run.
    * @returns the branch that still has the command
    */
-  undone(from: LiveRun, run: LiveRun, { before, at }: Undone): Branch {
+  undone(from: LiveRun, run: LiveRun, { before, at }: UndoResult): Branch {
     const memory = this.whole.memoryOf(from);
-    adoptMemory(run, memory);
+    adoptBranchHistory(run, memory);
     this.branches.update(before, this.whole.headOf(from));
     const left = this.branched(before, at, memory);
     this.leave();

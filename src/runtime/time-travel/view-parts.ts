@@ -20,7 +20,7 @@ function encodeItem(item: Serializable): Bytes {
 }
 
 /** Splits a value into parts. The first part describes how to reassemble the rest. */
-export function partsOf(view: Serializable): readonly Bytes[] {
+export function splitView(view: Serializable): readonly Bytes[] {
   const items: Bytes[] = [];
   const frame = frameOf(view, items);
   return [encodePlain(frame), ...items];
@@ -48,7 +48,7 @@ function frameOf(value: Serializable, items: Bytes[]): Serializable {
  * The inverse of {@link partsOf}.
  * @throws DecodeError
  */
-export function viewOf([frame, ...items]: readonly Bytes[]): Serializable {
+export function joinView([frame, ...items]: readonly Bytes[]): Serializable {
   if (frame === undefined) throw new DecodeError('a view of no parts');
   let at = 0;
   const take = (count: number): readonly Serializable[] =>

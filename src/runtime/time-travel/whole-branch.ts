@@ -4,7 +4,7 @@
  * rest was recorded before rewinding.
  */
 
-import type { Memory } from '#runtime/time-travel/branch-memories.ts';
+import type { BranchHistory } from '#runtime/time-travel/branch-memories.ts';
 import type { HistoryBuilder } from '#runtime/feed/diagram.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import type { RunHead } from '#runtime/run/run-head.ts';
@@ -72,9 +72,9 @@ export class WholeBranch {
   }
 
   /** Records the timeline, including that of the viewed replica. */
-  keepTape(run: LiveRun): void {
+  recordTimeline(run: LiveRun): void {
     if (this.#recorded !== undefined)
-      this.#recorded = { ...this.#recorded, tape: this.tapeOf(run) };
+      this.#recorded = { ...this.#recorded, tape: this.timelineOf(run) };
   }
 
   /** Returns the latest point on the branch with a known trace hash, for sharing. */
@@ -90,7 +90,7 @@ export class WholeBranch {
   }
 
   /** Returns the timeline of the whole branch. */
-  tapeOf(run: LiveRun): readonly TimelineItem[] {
+  timelineOf(run: LiveRun): readonly TimelineItem[] {
     const recorded = this.#recorded;
     if (recorded === undefined) return run.tape.items;
     // A shared run may not have played yet, so the viewed replica can have more items.
@@ -147,7 +147,7 @@ export class WholeBranch {
   }
 
   /** Returns the history and trace window of the run's branch. */
-  memoryOf(run: LiveRun): Memory {
+  memoryOf(run: LiveRun): BranchHistory {
     return { history: this.#historyOf(run), window: this.#windowOf(run) };
   }
 
@@ -156,13 +156,13 @@ export class WholeBranch {
     this.#recorded = {
       head: Math.max(this.recordedHead, from.played),
       trace: this.recordedHead >= from.played ? this.#recorded?.trace : undefined,
-      tape: this.tapeOf(from),
+      tape: this.timelineOf(from),
       ...this.memoryOf(from),
     };
   }
 
   /** The history recorded before rewinding. */
-  get memory(): Memory | undefined {
+  get memory(): BranchHistory | undefined {
     const { history, window } = this.#recorded ?? {};
     return history === undefined || window === undefined ? undefined : { history, window };
   }

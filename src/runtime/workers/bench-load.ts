@@ -65,17 +65,17 @@ export async function benchLoad(
     }
     if (options.gets === true) {
       startClients(sim, { ...options, gets: false }, 'before', options.clients);
-      while (answeredTo(sim, 'before') < options.clients) await playOne(sim, host, meter, now);
+      while (acknowledgedCount(sim, 'before') < options.clients) await playOne(sim, host, meter, now);
     }
     startClients(sim, options, 'load', 0);
     await playFor(options.wallMillis / 10, sim, host, meter, now);
     meter.instants = 0;
     meter.waited = 0;
-    const before = answeredTo(sim, 'load');
+    const before = acknowledgedCount(sim, 'load');
     const began = { wall: now(), virtual: sim.now, bytes: sim.traceHash().bytes };
     await playFor(options.wallMillis, sim, host, meter, now);
     const wallMicros = now() - began.wall;
-    const answered = answeredTo(sim, 'load') - before;
+    const answered = acknowledgedCount(sim, 'load') - before;
     const { hash, bytes } = sim.traceHash();
     return {
       answered,
@@ -100,7 +100,7 @@ function runOptions({ nodes, latencyMicros }: LoadBenchOptions): RunOptions {
 }
 
 /** Returns a load generator's number of acknowledged requests, or Infinity once it has exited. */
-function answeredTo(sim: Simulator, load: string): number {
+function acknowledgedCount(sim: Simulator, load: string): number {
   for (const client of sim.core.clients.values()) {
     const state = client.processes.get(load)?.state;
     if (typeof state === 'object' && state !== null && 'acked' in state) return Number(state.acked);

@@ -4,7 +4,7 @@ import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import {
   nodeHostContract,
   type ContractCase,
-  type HostAnswer,
+  type HostResponse,
   type HostCall,
 } from '#sim/hosts/contract.ts';
 import type { MemberHost } from '#sim/state/member-host.ts';
@@ -66,7 +66,7 @@ export async function playContract(
 
 async function playCase(one: ContractCase, newHost: () => Promise<MemberHost>): Promise<void> {
   let host = await newHost();
-  const answer = async (call: HostCall): Promise<HostAnswer> => {
+  const answer = async (call: HostCall): Promise<HostResponse> => {
     switch (call.type) {
       case 'fresh':
         await host.dispose();

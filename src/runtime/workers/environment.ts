@@ -9,7 +9,7 @@ import type { Shell } from '#runtime/terminal/terminals.ts';
 import type { Bytes } from '#base/bytes.ts';
 
 /** A tab's persistent storage of named byte records. */
-export interface Records {
+export interface RecordStorage {
   /** Returns all records by name. */
   read(): Promise<ReadonlyMap<string, Bytes>>;
   /**
@@ -20,13 +20,13 @@ export interface Records {
   /** Whether closing the tab rolls back a write in progress. */
   readonly endsWithTab?: boolean;
   /** Returns the first release's storage files (see version-1.ts), if any. */
-  readFirstForm(): Promise<ReadonlyMap<string, Bytes>>;
-  removeFirstForm(): Promise<void>;
+  readLegacyFiles(): Promise<ReadonlyMap<string, Bytes>>;
+  removeLegacyFiles(): Promise<void>;
 }
 
 /** Result of opening this tab's storage. */
 export type Storage =
-  | { readonly type: 'owned'; readonly records: Records }
+  | { readonly type: 'owned'; readonly records: RecordStorage }
   /** Another tab owns the storage. */
   | { readonly type: 'second-tab' }
   /** The browser denied access. `detail` is its error message. */

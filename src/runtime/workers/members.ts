@@ -36,7 +36,7 @@ export interface MembersSetup {
 }
 
 /** Data needed to rebuild a member that is running in a worker. */
-interface Known {
+interface RecoveryLog {
   readonly checkpoint: MemberCheckpoint;
   readonly how: RestoreInfo | undefined;
   /** Inputs since the checkpoint. */
@@ -45,11 +45,11 @@ interface Known {
   size: number;
 }
 
-interface Place {
+interface MemberLocation {
   readonly actor: number;
   /** Hosts the member unless {@link known} is set. */
   readonly here: InProcessHost<MemberMachine, MemoryDisk>;
-  known: Known | undefined;
+  known: RecoveryLog | undefined;
   /** Parameters of the member's last start. */
   how: RestoreInfo | undefined;
   worker: NodeClient | undefined;
@@ -58,7 +58,7 @@ interface Place {
 }
 
 /** After this many worker crashes, a member stays in this thread. */
-const LOSSES_MAX = 3;
+const WORKER_CRASHES_MAX = 3;
 /** A checkpoint is forced when the inputs since the last one exceed either limit. */
 const SINCE_MAX = 4096;
 const SINCE_BYTES_MAX = 8 << 20;
@@ -69,7 +69,7 @@ const SINCE_BYTES_MAX = 8 << 20;
  */
 export class WorkerMemberHost implements MemberHost {
   readonly #setup: MembersSetup;
-  readonly #places = new Map<number, Place>();
+  readonly #places = new Map<number, MemberLocation>();
 
   constructor(setup: MembersSetup) {
     this.#setup = setup;
@@ -104,10 +104,10 @@ export class WorkerMemberHost implements MemberHost {
       if (op.type === 'start') place.how = { config: op.config, info: op.info };
     return place.known === undefined
       ? Promise.resolve(performWork(place.here, work))
-      : this.#performThere(place, place.known, work);
+      : this.#performInWorker(place, place.known, work);
   }
 
-  async #performThere(place: Place, known: Known, work: MemberWork): Promise<MemberResult> {
+  async #performInWorker(place: MemberLocation, known: RecoveryLog, work: MemberWork): Promise<MemberResult> {
     const reply = await this.#ask(place, { type: 'perform', ops: work.ops }, 'performed');
     if (reply === undefined) return performWork(place.here, work);
     known.since.push(work);
@@ -160,7 +160,7 @@ export class WorkerMemberHost implements MemberHost {
    * including after a crash during the request.
    */
   async #ask<T extends NodeReply['type']>(
-    place: Place,
+    place: MemberLocation,
     request: NodeRequest,
     type: T,
   ): Promise<ReplyOf<T> | undefined> {
@@ -177,9 +177,9 @@ export class WorkerMemberHost implements MemberHost {
     }
   }
 
-  #load(place: Place): void {
+  #load(place: MemberLocation): void {
     const { spawn, after } = this.#setup;
-    if (spawn === undefined || place.losses >= LOSSES_MAX) return;
+    if (spawn === undefined || place.losses >= WORKER_CRASHES_MAX) return;
     const worker = new NodeClient(spawn(), after);
     place.worker = worker;
     // The worker has no member yet, so the reply only signals that it has loaded.
@@ -189,7 +189,7 @@ export class WorkerMemberHost implements MemberHost {
     );
   }
 
-  async #send(place: Place, worker: NodeClient): Promise<void> {
+  async #send(place: MemberLocation, worker: NodeClient): Promise<void> {
     const { here, how, actor } = place;
     const checkpoint = here.checkpoint(actor);
     try {
@@ -203,14 +203,14 @@ export class WorkerMemberHost implements MemberHost {
     here.dispose();
   }
 
-  #lose(place: Place, worker: NodeClient): void {
+  #lose(place: MemberLocation, worker: NodeClient): void {
     if (place.worker !== worker) return;
     place.losses++;
     this.#end(place);
   }
 
   /** Terminates a member's worker and restores the member in this thread. */
-  #end(place: Place): void {
+  #end(place: MemberLocation): void {
     const { known, here, worker } = place;
     place.worker = undefined;
     place.isLoaded = false;
@@ -221,11 +221,11 @@ export class WorkerMemberHost implements MemberHost {
     for (const work of known.since) performWork(here, work);
   }
 
-  #place(actor: number): Place {
+  #place(actor: number): MemberLocation {
     const found = this.#places.get(actor);
     if (found !== undefined) return found;
     const here = new InProcessHost(this.#setup.memberKind);
-    const place: Place = {
+    const place: MemberLocation = {
       actor,
       here,
       known: undefined,

@@ -30,7 +30,7 @@ export class NodeError extends Error {
 }
 
 /** Wall ms after which an unresponsive worker is considered dead. */
-const SILENCE_MILLIS = 60_000;
+const RESPONSE_TIMEOUT_MILLIS = 60_000;
 
 interface Pending {
   readonly resolve: (reply: NodeReply) => void;
@@ -92,10 +92,10 @@ export class NodeClient {
   #watch(): void {
     if (this.#cancelWatch !== undefined) return;
     const first = this.#next;
-    this.#cancelWatch = this.#after(SILENCE_MILLIS, () => {
+    this.#cancelWatch = this.#after(RESPONSE_TIMEOUT_MILLIS, () => {
       this.#cancelWatch = undefined;
       for (const number of this.#pending.keys())
-        if (number < first) return this.#die(`no answer for ${SILENCE_MILLIS / 1000} s`);
+        if (number < first) return this.#die(`no answer for ${RESPONSE_TIMEOUT_MILLIS / 1000} s`);
       if (this.#pending.size > 0) this.#watch();
     });
   }

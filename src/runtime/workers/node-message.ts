@@ -8,7 +8,7 @@ import { unreachable } from '#base/assert.ts';
 import { eventIdFromNumber, simTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { DecodeError, Reader, Writer } from '#base/codec.ts';
-import { asPlain, decodePlain, encodePlain, type Serializable } from '#base/serializable.ts';
+import { asSerializable, decodePlain, encodePlain, type Serializable } from '#base/serializable.ts';
 import type {
   InspectQuery,
   MemberConfig,
@@ -66,12 +66,12 @@ const REPLY = { done: 0, performed: 1, answer: 2, checkpoint: 3, failed: 4 } as 
 const writePlain = (w: Writer, value: Serializable): Writer => w.bytes(encodePlain(value));
 const readPlain = (r: Reader): Serializable => decodePlain(r.bytes());
 
-function writeFate(w: Writer, fate: DiskOnExit): void {
+function writeDiskOnExit(w: Writer, fate: DiskOnExit): void {
   if (fate.type === 'power-loss') w.u8(1).varint(fate.keepBytes);
   else w.u8(fate.type === 'keep' ? 0 : 2);
 }
 
-function readFate(r: Reader): DiskOnExit {
+function readDiskOnExit(r: Reader): DiskOnExit {
   const tag = r.u8();
   if (tag === 1) return { type: 'power-loss', keepBytes: r.varint() };
   return { type: tag === 0 ? 'keep' : 'wipe' };
@@ -84,7 +84,7 @@ function writeInfo(w: Writer, info: StartInfo): void {
     .varint(info.now)
     .f64(info.wallOffset ?? 0)
     .varint(info.cause);
-  writePlain(w, info.remote === undefined ? undefined : asPlain(info.remote));
+  writePlain(w, info.remote === undefined ? undefined : asSerializable(info.remote));
 }
 
 function readInfo(r: Reader): StartInfo {
@@ -112,14 +112,14 @@ function writeOp(w: Writer, op: MemberOp): void {
       writeStepInput(w.u8(0), op.input);
       return;
     case 'start':
-      writePlain(w.u8(1), asPlain(op.config));
+      writePlain(w.u8(1), asSerializable(op.config));
       writeInfo(w, op.info);
       return;
     case 'kill':
-      writeFate(w.u8(2), op.disk);
+      writeDiskOnExit(w.u8(2), op.disk);
       return;
     case 'disk':
-      writePlain(w.u8(4), asPlain(op.damage));
+      writePlain(w.u8(4), asSerializable(op.damage));
       return;
     case 'files':
       w.u8(3).text(op.folder).varint(op.files.length);
@@ -134,7 +134,7 @@ function readOp(r: Reader): MemberOp {
   const tag = r.u8();
   if (tag === 0) return { type: 'step', input: readStepInput(r) };
   if (tag === 1) return { type: 'start', config: readConfig(r), info: readInfo(r) };
-  if (tag === 2) return { type: 'kill', disk: readFate(r) };
+  if (tag === 2) return { type: 'kill', disk: readDiskOnExit(r) };
   if (tag === 3)
     return {
       type: 'files',
@@ -216,13 +216,13 @@ export function encodeRequest(number: number, request: NodeRequest): Uint8Array<
       writeOps(w, request.ops);
       break;
     case 'inspect':
-      writePlain(w, asPlain(request.question));
+      writePlain(w, asSerializable(request.question));
       break;
     case 'restore':
       writeCheckpoint(w, request.checkpoint);
       w.bool(request.how !== undefined);
       if (request.how === undefined) break;
-      writePlain(w, asPlain(request.how.config));
+      writePlain(w, asSerializable(request.how.config));
       writeInfo(w, request.how.info);
       break;
     case 'checkpoint':

@@ -24,7 +24,7 @@ import type {
   StepInput,
   StepOutput,
 } from '#etcd/server/contract/step.ts';
-import { crashPointOf } from '#etcd/server/contract/crash-points.ts';
+import { parseCrashPoint } from '#etcd/server/contract/crash-points.ts';
 import type { LogLineName } from '#etcd/server/contract/log-lines.ts';
 import { decodePlain, encodePlain, type Serializable } from '#base/serializable.ts';
 import { TextReader, TextWriter } from '#runtime/workers/text-table.ts';
@@ -247,7 +247,7 @@ function readItem(r: Reader, texts: TextReader): InboxItem {
     case ITEM.trim:
       return { type: 'trim', cause };
     case ITEM.arm:
-      return { type: 'arm', point: crashPointOf(r.text()) ?? '', cause };
+      return { type: 'arm', point: parseCrashPoint(r.text()) ?? '', cause };
     default:
       throw new DecodeError(`unknown inbox item ${tag}`);
   }

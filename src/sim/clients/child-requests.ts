@@ -25,7 +25,7 @@ const generation = (name: string): number => name.split('.').length;
  * Resolves a command given as a path, either to a script in the file system or to a program in a
  * standard bin directory.
  */
-function wordsOf(core: SimState, parent: Process, argv: readonly string[]): readonly string[] {
+function resolveArgv(core: SimState, parent: Process, argv: readonly string[]): readonly string[] {
   const [program = '', ...args] = argv;
   if (!program.includes('/')) return argv;
   const found = core.files.do({
@@ -45,7 +45,7 @@ export function spawnChild(
   asked: Effect<'spawn'>,
   cause: EventId,
 ): void {
-  const spawn = { ...asked, argv: wordsOf(core, parent, asked.argv) };
+  const spawn = { ...asked, argv: resolveArgv(core, parent, asked.argv) };
   const refusal = refuse(core, parent, spawn);
   if (refusal !== undefined) {
     const event = {
@@ -82,7 +82,7 @@ function refuse(core: SimState, parent: Process, { argv }: Effect<'spawn'>): str
  * Sends input or a signal to a child. Does nothing if it has exited.
  * @returns the name of a running child that must be killed
  */
-export function reachChild(
+export function sendToChild(
   client: ClientActor,
   parent: Process,
   effect: Effect<'child-input'> | Effect<'child-signal'>,

@@ -11,15 +11,15 @@ import type { EventId } from '#base/brand.ts';
 import { extended } from '#base/serializable.ts';
 import type { Reply } from '#etcd/server/contract/step.ts';
 import type { SimEvent, CallItem, InFlightMessage } from '#sim/state/event-queue.ts';
-import { TAKEN_BYTES, type Call, type ClientActor } from '#sim/state/client.ts';
+import { WINDOW_UPDATE_BYTES, type Call, type ClientActor } from '#sim/state/client.ts';
 import { startChild } from '#sim/clients/child-process.ts';
 import { stepProcess } from '#sim/clients/process.ts';
-import { repeatCall, repeatLater } from '#sim/network/retry-policy.ts';
+import { retryCall, scheduleCallRetry } from '#sim/network/retry-policy.ts';
 import { FROZEN_INBOX_MAX, type SimMember } from '#sim/state/sim-member.ts';
 import { urlAt } from '#sim/state/endpoint.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
-import { greet } from '#sim/network/secure.ts';
-import { probePeers, tellConnections } from '#sim/network/probes.ts';
+import { handshakeWithClient } from '#sim/network/secure.ts';
+import { probePeers, reportUnreachablePeers } from '#sim/network/probes.ts';
 import { confirmSnapshot, reportLoss, sendBreak, sendCallItem } from '#sim/network/sending.ts';
 import { clientOf, nowOf, simMemberOf, type SimState } from '#sim/state/sim-state.ts';
 
@@ -116,7 +116,7 @@ function accept(core: SimState, slot: SimMember, item: SimEvent): void {
       return;
     }
     case 'call':
-      tellConnections(core, slot, item.item, item.flight.sent);
+      reportUnreachablePeers(core, slot, item.item, item.flight.sent);
       acceptCall(core, slot, item.item, item.flight);
       return;
     case 'unreachable':
@@ -179,7 +179,7 @@ function acceptCall(
       return;
     }
     if (call.connection !== undefined) {
-      greetCall(core, slot, { item, flight, call });
+      acceptAfterHandshake(core, slot, { item, flight, call });
       return;
     }
     call.state = 'open';
@@ -198,7 +198,7 @@ function acceptCall(
  * Handles the first segment of a program's call. The handshake must succeed before the member sees
  * the request.
  */
-function greetCall(
+function acceptAfterHandshake(
   core: SimState,
   slot: SimMember,
   {
@@ -209,7 +209,7 @@ function greetCall(
 ): void {
   const { client } = item.id;
   const { endpoint, connection } = call;
-  const greeting = greet(core, slot, {
+  const greeting = handshakeWithClient(core, slot, {
     clock: clientOf(core, client).clock,
     endpoint,
     connection,
@@ -230,11 +230,11 @@ function greetCall(
   call.incarnation = slot.incarnation;
   const fields = { client, member: slot.actor, call: call.call, what: flight.kind };
   const cause = core.events.emit('call-delivered', nowOf(core), flight.sent, fields);
-  slot.inbox.push(withCause(named(item, greeting.client), cause));
+  slot.inbox.push(withCause(withClientIdentity(item, greeting.client), cause));
 }
 
 /** Attaches the client certificate's identity to a request, unless it has a token. */
-function named(item: CallItem, client: string): CallItem {
+function withClientIdentity(item: CallItem, client: string): CallItem {
   if (client === '') return item;
   if (item.type === 'http')
     return { ...item, headers: [...item.headers, [CERTIFICATE_MARK, client]] };
@@ -259,7 +259,7 @@ function deliverToClient(core: SimState, item: SimEvent): void {
     stepProcess(core, client, process.name, { type: 'timer', timer: item.timer }, item.cause);
   } else if (item.type === 'spawn') startChild(core, client, item);
   else if (item.type === 'call-failed') failCall(core, client, item);
-  else if (item.type === 'call-retry') repeatCall(core, client, item);
+  else if (item.type === 'call-retry') retryCall(core, client, item);
   else if (item.type === 'reply') acceptReply(core, client, item.reply, item.flight);
 }
 
@@ -287,11 +287,11 @@ function failCall(
     call: call.call,
     reason: item.reason,
   });
-  if ((item.reason === 'broken' || call.repeats > 0) && repeatLater(core, client, call, cause))
+  if ((item.reason === 'broken' || call.repeats > 0) && scheduleCallRetry(core, client, call, cause))
     return;
   closeCall(client, call);
   core.listener.call?.(client, call.call, { type: item.reason }, nowOf(core));
-  if (item.reason === 'broken') raiseDoubt(client, call);
+  if (item.reason === 'broken') markOutcomeUnknown(client, call);
   stepProcess(
     core,
     client,
@@ -325,9 +325,9 @@ function acceptReply(
   if (last) {
     const end = reply.type === 'end' ? reply : { code: 0, message: '' };
     const isUnknown = end.code === DEADLINE_EXCEEDED || end.code === UNAVAILABLE;
-    if (isUnknown && repeatLater(core, client, call, cause)) return;
+    if (isUnknown && scheduleCallRetry(core, client, call, cause)) return;
     closeCall(client, call);
-    if (isUnknown) raiseDoubt(client, call);
+    if (isUnknown) markOutcomeUnknown(client, call);
     client.events.emit('call-ended', nowOf(core), cause, {
       process: call.process,
       call: call.call,
@@ -355,7 +355,7 @@ function takeBytes(
   if (call.paced === true) return;
   if (reply.type !== 'http-body' && (reply.type !== 'message' || !isStream(call))) return;
   call.taken += reply.body.length;
-  if (call.taken < TAKEN_BYTES) return;
+  if (call.taken < WINDOW_UPDATE_BYTES) return;
   const bytes = call.taken;
   call.taken = 0;
   sendCallItem(
@@ -369,7 +369,7 @@ function takeBytes(
 
 const isStream = (call: Call): boolean => (methodByPath(call.method)?.kind ?? 'unary') !== 'unary';
 
-function raiseDoubt(client: ClientActor, call: Call): void {
+function markOutcomeUnknown(client: ClientActor, call: Call): void {
   const process = client.processes.get(call.process);
   if (process !== undefined) process.doubt = true;
 }

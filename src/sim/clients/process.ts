@@ -7,7 +7,7 @@ import { millis, type EventId } from '#base/brand.ts';
 import { bytesOfText, EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import { encodePlain } from '#base/serializable.ts';
 import { newestRelease } from '#sim/state/releases.ts';
-import { reachChild, spawnChild } from '#sim/clients/child-requests.ts';
+import { sendToChild, spawnChild } from '#sim/clients/child-requests.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import type { CallItem } from '#sim/state/event-queue.ts';
 import {
@@ -18,13 +18,13 @@ import {
   type Parent,
   type Process,
 } from '#sim/state/client.ts';
-import { doFile } from '#sim/files/process-files.ts';
+import { performFileEffect } from '#sim/files/process-files.ts';
 import { toGrid } from '#sim/state/links.ts';
 import { memberTime } from '#sim/state/sim-member.ts';
-import { mayRepeat } from '#sim/network/retry-policy.ts';
-import { plainPort, someoneSpeaksTls } from '#sim/network/secure.ts';
+import { canRetryCall } from '#sim/network/retry-policy.ts';
+import { plaintextPortFailure, anyMemberUsesTls } from '#sim/network/secure.ts';
 import { sendCallItem } from '#sim/network/sending.ts';
-import { clientNamed, nowOf, rememberExit, routeTo, type SimState } from '#sim/state/sim-state.ts';
+import { getOrCreateClient, nowOf, rememberExit, routeTo, type SimState } from '#sim/state/sim-state.ts';
 
 /** Delay before a port with no listener refuses a connection. */
 const REFUSE_MICROS = millis(1);
@@ -37,14 +37,14 @@ export function startProcess(
   command: Extract<SimCommand, { readonly type: 'start' }>,
   cause: EventId,
 ): void {
-  const client = clientNamed(core, command.client);
+  const client = getOrCreateClient(core, command.client);
   const stdin = command.stdin === undefined ? undefined : bytesOfText(command.stdin);
   launchProcess(core, client, { ...command, stdin }, undefined, cause);
   settleProcesses(core, client);
 }
 
 /** Process launch options. Without `stdin`, standard input stays open. */
-type Beginning = Omit<
+type LaunchOptions = Omit<
   Extract<SimCommand, { readonly type: 'start' }>,
   'type' | 'client' | 'stdin'
 > & {
@@ -58,7 +58,7 @@ type Beginning = Omit<
 export function launchProcess(
   core: SimState,
   client: ClientActor,
-  command: Beginning,
+  command: LaunchOptions,
   parent: Parent | undefined,
   cause: EventId,
 ): void {
@@ -86,7 +86,7 @@ export function launchProcess(
   });
   client.processes.set(process.name, process);
   const epochMillis = core.options.epochMillis + Math.floor(client.clock.offset / 1000);
-  take(
+  applyProgramStep(
     core,
     client,
     process,
@@ -97,7 +97,7 @@ export function launchProcess(
       epochMillis,
       columns,
       profile: newestRelease(core),
-      ...(someoneSpeaksTls(core) ? { hasTls: true } : {}),
+      ...(anyMemberUsesTls(core) ? { hasTls: true } : {}),
     }),
     event,
   );
@@ -141,7 +141,7 @@ function stepNow(
     core.programs[process.argv[0] ?? ''],
     () => `program ${process.argv[0] ?? ''}`,
   );
-  take(
+  applyProgramStep(
     core,
     client,
     process,
@@ -158,7 +158,7 @@ export function killClient(core: SimState, client: ClientActor, cause: EventId):
   client.between.length = 0;
 }
 
-function take(
+function applyProgramStep(
   core: SimState,
   client: ClientActor,
   process: Process,
@@ -185,7 +185,7 @@ function perform(
     case 'stderr': {
       const { parent } = process;
       if (parent !== undefined) {
-        tellParent(core, client, parent, effect, cause);
+        forwardOutputToParent(core, client, parent, effect, cause);
         return;
       }
       client.events.emit('process-output', at, cause, {
@@ -201,7 +201,7 @@ function perform(
       openCall(core, client, process, effect, cause);
       return;
     case 'take':
-      takeAnswers(core, client, process, effect, cause);
+      acknowledgeRead(core, client, process, effect, cause);
       return;
     case 'send':
     case 'half-close':
@@ -226,14 +226,14 @@ function perform(
       process.timers.delete(effect.timer);
       return;
     case 'file':
-      doFile(core, client, process, effect, cause);
+      performFileEffect(core, client, process, effect, cause);
       return;
     case 'spawn':
       spawnChild(core, client, process, effect, cause);
       return;
     case 'child-input':
     case 'child-signal': {
-      const killed = client.processes.get(reachChild(client, process, effect, cause) ?? '');
+      const killed = client.processes.get(sendToChild(client, process, effect, cause) ?? '');
       if (killed !== undefined) endProcess(core, client, killed, KILLED, cause);
       return;
     }
@@ -277,7 +277,7 @@ function openCall(
     paced: effect.paced,
     connection: effect.connection,
     again:
-      effect.type === 'open' && mayRepeat(client, effect.method)
+      effect.type === 'open' && canRetryCall(client, effect.method)
         ? openingOf(id, effect)
         : undefined,
     repeats: 0,
@@ -304,7 +304,7 @@ function openCall(
       call: number,
       reason: 'refused',
       cause: event,
-      ...plainPort(core, effect),
+      ...plaintextPortFailure(core, effect),
     });
     return;
   }
@@ -347,7 +347,7 @@ function openingOf(
  * Flow control: reports the bytes that a program consumed from a paced call, so that the member can
  * send that many more.
  */
-function takeAnswers(
+function acknowledgeRead(
   core: SimState,
   client: ClientActor,
   process: Process,
@@ -425,7 +425,7 @@ function cancelCall(core: SimState, client: ClientActor, call: Call, cause: Even
  * Routes a child's output. It is either printed as the parent's own or delivered to the parent as
  * an event.
  */
-function tellParent(
+function forwardOutputToParent(
   core: SimState,
   client: ClientActor,
   parent: Parent,

@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
 import type {
-  DiskAnswer,
-  LeasesAnswer,
-  MembersAnswer,
-  RaftAnswer,
-  WatchersAnswer,
+  DiskInspection,
+  LeasesInspection,
+  MembersInspection,
+  RaftInspection,
+  WatchersInspection,
 } from '#etcd/server/contract/inspection.ts';
 import { simTime } from '#base/brand.ts';
 import { fromUtf8 } from '#base/bytes.ts';
@@ -20,11 +20,11 @@ import { Simulator } from '#sim/simulator/simulator.ts';
 
 /** Result type of each query, as defined in src/etcd/server/contract/inspection.ts. */
 interface AnswerOf {
-  readonly raft: RaftAnswer;
-  readonly members: MembersAnswer;
-  readonly leases: LeasesAnswer;
-  readonly watchers: WatchersAnswer;
-  readonly disk: DiskAnswer;
+  readonly raft: RaftInspection;
+  readonly members: MembersInspection;
+  readonly leases: LeasesInspection;
+  readonly watchers: WatchersInspection;
+  readonly disk: DiskInspection;
 }
 
 function look(

@@ -7,7 +7,7 @@
 
 import {
   evaluate,
-  workingLeader,
+  findQuorumLeader,
   type PredicateMember,
   type PredicateSim,
 } from '#terminal/predicate/predicate-eval.ts';
@@ -25,15 +25,15 @@ import type { Simulator } from '#sim/simulator/simulator.ts';
 const OWNER_KEYS_MAX = 1000;
 
 /** A member query that a condition needs. */
-export interface Question {
+export interface ConditionQuery {
   readonly actor: number;
   readonly inspection: InspectQuery;
 }
 
-export type Answers = Pick<ReadonlyMap<string, Serializable>, 'get' | 'has'>;
+export type ConditionQueryResults = Pick<ReadonlyMap<string, Serializable>, 'get' | 'has'>;
 
 /** Returns a query's key in {@link Answers}. */
-export const questionKey = ({ actor, inspection }: Question): string => {
+export const conditionQueryKey = ({ actor, inspection }: ConditionQuery): string => {
   switch (inspection.type) {
     case 'keys':
       return `${actor} keys ${inspection.limit} ${textOfBytes(inspection.key)} ${textOfBytes(inspection.rangeEnd)}`;
@@ -46,10 +46,10 @@ export const questionKey = ({ actor, inspection }: Question): string => {
 
 export type Evaluation =
   | { readonly type: 'value'; readonly holds: boolean }
-  | { readonly type: 'ask'; readonly questions: readonly Question[] };
+  | { readonly type: 'ask'; readonly questions: readonly ConditionQuery[] };
 
 /** Evaluation context beyond the current state: earlier values and checker violations. */
-export interface ConditionMemory {
+export interface EvaluationContext {
   /** See {@link PredicateSim.violations}. */
   readonly violations: () => readonly string[];
   /** Roles at the previous evaluation, by member number. */
@@ -70,8 +70,8 @@ export interface ConditionMemory {
 export function evaluateOn(
   sim: Simulator,
   predicate: Predicate,
-  answers: Answers,
-  memory: ConditionMemory,
+  answers: ConditionQueryResults,
+  memory: EvaluationContext,
 ): Evaluation {
   const view = new SimView(sim, answers, memory);
   const holds = evaluate(predicate, view);
@@ -100,18 +100,18 @@ function membersOf(sim: Simulator): readonly (PredicateMember & { readonly actor
 
 /** Returns the name of the live leader that a quorum of voters follows in its term. */
 export const leaderName = (sim: Simulator): string | undefined =>
-  workingLeader(membersOf(sim))?.name;
+  findQuorumLeader(membersOf(sim))?.name;
 
 /** View of a simulator for one evaluation. */
 class SimView implements PredicateSim {
   readonly #sim: Simulator;
-  readonly #answers: Answers;
-  readonly #memory: ConditionMemory;
+  readonly #answers: ConditionQueryResults;
+  readonly #memory: EvaluationContext;
   readonly #members: ReturnType<typeof membersOf>;
   #moment: MomentEvents | undefined;
-  readonly missing: Question[] = [];
+  readonly missing: ConditionQuery[] = [];
 
-  constructor(sim: Simulator, answers: Answers, memory: ConditionMemory) {
+  constructor(sim: Simulator, answers: ConditionQueryResults, memory: EvaluationContext) {
     this.#sim = sim;
     this.#answers = answers;
     this.#memory = memory;
@@ -132,9 +132,9 @@ class SimView implements PredicateSim {
    */
   #ask(member: number, inspection: InspectQuery, field: string): Serializable {
     const question = { actor: this.#actor(member), inspection };
-    const key = questionKey(question);
+    const key = conditionQueryKey(question);
     if (!this.#answers.has(key)) {
-      if (!this.missing.some((q) => questionKey(q) === key)) this.missing.push(question);
+      if (!this.missing.some((q) => conditionQueryKey(q) === key)) this.missing.push(question);
       return undefined;
     }
     return fieldOf(this.#answers.get(key), field);
@@ -216,7 +216,7 @@ class SimView implements PredicateSim {
     return count;
   }
 
-  faultsInForce(node: string | undefined): number {
+  countActiveFaults(node: string | undefined): number {
     const { core } = this.#sim;
     const member =
       core.slots[Number(node) - 1]?.name ?? (node === 'leader' ? leaderName(this.#sim) : node);

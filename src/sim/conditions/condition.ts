@@ -4,10 +4,10 @@
  * run.
  */
 
-import { hasMoments } from '#terminal/predicate/predicate-eval.ts';
+import { hasMomentaryPart } from '#terminal/predicate/predicate-eval.ts';
 import type { Predicate } from '#terminal/predicate/predicate.ts';
 import type { Serializable } from '#base/serializable.ts';
-import { evaluateOn, questionKey, type Answers, type Question } from '#sim/conditions/answers.ts';
+import { evaluateOn, conditionQueryKey, type ConditionQueryResults, type ConditionQuery } from '#sim/conditions/answers.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
 export interface ConditionSetup {
@@ -22,9 +22,9 @@ export interface ConditionSetup {
  * Result of an evaluation. For `asks`, supply the results with {@link Condition.answer} and
  * evaluate again.
  */
-export type Look =
+export type ConditionResult =
   | { readonly type: 'value'; readonly holds: boolean }
-  | { readonly type: 'asks'; readonly questions: readonly Question[] };
+  | { readonly type: 'asks'; readonly questions: readonly ConditionQuery[] };
 
 const NO_VIOLATIONS = (): readonly string[] => [];
 
@@ -34,7 +34,7 @@ export class Condition {
   readonly #since: ConditionSetup['since'];
   readonly #violations: () => readonly string[];
   readonly #answers = new Map<string, { readonly actor: number; readonly answer: Serializable }>();
-  readonly #plain: Answers;
+  readonly #plain: ConditionQueryResults;
   #earlier = new Map<Predicate, Map<string, string>>();
   #roles = new Map<number, string>();
   #sim: Simulator | undefined;
@@ -60,15 +60,15 @@ export class Condition {
       if (actors === undefined || actors.includes(actor)) this.#answers.delete(key);
   }
 
-  answer(question: Question, answer: Serializable): void {
-    this.#answers.set(questionKey(question), { actor: question.actor, answer });
+  answer(question: ConditionQuery, answer: Serializable): void {
+    this.#answers.set(conditionQueryKey(question), { actor: question.actor, answer });
   }
 
   /**
    * Evaluates the condition on the current state. Passing a different simulator resets the history.
    */
-  look(sim: Simulator): Look {
-    this.#meet(sim);
+  look(sim: Simulator): ConditionResult {
+    this.#resetIfNewSim(sim);
     const noted = new Map<Predicate, Map<string, string>>();
     const note = (statement: Predicate, subject: string, value: string): void => {
       const values = noted.get(statement) ?? new Map<string, string>();
@@ -91,7 +91,7 @@ export class Condition {
    * after {@link look} has returned a value.
    */
   holdsWithoutMoment(sim: Simulator): boolean {
-    if (!hasMoments(this.predicate)) return true;
+    if (!hasMomentaryPart(this.predicate)) return true;
     const found = this.#evaluate(sim, true, () => undefined);
     // Queries that only this evaluation needs are not fetched, and the result counts as false.
     return found.type === 'value' && found.holds;
@@ -111,7 +111,7 @@ export class Condition {
     });
   }
 
-  #meet(sim: Simulator): void {
+  #resetIfNewSim(sim: Simulator): void {
     if (sim === this.#sim) return;
     this.#sim = sim;
     this.#answers.clear();

@@ -5,7 +5,7 @@
 import type { BreakAction, RunOptionsInput } from '#terminal/sim-command.ts';
 import type { SimTime } from '#base/brand.ts';
 import type { Condition } from '#sim/conditions/condition.ts';
-import type { Question } from '#sim/conditions/answers.ts';
+import type { ConditionQuery } from '#sim/conditions/answers.ts';
 
 export type JobWait =
   /** Waits for the step that applies a submitted command. Takes negligible virtual time. */
@@ -28,19 +28,19 @@ export type JobWait =
   /** Waits for one step. */
   | { readonly type: 'step' }
   /** Resolves to a member's query result. */
-  | { readonly type: 'ask'; readonly question: Question }
+  | { readonly type: 'ask'; readonly question: ConditionQuery }
   /**
    * Replaces the run with a scenario file. If it cannot be loaded, resolves to an error message and
    * changes nothing.
    */
   | { readonly type: 'load'; readonly file: string; readonly text: string }
-  /** Manages the UI's breakpoints. Resolves to a {@link BreakAnswer}. */
+  /** Manages the UI's breakpoints. Resolves to a {@link BreakCommandResult}. */
   | { readonly type: 'break'; readonly action: BreakAction }
   /** Replaces the run with a new one. */
   | { readonly type: 'new'; readonly options: RunOptionsInput };
 
 /** Output and status of `play break`. */
-export interface BreakAnswer {
+export interface BreakCommandResult {
   readonly text: string;
   readonly failed: boolean;
 }

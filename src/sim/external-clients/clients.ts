@@ -7,7 +7,7 @@
 
 import type { CallEvent } from '#terminal/program.ts';
 import type { SimCommand } from '#terminal/sim-command.ts';
-import { externalLine, type ExternalInput } from '#sim/external-clients/input.ts';
+import { encodeExternalInput, type ExternalInput } from '#sim/external-clients/input.ts';
 import { ClientNames } from '#sim/external-clients/names.ts';
 import { EXTERNAL_PROGRAM } from '#sim/external-clients/program.ts';
 import type { ClientActor } from '#sim/state/client.ts';
@@ -130,7 +130,7 @@ export class ExternalClients {
   }
 
   /** Registers a connection when it sends its first request. */
-  connect(about: ExternalConnection, listener: ExternalListener): ExternalLine {
+  connect(about: ExternalConnection, listener: ExternalListener): ExternalConnectionHandle {
     const connection: Connection = {
       ...about,
       listener,
@@ -153,7 +153,7 @@ export class ExternalClients {
           );
           return;
         }
-        const line = externalLine(input);
+        const line = encodeExternalInput(input);
         connection.lines.push(line);
         connection.pendingBytes += line.length;
       },
@@ -240,7 +240,7 @@ export class ExternalClients {
 }
 
 /** The simulator's end of a connection. */
-export interface ExternalLine {
+export interface ExternalConnectionHandle {
   say(input: ExternalInput): void;
   close(): void;
   /**

@@ -6,7 +6,7 @@ import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { runNextStep, advanceTo } from '#sim/hosts/player.ts';
 import { ExternalClients } from '#sim/external-clients/clients.ts';
 import {
-  externalLine,
+  encodeExternalInput,
   readExternalInput,
   type ExternalInput,
 } from '#sim/external-clients/input.ts';
@@ -44,7 +44,7 @@ const INPUTS: readonly ExternalInput[] = [
 
 describe('external client input', () => {
   it.each(INPUTS)('round-trips through a line: $do', (input) => {
-    expect(readExternalInput(externalLine(input))).toEqual(input);
+    expect(readExternalInput(encodeExternalInput(input))).toEqual(input);
   });
 
   it.each([
@@ -67,7 +67,7 @@ describe('external client input', () => {
       columns: 0,
       profile: '3.5',
     });
-    const line = externalLine({ do: 'cancel', call: 3 });
+    const line = encodeExternalInput({ do: 'cancel', call: 3 });
     const half = externalProgram.step(
       state,
       { type: 'stdin', data: utf8(line.slice(0, 9)) },
@@ -121,7 +121,7 @@ describe('labels', () => {
       externalRequestLabel({
         type: 'stdin',
         process: 'p',
-        data: inputs.map(externalLine).join(''),
+        data: inputs.map(encodeExternalInput).join(''),
         end: false,
       }),
     ).toBe(label);

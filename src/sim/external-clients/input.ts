@@ -68,7 +68,7 @@ const schema = v.variant('do', [
 ]) satisfies v.GenericSchema<unknown, ExternalInput>;
 
 /** Encodes input as a newline-terminated line for {@link readExternalInput}. */
-export const externalLine = (input: ExternalInput): string =>
+export const encodeExternalInput = (input: ExternalInput): string =>
   `${JSON.stringify('body' in input ? { ...input, body: base64(input.body) } : input)}\n`;
 
 /** Parses a line. Returns undefined if it is invalid. */

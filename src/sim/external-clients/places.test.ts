@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { playLines } from '#sim/testing/play-lines.ts';
+import { runScenarioLines } from '#sim/testing/play-lines.ts';
 
 it('assigns an added member the next client port in a custom range', () => {
-  const { printed, failure } = playLines(
+  const { printed, failure } = runScenarioLines(
     'play new --nodes 3 --seed 7 --client-port 12379',
     'play run 7s',
     'etcdctl member add etcd-4 --peer-urls=http://127.0.0.1:2680',

@@ -36,7 +36,7 @@ export function addressesOf({ core }: Simulator, first: number): readonly Member
  * @param first the host port of the first member; without it, the ports are the ones that the
  * members advertise
  */
-export function placesOf(sim: Simulator, first?: number): readonly MemberPlace[] {
+export function memberPortsOf(sim: Simulator, first?: number): readonly MemberPlace[] {
   if (first === undefined) return advertisedPlaces(sim);
   return sim.core.slots
     .filter(

@@ -1,19 +1,19 @@
 /** An active injected fault. Used by `play status`, conditions and healing. */
 
-import { timeText } from '#terminal/text/time-text.ts';
-import { rangeText } from '#terminal/sim-command-line.ts';
-import { isPlain, sameLatency, type Link } from '#sim/state/links.ts';
+import { formatCommandTime } from '#terminal/text/time-text.ts';
+import { formatLatencyRange } from '#terminal/sim-command-line.ts';
+import { isDefaultLink, sameLatency, type Link } from '#sim/state/links.ts';
 import type { MemberClock, SimMember } from '#sim/state/sim-member.ts';
 import { actorName, type SimState } from '#sim/state/sim-state.ts';
 
-export interface FaultInForce {
+export interface ActiveFault {
   /** A member or client name, or `network`. */
   readonly who: string;
   /** Description in terms of the flags that inject it. */
   readonly what: string;
 }
 
-export function activeFaults(core: Readonly<SimState>): readonly FaultInForce[] {
+export function activeFaults(core: Readonly<SimState>): readonly ActiveFault[] {
   const { sides } = core.links;
   const partition = sides
     .map((side) => side.map((actor) => actorName(core, actor)).join(','))
@@ -22,7 +22,7 @@ export function activeFaults(core: Readonly<SimState>): readonly FaultInForce[] 
     ...(sides.length > 1 ? [{ who: 'network', what: `partition ${partition}` }] : []),
     ...core.links
       .all()
-      .flatMap((link) => (isPlain(link) ? [] : [{ who: 'network', what: linkText(core, link) }])),
+      .flatMap((link) => (isDefaultLink(link) ? [] : [{ who: 'network', what: formatLink(core, link) }])),
     ...core.slots.flatMap((slot) =>
       memberFaults(core, slot).map((what) => ({ who: slot.name, what })),
     ),
@@ -32,13 +32,13 @@ export function activeFaults(core: Readonly<SimState>): readonly FaultInForce[] 
   ];
 }
 
-function linkText(core: Readonly<SimState>, link: Link): string {
+function formatLink(core: Readonly<SimState>, link: Link): string {
   const { cut, latency, loss, duplicate, reorder, bandwidth } = link;
   const percent = (share: number): string => `${Number((share * 100).toFixed(3))}%`;
   return [
     `link ${actorName(core, link.from)} > ${actorName(core, link.to)}`,
     ...(cut ? ['cut'] : []),
-    ...(latency === undefined ? [] : [`latency ${rangeText(latency)}`]),
+    ...(latency === undefined ? [] : [`latency ${formatLatencyRange(latency)}`]),
     ...(loss > 0 ? [`loss ${percent(loss)}`] : []),
     ...(duplicate > 0 ? [`duplicate ${percent(duplicate)}`] : []),
     ...(reorder > 0 ? [`reorder ${percent(reorder)}`] : []),
@@ -53,10 +53,10 @@ function memberFaults(
   return [
     ...(sameLatency(latency.wal, options.walLatency)
       ? []
-      : [`disk latency ${rangeText(latency.wal)}`]),
+      : [`disk latency ${formatLatencyRange(latency.wal)}`]),
     ...(sameLatency(latency.backend, options.backendLatency)
       ? []
-      : [`disk backend-latency ${rangeText(latency.backend)}`]),
+      : [`disk backend-latency ${formatLatencyRange(latency.backend)}`]),
     ...(disk.full ? ['disk full'] : []),
     ...(disk.failFsync ? ['disk fail-fsync'] : []),
     ...(disk.tear === undefined ? [] : [`disk tear ${disk.tear}`]),
@@ -70,5 +70,5 @@ function memberFaults(
 
 const clockFaults = ({ rate, offset }: MemberClock): readonly string[] => [
   ...(rate === 1 ? [] : [`clock rate ${rate}`]),
-  ...(offset === 0 ? [] : [`clock off by ${offset < 0 ? '-' : ''}${timeText(Math.abs(offset))}`]),
+  ...(offset === 0 ? [] : [`clock off by ${offset < 0 ? '-' : ''}${formatCommandTime(Math.abs(offset))}`]),
 ];

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { CRASH_POINT_NAMES, type CrashPoint } from '#etcd/server/contract/crash-points.ts';
-import { playLines } from '#sim/testing/play-lines.ts';
+import { runScenarioLines } from '#sim/testing/play-lines.ts';
 
 const NEW = 'play new --nodes 3 --seed 8 --snapshot-count 20 --catch-up-entries 3';
 const BOOT = [
@@ -19,7 +19,7 @@ const LAGGING = ['play isolate 3', ...puts(1, 40), 'play run 1s'];
 /**
  * How to reach each crash point: the setup commands, the member to arm and the trigger commands.
  */
-const WAYS: Readonly<
+const TRIGGERS: Readonly<
   Record<
     CrashPoint,
     { readonly before?: readonly string[]; readonly on: string; readonly by: readonly string[] }
@@ -68,9 +68,9 @@ describe('a crash point (etcd: gofail)', () => {
   it.each(CRASH_POINT_NAMES)(
     '%s: the member crashes and recovers without losing acknowledged writes',
     (point) => {
-      const { before = [], on, by } = WAYS[point];
+      const { before = [], on, by } = TRIGGERS[point];
       const lines = [...BOOT, `etcdctl put survives yes`, ...before];
-      const run = playLines(
+      const run = runScenarioLines(
         ...lines,
         `play kill ${on} --at ${point}`,
         ...by,
@@ -90,7 +90,7 @@ describe('a crash point (etcd: gofail)', () => {
   );
 
   it('keeps entries sent before the crash when a leader dies between send and fsync', () => {
-    const run = playLines(
+    const run = runScenarioLines(
       ...BOOT,
       'play kill leader --at walBeforeSync --power-loss',
       '&w etcdctl put sent yes',
@@ -108,7 +108,7 @@ describe('a crash point (etcd: gofail)', () => {
   });
 
   it('is rejected for an unknown name or a stopped member', () => {
-    const run = playLines(
+    const run = runScenarioLines(
       NEW,
       'play kill 1 --at nowhere',
       'expect no crash point "nowhere": there are raftBeforeSave',
@@ -121,7 +121,7 @@ describe('a crash point (etcd: gofail)', () => {
   });
 
   it('is listed by play status and cleared by play heal --all', () => {
-    const run = playLines(
+    const run = runScenarioLines(
       ...BOOT,
       'play kill 2 --at beforeCommit --power-loss',
       'play status',

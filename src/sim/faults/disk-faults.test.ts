@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { LOG_LINES } from '#etcd/server/contract/log-lines.ts';
-import { playLines, type PlayedLines } from '#sim/testing/play-lines.ts';
+import { runScenarioLines, type ScenarioLinesResult } from '#sim/testing/play-lines.ts';
 
 const BOOT = [
   'play new --nodes 3 --seed 8',
@@ -12,14 +12,14 @@ const ALL = '--endpoints=127.0.0.1:2379,127.0.0.1:2479,127.0.0.1:2579';
 /** With this seed, the leader is etcd-1. */
 const LEADER = 'play until "leader = etcd-1"';
 
-const logged = (run: PlayedLines, line: keyof typeof LOG_LINES): number =>
+const logged = (run: ScenarioLinesResult, line: keyof typeof LOG_LINES): number =>
   run.events.filter((e) => e.type === 'log' && e.line === LOG_LINES[line].id).length;
-const crashes = (run: PlayedLines): readonly string[] =>
+const crashes = (run: ScenarioLinesResult): readonly string[] =>
   run.events.flatMap((e) => (e.type === 'member-crashed' ? [e.reason] : []));
 
 describe('a full disk', () => {
   it("crashes the member with etcd's error, and it recovers once space is freed", () => {
-    const run = playLines(
+    const run = runScenarioLines(
       ...BOOT,
       'etcdctl put survives yes',
       'play disk 2 --full',
@@ -43,7 +43,7 @@ describe('a full disk', () => {
   });
 
   it('crashes a single-member cluster too', () => {
-    const run = playLines(
+    const run = runScenarioLines(
       'play new --nodes 1 --seed 1',
       'play until "leader"',
       'play run 1s',
@@ -60,7 +60,7 @@ describe('a full disk', () => {
 
 describe('a failing fsync', () => {
   it('stops the member before it acknowledges anything, as in etcd', () => {
-    const run = playLines(
+    const run = runScenarioLines(
       ...BOOT,
       'play disk followers --fail-fsync',
       'etcdctl put a 1 --command-timeout=2s',
@@ -82,7 +82,7 @@ describe('a failing fsync', () => {
 
 describe('a torn write', () => {
   it('keeps the chosen number of bytes on power loss, and the WAL is repaired as in etcd', () => {
-    const run = playLines(
+    const run = runScenarioLines(
       ...BOOT,
       LEADER,
       'play disk 1 --tear 20',
@@ -104,7 +104,7 @@ describe('a torn write', () => {
 
   it('is recovered from at any offset', () => {
     for (let bytes = 0; bytes < 140; bytes += 7) {
-      const run = playLines(
+      const run = runScenarioLines(
         ...BOOT,
         `play disk 1 --tear ${bytes}`,
         'play kill 1 --at walBeforeSync --power-loss',
@@ -124,7 +124,7 @@ describe('a torn write', () => {
 
 describe('a flipped bit', () => {
   it('fails the checksum at the next start, and the member recovers by remove, wipe and add', () => {
-    const run = playLines(
+    const run = runScenarioLines(
       ...BOOT,
       'etcdctl put survives yes',
       'etcdctl put more yes',
@@ -156,7 +156,7 @@ describe('a flipped bit', () => {
 
   it('prevents the member from starting at any random offset', () => {
     for (let seed = 1; seed <= 12; seed++) {
-      const run = playLines(
+      const run = runScenarioLines(
         `play new --nodes 3 --seed ${seed}`,
         'play until "leader and voters = 3 on all"',
         'play run 1s',
@@ -184,7 +184,7 @@ describe('a flipped bit in a chosen file', () => {
   const BACK = ['play kill 2', 'play restart 2', 'play run 1s'];
 
   it('in the latest snapshot makes the member fall back to an older snapshot or its WAL', () => {
-    const run = playLines(
+    const run = runScenarioLines(
       ...FILLED,
       'play disk 2 --corrupt --file snap',
       'play until "faults = 0" --within 1ms',
@@ -199,7 +199,7 @@ describe('a flipped bit in a chosen file', () => {
   });
 
   it('can target a file by name', () => {
-    const run = playLines(
+    const run = runScenarioLines(
       ...FILLED,
       'play disk 2 --corrupt=30 --file wal/0000000000000000-0000000000000000.wal',
       ...BACK,
@@ -213,13 +213,13 @@ describe('a flipped bit in a chosen file', () => {
     ['play disk 2 --full --file snap', '--file says where --corrupt flips a bit'],
     ['play disk 2 --corrupt --file ../etc', '--file: wal, snap or a file such as'],
   ])('rejects %s', (line, why) => {
-    expect(playLines(...BOOT, line, `expect ${why}`, 'expect-exit 2').failure).toBeUndefined();
+    expect(runScenarioLines(...BOOT, line, `expect ${why}`, 'expect-exit 2').failure).toBeUndefined();
   });
 });
 
 describe('a slow disk', () => {
   it("on the leader delays heartbeats, triggers an election and logs etcd's warning", () => {
-    const run = playLines(
+    const run = runScenarioLines(
       ...BOOT,
       'play disk leader --latency 4s',
       '&w etcdctl put a 1',
@@ -234,7 +234,7 @@ describe('a slow disk', () => {
   });
 
   it('delays heartbeats without an election when only moderately slow', () => {
-    const run = playLines(
+    const run = runScenarioLines(
       ...BOOT,
       'play disk leader --latency 450ms',
       'etcdctl put a 1',
@@ -248,7 +248,7 @@ describe('a slow disk', () => {
   });
 
   it('slows down responses without an election when only the backend is slow', () => {
-    const run = playLines(
+    const run = runScenarioLines(
       ...BOOT,
       'play disk all --backend-latency 1500ms',
       'etcdctl put a 1',
@@ -269,7 +269,7 @@ describe('a slow disk', () => {
       'play disk all --latency spiky:1ms..2s',
       ...Array.from({ length: 60 }, (_, i) => `etcdctl ${ALL} put k${i} v --command-timeout=20s`),
     ];
-    const run = playLines(...lines);
+    const run = runScenarioLines(...lines);
     expect(run.failure).toBeUndefined();
     const begun = new Map<string, number>();
     const took: number[] = [];
@@ -279,6 +279,6 @@ describe('a slow disk', () => {
       if (e.type === 'disk-completed' && e.at > 2_600_000) took.push(e.at);
     }
     expect(took.length).toBeGreaterThan(100);
-    expect(playLines(...lines).hash).toBe(run.hash);
+    expect(runScenarioLines(...lines).hash).toBe(run.hash);
   });
 });

@@ -6,12 +6,12 @@
 import type { DiskSettings } from '#terminal/sim-command.ts';
 import type { SaveRequest } from '#etcd/server/contract/step.ts';
 import type { EventId } from '#base/brand.ts';
-import { settingText } from '#sim/run/setting-text.ts';
-import { drawLatency } from '#sim/state/links.ts';
+import { formatFaultSettings } from '#sim/run/setting-text.ts';
+import { sampleLatency } from '#sim/state/links.ts';
 import type { DiskOnExit } from '#sim/state/member-host.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import { nowOf, type SimState } from '#sim/state/sim-state.ts';
-import type { FlipPlace } from '#etcd/wal/disk-faults.ts';
+import type { BitFlipLocation } from '#etcd/wal/disk-faults.ts';
 
 /** Maximum number of unsynced bytes that survive a power loss. */
 const TORN_BYTES_MAX = 4096;
@@ -21,7 +21,7 @@ const TORN_BYTES_MAX = 4096;
  * target's latency.
  */
 export function scheduleSave(core: SimState, slot: SimMember, save: SaveRequest): void {
-  const latency = drawLatency(slot.latency[save.target], slot.random);
+  const latency = sampleLatency(slot.latency[save.target], slot.random);
   const at = (slot.busyUntil[save.target] =
     Math.max(core.now, slot.busyUntil[save.target]) + latency);
   core.agenda.add(at, {
@@ -51,7 +51,7 @@ export function changeDisk(
   } = settings;
   if (walLatency !== undefined) slot.latency.wal = walLatency;
   if (backendLatency !== undefined) slot.latency.backend = backendLatency;
-  if (full !== undefined || failFsync !== undefined || corrupt !== undefined) settleFate(slot);
+  if (full !== undefined || failFsync !== undefined || corrupt !== undefined) flushPendingExit(slot);
   if (full !== undefined || failFsync !== undefined) {
     slot.disk = {
       ...slot.disk,
@@ -63,7 +63,7 @@ export function changeDisk(
   }
   if (tear !== undefined) slot.disk = { ...slot.disk, tear: tear === false ? undefined : tear };
   if (corrupt !== undefined) {
-    const place: FlipPlace =
+    const place: BitFlipLocation =
       corrupt === 'random'
         ? { type: 'drawn', draw: slot.random.nextBelow(2 ** 31) }
         : { type: 'offset', offset: corrupt };
@@ -77,7 +77,7 @@ export function changeDisk(
   }
   core.events.emit('disk-changed', nowOf(core), cause, {
     member: slot.actor,
-    setting: settingText(settings),
+    setting: formatFaultSettings(settings),
   });
 }
 
@@ -85,7 +85,7 @@ export function changeDisk(
  * Notifies the host that a process exited on its own. Must be called before anything else touches
  * its disk.
  */
-export function settleFate(slot: SimMember): void {
+export function flushPendingExit(slot: SimMember): void {
   if (slot.fate !== undefined) slot.ops.push({ type: 'kill', disk: slot.fate });
   slot.fate = undefined;
 }
@@ -93,7 +93,7 @@ export function settleFate(slot: SimMember): void {
 /**
  * Returns how much unsynced data survives a power loss: the configured tear, or a random amount.
  */
-export function lossOfPower(slot: SimMember): DiskOnExit {
+export function diskAfterPowerLoss(slot: SimMember): DiskOnExit {
   const { tear } = slot.disk;
   if (tear === undefined)
     return {

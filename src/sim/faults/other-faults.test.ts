@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
-import { playLines } from '#sim/testing/play-lines.ts';
+import { runScenarioLines } from '#sim/testing/play-lines.ts';
 
 const BOOT = [
   'play new --nodes 3 --seed 8',
@@ -10,7 +10,7 @@ const BOOT = [
 
 describe('a bandwidth limit', () => {
   it('queues messages behind each other until it is turned off', () => {
-    const run = playLines(
+    const run = runScenarioLines(
       ...BOOT,
       'play link etcd-1 > etcd-2 --bandwidth 100B/s',
       'etcdctl put a 1',
@@ -44,13 +44,13 @@ describe('a bandwidth limit', () => {
 
 describe('clocks', () => {
   it("a jump changes a member's wall time but not its timers", () => {
-    const lines = (jump: string): ReturnType<typeof playLines> =>
-      playLines(...BOOT, jump, 'etcdctl put a 1', 'play run 3s');
+    const lines = (jump: string): ReturnType<typeof runScenarioLines> =>
+      runScenarioLines(...BOOT, jump, 'etcdctl put a 1', 'play run 3s');
     const jumped = lines('play clock etcd-2 --jump=-5s');
     const rated = lines('play clock etcd-2 --rate 1');
     expect(jumped.failure).toBeUndefined();
     expect(jumped.sim.core.slots[1]?.clock).toMatchObject({ rate: 1, offset: -5_000_000 });
-    const member = (run: ReturnType<typeof playLines>) =>
+    const member = (run: ReturnType<typeof runScenarioLines>) =>
       run.events.filter((e) => e.type === 'raft').map((e) => e.at);
     expect(member(jumped)).toEqual(member(rated));
   });
@@ -63,7 +63,7 @@ describe('clocks', () => {
   const KEY = 'http://127.0.0.1:2479/v2/keys/a';
 
   it("v2 TTLs follow the leader's wall clock, and leases its monotonic clock", () => {
-    const run = playLines(
+    const run = runScenarioLines(
       ...V2,
       `curl ${KEY} -XPUT -d value=1 -d ttl=3600`,
       'expect "ttl":3600',
@@ -87,7 +87,7 @@ describe('clocks', () => {
   });
 
   it("the member that receives a v2 request sets the key's expiry and the Date header", () => {
-    const run = playLines(
+    const run = runScenarioLines(
       ...V2,
       'play clock etcd-2 --jump=-2h',
       `curl -i ${KEY} -XPUT -d value=1 -d ttl=3600`,
@@ -105,7 +105,7 @@ describe('clocks', () => {
   });
 
   it('v2 stats report the wall time at which a member started', () => {
-    const run = playLines(
+    const run = runScenarioLines(
       ...V2,
       'play clock etcd-2 --jump 24h',
       'play kill 2',
@@ -121,7 +121,7 @@ describe('clocks', () => {
   });
 
   it('play clock without flags is rejected', () => {
-    const run = playLines(
+    const run = runScenarioLines(
       ...BOOT,
       'play clock etcd-2',
       'expect play clock needs --rate',
@@ -133,7 +133,7 @@ describe('clocks', () => {
 
 describe('play crash', () => {
   it('fails an assertion that is logged and traced to the command, and the member can restart', () => {
-    const run = playLines(
+    const run = runScenarioLines(
       ...BOOT,
       'etcdctl put a 1',
       'play crash leader',
@@ -160,7 +160,7 @@ describe('election timers', () => {
     ['align', [10, 10]],
     ['spread', [10, 19]],
   ])('%s resets the timers of non-leaders', (mode, ticks) => {
-    const run = playLines(...BOOT, `play timers ${mode}`, 'play step');
+    const run = runScenarioLines(...BOOT, `play timers ${mode}`, 'play step');
     expect(run.failure).toBeUndefined();
     expect(run.events.flatMap((e) => (e.type === 'timer-set' ? [e.ticks] : []))).toEqual(ticks);
     const [, second, third] = run.sim.core.slots.map((s) => s.status?.electionTimeout);
@@ -168,7 +168,7 @@ describe('election timers', () => {
   });
 
   it('cannot be set on a leader', () => {
-    const run = playLines(
+    const run = runScenarioLines(
       ...BOOT,
       'play timers align leader',
       'expect etcd-1 has no election timer: it leads',
@@ -180,7 +180,7 @@ describe('election timers', () => {
 
 describe('healing', () => {
   it('play heal clears network faults, and play heal --all clears every fault', () => {
-    const run = playLines(
+    const run = runScenarioLines(
       ...BOOT,
       'play disk 2 --latency spiky:1ms..9ms --full --tear 4',
       'play clock 3 --rate 1.5 --jump 1s',
@@ -211,7 +211,7 @@ describe('healing', () => {
 
 describe('a client that retries blindly', () => {
   it('resends its request, and the program sees a single response', () => {
-    const run = playLines(
+    const run = runScenarioLines(
       ...BOOT,
       'play client shop --retry blind',
       'play kill etcd-1 --at playAfterApply',
@@ -233,7 +233,7 @@ describe('a client that retries blindly', () => {
 
 describe('graceful termination', () => {
   it('transfers leadership first, well before an election timeout', () => {
-    const run = playLines(
+    const run = runScenarioLines(
       ...BOOT,
       'play kill etcd-1 --term',
       'play run 400ms',
@@ -247,7 +247,7 @@ describe('graceful termination', () => {
   });
 
   it('exits when no member can take over, and the member can restart', () => {
-    const run = playLines(
+    const run = runScenarioLines(
       ...BOOT,
       'play kill etcd-2,etcd-3',
       'play kill etcd-1 --term',

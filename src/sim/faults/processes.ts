@@ -7,17 +7,17 @@ import type { Halt, MemberConfig, RemoteCluster } from '#etcd/server/contract/st
 import type { CrashPoint } from '#etcd/server/contract/crash-points.ts';
 import type { EventId } from '#base/brand.ts';
 import type { ClientActor } from '#sim/state/client.ts';
-import { lossOfPower, settleFate } from '#sim/faults/disks.ts';
+import { diskAfterPowerLoss, flushPendingExit } from '#sim/faults/disks.ts';
 import { releaseClient, releaseMember } from '#sim/clients/delivery.ts';
 import {
   databaseIn,
   memberTime,
-  SOUND_DISK,
+  HEALTHY_DISK,
   wallOffset,
   type SimMember,
 } from '#sim/state/sim-member.ts';
 import type { DiskOnExit } from '#sim/state/member-host.ts';
-import { refusePeers } from '#sim/network/peer-tls.ts';
+import { peerTlsError } from '#sim/network/peer-tls.ts';
 import { loseInbound, reportLoss, sendBreak } from '#sim/network/sending.ts';
 import { nowOf, routeTo, type SimState } from '#sim/state/sim-state.ts';
 
@@ -31,7 +31,7 @@ export function startMember(
   cause: EventId,
   config: MemberConfig = slot.config,
 ): void {
-  settleFate(slot);
+  flushPendingExit(slot);
   slot.life = 'up';
   slot.crash = undefined;
   slot.ended = undefined;
@@ -77,7 +77,7 @@ function remoteOf(
       core.links.isBlocked(core.links.get(peer.actor, slot.actor))
     )
       continue;
-    if (refusePeers(core, slot, peer) !== undefined) continue;
+    if (peerTlsError(core, slot, peer) !== undefined) continue;
     if (peer.cluster.members.length > 0) return peer.cluster;
   }
   return undefined;
@@ -90,7 +90,7 @@ export function killMember(
   powerLoss: boolean,
   cause: EventId,
 ): void {
-  const disk: DiskOnExit = powerLoss ? lossOfPower(slot) : { type: 'keep' };
+  const disk: DiskOnExit = powerLoss ? diskAfterPowerLoss(slot) : { type: 'keep' };
   const event = core.events.emit('member-killed', nowOf(core), cause, {
     member: slot.actor,
     powerLoss,
@@ -135,7 +135,7 @@ export function wipeMember(core: SimState, slot: SimMember, cause: EventId): voi
   slot.fate = undefined;
   if (slot.life === 'up' || slot.life === 'frozen') endMember(core, slot, 'dead', event);
   slot.life = 'dead';
-  slot.disk = SOUND_DISK;
+  slot.disk = HEALTHY_DISK;
   slot.begun = [];
   slot.databases = {};
   slot.cluster = undefined;
@@ -172,7 +172,7 @@ export function haltMember(core: SimState, slot: SimMember, halt: Halt): void {
       member: slot.actor,
       ...armed,
     });
-    if (armed.powerLoss) slot.fate = lossOfPower(slot);
+    if (armed.powerLoss) slot.fate = diskAfterPowerLoss(slot);
     endMember(core, slot, 'dead', event);
   } else
     endMember(

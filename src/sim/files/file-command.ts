@@ -8,7 +8,7 @@ import { fromBase64 } from '#base/text/base64.ts';
 import type { PlainFileRequest } from '#terminal/file-request.ts';
 import type { SimCommand } from '#terminal/sim-command.ts';
 import { utf8, type Bytes } from '#base/bytes.ts';
-import { doRequest } from '#sim/files/process-files.ts';
+import { performFileRequest } from '#sim/files/process-files.ts';
 import { nowOf, type SimState } from '#sim/state/sim-state.ts';
 
 type FileCommand = Extract<SimCommand, { readonly type: 'file' }>;
@@ -22,7 +22,7 @@ export function planFile(core: SimState, command: FileCommand): Plan {
   return {
     type: 'ok',
     value: (cause) => {
-      const answer = doRequest(core, request);
+      const answer = performFileRequest(core, request);
       if (answer.type === 'error')
         core.listener.refused?.(nowOf(core), `${command.path}: ${answer.message}`);
       else

@@ -4,7 +4,7 @@
  * directory consists of ordinary files until a member starts on it.
  */
 
-import { HOME, resolvePath, type FileAnswer } from '#terminal/file-request.ts';
+import { HOME, resolvePath, type FileResponse } from '#terminal/file-request.ts';
 import type { Bytes } from '#base/bytes.ts';
 import type { Files } from '#sim/state/files.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
@@ -83,7 +83,7 @@ export const DATABASE = `${MEMBER_FOLDER}/snap/db`;
  * Reads a file for a program. A member's live database returns an error and must be copied with the
  * shell first.
  */
-export function readForProgram(core: SimState, path: string): FileAnswer {
+export function readForProgram(core: SimState, path: string): FileResponse {
   if (memberPath(core, path)?.within !== DATABASE) return core.files.do({ type: 'read', path });
   return {
     type: 'error',

@@ -3,10 +3,10 @@
 import {
   fileFailure,
   resolvePath,
-  type FileAnswer,
+  type FileResponse,
   type FolderEntry,
 } from '#terminal/file-request.ts';
-import type { DiskAnswer } from '#etcd/server/contract/inspection.ts';
+import type { DiskInspection } from '#etcd/server/contract/inspection.ts';
 import { MEMBER_FOLDER, ownDirectories } from '#sim/files/member-files.ts';
 import type { SimState } from '#sim/state/sim-state.ts';
 
@@ -23,7 +23,7 @@ export function memberFoldersIn(core: SimState, folder: string): readonly Folder
  * Lists a path inside a data directory.
  * @param onDisk the member's files, with names relative to `member`
  */
-export function listWithin(within: string, onDisk: DiskAnswer['files']): FileAnswer {
+export function listWithin(within: string, onDisk: DiskInspection['files']): FileResponse {
   const files = onDisk.map((f) => ({ path: `${MEMBER_FOLDER}/${f.name}`, bytes: f.bytes }));
   const exact = files.find((f) => f.path === within);
   if (exact !== undefined) {

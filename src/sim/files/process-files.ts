@@ -4,7 +4,7 @@ import {
   fileFailure,
   HOME,
   resolvePath,
-  type FileAnswer,
+  type FileResponse,
   type PlainFileRequest,
 } from '#terminal/file-request.ts';
 import type { ProgramEffect } from '#terminal/program.ts';
@@ -19,14 +19,14 @@ import {
   missingFolder,
   readForProgram,
 } from '#sim/files/member-files.ts';
-import { snapshotAnswer } from '#sim/files/snapshot-requests.ts';
+import { handleSnapshotStatus } from '#sim/files/snapshot-requests.ts';
 import { isRunning, nowOf, type SimState } from '#sim/state/sim-state.ts';
-import { storageAnswer } from '#sim/files/storage-version.ts';
+import { handleStorageVersion } from '#sim/files/storage-version.ts';
 import { moveDirectory } from '#sim/files/move-directory.ts';
 import { listWithin } from '#sim/files/member-listing.ts';
 
 /** Resolves a request's paths against `cwd`. */
-export const absolute = (request: PlainFileRequest, cwd: string): PlainFileRequest =>
+export const withAbsolutePaths = (request: PlainFileRequest, cwd: string): PlainFileRequest =>
   request.type === 'rename'
     ? { ...request, path: resolvePath(request.path, cwd), to: resolvePath(request.to, cwd) }
     : { ...request, path: resolvePath(request.path, cwd) };
@@ -35,7 +35,7 @@ export const absolute = (request: PlainFileRequest, cwd: string): PlainFileReque
  * Performs a request with absolute paths. Files inside members' data directories cannot be
  * modified.
  */
-export function doRequest(core: SimState, request: PlainFileRequest): FileAnswer {
+export function performFileRequest(core: SimState, request: PlainFileRequest): FileResponse {
   if (request.type === 'read') return readForProgram(core, request.path);
   if (request.type === 'list') return listForProgram(core, request.path);
   if (request.type === 'remove' && isRemovable(core, request))
@@ -48,7 +48,7 @@ export function doRequest(core: SimState, request: PlainFileRequest): FileAnswer
 }
 
 /** Lists a path for a program. In a member's data directory, only the database is visible. */
-function listForProgram(core: SimState, path: string): FileAnswer {
+function listForProgram(core: SimState, path: string): FileResponse {
   const place = memberPath(core, path);
   return place === undefined
     ? core.files.do({ type: 'list', path })
@@ -79,11 +79,11 @@ export function isRemovable(
   return (
     found.length > 0 &&
     !found.some(({ slot }) => isRunning(slot)) &&
-    core.files.wouldRefuse(request)?.code !== 'EROFS'
+    core.files.checkRequest(request)?.code !== 'EROFS'
   );
 }
 
-function removeDirectories(core: SimState, path: string): FileAnswer {
+function removeDirectories(core: SimState, path: string): FileResponse {
   for (const { slot, directory } of directoriesUnder(core, path)) {
     slot.ops.push(
       { type: 'kill', disk: { type: 'keep' } },
@@ -98,7 +98,7 @@ function removeDirectories(core: SimState, path: string): FileAnswer {
 }
 
 /** Performs a program's `file` effect and queues the result. */
-export function doFile(
+export function performFileEffect(
   core: SimState,
   client: ClientActor,
   process: Process,
@@ -127,7 +127,7 @@ export function doFile(
   if (effect.request.type === 'snapshot-status' || effect.request.type === 'storage-version') {
     const asked = { ...effect.request, path: resolvePath(effect.request.path, cwd) };
     const status =
-      asked.type === 'snapshot-status' ? snapshotAnswer(core, asked) : storageAnswer(core, asked);
+      asked.type === 'snapshot-status' ? handleSnapshotStatus(core, asked) : handleStorageVersion(core, asked);
     client.between.push({
       process: process.name,
       event: { type: 'file', file: effect.file, answer: status },
@@ -135,8 +135,8 @@ export function doFile(
     });
     return;
   }
-  const request = absolute(effect.request, cwd);
-  const answer = doRequest(core, request);
+  const request = withAbsolutePaths(effect.request, cwd);
+  const answer = performFileRequest(core, request);
   if (answer.type === 'done')
     client.events.emit('file-changed', nowOf(core), cause, {
       process: process.name,

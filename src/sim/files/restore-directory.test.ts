@@ -7,7 +7,7 @@ import { simTime } from '#base/brand.ts';
 import { restoreCheckpoint, takeCheckpoint } from '#sim/simulator/checkpoint.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { advanceTo } from '#sim/hosts/player.ts';
-import { doRequest } from '#sim/files/process-files.ts';
+import { performFileRequest } from '#sim/files/process-files.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { restoreDirectory } from '#sim/files/restore-directory.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
@@ -89,18 +89,18 @@ describe('restoreDirectory', () => {
   it("can replace a member's removed data directory", () => {
     const { sim, host, core } = begin();
     const path = `${HOME}/etcd-1.etcd`;
-    expect(doRequest(core, { type: 'remove', path, recursive: true })).toMatchObject({
+    expect(performFileRequest(core, { type: 'remove', path, recursive: true })).toMatchObject({
       type: 'error',
       code: 'EROFS',
     });
     sim.submit({ type: 'kill', nodes: ['all'], powerLoss: false });
     advanceTo(sim, host, simTime(3_100_000));
-    expect(doRequest(core, { type: 'remove', path, recursive: true })).toEqual({ type: 'done' });
+    expect(performFileRequest(core, { type: 'remove', path, recursive: true })).toEqual({ type: 'done' });
     const alone = { initialCluster: [{ name: 'etcd-1', peerUrls: ['http://127.0.0.1:2380'] }] };
     expect(restoreDirectory(core, request(1, { dataDir: 'r.etcd', ...alone }), HOME)).toMatchObject(
       { type: 'restored' },
     );
-    expect(doRequest(core, { type: 'rename', path: `${HOME}/r.etcd`, to: path })).toEqual({
+    expect(performFileRequest(core, { type: 'rename', path: `${HOME}/r.etcd`, to: path })).toEqual({
       type: 'done',
     });
     sim.submit({ type: 'restart', nodes: ['etcd-1'] });

@@ -4,15 +4,15 @@
  */
 
 import { resolvePath } from '#terminal/file-request.ts';
-import type { RestoreAnswer, RestoreRequest } from '#terminal/restore-request.ts';
+import type { RestoreResponse, RestoreRequest } from '#terminal/restore-request.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
-import { refuseRestore, restoreSnapshot } from '#etcd/server/start/restore.ts';
+import { validateRestoreConfig, restoreSnapshot } from '#etcd/server/start/restore.ts';
 import { newestRelease } from '#sim/state/releases.ts';
 import { isMemberPath, MEMBER_FOLDER, readForProgram } from '#sim/files/member-files.ts';
 import { memberConfig } from '#sim/run/options.ts';
 import type { SimState } from '#sim/state/sim-state.ts';
 
-const failed = (message: string, isBegun = false): RestoreAnswer => ({
+const failed = (message: string, isBegun = false): RestoreResponse => ({
   type: 'refused',
   message,
   isBegun,
@@ -26,7 +26,7 @@ export function restoreDirectory(
   core: SimState,
   request: RestoreRequest,
   cwd: string,
-): RestoreAnswer {
+): RestoreResponse {
   const { name, peerUrls, initialCluster, initialClusterToken } = request;
   const place = {
     name,
@@ -37,7 +37,7 @@ export function restoreDirectory(
     initialClusterState: 'new' as const,
   };
   const config = memberConfig(core.seed, { ...core.options, profile: newestRelease(core) }, place);
-  const refusal = refuseRestore(config);
+  const refusal = validateRestoreConfig(config);
   if (refusal !== undefined) return failed(refusal);
   const folder = resolvePath(request.dataDir, cwd);
   const there = core.files.do({ type: 'list', path: folder });

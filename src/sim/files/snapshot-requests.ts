@@ -1,16 +1,16 @@
 /** Handles snapshot file requests from etcdctl and etcdutl. The engine parses the files. */
 
-import type { FileAnswer, SnapshotStatusRequest } from '#terminal/file-request.ts';
+import type { FileResponse, SnapshotStatusRequest } from '#terminal/file-request.ts';
 import { snapshotStatus } from '#etcd/server/snapshot/status.ts';
 import { readForProgram } from '#sim/files/member-files.ts';
 import { newestRelease } from '#sim/state/releases.ts';
 import type { SimState } from '#sim/state/sim-state.ts';
 
 /** Returns a snapshot's status. Errors match etcd's, which omit the file name. */
-export function snapshotAnswer(
+export function handleSnapshotStatus(
   core: SimState,
   { path, at = 0 }: SnapshotStatusRequest,
-): FileAnswer {
+): FileResponse {
   const file = readForProgram(core, path);
   const first = core.slots[0]?.config;
   const config = first === undefined ? undefined : { ...first, profile: newestRelease(core) };

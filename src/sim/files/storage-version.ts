@@ -1,6 +1,6 @@
 /** Reads and sets a data directory's storage version, for `etcdutl migrate`. */
 
-import { fileFailure, type FileAnswer, type StorageRequest } from '#terminal/file-request.ts';
+import { fileFailure, type FileResponse, type StorageRequest } from '#terminal/file-request.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import { decodeSnapshotFile, encodeDatabase } from '#etcd/server/snapshot/file.ts';
 import { decodeImage, encodeImage } from '#etcd/server/snapshot/image.ts';
@@ -10,13 +10,13 @@ import { DATABASE, memberPath } from '#sim/files/member-files.ts';
 import { databaseIn, directoryOf, setDatabase } from '#sim/state/sim-member.ts';
 import { isRunning, type SimState } from '#sim/state/sim-state.ts';
 
-const invalid = (message: string): FileAnswer => ({ type: 'error', code: 'EINVAL', message });
+const invalid = (message: string): FileResponse => ({ type: 'error', code: 'EINVAL', message });
 
 /** `path` must be absolute. */
-export function storageAnswer(
+export function handleStorageVersion(
   core: SimState,
   { path, set }: Omit<StorageRequest, 'type'>,
-): FileAnswer {
+): FileResponse {
   const place = memberPath(core, path);
   if (place === undefined) return ofRestored(core, `${path}/${DATABASE}`, set);
   const { slot, within } = place;
@@ -44,7 +44,7 @@ export function storageAnswer(
  * Handles a directory that no member has started on. Its database holds the storage version in the
  * cluster version field.
  */
-function ofRestored(core: SimState, path: string, set: string | undefined): FileAnswer {
+function ofRestored(core: SimState, path: string, set: string | undefined): FileResponse {
   const file = core.files.do({ type: 'read', path });
   const config = core.slots[0]?.config;
   if (file.type !== 'data' || config === undefined) return file;

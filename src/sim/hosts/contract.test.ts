@@ -5,7 +5,7 @@ import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { InProcessHost } from '#sim/hosts/in-process-host.ts';
 import { nodeHostContract } from '#sim/hosts/contract.ts';
 import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
-import { playContract } from '#sim/testing/play-contract.ts';
+import { runHostContractCase } from '#sim/testing/play-contract.ts';
 import { TOY_KIND } from '#sim/testing/toy-member.ts';
 import { TOY_PROGRAMS } from '#sim/testing/toy-program.ts';
 
@@ -20,7 +20,7 @@ describe('in-process host contract with toy members', () => {
   it.each(nodeHostContract({ reference: makeHost, programs: TOY_PROGRAMS, load }))(
     '$name',
     ({ play }) => {
-      playContract(play, makeHost);
+      runHostContractCase(play, makeHost);
     },
   );
 });
@@ -40,7 +40,7 @@ describe('in-process host contract with etcd members', () => {
   it.each(nodeHostContract({ reference: createEtcdHost, programs: LOAD_PROGRAMS, load }))(
     '$name',
     ({ play }) => {
-      playContract(play, createEtcdHost);
+      runHostContractCase(play, createEtcdHost);
     },
   );
 });

@@ -32,13 +32,13 @@ export type HostCall =
   | { readonly type: 'checkpoint'; readonly actor: number }
   | { readonly type: 'restore'; readonly checkpoint: MemberCheckpoint; readonly how: RestoreInfo };
 
-export type HostAnswer =
+export type HostResponse =
   | { readonly type: 'done' }
   | { readonly type: 'results'; readonly results: readonly MemberResult[] }
   | { readonly type: 'inspected'; readonly answer: Serializable }
   | { readonly type: 'checkpointed'; readonly checkpoint: MemberCheckpoint };
 
-type Case = Generator<HostCall, void, HostAnswer>;
+type Case = Generator<HostCall, void, HostResponse>;
 
 export interface ContractCase {
   readonly name: string;

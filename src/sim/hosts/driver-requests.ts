@@ -7,7 +7,7 @@ import type { SimTime } from '#base/brand.ts';
 import type { Serializable } from '#base/serializable.ts';
 import type { MemberResult } from '#sim/state/member-host.ts';
 import type { Condition } from '#sim/conditions/condition.ts';
-import type { Question } from '#sim/conditions/answers.ts';
+import type { ConditionQuery } from '#sim/conditions/answers.ts';
 import type { StepBatch, Simulator } from '#sim/simulator/simulator.ts';
 
 /** An action that the driver must perform. */
@@ -23,7 +23,7 @@ export type DriverRequest =
   /** Perform a step's work. */
   | { readonly type: 'work'; readonly instant: StepBatch; readonly sim: Simulator }
   /** Query members. */
-  | { readonly type: 'ask'; readonly questions: readonly Question[] }
+  | { readonly type: 'ask'; readonly questions: readonly ConditionQuery[] }
   /** A step has completed, and observers can inspect the simulator. */
   | { readonly type: 'played'; readonly instant: StepBatch; readonly sim: Simulator }
   /** A script line is about to be read. `line` is 1-based. */
@@ -42,7 +42,7 @@ export type DriverResponse =
   | { readonly type: 'results'; readonly results: readonly MemberResult[] }
   | { readonly type: 'answers'; readonly answers: readonly Serializable[] };
 
-export type Steps<T> = Generator<DriverRequest, T, DriverResponse>;
+export type DriverGenerator<T> = Generator<DriverRequest, T, DriverResponse>;
 
 /** Maximum virtual time for a foreground command. */
 export const COMMAND_MICROS_MAX = 3600 * 1_000_000;
@@ -51,7 +51,7 @@ export const COMMAND_MICROS_MAX = 3600 * 1_000_000;
  * Lets the driver wait for `until`.
  * @returns whether it was reached; if not, there may be an earlier step to run
  */
-function* passed(sim: Simulator, until: SimTime): Steps<boolean> {
+function* passed(sim: Simulator, until: SimTime): DriverGenerator<boolean> {
   const supply = yield { type: 'pass', until, sim };
   return supply.type !== 'passed' || supply.come;
 }
@@ -60,14 +60,14 @@ function* passed(sim: Simulator, until: SimTime): Steps<boolean> {
  * Advances time to `until`. No step may be scheduled before it.
  * @returns false if one was scheduled in the meantime
  */
-export function* passTo(sim: Simulator, until: SimTime): Steps<boolean> {
+export function* passTo(sim: Simulator, until: SimTime): DriverGenerator<boolean> {
   if (!(yield* passed(sim, until))) return false;
   sim.advanceTo(until);
   return true;
 }
 
 /** Runs the next step, if any. */
-export function* playNext(sim: Simulator): Steps<void> {
+export function* playNext(sim: Simulator): DriverGenerator<void> {
   const next = sim.nextStepAt();
   if (next === undefined) return;
   yield* passed(sim, next);
@@ -79,7 +79,7 @@ export function* playNext(sim: Simulator): Steps<void> {
 }
 
 /** Runs all steps before `at`, so that a command submitted then is the first event at that time. */
-export function* playBefore(sim: Simulator, at: SimTime): Steps<void> {
+export function* playBefore(sim: Simulator, at: SimTime): DriverGenerator<void> {
   do {
     for (let next = sim.nextStepAt(); next !== undefined && next < at; next = sim.nextStepAt())
       yield* playNext(sim);
@@ -87,7 +87,7 @@ export function* playBefore(sim: Simulator, at: SimTime): Steps<void> {
 }
 
 /** Returns whether a condition holds now. */
-export function* holds(sim: Simulator, condition: Condition): Steps<boolean> {
+export function* holds(sim: Simulator, condition: Condition): DriverGenerator<boolean> {
   condition.played(undefined);
   for (;;) {
     const look = condition.look(sim);

@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { membersToTrim } from '#sim/hosts/log-limit.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
-import { playLines } from '#sim/testing/play-lines.ts';
+import { runScenarioLines } from '#sim/testing/play-lines.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
-import { runScript } from '#sim/simulator/script.ts';
+import { formatRunAsScenario } from '#sim/simulator/script.ts';
 
 const VALUE_BYTES = 4096;
 const QUIET = { programs: PROGRAMS, print: () => undefined, output: () => undefined };
@@ -78,14 +78,14 @@ describe('play trim', () => {
   ];
 
   it('lets members restart, and a lagging one catch up from a snapshot', () => {
-    const { failure, events } = playLines(...lines);
+    const { failure, events } = runScenarioLines(...lines);
     expect(failure).toBeUndefined();
     expect(events.filter(({ type }) => type === 'snapshot-applied')).toHaveLength(1);
   });
 
   it('is replayed from a saved run', () => {
-    const { sim, hash } = playLines(...lines);
-    expect(playLines(runScript(sim)).hash).toBe(hash);
+    const { sim, hash } = runScenarioLines(...lines);
+    expect(runScenarioLines(formatRunAsScenario(sim)).hash).toBe(hash);
   });
 });
 
@@ -98,5 +98,5 @@ it('produces the same trace whether or not commands are recorded', () => {
     { ...QUIET, text, endless: { recordedBytesMax: 0 } },
     createEtcdHost(),
   );
-  expect([failure, sim.traceHash().hash]).toEqual([undefined, playLines(text).hash]);
+  expect([failure, sim.traceHash().hash]).toEqual([undefined, runScenarioLines(text).hash]);
 });

@@ -38,7 +38,7 @@ export function advanceTo(
  * Runs until `holds` returns true or `limit` is reached, checking now and after each step.
  * @returns whether it holds; time stops at the first step where it did, or at `limit`
  */
-export function playWhileNot(
+export function advanceUntil(
   sim: Simulator,
   host: SyncNodeHost,
   holds: () => boolean,

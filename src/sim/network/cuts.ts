@@ -5,9 +5,9 @@
 
 import type { SimCommand } from '#terminal/sim-command.ts';
 import { settleLinks } from '#sim/network/sending.ts';
-import { settingText } from '#sim/run/setting-text.ts';
+import { formatFaultSettings } from '#sim/run/setting-text.ts';
 import { resolveTargets, type Target } from '#sim/state/names.ts';
-import { ok, problem, type Plan } from '#sim/state/plan.ts';
+import { ok, planError, type Plan } from '#sim/state/plan.ts';
 import { actorName, nowOf, type SimState } from '#sim/state/sim-state.ts';
 
 const actorOf = (t: Target): number => (t.type === 'member' ? t.slot.actor : t.client.actor);
@@ -28,7 +28,7 @@ export function planPartition(
   }
   const flat = named.flat();
   const twice = flat.find((actor, i) => flat.indexOf(actor) !== i);
-  if (twice !== undefined) return problem(`${actorName(core, twice)} stands on two sides`);
+  if (twice !== undefined) return planError(`${actorName(core, twice)} stands on two sides`);
   const members = core.slots.map((s) => s.actor);
   const before = core.links.sides.length === 0 ? [members] : core.links.sides;
   const sides =
@@ -59,7 +59,7 @@ export function planLink(
   const pairs = from.targets
     .flatMap((a) => to.targets.map((b) => [actorOf(a.target), actorOf(b.target)] as const))
     .filter(([a, b]) => a !== b);
-  if (pairs.length === 0) return problem('a link has two different ends');
+  if (pairs.length === 0) return planError('a link has two different ends');
   return ok((cause) => {
     for (const [a, b] of pairs) {
       for (const [x, y] of command.both ? [[a, b] as const, [b, a] as const] : [[a, b] as const]) {
@@ -67,7 +67,7 @@ export function planLink(
         core.events.emit('link-changed', nowOf(core), cause, {
           from: x,
           to: y,
-          setting: settingText(command.settings),
+          setting: formatFaultSettings(command.settings),
         });
       }
     }

@@ -7,19 +7,19 @@
 import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { goQuote } from '#base/text/go-quote.ts';
 import type { Certificate } from '#base/tls/certificate.ts';
-import { NO_HANDSHAKE, shakeHands } from '#base/tls/handshake.ts';
-import { goProblem, goText } from '#base/tls/verify.ts';
+import { NO_HANDSHAKE, performHandshake } from '#base/tls/handshake.ts';
+import { verifyLikeGo, formatGoCertificateError } from '#base/tls/verify.ts';
 import {
-  complain,
+  connectionWarning,
   libraryOf,
   peerPort,
   secondsAt,
   serverAt,
-  type Complaint,
+  type ConnectionWarning,
 } from '#sim/network/secure.ts';
 import { hostOf } from '#sim/state/endpoint.ts';
 import type { InFlightMessage } from '#sim/state/event-queue.ts';
-import { worldTime, type SimMember } from '#sim/state/sim-member.ts';
+import { memberTimeToSimTime, type SimMember } from '#sim/state/sim-member.ts';
 import { simMemberOf, type SimState } from '#sim/state/sim-state.ts';
 
 /** The address of every member. */
@@ -30,7 +30,7 @@ const PROBE_MICROS = 5_000_000;
 /** The error on each side of a failed connection, or undefined if it succeeds. */
 type Refusal = { readonly dialer: string; readonly listener: string } | undefined;
 
-interface Known {
+interface CachedDial {
   readonly configs: readonly [SimMember['config'], SimMember['config']];
   /** When they connected or last tried to, and the file system's change count at that time. */
   readonly begun: number;
@@ -40,15 +40,15 @@ interface Known {
 }
 
 /** Cache of derived state, so it is not part of checkpoints. */
-const KNOWN = new WeakMap<SimMember, Map<SimMember, Known>>();
+const DIAL_CACHE = new WeakMap<SimMember, Map<SimMember, CachedDial>>();
 
 const begunAt = (slot: SimMember): number =>
-  slot.info === undefined ? 0 : worldTime(slot, slot.info.now);
+  slot.info === undefined ? 0 : memberTimeToSimTime(slot, slot.info.now);
 
 /**
  * Returns the TLS errors that block messages between two members, or undefined if they get through.
  */
-export function refusePeers(core: SimState, from: SimMember, to: SimMember): Refusal {
+export function peerTlsError(core: SimState, from: SimMember, to: SimMember): Refusal {
   if (from.config.settings === undefined && to.config.settings === undefined) return undefined;
   const direct = dial(core, from, to);
   return direct === undefined || dial(core, to, from) === undefined ? undefined : direct;
@@ -59,8 +59,8 @@ function dial(core: SimState, from: SimMember, to: SimMember): Refusal {
   const begun = Math.max(begunAt(from), begunAt(to));
   const { changes } = core.files;
   const second = Math.floor(core.now / MICROS_PER_SECOND);
-  const all = KNOWN.get(from) ?? new Map<SimMember, Known>();
-  KNOWN.set(from, all);
+  const all = DIAL_CACHE.get(from) ?? new Map<SimMember, CachedDial>();
+  DIAL_CACHE.set(from, all);
   const known = all.get(to);
   const isSame =
     known?.configs[0] === from.config &&
@@ -97,7 +97,7 @@ function connect(
     host: hostOf(url),
     now: timeOf(from),
   };
-  const shaken = shakeHands(client, serverAt(core, to, 'peer', timeOf(to)));
+  const shaken = performHandshake(client, serverAt(core, to, 'peer', timeOf(to)));
   if (shaken.type === 'failed')
     return {
       dialer: shaken.client.message.replace(/^.*?(?:handshake failed|server preface): /, ''),
@@ -121,8 +121,8 @@ function refuseAddress(certificate: Certificate, now: number): string | undefine
     return undefined;
   if (dnsNames.length > 0)
     return `tls: ${goQuote(HERE)} does not match any of DNSNames [${dnsNames.map(goQuote).join(' ')}]`;
-  const problem = goProblem(certificate, { authorities: [], now, host: HERE });
-  return problem === undefined ? undefined : goText(problem);
+  const problem = verifyLikeGo(certificate, { authorities: [], now, host: HERE });
+  return problem === undefined ? undefined : formatGoCertificateError(problem);
 }
 
 /**
@@ -135,13 +135,13 @@ const isNoted = ({ kind, sentAt }: InFlightMessage, heartbeatMicros: number): bo
   (kind === 'MsgHeartbeat' && sentAt % PROBE_MICROS < heartbeatMicros);
 
 /** Returns each side's log line for a message that could not be sent. */
-export function peerComplaints(
+export function peerTlsWarnings(
   core: SimState,
   flight: InFlightMessage,
-): { readonly from: Complaint | undefined; readonly to: Complaint | undefined } {
+): { readonly from: ConnectionWarning | undefined; readonly to: ConnectionWarning | undefined } {
   const [from, to] = [simMemberOf(core, flight.from), simMemberOf(core, flight.to)];
   const refusal = isNoted(flight, from.config.heartbeatMicros)
-    ? refusePeers(core, from, to)
+    ? peerTlsError(core, from, to)
     : undefined;
   if (refusal === undefined) return { from: undefined, to: undefined };
   const fields = {
@@ -152,6 +152,6 @@ export function peerComplaints(
   };
   return {
     from: { line: 'peer-unhealthy', fields },
-    to: complain('peer', flight.sentAt, '', refusal.listener),
+    to: connectionWarning('peer', flight.sentAt, '', refusal.listener),
   };
 }

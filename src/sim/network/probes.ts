@@ -5,7 +5,7 @@
 
 import type { EventId } from '#base/brand.ts';
 import type { Link } from '#sim/state/links.ts';
-import { worldTime, type SimMember } from '#sim/state/sim-member.ts';
+import { memberTimeToSimTime, type SimMember } from '#sim/state/sim-member.ts';
 import { isRunning, type SimState } from '#sim/state/sim-state.ts';
 import type { CallItem } from '#sim/state/event-queue.ts';
 
@@ -24,7 +24,7 @@ function meanOf(core: SimState, from: number, to: number): number {
 /** Reports peer round-trip times to a member if a probe is due. */
 export function probePeers(core: SimState, slot: SimMember, cause: EventId): void {
   if (core.now - (slot.probedAt ?? 0) < PAUSE_MICROS || slot.info === undefined) return;
-  if (core.now - worldTime(slot, slot.info.now) < PAUSE_MICROS) return;
+  if (core.now - memberTimeToSimTime(slot, slot.info.now) < PAUSE_MICROS) return;
   slot.probedAt = core.now;
   const known = new Set(slot.cluster?.members.map(({ id }) => id));
   for (const peer of core.slots) {
@@ -45,7 +45,7 @@ export function probePeers(core: SimState, slot: SimMember, cause: EventId): voi
  * changes and metrics). Real etcd followers stay connected to each other, but simulated ones
  * exchange no messages.
  */
-export function tellConnections(
+export function reportUnreachablePeers(
   core: SimState,
   slot: SimMember,
   item: CallItem,

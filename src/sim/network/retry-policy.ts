@@ -28,14 +28,14 @@ const REPEATABLE: ReadonlySet<string> = new Set(
 );
 
 /** Returns whether a new request from this client may be retried. */
-export const mayRepeat = (client: ClientActor, method: string): boolean =>
+export const canRetryCall = (client: ClientActor, method: string): boolean =>
   client.retry === 'blind' && REPEATABLE.has(method);
 
 /**
  * Schedules a retry after an unknown outcome, or after a retry was refused.
  * @returns whether a retry was scheduled, in which case the program is not notified
  */
-export function repeatLater(
+export function scheduleCallRetry(
   core: SimState,
   client: ClientActor,
   call: Call,
@@ -56,7 +56,7 @@ export function repeatLater(
 }
 
 /** Resends a call unless it was abandoned in the meantime. */
-export function repeatCall(
+export function retryCall(
   core: SimState,
   client: ClientActor,
   item: Extract<SimEvent, { readonly type: 'call-retry' }>,

@@ -9,19 +9,19 @@ import { HOME, resolvePath } from '#terminal/file-request.ts';
 import type { LogLineName } from '#etcd/server/contract/log-lines.ts';
 import type { MemberConfig } from '#etcd/server/contract/step.ts';
 import { fromUtf8 } from '#base/bytes.ts';
-import { isFrom } from '#base/etcd-version.ts';
+import { isAtLeastVersion } from '#base/etcd-version.ts';
 import type { Serializable } from '#base/serializable.ts';
 import type { Certificate } from '#base/tls/certificate.ts';
-import { readAuthorities, readPair, type Loaded } from '#base/tls/files.ts';
+import { readAuthorities, readKeyPair, type TlsLoadResult } from '#base/tls/files.ts';
 import {
-  AT_TLS_PORT,
-  atPlainPort,
+  PLAIN_TO_TLS_PORT_FAILURE,
+  tlsToPlainPortFailure,
   NO_HANDSHAKE,
-  shakeHands,
+  performHandshake,
   type ConnectionFailure,
   type TlsServer,
 } from '#base/tls/handshake.ts';
-import { isAddress, selfSigned } from '#base/tls/issue.ts';
+import { isIpAddress, selfSigned } from '#base/tls/issue.ts';
 import { hostOf, memberAt, urlAt } from '#sim/state/endpoint.ts';
 import type { Files } from '#sim/state/files.ts';
 import type { MemberClock, SimMember } from '#sim/state/sim-member.ts';
@@ -53,12 +53,12 @@ const hasFiles = ({ cert, key, isAuto }: PortFiles): boolean =>
   cert !== undefined || key !== undefined || isAuto;
 
 /** Returns whether a member was started with certificates for either port. */
-export const speaksTls = (config: MemberConfig): boolean =>
+export const memberUsesTls = (config: MemberConfig): boolean =>
   config.settings !== undefined &&
   (hasFiles(portFiles(config, 'client')) || hasFiles(portFiles(config, 'peer')));
 
-export const someoneSpeaksTls = (core: SimState): boolean =>
-  core.slots.some((slot) => isRunning(slot) && speaksTls(slot.config));
+export const anyMemberUsesTls = (core: SimState): boolean =>
+  core.slots.some((slot) => isRunning(slot) && memberUsesTls(slot.config));
 
 const HALF_YEAR_SECONDS = 183 * 86_400;
 
@@ -78,7 +78,7 @@ function autoCertificate(config: MemberConfig, kind: PortKind): Certificate {
   }).certificate;
 }
 
-function textAt(files: Files, path: string): Loaded<string> {
+function textAt(files: Files, path: string): TlsLoadResult<string> {
   const answer = files.do({ type: 'read', path: resolvePath(path, HOME) });
   if (answer.type === 'data') return { type: 'ok', value: fromUtf8(answer.data) };
   return {
@@ -88,7 +88,7 @@ function textAt(files: Files, path: string): Loaded<string> {
 }
 
 /** Loads a port's certificate. */
-function ownCertificate(files: Files, config: MemberConfig, kind: PortKind): Loaded<Certificate> {
+function ownCertificate(files: Files, config: MemberConfig, kind: PortKind): TlsLoadResult<Certificate> {
   const { cert, key, isAuto } = portFiles(config, kind);
   if (isAuto && cert === undefined) return { type: 'ok', value: autoCertificate(config, kind) };
   if (cert === undefined || key === undefined)
@@ -98,10 +98,10 @@ function ownCertificate(files: Files, config: MemberConfig, kind: PortKind): Loa
     };
   const [certificate, secret] = [textAt(files, cert), textAt(files, key)];
   if (certificate.type === 'error') return certificate;
-  return secret.type === 'error' ? secret : readPair(certificate.value, secret.value);
+  return secret.type === 'error' ? secret : readKeyPair(certificate.value, secret.value);
 }
 
-function trusted(files: Files, { authorities }: PortFiles): Loaded<readonly Certificate[]> {
+function trusted(files: Files, { authorities }: PortFiles): TlsLoadResult<readonly Certificate[]> {
   if (authorities === undefined) return { type: 'ok', value: [] };
   const text = textAt(files, authorities);
   return text.type === 'error' ? text : readAuthorities(text.value);
@@ -111,7 +111,7 @@ function trusted(files: Files, { authorities }: PortFiles): Loaded<readonly Cert
  * Returns the error from loading a port's TLS files, or undefined if they load or the port uses
  * plaintext.
  */
-export function refusePort(files: Files, config: MemberConfig, kind: PortKind): string | undefined {
+export function portTlsError(files: Files, config: MemberConfig, kind: PortKind): string | undefined {
   const urls = kind === 'peer' ? config.listenPeerUrls : config.listenClientUrls;
   const port = portFiles(config, kind);
   if (!hasFiles(port) || !urls.some((url) => url.startsWith('https://'))) return undefined;
@@ -129,7 +129,7 @@ export const secondsAt = (
 ): number => Math.floor((epochMillis + (at + offset) / 1000) / 1000);
 
 export const libraryOf = ({ profile }: MemberConfig): TlsServer['library'] =>
-  isFrom(profile, '3.5') ? 'go' : 'go-1.19';
+  isAtLeastVersion(profile, '3.5') ? 'go' : 'go-1.19';
 
 /** Returns a member's peer TLS configuration. */
 export function peerPort(
@@ -178,35 +178,35 @@ export function serverAt(core: SimState, slot: SimMember, kind: PortKind, now: n
 }
 
 /** A member's log line about a failed connection. */
-export interface Complaint {
+export interface ConnectionWarning {
   readonly line: LogLineName;
   readonly fields: Readonly<Record<string, Serializable>>;
 }
 
-export type Greeting =
+export type ClientHandshakeResult =
   /** `client` is the certificate name that the member authenticates, or '' if there is none. */
   | { readonly type: 'ok'; readonly client: string }
   | {
       readonly type: 'refused';
       readonly why: ConnectionFailure;
-      readonly complaint: Complaint | undefined;
+      readonly complaint: ConnectionWarning | undefined;
     };
 
-const OK: Greeting = { type: 'ok', client: '' };
+const OK: ClientHandshakeResult = { type: 'ok', client: '' };
 /** Linux's ephemeral port range. */
 const FIRST_PORT = 32_768;
 const PORTS = 28_232;
 
 /** @param number connection number, which determines its source port */
-export function complain(
+export function connectionWarning(
   kind: PortKind,
   number: number,
   host: string,
   error: string,
-): Complaint | undefined {
+): ConnectionWarning | undefined {
   if (error === '') return undefined;
   const address = `127.0.0.1:${FIRST_PORT + ((number * 14) % PORTS)}`;
-  const fields = { 'remote-addr': address, 'server-name': isAddress(host) ? '' : host, error };
+  const fields = { 'remote-addr': address, 'server-name': isIpAddress(host) ? '' : host, error };
   return { line: kind === 'peer' ? 'rejected-peer-connection' : 'rejected-connection', fields };
 }
 
@@ -218,11 +218,11 @@ interface Caller {
 }
 
 /** Simulates the handshake between a program and a member. */
-export function greet(
+export function handshakeWithClient(
   core: SimState,
   slot: SimMember,
   { clock, endpoint, connection, call }: Caller,
-): Greeting {
+): ClientHandshakeResult {
   if (connection === undefined) return OK;
   const at = urlAt(slot.config, endpoint);
   const kind = at?.kind === 'peer' ? 'peer' : 'client';
@@ -231,16 +231,16 @@ export function greet(
   const host = hostOf(endpoint);
   if (connection === 'plain')
     return isSecure
-      ? { type: 'refused', why: AT_TLS_PORT, complaint: complain(kind, call, '', NO_HANDSHAKE) }
+      ? { type: 'refused', why: PLAIN_TO_TLS_PORT_FAILURE, complaint: connectionWarning(kind, call, '', NO_HANDSHAKE) }
       : OK;
   if (!isSecure)
     return {
       type: 'refused',
-      why: atPlainPort(connection.library, endpoint.replace(/^https:\/\//, '')),
+      why: tlsToPlainPortFailure(connection.library, endpoint.replace(/^https:\/\//, '')),
       complaint: undefined,
     };
   const server = serverAt(core, slot, kind, secondsAt(core, core.now, slot.clock.offset));
-  const shaken = shakeHands(
+  const shaken = performHandshake(
     { ...connection, host, now: secondsAt(core, core.now, clock.offset) },
     server,
   );
@@ -248,13 +248,13 @@ export function greet(
     return {
       type: 'refused',
       why: shaken.client,
-      complaint: complain(kind, call, host, shaken.server),
+      complaint: connectionWarning(kind, call, host, shaken.server),
     };
   return { type: 'ok', client: port.asksClients ? (shaken.client?.subject.common ?? '') : '' };
 }
 
 /** Returns the client's error for an https connection to a plaintext port. */
-export function plainPort(
+export function plaintextPortFailure(
   core: SimState,
   { endpoint, connection }: { readonly endpoint: string; readonly connection?: Connection },
 ): { readonly why?: ConnectionFailure } {
@@ -262,6 +262,6 @@ export function plainPort(
   const address = endpoint.replace(/^https:\/\//, '');
   const slot = core.slots[memberAt(core.slots, address) - 1];
   return slot !== undefined && isRunning(slot)
-    ? { why: atPlainPort(connection.library, address) }
+    ? { why: tlsToPlainPortFailure(connection.library, address) }
     : {};
 }

@@ -7,11 +7,11 @@
 import type { OutMessage, Reply } from '#etcd/server/contract/step.ts';
 import { millis, type EventId, type NodeId } from '#base/brand.ts';
 import type { ConnectionFailure } from '#base/tls/handshake.ts';
-import { peerComplaints, refusePeers } from '#sim/network/peer-tls.ts';
+import { peerTlsWarnings, peerTlsError } from '#sim/network/peer-tls.ts';
 import type { SimEvent, CallItem, InFlightMessage, Loss } from '#sim/state/event-queue.ts';
 import {
-  HELD_MAX,
-  drawLatency,
+  HELD_SEGMENTS_MAX,
+  sampleLatency,
   isClient,
   sendMicros,
   toGrid,
@@ -35,7 +35,7 @@ function latencyOf(core: SimState, link: Link): number {
     (isClient(link.from) || isClient(link.to)
       ? core.options.clientLatency
       : core.options.peerLatency);
-  return Math.max(1, drawLatency(range, link.random));
+  return Math.max(1, sampleLatency(range, link.random));
 }
 
 /**
@@ -123,7 +123,7 @@ function lossOf(core: SimState, link: Link, to: SimMember): Loss | undefined {
     return { at: 0.3 + 0.4 * link.random.nextFloat(), reason: 'loss' };
   if (core.links.isBlocked(link)) return { at: CUT_AT, reason: 'cut' };
   if (isPeerDead(to)) return { at: 1, reason: 'dead' };
-  return refusePeers(core, simMemberOf(core, link.from), to) === undefined
+  return peerTlsError(core, simMemberOf(core, link.from), to) === undefined
     ? undefined
     : { at: 1, reason: 'tls' };
 }
@@ -142,7 +142,7 @@ export function reportLoss(core: SimState, flight: InFlightMessage, reason: Loss
   if (isClient(flight.from) || isClient(flight.to)) return;
   const peer = simMemberOf(core, flight.to).status?.id;
   if (peer === undefined) return;
-  if (reason === 'tls') complainOf(core, flight, cause);
+  if (reason === 'tls') logTlsMismatch(core, flight, cause);
   const refused = reason === 'dead' || reason === 'dropped' || reason === 'tls';
   const back = arrivalAfter(core, latencyOf(core, core.links.get(flight.to, flight.from)));
   if (flight.kind === 'MsgSnap')
@@ -158,8 +158,8 @@ export function reportLoss(core: SimState, flight: InFlightMessage, reason: Loss
 }
 
 /** Logs a certificate mismatch on both members. */
-function complainOf(core: SimState, flight: InFlightMessage, cause: EventId): void {
-  const { from, to } = peerComplaints(core, flight);
+function logTlsMismatch(core: SimState, flight: InFlightMessage, cause: EventId): void {
+  const { from, to } = peerTlsWarnings(core, flight);
   const [sender, receiver] = [simMemberOf(core, flight.from), simMemberOf(core, flight.to)];
   if (from !== undefined && sender.life === 'up')
     sender.inbox.push({ type: 'complaint', ...from, cause });
@@ -263,11 +263,11 @@ function sendSegment(
  * @returns whether the segment was kept
  */
 function keep(core: SimState, link: Link, item: SimEvent): boolean {
-  if (link.held.length >= HELD_MAX && link.held.length % HELD_MAX === 0)
+  if (link.held.length >= HELD_SEGMENTS_MAX && link.held.length % HELD_SEGMENTS_MAX === 0)
     link.held = link.held.filter((held) => !isOver(core, held));
   const isRequest =
     item.type === 'call' && item.item.type !== 'call-read' && item.item.type !== 'call-cancel';
-  if (isRequest && link.held.length >= HELD_MAX) return false;
+  if (isRequest && link.held.length >= HELD_SEGMENTS_MAX) return false;
   link.held.push(item);
   return true;
 }

@@ -163,13 +163,13 @@ const commands = v.variant('type', [
 const DEPTH_MAX = 8;
 
 /** Returns a copy without undefined fields or -0, which JSON writes as 0. */
-function tidied(value: unknown, depth = 0): unknown {
+function normalize(value: unknown, depth = 0): unknown {
   if (typeof value === 'number') return value + 0;
   if (typeof value !== 'object' || value === null || ArrayBuffer.isView(value) || depth > DEPTH_MAX)
     return value;
-  if (Array.isArray(value)) return value.map((item) => tidied(item, depth + 1));
+  if (Array.isArray(value)) return value.map((item) => normalize(item, depth + 1));
   const fields = Object.entries(value).filter(([, field]) => field !== undefined);
-  return Object.fromEntries(fields.map(([name, field]) => [name, tidied(field, depth + 1)]));
+  return Object.fromEntries(fields.map(([name, field]) => [name, normalize(field, depth + 1)]));
 }
 
 /**
@@ -181,7 +181,7 @@ const canonical = new WeakSet<object>();
 /** Parses an untrusted command into canonical form, dropping unknown fields. */
 export const simCommandSchema = v.pipe(
   v.unknown(),
-  v.transform((command) => tidied(command)),
+  v.transform((command) => normalize(command)),
   commands,
   v.transform((command) => {
     canonical.add(command);

@@ -1,4 +1,4 @@
-import { timeText } from '#terminal/text/time-text.ts';
+import { formatCommandTime } from '#terminal/text/time-text.ts';
 import type { LatencyRange } from '#terminal/sim-command.ts';
 import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
 
@@ -6,7 +6,7 @@ import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
  * Formats the `play new` command for a run, with flags for options that differ from the profile's
  * defaults.
  */
-export function newLine(seed: number, options: RunOptions): string {
+export function formatPlayNew(seed: number, options: RunOptions): string {
   const base = defaultRunOptions(options.profile);
   const flags: string[] = [];
   const add = <K extends keyof RunOptions>(
@@ -17,11 +17,11 @@ export function newLine(seed: number, options: RunOptions): string {
     if (JSON.stringify(options[name]) !== JSON.stringify(base[name]))
       flags.push(`--${flag}=${text(options[name])}`);
   };
-  const range = (r: LatencyRange): string => `${timeText(r.minMicros)}..${timeText(r.maxMicros)}`;
+  const range = (r: LatencyRange): string => `${formatCommandTime(r.minMicros)}..${formatCommandTime(r.maxMicros)}`;
   add('preVote', 'prevote', String);
   add('checkQuorum', 'check-quorum', String);
-  add('heartbeatMicros', 'heartbeat', timeText);
-  add('electionMicros', 'election-timeout', timeText);
+  add('heartbeatMicros', 'heartbeat', formatCommandTime);
+  add('electionMicros', 'election-timeout', formatCommandTime);
   add('storage', 'storage', String);
   add('snapshotCount', 'snapshot-count', String);
   add('snapshotCatchUpEntries', 'catch-up-entries', String);

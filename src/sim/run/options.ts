@@ -11,7 +11,7 @@ import type { LatencyRange, RunOptionsInput } from '#terminal/sim-command.ts';
 import { MICROS_PER_SECOND, millis } from '#base/brand.ts';
 import {
   DEFAULT_PROFILE,
-  isFrom,
+  isAtLeastVersion,
   profileOf,
   PROFILES,
   type EtcdVersion,
@@ -82,7 +82,7 @@ export function defaultRunOptions(profile: EtcdVersion = DEFAULT_PROFILE): RunOp
     heartbeatMicros: millis(100),
     electionMicros: millis(1000),
     storage: 'sync',
-    snapshotCount: isFrom(profile, '3.6') ? 10_000 : 100_000,
+    snapshotCount: isAtLeastVersion(profile, '3.6') ? 10_000 : 100_000,
     snapshotCatchUpEntries: 5000,
     maxRequestBytes: 1.5 * 1024 * 1024,
     maxTxnOps: 128,
@@ -187,7 +187,7 @@ export function optionsFromInput(input: RunOptionsInput): {
   };
 }
 
-interface Place {
+interface MemberAddresses {
   readonly name: string;
   readonly peerUrls: readonly string[];
   readonly clientUrls: readonly string[];
@@ -196,7 +196,7 @@ interface Place {
 const PORT_STEP = 100;
 
 /** Returns the name and URLs of member `number` in a cluster of `nodes` members. */
-export function placeOf(number: number, nodes: number): Place {
+export function defaultMemberAddresses(number: number, nodes: number): MemberAddresses {
   if (nodes === 1)
     return {
       name: 'default',
@@ -212,7 +212,7 @@ export function placeOf(number: number, nodes: number): Place {
 }
 
 /** The settings that differ between members. */
-type MemberPlace = Place & { readonly listenClientUrls?: readonly string[] } & Pick<
+type MemberBootstrapConfig = MemberAddresses & { readonly listenClientUrls?: readonly string[] } & Pick<
     MemberConfig,
     'initialCluster' | 'initialClusterToken' | 'initialClusterState'
   >;
@@ -227,7 +227,7 @@ function settingsOf({ enableV2, newerGateway }: RunOptions): Pick<MemberConfig, 
 }
 
 /** Builds a member's configuration from the run's options, with the default data directory. */
-export function memberConfig(seed: number, options: RunOptions, place: MemberPlace): MemberConfig {
+export function memberConfig(seed: number, options: RunOptions, place: MemberBootstrapConfig): MemberConfig {
   return {
     profile: options.profile,
     ...place,
@@ -257,8 +257,8 @@ export function memberConfig(seed: number, options: RunOptions, place: MemberPla
 }
 
 /** Returns the client URLs of a member that advertises a custom port. */
-export function otherPort(
-  { clientUrls }: Pick<Place, 'clientUrls'>,
+export function customClientUrls(
+  { clientUrls }: Pick<MemberAddresses, 'clientUrls'>,
   index: number,
   first: number | undefined,
 ): Pick<MemberConfig, 'clientUrls' | 'listenClientUrls'> | undefined {
@@ -272,13 +272,13 @@ export function otherPort(
  * defaults (name `default`, token `etcd-cluster`).
  */
 export function memberConfigs(seed: number, options: RunOptions): readonly MemberConfig[] {
-  const places = Array.from({ length: options.nodes }, (_, i) => placeOf(i + 1, options.nodes));
+  const places = Array.from({ length: options.nodes }, (_, i) => defaultMemberAddresses(i + 1, options.nodes));
   const initialCluster = places.map(({ name, peerUrls }) => ({ name, peerUrls }));
   const initialClusterToken = options.nodes === 1 ? 'etcd-cluster' : 'etcd-cluster-my';
   return places.map((place, i) =>
     memberConfig(seed, options, {
       ...place,
-      ...otherPort(place, i, options.clientPort),
+      ...customClientUrls(place, i, options.clientPort),
       initialCluster,
       initialClusterToken,
       initialClusterState: 'new',

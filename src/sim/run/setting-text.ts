@@ -12,7 +12,7 @@ const valueText = (value: Exclude<Setting, undefined>): string =>
     ? `${value.spiky === true ? 'spiky:' : ''}${value.minMicros}..${value.maxMicros}us`
     : `${value}`;
 
-export const settingText = <T extends { readonly [K in keyof T]: Setting }>(settings: T): string =>
+export const formatFaultSettings = <T extends { readonly [K in keyof T]: Setting }>(settings: T): string =>
   Object.entries<Setting>(settings)
     .flatMap(([name, value]) => (value === undefined ? [] : [`${name}=${valueText(value)}`]))
     .join(' ');

@@ -10,7 +10,7 @@ import type { SimCommand } from '#terminal/sim-command.ts';
 import { equalBytes, type Bytes } from '#base/bytes.ts';
 import { DecodeError } from '#base/codec.ts';
 import {
-  asPlain,
+  asSerializable,
   decodePlain,
   encodePlain,
   isPlainRecord,
@@ -120,7 +120,7 @@ export function encodeRunSpec(spec: RunSpec): Bytes {
     spec.engine,
     spec.seed,
     options,
-    spec.commands.map((c) => [c.at, asPlain(c.command)]),
+    spec.commands.map((c) => [c.at, asSerializable(c.command)]),
   ]);
 }
 

@@ -12,7 +12,7 @@ const PUTS_MAX = 100;
 const PUTS_BYTES_MAX = 256 * 1024;
 const MEMBERS = [1, 3, 5, 7];
 
-export interface CopiedKeys {
+export interface KeysToScenarioOptions {
   readonly keys: readonly { readonly key: Bytes; readonly value: Bytes }[];
   /** Maximum total size of keys and values. The remaining keys are omitted. */
   readonly bytesMax: number;
@@ -22,7 +22,7 @@ export interface CopiedKeys {
   readonly version: string;
 }
 
-export function copiedKeys({ keys, bytesMax, voters, version }: CopiedKeys): {
+export function keysToScenario({ keys, bytesMax, voters, version }: KeysToScenarioOptions): {
   readonly text: string;
   readonly copied: number;
 } {

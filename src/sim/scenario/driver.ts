@@ -26,12 +26,12 @@ export function playScenarioSync(
   const steps = playScenario(setup);
   for (let next = steps.next(); ;) {
     if (next.done === true) return next.value;
-    next = steps.next(supplyFor(next.value, host, watcher));
+    next = steps.next(handleDriverRequest(next.value, host, watcher));
   }
 }
 
 /** Handles a driver request with a synchronous host. */
-export function supplyFor(
+export function handleDriverRequest(
   demand: DriverRequest,
   host: SyncNodeHost,
   watcher: ScenarioWatcher = {},

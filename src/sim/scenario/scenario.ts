@@ -10,17 +10,17 @@ import type { BrokenRule } from '#base/broken-rule.ts';
 import type { RunOptionsInput } from '#terminal/sim-command.ts';
 import { simTime } from '#base/brand.ts';
 import { concatBytes, fromUtf8, type Bytes } from '#base/bytes.ts';
-import type { PossibleState } from '#sim/shell/play-line.ts';
+import type { ReachabilityOutput } from '#sim/shell/play-line.ts';
 import { driveSession, type NewRun } from '#sim/shell/drive.ts';
 import { optionsFromInput } from '#sim/run/options.ts';
 import { newRunSpec, type RunSpec } from '#sim/run/spec.ts';
 import { LINES_MAX } from '#sim/run/scenario-limits.ts';
 import { isWaitingForCondition, type ScenarioProgress } from '#sim/scenario/progress.ts';
-import { ShellSession, type Run } from '#sim/shell/session.ts';
+import { ShellSession, type RunningLine } from '#sim/shell/session.ts';
 import {
   playBefore,
   playNext,
-  type Steps,
+  type DriverGenerator,
   type DriverResponse,
 } from '#sim/hosts/driver-requests.ts';
 import { parsePlay } from '#terminal/play/play-command.ts';
@@ -74,7 +74,7 @@ export interface ScenarioSetup {
   /** Returns the violated properties, for use in conditions. */
   readonly violations?: () => readonly string[];
   /** Handles `play possible`. */
-  readonly possible?: (file: Bytes) => PossibleState;
+  readonly possible?: (file: Bytes) => ReachabilityOutput;
   /** The client that runs the programs. Defaults to `client`. */
   readonly client?: string;
   /**
@@ -88,7 +88,7 @@ const NOT_FOUND = 127;
 const COLUMNS = 0;
 
 /** Runs a whole scenario. */
-export function* playScenario(setup: ScenarioSetup): Steps<ScenarioEnd> {
+export function* playScenario(setup: ScenarioSetup): DriverGenerator<ScenarioEnd> {
   const scenario = new Scenario(setup);
   setup.onStart?.(() => scenario.progress());
   const failure = yield* scenario.play();
@@ -104,7 +104,7 @@ interface Finished {
 const OUTPUT_BYTES_MAX = 4 * 1024 * 1024;
 
 /** Collects a command's output. */
-class Said {
+class OutputBuffer {
   readonly #parts: Bytes[] = [];
   #bytes = 0;
 
@@ -119,8 +119,8 @@ class Said {
 }
 
 interface Background {
-  readonly run: Run;
-  readonly said: Said;
+  readonly run: RunningLine;
+  readonly said: OutputBuffer;
   readonly text: string;
   readonly line: number;
 }
@@ -194,18 +194,18 @@ class Scenario {
   }
 
   /** Returns the simulator, creating it with the defaults if no line has. */
-  *sim(): Steps<Simulator> {
+  *sim(): DriverGenerator<Simulator> {
     return this.#sim ?? (yield* this.#begin(this.#setup.defaults ?? {}));
   }
 
-  *#begin(input: RunOptionsInput): Steps<Simulator> {
+  *#begin(input: RunOptionsInput): DriverGenerator<Simulator> {
     const { seed, options } = optionsFromInput(this.#setup.options?.(input) ?? input);
     const broken = [...new Set([...options.broken, ...(this.#setup.broken ?? [])])];
-    return yield* this.#beginSpec(newRunSpec(seed, { ...options, broken }));
+    return yield* this.#startSpec(newRunSpec(seed, { ...options, broken }));
   }
 
   /** Replaces the current run with the one requested by a `play` command. */
-  *#beginWanted(wanted: NewRun): Steps<string | undefined> {
+  *#beginWanted(wanted: NewRun): DriverGenerator<string | undefined> {
     if (wanted.type === 'new') {
       yield* this.#begin(wanted.options);
       return undefined;
@@ -215,11 +215,11 @@ class Scenario {
       message: 'no files can be loaded here',
     };
     if (loaded.type === 'error') return loaded.message;
-    yield* this.#beginSpec(loaded.spec);
+    yield* this.#startSpec(loaded.spec);
     return undefined;
   }
 
-  *#beginSpec(spec: RunSpec): Steps<Simulator> {
+  *#startSpec(spec: RunSpec): DriverGenerator<Simulator> {
     const listener: SimListener = {
       ...this.#setup.listener,
       output: (process, stderr, data) => {
@@ -247,7 +247,7 @@ class Scenario {
     return sim;
   }
 
-  *play(): Steps<ScenarioFailure | undefined> {
+  *play(): DriverGenerator<ScenarioFailure | undefined> {
     if (this.#lines.length > LINES_MAX)
       return { line: LINES_MAX, text: '', message: `a scenario has at most ${LINES_MAX} lines` };
     for (; this.#at < this.#lines.length; this.#at++) {
@@ -275,7 +275,7 @@ class Scenario {
     text: string,
     atMicros: number | undefined,
     body: ScenarioBody,
-  ): Steps<string | undefined> {
+  ): DriverGenerator<string | undefined> {
     if (body.type === 'blank') return undefined;
     if (atMicros !== undefined) {
       const sim = yield* this.sim();
@@ -312,7 +312,7 @@ class Scenario {
    * Runs a timed line. A simulator command is applied at exactly that time, together with following
    * lines that have the same time. Other commands run as usual.
    */
-  *#timed(text: string, atMicros: number, body: CommandBody): Steps<string | undefined> {
+  *#timed(text: string, atMicros: number, body: CommandBody): DriverGenerator<string | undefined> {
     const words = body.open ? undefined : playWords(body.line);
     const play = words === undefined || 'type' in words ? undefined : parsePlay(words);
     if (play?.type !== 'ok' || play.command.type !== 'world')
@@ -336,7 +336,7 @@ class Scenario {
     return undefined;
   }
 
-  *#command(text: string, body: CommandBody): Steps<string | undefined> {
+  *#command(text: string, body: CommandBody): DriverGenerator<string | undefined> {
     const last = body.open ? lastLineOfCommand(body.line, this.#lines, this.#at) : this.#at;
     if (typeof last === 'string') return last;
     const continued = this.#lines.slice(this.#at + 1, last + 1);
@@ -349,7 +349,7 @@ class Scenario {
     if (this.#sim === undefined && !isPlayNew(line)) yield* this.sim();
     if (body.name !== undefined && this.#background.has(body.name))
       return `there is a background command ${body.name} already`;
-    const said = new Said();
+    const said = new OutputBuffer();
     const name = body.name ?? this.#setup.client ?? 'client';
     const say = (stderr: boolean, data: Bytes): void => {
       said.add(data);
@@ -371,7 +371,7 @@ class Scenario {
   }
 
   /** Runs until a command exits. Returns an error message if it cannot. */
-  #finish(run: Run): Steps<string | undefined> {
+  #finish(run: RunningLine): DriverGenerator<string | undefined> {
     return driveSession(
       this.#session,
       { sim: () => this.#present(), now: () => this.#sim?.now ?? 0 },
@@ -420,9 +420,9 @@ class Scenario {
     name: string,
     text: string,
     input: string | undefined,
-    said: Said,
+    said: OutputBuffer,
     say: (stderr: boolean, data: Bytes) => void,
-  ): Steps<string | undefined> {
+  ): DriverGenerator<string | undefined> {
     const run = this.#session.run({ text, stdin: undefined, say, beside: name });
     this.#background.set(name, { run, said, text, line: this.#start + 1 });
     if (!run.task.done) yield* this.#applied();
@@ -433,13 +433,13 @@ class Scenario {
   }
 
   /** Runs the step that applies the submitted commands and resolves their waits. */
-  *#applied(): Steps<void> {
+  *#applied(): DriverGenerator<void> {
     yield* playNext(this.#present());
     for (const { ticket, wait } of this.#session.waits())
       if (wait.type === 'applied') this.#session.answer(ticket, true);
   }
 
-  *#signal(body: Extract<ScenarioBody, { readonly type: 'signal' }>): Steps<string | undefined> {
+  *#signal(body: Extract<ScenarioBody, { readonly type: 'signal' }>): DriverGenerator<string | undefined> {
     const sim = yield* this.sim();
     const known = this.#background.get(body.name);
     if (known === undefined || known.run.task.done || known.run.group.processes.size === 0) {
@@ -453,7 +453,7 @@ class Scenario {
   *#moreInput({
     name,
     data,
-  }: Extract<ScenarioBody, { readonly type: 'more-input' }>): Steps<string | undefined> {
+  }: Extract<ScenarioBody, { readonly type: 'more-input' }>): DriverGenerator<string | undefined> {
     const known = this.#background.get(name);
     if (known === undefined) return `no background command ${name}`;
     if (known.run.task.done) return `${name} has ended`;
@@ -462,7 +462,7 @@ class Scenario {
     return undefined;
   }
 
-  *#wait(name: string): Steps<string | undefined> {
+  *#wait(name: string): DriverGenerator<string | undefined> {
     const known = this.#background.get(name);
     if (known === undefined) return `no background command ${name}`;
     if (!known.run.task.done) this.#session.input(known.run, '', true);

@@ -2,9 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import { sensitiveContent, SensitiveContent } from '#base/files/sensitive-content.ts';
 import { utf8 } from '#base/bytes.ts';
-import { externalLine, type ExternalInput } from '#sim/external-clients/input.ts';
+import { encodeExternalInput, type ExternalInput } from '#sim/external-clients/input.ts';
 import { EXTERNAL_PROGRAM } from '#sim/external-clients/program.ts';
-import { copiedKeys } from '#sim/scenario/copied-keys.ts';
+import { keysToScenario } from '#sim/scenario/copied-keys.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 
@@ -68,7 +68,7 @@ describe('typed lines', () => {
 });
 
 it('recognizes a copy of a real cluster', () => {
-  const { text } = copiedKeys({
+  const { text } = keysToScenario({
     keys: [{ key: utf8('a'), value: utf8('1') }],
     bytesMax: 100,
     voters: 1,
@@ -98,7 +98,7 @@ describe('external clients', () => {
   function foundIn(input: ExternalInput) {
     const content = new SensitiveContent();
     content.add({ type: 'start', process: 'p', argv: [EXTERNAL_PROGRAM] });
-    for (const data of externalLine(input)) content.add({ type: 'stdin', process: 'p', data });
+    for (const data of encodeExternalInput(input)) content.add({ type: 'stdin', process: 'p', data });
     return content.found;
   }
 

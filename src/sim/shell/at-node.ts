@@ -15,7 +15,7 @@ interface PlacedCommand {
  * Returns argv with the member's endpoints inserted, or an error message. etcdctl v2 requires them
  * as URLs.
  */
-export function endpointFirst(
+export function withMemberEndpoint(
   sim: Simulator,
   { argv, node, env }: PlacedCommand,
 ): readonly string[] | string {

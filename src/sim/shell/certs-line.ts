@@ -3,23 +3,23 @@
  * like any other file changes.
  */
 
-import type { FileAnswer, PlainFileRequest } from '#terminal/file-request.ts';
+import type { FileResponse, PlainFileRequest } from '#terminal/file-request.ts';
 import type { CertsSettings } from '#terminal/sim-command.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { fromUtf8, utf8 } from '#base/bytes.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
-import { certificateText, isKeyBlock, keyIn, keyText, pemBlocks } from '#base/tls/certificate.ts';
-import { readPair } from '#base/tls/files.ts';
-import { issueBy, makeAuthority, type Identity } from '#base/tls/issue.ts';
+import { encodeCertificatePem, isKeyBlock, decodeKeyBlock, encodeKeyPem, pemBlocks } from '#base/tls/certificate.ts';
+import { readKeyPair } from '#base/tls/files.ts';
+import { issueCertificate, makeAuthority, type Identity } from '#base/tls/issue.ts';
 import { rfc3339 } from '#base/tls/verify.ts';
 
 /** The context in which the command runs. */
-export interface CertsPlace {
+export interface CertsContext {
   /** `now` is in Unix seconds. `moment` uniquely identifies this point in the run. */
   readonly now: number;
   readonly moment: string;
   /** Relative paths are resolved against the shell's working directory. */
-  readonly file: (request: PlainFileRequest) => Task<FileAnswer, JobWait>;
+  readonly file: (request: PlainFileRequest) => Task<FileResponse, JobWait>;
 }
 
 export type CertsResult =
@@ -29,44 +29,44 @@ export type CertsResult =
 const DAY_SECONDS = 86_400;
 const AUTHORITY_DAYS = 3650;
 
-class Refused extends Error {
+class CertsError extends Error {
   override readonly name = 'Refused';
 }
 
-function* write({ file }: CertsPlace, path: string, text: string): Task<void, JobWait> {
+function* write({ file }: CertsContext, path: string, text: string): Task<void, JobWait> {
   const answer = yield* file({ type: 'write', path, data: utf8(text), append: false });
-  if (answer.type === 'error') throw new Refused(`${path}: ${answer.message}`);
+  if (answer.type === 'error') throw new CertsError(`${path}: ${answer.message}`);
 }
 
-function* read({ file }: CertsPlace, path: string): Task<string | undefined, JobWait> {
+function* read({ file }: CertsContext, path: string): Task<string | undefined, JobWait> {
   const answer = yield* file({ type: 'read', path });
   return answer.type === 'data' ? fromUtf8(answer.data) : undefined;
 }
 
 function* save(
-  place: CertsPlace,
+  place: CertsContext,
   base: string,
   { certificate, key }: Identity,
 ): Task<void, JobWait> {
-  yield* write(place, `${base}.pem`, certificateText(certificate));
-  yield* write(place, `${base}-key.pem`, keyText(key));
+  yield* write(place, `${base}.pem`, encodeCertificatePem(certificate));
+  yield* write(place, `${base}-key.pem`, encodeKeyPem(key));
 }
 
 /** Loads the CA from its files. Returns undefined if they do not exist. */
-function* authorityAt(place: CertsPlace, base: string): Task<Identity | undefined, JobWait> {
+function* authorityAt(place: CertsContext, base: string): Task<Identity | undefined, JobWait> {
   const [text, secret] = [yield* read(place, `${base}.pem`), yield* read(place, `${base}-key.pem`)];
   if (text === undefined && secret === undefined) return undefined;
-  const pair = readPair(text ?? '', secret ?? '');
+  const pair = readKeyPair(text ?? '', secret ?? '');
   const key = pemBlocks(secret ?? '').find(isKeyBlock);
-  const known = key === undefined ? undefined : keyIn(key);
+  const known = key === undefined ? undefined : decodeKeyBlock(key);
   if (pair.type === 'ok' && pair.value.isAuthority && known !== undefined)
     return { certificate: pair.value, key: known };
-  throw new Refused(
+  throw new CertsError(
     `${base}.pem and ${base}-key.pem are no authority: remove them, or name another with --ca`,
   );
 }
 
-export function* makeCerts(settings: CertsSettings, place: CertsPlace): Task<CertsResult, JobWait> {
+export function* makeCerts(settings: CertsSettings, place: CertsContext): Task<CertsResult, JobWait> {
   const { names, authority: name, folder, hosts, days, isExpired } = settings;
   const { now, moment } = place;
   const at = (file: string): string =>
@@ -75,7 +75,7 @@ export function* makeCerts(settings: CertsSettings, place: CertsPlace): Task<Cer
   try {
     if (folder !== '.') {
       const made = yield* place.file({ type: 'mkdir', path: folder, parents: true });
-      if (made.type === 'error') throw new Refused(`${folder}: ${made.message}`);
+      if (made.type === 'error') throw new CertsError(`${folder}: ${made.message}`);
     }
     let authority = yield* authorityAt(place, at(name));
     if (authority === undefined) {
@@ -99,14 +99,14 @@ export function* makeCerts(settings: CertsSettings, place: CertsPlace): Task<Cer
         notAfter,
         seed: `${moment}/${at(common)}`,
       };
-      yield* save(place, at(common), issueBy(authority, request));
+      yield* save(place, at(common), issueCertificate(authority, request));
       lines.push(
         `${at(common)}.pem, ${at(common)}-key.pem: ${common} at ${hosts.join(', ')}, until ${rfc3339(notAfter)}`,
       );
     }
     return { type: 'ok', lines };
   } catch (error) {
-    if (error instanceof Refused) return { type: 'error', message: error.message };
+    if (error instanceof CertsError) return { type: 'error', message: error.message };
     throw error;
   }
 }

@@ -11,13 +11,13 @@ import {
   holds,
   passTo,
   playNext,
-  type Steps,
+  type DriverGenerator,
 } from '#sim/hosts/driver-requests.ts';
 import type { ShellSession } from '#sim/shell/session.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
 /** The result of a wait, or undefined while it is pending. */
-type Verdict = { readonly answer: Serializable } | undefined;
+type WaitResult = { readonly answer: Serializable } | undefined;
 
 /** A wait that requests a different run. */
 export type NewRun = Extract<JobWait, { readonly type: 'new' | 'load' }>;
@@ -30,8 +30,8 @@ export function* driveSession(
   session: ShellSession,
   place: { readonly sim: () => Simulator; readonly now: () => number },
   isDone: () => boolean,
-  begin: (wanted: NewRun) => Steps<string | undefined>,
-): Steps<string | undefined> {
+  begin: (wanted: NewRun) => DriverGenerator<string | undefined>,
+): DriverGenerator<string | undefined> {
   const limit = place.now() + COMMAND_MICROS_MAX;
   /** Tickets of the waits for which a step has run. */
   let served = new Set<number>();
@@ -43,20 +43,20 @@ export function* driveSession(
         session.answer(ticket, refusal ?? true);
         return yield* driveSession(session, place, isDone, begin);
       }
-      const verdict = yield* judge(place.sim(), wait, served.has(ticket));
+      const verdict = yield* checkWait(place.sim(), wait, served.has(ticket));
       if (verdict === undefined) continue;
       session.answer(ticket, verdict.answer);
       answered = true;
     }
     if (answered) continue;
     served = new Set(session.waits().map((w) => w.ticket));
-    const stuck = yield* goOn(session, place.sim(), limit);
+    const stuck = yield* advance(session, place.sim(), limit);
     if (stuck !== undefined) return stuck;
   }
   return undefined;
 }
 
-function* judge(sim: Simulator, wait: JobWait, wasPlayed: boolean): Steps<Verdict> {
+function* checkWait(sim: Simulator, wait: JobWait, wasPlayed: boolean): DriverGenerator<WaitResult> {
   const hasPassed = (at: number): boolean => {
     const next = sim.nextStepAt();
     return sim.now >= at && (next === undefined || next > at);
@@ -92,7 +92,7 @@ function* judge(sim: Simulator, wait: JobWait, wasPlayed: boolean): Steps<Verdic
 }
 
 /** Runs one step, or advances time to the next wait deadline. */
-function* goOn(session: ShellSession, sim: Simulator, limit: number): Steps<string | undefined> {
+function* advance(session: ShellSession, sim: Simulator, limit: number): DriverGenerator<string | undefined> {
   const waits = session.waits();
   const next = sim.nextStepAt();
   let until = Infinity;

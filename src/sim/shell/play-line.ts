@@ -10,20 +10,20 @@ import type { Task } from '#terminal/shell/task.ts';
 import { simTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { readScript } from '#base/files/script.ts';
-import type { FileAnswer, PlainFileRequest } from '#terminal/file-request.ts';
+import type { FileResponse, PlainFileRequest } from '#terminal/file-request.ts';
 import { makeCerts } from '#sim/shell/certs-line.ts';
 import { whyUnreadable } from '#sim/run/scenario-limits.ts';
 import { sensitiveContent, sensitiveWarning } from '#base/files/sensitive-content.ts';
-import { runScript } from '#sim/simulator/script.ts';
+import { formatRunAsScenario } from '#sim/simulator/script.ts';
 import { Condition } from '#sim/conditions/condition.ts';
 import { EVENT_KINDS } from '#sim/conditions/moment-events.ts';
-import type { BreakAnswer, JobWait } from '#sim/conditions/waits.ts';
+import type { BreakCommandResult, JobWait } from '#sim/conditions/waits.ts';
 import { loadCommands } from '#sim/traffic/load-commands.ts';
-import { statusText } from '#sim/shell/status-text.ts';
+import { formatClusterStatus } from '#sim/shell/status-text.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
 /** Result of checking a state sketch file for reachability. */
-export interface PossibleState {
+export interface ReachabilityOutput {
   /** The error, if the file could not be parsed. */
   readonly problem: string | undefined;
   /** Output lines, ending with the verdict. */
@@ -35,13 +35,13 @@ const FAILED = 1;
 const SYNTAX = 2;
 
 /** The context in which a `play` command runs. */
-export interface PlayPlace {
+export interface PlayEnvironment {
   readonly sim: () => Simulator;
   readonly say: (stderr: boolean, text: string) => Task<void, JobWait>;
   /** Reads a file through the shell. */
-  readonly read: (path: string) => Task<FileAnswer, JobWait>;
+  readonly read: (path: string) => Task<FileResponse, JobWait>;
   /** Performs any file operation through the shell. */
-  readonly file: (request: PlainFileRequest) => Task<FileAnswer, JobWait>;
+  readonly file: (request: PlainFileRequest) => Task<FileResponse, JobWait>;
   /** Returns the violated properties, for use in conditions. */
   readonly violations?: (() => readonly string[]) | undefined;
   /**
@@ -50,7 +50,7 @@ export interface PlayPlace {
    */
   readonly isFromDisks?: (() => boolean) | undefined;
   /** Handles `play possible`, which runs its own cluster. */
-  readonly possible?: ((file: Bytes) => PossibleState) | undefined;
+  readonly possible?: ((file: Bytes) => ReachabilityOutput) | undefined;
 }
 
 const contextOf = (sim: Simulator): PlayContext => ({
@@ -65,7 +65,7 @@ const wait = (w: JobWait) => ({ type: 'host', wait: w }) as const;
  * Runs a `play` command and returns its exit code.
  * @param words the arguments after `play`
  */
-export function* playLine(words: readonly Word[], place: PlayPlace): Task<number, JobWait> {
+export function* playLine(words: readonly Word[], place: PlayEnvironment): Task<number, JobWait> {
   const parsed = parsePlay(words, words[0]?.text === 'new' ? undefined : contextOf(place.sim()));
   if (parsed.type === 'error') {
     yield* place.say(true, `play: ${parsed.message}\n`);
@@ -88,7 +88,7 @@ export function* playLine(words: readonly Word[], place: PlayPlace): Task<number
     case 'traffic':
       return yield* traffic(command.load, place);
     case 'status':
-      yield* place.say(false, statusText(place.sim()));
+      yield* place.say(false, formatClusterStatus(place.sim()));
       return 0;
     case 'script':
       return yield* script(place);
@@ -107,7 +107,7 @@ export function* playLine(words: readonly Word[], place: PlayPlace): Task<number
   }
 }
 
-function* submit(command: SimCommand, place: PlayPlace): Task<number, JobWait> {
+function* submit(command: SimCommand, place: PlayEnvironment): Task<number, JobWait> {
   const result = place.sim().submit(command);
   if (result.type === 'error') {
     yield* place.say(true, `play: ${result.message}\n`);
@@ -117,7 +117,7 @@ function* submit(command: SimCommand, place: PlayPlace): Task<number, JobWait> {
   return 0;
 }
 
-function* script(place: PlayPlace): Task<number, JobWait> {
+function* script(place: PlayEnvironment): Task<number, JobWait> {
   if (place.isFromDisks?.() === true) {
     yield* place.say(
       true,
@@ -126,7 +126,7 @@ function* script(place: PlayPlace): Task<number, JobWait> {
     return FAILED;
   }
   const sim = place.sim();
-  const text = runScript(sim);
+  const text = formatRunAsScenario(sim);
   const problem = sim.isRecorded ? whyUnreadable(text) : 'it was not recorded in full';
   yield* place.say(
     problem !== undefined,
@@ -139,7 +139,7 @@ function* script(place: PlayPlace): Task<number, JobWait> {
   return 0;
 }
 
-function* load(path: string, place: PlayPlace): Task<number, JobWait> {
+function* load(path: string, place: PlayEnvironment): Task<number, JobWait> {
   const answer = yield* place.read(path);
   if (answer.type !== 'data') {
     yield* place.say(
@@ -158,7 +158,7 @@ function* load(path: string, place: PlayPlace): Task<number, JobWait> {
   return FAILED;
 }
 
-function* possible(path: string, place: PlayPlace): Task<number, JobWait> {
+function* possible(path: string, place: PlayEnvironment): Task<number, JobWait> {
   if (place.possible === undefined) {
     yield* place.say(true, 'play: play possible cannot be asked here, within another file\n');
     return FAILED;
@@ -175,7 +175,7 @@ function* possible(path: string, place: PlayPlace): Task<number, JobWait> {
   return state.code;
 }
 
-function* certs(settings: CertsSettings, place: PlayPlace): Task<number, JobWait> {
+function* certs(settings: CertsSettings, place: PlayEnvironment): Task<number, JobWait> {
   const { now, options } = place.sim();
   const at = Math.floor((options.epochMillis + now / 1000) / 1000);
   const result = yield* makeCerts(settings, {
@@ -190,7 +190,7 @@ function* certs(settings: CertsSettings, place: PlayPlace): Task<number, JobWait
 }
 
 /** Submits all commands together, so that a load's clients start in the same step. */
-function* traffic(load: LoadSettings | undefined, place: PlayPlace): Task<number, JobWait> {
+function* traffic(load: LoadSettings | undefined, place: PlayEnvironment): Task<number, JobWait> {
   const commands = loadCommands(place.sim(), load);
   if (commands.length === 0) {
     yield* place.say(true, 'play: no traffic is running\n');
@@ -209,7 +209,7 @@ function* traffic(load: LoadSettings | undefined, place: PlayPlace): Task<number
 function* runUntil(
   condition: string,
   withinMicros: number,
-  place: PlayPlace,
+  place: PlayEnvironment,
 ): Task<number, JobWait> {
   const sim = place.sim();
   const parsed = parsePredicate(condition, contextOf(sim));
@@ -236,10 +236,10 @@ function* runUntil(
   return FAILED;
 }
 
-function* breakpoints(action: BreakAction, place: PlayPlace): Task<number, JobWait> {
+function* breakpoints(action: BreakAction, place: PlayEnvironment): Task<number, JobWait> {
   const answer = yield wait({ type: 'break', action });
   // The driver always resolves a `break` wait with this type.
-  const { text, failed } = answer as unknown as BreakAnswer;
+  const { text, failed } = answer as unknown as BreakCommandResult;
   yield* place.say(failed, failed ? `play: ${text}\n` : text);
   return failed ? FAILED : 0;
 }

@@ -7,7 +7,7 @@ import { base64 } from '#base/text/base64.ts';
 import {
   HOME,
   resolvePath,
-  type FileAnswer,
+  type FileResponse,
   type FolderEntry,
   type PlainFileRequest,
 } from '#terminal/file-request.ts';
@@ -26,29 +26,29 @@ import { isRunning } from '#sim/state/sim-state.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import { movableOwner } from '#sim/files/move-directory.ts';
 import { isRemovable, touchesMember } from '#sim/files/process-files.ts';
-import { contentOf, listIn, readIn, type Place } from '#sim/shell/server/data-directory.ts';
+import { readAllDataDirFiles, listDataDir, readDataDirFile, type DataDirLocation } from '#sim/shell/server/data-directory.ts';
 
 /** Maximum file data per command. */
 const PIECE_BYTES = 1024 * 1024;
 
-const KEPT: FileAnswer = {
+const READ_ONLY_ERROR: FileResponse = {
   type: 'error',
   code: 'EROFS',
   message: 'read-only file system (stop the member, then move or remove its whole folder `member`)',
 };
 
 /** Performs a file request. Paths must be absolute. */
-export function* sessionFile(sim: Simulator, request: PlainFileRequest): Task<FileAnswer, JobWait> {
+export function* sessionFile(sim: Simulator, request: PlainFileRequest): Task<FileResponse, JobWait> {
   const { core } = sim;
   if (request.type !== 'read' && request.type !== 'list') return yield* change(sim, request);
   const place = memberPath(core, request.path);
   const own = core.files.do(request);
   if (place === undefined) return withEntries(own, memberFoldersIn(core, request.path));
-  if (request.type === 'read') return yield* readIn(place, place.within);
-  return withEntries(yield* listIn(place, place.within), own.type === 'names' ? own.entries : []);
+  if (request.type === 'read') return yield* readDataDirFile(place, place.within);
+  return withEntries(yield* listDataDir(place, place.within), own.type === 'names' ? own.entries : []);
 }
 
-function withEntries(answer: FileAnswer, more: readonly FolderEntry[]): FileAnswer {
+function withEntries(answer: FileResponse, more: readonly FolderEntry[]): FileResponse {
   if (answer.type !== 'names' || !answer.folder || more.length === 0) return answer;
   const byName = new Map([...answer.entries, ...more].map((entry) => [entry.name, entry]));
   return {
@@ -57,7 +57,7 @@ function withEntries(answer: FileAnswer, more: readonly FolderEntry[]): FileAnsw
   };
 }
 
-function* change(sim: Simulator, request: Change): Task<FileAnswer, JobWait> {
+function* change(sim: Simulator, request: Change): Task<FileResponse, JobWait> {
   const { core } = sim;
   if (request.type === 'remove' && isRemovable(core, request)) return yield* submit(sim, request);
   if (request.type === 'rename') {
@@ -67,21 +67,21 @@ function* change(sim: Simulator, request: Change): Task<FileAnswer, JobWait> {
       if (released.type === 'error') return released;
     }
   }
-  if (touchesMember(core, request)) return KEPT;
+  if (touchesMember(core, request)) return READ_ONLY_ERROR;
   const folder = missingFolder(core, request.type === 'rename' ? request.to : request.path);
   if (folder !== undefined) yield* submit(sim, { type: 'mkdir', path: folder, parents: true });
-  return core.files.wouldRefuse(request) ?? (yield* submit(sim, request));
+  return core.files.checkRequest(request) ?? (yield* submit(sim, request));
 }
 
 /**
  * Converts a stopped member's data into ordinary files, like a restored directory, so that it can
  * be moved anywhere.
  */
-function* release(sim: Simulator, place: Place): Task<FileAnswer, JobWait> {
-  const files = yield* contentOf(place);
-  if (isRunning(place.slot)) return KEPT;
+function* release(sim: Simulator, place: DataDirLocation): Task<FileResponse, JobWait> {
+  const files = yield* readAllDataDirFiles(place);
+  if (isRunning(place.slot)) return READ_ONLY_ERROR;
   const data = concatBytes(files.map(({ bytes }) => bytes));
-  const refusal = sim.core.files.wouldRefuse({
+  const refusal = sim.core.files.checkRequest({
     type: 'write',
     path: `${HOME}/.room`,
     data,
@@ -105,7 +105,7 @@ function* release(sim: Simulator, place: Place): Task<FileAnswer, JobWait> {
 }
 
 /** Submits all changes in a single step. */
-function* submit(sim: Simulator, ...changes: readonly Change[]): Task<FileAnswer, JobWait> {
+function* submit(sim: Simulator, ...changes: readonly Change[]): Task<FileResponse, JobWait> {
   for (const one of changes) {
     const result = sim.submit(commandOf(one));
     if (result.type === 'error') return { type: 'error', code: 'EINVAL', message: result.message };

@@ -4,13 +4,13 @@
  * part of the run: its effects are recorded, but its command lines are not.
  */
 
-import type { FileAnswer, PlainFileRequest } from '#terminal/file-request.ts';
+import type { FileResponse, PlainFileRequest } from '#terminal/file-request.ts';
 import type { ExternalCommand } from '#terminal/shell/host.ts';
 import { announceJobs, runText } from '#terminal/shell/interpret.ts';
 import { Jobs } from '#terminal/shell/jobs.ts';
 import { Pipe } from '#terminal/shell/pipe.ts';
 import { pipeStage } from '#terminal/shell/pipeline.ts';
-import { createState, fork, type Shared, type ShellState } from '#terminal/shell/state.ts';
+import { createState, fork, type SharedShellState, type ShellState } from '#terminal/shell/state.ts';
 import { BROKEN_PIPE, writeTo, type Sink, type Streams } from '#terminal/shell/streams.ts';
 import {
   Interrupted,
@@ -23,14 +23,14 @@ import {
 import { bytesOfText, EMPTY_BYTES, textOfBytes, type Bytes } from '#base/bytes.ts';
 import { simTime } from '#base/brand.ts';
 import type { Serializable } from '#base/serializable.ts';
-import { endpointFirst } from '#sim/shell/at-node.ts';
+import { withMemberEndpoint } from '#sim/shell/at-node.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
-import { absolute } from '#sim/files/process-files.ts';
-import { playLine, type PossibleState } from '#sim/shell/play-line.ts';
+import { withAbsolutePaths } from '#sim/files/process-files.ts';
+import { playLine, type ReachabilityOutput } from '#sim/shell/play-line.ts';
 import { memberProcesses } from '#sim/shell/server/member-processes.ts';
 import { ServerJobs } from '#sim/shell/server/server-jobs.ts';
 import { sessionFile } from '#sim/shell/session-files.ts';
-import { readsAtOnce, readsInput } from '#sim/shell/standard-input.ts';
+import { readsStdinFirst, readsInput } from '#sim/shell/standard-input.ts';
 import { newestRelease } from '#sim/state/releases.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import { FileDates } from '#terminal/shell/file-dates.ts';
@@ -39,7 +39,7 @@ const NOT_STARTED = 126;
 /** Maximum number of lines in `history`. */
 const HISTORY_MAX = 1000;
 
-export interface SessionSetting {
+export interface ShellSessionOptions {
   /** Returns the current simulator. Needed by everything except `play new`. */
   readonly sim: () => Simulator;
   /** Returns virtual time in µs, or 0 before the first simulator exists. */
@@ -63,18 +63,18 @@ export interface SessionSetting {
    */
   readonly isFromDisks?: () => boolean;
   /** Handles `play possible`. */
-  readonly possible?: (file: Bytes) => PossibleState;
+  readonly possible?: (file: Bytes) => ReachabilityOutput;
 }
 
 /** A running command line. */
-export interface Run {
+export interface RunningLine {
   readonly group: TaskGroup;
   readonly task: TaskHandle;
   readonly stdin: Pipe;
 }
 
 /** Options for running a command line. */
-export interface RunInput {
+export interface RunLineOptions {
   readonly text: string;
   /** Undefined for a terminal, which may send input later through {@link ShellSession.input}. */
   readonly stdin: string | undefined;
@@ -87,7 +87,7 @@ export interface RunInput {
 }
 
 /** A process started by this shell, with its unconsumed output. */
-interface Attached {
+interface AttachedProcess {
   readonly chunks: { readonly stderr: boolean; readonly data: Bytes }[];
   /** Receives output that can bypass the shell. */
   readonly direct: ((stderr: boolean, data: Bytes) => void) | undefined;
@@ -95,23 +95,23 @@ interface Attached {
 
 /** Mutable; owned by the simulator's driver. */
 export class ShellSession {
-  readonly #setting: SessionSetting;
+  readonly #setting: ShellSessionOptions;
   readonly #scheduler = new Scheduler<JobWait>();
-  readonly #shared: Shared<JobWait>;
+  readonly #shared: SharedShellState<JobWait>;
   readonly #state: ShellState<JobWait>;
-  readonly #attached = new Map<string, Attached>();
+  readonly #attached = new Map<string, AttachedProcess>();
   readonly #servers: ServerJobs;
   readonly #history: string[] = [];
   /** Name of each line's first process, which is also the name of its client. */
   readonly #names = new Map<TaskGroup, string>();
 
-  constructor(setting: SessionSetting) {
+  constructor(setting: ShellSessionOptions) {
     this.#setting = setting;
     const { columns, env, interactive } = setting;
     this.#servers = new ServerJobs(
       setting.sim,
       (sink, data) => this.#write(sink, data),
-      (argv, group) => this.#runBeside(argv, group),
+      (argv, group) => this.#runConcurrently(argv, group),
     );
     const dates = new FileDates();
     this.#shared = {
@@ -141,7 +141,7 @@ export class ShellSession {
   }
 
   /** Starts a command line. */
-  run(input: RunInput): Run {
+  run(input: RunLineOptions): RunningLine {
     const group = this.#scheduler.newGroup(input.beside ?? 'line');
     const stdin = input.stdin === undefined ? new Pipe() : Pipe.of(bytesOfText(input.stdin));
     const sink = (stderr: boolean): Sink => ({
@@ -201,14 +201,14 @@ export class ShellSession {
   }
 
   /** Sends typed text to a line's standard input. */
-  input(run: Run, text: string, end: boolean): void {
+  input(run: RunningLine, text: string, end: boolean): void {
     run.stdin.write(bytesOfText(text));
     if (end) run.stdin.end();
     this.#scheduler.run();
   }
 
   /** Sends a signal to a line. A second Ctrl-C kills processes that ignored the first. */
-  signal(run: Run, signal: 'INT' | 'TERM' | 'KILL'): void {
+  signal(run: RunningLine, signal: 'INT' | 'TERM' | 'KILL'): void {
     const again = run.group.interrupted !== undefined;
     this.#scheduler.signal(
       run.group,
@@ -231,7 +231,7 @@ export class ShellSession {
   }
 
   /** Abandons a line whose simulator is gone. */
-  drop(run: Run): void {
+  drop(run: RunningLine): void {
     for (const process of Array.from(run.group.processes.keys())) this.#attached.delete(process);
     run.group.processes.clear();
     this.#scheduler.signal(run.group, 'KILL', 130);
@@ -273,14 +273,14 @@ export class ShellSession {
   }
 
   #play(
-    words: Parameters<NonNullable<Shared<JobWait>['host']['play']>>[0],
+    words: Parameters<NonNullable<SharedShellState<JobWait>['host']['play']>>[0],
     streams: Streams,
   ): Task<number, JobWait> {
     const say = (stderr: boolean, text: string): Task<void, JobWait> =>
       this.#write(stderr ? streams.stderr : streams.stdout, bytesOfText(text));
-    const file = (request: PlainFileRequest): Task<FileAnswer, JobWait> =>
-      sessionFile(this.#setting.sim(), absolute(request, this.folder));
-    const read = (path: string): Task<FileAnswer, JobWait> => file({ type: 'read', path });
+    const file = (request: PlainFileRequest): Task<FileResponse, JobWait> =>
+      sessionFile(this.#setting.sim(), withAbsolutePaths(request, this.folder));
+    const read = (path: string): Task<FileResponse, JobWait> => file({ type: 'read', path });
     const { sim, violations, isFromDisks, possible } = this.#setting;
     return playLine(words, { sim, say, read, file, violations, isFromDisks, possible });
   }
@@ -291,7 +291,7 @@ export class ShellSession {
     );
   }
 
-  #runBeside(argv: readonly string[], group: TaskGroup): Pipe {
+  #runConcurrently(argv: readonly string[], group: TaskGroup): Pipe {
     const pipe = new Pipe();
     const sink = { type: 'pipe', pipe } as const;
     const streams: Streams = {
@@ -314,7 +314,7 @@ export class ShellSession {
   *#runProcess(command: ExternalCommand, group: TaskGroup): Task<number, JobWait> {
     const { sim, client } = this.#setting;
     const { streams } = command;
-    const argv = endpointFirst(sim(), command);
+    const argv = withMemberEndpoint(sim(), command);
     if (typeof argv === 'string') {
       yield* this.#write(streams.stderr, bytesOfText(`${argv}\n`));
       return 1;
@@ -336,7 +336,7 @@ export class ShellSession {
     const input = streams.typed ? EMPTY_BYTES : streams.stdin.take();
     const whole =
       streams.stdin.isAtEnd &&
-      (input.length === 0 || readsAtOnce(sim().core, { argv, env, columns }));
+      (input.length === 0 || readsStdinFirst(sim().core, { argv, env, columns }));
     const stdin = whole ? textOfBytes(input) : undefined;
     const started = sim().submit({
       type: 'start',
@@ -389,7 +389,7 @@ export class ShellSession {
         chunk !== undefined;
         chunk = attached?.chunks.shift()
       )
-        yield* this.#passOn(process, chunk.stderr ? streams.stderr : streams.stdout, chunk.data);
+        yield* this.#forwardOutput(process, chunk.stderr ? streams.stderr : streams.stdout, chunk.data);
       hasSaid = true;
       const end = sim().core.exits.get(process);
       if (end !== undefined && (attached?.chunks.length ?? 0) === 0) return end.code;
@@ -397,7 +397,7 @@ export class ShellSession {
   }
 
   /** Forwards output, and kills the process if its reader is gone. */
-  *#passOn(process: string, sink: Sink, data: Bytes): Task<void, JobWait> {
+  *#forwardOutput(process: string, sink: Sink, data: Bytes): Task<void, JobWait> {
     try {
       yield* this.#write(sink, data);
     } catch (error) {

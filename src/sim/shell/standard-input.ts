@@ -19,7 +19,7 @@ export function readsInput(core: SimState, name: string): boolean {
  * Returns whether a program reads standard input as its first action. Starts a throwaway instance
  * to find out, which has no side effects.
  */
-export function readsAtOnce(
+export function readsStdinFirst(
   core: SimState,
   start: Omit<ProgramStart, 'now' | 'epochMillis' | 'profile'>,
 ): boolean {

@@ -8,7 +8,7 @@ import { leaderSimMember } from '#sim/state/names.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
 /** Formats the status as an aligned table with a header and a trailing newline. */
-export function statusText(sim: Simulator): string {
+export function formatClusterStatus(sim: Simulator): string {
   const { slots } = sim.core;
   const nameOf = (id: bigint): string =>
     id === 0n ? '-' : (slots.find((s) => s.status?.id === id)?.name ?? id.toString(16));

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import type { ProgramEvent } from '#terminal/program.ts';
 import { simTime } from '#base/brand.ts';
 import { utf8 } from '#base/bytes.ts';
-import { asPlain } from '#base/serializable.ts';
+import { asSerializable } from '#base/serializable.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 
 /**
@@ -22,7 +22,7 @@ function effectsAfter(first: string) {
   };
   const written: ProgramEvent = { type: 'file', file: 1, answer: { type: 'done' } };
   return PROGRAMS['sh']?.step(
-    asPlain({ start, programs: [], events: [[0, written]] }),
+    asSerializable({ start, programs: [], events: [[0, written]] }),
     { type: 'timer', timer: 2 },
     simTime(1_000_000),
   ).effects;

@@ -6,7 +6,7 @@
 import { describe, expect, it } from 'vitest';
 import { SHELL_COMMANDS, TOOLS } from '#terminal/shell/commands/command-table.ts';
 import { CONTAINER_COMMANDS } from '#terminal/shell/commands/containers.ts';
-import { EXPLAINED } from '#terminal/shell/commands/explained.ts';
+import { STUB_COMMANDS } from '#terminal/shell/commands/explained.ts';
 import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 
 const lab = new ShellFixture();
@@ -281,7 +281,7 @@ it('every command rejects an unknown option and names it', () => {
   const others = new Set([
     ...takeAnyWord,
     ...ofTyping,
-    ...Object.keys({ ...EXPLAINED, ...CONTAINER_COMMANDS }),
+    ...Object.keys({ ...STUB_COMMANDS, ...CONTAINER_COMMANDS }),
   ]);
   const passing = Object.keys({ ...SHELL_COMMANDS, ...TOOLS })
     .filter((name) => !others.has(name))

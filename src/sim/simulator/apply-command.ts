@@ -21,18 +21,18 @@ import { healAll, healNetwork } from '#sim/faults/heal.ts';
 import type { ClientActor } from '#sim/state/client.ts';
 import { changeClock } from '#sim/faults/clocks.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
-import { settingText } from '#sim/run/setting-text.ts';
+import { formatFaultSettings } from '#sim/run/setting-text.ts';
 import { signalGroup } from '#sim/clients/child-process.ts';
 import { killClient, killProcess, startProcess, stepProcess } from '#sim/clients/process.ts';
 import { planFile } from '#sim/files/file-command.ts';
 import { decideMessage, faultMessage, flightOf } from '#sim/network/message-fault.ts';
 import { resolveTargets, type Target } from '#sim/state/names.ts';
-import { planLaunch, planStart, refuseRestart, startAgain } from '#sim/simulator/launch.ts';
+import { planLaunch, planStart, checkRestart, restartSimMember } from '#sim/simulator/launch.ts';
 import { planLink, planPartition } from '#sim/network/cuts.ts';
-import { ok, problem, type Plan } from '#sim/state/plan.ts';
+import { ok, planError, type Plan } from '#sim/state/plan.ts';
 import {
   CLIENTS_MAX,
-  clientNamed,
+  getOrCreateClient,
   clientOfProcess,
   findClient,
   isRunning as isSlotRunning,
@@ -74,10 +74,10 @@ function planCommand(core: SimState, command: SimCommand): Plan {
         core,
         command.nodes,
         'restart',
-        (slot) => refuseRestart(slot, command.etcd),
+        (slot) => checkRestart(slot, command.etcd),
         (slot, cause) => {
           if (slot.life === 'up' || slot.life === 'frozen') killMember(core, slot, false, cause);
-          startAgain(core, slot, cause, command.etcd);
+          restartSimMember(core, slot, cause, command.etcd);
         },
       );
     case 'launch':
@@ -158,12 +158,12 @@ function planCommand(core: SimState, command: SimCommand): Plan {
       return planLink(core, command);
     case 'decide':
       return flightOf(core, command.event) === undefined
-        ? problem(`no message ${command.event} is on its way between members`)
+        ? planError(`no message ${command.event} is on its way between members`)
         : ok(() => decideMessage(core, command));
     case 'message': {
       const flight = flightOf(core, command.event);
       return flight === undefined
-        ? problem(`no message ${command.event} is on its way between members`)
+        ? planError(`no message ${command.event} is on its way between members`)
         : ok((cause) => faultMessage(core, command, cause));
     }
     case 'file':
@@ -197,9 +197,9 @@ function planEach(
   const resolved = resolveTargets(core, refs);
   if (resolved.type === 'error') return resolved;
   const wrong = resolved.targets.find((t) => t.explicit && !fits(t.target));
-  if (wrong !== undefined) return problem(`${targetName(wrong.target)} ${why}`);
+  if (wrong !== undefined) return planError(`${targetName(wrong.target)} ${why}`);
   const targets = resolved.targets.filter((t) => fits(t.target)).map((t) => t.target);
-  if (targets.length === 0) return problem(`nothing to ${what}: no member fits`);
+  if (targets.length === 0) return planError(`nothing to ${what}: no member fits`);
   return ok((cause) => {
     for (const target of targets) act(target, cause);
   });
@@ -217,7 +217,7 @@ function planKill(core: SimState, command: Extract<SimCommand, { readonly type: 
       else killMember(core, target.slot, powerLoss, cause);
     });
   if (!isCrashPoint(at))
-    return problem(
+    return planError(
       `no crash point ${JSON.stringify(at)}: there are ${CRASH_POINT_NAMES.join(', ')}`,
     );
   return planMembers(
@@ -239,14 +239,14 @@ function planTimers(
   const slots: SimMember[] = [];
   for (const { target, explicit } of resolved.targets) {
     if (target.type === 'client')
-      return problem(`${target.client.name} is a client: it has no election timer`);
+      return planError(`${target.client.name} is a client: it has no election timer`);
     if (target.slot.life === 'up' && target.slot.status?.role !== 'leader') slots.push(target.slot);
     else if (explicit)
-      return problem(
+      return planError(
         `${target.slot.name} has no election timer: it ${target.slot.life === 'up' ? 'leads' : 'is not running'}`,
       );
   }
-  if (slots.length === 0) return problem('nothing to time: no member has an election timer');
+  if (slots.length === 0) return planError('nothing to time: no member has an election timer');
   return ok((cause) => setTimers(core, slots, mode, cause));
 }
 
@@ -255,13 +255,13 @@ function planClient(
   { client: name, retry }: Extract<SimCommand, { readonly type: 'client' }>,
 ): Plan {
   const refusal = refuseClient(core, name);
-  if (refusal !== undefined) return problem(refusal);
+  if (refusal !== undefined) return planError(refusal);
   return ok((cause) => {
-    const client = clientNamed(core, name);
+    const client = getOrCreateClient(core, name);
     client.retry = retry;
     core.events.emit('client-changed', nowOf(core), cause, {
       client: client.actor,
-      setting: settingText({ retry }),
+      setting: formatFaultSettings({ retry }),
     });
   });
 }
@@ -288,12 +288,12 @@ function planMembers(
   const slots: MemberTarget['slot'][] = [];
   for (const { target, explicit } of resolved.targets) {
     if (target.type === 'client')
-      return problem(`${target.client.name} is a client: play ${what} takes members`);
+      return planError(`${target.client.name} is a client: play ${what} takes members`);
     const refusal = refuse(target.slot);
     if (refusal === undefined) slots.push(target.slot);
-    else if (explicit) return problem(refusal);
+    else if (explicit) return planError(refusal);
   }
-  if (slots.length === 0) return problem(`nothing to ${what}: no member fits`);
+  if (slots.length === 0) return planError(`nothing to ${what}: no member fits`);
   return ok((cause) => {
     for (const slot of slots) act(slot, cause);
   });
@@ -307,14 +307,14 @@ function planProcess(
   if (command.type === 'start') {
     const [program = ''] = command.argv;
     if (owner !== undefined || core.exits.has(command.process))
-      return problem(`there is a process ${JSON.stringify(command.process)} already`);
-    if (!Object.hasOwn(core.programs, program)) return problem(`${program}: command not found`);
+      return planError(`there is a process ${JSON.stringify(command.process)} already`);
+    if (!Object.hasOwn(core.programs, program)) return planError(`${program}: command not found`);
     const refusal = refuseClient(core, command.client);
-    if (refusal !== undefined) return problem(refusal);
+    if (refusal !== undefined) return planError(refusal);
     return ok((cause) => startProcess(core, command, cause));
   }
   if (owner === undefined)
-    return problem(`no process ${JSON.stringify(command.process)} is running`);
+    return planError(`no process ${JSON.stringify(command.process)} is running`);
   if (command.type === 'signal') {
     return ok((cause) => {
       const event = owner.events.emit('process-signalled', nowOf(core), cause, {

@@ -8,33 +8,33 @@
  * - Otherwise, a new machine is created.
  */
 
-import { problem, type Plan } from '#sim/state/plan.ts';
+import { planError, type Plan } from '#sim/state/plan.ts';
 import type { LaunchFlags, LaunchSettings } from '#terminal/launch.ts';
 import type { SimCommand } from '#terminal/sim-command.ts';
 import type { MemberConfig, RemoteMember } from '#etcd/server/contract/step.ts';
 import type { EventId } from '#base/brand.ts';
-import { isFrom, releaseOf, type EtcdVersion } from '#base/etcd-version.ts';
+import { isAtLeastVersion, releaseOf, type EtcdVersion } from '#base/etcd-version.ts';
 import { newestRelease } from '#sim/state/releases.ts';
-import { refusePort, type PortKind } from '#sim/network/secure.ts';
+import { portTlsError, type PortKind } from '#sim/network/secure.ts';
 import { listensAt } from '#sim/state/endpoint.ts';
-import { settleFate } from '#sim/faults/disks.ts';
+import { flushPendingExit } from '#sim/faults/disks.ts';
 import { startMember } from '#sim/faults/processes.ts';
 import { dataDirectory, filesOf, folderOf, MEMBER_FOLDER } from '#sim/files/member-files.ts';
 import {
   createSimMember,
   directoryOf,
-  isBegun,
+  isDataDirInitialized,
   setDatabase,
   type SimMember,
 } from '#sim/state/sim-member.ts';
 import { leaderSimMember, resolveTargets } from '#sim/state/names.ts';
-import { memberConfig, otherPort, placeOf } from '#sim/run/options.ts';
+import { memberConfig, customClientUrls, defaultMemberAddresses } from '#sim/run/options.ts';
 import { addSimMember, findClient, isRunning, type SimState } from '#sim/state/sim-state.ts';
-import { storageAnswer } from '#sim/files/storage-version.ts';
+import { handleStorageVersion } from '#sim/files/storage-version.ts';
 import { resolvePath } from '#terminal/file-request.ts';
 
 /** Maximum number of machines in a simulation. */
-export const SLOTS_MAX = 9;
+export const MACHINES_MAX = 9;
 /** Maximum number of data directories per machine. */
 export const DIRECTORIES_MAX = 16;
 
@@ -47,19 +47,19 @@ const ROLES = new Set(['all', 'leader', 'followers']);
 export function planLaunch(core: SimState, flags: LaunchFlags): Plan {
   const config = configOf(core, flags);
   const refusal = refuseSettings(config) ?? refuseName(core, flags.name);
-  if (refusal !== undefined) return problem(refusal);
+  if (refusal !== undefined) return planError(refusal);
   const directory = dataDirectory(config.dataDir);
   const slot =
     core.slots.find((s) => s.directories.includes(directory)) ??
     core.slots.find((s) => s.name === flags.name);
   if (slot === undefined) {
-    if (core.slots.length >= SLOTS_MAX) return problem(`there are ${SLOTS_MAX} members already`);
+    if (core.slots.length >= MACHINES_MAX) return planError(`there are ${MACHINES_MAX} members already`);
     return refusePorts(core, config, undefined) ?? planNewSimMember(core, config);
   }
   if (isRunning(slot))
-    return problem(`${slot.name} is running on ${slot.config.dataDir}: kill it first`);
+    return planError(`${slot.name} is running on ${slot.config.dataDir}: kill it first`);
   if (!slot.directories.includes(directory) && slot.directories.length >= DIRECTORIES_MAX)
-    return problem(`${slot.name} has ${DIRECTORIES_MAX} data directories already`);
+    return planError(`${slot.name} has ${DIRECTORIES_MAX} data directories already`);
   return (
     refusePorts(core, config, slot) ?? {
       type: 'ok',
@@ -85,7 +85,7 @@ function planNewSimMember(core: SimState, config: MemberConfig): Plan {
  * Returns the reason a member cannot be restarted, if any. A running member is only restarted to
  * switch etcd versions.
  */
-export function refuseRestart(slot: SimMember, etcd: EtcdVersion | undefined): string | undefined {
+export function checkRestart(slot: SimMember, etcd: EtcdVersion | undefined): string | undefined {
   if (etcd === undefined)
     return isRunning(slot) ? `${slot.name} is running: kill it first` : undefined;
   const { profile } = slot.config;
@@ -97,7 +97,7 @@ export function refuseRestart(slot: SimMember, etcd: EtcdVersion | undefined): s
 }
 
 /** Restarts a member with its last configuration, optionally on a different etcd version. */
-export function startAgain(
+export function restartSimMember(
   core: SimState,
   slot: SimMember,
   cause: EventId,
@@ -123,13 +123,13 @@ function startIn(core: SimState, slot: SimMember, config: MemberConfig, cause: E
   core.files.do({ type: 'mkdir', path: resolvePath('..', directory), parents: true });
   if (config.forceNewCluster || !slot.begun.includes(directory)) setDatabase(slot, {}, directory);
   if (files !== undefined) {
-    const stored = isFrom(config.profile, '3.6')
-      ? storageAnswer(core, { path: directory })
+    const stored = isAtLeastVersion(config.profile, '3.6')
+      ? handleStorageVersion(core, { path: directory })
       : undefined;
     if (stored?.type === 'storage') setDatabase(slot, { migratedTo: stored.version }, directory);
     core.files.do({ type: 'remove', path: `${directory}/${MEMBER_FOLDER}`, recursive: true });
     core.files.do({ type: 'remove', path: directory, recursive: false });
-    settleFate(slot);
+    flushPendingExit(slot);
     slot.ops.push({ type: 'files', folder, files });
     // This applies even if the process then refuses to start.
     if (!slot.begun.includes(directory)) slot.begun.push(directory);
@@ -168,13 +168,13 @@ function configOf(core: SimState, flags: LaunchFlags): MemberConfig {
 }
 
 /** Returns the error, if any, that the given certificates would cause when opening a port. */
-export function portProblem(
+export function findPortError(
   core: SimState,
   flags: LaunchFlags,
 ): { readonly kind: PortKind; readonly message: string } | undefined {
   const config = configOf(core, flags);
   for (const kind of ['peer', 'client'] as const) {
-    const message = refusePort(core.files, config, kind);
+    const message = portTlsError(core.files, config, kind);
     if (message !== undefined) return { kind, message };
   }
   return undefined;
@@ -228,7 +228,7 @@ function refusePorts(
       (s) => s !== own && isRunning(s) && listensAt(s.config, url.replace(/^https:/, 'http:')),
     );
     if (other !== undefined)
-      return problem(
+      return planError(
         `listen tcp ${url.replace(/^\w+:\/\//, '').replace('localhost', '127.0.0.1')}: bind: address already in use (${other.name} listens there)`,
       );
   }
@@ -241,22 +241,22 @@ type StartCommand = Extract<SimCommand, { readonly type: 'start-member' }>;
 export function planStart(core: SimState, { node, changes }: StartCommand): Plan {
   const { forceNewCluster = false } = changes;
   const slot = simMemberNamed(core, node);
-  if (typeof slot === 'string') return problem(slot);
+  if (typeof slot === 'string') return planError(slot);
   if (slot !== undefined && isRunning(slot))
-    return problem(`${slot.name} is running: kill it first`);
+    return planError(`${slot.name} is running: kill it first`);
   const config =
     slot !== undefined && hasData(core, slot)
       ? slot.config
       : (joiningConfig(core, slot?.name ?? node, slot) ?? slot?.config);
   if (config === undefined)
-    return problem(
+    return planError(
       `no added member waits to be started as ${node}: add one with etcdctl member add ${node} --peer-urls=URL`,
     );
   const changed = { ...withSettings(config, changes), forceNewCluster };
   const refusal = refuseSettings(changed) ?? refuseName(core, changed.name);
-  if (refusal !== undefined) return problem(refusal);
-  if (slot === undefined && core.slots.length >= SLOTS_MAX)
-    return problem(`there are ${SLOTS_MAX} members already`);
+  if (refusal !== undefined) return planError(refusal);
+  if (slot === undefined && core.slots.length >= MACHINES_MAX)
+    return planError(`there are ${MACHINES_MAX} members already`);
   const busy = refusePorts(core, changed, slot);
   if (busy !== undefined) return busy;
   return slot === undefined
@@ -269,7 +269,7 @@ export function planStart(core: SimState, { node, changes }: StartCommand): Plan
  * system.
  */
 const hasData = (core: SimState, slot: SimMember): boolean =>
-  isBegun(slot) || filesOf(core.files, directoryOf(slot)) !== undefined;
+  isDataDirInitialized(slot) || filesOf(core.files, directoryOf(slot)) !== undefined;
 
 /**
  * Resolves `node` to a single member. Returns undefined for an unknown name, or an error message
@@ -288,7 +288,7 @@ function simMemberNamed(core: SimState, node: string): SimMember | string | unde
 }
 
 /** Returns the member whose view of the cluster to use: the leader, or else any running member. */
-const speaker = (core: SimState): SimMember | undefined => {
+const referenceMember = (core: SimState): SimMember | undefined => {
   const leader = leaderSimMember(core);
   return leader?.cluster === undefined
     ? core.slots.find((s) => s.life === 'up' && s.cluster !== undefined)
@@ -330,12 +330,12 @@ function joiningConfig(
   name: string,
   slot: SimMember | undefined,
 ): MemberConfig | undefined {
-  const other = speaker(core);
+  const other = referenceMember(core);
   const cluster = other?.cluster;
   const waiting = cluster?.members.filter((m) => m.name === '' && m.peerUrls.length > 0) ?? [];
   const number = Number(/^etcd-(\d)$/.exec(name)?.[1] ?? 0);
   const usual =
-    slot?.config.peerUrls ?? (number === 0 ? [] : placeOf(number, Math.max(2, number)).peerUrls);
+    slot?.config.peerUrls ?? (number === 0 ? [] : defaultMemberAddresses(number, Math.max(2, number)).peerUrls);
   const member =
     waiting.find((m) => m.peerUrls.some((url) => usual.includes(url))) ??
     (slot === undefined ? waiting[0] : undefined);
@@ -349,7 +349,7 @@ function joiningConfig(
       name,
       peerUrls,
       clientUrls: slot?.config.clientUrls ?? [
-        clientUrlBeside(peerUrls[0] ?? DEFAULT_PEER_URL, scheme),
+        clientUrlForPeer(peerUrls[0] ?? DEFAULT_PEER_URL, scheme),
       ],
       initialCluster: cluster.members.map((m) => ({
         name: m === member ? name : nameOf(m),
@@ -359,7 +359,7 @@ function joiningConfig(
       initialClusterState: 'existing',
     },
   );
-  const ports = otherPort(
+  const ports = customClientUrls(
     config,
     (slot?.actor ?? core.slots.length + 1) - 1,
     core.options.clientPort,
@@ -371,7 +371,7 @@ function joiningConfig(
 const nameOf = ({ id, name }: RemoteMember): string => (name === '' ? id : name);
 
 /** By convention, the client port is one below the peer port. */
-const clientUrlBeside = (peerUrl: string, scheme: string): string =>
+const clientUrlForPeer = (peerUrl: string, scheme: string): string =>
   peerUrl
     .replace(/^\w+/, scheme)
     .replace(/:(\d+)\/?$/, (_, port: string) => `:${Number(port) - 1}`);

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
-import { runScript } from '#sim/simulator/script.ts';
+import { formatRunAsScenario } from '#sim/simulator/script.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import { ShellFixture } from '#sim/testing/shell-fixture.ts';
@@ -84,7 +84,7 @@ describe('play script', () => {
             if (a.type === 'line') lab.lineWithin(a.text, 4000);
             else lab.typed(a.text, a.input, a.end, a.millis);
           }
-          const script = runScript(lab.sim);
+          const script = formatRunAsScenario(lab.sim);
           expect(replay(script).traceHash()).toEqual(lab.sim.traceHash());
         },
       ),
@@ -130,7 +130,7 @@ describe('play script', () => {
         'etcdctl --endpoints 127.0.0.1:4379 get a; etcdctl --endpoints 127.0.0.1:3379 --cacert ca.pem get a',
       ).stdout,
     ).toBe('a\n1\na\n1\n');
-    expect(replay(runScript(lab.sim)).traceHash()).toEqual(lab.sim.traceHash());
+    expect(replay(formatRunAsScenario(lab.sim)).traceHash()).toEqual(lab.sim.traceHash());
   });
 
   it('keeps commands with the same timestamp together', () => {

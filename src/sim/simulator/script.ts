@@ -3,20 +3,20 @@
  * and the current time. Running the file reproduces the trace.
  */
 
-import { timeText } from '#terminal/text/time-text.ts';
-import { scriptLine } from '#terminal/sim-command-line.ts';
-import { newLine } from '#sim/run/new-line.ts';
+import { formatCommandTime } from '#terminal/text/time-text.ts';
+import { formatScriptLine } from '#terminal/sim-command-line.ts';
+import { formatPlayNew } from '#sim/run/new-line.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
 /** Returns the scenario text, omitting commands that a replay has not reached yet. */
-export function runScript(sim: Simulator): string {
+export function formatRunAsScenario(sim: Simulator): string {
   const { engine, seed, options, commands } = sim.spec();
   const done = commands.filter(({ at }) => at <= sim.now);
   const lines = [
     `# A run of the etcd playground (engine ${engine}). Play it again with: play load FILE`,
-    newLine(seed, options),
-    ...done.map(({ at, command }) => `@${timeText(at)} ${scriptLine(command)}`),
-    `@${timeText(Math.max(sim.played + 1, sim.now))} play status`,
+    formatPlayNew(seed, options),
+    ...done.map(({ at, command }) => `@${formatCommandTime(at)} ${formatScriptLine(command)}`),
+    `@${formatCommandTime(Math.max(sim.played + 1, sim.now))} play status`,
   ];
   return `${lines.join('\n')}\n`;
 }

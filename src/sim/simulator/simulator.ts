@@ -25,10 +25,10 @@ import { canonicalCommand } from '#sim/run/command-schema.ts';
 import { toGrid } from '#sim/state/links.ts';
 import {
   memberTime,
-  noteBegun,
-  noteDatabase,
+  markDataDirInitialized,
+  recordDatabaseFacts,
   reseedSimMember,
-  worldTime,
+  memberTimeToSimTime,
   type SimMember,
 } from '#sim/state/sim-member.ts';
 import type { MemberResult, MemberWork } from '#sim/state/member-host.ts';
@@ -103,7 +103,7 @@ export class Simulator {
   /** Number of commands already applied. */
   #applied = 0;
   /** See {@link Simulator.foresee}. */
-  #foreseen: readonly TimedCommand[] = [];
+  #tentative: readonly TimedCommand[] = [];
   /** Time of the last step, or -1 before the first. */
   #playedAt = -1;
   #awaiting: readonly MemberWork[] | undefined;
@@ -268,7 +268,7 @@ export class Simulator {
       this.#core.listener.branched?.([...this.#commands], kept);
       this.#commands.length = kept;
     }
-    this.#foreseen = [];
+    this.#tentative = [];
     const at = this.#commandTime();
     this.#commands.push({ at, command });
     this.#core.listener.submitted?.(command);
@@ -279,12 +279,12 @@ export class Simulator {
    * Schedules tentative commands, which become part of the run only when their time comes.
    * Submitting any command cancels the remaining ones.
    */
-  foresee(commands: readonly TimedCommand[]): void {
+  scheduleTentative(commands: readonly TimedCommand[]): void {
     assert(
       this.#applied === this.#commands.length,
       'what is foreseen comes after all that was done',
     );
-    this.#foreseen = commands.map(canonicalTimed);
+    this.#tentative = commands.map(canonicalTimed);
   }
 
   /**
@@ -307,7 +307,7 @@ export class Simulator {
     const core = this.#core;
     let next = Math.min(
       this.#commands[this.#applied]?.at ?? Infinity,
-      this.#foreseen[0]?.at ?? Infinity,
+      this.#tentative[0]?.at ?? Infinity,
     );
     next = Math.min(next, core.agenda.nextAt ?? Infinity);
     for (const slot of core.slots) {
@@ -337,10 +337,10 @@ export class Simulator {
     const at = this.nextStepAt();
     assert(at !== undefined, 'there is a next instant');
     core.now = at ?? core.now;
-    if (this.#foreseen.length > 0) {
-      const due = this.#foreseen.filter((command) => command.at <= core.now);
+    if (this.#tentative.length > 0) {
+      const due = this.#tentative.filter((command) => command.at <= core.now);
       this.#commands.push(...due);
-      this.#foreseen = this.#foreseen.slice(due.length);
+      this.#tentative = this.#tentative.slice(due.length);
     }
     this.#applyCommands();
     for (
@@ -446,9 +446,9 @@ export class Simulator {
     slot.nextEvent = output.nextEvent;
     if (cluster !== undefined) slot.cluster = cluster;
     if (status.id === NO_NODE) return; // The member failed to start, so its identity is unknown.
-    noteBegun(slot);
+    markDataDirInitialized(slot);
     if (output.database !== undefined && output.halt?.type !== 'start')
-      noteDatabase(slot, output.database);
+      recordDatabaseFacts(slot, output.database);
     const before = slot.status?.id;
     if (before !== undefined && before !== status.id && slotById.get(before) === slot)
       slotById.delete(before); // The member restarted with a new identity.
@@ -467,7 +467,7 @@ export class Simulator {
       slot.wakeAt =
         output.wakeAt === undefined
           ? undefined
-          : Math.max(toGrid(worldTime(slot, output.wakeAt)), toGrid(core.now + 1));
+          : Math.max(toGrid(memberTimeToSimTime(slot, output.wakeAt)), toGrid(core.now + 1));
       if (output.halt !== undefined) haltMember(core, slot, output.halt);
     }
   }

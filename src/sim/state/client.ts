@@ -118,7 +118,7 @@ export const processFrom = (from: Process): Process => ({
 /**
  * Bytes a client consumes before sending a window update: a quarter of the window, as in gRPC-Go.
  */
-export const TAKEN_BYTES = 65_535 >> 2;
+export const WINDOW_UPDATE_BYTES = 65_535 >> 2;
 
 export interface ClientActor {
   readonly actor: number;

@@ -12,7 +12,7 @@ const LOCAL = new Set(['', 'localhost', '127.0.0.1', '[::1]', '0.0.0.0']);
  * Normalizes an endpoint to `host:port`, defaulting to the local host. Returns undefined if it is
  * neither an address nor an HTTP(S) URL.
  */
-function normalise(endpoint: string): string | undefined {
+function normalizeEndpoint(endpoint: string): string | undefined {
   const match = /^(?:(?:https?|unix|unixs):\/\/)?(\[[0-9a-fA-F:]+\]|[^/:@\s]*):(\d{1,5})\/*$/.exec(
     endpoint.trim(),
   );
@@ -26,7 +26,7 @@ function normalise(endpoint: string): string | undefined {
  * https URL.
  */
 export function listensAt(config: MemberConfig, endpoint: string): boolean {
-  const wanted = normalise(endpoint);
+  const wanted = normalizeEndpoint(endpoint);
   const isSecure = endpoint.startsWith('https://');
   const urls = [
     ...config.clientUrls,
@@ -37,7 +37,7 @@ export function listensAt(config: MemberConfig, endpoint: string): boolean {
   ];
   return (
     wanted !== undefined &&
-    urls.some((url) => normalise(url) === wanted && (!isSecure || url.startsWith('https://')))
+    urls.some((url) => normalizeEndpoint(url) === wanted && (!isSecure || url.startsWith('https://')))
   );
 }
 
@@ -62,7 +62,7 @@ export function urlAt(
   >,
   endpoint: string,
 ): { readonly url: string; readonly kind: 'client' | 'peer' | 'metrics' } | undefined {
-  const wanted = normalise(endpoint);
+  const wanted = normalizeEndpoint(endpoint);
   const all = [
     ...listenClientUrls.map((url) => ({ url, kind: 'client' }) as const),
     ...listenPeerUrls.map((url) => ({ url, kind: 'peer' }) as const),
@@ -70,7 +70,7 @@ export function urlAt(
     ...peerUrls.map((url) => ({ url, kind: 'peer' }) as const),
     ...metricsUrlsOf({ settings }).map((url) => ({ url, kind: 'metrics' }) as const),
   ];
-  return all.find(({ url }) => normalise(url) === wanted);
+  return all.find(({ url }) => normalizeEndpoint(url) === wanted);
 }
 
 /** A member's addresses and the simulator's start count at its last start. */

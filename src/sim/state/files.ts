@@ -7,7 +7,7 @@
 import {
   fileFailure,
   HOME,
-  type FileAnswer,
+  type FileResponse,
   type FileFailure,
   type FolderEntry,
   type PlainFileRequest,
@@ -27,7 +27,7 @@ export type FilesState = readonly (readonly [string, Bytes | null, number?])[];
  * Directories that exist from the start. Runbooks save snapshots under /opt and /var/lib without
  * creating them.
  */
-const FIRST_FOLDERS = [
+const INITIAL_FOLDERS = [
   '/',
   '/home',
   HOME,
@@ -59,14 +59,14 @@ const isWithin = (path: string, folder: string): boolean =>
 export class Files {
   /** Directories map to undefined. */
   readonly #nodes = new Map<string, File | undefined>(
-    FIRST_FOLDERS.map((path) => [path, undefined]),
+    INITIAL_FOLDERS.map((path) => [path, undefined]),
   );
   #bytes = 0;
   /** Change counter, used to invalidate caches derived from files. */
   changes = 0;
 
   /** Performs a request. On failure, nothing is changed. */
-  do(request: PlainFileRequest, now = 0): FileAnswer {
+  do(request: PlainFileRequest, now = 0): FileResponse {
     if (request.type !== 'read' && request.type !== 'list') this.changes++;
     switch (request.type) {
       case 'read':
@@ -85,7 +85,7 @@ export class Files {
   }
 
   /** Returns the error that a request would cause, without performing it. */
-  wouldRefuse(request: PlainFileRequest): FileFailure | undefined {
+  checkRequest(request: PlainFileRequest): FileFailure | undefined {
     switch (request.type) {
       case 'read':
       case 'list':
@@ -116,7 +116,7 @@ export class Files {
     }
   }
 
-  #read(path: string): FileAnswer {
+  #read(path: string): FileResponse {
     const file = this.#nodes.get(path);
     if (file !== undefined) return { type: 'data', data: file.buffer.slice(0, file.length) };
     return this.#has(path) === 'folder'
@@ -134,7 +134,7 @@ export class Files {
     return this.#bytes - gone + bytes > DISK_BYTES_MAX ? fileFailure('ENOSPC') : undefined;
   }
 
-  #write(path: string, data: Bytes, append: boolean, now: number): FileAnswer {
+  #write(path: string, data: Bytes, append: boolean, now: number): FileResponse {
     const refusal = this.#refuseWrite(path, data.length, append);
     if (refusal !== undefined) return refusal;
     const old = this.#nodes.get(path);
@@ -164,11 +164,11 @@ export class Files {
 
   #refuseRemove(path: string, recursive: boolean): FileFailure | undefined {
     if (this.#has(path) === undefined) return this.#refusal(path) ?? fileFailure('ENOENT');
-    if (FIRST_FOLDERS.includes(path)) return fileFailure('EROFS');
+    if (INITIAL_FOLDERS.includes(path)) return fileFailure('EROFS');
     return !recursive && this.#inside(path).length > 0 ? fileFailure('ENOTEMPTY') : undefined;
   }
 
-  #remove(path: string, recursive: boolean): FileAnswer {
+  #remove(path: string, recursive: boolean): FileResponse {
     const refusal = this.#refuseRemove(path, recursive);
     if (refusal !== undefined) return refusal;
     for (const gone of [path, ...this.#inside(path)]) {
@@ -195,7 +195,7 @@ export class Files {
     return this.#nodes.size + made.length > FILES_MAX ? fileFailure('ENOSPC') : undefined;
   }
 
-  #mkdir(path: string, parents: boolean): FileAnswer {
+  #mkdir(path: string, parents: boolean): FileResponse {
     const refusal = this.#refuseMkdir(path, parents);
     if (refusal !== undefined) return refusal;
     for (const folder of this.#missing(path)) this.#nodes.set(folder, undefined);
@@ -206,7 +206,7 @@ export class Files {
     const what = this.#has(path);
     if (what === undefined) return this.#refusal(path) ?? fileFailure('ENOENT');
     if (path === to) return undefined;
-    if (FIRST_FOLDERS.includes(path)) return fileFailure('EROFS');
+    if (INITIAL_FOLDERS.includes(path)) return fileFailure('EROFS');
     const target = this.#has(to);
     if (target === 'folder') return fileFailure('EISDIR');
     if (target === 'file' && what === 'folder') return fileFailure('ENOTDIR');
@@ -214,7 +214,7 @@ export class Files {
     return this.#refusal(to);
   }
 
-  #rename(path: string, to: string): FileAnswer {
+  #rename(path: string, to: string): FileResponse {
     const refusal = this.#refuseRename(path, to);
     if (refusal !== undefined || path === to) return refusal ?? { type: 'done' };
     this.#bytes -= this.#nodes.get(to)?.length ?? 0;
@@ -226,7 +226,7 @@ export class Files {
     return { type: 'done' };
   }
 
-  #list(path: string): FileAnswer {
+  #list(path: string): FileResponse {
     const what = this.#has(path);
     if (what === undefined) return this.#refusal(path) ?? fileFailure('ENOENT');
     const entry = (full: string): FolderEntry => {

@@ -40,7 +40,7 @@ export interface Link {
   lastArrival: number;
   /** Arrival time of the last message on the snapshot stream. */
   lastSnapshotArrival: number;
-  /** Call segments buffered until the link heals, as TCP would do. See {@link HELD_MAX}. */
+  /** Call segments buffered until the link heals, as TCP would do. See {@link HELD_SEGMENTS_MAX}. */
   held: SimEvent[];
   readonly random: Prng;
 }
@@ -66,7 +66,7 @@ const linkFrom = (from: Link): Link => ({
 });
 
 /** Maximum number of segments buffered on a cut client link. Further requests are dropped. */
-export const HELD_MAX = 4096;
+export const HELD_SEGMENTS_MAX = 4096;
 
 type LinkState = Omit<Link, 'random'> & {
   readonly random: readonly [number, number, number, number];
@@ -228,7 +228,7 @@ export const sameLatency = (a: LatencyRange, b: LatencyRange): boolean =>
   a.minMicros === b.minMicros && a.maxMicros === b.maxMicros && a.spiky === b.spiky;
 
 /** Returns whether a link has its default settings. */
-export const isPlain = ({ cut, latency, loss, duplicate, reorder, bandwidth }: Link): boolean =>
+export const isDefaultLink = ({ cut, latency, loss, duplicate, reorder, bandwidth }: Link): boolean =>
   !cut &&
   latency === undefined &&
   loss === 0 &&
@@ -240,7 +240,7 @@ export const isPlain = ({ cut, latency, loss, duplicate, reorder, bandwidth }: L
  * Samples a latency in µs from an inclusive range. Uses only integers so that all platforms get the
  * same result.
  */
-export function drawLatency(range: LatencyRange, random: Prng): number {
+export function sampleLatency(range: LatencyRange, random: Prng): number {
   let width = range.maxMicros - range.minMicros;
   if (range.spiky === true) {
     let halvings = SPIKE_HALVINGS;

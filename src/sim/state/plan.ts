@@ -5,11 +5,11 @@
 
 import type { EventId } from '#base/brand.ts';
 
-export type Plan = { readonly type: 'ok'; readonly value: (cause: EventId) => void } | Refused;
-export interface Refused {
+export type Plan = { readonly type: 'ok'; readonly value: (cause: EventId) => void } | PlanError;
+export interface PlanError {
   readonly type: 'error';
   readonly message: string;
 }
 
 export const ok = (value: (cause: EventId) => void): Plan => ({ type: 'ok', value });
-export const problem = (message: string): Refused => ({ type: 'error', message });
+export const planError = (message: string): PlanError => ({ type: 'error', message });

@@ -5,7 +5,7 @@
 
 import type { CrashPoint } from '#etcd/server/contract/crash-points.ts';
 import type {
-  DatabaseFacts,
+  DatabaseMetadata,
   Halt,
   InboxItem,
   MemberConfig,
@@ -56,7 +56,7 @@ export interface SimMemberDisk {
   readonly isCorrupt: boolean;
 }
 
-export const SOUND_DISK: SimMemberDisk = {
+export const HEALTHY_DISK: SimMemberDisk = {
   full: false,
   failFsync: false,
   tear: undefined,
@@ -137,7 +137,7 @@ export interface SimMember {
  * Copies a member with a fixed property order, so that new and restored members share one object
  * shape. A different shape would deoptimize compiled code.
  */
-const slotFrom = (from: SimMember): SimMember => ({
+const simMemberFrom = (from: SimMember): SimMember => ({
   actor: from.actor,
   name: from.name,
   config: from.config,
@@ -174,7 +174,7 @@ export function createSimMember(
   seed: number,
   options: RunOptions,
 ): SimMember {
-  return slotFrom({
+  return simMemberFrom({
     actor,
     name: config.name,
     config,
@@ -187,7 +187,7 @@ export function createSimMember(
     ended: undefined,
     fate: undefined,
     armed: undefined,
-    disk: SOUND_DISK,
+    disk: HEALTHY_DISK,
     incarnation: 0,
     nextEvent: 1,
     info: undefined,
@@ -228,22 +228,22 @@ export function directoryOf({ config }: SimMember): string {
 const DIRECTORIES = new WeakMap<MemberConfig, string>();
 
 /** Returns whether the current data directory is initialized. */
-export const isBegun = (slot: SimMember): boolean => slot.begun.includes(directoryOf(slot));
+export const isDataDirInitialized = (slot: SimMember): boolean => slot.begun.includes(directoryOf(slot));
 
 /**
  * Returns whether a restart would succeed: the data exists, the disk is healthy, and the member was
  * not removed.
  */
-export const canComeBack = (slot: SimMember): boolean =>
-  isBegun(slot) &&
+export const canRecoverFromDisk = (slot: SimMember): boolean =>
+  isDataDirInitialized(slot) &&
   !slot.disk.isCorrupt &&
   !slot.disk.full &&
   !slot.disk.failFsync &&
   slot.ended !== 'removed';
 
 /** Marks the current data directory as initialized. */
-export function noteBegun(slot: SimMember): void {
-  if (!isBegun(slot)) slot.begun.push(directoryOf(slot));
+export function markDataDirInitialized(slot: SimMember): void {
+  if (!isDataDirInitialized(slot)) slot.begun.push(directoryOf(slot));
 }
 
 export const databaseIn = (slot: SimMember, directory = directoryOf(slot)): StoredDatabase =>
@@ -261,7 +261,7 @@ export function setDatabase(
  * Records the database facts reported by the process. Ignores reports made during log replay, which
  * lag behind those of the previous process.
  */
-export function noteDatabase(slot: SimMember, database: DatabaseFacts): void {
+export function recordDatabaseFacts(slot: SimMember, database: DatabaseMetadata): void {
   const { database: before, versionAt = 0 } = databaseIn(slot);
   if (database.applied >= (before?.applied ?? 0))
     setDatabase(slot, {
@@ -284,7 +284,7 @@ export const wallOffset = ({ clock: { offset } }: SimMember): { readonly wallOff
  * Returns the first simulator time (µs, not rounded to the grid) at which the member's clock shows
  * `time`.
  */
-export function worldTime(slot: { readonly clock: MemberClock }, time: number): number {
+export function memberTimeToSimTime(slot: { readonly clock: MemberClock }, time: number): number {
   const { since, base, rate } = slot.clock;
   return rate === 1 ? since + (time - base) : since + Math.ceil((time - base) / rate);
 }
@@ -317,7 +317,7 @@ export function saveSimMember(slot: SimMember): SimMemberState {
 export function restoreSimMember(state: SimMemberState, fresh: SimMember | undefined): SimMember {
   const isSame =
     fresh !== undefined && equalBytes(plainConfig(fresh.config), plainConfig(state.config));
-  return slotFrom({
+  return simMemberFrom({
     ...state,
     config: isSame ? fresh.config : state.config,
     directories: [...state.directories],

@@ -154,7 +154,7 @@ export function routeTo(core: SimState, endpoint: string): number {
 }
 
 /** Returns the named client, creating it on first use. */
-export function clientNamed(core: SimState, name: string): ClientActor {
+export function getOrCreateClient(core: SimState, name: string): ClientActor {
   const known = findClient(core, name);
   if (known !== undefined) return known;
   const client = createClient(FIRST_CLIENT + core.clients.size, name);

@@ -3,24 +3,24 @@
  * docs/checkers.md.
  */
 
-import type { ManualAction, Guarantee, OwnReason, QuestionKind } from '#base/manual-action.ts';
+import type { ManualAction, Guarantee, DefaultDecisionReason, ManualPromptKind } from '#base/manual-action.ts';
 import type { Message } from '#etcd/raft/message.ts';
-import type { OwnStep } from '#sim/takeover/own-step.ts';
-import type { PropertyStatus } from '#sim/takeover/question.ts';
+import type { DefaultAction } from '#sim/takeover/own-step.ts';
+import type { MemberRaftState } from '#sim/takeover/question.ts';
 
 /**
  * Vote rejection reasons that prevent two leaders in one term. Already following a leader is not
  * among them: a quorum voted for that leader, so the remaining votes cannot elect another.
  */
-const ONE_VOTE: ReadonlySet<OwnReason> = new Set(['voted-for-other', 'lower-term']);
+const ONE_VOTE: ReadonlySet<DefaultDecisionReason> = new Set(['voted-for-other', 'lower-term']);
 
 /** @returns Undefined if the decision can only cost time and cannot violate a guarantee. */
 export function guaranteeAtRisk(
-  kind: QuestionKind,
+  kind: ManualPromptKind,
   { does, index = 0 }: ManualAction,
-  own: OwnStep,
+  own: DefaultAction,
   message: Message,
-  { status }: PropertyStatus,
+  { status }: MemberRaftState,
 ): Guarantee | undefined {
   switch (kind) {
     case 'vote':
@@ -61,7 +61,7 @@ export function guaranteeAtRisk(
 /** Returns whether a candidate's log is less up-to-date than the member's own (paper §5.4.1). */
 const isBehind = (
   candidate: { readonly logTerm: number; readonly index: number },
-  own: PropertyStatus['status'],
+  own: MemberRaftState['status'],
 ): boolean =>
   candidate.logTerm < own.lastTerm ||
   (candidate.logTerm === own.lastTerm && candidate.index < own.lastIndex);

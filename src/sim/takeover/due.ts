@@ -4,18 +4,18 @@
  */
 
 import type { ProgramRegistry } from '#terminal/program.ts';
-import type { RaftAnswer } from '#etcd/server/contract/inspection.ts';
+import type { RaftInspection } from '#etcd/server/contract/inspection.ts';
 import { openEnvelope } from '#etcd/server/contract/envelope.ts';
 import type { InboxItem, MemberStatus, StepInput } from '#etcd/server/contract/step.ts';
-import type { ManualAction, QuestionKind } from '#base/manual-action.ts';
+import type { ManualAction, ManualPromptKind } from '#base/manual-action.ts';
 import { DecodeError } from '#base/codec.ts';
 import { decodeEvent } from '#etcd/raft/codec/event-codec.ts';
 import type { RaftEvent } from '#etcd/raft/event.ts';
 import type { Message } from '#etcd/raft/message.ts';
 import { decodeMessage } from '#etcd/raft/codec/message-codec.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
-import { ownStep, type OwnStep } from '#sim/takeover/own-step.ts';
-import { choicesFor, questionOf, type PropertyStatus } from '#sim/takeover/question.ts';
+import { deriveDefaultAction, type DefaultAction } from '#sim/takeover/own-step.ts';
+import { choicesFor, decisionKindOf, type MemberRaftState } from '#sim/takeover/question.ts';
 import type { InFlightMessage } from '#sim/state/event-queue.ts';
 import type { MemberCheckpoint, RestoreInfo } from '#sim/state/member-host.ts';
 import { restoreInfo } from '#sim/simulator/checkpoint.ts';
@@ -28,16 +28,16 @@ export interface PendingDecision {
   readonly event: number;
   /** Virtual time (µs) at which the message arrives. */
   readonly at: number;
-  readonly kind: QuestionKind;
+  readonly kind: ManualPromptKind;
   readonly message: Message;
   /** The member's state when the message arrives. */
-  readonly standing: PropertyStatus;
+  readonly standing: MemberRaftState;
   readonly choices: readonly ManualAction[];
   /** The member's action unless the user overrides it. */
-  readonly own: OwnStep;
+  readonly own: DefaultAction;
 }
 
-interface Due {
+interface DueMessage {
   readonly flight: InFlightMessage;
   readonly message: Message | undefined;
   /** Whether the user has already overridden it. */
@@ -45,7 +45,7 @@ interface Due {
 }
 
 /** Returns the peer messages that reach a member in the next step, in order. */
-function dueFor(sim: Simulator, actor: number): readonly Due[] {
+function dueFor(sim: Simulator, actor: number): readonly DueMessage[] {
   const next = sim.nextStepAt();
   if (next === undefined || sim.core.slots[actor - 1]?.life !== 'up') return [];
   // This runs before every step with many messages in flight, so sort only the due ones.
@@ -92,10 +92,10 @@ const isRoutine = (message: Message | undefined, term: number): boolean =>
     message.term === term);
 
 /**
- * Returns whether {@link nextQuestion} must be called before the next step.
+ * Returns whether {@link findPendingDecision} must be called before the next step.
  * @param isAnswered Whether the message with this event ID has already been decided.
  */
-export function mayBeAsked(
+export function mayHavePendingDecision(
   sim: Simulator,
   actor: number,
   isAnswered: (event: number) => boolean,
@@ -111,7 +111,7 @@ export function mayBeAsked(
  * Returns the member's first open decision in the next step.
  * @param checkpoint The member's current state.
  */
-export function nextQuestion(
+export function findPendingDecision(
   sim: Simulator,
   programs: ProgramRegistry,
   checkpoint: MemberCheckpoint,
@@ -176,11 +176,11 @@ class MemberCopy {
   /** Processes a message and returns the decision it required, if any. */
   ask(item: InboxItem, message: Message): Omit<PendingDecision, 'event' | 'at'> | undefined {
     // A `raft` query returns this type.
-    const raft = this.#host.inspect(this.#actor, { type: 'raft' }) as unknown as RaftAnswer;
+    const raft = this.#host.inspect(this.#actor, { type: 'raft' }) as unknown as RaftInspection;
     const standing = this.#status && { status: this.#status, raft };
     const events = this.take(item);
-    const kind = standing && questionOf(message, standing);
-    const own = kind && ownStep(kind, message, standing, events);
+    const kind = standing && decisionKindOf(message, standing);
+    const own = kind && deriveDefaultAction(kind, message, standing, events);
     return (
       kind && own && { kind, message, standing, choices: choicesFor(kind, message, standing), own }
     );

@@ -3,14 +3,14 @@
  * the message caused.
  */
 
-import type { ManualAction, OwnReason, QuestionKind } from '#base/manual-action.ts';
+import type { ManualAction, DefaultDecisionReason, ManualPromptKind } from '#base/manual-action.ts';
 import type { RaftEvent, RaftEventType } from '#etcd/raft/event.ts';
 import type { Message } from '#etcd/raft/message.ts';
-import type { PropertyStatus } from '#sim/takeover/question.ts';
+import type { MemberRaftState } from '#sim/takeover/question.ts';
 
-export interface OwnStep {
+export interface DefaultAction {
   readonly decision: ManualAction;
-  readonly reason: OwnReason;
+  readonly reason: DefaultDecisionReason;
 }
 
 type EventOf<K extends RaftEventType> = Extract<RaftEvent, { readonly type: K }>;
@@ -22,18 +22,18 @@ const eventOf = <K extends RaftEventType>(
 ): EventOf<K> | undefined => events.find((event): event is EventOf<K> => event.type === type);
 const has = (events: readonly RaftEvent[], type: RaftEventType): boolean =>
   events.some((event) => event.type === type);
-const own = (does: ManualAction['does'], reason: OwnReason): OwnStep => ({
+const own = (does: ManualAction['does'], reason: DefaultDecisionReason): DefaultAction => ({
   decision: { does },
   reason,
 });
 
 /** @returns Undefined if the message turned out to need no decision. */
-export function ownStep(
-  kind: QuestionKind,
+export function deriveDefaultAction(
+  kind: ManualPromptKind,
   message: Message,
-  before: PropertyStatus,
+  before: MemberRaftState,
   events: readonly RaftEvent[],
-): OwnStep | undefined {
+): DefaultAction | undefined {
   switch (kind) {
     case 'vote':
     case 'pre-vote':
@@ -79,7 +79,7 @@ export function ownStep(
   }
 }
 
-function ofVote(events: readonly RaftEvent[]): OwnStep | undefined {
+function ofVote(events: readonly RaftEvent[]): DefaultAction | undefined {
   const cast = eventOf(events, 'vote-cast');
   if (cast !== undefined)
     return own('grant', cast.message === 'MsgVote' && cast.vote === cast.peer ? 'again' : 'free');
@@ -89,7 +89,7 @@ function ofVote(events: readonly RaftEvent[]): OwnStep | undefined {
   return has(events, 'lower-term-ignored') ? own('ignore', 'lower-term') : undefined;
 }
 
-function ofCommit(message: Message, before: PropertyStatus, events: readonly RaftEvent[]): OwnStep {
+function ofCommit(message: Message, before: MemberRaftState, events: readonly RaftEvent[]): DefaultAction {
   const advanced = eventOf(events, 'commit-advanced');
   if (advanced !== undefined)
     return { decision: { does: 'commit', index: advanced.index }, reason: 'majority' };
@@ -101,7 +101,7 @@ function ofCommit(message: Message, before: PropertyStatus, events: readonly Raf
 }
 
 /** Returns the highest index stored on a quorum of voters, counting this acknowledgment. */
-function majorityEnd(message: Message, { status, raft }: PropertyStatus): number {
+function majorityEnd(message: Message, { status, raft }: MemberRaftState): number {
   const acknowledged = message.type === 'MsgAppResp' ? message.index : 0;
   const ends = status.voters.map((voter) => {
     if (voter === status.id) return raft.stable;

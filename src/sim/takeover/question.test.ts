@@ -1,11 +1,11 @@
 /** Tests which messages require a decision and which choices they offer. */
 
 import { describe, expect, it } from 'vitest';
-import type { QuestionKind } from '#base/manual-action.ts';
-import type { RaftAnswer } from '#etcd/server/contract/inspection.ts';
+import type { ManualPromptKind } from '#base/manual-action.ts';
+import type { RaftInspection } from '#etcd/server/contract/inspection.ts';
 import type { MemberStatus } from '#etcd/server/contract/step.ts';
 import type { Message, MessageType } from '#etcd/raft/message.ts';
-import { choicesFor, questionOf, type PropertyStatus } from '#sim/takeover/question.ts';
+import { choicesFor, decisionKindOf, type MemberRaftState } from '#sim/takeover/question.ts';
 
 /**
  * Returns the state of etcd-1 in a three-member cluster at term 3, with last entry 9 (term 3) and
@@ -14,7 +14,7 @@ import { choicesFor, questionOf, type PropertyStatus } from '#sim/takeover/quest
 function standing(
   role: MemberStatus['role'],
   matches: readonly [number, number] = [8, 8],
-): PropertyStatus {
+): MemberRaftState {
   const progress = matches.map((match, i) => ({ id: BigInt(i + 2), match }));
   const status = {
     id: 1n,
@@ -30,7 +30,7 @@ function standing(
     raft: { progress: role === 'leader' ? progress : [], stable: 9, votes: [] },
   } as unknown as {
     readonly status: MemberStatus;
-    readonly raft: RaftAnswer;
+    readonly raft: RaftInspection;
   }; // No other fields are read.
 }
 
@@ -50,7 +50,7 @@ const message = (type: MessageType, fields: Readonly<Record<string, unknown>> = 
   }) as unknown as Message; // Matches the shape of a decoded message.
 
 describe('decision kinds', () => {
-  it.each<readonly [string, MemberStatus['role'], Message, QuestionKind | undefined]>([
+  it.each<readonly [string, MemberStatus['role'], Message, ManualPromptKind | undefined]>([
     ['a request for a vote', 'follower', message('MsgVote'), 'vote'],
     ['the question before it', 'leader', message('MsgPreVote', { term: 4 }), 'pre-vote'],
     ['a vote', 'candidate', message('MsgVoteResp'), 'votes'],
@@ -109,13 +109,13 @@ describe('decision kinds', () => {
     ['a proposal to pass on', 'follower', message('MsgProp', { term: 0 }), undefined],
     ['a handover', 'follower', message('MsgTimeoutNow'), 'timeout-now'],
   ])('classifies %s sent to a %s', (_, role, received, kind) => {
-    expect(questionOf(received, standing(role))).toBe(kind);
+    expect(decisionKindOf(received, standing(role))).toBe(kind);
   });
 });
 
 describe('choices', () => {
   it('for a commit are the current commit index and each known log end', () => {
-    const indexes = (answer: Message, at: PropertyStatus): readonly (number | undefined)[] =>
+    const indexes = (answer: Message, at: MemberRaftState): readonly (number | undefined)[] =>
       choicesFor('commit', answer, at).map(({ index }) => index);
     expect(indexes(message('MsgAppResp', { index: 9 }), standing('leader'))).toEqual([8, 9]);
     const far = standing('leader', [8, 10]);

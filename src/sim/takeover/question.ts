@@ -3,8 +3,8 @@
  * require none, such as a heartbeat from the current leader or a duplicate acknowledgment.
  */
 
-import type { ManualAction, QuestionKind } from '#base/manual-action.ts';
-import type { RaftAnswer } from '#etcd/server/contract/inspection.ts';
+import type { ManualAction, ManualPromptKind } from '#base/manual-action.ts';
+import type { RaftInspection } from '#etcd/server/contract/inspection.ts';
 import type { MemberStatus } from '#etcd/server/contract/step.ts';
 import type {
   Message,
@@ -16,13 +16,13 @@ import type {
 } from '#etcd/raft/message.ts';
 
 /** A member's own state when a message arrives. */
-export interface PropertyStatus {
+export interface MemberRaftState {
   readonly status: MemberStatus;
-  readonly raft: RaftAnswer;
+  readonly raft: RaftInspection;
 }
 
 /** Returns the kind of decision a message requires, or undefined if there is none. */
-export function questionOf(message: Message, standing: PropertyStatus): QuestionKind | undefined {
+export function decisionKindOf(message: Message, standing: MemberRaftState): ManualPromptKind | undefined {
   const { term, role, voters } = standing.status;
   switch (message.type) {
     case 'MsgVote':
@@ -37,10 +37,10 @@ export function questionOf(message: Message, standing: PropertyStatus): Question
     case 'MsgSnap':
       return ofLeader(message, standing.status);
     case 'MsgAppResp':
-      if (message.term > term) return deposes(role) ? 'other-leader' : undefined;
+      if (message.term > term) return canStepDown(role) ? 'other-leader' : undefined;
       return message.term === term && role === 'leader' ? ofAnswer(message, standing) : undefined;
     case 'MsgHeartbeatResp':
-      return message.term > term && deposes(role) ? 'other-leader' : undefined;
+      return message.term > term && canStepDown(role) ? 'other-leader' : undefined;
     case 'MsgProp':
       return role === 'leader' && voters.length > 1 ? 'proposal' : undefined;
     case 'MsgReadIndex':
@@ -53,24 +53,24 @@ export function questionOf(message: Message, standing: PropertyStatus): Question
 }
 
 /** Returns whether the role is one that a member can step down from. */
-const deposes = (role: MemberStatus['role']): boolean => role === 'leader' || role === 'candidate';
+const canStepDown = (role: MemberStatus['role']): boolean => role === 'leader' || role === 'candidate';
 
-function ofVotes(message: MsgVoteResp, { role, term }: MemberStatus): QuestionKind | undefined {
+function ofVotes(message: MsgVoteResp, { role, term }: MemberStatus): ManualPromptKind | undefined {
   if (message.type === 'MsgPreVoteResp')
     return role === 'pre-candidate' && (!message.reject || message.term === term)
       ? 'votes'
       : undefined;
-  if (message.term > term) return deposes(role) ? 'other-leader' : undefined;
+  if (message.term > term) return canStepDown(role) ? 'other-leader' : undefined;
   return role === 'candidate' && message.term === term ? 'votes' : undefined;
 }
 
 function ofLeader(
   message: MsgApp | MsgHeartbeat | MsgSnap,
   status: MemberStatus,
-): QuestionKind | undefined {
+): ManualPromptKind | undefined {
   const { role, term, commit, lastIndex, lastTerm } = status;
   if (message.term < term) return 'old-leader';
-  if (deposes(role) && (message.term > term || role === 'candidate')) return 'other-leader';
+  if (canStepDown(role) && (message.term > term || role === 'candidate')) return 'other-leader';
   if (role === 'leader' || message.type === 'MsgHeartbeat') return undefined;
   if (message.type === 'MsgSnap') return message.snapshot.index > commit ? 'snapshot' : undefined;
   const atEnd = message.index === lastIndex && message.logTerm === lastTerm;
@@ -78,7 +78,7 @@ function ofLeader(
   return message.entries.length === 0 && (atEnd || message.index <= commit) ? undefined : 'append';
 }
 
-function ofAnswer(message: MsgAppResp, { status, raft }: PropertyStatus): QuestionKind | undefined {
+function ofAnswer(message: MsgAppResp, { status, raft }: MemberRaftState): ManualPromptKind | undefined {
   const peer = raft.progress.find(({ id }) => id === message.from);
   if (peer === undefined) return undefined;
   if (message.reject) return message.index > peer.match ? 'refused' : undefined;
@@ -91,7 +91,7 @@ const INDEXES_MAX = 4;
 /** Returns plausible commit indexes: the current one and each known end of a member's log. */
 function commitsFor(
   message: MsgAppResp,
-  { status, raft }: PropertyStatus,
+  { status, raft }: MemberRaftState,
 ): readonly ManualAction[] {
   const known = raft.progress.map(({ id, match }) =>
     id === message.from ? Math.max(match, message.index) : match,
@@ -110,9 +110,9 @@ function commitsFor(
  * included, at any position.
  */
 export function choicesFor(
-  kind: QuestionKind,
+  kind: ManualPromptKind,
   message: Message,
-  standing: PropertyStatus,
+  standing: MemberRaftState,
 ): readonly ManualAction[] {
   const { lastIndex } = standing.status;
   const plain = (...names: readonly ManualAction['does'][]): readonly ManualAction[] =>

@@ -1,15 +1,15 @@
 /** Runs a host contract case against a synchronous host. */
 
-import type { HostAnswer, HostCall } from '#sim/hosts/contract.ts';
+import type { HostResponse, HostCall } from '#sim/hosts/contract.ts';
 import { performWork, type SyncNodeHost } from '#sim/state/member-host.ts';
 
 /** @throws AssertionError if the host violates the contract. */
-export function playContract(
-  play: () => Generator<HostCall, void, HostAnswer>,
+export function runHostContractCase(
+  play: () => Generator<HostCall, void, HostResponse>,
   makeHost: () => SyncNodeHost,
 ): void {
   let host = makeHost();
-  const answer = (call: HostCall): HostAnswer => {
+  const answer = (call: HostCall): HostResponse => {
     switch (call.type) {
       case 'fresh':
         host.dispose();

@@ -7,7 +7,7 @@ import { playScenarioSync } from '#sim/scenario/driver.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import { decodeTrace, type TraceEvent } from '#etcd/trace/event.ts';
 
-export interface PlayedLines {
+export interface ScenarioLinesResult {
   readonly sim: Simulator;
   readonly printed: string;
   /** The failed line and the reason. */
@@ -18,7 +18,7 @@ export interface PlayedLines {
   readonly hash: string;
 }
 
-export function playLines(...lines: readonly string[]): PlayedLines {
+export function runScenarioLines(...lines: readonly string[]): ScenarioLinesResult {
   let printed = '';
   const events: TraceEvent[] = [];
   const blocks: Bytes[] = [];

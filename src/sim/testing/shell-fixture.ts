@@ -8,11 +8,11 @@ import { runNextStep } from '#sim/hosts/player.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
 import { newRunSpec } from '#sim/run/spec.ts';
-import { supplyFor } from '#sim/scenario/driver.ts';
-import { ShellSession, type Run } from '#sim/shell/session.ts';
+import { handleDriverRequest } from '#sim/scenario/driver.ts';
+import { ShellSession, type RunningLine } from '#sim/shell/session.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 
-export interface Printed {
+export interface ShellOutput {
   readonly stdout: string;
   readonly stderr: string;
   /** stdout and stderr, interleaved in order. */
@@ -56,7 +56,7 @@ export class ShellFixture {
   }
 
   /** Runs a line to completion. */
-  line(text: string, stdin = ''): Printed {
+  line(text: string, stdin = ''): ShellOutput {
     const { run, printed } = this.begin(text, stdin);
     this.finish(run);
     return printed();
@@ -77,7 +77,7 @@ export class ShellFixture {
     this.#endWithin(run, millis);
   }
 
-  #endWithin(run: Run, millis: number): void {
+  #endWithin(run: RunningLine, millis: number): void {
     this.pass(millis);
     for (let n = 0; n < 3 && !run.task.done; n++) {
       this.session.signal(run, 'INT');
@@ -89,7 +89,7 @@ export class ShellFixture {
   begin(
     text: string,
     stdin: string | undefined,
-  ): { readonly run: Run; readonly printed: () => Printed } {
+  ): { readonly run: RunningLine; readonly printed: () => ShellOutput } {
     const parts: { readonly stderr: boolean; readonly data: Bytes }[] = [];
     const run = this.session.run({
       text,
@@ -98,7 +98,7 @@ export class ShellFixture {
     });
     const textOf = (chosen: typeof parts): string =>
       fromUtf8(concatBytes(chosen.map((p) => p.data)));
-    const printed = (): Printed => ({
+    const printed = (): ShellOutput => ({
       stdout: textOf(parts.filter((p) => !p.stderr)),
       stderr: textOf(parts.filter((p) => p.stderr)),
       all: textOf(parts),
@@ -111,7 +111,7 @@ export class ShellFixture {
    * Runs the simulation until a line finishes.
    * @throws Error if the line can never finish.
    */
-  finish(run: Run): void {
+  finish(run: RunningLine): void {
     this.#drive(() => run.task.done);
   }
 
@@ -132,7 +132,7 @@ export class ShellFixture {
       throw new Error('no new run here');
     });
     let next = steps.next();
-    while (next.done !== true) next = steps.next(supplyFor(next.value, this.#host));
+    while (next.done !== true) next = steps.next(handleDriverRequest(next.value, this.#host));
     if (next.value !== undefined) throw new Error(next.value);
   }
 }

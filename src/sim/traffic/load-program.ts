@@ -32,13 +32,13 @@ import type {
   ProgramStep,
 } from '#terminal/program.ts';
 import { EMPTY_BYTES, utf8, type Bytes } from '#base/bytes.ts';
-import { asPlain } from '#base/serializable.ts';
+import { asSerializable } from '#base/serializable.ts';
 import { createPrng, restorePrng, type Prng } from '#base/prng.ts';
 import {
-  ended,
-  freshStats,
-  rolled,
-  underWay,
+  recordOutcome,
+  createLoadStats,
+  advanceBucket,
+  recordInFlight,
   type LoadStats,
   type LoadRequestStatus,
 } from '#sim/traffic/load-stats.ts';
@@ -55,7 +55,7 @@ interface Settings {
   readonly line: string;
 }
 
-interface UnderWay {
+interface InFlightRequest {
   readonly call: number;
   readonly kind: LoadKind;
   readonly since: number;
@@ -68,12 +68,12 @@ export interface LoadState {
   readonly next: number;
   readonly endpoint: number;
   readonly sending: boolean;
-  readonly underWay: readonly UnderWay[];
+  readonly underWay: readonly InFlightRequest[];
   readonly stats: LoadStats;
 }
 
 /** Maximum in-flight requests per client. Further requests are skipped and counted. */
-const UNDER_WAY_MAX = 128;
+const IN_FLIGHT_MAX = 128;
 /** Matches etcdctl's `--command-timeout`. */
 const TIMEOUT_MICROS = 5_000_000;
 const LIST_MAX = 20n;
@@ -83,7 +83,7 @@ const SEND_TIMER = 1;
 const TIMEOUTS_FROM = 10;
 const WRITES: ReadonlySet<LoadKind> = new Set(['put', 'del', 'txn', 'lease']);
 
-function begin({ argv, now }: ProgramStart): LoadState {
+function initialState({ argv, now }: ProgramStart): LoadState {
   const number = (name: string, fallback: number): number =>
     Number(argvFlag(argv, name) ?? fallback);
   const client = number('client', 1);
@@ -106,7 +106,7 @@ function begin({ argv, now }: ProgramStart): LoadState {
     endpoint: 0,
     sending: true,
     underWay: [],
-    stats: freshStats(now),
+    stats: createLoadStats(now),
   };
 }
 
@@ -196,10 +196,10 @@ function send(state: LoadState, now: number): ProgramStep {
       Math.floor(settings.intervalMicros / 2) + random.nextBelow(settings.intervalMicros),
     ),
   };
-  if (state.underWay.length >= UNDER_WAY_MAX) {
-    const stats = rolled(state.stats, now);
+  if (state.underWay.length >= IN_FLIGHT_MAX) {
+    const stats = advanceBucket(state.stats, now);
     return {
-      state: asPlain({
+      state: asSerializable({
         ...state,
         random: random.save(),
         stats: { ...stats, skipped: stats.skipped + 1 },
@@ -213,12 +213,12 @@ function send(state: LoadState, now: number): ProgramStep {
   const endpoint = settings.endpoints[state.endpoint % settings.endpoints.length] ?? '';
   const calls = [...state.underWay, { call, kind, since: now }];
   return {
-    state: asPlain({
+    state: asSerializable({
       ...state,
       random: random.save(),
       next: call + 1,
       underWay: calls,
-      stats: underWay(state.stats, calls.length, now),
+      stats: recordInFlight(state.stats, calls.length, now),
     }),
     effects: [
       { type: 'open', call, endpoint, method, body, token: '' },
@@ -234,7 +234,7 @@ function send(state: LoadState, now: number): ProgramStep {
  */
 function finish(
   state: LoadState,
-  call: UnderWay,
+  call: InFlightRequest,
   outcome: LoadRequestStatus,
   now: number,
   isMoving: boolean,
@@ -242,49 +242,49 @@ function finish(
   const effects: ProgramEffect[] = [{ type: 'cancel-timer', timer: TIMEOUTS_FROM + call.call }];
   if (call.kind === 'watch' && outcome === 'ok') effects.push({ type: 'cancel', call: call.call });
   return {
-    state: asPlain({
+    state: asSerializable({
       ...state,
       endpoint: state.endpoint + (isMoving ? 1 : 0),
       underWay: state.underWay.filter((one) => one !== call),
-      stats: ended(state.stats, call.kind, outcome, now - call.since, now),
+      stats: recordOutcome(state.stats, call.kind, outcome, now - call.since, now),
     }),
     effects,
   };
 }
 
 /** Returns the status of a request whose response was lost. A write may still have taken effect. */
-const doubted = (kind: LoadKind): LoadRequestStatus => (WRITES.has(kind) ? 'unknown' : 'failed');
+const statusOfLostResponse = (kind: LoadKind): LoadRequestStatus => (WRITES.has(kind) ? 'unknown' : 'failed');
 const UNAVAILABLE = 14;
 
-function onCall(state: LoadState, call: UnderWay, event: CallEvent, now: number): ProgramStep {
+function onCall(state: LoadState, call: InFlightRequest, event: CallEvent, now: number): ProgramStep {
   switch (event.type) {
     case 'message':
       return call.kind === 'watch'
         ? finish(state, call, 'ok', now, false)
-        : { state: asPlain(state), effects: [] };
+        : { state: asSerializable(state), effects: [] };
     case 'end':
       if (event.code === 0) return finish(state, call, 'ok', now, false);
       // After Unavailable, the proposal may still be in the log.
       return finish(
         state,
         call,
-        event.code === UNAVAILABLE ? doubted(call.kind) : 'failed',
+        event.code === UNAVAILABLE ? statusOfLostResponse(call.kind) : 'failed',
         now,
         event.code === UNAVAILABLE,
       );
     case 'refused':
       return finish(state, call, 'failed', now, true);
     case 'broken':
-      return finish(state, call, doubted(call.kind), now, true);
+      return finish(state, call, statusOfLostResponse(call.kind), now, true);
     case 'http-head':
     case 'http-body':
-      return { state: asPlain(state), effects: [] };
+      return { state: asSerializable(state), effects: [] };
   }
 }
 
 export const loadProgram: Program = {
   start(start) {
-    return send(begin(start), start.now);
+    return send(initialState(start), start.now);
   },
 
   step(plain, event, now) {
@@ -302,12 +302,12 @@ export const loadProgram: Program = {
           return state.sending ? send(state, now) : { state: plain, effects: [] };
         const call = state.underWay.find((one) => one.call === event.timer - TIMEOUTS_FROM);
         if (call === undefined) return { state: plain, effects: [] };
-        const { state: after, effects } = finish(state, call, doubted(call.kind), now, true);
+        const { state: after, effects } = finish(state, call, statusOfLostResponse(call.kind), now, true);
         return { state: after, effects: [...effects, { type: 'cancel', call: call.call }] };
       }
       case 'signal':
         return {
-          state: asPlain({ ...state, sending: false }),
+          state: asSerializable({ ...state, sending: false }),
           effects: [{ type: 'cancel-timer', timer: SEND_TIMER }],
         };
       default:

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import {
   BUCKET_MICROS,
-  ended,
-  freshStats,
+  recordOutcome,
+  createLoadStats,
   latencySlot,
   mergeBuckets,
   percentile,
-  rolled,
-  underWay,
+  advanceBucket,
+  recordInFlight,
 } from '#sim/traffic/load-stats.ts';
 
 describe('latencies', () => {
@@ -31,8 +31,8 @@ describe('latencies', () => {
   });
 
   it('can be merged across clients', () => {
-    const one = ended(freshStats(0), 'put', 'ok', 1000, 10).now;
-    const two = ended(freshStats(0), 'put', 'unknown', 1000, 10).now;
+    const one = recordOutcome(createLoadStats(0), 'put', 'ok', 1000, 10).now;
+    const two = recordOutcome(createLoadStats(0), 'put', 'unknown', 1000, 10).now;
     expect(mergeBuckets(0, [one, two])).toMatchObject({
       ok: 1,
       unknown: 1,
@@ -43,8 +43,8 @@ describe('latencies', () => {
 
 describe('time buckets', () => {
   it('roll over and cover one minute, while the total covers everything', () => {
-    let stats = freshStats(0);
-    for (let i = 0; i < 300; i++) stats = ended(stats, 'get', 'ok', 500, i * BUCKET_MICROS);
+    let stats = createLoadStats(0);
+    for (let i = 0; i < 300; i++) stats = recordOutcome(stats, 'get', 'ok', 500, i * BUCKET_MICROS);
     expect(stats.past.length).toBeLessThanOrEqual(120);
     expect(stats.now.ok).toBe(1);
     expect(stats.total.ok).toBe(300);
@@ -52,8 +52,8 @@ describe('time buckets', () => {
   });
 
   it('track the peak number of in-flight requests', () => {
-    const stats = underWay(underWay(freshStats(0), 5, 1), 3, 2);
+    const stats = recordInFlight(recordInFlight(createLoadStats(0), 5, 1), 3, 2);
     expect(stats.now.inFlight).toBe(5);
-    expect(rolled(stats, 2 * BUCKET_MICROS).now.inFlight).toBe(0);
+    expect(advanceBucket(stats, 2 * BUCKET_MICROS).now.inFlight).toBe(0);
   });
 });

@@ -47,7 +47,7 @@ const emptyBucket = (at: number): LoadBucket => ({
 
 const startOf = (now: number): number => now - (now % BUCKET_MICROS);
 
-export const freshStats = (now: number): LoadStats => ({
+export const createLoadStats = (now: number): LoadStats => ({
   past: [],
   now: emptyBucket(startOf(now)),
   total: emptyBucket(now),
@@ -56,7 +56,7 @@ export const freshStats = (now: number): LoadStats => ({
 });
 
 /** Advances to the bucket that contains `now`. */
-export function rolled(stats: LoadStats, now: number): LoadStats {
+export function advanceBucket(stats: LoadStats, now: number): LoadStats {
   const at = startOf(now);
   if (at === stats.now.at) return stats;
   const past = [...stats.past, stats.now].filter(
@@ -81,14 +81,14 @@ const withOutcome = (
 });
 
 /** Records a finished request. Only successful requests contribute to latency. */
-export function ended(
+export function recordOutcome(
   stats: LoadStats,
   kind: string,
   outcome: LoadRequestStatus,
   micros: number,
   now: number,
 ): LoadStats {
-  const at = rolled(stats, now);
+  const at = advanceBucket(stats, now);
   const slot = outcome === 'ok' ? latencySlot(micros) : undefined;
   const before = at.kinds[kind] ?? { ok: 0, failed: 0, unknown: 0 };
   return {
@@ -100,8 +100,8 @@ export function ended(
 }
 
 /** Records the current number of in-flight requests. */
-export function underWay(stats: LoadStats, count: number, now: number): LoadStats {
-  const at = rolled(stats, now);
+export function recordInFlight(stats: LoadStats, count: number, now: number): LoadStats {
+  const at = advanceBucket(stats, now);
   if (count <= at.now.inFlight) return at;
   return {
     ...at,

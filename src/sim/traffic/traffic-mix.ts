@@ -140,7 +140,7 @@ const leaseIdOf = ({ client, next }: TrafficMemory): bigint => {
  * Picks the next request at random.
  * @param keys Number of hot keys.
  */
-export function drawCall(
+export function pickTrafficCall(
   mix: string,
   keys: number,
   memory: TrafficMemory,
@@ -150,7 +150,7 @@ export function drawCall(
   return { kind, ...buildCall(kind, `${PREFIX}${random.nextBelow(keys)}`, keys, memory, random) };
 }
 
-type Built = Omit<TrafficCall, 'kind'>;
+type EncodedRequest = Omit<TrafficCall, 'kind'>;
 
 function buildCall(
   kind: TrafficKind,
@@ -158,7 +158,7 @@ function buildCall(
   keys: number,
   memory: TrafficMemory,
   random: Prng,
-): Built {
+): EncodedRequest {
   switch (kind) {
     case 'get':
       return range({ key: utf8(key) });
@@ -218,11 +218,11 @@ function buildCall(
   }
 }
 
-const range = (fields: Partial<RangeRequest>): Built => ({
+const range = (fields: Partial<RangeRequest>): EncodedRequest => ({
   method: KVService.Range.path,
   body: RangeRequest.encode(RangeRequest.create(fields)).finish(),
 });
-const putCall = (key: string, value: string, lease = 0n): Built => ({
+const putCall = (key: string, value: string, lease = 0n): EncodedRequest => ({
   method: KVService.Put.path,
   body: PutRequest.encode(
     PutRequest.create({ key: utf8(key), value: utf8(value), lease, prevKv: true }),
@@ -249,7 +249,7 @@ function txn(
   guard: readonly [string, number] | undefined,
   success: readonly RequestOp[],
   failure: readonly RequestOp[],
-): Built {
+): EncodedRequest {
   const compare =
     guard === undefined
       ? []
@@ -273,7 +273,7 @@ function leaseCall(
   kind: 'put-with-lease' | 'renew-lease' | 'revoke-lease',
   key: string,
   memory: TrafficMemory,
-): Built {
+): EncodedRequest {
   const { lease } = memory;
   if (lease === 0n) {
     const body = LeaseGrantRequest.encode(

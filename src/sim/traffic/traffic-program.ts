@@ -23,9 +23,9 @@ import type {
 } from '#terminal/program.ts';
 import { millis } from '#base/brand.ts';
 import { fromUtf8, type Bytes } from '#base/bytes.ts';
-import { asPlain } from '#base/serializable.ts';
+import { asSerializable } from '#base/serializable.ts';
 import { createPrng, restorePrng } from '#base/prng.ts';
-import { drawCall, type TrafficMemory } from '#sim/traffic/traffic-mix.ts';
+import { pickTrafficCall, type TrafficMemory } from '#sim/traffic/traffic-mix.ts';
 
 interface Settings {
   readonly endpoints: readonly string[];
@@ -52,7 +52,7 @@ export function programFlag(argv: readonly string[], name: string, fallback: str
   return at === -1 ? fallback : (argv[at + 1] ?? fallback);
 }
 
-function begin({ argv }: ProgramStart): TrafficState {
+function initialState({ argv }: ProgramStart): TrafficState {
   const client = programFlag(argv, 'name', 'traffic');
   return {
     settings: {
@@ -70,13 +70,13 @@ function begin({ argv }: ProgramStart): TrafficState {
   };
 }
 
-function ask(state: TrafficState): {
+function sendRequest(state: TrafficState): {
   readonly state: TrafficState;
   readonly effects: readonly ProgramEffect[];
 } {
   const { settings, memory } = state;
   const random = restorePrng(state.random);
-  const { method, body } = drawCall(settings.mix, settings.keys, memory, random);
+  const { method, body } = pickTrafficCall(settings.mix, settings.keys, memory, random);
   const endpoint = settings.endpoints[state.endpoint % settings.endpoints.length] ?? '';
   const { client, next: call, revision, seen, lease } = memory;
   return {
@@ -99,7 +99,7 @@ function ask(state: TrafficState): {
  * Pauses before the next request.
  * @param isMoving Whether to switch to the next endpoint.
  */
-function rest(
+function pause(
   state: TrafficState,
   isMoving: boolean,
   effects: readonly ProgramEffect[] = [],
@@ -114,7 +114,7 @@ function rest(
     endpoint: state.endpoint + (isMoving ? 1 : 0),
   };
   return {
-    state: asPlain(next),
+    state: asSerializable(next),
     effects: [
       ...effects,
       { type: 'timer', timer: TIMER, afterMicros: Math.max(1000, state.settings.pauseMicros) },
@@ -135,20 +135,20 @@ function onCall(state: TrafficState, event: CallEvent): ProgramStep {
         endpoint,
       };
       if (state.method !== LeaseService.LeaseKeepAlive.path)
-        return { state: asPlain(next), effects: [] };
-      return rest(next, false, [{ type: 'cancel', call: state.call }]);
+        return { state: asSerializable(next), effects: [] };
+      return pause(next, false, [{ type: 'cancel', call: state.call }]);
     }
     case 'end':
       // Forget a lease that no longer exists.
       if (event.code === 5)
-        return rest({ ...state, memory: { ...state.memory, lease: 0n } }, false);
-      return rest(state, event.code !== 0 && event.code !== 11);
+        return pause({ ...state, memory: { ...state.memory, lease: 0n } }, false);
+      return pause(state, event.code !== 0 && event.code !== 11);
     case 'refused':
     case 'broken':
-      return rest(state, true);
+      return pause(state, true);
     case 'http-head':
     case 'http-body':
-      return { state: asPlain(state), effects: [] };
+      return { state: asSerializable(state), effects: [] };
   }
 }
 
@@ -205,8 +205,8 @@ function learn(memory: TrafficMemory, method: string, body: Bytes): TrafficMemor
 
 export const trafficProgram: Program = {
   start(start) {
-    const { state, effects } = ask(begin(start));
-    return { state: asPlain(state), effects };
+    const { state, effects } = sendRequest(initialState(start));
+    return { state: asSerializable(state), effects };
   },
 
   step(plain, event) {
@@ -218,9 +218,9 @@ export const trafficProgram: Program = {
           ? onCall(state, event.event)
           : { state: plain, effects: [] };
       case 'timer': {
-        if (state.call !== 0) return rest(state, true, [{ type: 'cancel', call: state.call }]);
-        const next = ask(state);
-        return { state: asPlain(next.state), effects: next.effects };
+        if (state.call !== 0) return pause(state, true, [{ type: 'cancel', call: state.call }]);
+        const next = sendRequest(state);
+        return { state: asSerializable(next.state), effects: next.effects };
       }
       case 'signal':
         return { state: null, effects: [{ type: 'exit', code: 0 }] };

@@ -8,7 +8,7 @@
 import type { CallEvent, Program, ProgramStart, ProgramStep } from '#terminal/program.ts';
 import { millis } from '#base/brand.ts';
 import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
-import { asPlain } from '#base/serializable.ts';
+import { asSerializable } from '#base/serializable.ts';
 import { createPrng, restorePrng, type Prng } from '#base/prng.ts';
 import { programFlag } from '#sim/traffic/traffic-program.ts';
 
@@ -28,7 +28,7 @@ interface V2State {
 const TIMER = 1;
 const FORM = ['Content-Type', 'application/x-www-form-urlencoded'] as const;
 
-function begin({ argv }: ProgramStart): V2State {
+function initialState({ argv }: ProgramStart): V2State {
   const name = programFlag(argv, 'name', 'v2');
   return {
     name,
@@ -43,13 +43,13 @@ function begin({ argv }: ProgramStart): V2State {
   };
 }
 
-interface Drawn {
+interface V2TrafficRequest {
   readonly method: 'GET' | 'PUT' | 'DELETE';
   readonly query: string;
   readonly form: string;
 }
 
-function draw({ name, next }: V2State, random: Prng): Drawn {
+function draw({ name, next }: V2State, random: Prng): V2TrafficRequest {
   const dice = random.nextBelow(10);
   const value = `${name}-${next}`;
   if (dice < 4) return { method: 'PUT', query: '', form: `value=${value}` };
@@ -58,7 +58,7 @@ function draw({ name, next }: V2State, random: Prng): Drawn {
   return { method: 'GET', query: dice < 8 ? '?quorum=true' : '', form: '' };
 }
 
-function ask(state: V2State): ProgramStep {
+function sendRequest(state: V2State): ProgramStep {
   const random = restorePrng(state.random);
   const key = random.nextBelow(state.keys);
   const { method, query, form } = draw(state, random);
@@ -66,7 +66,7 @@ function ask(state: V2State): ProgramStep {
   const call = state.next;
   const headers = form === '' ? [] : [FORM];
   return {
-    state: asPlain({ ...state, random: random.save(), next: call + 1, call }),
+    state: asSerializable({ ...state, random: random.save(), next: call + 1, call }),
     effects: [
       {
         type: 'open-http',
@@ -83,8 +83,8 @@ function ask(state: V2State): ProgramStep {
 }
 
 /** Pauses before the next request. */
-const rest = (state: V2State, isMoving: boolean, cancels = false): ProgramStep => ({
-  state: asPlain({ ...state, call: 0, endpoint: state.endpoint + (isMoving ? 1 : 0) }),
+const pause = (state: V2State, isMoving: boolean, cancels = false): ProgramStep => ({
+  state: asSerializable({ ...state, call: 0, endpoint: state.endpoint + (isMoving ? 1 : 0) }),
   effects: [
     ...(cancels ? [{ type: 'cancel' as const, call: state.call }] : []),
     { type: 'timer', timer: TIMER, afterMicros: state.pauseMicros },
@@ -94,19 +94,19 @@ const rest = (state: V2State, isMoving: boolean, cancels = false): ProgramStep =
 function onCall(state: V2State, event: CallEvent): ProgramStep {
   switch (event.type) {
     case 'http-body':
-      return event.last ? rest(state, false) : { state: asPlain(state), effects: [] };
+      return event.last ? pause(state, false) : { state: asSerializable(state), effects: [] };
     case 'end':
     case 'refused':
     case 'broken':
-      return rest(state, true);
+      return pause(state, true);
     case 'message':
     case 'http-head':
-      return { state: asPlain(state), effects: [] };
+      return { state: asSerializable(state), effects: [] };
   }
 }
 
 export const v2TrafficProgram: Program = {
-  start: (start) => ask(begin(start)),
+  start: (start) => sendRequest(initialState(start)),
 
   step(plain, event) {
     const state = plain as unknown as V2State; // This is the state that `start` or `step` returned.
@@ -116,7 +116,7 @@ export const v2TrafficProgram: Program = {
           ? onCall(state, event.event)
           : { state: plain, effects: [] };
       case 'timer':
-        return state.call === 0 ? ask(state) : rest(state, true, true);
+        return state.call === 0 ? sendRequest(state) : pause(state, true, true);
       case 'signal':
         return { state: plain, effects: [{ type: 'exit', code: 0 }] };
       default:

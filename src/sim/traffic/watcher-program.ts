@@ -19,7 +19,7 @@ import { WatchService } from '#etcd/api/rpc.ts';
 import type { CallEvent, Program, ProgramEffect, ProgramStep } from '#terminal/program.ts';
 import { millis } from '#base/brand.ts';
 import { EMPTY_BYTES, utf8, type Bytes } from '#base/bytes.ts';
-import { asPlain } from '#base/serializable.ts';
+import { asSerializable } from '#base/serializable.ts';
 import { programFlag } from '#sim/traffic/traffic-program.ts';
 
 /** The program's state, as plain data. */
@@ -68,7 +68,7 @@ function open(state: WatcherState): ProgramStep {
   const call = state.nextCall;
   const endpoint = state.endpoints[state.endpoint % state.endpoints.length] ?? '';
   return {
-    state: asPlain({ ...state, call, nextCall: call + 1 }),
+    state: asSerializable({ ...state, call, nextCall: call + 1 }),
     effects: [
       {
         type: 'open',
@@ -89,9 +89,9 @@ function open(state: WatcherState): ProgramStep {
   };
 }
 
-function again(state: WatcherState, effects: readonly ProgramEffect[]): ProgramStep {
+function reconnect(state: WatcherState, effects: readonly ProgramEffect[]): ProgramStep {
   return {
-    state: asPlain({ ...state, call: 0, endpoint: state.endpoint + 1 }),
+    state: asSerializable({ ...state, call: 0, endpoint: state.endpoint + 1 }),
     effects: [
       ...effects,
       { type: 'cancel-timer', timer: PROGRESS },
@@ -101,7 +101,7 @@ function again(state: WatcherState, effects: readonly ProgramEffect[]): ProgramS
 }
 
 function onCall(state: WatcherState, event: CallEvent): ProgramStep {
-  if (event.type !== 'message') return again(state, []);
+  if (event.type !== 'message') return reconnect(state, []);
   const { watchId, canceled, compactRevision, created, header, events } = WatchResponse.decode(
     event.body,
   );
@@ -126,8 +126,8 @@ function onCall(state: WatcherState, event: CallEvent): ProgramStep {
     from,
   };
   return canceled
-    ? again(next, [{ type: 'cancel', call: state.call }])
-    : { state: asPlain(next), effects: [] };
+    ? reconnect(next, [{ type: 'cancel', call: state.call }])
+    : { state: asSerializable(next), effects: [] };
 }
 
 export const watcherProgram: Program = {

@@ -19,7 +19,7 @@ import type {
 } from '#terminal/program.ts';
 import { millis } from '#base/brand.ts';
 import { utf8, type Bytes } from '#base/bytes.ts';
-import { asPlain } from '#base/serializable.ts';
+import { asSerializable } from '#base/serializable.ts';
 
 interface Settings {
   readonly endpoints: readonly string[];
@@ -177,7 +177,7 @@ export const writerProgram: Program = {
     const state: WriterState = { settings, lanes, nextKey: 0, nextCall: 1, acked: 0 };
     const effects: ProgramEffect[] = [];
     for (let at = 0; at < settings.lanes; at++) put(state, at, effects);
-    return { state: asPlain(state), effects };
+    return { state: asSerializable(state), effects };
   },
 
   step(plain, event) {
@@ -216,6 +216,6 @@ export const writerProgram: Program = {
       state.settings.count > 0 &&
       state.nextKey >= state.settings.count &&
       state.lanes.every((lane) => lane.call === 0);
-    return done ? finish(state, effects, 0) : { state: asPlain(state), effects };
+    return done ? finish(state, effects, 0) : { state: asSerializable(state), effects };
   },
 };

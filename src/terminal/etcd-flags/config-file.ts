@@ -3,15 +3,15 @@
 import { parse, YAMLParseError } from 'yaml';
 
 import { parseDuration } from '#terminal/text/duration.ts';
-import { problemText } from '#base/files/problem.ts';
+import { formatFileReadError } from '#base/files/problem.ts';
 import { decodeText } from '#base/files/text.ts';
 import { isYamlTooDeep } from '#base/files/yaml-depth.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { ServerProblem } from '#terminal/etcd-flags/failure.ts';
-import { kindOf, type FlagKind } from '#terminal/etcd-flags/flag-table.ts';
-import { valueProblem, type FlagValues } from '#terminal/etcd-flags/flag-values.ts';
+import { ServerStartError } from '#terminal/etcd-flags/failure.ts';
+import { flagKindOf, type FlagKind } from '#terminal/etcd-flags/flag-table.ts';
+import { flagValueError, type FlagValues } from '#terminal/etcd-flags/flag-values.ts';
 import { TLS_KEYS, TLS_SECTIONS } from '#terminal/etcd-flags/tls-flags.ts';
-import { isFrom } from '#base/etcd-version.ts';
+import { isAtLeastVersion } from '#base/etcd-version.ts';
 import { goQuote } from '#base/text/go-quote.ts';
 
 /** Maximum file length, in characters. */
@@ -32,12 +32,12 @@ export interface ConfigFile {
 /**
  * Parses a configuration file. An empty string or null keeps a flag's default, as in etcd's sample
  * file.
- * @throws ServerProblem with etcd's message if the YAML is invalid or a value has the wrong type.
+ * @throws ServerStartError with etcd's message if the YAML is invalid or a value has the wrong type.
  */
 export function readConfigFile(file: Bytes, profile: string): ConfigFile {
   const text = textOfFile(file);
   if (text.length > FILE_MAX)
-    throw new ServerProblem(
+    throw new ServerStartError(
       'verify',
       `the configuration file is longer than ${FILE_MAX} characters`,
     );
@@ -45,20 +45,20 @@ export function readConfigFile(file: Bytes, profile: string): ConfigFile {
   if (content === null || content === undefined)
     return { values: new Map(), unknown: [], tolerated: [], misplaced: [] };
   if (typeof content !== 'object' || Array.isArray(content))
-    throw new ServerProblem('verify', mismatch(typeOf(content), 'value of type embed.configYAML'));
+    throw new ServerStartError('verify', mismatch(typeOf(content), 'value of type embed.configYAML'));
   const values = new Map<string, string>();
   const unknown: string[] = [];
   const tolerated: string[] = [];
   const pairs: readonly (readonly [string, unknown])[] = Object.entries(content);
   for (const [key, value] of pairs) {
-    const kind = kindOf(key, profile);
+    const kind = flagKindOf(key, profile);
     if (TLS_SECTIONS.has(key)) readSection(key, value, profile, values);
     else if (kind === undefined || kind === 'ignored' || key === 'config-file' || key === 'version')
       unknown.push(key);
     else if (value !== null && value !== '') {
       const field = { key, kind, profile };
       values.set(key, LISTS.has(key) ? [value].flat().map(String).join(',') : textOf(field, value));
-      const isSpelled = kind === 'duration' && typeof value === 'string' && !isFrom(profile, '3.6');
+      const isSpelled = kind === 'duration' && typeof value === 'string' && !isAtLeastVersion(profile, '3.6');
       if (isSpelled || (LISTS.has(key) && !Array.isArray(value)))
         tolerated.push(mismatch(typeOf(value), goField(field)));
     }
@@ -82,7 +82,7 @@ function readSection(
   if (typeof content !== 'object' || content === null) return;
   const pairs: readonly (readonly [string, unknown])[] = Object.entries(content);
   for (const [key, value] of pairs) {
-    const kind = TLS_KEYS.includes(key) ? kindOf(key, profile) : undefined;
+    const kind = TLS_KEYS.includes(key) ? flagKindOf(key, profile) : undefined;
     if (kind !== undefined && value !== null && value !== '')
       values.set(
         `${TLS_SECTIONS.get(section) ?? ''}${key}`,
@@ -99,15 +99,15 @@ function textOfFile(file: Bytes): string {
   const read = decodeText(file);
   if (read.type === 'ok') return read.text;
   if (read.problem.type === 'empty') return '';
-  throw new ServerProblem(
+  throw new ServerStartError(
     'verify',
-    `error converting YAML to JSON: yaml: ${problemText(read.problem)}`,
+    `error converting YAML to JSON: yaml: ${formatFileReadError(read.problem)}`,
   );
 }
 
 function parsed(text: string): unknown {
   if (isYamlTooDeep(text))
-    throw new ServerProblem('verify', 'error converting YAML to JSON: yaml: nested too deeply');
+    throw new ServerStartError('verify', 'error converting YAML to JSON: yaml: nested too deeply');
   try {
     return parse(text, {
       maxAliasCount: ALIASES_MAX,
@@ -122,12 +122,12 @@ function parsed(text: string): unknown {
           ? 'found a tab character that violates indentation'
           : first.replace(/ at line \d.*/, '');
       const line = error.linePos?.[0].line ?? 1;
-      throw new ServerProblem(
+      throw new ServerStartError(
         'verify',
         `error converting YAML to JSON: yaml: line ${line}: ${why}`,
       );
     }
-    throw new ServerProblem(
+    throw new ServerStartError(
       'verify',
       `error converting YAML to JSON: yaml: ${error instanceof Error ? error.message : 'unreadable'}`,
     );
@@ -165,7 +165,7 @@ interface Field {
 function goField({ key, kind, profile, section }: Field): string {
   const isApart =
     section !== undefined || /(?:peer|client|http)-urls$|^cors$|^host-whitelist$/.test(key);
-  const embedded = !isFrom(profile, '3.5') ? '' : isApart ? 'configJSON.' : 'Config.';
+  const embedded = !isAtLeastVersion(profile, '3.5') ? '' : isApart ? 'configJSON.' : 'Config.';
   const path =
     section === undefined
       ? `configYAML.${embedded}${key}`
@@ -177,12 +177,12 @@ function textOf(field: Field, value: unknown): string {
   const { key, kind, profile } = field;
   const text = plainText(kind, value);
   if (text === undefined)
-    throw new ServerProblem('verify', mismatch(typeOf(value), goField(field)));
-  const problem = valueProblem(key, text, profile);
+    throw new ServerStartError('verify', mismatch(typeOf(value), goField(field)));
+  const problem = flagValueError(key, text, profile);
   if (problem === undefined) return text;
   if (kind === 'urls' || kind === 'string')
-    throw new ServerProblem('verify', `unexpected error setting up ${key}: ${problem}`);
-  throw new ServerProblem(
+    throw new ServerStartError('verify', `unexpected error setting up ${key}: ${problem}`);
+  throw new ServerStartError(
     'verify',
     kind === 'cluster-state'
       ? `unexpected clusterState ${goQuote(text)}`

@@ -1,8 +1,8 @@
 /** Parses the cluster discovery flags and rejects conflicting combinations. */
 
-import { ServerProblem } from '#terminal/etcd-flags/failure.ts';
+import { ServerStartError } from '#terminal/etcd-flags/failure.ts';
 import type { FlagValues } from '#terminal/etcd-flags/flag-values.ts';
-import { isFrom } from '#base/etcd-version.ts';
+import { isAtLeastVersion } from '#base/etcd-version.ts';
 
 /**
  * Another cluster where members register, through either its v2 API (the token is a URL) or its v3
@@ -42,12 +42,12 @@ function problemOf(text: (name: string) => string, isNewer: boolean): string | u
   return undefined;
 }
 
-/** @throws ServerProblem */
+/** @throws ServerStartError */
 export function discoveryOf(values: FlagValues, profile: string): Discovery | undefined {
   const text = (name: string): string => values.get(name) ?? '';
-  const isNewer = isFrom(profile, '3.6');
+  const isNewer = isAtLeastVersion(profile, '3.6');
   const problem = problemOf(text, isNewer);
-  if (problem !== undefined) throw new ServerProblem('verify', problem);
+  if (problem !== undefined) throw new ServerStartError('verify', problem);
   const token = text('discovery') || text('discovery-token');
   const fallback = text('discovery-fallback') || (isNewer ? 'exit' : 'proxy');
   if (token !== '')

@@ -11,10 +11,10 @@ import { goQuote } from '#base/text/go-quote.ts';
  * - `conflict`: a flag and its environment variable are both set. The message is the variable's
  *   name.
  */
-export class ServerProblem extends Error {
+export class ServerStartError extends Error {
   override readonly name = 'ServerProblem';
   readonly kind: 'usage' | 'verify' | 'fatal' | 'conflict';
-  constructor(kind: ServerProblem['kind'], message: string) {
+  constructor(kind: ServerStartError['kind'], message: string) {
     super(message);
     this.kind = kind;
   }
@@ -24,5 +24,5 @@ export class ServerProblem extends Error {
  * Formats the etcd and etcdctl error for a variable that conflicts with a flag. 3.4 names the
  * variable in the message, and 3.5 in a field.
  */
-export const conflictText = (variable?: string): string =>
+export const formatEnvConflict = (variable?: string): string =>
   `conflicting environment variable ${variable === undefined ? '' : `${goQuote(variable)} `}is shadowed by corresponding command-line flag (either unset environment variable or disable flag)`;

@@ -1,11 +1,11 @@
 /** etcd's validation of individually well-formed flags (embed.Config.Validate). */
 
-import { ServerProblem } from '#terminal/etcd-flags/failure.ts';
+import { ServerStartError } from '#terminal/etcd-flags/failure.ts';
 import { isTrue, type FlagValues } from '#terminal/etcd-flags/flag-values.ts';
 import { parseDuration } from '#terminal/text/duration.ts';
 import { formatDuration } from '#base/text/go-duration.ts';
 import { goQuote } from '#base/text/go-quote.ts';
-import { isFrom } from '#base/etcd-version.ts';
+import { isAtLeastVersion } from '#base/etcd-version.ts';
 
 const CHECKPOINT = 'experimental-enable-lease-checkpoint';
 const PERSIST = 'experimental-enable-lease-checkpoint-persist';
@@ -18,14 +18,14 @@ function checkTls(values: FlagValues): void {
   ].map((name) => values.get(name));
   const unknown = [min, max].find((version) => !['', 'TLS1.2', 'TLS1.3'].includes(version));
   if (unknown !== undefined)
-    throw new ServerProblem(
+    throw new ServerStartError(
       'verify',
       `unexpected TLS version ${goQuote(unknown)} (must be one of: TLS1.2, TLS1.3)`,
     );
   if (max !== '' && min > max)
-    throw new ServerProblem('verify', `min version (${min}) is greater than max version (${max})`);
+    throw new ServerStartError('verify', `min version (${min}) is greater than max version (${max})`);
   if (min === 'TLS1.3' && ciphers !== '')
-    throw new ServerProblem(
+    throw new ServerStartError(
       'verify',
       'cipher suites cannot be configured when only TLS1.3 is enabled',
     );
@@ -40,7 +40,7 @@ function checkListeners(values: FlagValues, isNewer: boolean): void {
   // The 3.5 message names flags that don't exist.
   const flag = isNewer ? '--listen-client' : '--client-listen';
   if (shared !== undefined)
-    throw new ServerProblem(
+    throw new ServerStartError(
       'fatal',
       `cannot bind both ${flag}-urls and ${flag}-http-urls on the same url ${shared}`,
     );
@@ -49,17 +49,17 @@ function checkListeners(values: FlagValues, isNewer: boolean): void {
 /**
  * @param values Flag values under their 3.5 names.
  * @returns Warnings.
- * @throws ServerProblem
+ * @throws ServerStartError
  */
 export function checkFlags(values: FlagValues, profile: string): readonly string[] {
-  if (!isFrom(profile, '3.5')) return [];
-  const isNewer = isFrom(profile, '3.6');
+  if (!isAtLeastVersion(profile, '3.5')) return [];
+  const isNewer = isAtLeastVersion(profile, '3.6');
   const isOn = (name: string): boolean => isTrue(values.get(name) ?? '');
   if (isOn(PERSIST) && !isOn(CHECKPOINT))
-    throw new ServerProblem('verify', `setting ${PERSIST} requires ${CHECKPOINT}`);
+    throw new ServerStartError('verify', `setting ${PERSIST} requires ${CHECKPOINT}`);
   const span = parseDuration(values.get('experimental-compact-hash-check-time') ?? '');
   if (span.type === 'ok' && span.nanos <= 0)
-    throw new ServerProblem(
+    throw new ServerStartError(
       'verify',
       `--${isNewer ? '' : 'experimental-'}compact-hash-check-time must be >0 (set to ${formatDuration(span.nanos)})`,
     );

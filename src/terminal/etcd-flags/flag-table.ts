@@ -3,7 +3,7 @@
  * member.
  */
 
-import { isFrom } from '#base/etcd-version.ts';
+import { isAtLeastVersion } from '#base/etcd-version.ts';
 
 /** A flag's value type, as parsed by Go's flag package or etcd's custom flag types. */
 export type FlagKind =
@@ -20,7 +20,7 @@ const kinds = (kind: FlagKind, names: string): readonly (readonly [string, FlagK
   names.split(' ').map((name) => [name, kind]);
 
 /** Flags that have the same effect as in etcd. */
-const MEANT: ReadonlyMap<string, FlagKind> = new Map([
+const SUPPORTED_FLAGS: ReadonlyMap<string, FlagKind> = new Map([
   ...kinds(
     'string',
     'name data-dir initial-cluster initial-cluster-token auto-compaction-mode auto-compaction-retention config-file',
@@ -68,7 +68,7 @@ const MEANT: ReadonlyMap<string, FlagKind> = new Map([
 ]);
 
 /** Flags with no effect. Certificate revocation, proxies and log rotation are not simulated. */
-const IDLE: ReadonlyMap<string, FlagKind> = new Map([
+const NOOP_FLAGS: ReadonlyMap<string, FlagKind> = new Map([
   ...kinds('string', 'wal-dir cors host-whitelist cipher-suites auth-token discovery-proxy'),
   ...kinds('string', 'proxy logger log-package-levels log-rotation-config-json metrics'),
   ...kinds(
@@ -121,7 +121,7 @@ const IDLE: ReadonlyMap<string, FlagKind> = new Map([
 ]);
 
 /** Flags that only dropped the `experimental-` prefix in 3.6. */
-export const RENAMED: readonly string[] = [
+export const FLAGS_RENAMED_IN_3_6: readonly string[] = [
   'corrupt-check-time',
   'compaction-batch-limit',
   'compaction-sleep-interval',
@@ -166,7 +166,7 @@ const FROM_36 = [
  * keep working.
  */
 const without = (names: readonly string[]): ReadonlyMap<string, FlagKind> =>
-  new Map([...MEANT, ...IDLE].filter(([name]) => !names.includes(name)));
+  new Map([...SUPPORTED_FLAGS, ...NOOP_FLAGS].filter(([name]) => !names.includes(name)));
 const OF_34 = without([...FROM_35, ...FROM_36]);
 const OF_35 = without([...ONLY_34, ...FROM_36]);
 
@@ -179,12 +179,12 @@ const REMOVED: ReadonlySet<string> = new Set(
 );
 
 /** Flags added in 3.6 that have an effect. */
-const NEWER: ReadonlyMap<string, FlagKind> = new Map([
+const SUPPORTED_FLAGS_3_6: ReadonlyMap<string, FlagKind> = new Map([
   ...kinds('string', 'feature-gates discovery-endpoints discovery-token'),
   ...kinds('int', 'max-learners'),
 ]);
 /** Flags added in 3.6 that have no effect. */
-const NEWER_IDLE: ReadonlyMap<string, FlagKind> = new Map([
+const NOOP_FLAGS_3_6: ReadonlyMap<string, FlagKind> = new Map([
   ...kinds(
     'string',
     'discovery-cert discovery-key discovery-cacert discovery-user discovery-password',
@@ -197,25 +197,25 @@ const NEWER_IDLE: ReadonlyMap<string, FlagKind> = new Map([
 ]);
 
 const LATEST: ReadonlyMap<string, FlagKind> = new Map([
-  ...[...MEANT, ...IDLE].filter(([name]) => !REMOVED.has(name) && !ONLY_34.includes(name)),
-  ...RENAMED.flatMap((name): readonly (readonly [string, FlagKind])[] => {
-    const kind = MEANT.get(`experimental-${name}`) ?? IDLE.get(`experimental-${name}`);
+  ...[...SUPPORTED_FLAGS, ...NOOP_FLAGS].filter(([name]) => !REMOVED.has(name) && !ONLY_34.includes(name)),
+  ...FLAGS_RENAMED_IN_3_6.flatMap((name): readonly (readonly [string, FlagKind])[] => {
+    const kind = SUPPORTED_FLAGS.get(`experimental-${name}`) ?? NOOP_FLAGS.get(`experimental-${name}`);
     return kind === undefined ? [] : [[name, kind]];
   }),
-  ...NEWER,
-  ...NEWER_IDLE,
+  ...SUPPORTED_FLAGS_3_6,
+  ...NOOP_FLAGS_3_6,
 ]);
 
 const flagsOf = (profile: string): ReadonlyMap<string, FlagKind> =>
-  isFrom(profile, '3.6') ? LATEST : isFrom(profile, '3.5') ? OF_35 : OF_34;
+  isAtLeastVersion(profile, '3.6') ? LATEST : isAtLeastVersion(profile, '3.5') ? OF_35 : OF_34;
 
 /** Returns a flag's value type, or undefined if this etcd release lacks the flag. */
-export const kindOf = (name: string, profile: string): FlagKind | undefined =>
+export const flagKindOf = (name: string, profile: string): FlagKind | undefined =>
   flagsOf(profile).get(name);
 
 /** Returns whether a flag is accepted but has no effect. */
-export const isIdle = (name: string): boolean =>
-  IDLE.has(name) || NEWER_IDLE.has(name) || IDLE.has(`experimental-${name}`);
+export const isNoopFlag = (name: string): boolean =>
+  NOOP_FLAGS.has(name) || NOOP_FLAGS_3_6.has(name) || NOOP_FLAGS.has(`experimental-${name}`);
 
 /** Returns all flag names of a release, supported ones first. */
 export const flagNames = (profile: string): readonly string[] => [...flagsOf(profile).keys()];

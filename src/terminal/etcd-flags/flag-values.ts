@@ -5,17 +5,17 @@
 
 import { goQuote } from '#base/text/go-quote.ts';
 import { parseDuration } from '#terminal/text/duration.ts';
-import { urlProblem } from '#base/text/member-urls.ts';
-import { ServerProblem } from '#terminal/etcd-flags/failure.ts';
-import { flagNames, kindOf } from '#terminal/etcd-flags/flag-table.ts';
-import { isFrom } from '#base/etcd-version.ts';
+import { findUrlError } from '#base/text/member-urls.ts';
+import { ServerStartError } from '#terminal/etcd-flags/failure.ts';
+import { flagNames, flagKindOf } from '#terminal/etcd-flags/flag-table.ts';
+import { isAtLeastVersion } from '#base/etcd-version.ts';
 import { parseBool } from '#base/text/go-bool.ts';
 
 /** Values by flag name, in the order given. */
 export type FlagValues = ReadonlyMap<string, string>;
 
 /** The action requested by a command line. */
-export type Asked =
+export type ParsedEtcdCommand =
   | { readonly type: 'help' }
   | { readonly type: 'version' }
   | { readonly type: 'start'; readonly values: FlagValues };
@@ -28,7 +28,7 @@ function choiceProblem(name: string, text: string, profile: string): string | un
   if (name === 'discovery-fallback' && text !== 'exit' && text !== 'proxy') return 'invalid value';
   if (name !== 'v2-deprecation') return undefined;
   const stages = [
-    isFrom(profile, '3.6') ? 'write-only-skip-check' : 'not-yet',
+    isAtLeastVersion(profile, '3.6') ? 'write-only-skip-check' : 'not-yet',
     'write-only',
     'write-only-drop-data',
     'gone',
@@ -37,8 +37,8 @@ function choiceProblem(name: string, text: string, profile: string): string | un
 }
 
 /** Returns Go's error message for an invalid flag value, or undefined if it is valid. */
-export function valueProblem(name: string, text: string, profile: string): string | undefined {
-  switch (kindOf(name, profile)) {
+export function flagValueError(name: string, text: string, profile: string): string | undefined {
+  switch (flagKindOf(name, profile)) {
     case undefined:
     case 'ignored':
       return undefined;
@@ -57,7 +57,7 @@ export function valueProblem(name: string, text: string, profile: string): strin
     case 'cluster-state':
       return text === 'new' || text === 'existing' ? undefined : 'invalid value';
     case 'urls':
-      return text === '' ? undefined : urlProblem(text.split(','));
+      return text === '' ? undefined : findUrlError(text.split(','));
   }
 }
 
@@ -65,9 +65,9 @@ export function valueProblem(name: string, text: string, profile: string): strin
  * Parses a command line like Go's flag package. Flags take one or two dashes, and a value follows
  * `=` or is the next argument. Booleans only accept the `=` form.
  * @param args The arguments after `etcd`.
- * @throws ServerProblem
+ * @throws ServerStartError
  */
-export function readCommandLine(args: readonly string[], profile: string): Asked {
+export function readCommandLine(args: readonly string[], profile: string): ParsedEtcdCommand {
   const values = new Map<string, string>();
   let i = 0;
   for (let word = args[i]; word?.startsWith('-') === true && word !== '-'; word = args[i]) {
@@ -75,17 +75,17 @@ export function readCommandLine(args: readonly string[], profile: string): Asked
     if (word === '--') break;
     const [name = '', glued] = word.replace(/^--?/, '').split(/=(.*)/s);
     if (name === '' || name.startsWith('-'))
-      throw new ServerProblem('usage', `bad flag syntax: ${word}`);
+      throw new ServerStartError('usage', `bad flag syntax: ${word}`);
     if (name === 'h' || name === 'help') return { type: 'help' };
-    const kind = kindOf(name, profile);
+    const kind = flagKindOf(name, profile);
     if (kind === undefined)
-      throw new ServerProblem('usage', `flag provided but not defined: -${name}`);
+      throw new ServerStartError('usage', `flag provided but not defined: -${name}`);
     const value = glued ?? (kind === 'bool' || kind === 'ignored' ? 'true' : args[i++]);
-    if (value === undefined) throw new ServerProblem('usage', `flag needs an argument: -${name}`);
-    const problem = valueProblem(name, value, profile);
+    if (value === undefined) throw new ServerStartError('usage', `flag needs an argument: -${name}`);
+    const problem = flagValueError(name, value, profile);
     if (problem !== undefined) {
       const what = kind === 'bool' ? 'invalid boolean value' : 'invalid value';
-      throw new ServerProblem(
+      throw new ServerStartError(
         'usage',
         `${what} ${goQuote(value)} for ${kind === 'bool' ? '' : 'flag '}-${name}: ${problem}`,
       );
@@ -93,7 +93,7 @@ export function readCommandLine(args: readonly string[], profile: string): Asked
     values.set(name, value);
   }
   const extra = args[i];
-  if (extra !== undefined) throw new ServerProblem('verify', `'${extra}' is not a valid flag`);
+  if (extra !== undefined) throw new ServerStartError('verify', `'${extra}' is not a valid flag`);
   return isTrue(values.get('version') ?? '') ? { type: 'version' } : { type: 'start', values };
 }
 
@@ -110,7 +110,7 @@ export interface FromEnvironment {
 /**
  * Fills in unset flags from `ETCD_…` variables, ignoring empty ones. As in etcd, setting both a
  * flag and its variable is an error.
- * @throws ServerProblem
+ * @throws ServerStartError
  */
 export function withEnvironment(
   values: FlagValues,
@@ -122,13 +122,13 @@ export function withEnvironment(
   const unknown: string[] = [];
   for (const [variable, text] of Object.entries(env)) {
     const name = names.get(variable);
-    if (name !== undefined && values.has(name)) throw new ServerProblem('conflict', variable);
+    if (name !== undefined && values.has(name)) throw new ServerStartError('conflict', variable);
     if (!variable.startsWith('ETCD_') || text === '') continue;
     if (name === undefined) unknown.push(`${variable}=${text}`);
     else {
-      const problem = valueProblem(name, text, profile);
+      const problem = flagValueError(name, text, profile);
       if (problem !== undefined)
-        throw new ServerProblem(
+        throw new ServerStartError(
           'verify',
           `invalid value ${goQuote(text)} for ${variable}: ${problem}`,
         );

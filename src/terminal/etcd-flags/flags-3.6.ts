@@ -5,8 +5,8 @@
  */
 
 import { goQuote } from '#base/text/go-quote.ts';
-import { ServerProblem } from '#terminal/etcd-flags/failure.ts';
-import { RENAMED } from '#terminal/etcd-flags/flag-table.ts';
+import { ServerStartError } from '#terminal/etcd-flags/failure.ts';
+import { FLAGS_RENAMED_IN_3_6 } from '#terminal/etcd-flags/flag-table.ts';
 import { isTrue, type FlagValues } from '#terminal/etcd-flags/flag-values.ts';
 import { parseBool } from '#base/text/go-bool.ts';
 
@@ -55,19 +55,19 @@ function deprecation(old: string, name: string): string {
 
 /**
  * Returns the values under their 3.5 names, along with etcd's warnings.
- * @throws ServerProblem
+ * @throws ServerStartError
  */
-export function fromNewer(given: FlagValues): {
+export function normalizeV36Flags(given: FlagValues): {
   readonly values: FlagValues;
   readonly warnings: readonly string[];
 } {
   const values = new Map(given);
   const warnings: string[] = [];
-  for (const name of RENAMED) {
+  for (const name of FLAGS_RENAMED_IN_3_6) {
     const old = `experimental-${name}`;
     const value = values.get(name);
     if (value !== undefined && values.has(old))
-      throw new ServerProblem(
+      throw new ServerStartError(
         'verify',
         `cannot set --${old} and --${name} at the same time, please use --${name} only`,
       );
@@ -78,7 +78,7 @@ export function fromNewer(given: FlagValues): {
   }
   if (given.has(`experimental-${UNARY}`)) {
     if (given.has(UNARY))
-      throw new ServerProblem(
+      throw new ServerStartError(
         'verify',
         `both --experimental-${UNARY} and --${UNARY} flags are set. Use only --${UNARY}`,
       );
@@ -89,7 +89,7 @@ export function fromNewer(given: FlagValues): {
   const learners = values.get('max-learners');
   if (learners !== undefined) values.set('experimental-max-learners', learners);
   values.delete('max-learners');
-  openGates(values, warnings);
+  applyFeatureGates(values, warnings);
   if (given.has('max-snapshots'))
     warnings.push('--max-snapshots is deprecated in 3.6 and will be decommissioned in 3.8.');
   if (given.has('v2-deprecation'))
@@ -99,7 +99,7 @@ export function fromNewer(given: FlagValues): {
   return { values, warnings };
 }
 
-function openGates(values: Map<string, string>, warnings: string[]): void {
+function applyFeatureGates(values: Map<string, string>, warnings: string[]): void {
   for (const [gate, { flag }] of GATES)
     if (values.has(flag) && /hash-check|txn-mode/.test(flag))
       warnings.push(deprecation(flag, `feature-gates=${gate}=true`));
@@ -108,7 +108,7 @@ function openGates(values: Map<string, string>, warnings: string[]): void {
     if (flag === undefined) continue;
     const old = values.get(flag);
     if (old !== undefined)
-      throw new ServerProblem(
+      throw new ServerStartError(
         'verify',
         `cannot specify both flags: --${flag}=${isTrue(old)} and --feature-gates=${gate}=${isOn} at the same time, please just use --feature-gates=${gate}=${isOn}`,
       );
@@ -117,7 +117,7 @@ function openGates(values: Map<string, string>, warnings: string[]): void {
   values.delete('feature-gates');
   const isOn = (name: string): boolean => isTrue(values.get(GATES.get(name)?.flag ?? '') ?? '');
   if (isOn('LeaseCheckpointPersist') && !isOn('LeaseCheckpoint'))
-    throw new ServerProblem(
+    throw new ServerStartError(
       'verify',
       'enabling feature gate LeaseCheckpointPersist requires enabling feature gate LeaseCheckpoint',
     );
@@ -125,11 +125,11 @@ function openGates(values: Map<string, string>, warnings: string[]): void {
 
 /**
  * Parses `A=true,B=false`. `AllAlpha` and `AllBeta` apply to gates that are not set individually.
- * @throws ServerProblem
+ * @throws ServerStartError
  */
 function readGates(text: string): ReadonlyMap<string, boolean> {
   const refuse = (why: string): never => {
-    throw new ServerProblem(
+    throw new ServerStartError(
       'usage',
       `invalid value ${goQuote(text)} for flag -feature-gates: ${why}`,
     );

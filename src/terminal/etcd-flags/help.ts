@@ -1,7 +1,7 @@
 /** Output of `etcd --help`. */
 
-import { isFrom } from '#base/etcd-version.ts';
-import { flagNames, isIdle, kindOf, type FlagKind } from '#terminal/etcd-flags/flag-table.ts';
+import { isAtLeastVersion } from '#base/etcd-version.ts';
+import { flagNames, isNoopFlag, flagKindOf, type FlagKind } from '#terminal/etcd-flags/flag-table.ts';
 
 /** Printed to stderr when the command line cannot be parsed. */
 export const USAGE = `Usage:
@@ -19,7 +19,7 @@ export const USAGE = `Usage:
     Say what flags there are.
 `;
 
-const PLACES: Readonly<Record<FlagKind, string>> = {
+const PLACEHOLDERS: Readonly<Record<FlagKind, string>> = {
   string: 'TEXT',
   bool: '',
   ignored: '',
@@ -31,7 +31,7 @@ const PLACES: Readonly<Record<FlagKind, string>> = {
 };
 
 /** Descriptions of flags that have an effect. */
-const SAID: Readonly<Record<string, string>> = {
+const DESCRIPTIONS: Readonly<Record<string, string>> = {
   name: "the member's name, default 'default'",
   'data-dir': "where its data lies, default 'NAME.etcd'",
   'listen-peer-urls': 'where it listens for other members, default http://localhost:2380',
@@ -64,18 +64,18 @@ const SAID: Readonly<Record<string, string>> = {
 /** Formats the flag list for stdout. */
 export function flagList(profile: string): string {
   const line = (name: string): string => {
-    const kind = kindOf(name, profile) ?? 'string';
-    const head = `  --${name}${PLACES[kind] === '' ? '' : ` ${PLACES[kind]}`}`;
+    const kind = flagKindOf(name, profile) ?? 'string';
+    const head = `  --${name}${PLACEHOLDERS[kind] === '' ? '' : ` ${PLACEHOLDERS[kind]}`}`;
     const said =
-      name === 'snapshot-count' && isFrom(profile, '3.6')
-        ? SAID[name]?.replace('100000', '10000')
-        : SAID[name];
+      name === 'snapshot-count' && isAtLeastVersion(profile, '3.6')
+        ? DESCRIPTIONS[name]?.replace('100000', '10000')
+        : DESCRIPTIONS[name];
     return said === undefined ? head : `${head}\n      ${said}`;
   };
   const names = flagNames(profile).filter((name) => name !== 'version' && name !== 'config-file');
-  const idle = names.filter(isIdle).map((name) => `--${name}`);
+  const idle = names.filter(isNoopFlag).map((name) => `--${name}`);
   return `Flags (each also as a variable: --initial-cluster is ETCD_INITIAL_CLUSTER):\n\n${names
-    .filter((name) => !isIdle(name))
+    .filter((name) => !isNoopFlag(name))
     .map(line)
     .join('\n')}\n\nAccepted, without an effect on a simulated member:\n\n  ${idle.join(' ')}\n`;
 }

@@ -9,10 +9,10 @@ import type {
   LaunchServerSettings,
   LaunchSettings,
 } from '#terminal/launch.ts';
-import { urlProblem } from '#base/text/member-urls.ts';
-import { ServerProblem } from '#terminal/etcd-flags/failure.ts';
+import { findUrlError } from '#base/text/member-urls.ts';
+import { ServerStartError } from '#terminal/etcd-flags/failure.ts';
 import { isTrue, type FlagValues } from '#terminal/etcd-flags/flag-values.ts';
-import { refuseBareHttps, tlsSettings } from '#terminal/etcd-flags/tls-flags.ts';
+import { requireCertForHttps, tlsSettings } from '#terminal/etcd-flags/tls-flags.ts';
 
 const PEER_URLS = ['http://localhost:2380'];
 const CLIENT_URLS = ['http://localhost:2379'];
@@ -24,7 +24,7 @@ const HOUR_MICROS = 3_600_000_000;
  * Builds a member's launch options from its flags.
  * @param values The given flags, already validated for their type.
  * @param cwd Base directory for a relative `--data-dir`.
- * @throws ServerProblem
+ * @throws ServerStartError
  */
 export function launchFlags(values: FlagValues, cwd: string): LaunchFlags {
   const name = given(values, 'name') ?? 'default';
@@ -32,7 +32,7 @@ export function launchFlags(values: FlagValues, cwd: string): LaunchFlags {
   const listenClientUrls = urlsOf(values, 'listen-client-urls') ?? CLIENT_URLS;
   for (const url of [...listenPeerUrls, ...listenClientUrls]) checkBinding(url);
   if (values.has('listen-client-urls') && !values.has('advertise-client-urls'))
-    throw new ServerProblem(
+    throw new ServerStartError(
       'verify',
       '--advertise-client-urls is required when --listen-client-urls is set explicitly',
     );
@@ -42,7 +42,7 @@ export function launchFlags(values: FlagValues, cwd: string): LaunchFlags {
   const tls = tlsSettings(values, (file) => directory(file, cwd));
   // Etcd validates timeouts before it sets up the cluster.
   const settings = launchSettings(values, tls);
-  refuseBareHttps(tls, listenPeerUrls, listenClientUrls);
+  requireCertForHttps(tls, listenPeerUrls, listenClientUrls);
   return {
     name,
     dataDir: directory(given(values, 'data-dir') ?? `${name}.etcd`, cwd),
@@ -86,7 +86,7 @@ function checkBinding(url: string): void {
     /^\d{1,3}(?:\.\d{1,3}){3}$/.test(host)
   )
     return;
-  throw new ServerProblem('verify', `expected IP in URL for binding (${url})`);
+  throw new ServerStartError('verify', `expected IP in URL for binding (${url})`);
 }
 
 /** Parses `a=http://…,b=http://…`. A name may appear more than once. */
@@ -94,9 +94,9 @@ function initialCluster(text: string): readonly LaunchMember[] {
   const urls = new Map<string, string[]>();
   for (const pair of text.split(',').filter((part) => part !== '')) {
     const [name = '', url = ''] = pair.trim().split(/=(.*)/s);
-    const problem = urlProblem([url]);
+    const problem = findUrlError([url]);
     if (problem !== undefined)
-      throw new ServerProblem('fatal', `error setting up initial cluster: ${problem}`);
+      throw new ServerStartError('fatal', `error setting up initial cluster: ${problem}`);
     urls.set(name, [...(urls.get(name) ?? []), url]);
   }
   return Array.from(urls, ([name, peerUrls]) => ({ name, peerUrls }));
@@ -104,27 +104,27 @@ function initialCluster(text: string): readonly LaunchMember[] {
 
 /**
  * Reads the flags that tune a member's behavior.
- * @throws ServerProblem
+ * @throws ServerStartError
  */
 function launchSettings(values: FlagValues, tls: ReturnType<typeof tlsSettings>): LaunchSettings {
   const heartbeat = number(values, 'heartbeat-interval');
   const election = number(values, 'election-timeout');
   if (heartbeat === 0)
-    throw new ServerProblem('verify', '--heartbeat-interval must be >0 (set to 0ms)');
+    throw new ServerStartError('verify', '--heartbeat-interval must be >0 (set to 0ms)');
   if (election === 0)
-    throw new ServerProblem('verify', '--election-timeout must be >0 (set to 0ms)');
+    throw new ServerStartError('verify', '--election-timeout must be >0 (set to 0ms)');
   if (election !== undefined && heartbeat !== undefined && election < 5 * heartbeat)
-    throw new ServerProblem(
+    throw new ServerStartError(
       'verify',
       `--election-timeout[${election}ms] should be at least as 5 times as --heartbeat-interval[${heartbeat}ms]`,
     );
   if (election !== undefined && election > ELECTION_MILLIS_MAX)
-    throw new ServerProblem(
+    throw new ServerStartError(
       'verify',
       `--election-timeout[${election}ms] is too long, and should be set less than ${ELECTION_MILLIS_MAX}ms`,
     );
-  const settings = { ...serverSettings(values), ...present(tls) };
-  return present({
+  const settings = { ...serverSettings(values), ...omitUndefined(tls) };
+  return omitUndefined({
     heartbeatMicros: heartbeat === undefined ? undefined : heartbeat * 1000,
     electionMicros: election === undefined ? undefined : election * 1000,
     preVote: bool(values, 'pre-vote'),
@@ -140,7 +140,7 @@ function launchSettings(values: FlagValues, tls: ReturnType<typeof tlsSettings>)
 }
 
 function serverSettings(values: FlagValues): LaunchServerSettings {
-  return present({
+  return omitUndefined({
     autoCompaction: autoCompaction(values),
     leaseCheckpoint: bool(values, 'experimental-enable-lease-checkpoint'),
     leaseCheckpointPersist: bool(values, 'experimental-enable-lease-checkpoint-persist'),
@@ -173,7 +173,7 @@ function autoCompaction(values: FlagValues): LaunchServerSettings['autoCompactio
   const mode = given(values, 'auto-compaction-mode') ?? 'periodic';
   const text = given(values, 'auto-compaction-retention');
   if (mode !== 'periodic' && mode !== 'revision')
-    throw new ServerProblem('verify', `unknown auto-compaction-mode ${goQuote(mode)}`);
+    throw new ServerStartError('verify', `unknown auto-compaction-mode ${goQuote(mode)}`);
   if (text === undefined) return undefined;
   const count = /^\d+$/.test(text) ? Number(text) : undefined;
   if (count === 0) return { mode: 'off' };
@@ -181,7 +181,7 @@ function autoCompaction(values: FlagValues): LaunchServerSettings['autoCompactio
   if (count !== undefined) return { mode: 'periodic', retentionMicros: count * HOUR_MICROS };
   const span = parseDuration(text);
   if (span.type === 'error')
-    throw new ServerProblem('fatal', `error parsing CompactionRetention: ${span.message}`);
+    throw new ServerStartError('fatal', `error parsing CompactionRetention: ${span.message}`);
   if (span.nanos <= 0) return { mode: 'off' };
   return mode === 'revision'
     ? // Etcd interprets the duration's nanoseconds as a revision count.
@@ -208,7 +208,7 @@ function micros(values: FlagValues, name: string): number | undefined {
 type Defined<T> = { [K in keyof T]?: Exclude<T[K], undefined> };
 
 /** Omits undefined properties. */
-function present<T extends object>(value: T): Defined<T> {
+function omitUndefined<T extends object>(value: T): Defined<T> {
   // The filter removed exactly the undefined values.
   return Object.fromEntries(Object.entries(value).filter(([, v]) => v !== undefined)) as Defined<T>;
 }

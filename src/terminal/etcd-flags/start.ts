@@ -5,18 +5,18 @@
 
 import type { LaunchFlags } from '#terminal/launch.ts';
 import { readConfigFile } from '#terminal/etcd-flags/config-file.ts';
-import type { ServerProblem } from '#terminal/etcd-flags/failure.ts';
-import { isIdle } from '#terminal/etcd-flags/flag-table.ts';
+import type { ServerStartError } from '#terminal/etcd-flags/failure.ts';
+import { isNoopFlag } from '#terminal/etcd-flags/flag-table.ts';
 import {
   readCommandLine,
   variableOf,
   withEnvironment,
   type FlagValues,
 } from '#terminal/etcd-flags/flag-values.ts';
-import { fromNewer } from '#terminal/etcd-flags/flags-3.6.ts';
+import { normalizeV36Flags } from '#terminal/etcd-flags/flags-3.6.ts';
 import { launchFlags } from '#terminal/etcd-flags/launch-flags.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { isFrom } from '#base/etcd-version.ts';
+import { isAtLeastVersion } from '#base/etcd-version.ts';
 import type { Serializable } from '#base/serializable.ts';
 import { discoveryOf, type Discovery } from '#terminal/etcd-flags/discovery-flags.ts';
 import { checkFlags } from '#terminal/etcd-flags/flag-checks.ts';
@@ -68,7 +68,7 @@ export interface ServerStart {
         readonly flags: LaunchFlags;
         readonly discovery: Discovery | undefined;
       }
-    | { readonly type: 'problem'; readonly problem: ServerProblem };
+    | { readonly type: 'problem'; readonly problem: ServerStartError };
 }
 
 /** The result of parsing a command. For `file`, the caller must read the configuration file. */
@@ -79,21 +79,21 @@ export type Preparation =
   | { readonly type: 'ready'; readonly start: ServerStart };
 
 /** The command's working directory and etcd version. */
-interface Place {
+interface CommandContext {
   readonly cwd: string;
   readonly profile: string;
 }
 
 /**
  * Validates the values and maps them to the names used for launching.
- * @throws ServerProblem
+ * @throws ServerStartError
  */
 function knownValues(
   given: FlagValues,
   profile: string,
 ): { readonly values: FlagValues; readonly lines: readonly ServerLine[] } {
-  const { values, warnings } = isFrom(profile, '3.6')
-    ? fromNewer(given)
+  const { values, warnings } = isAtLeastVersion(profile, '3.6')
+    ? normalizeV36Flags(given)
     : { values: given, warnings: [] };
   return {
     values,
@@ -107,12 +107,12 @@ function knownValues(
 
 /**
  * Parses the command line and the environment.
- * @throws ServerProblem
+ * @throws ServerStartError
  */
-export function prepare(
+export function prepareServerStart(
   args: readonly string[],
   env: Readonly<Record<string, string>>,
-  { cwd, profile }: Place,
+  { cwd, profile }: CommandContext,
 ): Preparation {
   const asked = readCommandLine(args, profile);
   if (asked.type !== 'start') return asked;
@@ -135,10 +135,10 @@ export function prepare(
   return { type: 'ready', start: startWith(values, { cwd, profile }, [...used, ...lines], []) };
 }
 
-/** @throws ServerProblem */
+/** @throws ServerStartError */
 function startWith(
   values: FlagValues,
-  { cwd, profile }: Place,
+  { cwd, profile }: CommandContext,
   lines: readonly ServerLine[],
   notes: readonly string[],
 ): ServerStart {
@@ -149,7 +149,7 @@ function startWith(
     style: styleOf(values, cwd),
     given: [...values.keys()],
     notes: [
-      ...idleNotes(values),
+      ...noopFlagNotes(values),
       ...toleratedErrors(values, flags, profile).map(toleratedNote),
       ...forwardedNotes(flags),
       ...notes,
@@ -168,9 +168,9 @@ export const loadingLine = (path: string): ServerLine => ({
 
 /**
  * Prepares a start from a configuration file.
- * @throws ServerProblem
+ * @throws ServerStartError
  */
-export function startFromFile(path: string, file: Bytes, { cwd, profile }: Place): ServerStart {
+export function startFromFile(path: string, file: Bytes, { cwd, profile }: CommandContext): ServerStart {
   const { values, unknown, tolerated, misplaced } = readConfigFile(file, profile);
   const notes = tolerated.map(toleratedNote);
   if (misplaced.length > 0)
@@ -187,9 +187,9 @@ export function startFromFile(path: string, file: Bytes, { cwd, profile }: Place
 }
 
 /** Returns a note listing the given flags that have no effect. */
-function idleNotes(values: FlagValues): string[] {
+function noopFlagNotes(values: FlagValues): string[] {
   const idle = Array.from(values.keys()).filter(
-    (name) => isIdle(name) && values.get(name) !== 'write-only-skip-check',
+    (name) => isNoopFlag(name) && values.get(name) !== 'write-only-skip-check',
   );
   return idle.length === 0
     ? []

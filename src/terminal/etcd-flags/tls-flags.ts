@@ -4,7 +4,7 @@
  */
 
 import type { LaunchServerSettings } from '#terminal/launch.ts';
-import { ServerProblem } from '#terminal/etcd-flags/failure.ts';
+import { ServerStartError } from '#terminal/etcd-flags/failure.ts';
 import { isTrue, type FlagValues } from '#terminal/etcd-flags/flag-values.ts';
 
 /** Configuration file sections and the flag prefix for their keys. */
@@ -63,9 +63,9 @@ export function tlsSettings(
 
 /**
  * Rejects an https listener that has no certificate.
- * @throws ServerProblem
+ * @throws ServerStartError
  */
-export function refuseBareHttps(
+export function requireCertForHttps(
   settings: Unset<TlsSettings>,
   peerUrls: readonly string[],
   clientUrls: readonly string[],
@@ -78,7 +78,7 @@ export function refuseBareHttps(
     settings.peerKeyFile === undefined &&
     settings.peerAutoTls !== true
   )
-    throw new ServerProblem(
+    throw new ServerStartError(
       'fatal',
       `cannot listen on TLS for ${peer.slice('https://'.length)}: KeyFile and CertFile are not presented`,
     );
@@ -89,7 +89,7 @@ export function refuseBareHttps(
     settings.keyFile === undefined &&
     settings.autoTls !== true
   )
-    throw new ServerProblem(
+    throw new ServerStartError(
       'fatal',
       `TLS key/cert (--cert-file, --key-file) must be provided for client url ${client} with HTTPS scheme`,
     );

@@ -22,7 +22,7 @@ import type { V2Command } from '#terminal/etcdctl-v2/cli.ts';
 import type { V2Flag } from '#terminal/etcdctl-v2/cli-flags.ts';
 import {
   endpointsLine,
-  failureText,
+  formatV2Failure,
   newClient,
   send,
   type Client,
@@ -49,7 +49,7 @@ function* authClient(ctx: ScriptContext): Generator<IoRequest, Client, IoResult>
   return client;
 }
 
-type Asked =
+type AuthRequestResult =
   | {
       readonly ok: true;
       readonly client: Client;
@@ -62,13 +62,13 @@ type Asked =
  * Sends a request to `/v2/auth/…`. Any status other than 200 or 201 is returned as an error with
  * the member's message.
  */
-function* tryAsk(
+function* tryAuthRequest(
   ctx: ScriptContext,
   client: Client,
   request: V2Request,
-): Generator<IoRequest, Asked, IoResult> {
+): Generator<IoRequest, AuthRequestResult, IoResult> {
   const result = yield* send(ctx, client, request);
-  if (!result.ok) return { ok: false, text: failureText(result.failure), client: result.client };
+  if (!result.ok) return { ok: false, text: formatV2Failure(result.failure), client: result.client };
   const { response } = result;
   const text = fromUtf8(response.body);
   const json = parseJson(text);
@@ -81,13 +81,13 @@ function* tryAsk(
   };
 }
 
-/** Like `tryAsk`, but exits the command on an error. */
-function* ask(
+/** Like `tryAuthRequest`, but exits the command on an error. */
+function* authRequest(
   ctx: ScriptContext,
   client: Client,
   request: V2Request,
 ): Generator<IoRequest, { readonly client: Client; readonly json: JsonValue }, IoResult> {
-  const asked = yield* tryAsk(ctx, client, request);
+  const asked = yield* tryAuthRequest(ctx, client, request);
   return asked.ok ? asked : stop(1, `${asked.text}\n`);
 }
 
@@ -114,7 +114,7 @@ const noArguments = (ctx: ScriptContext): void => {
 function* userList(ctx: ScriptContext): Script {
   noArguments(ctx);
   const client = yield* authClient(ctx);
-  const { json } = yield* ask(ctx, client, get('/v2/auth/users'));
+  const { json } = yield* authRequest(ctx, client, get('/v2/auth/users'));
   for (const user of itemsOf(fieldOf(json, 'users')))
     ctx.stdout(`${textOf(fieldOf(user, 'user'))}\n`);
   return exit();
@@ -127,7 +127,7 @@ function* userAdd(ctx: ScriptContext): Script {
   const name = colon < 0 ? argument : argument.slice(0, colon);
   const password = colon < 0 ? yield* readHidden(ctx, 'New password: ') : argument.slice(colon + 1);
   const secret = password === '' ? '' : `"password":${goJsonString(password)},`;
-  yield* ask(
+  yield* authRequest(
     ctx,
     client,
     put(userPath(name), `{"user":${goJsonString(name)},${secret}"roles":null}`),
@@ -139,7 +139,7 @@ function* userAdd(ctx: ScriptContext): Script {
 function* userGet(ctx: ScriptContext): Script {
   const name = userName(ctx);
   const client = yield* authClient(ctx);
-  const { json } = yield* ask(ctx, client, get(userPath(name)));
+  const { json } = yield* authRequest(ctx, client, get(userPath(name)));
   const roles = itemsOf(fieldOf(json, 'roles')).map((r) => textOf(fieldOf(r, 'role')));
   ctx.stdout(
     `User: ${textOf(fieldOf(json, 'user'))}\nRoles: ${roles.map((r) => ` ${r}`).join('')}\n`,
@@ -150,7 +150,7 @@ function* userGet(ctx: ScriptContext): Script {
 function* userRemove(ctx: ScriptContext): Script {
   const name = userName(ctx);
   const client = yield* authClient(ctx);
-  yield* ask(ctx, client, { method: 'DELETE', target: userPath(name) });
+  yield* authRequest(ctx, client, { method: 'DELETE', target: userPath(name) });
   ctx.stdout(`User ${name} removed\n`);
   return exit();
 }
@@ -159,7 +159,7 @@ function* userPasswd(ctx: ScriptContext): Script {
   const name = userName(ctx);
   const client = yield* authClient(ctx);
   const password = yield* readHidden(ctx, 'New password: ');
-  yield* ask(
+  yield* authRequest(
     ctx,
     client,
     put(
@@ -177,7 +177,7 @@ const userRoles = (verb: 'grant' | 'revoke') =>
     if (roles.length === 0) return stop(1, 'No roles specified; please use `--roles`\n');
     const name = userName(ctx);
     const client = yield* authClient(ctx);
-    yield* ask(
+    yield* authRequest(
       ctx,
       client,
       put(
@@ -193,7 +193,7 @@ function* roleList(ctx: ScriptContext): Script {
   noArguments(ctx);
   const client = yield* authClient(ctx);
   const result = yield* send(ctx, client, get('/v2/auth/roles'));
-  if (!result.ok) return stop(1, `${failureText(result.failure)}\n`);
+  if (!result.ok) return stop(1, `${formatV2Failure(result.failure)}\n`);
   if (result.response.status !== 200)
     return stop(1, `unexpected status code ${result.response.status}\n`);
   for (const role of itemsOf(fieldOf(parseJson(fromUtf8(result.response.body)), 'roles')))
@@ -206,9 +206,9 @@ const NO_PERMISSIONS = '"permissions":{"kv":{"read":null,"write":null}}';
 function* roleAdd(ctx: ScriptContext): Script {
   const name = roleName(ctx);
   const client = yield* authClient(ctx);
-  const there = yield* tryAsk(ctx, client, get(rolePath(name)));
+  const there = yield* tryAuthRequest(ctx, client, get(rolePath(name)));
   if (there.ok) return stop(1, `Role ${name} already exists\n`);
-  yield* ask(
+  yield* authRequest(
     ctx,
     there.client,
     put(rolePath(name), `{"role":${goJsonString(name)},${NO_PERMISSIONS}}`),
@@ -220,7 +220,7 @@ function* roleAdd(ctx: ScriptContext): Script {
 function* roleGet(ctx: ScriptContext): Script {
   const name = roleName(ctx);
   const client = yield* authClient(ctx);
-  const { json } = yield* ask(ctx, client, get(rolePath(name)));
+  const { json } = yield* authRequest(ctx, client, get(rolePath(name)));
   const kv = fieldOf(fieldOf(json, 'permissions'), 'kv');
   const paths = (kind: string): string =>
     itemsOf(fieldOf(kv, kind))
@@ -235,7 +235,7 @@ function* roleGet(ctx: ScriptContext): Script {
 function* roleRemove(ctx: ScriptContext): Script {
   const name = roleName(ctx);
   const client = yield* authClient(ctx);
-  yield* ask(ctx, client, { method: 'DELETE', target: rolePath(name) });
+  yield* authRequest(ctx, client, { method: 'DELETE', target: rolePath(name) });
   ctx.stdout(`Role ${name} removed\n`);
   return exit();
 }
@@ -253,9 +253,9 @@ const rolePaths = (verb: 'grant' | 'revoke') =>
       return stop(1, 'Please specify exactly one of --read, --write or --readwrite\n');
     const name = roleName(ctx);
     const client = yield* authClient(ctx);
-    const there = yield* ask(ctx, client, get(rolePath(name)));
+    const there = yield* authRequest(ctx, client, get(rolePath(name)));
     const rights = `{"kv":{"read":${goStrings(read || both ? [path] : [])},"write":${goStrings(write || both ? [path] : [])}}}`;
-    yield* ask(
+    yield* authRequest(
       ctx,
       there.client,
       put(rolePath(name), `{"role":${goJsonString(name)},${NO_PERMISSIONS},"${verb}":${rights}}`),
@@ -268,7 +268,7 @@ const authSwitch = (method: 'PUT' | 'DELETE', done: string) =>
   function* run(ctx: ScriptContext): Script {
     noArguments(ctx);
     const client = yield* authClient(ctx);
-    yield* ask(ctx, client, { method, target: '/v2/auth/enable' });
+    yield* authRequest(ctx, client, { method, target: '/v2/auth/enable' });
     ctx.stdout(`${done}\n`);
     return exit();
   };

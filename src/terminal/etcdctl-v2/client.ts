@@ -17,8 +17,8 @@ import {
   type IoRequest,
   type ScriptContext,
 } from '#terminal/etcdctl/script.ts';
-import type { Offer } from '#terminal/etcdctl/connection/secure.ts';
-import { readAuthorities, readPair, type Loaded } from '#base/tls/files.ts';
+import type { ClientTlsConfig } from '#terminal/etcdctl/connection/secure.ts';
+import { readAuthorities, readKeyPair, type TlsLoadResult } from '#base/tls/files.ts';
 import { readHidden } from '#terminal/etcdctl/connection/hidden-input.ts';
 import { parseEndpoint, type Endpoint } from '#terminal/etcdctl-v2/url.ts';
 import { parseJson, textOf, itemsOf, fieldOf } from '#terminal/etcdctl-v2/json.ts';
@@ -31,7 +31,7 @@ export type Client = {
   /** `Basic …`, or '' for none. */
   readonly authorization: string;
   /** TLS settings for https endpoints. Undefined if TLS is not in use. */
-  readonly offer?: Offer | undefined;
+  readonly offer?: ClientTlsConfig | undefined;
 };
 
 /** A request that can be sent to any endpoint. */
@@ -75,7 +75,7 @@ const MICROS = 1000;
 const UNAVAILABLE = 'client: etcd cluster is unavailable or misconfigured';
 
 /** Formats a failure, such as `client: etcd cluster is unavailable …; error #0: …`. */
-export function failureText(failure: V2Failure): string {
+export function formatV2Failure(failure: V2Failure): string {
   if (failure.type === 'one') return failure.error.message;
   const [first, ...rest] = failure.errors;
   if (first === undefined) return UNAVAILABLE;
@@ -83,14 +83,14 @@ export function failureText(failure: V2Failure): string {
 }
 
 /** Formats the details that etcdctl appends, one error per line. */
-export const failureDetail = (failure: V2Failure): string =>
+export const formatV2FailureDetail = (failure: V2Failure): string =>
   failure.type === 'one'
     ? ''
     : `${failure.errors.map((e, i) => `error #${i}: ${e.message}\n`).join('')}\n`;
 
 /** Exits with an error in the format of the v2 key commands. */
 export const failKeys = (code: number, failure: V2Failure): never =>
-  stop(code, `Error:  ${failureText(failure)}\n${failureDetail(failure)}`);
+  stop(code, `Error:  ${formatV2Failure(failure)}\n${formatV2FailureDetail(failure)}`);
 
 const goAddress = (address: string): string => address.replace(/^localhost:/, '127.0.0.1:');
 
@@ -135,9 +135,9 @@ export function endpointError(endpoint: Endpoint, outcome: HttpOutcome): Endpoin
  * Handles other events that arrive while a request is in flight. By default, a signal exits the
  * command.
  */
-export type OnOther = (answer: IoResult) => void;
+export type OtherEventHandler = (answer: IoResult) => void;
 
-export const endOnSignal: OnOther = (answer) => {
+export const endOnSignal: OtherEventHandler = (answer) => {
   if (answer.type === 'signal') stop(answer.signal === 'INT' ? 130 : 143, '');
 };
 
@@ -149,11 +149,11 @@ export function* exchange(
   endpoint: Endpoint,
   request: V2Request,
   options: {
-    readonly offer?: Offer | undefined;
+    readonly offer?: ClientTlsConfig | undefined;
     readonly authorization: string;
     readonly headMicros: number;
     readonly totalMicros: number;
-    readonly onOther?: OnOther;
+    readonly onOther?: OtherEventHandler;
   },
 ): Generator<IoRequest, HttpOutcome, IoResult> {
   ctx.request(1, {
@@ -174,7 +174,7 @@ export function* exchange(
     ...(ctx.start.hasTls === true
       ? {
           connection:
-            endpoint.scheme === 'https' ? (options.offer ?? nobody(ctx)) : ('plain' as const),
+            endpoint.scheme === 'https' ? (options.offer ?? defaultTlsConfig(ctx)) : ('plain' as const),
         }
       : {}),
   });
@@ -190,7 +190,7 @@ export function* send(
   ctx: ScriptContext,
   client: Client,
   request: V2Request,
-  onOther?: OnOther,
+  onOther?: OtherEventHandler,
 ): Generator<IoRequest, V2Result, IoResult> {
   const errors: EndpointError[] = [];
   const total = Number(flagInt(ctx, 'total-timeout')) / MICROS;
@@ -233,7 +233,7 @@ const expired = (client: Client): V2Result => ({
 });
 
 /** Returns TLS settings with no client certificate and no trusted CAs. */
-const nobody = ({ start }: ScriptContext): Offer => ({
+const defaultTlsConfig = ({ start }: ScriptContext): ClientTlsConfig => ({
   library: start.profile === '3.4.23' ? 'go-1.19' : 'go',
   authorities: [],
   certificate: undefined,
@@ -268,7 +268,7 @@ function* authorization(ctx: ScriptContext): Generator<IoRequest, string, IoResu
 }
 
 /** Builds TLS settings from the certificate flags. SRV discovery always fails here. */
-function* offerOf(ctx: ScriptContext): Generator<IoRequest, Offer | undefined, IoResult> {
+function* offerOf(ctx: ScriptContext): Generator<IoRequest, ClientTlsConfig | undefined, IoResult> {
   const [cert = '', key = '', ca = ''] = ['cert-file', 'key-file', 'ca-file'].map((name) =>
     flagString(ctx, name),
   );
@@ -292,18 +292,18 @@ function* offerOf(ctx: ScriptContext): Generator<IoRequest, Offer | undefined, I
       );
   }
   if (texts.size === 0) return undefined;
-  const must = <T>(loaded: Loaded<T>): T =>
+  const must = <T>(loaded: TlsLoadResult<T>): T =>
     loaded.type === 'ok' ? loaded.value : stop(1, `${loaded.message}\n`);
   return {
-    ...nobody(ctx),
+    ...defaultTlsConfig(ctx),
     authorities: ca === '' ? [] : must(readAuthorities(texts.get(ca) ?? '')),
     certificate:
-      cert === '' ? undefined : must(readPair(texts.get(cert) ?? '', texts.get(key) ?? '')),
+      cert === '' ? undefined : must(readKeyPair(texts.get(cert) ?? '', texts.get(key) ?? '')),
   };
 }
 
 /** Creates a client that uses the given endpoints without syncing. */
-export function* plainClient(ctx: ScriptContext): Generator<IoRequest, Client, IoResult> {
+export function* unsyncedClient(ctx: ScriptContext): Generator<IoRequest, Client, IoResult> {
   const offer = yield* offerOf(ctx);
   const endpoints = givenEndpoints(ctx);
   return { offer, endpoints, pinned: 0, authorization: yield* authorization(ctx) };
@@ -318,7 +318,7 @@ export const endpointsLine = (client: Client): string =>
  * no endpoint is reachable.
  */
 export function* newClient(ctx: ScriptContext): Generator<IoRequest, Client, IoResult> {
-  const client = yield* plainClient(ctx);
+  const client = yield* unsyncedClient(ctx);
   const debug = flagBool(ctx, 'debug');
   const synced = flagBool(ctx, 'no-sync') ? client : yield* sync(ctx, client, debug);
   if (debug) ctx.stderr(endpointsLine(synced));

@@ -38,7 +38,7 @@ function target(key: string, query: Query): string {
 }
 
 /** Sends a request for the key argument. Exits the command on failure. */
-function* ask(
+function* requestKey(
   ctx: ScriptContext,
   make: (key: string) => V2Request | Generator<IoRequest, V2Request, IoResult>,
 ): Generator<IoRequest, KeysResponse, IoResult> {
@@ -88,7 +88,7 @@ function* valueOf(ctx: ScriptContext): Generator<IoRequest, string, IoResult> {
 /** Creates a command that writes a value and prints the response. */
 const valueCommand = (detail: (ctx: ScriptContext) => Change) =>
   function* run(ctx: ScriptContext): Script {
-    const response = yield* ask(ctx, function* make(key) {
+    const response = yield* requestKey(ctx, function* make(key) {
       const value = yield* valueOf(ctx);
       return change(ctx, key, { ...detail(ctx), value });
     });
@@ -116,7 +116,7 @@ const isSimple = (ctx: ScriptContext): boolean => flagString(ctx, 'output') === 
 /** Creates a command that creates or updates a directory. */
 const dirCommand = (prevExist: string | undefined) =>
   function* run(ctx: ScriptContext): Script {
-    const response = yield* ask(ctx, (key) =>
+    const response = yield* requestKey(ctx, (key) =>
       change(ctx, key, { query: { dir: 'true', prevExist }, oneShot: prevExist === 'false' }),
     );
     if (!isSimple(ctx)) printResponse(ctx, response);
@@ -124,7 +124,7 @@ const dirCommand = (prevExist: string | undefined) =>
   };
 
 function* get(ctx: ScriptContext): Script {
-  const response = yield* ask(ctx, (key) => ({
+  const response = yield* requestKey(ctx, (key) => ({
     method: 'GET',
     target: target(key, readQuery(ctx)),
   }));
@@ -162,7 +162,7 @@ function* ls(ctx: ScriptContext): Script {
 /** Creates a delete command. In simple format, deleting a directory prints nothing. */
 const deletion = (query: (ctx: ScriptContext) => Query) =>
   function* run(ctx: ScriptContext): Script {
-    const response = yield* ask(ctx, (key) => ({
+    const response = yield* requestKey(ctx, (key) => ({
       method: 'DELETE',
       target: target(key, query(ctx)),
       oneShot: true,

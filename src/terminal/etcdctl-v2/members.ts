@@ -13,18 +13,18 @@ import {
   type Script,
   type ScriptContext,
 } from '#terminal/etcdctl/script.ts';
-import { urlProblem } from '#base/text/member-urls.ts';
+import { findUrlError } from '#base/text/member-urls.ts';
 import type { V2Command } from '#terminal/etcdctl-v2/cli.ts';
 import {
   endpointsLine,
   exchange,
   failKeys,
-  failureText,
+  formatV2Failure,
   newClient,
-  plainClient,
+  unsyncedClient,
   send,
   type Client,
-  type OnOther,
+  type OtherEventHandler,
   type V2Request,
   type V2Response,
 } from '#terminal/etcdctl-v2/client.ts';
@@ -66,20 +66,20 @@ function refusal(
   return expected.includes(r.status) ? undefined : `unexpected status code ${r.status}`;
 }
 
-type Asked =
+type MembersResult =
   | { readonly ok: true; readonly client: Client; readonly response: V2Response }
   | { readonly ok: false; readonly text: string };
 
 /** Sends a request and returns the response or an error message. */
-function* ask(
+function* requestMembers(
   ctx: ScriptContext,
   client: Client,
   request: V2Request,
   expected: readonly number[],
   told: readonly number[] = [],
-): Generator<IoRequest, Asked, IoResult> {
+): Generator<IoRequest, MembersResult, IoResult> {
   const result = yield* send(ctx, client, request);
-  if (!result.ok) return { ok: false, text: failureText(result.failure) };
+  if (!result.ok) return { ok: false, text: formatV2Failure(result.failure) };
   const text = refusal(result.response, expected, told);
   return text === undefined
     ? { ok: true, client: result.client, response: result.response }
@@ -93,9 +93,9 @@ const membersOf = (r: V2Response): readonly Member[] =>
 function* list(ctx: ScriptContext): Script {
   if (ctx.args.length !== 0) return stop(1, 'No arguments accepted\n');
   const client = yield* newClient(ctx);
-  const members = yield* ask(ctx, client, MEMBERS, [200]);
+  const members = yield* requestMembers(ctx, client, MEMBERS, [200]);
   if (!members.ok) return stop(1, `${members.text}\n`);
-  const leader = yield* ask(
+  const leader = yield* requestMembers(
     ctx,
     members.client,
     { method: 'GET', target: '/v2/members/leader' },
@@ -114,7 +114,7 @@ function* list(ctx: ScriptContext): Script {
 
 /** Builds a request body with peer URLs. Exits the command if a URL is invalid. */
 function urlsBody(urls: readonly string[]): string {
-  const problem = urlProblem(urls);
+  const problem = findUrlError(urls);
   return problem === undefined
     ? `{"peerURLs":${goStrings(urls.toSorted())}}`
     : stop(1, `${problem}\n`);
@@ -128,7 +128,7 @@ function* add(ctx: ScriptContext): Script {
     return stop(1, 'Provide a name and a single member peerURL\n');
   const client = yield* newClient(ctx);
   const body = urlsBody([url]);
-  const added = yield* ask(
+  const added = yield* requestMembers(
     ctx,
     client,
     { method: 'POST', target: '/v2/members', contentType: JSON_TYPE, body },
@@ -138,7 +138,7 @@ function* add(ctx: ScriptContext): Script {
   if (!added.ok) return stop(1, `${added.text}\n`);
   const { id } = readMember(bodyJson(added.response));
   ctx.stdout(`Added member named ${name} with ID ${id} to cluster\n\n`);
-  const members = yield* ask(ctx, added.client, MEMBERS, [200]);
+  const members = yield* requestMembers(ctx, added.client, MEMBERS, [200]);
   if (!members.ok) return stop(1, `${members.text}\n`);
   const cluster = membersOf(members.response).flatMap((m) =>
     m.peerURLs.map((u) => `${m.id === id ? name : m.name}=${u}`),
@@ -153,13 +153,13 @@ function* remove(ctx: ScriptContext): Script {
   const [id] = ctx.args;
   if (id === undefined || ctx.args.length !== 1) return stop(1, 'Provide a single member ID\n');
   const client = yield* newClient(ctx);
-  const members = yield* ask(ctx, client, MEMBERS, [200]);
+  const members = yield* requestMembers(ctx, client, MEMBERS, [200]);
   if (!members.ok)
     return stop(1, `Error while verifying ID against known members: ${members.text}\n`);
   if (!membersOf(members.response).some((m) => m.id === id))
     return stop(1, `Couldn't find a member in the cluster with an ID of ${id}.\n`);
   const target = `/v2/members/${encodeUriBytes(id)}`;
-  const removed = yield* ask(ctx, members.client, { method: 'DELETE', target }, [204, 410]);
+  const removed = yield* requestMembers(ctx, members.client, { method: 'DELETE', target }, [204, 410]);
   if (!removed.ok)
     return stop(
       1,
@@ -179,7 +179,7 @@ function* update(ctx: ScriptContext): Script {
   const client = yield* newClient(ctx);
   const target = `/v2/members/${encodeUriBytes(id)}`;
   const body = urlsBody(urls.split(','));
-  const updated = yield* ask(
+  const updated = yield* requestMembers(
     ctx,
     client,
     { method: 'PUT', target, contentType: JSON_TYPE, body },
@@ -196,13 +196,13 @@ const CHECK_TIMER = 1;
 const CHECK_MICROS = 10_000_000;
 
 function* health(ctx: ScriptContext): Script {
-  const client = yield* plainClient(ctx);
+  const client = yield* unsyncedClient(ctx);
   if (flagBool(ctx, 'debug')) ctx.stderr(endpointsLine(client));
   return enterPhase('v2 cluster-health check', client);
 }
 
 const onOther =
-  (ctx: ScriptContext): OnOther =>
+  (ctx: ScriptContext): OtherEventHandler =>
   (answer) => {
     if (answer.type === 'signal')
       stop(

@@ -23,7 +23,7 @@ import {
   newClient,
   send,
   type Client,
-  type OnOther,
+  type OtherEventHandler,
 } from '#terminal/etcdctl-v2/client.ts';
 import {
   badArguments,
@@ -34,7 +34,7 @@ import {
 import { encodeValues, escapePath, keyPath } from '#terminal/etcdctl-v2/url.ts';
 
 /** State of a running watch, as plain data. `command` is empty for a plain watch. */
-type Watching = {
+type WatchState = {
   readonly client: Client;
   readonly key: string;
   readonly index: string;
@@ -49,7 +49,7 @@ const SERVER_ERROR = 4;
  * with an error.
  */
 const onOther =
-  (command: readonly string[]): OnOther =>
+  (command: readonly string[]): OtherEventHandler =>
   (answer) => {
     if (answer.type === 'signal') stop(answer.signal === 'INT' ? 0 : 143, '');
     // The command's exit status is ignored. Only a failure to start matters.
@@ -62,7 +62,7 @@ const onOther =
  */
 function* nextEvent(
   ctx: ScriptContext,
-  w: Watching,
+  w: WatchState,
 ): Generator<IoRequest, { readonly client: Client; readonly response: KeysResponse }, IoResult> {
   let { client } = w;
   const query = encodeValues({
@@ -104,11 +104,11 @@ function* watch(ctx: ScriptContext): Script {
     index: firstIndex(ctx),
     command: [],
     children: 0,
-  } satisfies Watching);
+  } satisfies WatchState);
 }
 
 function* watchNext(ctx: ScriptContext, data: Serializable): Script {
-  const w = data as Watching; // Only `watch` and this phase enter it.
+  const w = data as WatchState; // Only `watch` and this phase enter it.
   const { client, response } = yield* nextEvent(ctx, w);
   const again = enterPhase('v2 watch next', {
     ...w,
@@ -141,11 +141,11 @@ function* execWatch(ctx: ScriptContext): Script {
     index: firstIndex(ctx),
     command,
     children: 0,
-  } satisfies Watching);
+  } satisfies WatchState);
 }
 
 function* execWatchNext(ctx: ScriptContext, data: Serializable): Script {
-  const w = data as Watching; // Only `execWatch` and this phase enter it.
+  const w = data as WatchState; // Only `execWatch` and this phase enter it.
   const { client, response } = yield* nextEvent(ctx, w);
   const { node, action } = response;
   const next = { ...w, client, index: String(node.modifiedIndex + 1) };

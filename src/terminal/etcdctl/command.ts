@@ -107,11 +107,11 @@ export function resolve(
     command = child;
   }
   const parsed = parseFlags(rest, [...command.flags, ...globals], command.flagsFirst !== true);
-  if (parsed.type === 'error') return problemWithFlags(path, parsed.message);
+  if (parsed.type === 'error') return flagError(path, parsed.message);
   if (parsed.help || command.run === undefined) return { type: 'help', path, stderr: '', code: 0 };
   const [extra] = parsed.args;
   if (command.takesNone === true && extra !== undefined)
-    return problemWithFlags(
+    return flagError(
       path,
       `unknown command "${extra}" for "${[root.name, ...path].join(' ')}"`,
     );
@@ -120,7 +120,7 @@ export function resolve(
   );
   if (missing.length > 0) {
     const names = missing.map(({ name }) => `"${name}"`).sort();
-    return problemWithFlags(path, `required flag(s) ${names.join(', ')} not set`);
+    return flagError(path, `required flag(s) ${names.join(', ')} not set`);
   }
   return {
     type: 'run',
@@ -133,7 +133,7 @@ export function resolve(
 }
 
 /** Builds cobra's flag error, which is printed both before and after the usage. */
-const problemWithFlags = (path: readonly string[], message: string): Invocation => ({
+const flagError = (path: readonly string[], message: string): Invocation => ({
   type: 'help',
   path,
   stderr: `Error: ${message}\n\nError: ${message}\n`,
@@ -142,7 +142,7 @@ const problemWithFlags = (path: readonly string[], message: string): Invocation 
 
 function helpOn(root: Command, given: readonly string[], globals: readonly FlagSpec[]): Invocation {
   const parsed = parseFlags(given, globals, true);
-  if (parsed.type === 'error') return problemWithFlags(['help'], parsed.message);
+  if (parsed.type === 'error') return flagError(['help'], parsed.message);
   const words = parsed.args;
   if (parsed.help || (words.length === 1 && words[0] === 'help'))
     return { type: 'help', path: [], stderr: '', code: 0 };

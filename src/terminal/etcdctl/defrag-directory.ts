@@ -2,7 +2,7 @@
  * Offline defragmentation: `etcdutl defrag --data-dir` and, up to 3.5, `etcdctl defrag --data-dir`.
  */
 
-import { file } from '#terminal/etcdctl/file-ask.ts';
+import { requestFile } from '#terminal/etcdctl/file-ask.ts';
 import type { FlagSpec } from '#terminal/etcdctl/flags.ts';
 import {
   exit,
@@ -13,7 +13,7 @@ import {
   type ScriptContext,
   fail,
 } from '#terminal/etcdctl/script.ts';
-import { isFrom } from '#base/etcd-version.ts';
+import { isAtLeastVersion } from '#base/etcd-version.ts';
 
 export const DATA_DIR: FlagSpec = {
   name: 'data-dir',
@@ -28,8 +28,8 @@ export const DATA_DIR: FlagSpec = {
  */
 export function* defragDirectory(ctx: ScriptContext): Script {
   const dir = flagString(ctx, 'data-dir');
-  const found = yield* file({ type: 'list', path: `${dir}/member/snap` });
-  if (found.type === 'error' && isFrom(ctx.start.profile, '3.6'))
+  const found = yield* requestFile({ type: 'list', path: `${dir}/member/snap` });
+  if (found.type === 'error' && isAtLeastVersion(ctx.start.profile, '3.6'))
     return fail(
       Exit.Error,
       `Failed to defragment etcd data[${dir}] (stat ${dir}/member/snap/db: ${found.message})`,

@@ -27,7 +27,7 @@ import {
   WatchService,
 } from '#etcd/api/rpc.ts';
 import { etcdctl } from '#terminal/etcdctl-program.ts';
-import { ok, ScriptedRun, type Answer, type Handler } from '#terminal/testing/scripted-server.ts';
+import { ok, ScriptedRun, type ScriptedResponse, type Handler } from '#terminal/testing/scripted-server.ts';
 
 const header = {
   clusterId: 14841639068965178418n,
@@ -46,9 +46,9 @@ const kv = (key: string, value: string, more: Partial<KeyValue> = {}): KeyValue 
     version: 3n,
     ...more,
   });
-const silence: Answer = { type: 'silence' };
+const silence: ScriptedResponse = { type: 'silence' };
 const only =
-  (path: string, answer: (body: Bytes) => Answer): Handler =>
+  (path: string, answer: (body: Bytes) => ScriptedResponse): Handler =>
   (_, method, body) =>
     method === path ? answer(body) : silence;
 const run = (
@@ -62,7 +62,7 @@ const outcome = (r: ScriptedRun): readonly [number | undefined, string, string] 
   r.stdout,
   r.stderr,
 ];
-const alarms = (list: AlarmResponse['alarms']): Answer =>
+const alarms = (list: AlarmResponse['alarms']): ScriptedResponse =>
   ok(MaintenanceService.Alarm, AlarmResponse.create({ header, alarms: list }));
 const range = only(KVService.Range.path, (body) => {
   const r = RangeRequest.decode(body);

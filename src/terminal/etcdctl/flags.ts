@@ -131,7 +131,7 @@ export function flagValue(type: FlagType, text: string): ValueResult {
 }
 
 /** Formats a default value as in etcdctl's help. */
-export function showDefault(spec: FlagSpec): string {
+export function formatFlagDefault(spec: FlagSpec): string {
   switch (spec.type) {
     case 'string':
       return goQuote(spec.fallback);
@@ -148,7 +148,7 @@ export function showDefault(spec: FlagSpec): string {
   }
 }
 
-interface Taken {
+interface MatchedFlag {
   readonly spec: FlagSpec;
   readonly text: string | undefined;
   /** The flag as it was written, for error messages. */
@@ -231,11 +231,11 @@ export function parseFlags(
   return { type: 'ok', args, values, changed, help, dash };
 }
 
-type TakenResult =
-  | { readonly type: 'ok'; readonly flags: readonly Taken[] }
+type MatchedFlagsResult =
+  | { readonly type: 'ok'; readonly flags: readonly MatchedFlag[] }
   | { readonly type: 'error'; readonly message: string };
 
-function takeLong(word: string, specs: readonly FlagSpec[]): TakenResult {
+function takeLong(word: string, specs: readonly FlagSpec[]): MatchedFlagsResult {
   const match = /^--([^=]*)(?:=([\s\S]*))?$/.exec(word);
   const name = match?.[1] ?? '';
   if (name === '' || name.startsWith('-'))
@@ -245,8 +245,8 @@ function takeLong(word: string, specs: readonly FlagSpec[]): TakenResult {
   return { type: 'ok', flags: [{ spec, text: match?.[2], shown: `--${name}` }] };
 }
 
-function takeShort(word: string, specs: readonly FlagSpec[]): TakenResult {
-  const flags: Taken[] = [];
+function takeShort(word: string, specs: readonly FlagSpec[]): MatchedFlagsResult {
+  const flags: MatchedFlag[] = [];
   let rest = word.slice(1);
   while (rest !== '') {
     const letter = [...rest][0] ?? '';

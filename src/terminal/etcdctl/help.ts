@@ -1,10 +1,10 @@
 /** Help output with etcdctl's layout and our own wording. */
 
 import { commandAt, type Command } from '#terminal/etcdctl/command.ts';
-import { showDefault, type FlagSpec } from '#terminal/etcdctl/flags.ts';
+import { formatFlagDefault, type FlagSpec } from '#terminal/etcdctl/flags.ts';
 
 const flagLine = (f: FlagSpec): readonly [string, string] => [
-  `${f.shorthand === undefined ? '      ' : `  -${f.shorthand}, `}--${f.name}${f.type === 'bool' ? showDefault(f) : `=${showDefault(f)}`}`,
+  `${f.shorthand === undefined ? '      ' : `  -${f.shorthand}, `}--${f.name}${f.type === 'bool' ? formatFlagDefault(f) : `=${formatFlagDefault(f)}`}`,
   f.usage,
 ];
 

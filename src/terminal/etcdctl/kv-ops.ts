@@ -4,7 +4,7 @@
  */
 
 import { bytesOfText, type Bytes } from '#base/bytes.ts';
-import { isFrom } from '#base/etcd-version.ts';
+import { isAtLeastVersion } from '#base/etcd-version.ts';
 import {
   DeleteRangeRequest,
   PutRequest,
@@ -75,8 +75,8 @@ const REVISION_FLAGS: readonly FlagSpec[] = [
 /** Returns the flags of get for a release. */
 export const getFlags = (profile: string): readonly FlagSpec[] => [
   ...GET_FLAGS,
-  ...(isFrom(profile, '3.5') ? [COUNT_ONLY_FLAG] : []),
-  ...(isFrom(profile, '3.6') ? REVISION_FLAGS : []),
+  ...(isAtLeastVersion(profile, '3.5') ? [COUNT_ONLY_FLAG] : []),
+  ...(isAtLeastVersion(profile, '3.6') ? REVISION_FLAGS : []),
 ];
 
 export const DEL_FLAGS: readonly FlagSpec[] = [
@@ -126,7 +126,7 @@ function checkRangeFlags(args: readonly string[], flags: Flags): void {
 }
 
 const BOTH_RANGES = '`--prefix` and `--from-key` cannot be set at the same time, choose one';
-export const PUT_NEEDS = 'put command needs 1 argument and input from stdin or 2 arguments';
+export const PUT_ARGS_ERROR = 'put command needs 1 argument and input from stdin or 2 arguments';
 
 /** @param input The value from standard input, used if the second argument is missing. */
 export function putRequest(
@@ -135,13 +135,13 @@ export function putRequest(
   input: Bytes | undefined,
 ): PutRequest {
   const [key] = args;
-  if (key === undefined) return fail(Exit.BadArgs, PUT_NEEDS);
+  if (key === undefined) return fail(Exit.BadArgs, PUT_ARGS_ERROR);
   const ignoreValue = flags['ignore-value'] === true;
   if (ignoreValue && args.length > 1)
     fail(Exit.BadArgs, "put command needs only 1 argument when 'ignore-value' is set");
   const text = args[1];
   const value = ignoreValue ? new Uint8Array(0) : text === undefined ? input : bytesOfText(text);
-  if (value === undefined) return fail(Exit.BadArgs, PUT_NEEDS);
+  if (value === undefined) return fail(Exit.BadArgs, PUT_ARGS_ERROR);
   const leaseText = typeof flags['lease'] === 'string' ? flags['lease'] : '0';
   const lease = parseGoInt(leaseText, 16, 'int64');
   if (lease.type === 'error')

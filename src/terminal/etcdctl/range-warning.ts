@@ -3,7 +3,7 @@
  * cancel.
  */
 
-import { isFrom } from '#base/etcd-version.ts';
+import { isAtLeastVersion } from '#base/etcd-version.ts';
 import type { Flags } from '#terminal/etcdctl/kv-ops.ts';
 import {
   stop,
@@ -17,15 +17,15 @@ const ANNOUNCED =
 const WAIT_MICROS = 2_000_000;
 const TIMER = 1;
 
-export function* warnOfRange(
+export function* warnAboutRangeDelete(
   ctx: ScriptContext,
   args: readonly string[],
   flags: Flags,
 ): Generator<IoRequest, void, IoResult> {
   const { profile } = ctx.start;
   const [from = '', to] = args;
-  if (to === undefined || flags['range'] === true || !isFrom(profile, '3.5')) return;
-  if (!isFrom(profile, '3.6')) {
+  if (to === undefined || flags['range'] === true || !isAtLeastVersion(profile, '3.5')) return;
+  if (!isAtLeastVersion(profile, '3.6')) {
     ctx.stderr(ANNOUNCED);
     return;
   }

@@ -9,7 +9,7 @@ import { bytesOfText, concatBytes, EMPTY_BYTES } from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
 import type { ProgramEffect, ProgramEvent, ProgramStep } from '#terminal/program.ts';
 import type { Phase } from '#terminal/etcdctl/command.ts';
-import { takeAnswer } from '#terminal/etcdctl/connection/take-answer.ts';
+import { takeIoResult } from '#terminal/etcdctl/connection/take-answer.ts';
 import type {
   Launch,
   LoginContext,
@@ -149,7 +149,7 @@ class Runner {
     const s = this.#state;
     while (!this.#exited) {
       if (s.ask !== undefined) {
-        const answer = takeAnswer(s, s.ask);
+        const answer = takeIoResult(s, s.ask);
         if (answer === undefined) return;
         s.answers = [...s.answers, answer];
         s.ask = undefined;
@@ -188,7 +188,7 @@ class Runner {
         operations = [];
         if (step.done === true) return step.value;
         this.#begin(step.value);
-        const answer = takeAnswer(s, step.value);
+        const answer = takeIoResult(s, step.value);
         if (answer === undefined) {
           s.ask = step.value;
           return undefined;

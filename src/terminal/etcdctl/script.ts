@@ -12,7 +12,7 @@ import type { Bytes } from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
 import { codeName, type ApiError } from '#etcd/api/errors.ts';
 import type { Method } from '#etcd/api/rpc.ts';
-import type { FileAnswer, FileRequest } from '#terminal/file-request.ts';
+import type { FileResponse, FileRequest } from '#terminal/file-request.ts';
 import type { ChildEvent, ProgramStart } from '#terminal/program.ts';
 import type { HttpOutcome, HttpRequest } from '#terminal/etcdctl/connection/http-call.ts';
 import { isList, type FlagValue } from '#terminal/etcdctl/flags.ts';
@@ -49,7 +49,7 @@ export type IoRequest =
   | { readonly type: 'next'; readonly lines: boolean };
 
 /** The result of a unary call. */
-export interface CallAnswer {
+export interface UnaryCallResult {
   readonly type: 'call';
   readonly endpoint: string;
   /** The response, on success. */
@@ -60,18 +60,18 @@ export interface CallAnswer {
 }
 
 export type IoResult =
-  | CallAnswer
-  | { readonly type: 'calls'; readonly answers: readonly CallAnswer[] }
+  | UnaryCallResult
+  | { readonly type: 'calls'; readonly answers: readonly UnaryCallResult[] }
   | { readonly type: 'input'; readonly data: Bytes }
   /** `data` excludes the newline. `end` is set if the input ended before a newline. */
   | { readonly type: 'line'; readonly data: Bytes; readonly end: boolean }
   | { readonly type: 'signal'; readonly signal: 'INT' | 'TERM' }
   | { readonly type: 'timer'; readonly timer: number }
-  | { readonly type: 'file'; readonly answer: FileAnswer }
+  | { readonly type: 'file'; readonly answer: FileResponse }
   | { readonly type: 'http'; readonly request: number; readonly outcome: HttpOutcome }
   | { readonly type: 'child'; readonly child: number; readonly event: ChildEvent }
   /** The result of a call started with `call`. */
-  | { readonly type: 'called'; readonly lane: number; readonly answer: CallAnswer }
+  | { readonly type: 'called'; readonly lane: number; readonly answer: UnaryCallResult }
   | { readonly type: 'stream'; readonly stream: number; readonly body: Bytes }
   /** The end of a stream. `error` is undefined if it ended cleanly. */
   | { readonly type: 'stream-end'; readonly stream: number; readonly error: ApiError | undefined };
@@ -98,7 +98,7 @@ export interface CommandLine {
 }
 
 /** Options for a call. */
-export interface CallManner {
+export interface UnaryCallOptions {
   /** `destination` selects make-mirror's target cluster. Defaults to the command's own cluster. */
   readonly side?: 'source' | 'destination';
   /** Disables the deadline. */
@@ -122,7 +122,7 @@ export interface ScriptContext extends CommandLine {
    * Starts a unary call without waiting. The result arrives through `next`.
    * @param lane Starts at 1.
    */
-  call(lane: number, method: string, body: Bytes, manner?: CallManner): void;
+  call(lane: number, method: string, body: Bytes, manner?: UnaryCallOptions): void;
   /**
    * Sends an HTTP request, canceling any open one with the same number. The outcome arrives through
    * `next`.
@@ -185,9 +185,9 @@ export type Result<T> =
     };
 
 /** Decodes a call's response into a typed result. */
-export function decodeAnswer<Response>(
+export function decodeCallResult<Response>(
   method: Pick<Method<unknown, Response>, 'response'>,
-  answer: CallAnswer,
+  answer: UnaryCallResult,
 ): Result<Response> {
   const { tookMicros, endpoint } = answer;
   if (answer.error !== undefined) return { ok: false, error: answer.error, tookMicros, endpoint };
@@ -208,24 +208,24 @@ export function* call<Request, Response>(
   };
   if (answer.type !== 'call')
     return fail(Exit.Error, `internal: ${answer.type} instead of the end of a call`);
-  return decodeAnswer(method, answer);
+  return decodeCallResult(method, answer);
 }
 
 /** Makes a unary call and exits the command on failure, as etcdctl does. */
-export function* must<Request, Response>(
+export function* mustCall<Request, Response>(
   method: Method<Request, Response>,
   request: Request,
   endpoint?: string,
 ): Generator<IoRequest, Response, IoResult> {
   const result = yield* call(method, request, endpoint);
-  return result.ok ? result.value : fail(Exit.Error, errorText(result.error));
+  return result.ok ? result.value : fail(Exit.Error, formatCallError(result.error));
 }
 
 /**
  * Formats a call error like etcdctl. etcd errors and Go context errors are printed bare, and all
  * others in gRPC's format.
  */
-export function errorText(error: ApiError): string {
+export function formatCallError(error: ApiError): string {
   if (
     error.message.startsWith('etcdserver: ') ||
     error.message.startsWith('context ') ||

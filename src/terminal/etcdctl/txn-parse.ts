@@ -4,7 +4,7 @@
  */
 
 import { fromUtf8, type Bytes } from '#base/bytes.ts';
-import { isFrom } from '#base/etcd-version.ts';
+import { isAtLeastVersion } from '#base/etcd-version.ts';
 import {
   Compare,
   Compare_CompareResult,
@@ -24,7 +24,7 @@ import {
   putRequest,
 } from '#terminal/etcdctl/kv-ops.ts';
 import { usageText } from '#terminal/etcdctl/help.ts';
-import { warnOfRange } from '#terminal/etcdctl/range-warning.ts';
+import { warnAboutRangeDelete } from '#terminal/etcdctl/range-warning.ts';
 import {
   Exit,
   fail,
@@ -110,7 +110,7 @@ const OPERATIONS: ReadonlyMap<
     'del',
     {
       use: 'del [options] <key> [range_end]',
-      flags: (profile) => (isFrom(profile, '3.6') ? [...DEL_FLAGS, DEL_RANGE_FLAG] : DEL_FLAGS),
+      flags: (profile) => (isAtLeastVersion(profile, '3.6') ? [...DEL_FLAGS, DEL_RANGE_FLAG] : DEL_FLAGS),
     },
   ],
 ]);
@@ -145,7 +145,7 @@ export function* parseOperation(
       return { request: { type: 'requestPut', value: putRequest(args, values, undefined) } };
     case 'del': {
       const value = delRequest(args, values);
-      yield* warnOfRange(ctx, args, values);
+      yield* warnAboutRangeDelete(ctx, args, values);
       return { request: { type: 'requestDeleteRange', value } };
     }
     default:

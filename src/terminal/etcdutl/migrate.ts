@@ -1,7 +1,7 @@
 /** `etcdutl migrate` (3.6 and later), which changes a data directory's storage version. */
 
 import type { Command } from '#terminal/etcdctl/command.ts';
-import { file } from '#terminal/etcdctl/file-ask.ts';
+import { requestFile } from '#terminal/etcdctl/file-ask.ts';
 import type { FlagSpec } from '#terminal/etcdctl/flags.ts';
 import { logLine } from '#terminal/etcdctl/output/console-log.ts';
 import {
@@ -26,7 +26,7 @@ const isBelow = (a: string, b: string): boolean => {
 };
 
 /** Returns the reason a migration needs `--force`, if any. */
-function obstacle(from: string, to: string, logVersion: string): string | undefined {
+function migrationError(from: string, to: string, logVersion: string): string | undefined {
   const unknown = [from, to].find((version) => isBelow(NEWEST, version));
   if (unknown !== undefined)
     return `cannot create migration plan: version "${unknown}" is not supported`;
@@ -40,7 +40,7 @@ function* migrate(ctx: ScriptContext): Script {
     return fail(Exit.BadArgs, `wrong target version format, expected "X.Y", got "${target}"`);
   if (isBelow(target, MINIMAL))
     return fail(Exit.BadArgs, `target version "${target}" not supported. Minimal "${MINIMAL}"`);
-  const found = yield* file({ type: 'storage-version', path: dir });
+  const found = yield* requestFile({ type: 'storage-version', path: dir });
   if (found.type === 'error' && found.code === 'EINVAL') return fail(Exit.Error, found.message);
   if (found.type !== 'storage')
     return fail(
@@ -52,9 +52,9 @@ function* migrate(ctx: ScriptContext): Script {
     logLine(ctx, `${PLACE}:134`, 'storage version up-to-date', { 'storage-version': target });
     return exit();
   }
-  const error = obstacle(found.version, wanted, found.logVersion);
+  const error = migrationError(found.version, wanted, found.logVersion);
   if (error !== undefined && !flagBool(ctx, 'force')) return fail(Exit.Error, error);
-  const written = yield* file({ type: 'storage-version', path: dir, set: wanted });
+  const written = yield* requestFile({ type: 'storage-version', path: dir, set: wanted });
   if (written.type === 'error') return fail(Exit.Error, written.message);
   if (error === undefined)
     logLine(ctx, 'schema/migration.go:66', 'updated storage version', {

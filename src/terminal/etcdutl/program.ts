@@ -5,7 +5,7 @@
 import { bytesOfText } from '#base/bytes.ts';
 import {
   DEFAULT_PROFILE,
-  isFrom,
+  isAtLeastVersion,
   profileOf,
   releaseOf,
   type EtcdVersion,
@@ -19,9 +19,9 @@ import type { FlagSpec } from '#terminal/etcdctl/flags.ts';
 import { migrateCommand } from '#terminal/etcdutl/migrate.ts';
 import { usageOf } from '#terminal/etcdutl/usage.ts';
 import {
-  noteOnCommand,
-  startedAs,
-  type Releases,
+  missingCommandNote,
+  profileOfState,
+  type CommandTreesByRelease,
 } from '#terminal/etcdctl/commands/other-versions.ts';
 import { launch, resume } from '#terminal/etcdctl/runner.ts';
 import { exit, Exit, fail, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
@@ -44,7 +44,7 @@ const GLOBAL_FLAGS: readonly FlagSpec[] = [
 ];
 
 /** Returns the etcdutl release for a profile. A 3.4 cluster uses the earliest one, 3.5. */
-const utilityOf = (profile: string): Release => releaseOf(isFrom(profile, '3.5') ? profile : '3.5');
+const utilityOf = (profile: string): Release => releaseOf(isAtLeastVersion(profile, '3.5') ? profile : '3.5');
 
 function* version(ctx: ScriptContext): Script {
   const { version: number, api } = utilityOf(ctx.start.profile);
@@ -55,7 +55,7 @@ function* version(ctx: ScriptContext): Script {
 const REQUIRED_DIR: FlagSpec = { ...DATA_DIR, isRequired: true };
 
 /** Creates an unsupported command that prints the reason. */
-const explained = (why: string): Phase =>
+const unsupported = (why: string): Phase =>
   function* explain(ctx: ScriptContext): Script {
     ctx.stderr(`${why}\n`);
     return exit(Exit.Error);
@@ -69,7 +69,7 @@ const BACKUP: Command = {
     REQUIRED_DIR,
     { name: 'backup-dir', type: 'string', fallback: '', usage: 'where to', isRequired: true },
   ],
-  run: explained(
+  run: unsupported(
     'etcdutl backup copies the files of the v2 store. Here, etcdctl snapshot save FILE keeps the keys of v3.',
   ),
 };
@@ -147,10 +147,10 @@ const treeOf = (profile: EtcdVersion): Command => ({
   ],
 });
 
-const TREES: Releases = { '3.4.23': treeOf('3.4.23'), '3.5': treeOf('3.5'), '3.6': treeOf('3.6') };
+const TREES: CommandTreesByRelease = { '3.4.23': treeOf('3.4.23'), '3.5': treeOf('3.5'), '3.6': treeOf('3.6') };
 const PHASES = { older: collectPhases(TREES['3.5']), newest: collectPhases(TREES['3.6']) };
 const phasesOf = (profile: string): ReadonlyMap<string, Phase> =>
-  isFrom(profile, '3.6') ? PHASES.newest : PHASES.older;
+  isAtLeastVersion(profile, '3.6') ? PHASES.newest : PHASES.older;
 
 function say(start: ProgramStart, stdout: string, stderr: string, code: number): ProgramStep {
   return {
@@ -172,13 +172,13 @@ export const etcdutl: Program = {
     const note =
       found.type === 'run' || start.columns === 0
         ? ''
-        : noteOnCommand(TREES, profile, start.argv.slice(1));
+        : missingCommandNote(TREES, profile, start.argv.slice(1));
     if (found.type === 'error') return say(start, '', `${found.stderr}${note}`, found.code);
     if (found.type === 'help') {
       const usage = usageOf(tree, found.path, GLOBAL_FLAGS);
       const [problem = ''] = found.stderr.split('\n');
       // The error is printed before and after the usage, but only once in 3.6.
-      const again = isFrom(profile, '3.6') ? '' : `${problem}\n`;
+      const again = isAtLeastVersion(profile, '3.6') ? '' : `${problem}\n`;
       return problem.startsWith('Error: ')
         ? say(start, '', `${problem}\n${usage}\n${again}${note}`, found.code)
         : say(start, usage, `${found.stderr}${note}`, found.code);
@@ -195,5 +195,5 @@ export const etcdutl: Program = {
       timeoutMicros: 0,
     });
   },
-  step: (state, event, now) => resume(phasesOf(startedAs(state)), state, event, now),
+  step: (state, event, now) => resume(phasesOf(profileOfState(state)), state, event, now),
 };

@@ -8,7 +8,7 @@ import { OUTPUT_FILE, out, step, type CurlState } from '#terminal/http/curl-stat
 const HELD_BYTES_MAX = 4096;
 
 /** With `-o`, collects the output and writes it to the file before curl exits. */
-export function save(next: ProgramStep, event: ProgramEvent): ProgramStep {
+export function saveToOutputFile(next: ProgramStep, event: ProgramEvent): ProgramStep {
   const state = next.state as CurlState | null; // This is the state that `onEvent` returned.
   const path = state?.place.output;
   if (state === null || path === undefined || event.type === 'file') return next;
@@ -31,7 +31,7 @@ export function save(next: ProgramStep, event: ProgramEvent): ProgramStep {
 /**
  * Buffers output to a pipe until curl exits or the buffer is full. A signal discards the buffer.
  */
-export function hold(next: ProgramStep, event: ProgramEvent): ProgramStep {
+export function bufferPipeOutput(next: ProgramStep, event: ProgramEvent): ProgramStep {
   const state = next.state as CurlState | null; // This is the state that `onEvent` returned.
   if (state?.held === undefined) return next;
   let held = state.held;

@@ -8,7 +8,7 @@ export const RETRY_TIMER = 3;
 const REFUSED = 7;
 const TIMED_OUT = 28;
 /** Status codes of transient errors. */
-const PASSING = [408, 429, 500, 502, 503, 504];
+const TRANSIENT_STATUSES = [408, 429, 500, 502, 503, 504];
 /** The initial delay, which doubles on each retry, and its maximum. */
 const FIRST_SECONDS = 1;
 const SECONDS_MAX = 600;
@@ -16,10 +16,10 @@ const SECONDS_MAX = 600;
 const COLUMNS = 79;
 
 /** Returns the reason to retry a finished transfer, or undefined if there is none. */
-function passing({ options, status }: CurlState, code: number): string | undefined {
+function retryReason({ options, status }: CurlState, code: number): string | undefined {
   if (code === TIMED_OUT) return 'timeout';
   if (code === REFUSED && options.retry?.isRefusedToo === true) return 'connection refused';
-  return PASSING.includes(status)
+  return TRANSIENT_STATUSES.includes(status)
     ? 'HTTP error'
     : options.retry?.isAlways === true && code !== 0
       ? '(retrying all errors)'
@@ -50,7 +50,7 @@ export function waitToRetry(
   now: number,
 ): ProgramStep | undefined {
   const { retry, silent } = state.options;
-  const why = retry === undefined ? undefined : passing(state, code);
+  const why = retry === undefined ? undefined : retryReason(state, code);
   const { count, since } = state.tries ?? { count: 0, since: state.startedMicros };
   if (retry === undefined || why === undefined || count >= retry.times) return undefined;
   if (retry.maxSeconds > 0 && now - since >= retry.maxSeconds * 1e6) return undefined;

@@ -8,7 +8,7 @@ import type { CurlFiles } from '#terminal/http/curl-tls.ts';
 export type Header = readonly [string, string];
 
 /** A transfer's URL and output destination, as plain data. */
-export type Place = {
+export type TransferTarget = {
   readonly url: string;
   readonly discard: boolean;
   readonly output: string | undefined;
@@ -19,7 +19,7 @@ export type CurlState = {
   readonly options: CurlOptions;
   /** Indexes of the current command-line URL and of its current glob expansion. */
   readonly turn: { readonly target: number; readonly item: number };
-  readonly place: Place;
+  readonly place: TransferTarget;
   /** The connection's number and endpoint. The endpoint is undefined once it is closed. */
   readonly connection: { readonly number: number; readonly endpoint: string | undefined };
   /** Whether a redirect changed the method to GET. */

@@ -1,12 +1,12 @@
 /** curl's TLS support: certificate files and messages about untrusted servers. */
 
 import { fromUtf8 } from '#base/bytes.ts';
-import type { FileAnswer } from '#terminal/file-request.ts';
+import type { FileResponse } from '#terminal/file-request.ts';
 import type { Connection, ProgramEffect } from '#terminal/program.ts';
 import type { CurlOptions } from '#terminal/http/curl-options.ts';
-import { readAuthorities, readPair } from '#base/tls/files.ts';
+import { readAuthorities, readKeyPair } from '#base/tls/files.ts';
 
-type Offer = Exclude<Connection, 'plain'>;
+type TlsConfig = Exclude<Connection, 'plain'>;
 
 /** File request IDs by option. */
 const FILES = { cacert: 10, cert: 11, key: 12 } as const;
@@ -24,7 +24,7 @@ const pathOf = (options: CertificateOptions, role: Role): string | undefined =>
   role === 'cert' ? options.cert?.replace(/^(.*\/[^/:]*|[^/][^/:]*):[^/]*$/, '$1') : options[role];
 
 /** Returns read requests for the files that the options name. */
-export const fileQuestions = (options: CertificateOptions): readonly ProgramEffect[] =>
+export const certFileRequests = (options: CertificateOptions): readonly ProgramEffect[] =>
   ROLES.flatMap((role) => {
     const path = pathOf(options, role);
     return path === undefined
@@ -33,20 +33,20 @@ export const fileQuestions = (options: CertificateOptions): readonly ProgramEffe
   });
 
 /** Returns the option that a file request ID belongs to. */
-export const roleOf = (file: number): Role | undefined =>
+export const certOptionOf = (file: number): Role | undefined =>
   ROLES.find((role) => FILES[role] === file);
-export const contentOf = (answer: FileAnswer): string | undefined =>
+export const contentOf = (answer: FileResponse): string | undefined =>
   answer.type === 'data' ? fromUtf8(answer.data) : undefined;
 
-export type OfferResult =
-  | { readonly type: 'ok'; readonly offer: Offer }
+export type TlsConfigResult =
+  | { readonly type: 'ok'; readonly offer: TlsConfig }
   | { readonly type: 'error'; readonly code: number; readonly message: string };
 
 /** Builds curl's TLS settings for an https server. */
-export function curlOffer(options: CertificateOptions, files: CurlFiles): OfferResult {
+export function curlTlsConfig(options: CertificateOptions, files: CurlFiles): TlsConfigResult {
   const { insecure: isTrusting } = options;
   const [cacert, cert, key = cert] = ROLES.map((role) => pathOf(options, role));
-  const error = (code: number, message: string): OfferResult => ({ type: 'error', code, message });
+  const error = (code: number, message: string): TlsConfigResult => ({ type: 'error', code, message });
   const authorities = readAuthorities(files.cacert ?? '');
   if (cacert !== undefined && (authorities.type === 'error' || authorities.value.length === 0))
     return error(77, `error setting certificate file: ${cacert}`);
@@ -61,7 +61,7 @@ export function curlOffer(options: CertificateOptions, files: CurlFiles): OfferR
       58,
       `could not load PEM client certificate from ${cert}, OpenSSL error error:80000002:system library::No such file or directory, (no key found, wrong pass phrase, or wrong file format?)`,
     );
-  const pair = readPair(files.cert, options.key === undefined ? files.cert : (files.key ?? ''));
+  const pair = readKeyPair(files.cert, options.key === undefined ? files.cert : (files.key ?? ''));
   return pair.type === 'ok'
     ? { type: 'ok', offer: { ...offer, certificate: pair.value } }
     : error(58, `unable to set private key file: '${key ?? ''}' type PEM`);

@@ -2,7 +2,7 @@
 
 import { bytesOfText, concatBytes, EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
-import type { FileAnswer } from '#terminal/file-request.ts';
+import type { FileResponse } from '#terminal/file-request.ts';
 import type { ConnectionFailure } from '#base/tls/handshake.ts';
 import type {
   CallEvent,
@@ -21,7 +21,7 @@ import {
   open,
   portOf,
 } from '#terminal/http/curl-request.ts';
-import { hold, save } from '#terminal/http/curl-output.ts';
+import { bufferPipeOutput, saveToOutputFile } from '#terminal/http/curl-output.ts';
 import { RETRY_TIMER, waitToRetry } from '#terminal/http/curl-retry.ts';
 import {
   err,
@@ -36,11 +36,11 @@ import { parseUrlGlob, urlAt, type UrlGlobResult } from '#terminal/http/url-glob
 import { parseCurl, type CurlOptions } from '#terminal/http/curl-options.ts';
 import {
   contentOf,
-  curlOffer,
-  fileQuestions,
+  curlTlsConfig,
+  certFileRequests,
   MORE_DETAILS,
-  roleOf,
-  type OfferResult,
+  certOptionOf,
+  type TlsConfigResult,
 } from '#terminal/http/curl-tls.ts';
 import { parseUrl, redirectTarget, statusLine, type Url } from '#terminal/http/url.ts';
 
@@ -55,7 +55,7 @@ const EMPTY_REPLY = 52;
 const REDIRECTS_MAX = 50;
 
 /** Returns curl's final error line, unless it is silenced. */
-const complaint = (
+const errorOutput = (
   { silent, showError }: CurlOptions,
   code: number,
   message: string,
@@ -85,7 +85,7 @@ function fail(
       ...(options.verbose && wasOpened
         ? [err(`${state.unsaid}* ${message}\n* Closing connection ${connection.number}\n`)]
         : []),
-      ...complaint(options, code, message),
+      ...errorOutput(options, code, message),
       ...(wasOpened ? [{ type: 'cancel', call: state.call } as const] : []),
       { type: 'exit', code },
     ],
@@ -101,7 +101,7 @@ function start(s: ProgramStart): ProgramStep {
       { type: 'exit', code: parsed.code },
     ]);
   const { options } = parsed;
-  const questions = fileQuestions(options);
+  const questions = certFileRequests(options);
   const state: CurlState = {
     ...FRESH,
     options,
@@ -128,14 +128,14 @@ function ready(state: CurlState, now: number): ProgramStep {
     return step(state, [
       { type: 'file', file: DATA_FILE, request: { type: 'read', path: options.dataFile } },
     ]);
-  return begin(state, now);
+  return startTransfer(state, now);
 }
 
 /** Handles a certificate file that has been read. */
 function loaded(
   state: CurlState,
-  role: NonNullable<ReturnType<typeof roleOf>>,
-  answer: FileAnswer,
+  role: NonNullable<ReturnType<typeof certOptionOf>>,
+  answer: FileResponse,
   now: number,
 ): ProgramStep {
   const next = {
@@ -165,7 +165,7 @@ const FRESH = {
 } as const;
 
 /** Starts the current transfer. */
-function begin(before: CurlState, now: number): ProgramStep {
+function startTransfer(before: CurlState, now: number): ProgramStep {
   const { options, turn } = before;
   const state: CurlState = { ...before, ...FRESH, startedMicros: now };
   const target = options.targets[turn.target];
@@ -202,9 +202,9 @@ const connectionTo = (
   { options, files }: CurlState,
   { isSecure }: Url,
 ):
-  | Exclude<OfferResult, { readonly type: 'ok' }>
+  | Exclude<TlsConfigResult, { readonly type: 'ok' }>
   | { readonly type: 'ok'; readonly offer: Connection } =>
-  isSecure ? curlOffer(options, files) : { type: 'ok', offer: 'plain' };
+  isSecure ? curlTlsConfig(options, files) : { type: 'ok', offer: 'plain' };
 
 const globOf = ({ targets, globOff }: CurlOptions, index: number): UrlGlobResult => {
   const url = targets[index]?.url ?? '';
@@ -215,7 +215,7 @@ const globOf = ({ targets, globOff }: CurlOptions, index: number): UrlGlobResult
  * Returns the next transfer, or undefined after the last. A failure before the request is sent
  * skips the rest of that URL's glob.
  */
-function turnAfter({ options, turn, endpoint }: CurlState): CurlState['turn'] | undefined {
+function nextTransfer({ options, turn, endpoint }: CurlState): CurlState['turn'] | undefined {
   const glob = globOf(options, turn.target);
   if (endpoint !== '' && glob.type === 'ok' && turn.item + 1 < glob.glob.count)
     return { ...turn, item: turn.item + 1 };
@@ -248,9 +248,9 @@ function proceed(next: ProgramStep, now: number): ProgramStep {
       now,
     );
     if (again !== undefined) return again;
-    const turn = turnAfter(current);
+    const turn = nextTransfer(current);
     if (turn === undefined) return step(current, [...before, end]);
-    const begun = begin({ ...current, turn, tries: undefined }, now);
+    const begun = startTransfer({ ...current, turn, tries: undefined }, now);
     ({ state } = begun);
     effects = [...before, ...begun.effects];
   }
@@ -271,14 +271,14 @@ function onEvent(plain: Serializable, event: ProgramEvent, now: number): Program
       return step({ ...state, input: concatBytes([state.input, event.data]) }, []);
     case 'stdin-end':
       if (state.awaited > 0) return step({ ...state, inputEnded: true }, []);
-      return state.options.dataFromInput && state.call === 0 ? begin(state, now) : step(state, []);
+      return state.options.dataFromInput && state.call === 0 ? startTransfer(state, now) : step(state, []);
     case 'signal':
       return step(state, [
         ...(state.unsaid === '' ? [] : [err(state.unsaid)]),
         { type: 'exit', code: event.signal === 'INT' ? 130 : 143 },
       ]);
     case 'timer': {
-      if (event.timer === RETRY_TIMER) return begin(state, now);
+      if (event.timer === RETRY_TIMER) return startTransfer(state, now);
       if (event.timer === CONNECTED_TIMER)
         return step({ ...state, unsaid: '' }, state.unsaid === '' ? [] : [err(state.unsaid)]);
       const elapsed = Math.round((now - state.startedMicros) / 1000);
@@ -290,7 +290,7 @@ function onEvent(plain: Serializable, event: ProgramEvent, now: number): Program
     }
     case 'file': {
       if (event.file === HEADERS_FILE) return step(state, []);
-      const role = roleOf(event.file);
+      const role = certOptionOf(event.file);
       if (role !== undefined) return loaded(state, role, event.answer, now);
       return event.file === DATA_FILE
         ? withData(state, event.answer, now)
@@ -311,7 +311,7 @@ function onCall(state: CurlState, event: CallEvent): ProgramStep {
   const { options } = state;
   switch (event.type) {
     case 'refused': {
-      if (event.why !== undefined) return unconnected({ ...state, unsaid: '' }, event.why);
+      if (event.why !== undefined) return onConnectionFailure({ ...state, unsaid: '' }, event.why);
       const [host, port] = [hostOf(state.endpoint), portOf(state.endpoint)];
       if (!isAddress(host))
         return fail({ ...state, unsaid: '' }, 6, `Could not resolve host: ${host}`);
@@ -344,7 +344,7 @@ function onCall(state: CurlState, event: CallEvent): ProgramStep {
 }
 
 /** Handles a failed connection to an endpoint that is listening. */
-function unconnected(state: CurlState, { code, message }: ConnectionFailure): ProgramStep {
+function onConnectionFailure(state: CurlState, { code, message }: ConnectionFailure): ProgramStep {
   const hint = `# this port speaks plain http: use http://${state.place.url.replace(/^https:\/\//, '')}\n`;
   const failed = fail(state, code, code === EMPTY_REPLY ? 'Empty reply from server' : message);
   if (code !== NO_TLS || !state.terminal || !message.includes('SYSCALL')) return failed;
@@ -420,7 +420,7 @@ function onBody(state: CurlState, body: Bytes, last: boolean): ProgramStep {
   if (options.failWithBody === true && state.status >= 400)
     return step(next, [
       ...effects,
-      ...complaint(options, HTTP_ERROR, httpError(state)),
+      ...errorOutput(options, HTTP_ERROR, httpError(state)),
       { type: 'exit', code: HTTP_ERROR },
     ]);
   return step(next, [...effects, { type: 'exit', code: 0 }]);
@@ -452,14 +452,14 @@ function follow(state: CurlState, before: readonly ProgramEffect[]): ProgramStep
 }
 
 /** Continues after reading the `-d @file` file. If it is missing, the request has an empty body. */
-function withData(state: CurlState, answer: FileAnswer, now: number): ProgramStep {
+function withData(state: CurlState, answer: FileResponse, now: number): ProgramStep {
   const isThere = answer.type === 'data';
   const warning = `Warning: Couldn't read data from file "${state.options.dataFile ?? ''}", this makes an empty POST.\n`;
-  const begun = begin(isThere ? { ...state, input: answer.data } : state, now);
+  const begun = startTransfer(isThere ? { ...state, input: answer.data } : state, now);
   return { state: begun.state, effects: [...(isThere ? [] : [err(warning)]), ...begun.effects] };
 }
 
-function written(state: CurlState, answer: FileAnswer): ProgramStep {
+function written(state: CurlState, answer: FileResponse): ProgramStep {
   if (answer.type !== 'error') return step(state, [{ type: 'exit', code: state.ending ?? 0 }]);
   const quiet = state.options.silent && !state.options.showError;
   const warning = `Warning: Failed to open the file ${state.place.output ?? ''}: ${answer.message.slice(0, 1).toUpperCase()}${answer.message.slice(1)}\n`;
@@ -474,7 +474,7 @@ function written(state: CurlState, answer: FileAnswer): ProgramStep {
 /** The `curl` program. */
 export const curl: Program = {
   start,
-  step: (state, event, now) => hold(proceed(save(onEvent(state, event, now), event), now), event),
+  step: (state, event, now) => bufferPipeOutput(proceed(saveToOutputFile(onEvent(state, event, now), event), now), event),
   reads: (plain) => {
     const state = plain as CurlState | null; // This is the state that this program returned.
     return state !== null && state.options.dataFromInput && state.call === 0;

@@ -7,12 +7,12 @@ import { base64 } from '#base/text/base64.ts';
 import { scanJson, type JsonNode } from '#etcd/api/json/scan.ts';
 import { concatBytes, EMPTY_BYTES, fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
-import type { FileAnswer } from '#terminal/file-request.ts';
+import type { FileResponse } from '#terminal/file-request.ts';
 import {
   contentOf,
-  curlOffer,
-  fileQuestions,
-  roleOf,
+  curlTlsConfig,
+  certFileRequests,
+  certOptionOf,
   type CertificateOptions,
   type CurlFiles,
 } from '#terminal/http/curl-tls.ts';
@@ -35,9 +35,9 @@ type HttpieState = {
   readonly received: Bytes;
   readonly stream: boolean;
   /** The pending request while its certificate files are being read. */
-  readonly waiting?: Waiting | undefined;
+  readonly waiting?: PendingRequest | undefined;
 };
-type Waiting = {
+type PendingRequest = {
   readonly request: Omit<Extract<ProgramEffect, { readonly type: 'open-http' }>, 'connection'>;
   readonly options: CertificateOptions;
   readonly files: CurlFiles;
@@ -211,8 +211,8 @@ function start(s: ProgramStart): ProgramStep {
     body,
   } as const;
   if (!url.url.isSecure) return step(state, [...shown, { ...request, connection: 'plain' }]);
-  const questions = fileQuestions(options);
-  const waiting: Waiting = {
+  const questions = certFileRequests(options);
+  const waiting: PendingRequest = {
     request: { ...request, endpoint: `https://${request.endpoint}` },
     options,
     files: {},
@@ -226,16 +226,16 @@ function start(s: ProgramStart): ProgramStep {
 }
 
 /** Sends the request once all certificates are loaded. */
-function dial(state: HttpieState, { request, options, files }: Waiting): ProgramStep {
-  const way = curlOffer(options, files);
+function dial(state: HttpieState, { request, options, files }: PendingRequest): ProgramStep {
+  const way = curlTlsConfig(options, files);
   if (way.type === 'error')
     return step(state, [err(`http: error: OSError: ${way.message}\n`), { type: 'exit', code: 1 }]);
   return step({ ...state, waiting: undefined }, [{ ...request, connection: way.offer }]);
 }
 
-function onFile(state: HttpieState, file: number, answer: FileAnswer): ProgramStep {
+function onFile(state: HttpieState, file: number, answer: FileResponse): ProgramStep {
   const { waiting } = state;
-  const role = roleOf(file);
+  const role = certOptionOf(file);
   if (waiting === undefined || role === undefined) return step(state, []);
   const next = {
     ...waiting,

@@ -1,6 +1,6 @@
 /** URL helpers for HTTP requests: parsing, redirect resolution and percent-encoding. */
 
-import { statusTextOf } from '#etcd/api/json/gateway.ts';
+import { goHttpStatusText } from '#etcd/api/json/gateway.ts';
 import { utf8 } from '#base/bytes.ts';
 
 export interface Url {
@@ -91,4 +91,4 @@ export const withQuery = (target: string, query: string): string =>
 
 /** Formats a status line like Go's HTTP server. */
 export const statusLine = (status: number): string =>
-  `HTTP/1.1 ${status} ${statusTextOf(status) || `status code ${status}`}`;
+  `HTTP/1.1 ${status} ${goHttpStatusText(status) || `status code ${status}`}`;

@@ -7,9 +7,9 @@ import {
   flagNumber,
   flagText,
   type FlagKind,
-  type PlayWords,
+  type PlayArgs,
 } from '#terminal/play/play-flags.ts';
-import type { SyntaxProblem } from '#terminal/text/syntax-problem.ts';
+import type { LineSyntaxError } from '#terminal/text/syntax-problem.ts';
 import type { PlayCommand } from '#terminal/sim-command.ts';
 
 export const CERTS_FLAGS: Readonly<Record<string, FlagKind>> = {
@@ -25,10 +25,10 @@ const DAYS_MAX = 36_500;
 const NAME = /^[A-Za-z0-9][A-Za-z0-9._@-]{0,63}$/;
 
 export function readCerts(
-  { words, flags }: PlayWords,
+  { words, flags }: PlayArgs,
   head: Word,
-): { readonly type: 'ok'; readonly command: PlayCommand } | SyntaxProblem {
-  const problem = (message: string, column: number): SyntaxProblem => ({
+): { readonly type: 'ok'; readonly command: PlayCommand } | LineSyntaxError {
+  const problem = (message: string, column: number): LineSyntaxError => ({
     type: 'error',
     message,
     column,

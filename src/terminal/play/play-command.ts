@@ -1,19 +1,19 @@
 /** Parses `play` commands, which act on the simulator or on the session that drives it. */
 
 import { goQuote } from '#base/text/go-quote.ts';
-import { DEFAULT_PROFILE, isFrom, PROFILE_CHOICE, profileOf } from '#base/etcd-version.ts';
+import { DEFAULT_PROFILE, isAtLeastVersion, PROFILE_CHOICES_TEXT, profileOf } from '#base/etcd-version.ts';
 import { parseMicros } from '#terminal/text/duration.ts';
 import type { Word } from '#terminal/text/lexer.ts';
-import type { SyntaxProblem } from '#terminal/text/syntax-problem.ts';
+import type { LineSyntaxError } from '#terminal/text/syntax-problem.ts';
 import {
-  defined,
+  omitUndefined,
   flagBoolean,
   flagNumber,
   flagRange,
   flagText,
   splitFlags,
   type FlagKind,
-  type PlayWords,
+  type PlayArgs,
 } from '#terminal/play/play-flags.ts';
 import { PLAY_HELP } from '#terminal/play/play-help.ts';
 import { RECORDED_COMMANDS } from '#terminal/recorded-command.ts';
@@ -26,7 +26,7 @@ import { BROKEN_RULES, type BrokenRule } from '#base/broken-rule.ts';
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
 import type { BreakAction, PlayCommand, RunOptionsInput } from '#terminal/sim-command.ts';
 
-export type PlayResult = { readonly type: 'ok'; readonly command: PlayCommand } | SyntaxProblem;
+export type PlayResult = { readonly type: 'ok'; readonly command: PlayCommand } | LineSyntaxError;
 
 /** Default timeout of `play until` without `--within`, in µs. */
 export const UNTIL_WITHIN_MICROS = 60_000_000;
@@ -34,19 +34,19 @@ const NODES_MAX = 9;
 /** Maximum `--client-port`, which leaves room for the other members' ports above it. */
 const CLIENT_PORT_MAX = 64_000;
 
-type Reader = (split: PlayWords, head: Word, context: PlayContext | undefined) => PlayResult;
+type Reader = (split: PlayArgs, head: Word, context: PlayContext | undefined) => PlayResult;
 
 interface CommandEntry {
   readonly flags: Readonly<Record<string, FlagKind>>;
   readonly read: Reader;
 }
 
-const problem = (message: string, column: number): SyntaxProblem => ({
+const problem = (message: string, column: number): LineSyntaxError => ({
   type: 'error',
   message,
   column,
 });
-const noMore = (split: PlayWords, head: Word, command: PlayCommand): PlayResult => {
+const noMore = (split: PlayArgs, head: Word, command: PlayCommand): PlayResult => {
   const [extra] = split.words;
   return extra === undefined
     ? { type: 'ok', command }
@@ -126,9 +126,9 @@ export function parsePlay(words: readonly Word[], context?: PlayContext): PlayRe
 
 /** Parses the comma-separated rules of `--break`. Returns undefined if the flag is absent. */
 function readBroken(
-  flags: PlayWords['flags'],
+  flags: PlayArgs['flags'],
   head: Word,
-): readonly BrokenRule[] | undefined | SyntaxProblem {
+): readonly BrokenRule[] | undefined | LineSyntaxError {
   const names = flagText(flags, 'break')?.split(',');
   if (names === undefined) return undefined;
   const rules = BROKEN_RULES.filter((rule) => names.includes(rule));
@@ -141,15 +141,15 @@ function readBroken(
       );
 }
 
-function readNew(split: PlayWords, head: Word): PlayResult {
+function readNew(split: PlayArgs, head: Word): PlayResult {
   const { flags } = split;
   const nodes = flagNumber(flags, 'nodes');
   if (nodes !== undefined && (nodes < 1 || nodes > NODES_MAX))
     return problem(`--nodes: from 1 to ${NODES_MAX}, not ${nodes}`, head.column);
   const profile = flagText(flags, 'profile');
   if (profile !== undefined && profileOf(profile) === undefined)
-    return problem(`--profile: ${PROFILE_CHOICE}, not ${goQuote(profile)}`, head.column);
-  if (flagBoolean(flags, 'enable-v2') === true && isFrom(profile ?? DEFAULT_PROFILE, '3.6'))
+    return problem(`--profile: ${PROFILE_CHOICES_TEXT}, not ${goQuote(profile)}`, head.column);
+  if (flagBoolean(flags, 'enable-v2') === true && isAtLeastVersion(profile ?? DEFAULT_PROFILE, '3.6'))
     return problem(
       '--enable-v2: etcd 3.6 has no v2 API any more; 3.5 has it (--profile 3.5)',
       head.column,
@@ -173,7 +173,7 @@ function readNew(split: PlayWords, head: Word): PlayResult {
   const clientPort = flagNumber(flags, 'client-port');
   if (clientPort !== undefined && (clientPort < 1 || clientPort > CLIENT_PORT_MAX))
     return problem(`--client-port: from 1 to ${CLIENT_PORT_MAX}, not ${clientPort}`, head.column);
-  const options: RunOptionsInput = defined({
+  const options: RunOptionsInput = omitUndefined({
     nodes,
     seed: flagNumber(flags, 'seed'),
     profile,
@@ -201,7 +201,7 @@ function readNew(split: PlayWords, head: Word): PlayResult {
   return noMore(split, head, { type: 'new', options });
 }
 
-function readRun(split: PlayWords, head: Word, context: PlayContext | undefined): PlayResult {
+function readRun(split: PlayArgs, head: Word, context: PlayContext | undefined): PlayResult {
   const [first, ...rest] = split.words;
   if (first === undefined)
     return problem('play run needs a duration, such as play run 500ms', head.column);
@@ -212,7 +212,7 @@ function readRun(split: PlayWords, head: Word, context: PlayContext | undefined)
   return noMore({ ...split, words: rest }, head, { type: 'run', micros: time.micros });
 }
 
-function readLoad(split: PlayWords, head: Word): PlayResult {
+function readLoad(split: PlayArgs, head: Word): PlayResult {
   const [file, ...more] = split.words;
   if (file === undefined)
     return problem(
@@ -222,7 +222,7 @@ function readLoad(split: PlayWords, head: Word): PlayResult {
   return noMore({ ...split, words: more }, head, { type: 'load', path: file.text });
 }
 
-function readPossible(split: PlayWords, head: Word): PlayResult {
+function readPossible(split: PlayArgs, head: Word): PlayResult {
   const [file, ...more] = split.words;
   if (file === undefined)
     return problem(
@@ -232,7 +232,7 @@ function readPossible(split: PlayWords, head: Word): PlayResult {
   return noMore({ ...split, words: more }, head, { type: 'possible', path: file.text });
 }
 
-function readUntil(split: PlayWords, head: Word, context: PlayContext | undefined): PlayResult {
+function readUntil(split: PlayArgs, head: Word, context: PlayContext | undefined): PlayResult {
   const [first] = split.words;
   if (first === undefined)
     return problem('play until needs a condition, such as play until "leader"', head.column);
@@ -246,7 +246,7 @@ function readCondition(
   words: readonly Word[],
   first: Word,
   context: PlayContext | undefined,
-): { readonly type: 'ok'; readonly condition: string } | SyntaxProblem {
+): { readonly type: 'ok'; readonly condition: string } | LineSyntaxError {
   const condition = words.length === 1 ? first.text : joinWords(words);
   const parsed = parsePredicate(condition, context);
   if (parsed.type === 'error')
@@ -255,7 +255,7 @@ function readCondition(
 }
 
 /** Parses `play break "COND"`, `list`, `delete N|all`, `enable N` and `disable N`. */
-function readBreak(split: PlayWords, head: Word, context: PlayContext | undefined): PlayResult {
+function readBreak(split: PlayArgs, head: Word, context: PlayContext | undefined): PlayResult {
   const [first, number, extra] = split.words;
   const action = (command: BreakAction): PlayResult => ({
     type: 'ok',

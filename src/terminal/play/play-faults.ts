@@ -5,17 +5,17 @@
 
 import { DECISIONS, takesIndex } from '#base/manual-action.ts';
 import { goQuote } from '#base/text/go-quote.ts';
-import { PROFILE_CHOICE, profileOf, profileOfVersion } from '#base/etcd-version.ts';
+import { PROFILE_CHOICES_TEXT, profileOf, profileOfVersion } from '#base/etcd-version.ts';
 import type { Word } from '#terminal/text/lexer.ts';
-import type { SyntaxProblem } from '#terminal/text/syntax-problem.ts';
+import type { LineSyntaxError } from '#terminal/text/syntax-problem.ts';
 import {
-  defined,
+  omitUndefined,
   flagBoolean,
   flagNumber,
   flagRange,
   flagText,
   type FlagKind,
-  type PlayWords,
+  type PlayArgs,
 } from '#terminal/play/play-flags.ts';
 import { checkNode, readNodes, ROLES, type PlayContext } from '#terminal/play/play-nodes.ts';
 import type {
@@ -26,8 +26,8 @@ import type {
   SimCommand,
 } from '#terminal/sim-command.ts';
 
-type FaultResult = { readonly type: 'ok'; readonly command: PlayCommand } | SyntaxProblem;
-type Reader = (split: PlayWords, head: Word, context: PlayContext | undefined) => FaultResult;
+type FaultResult = { readonly type: 'ok'; readonly command: PlayCommand } | LineSyntaxError;
+type Reader = (split: PlayArgs, head: Word, context: PlayContext | undefined) => FaultResult;
 
 interface FaultEntry {
   readonly flags: Readonly<Record<string, FlagKind>>;
@@ -38,13 +38,13 @@ const sim = (command: SimCommand): FaultResult => ({
   type: 'ok',
   command: { type: 'world', command },
 });
-const problem = (message: string, column: number): SyntaxProblem => ({
+const problem = (message: string, column: number): LineSyntaxError => ({
   type: 'error',
   message,
   column,
 });
 
-type MakeCommand = (nodes: readonly NodeRef[], flags: PlayWords['flags']) => SimCommand;
+type MakeCommand = (nodes: readonly NodeRef[], flags: PlayArgs['flags']) => SimCommand;
 
 const onNodes =
   (make: MakeCommand): Reader =>
@@ -61,7 +61,7 @@ const readRestart: Reader = (split, head, context) => {
   if (version === undefined) return sim({ type: 'restart', nodes: nodes.nodes });
   const etcd = profileOf(version) ?? profileOfVersion(version);
   if (etcd === undefined)
-    return problem(`--etcd: ${PROFILE_CHOICE}, not ${goQuote(version)}`, head.column);
+    return problem(`--etcd: ${PROFILE_CHOICES_TEXT}, not ${goQuote(version)}`, head.column);
   return sim({ type: 'restart', nodes: nodes.nodes, etcd });
 };
 
@@ -83,7 +83,7 @@ export const FAULT_COMMANDS: Readonly<Record<string, FaultEntry>> = {
     read: onNodes((nodes, flags) => ({
       type: 'crash',
       nodes,
-      ...defined({ reason: flagText(flags, 'reason') }),
+      ...omitUndefined({ reason: flagText(flags, 'reason') }),
     })),
   },
   restart: { flags: { etcd: 'text' }, read: readRestart },
@@ -135,7 +135,7 @@ export const FAULT_COMMANDS: Readonly<Record<string, FaultEntry>> = {
   decide: { flags: {}, read: readDecide },
 };
 
-function readKill(split: PlayWords, head: Word, context: PlayContext | undefined): FaultResult {
+function readKill(split: PlayArgs, head: Word, context: PlayContext | undefined): FaultResult {
   const at = flagText(split.flags, 'at');
   const nodes = readNodes(split.words, head, context, at === undefined ? context?.clients : []);
   if (nodes.type === 'error') return nodes;
@@ -157,7 +157,7 @@ function readKill(split: PlayWords, head: Word, context: PlayContext | undefined
   });
 }
 
-function readHeal({ words, flags }: PlayWords): FaultResult {
+function readHeal({ words, flags }: PlayArgs): FaultResult {
   const [extra] = words;
   if (extra !== undefined)
     return problem(`play heal takes no ${goQuote(extra.text)}`, extra.column);
@@ -165,7 +165,7 @@ function readHeal({ words, flags }: PlayWords): FaultResult {
 }
 
 function readPartition(
-  split: PlayWords,
+  split: PlayArgs,
   head: Word,
   context: PlayContext | undefined,
 ): FaultResult {
@@ -194,7 +194,7 @@ function readPartition(
   return sim({ type: 'partition', sides });
 }
 
-function readLink(split: PlayWords, head: Word, context: PlayContext | undefined): FaultResult {
+function readLink(split: PlayArgs, head: Word, context: PlayContext | undefined): FaultResult {
   const [from, arrow, to, extra] = split.words;
   const usage =
     'play link needs two ends: play link etcd-1 > etcd-2 --cut, or <> for both directions';
@@ -215,7 +215,7 @@ function readLink(split: PlayWords, head: Word, context: PlayContext | undefined
   if (from.text === to.text && !ROLES.has(from.text))
     return problem('a link has two different ends', to.column);
   const { flags } = split;
-  const settings: LinkSettings = defined({
+  const settings: LinkSettings = omitUndefined({
     cut: flagBoolean(flags, 'cut'),
     latency: flagRange(flags, 'latency'),
     loss: flagNumber(flags, 'loss'),
@@ -231,7 +231,7 @@ function readLink(split: PlayWords, head: Word, context: PlayContext | undefined
   return sim({ type: 'link', from: from.text, to: to.text, both: arrow.text === '<>', settings });
 }
 
-function readDisk(split: PlayWords, head: Word, context: PlayContext | undefined): FaultResult {
+function readDisk(split: PlayArgs, head: Word, context: PlayContext | undefined): FaultResult {
   const nodes = readNodes(split.words, head, context);
   if (nodes.type === 'error') return nodes;
   const { flags } = split;
@@ -250,7 +250,7 @@ function readDisk(split: PlayWords, head: Word, context: PlayContext | undefined
     );
   const tear = flags.get('tear');
   const corrupt = flags.get('corrupt');
-  const settings: DiskSettings = defined({
+  const settings: DiskSettings = omitUndefined({
     walLatency: flagRange(flags, 'latency'),
     backendLatency: flagRange(flags, 'backend-latency'),
     full: flagBoolean(flags, 'full'),
@@ -267,10 +267,10 @@ function readDisk(split: PlayWords, head: Word, context: PlayContext | undefined
   return sim({ type: 'disk', nodes: nodes.nodes, settings });
 }
 
-function readClock(split: PlayWords, head: Word, context: PlayContext | undefined): FaultResult {
+function readClock(split: PlayArgs, head: Word, context: PlayContext | undefined): FaultResult {
   const nodes = readNodes(split.words, head, context, context?.clients);
   if (nodes.type === 'error') return nodes;
-  const settings = defined({
+  const settings = omitUndefined({
     rate: flagNumber(split.flags, 'rate'),
     jumpMicros: flagNumber(split.flags, 'jump'),
   });
@@ -282,7 +282,7 @@ function readClock(split: PlayWords, head: Word, context: PlayContext | undefine
     : sim({ type: 'clock', nodes: nodes.nodes, ...settings });
 }
 
-function readTimers(split: PlayWords, head: Word, context: PlayContext | undefined): FaultResult {
+function readTimers(split: PlayArgs, head: Word, context: PlayContext | undefined): FaultResult {
   const [mode, ...words] = split.words;
   if (mode?.text !== 'align' && mode?.text !== 'spread')
     return problem(
@@ -297,7 +297,7 @@ function readTimers(split: PlayWords, head: Word, context: PlayContext | undefin
 }
 
 function readClient(
-  { words, flags }: PlayWords,
+  { words, flags }: PlayArgs,
   head: Word,
   context: PlayContext | undefined,
 ): FaultResult {
@@ -319,7 +319,7 @@ function readClient(
   return sim({ type: 'client', client: name.text, retry });
 }
 
-function readMessage(split: PlayWords, head: Word): FaultResult {
+function readMessage(split: PlayArgs, head: Word): FaultResult {
   const [event, extra] = split.words;
   if (event === undefined || !/^\d{1,16}$/.test(event.text))
     return problem(
@@ -347,7 +347,7 @@ function readMessage(split: PlayWords, head: Word): FaultResult {
 }
 
 /** Parses a manual decision for a member. */
-function readDecide({ words }: PlayWords, head: Word): FaultResult {
+function readDecide({ words }: PlayArgs, head: Word): FaultResult {
   const [event, what, index, extra] = words;
   if (event === undefined || !/^\d{1,16}$/.test(event.text))
     return problem(

@@ -5,7 +5,7 @@
 
 import { parseJump, parseLatency, parseMicros } from '#terminal/text/duration.ts';
 import type { Word } from '#terminal/text/lexer.ts';
-import type { SyntaxProblem } from '#terminal/text/syntax-problem.ts';
+import type { LineSyntaxError } from '#terminal/text/syntax-problem.ts';
 import type { LatencyRange } from '#terminal/sim-command.ts';
 
 /**
@@ -27,7 +27,7 @@ export type FlagKind =
 
 export type FlagValue = boolean | number | string | LatencyRange;
 
-export interface PlayWords {
+export interface PlayArgs {
   readonly type: 'ok';
   readonly words: readonly Word[];
   readonly flags: ReadonlyMap<string, FlagValue>;
@@ -41,7 +41,7 @@ export function splitFlags(
   command: string,
   words: readonly Word[],
   kinds: Readonly<Record<string, FlagKind>>,
-): PlayWords | SyntaxProblem {
+): PlayArgs | LineSyntaxError {
   const positional: Word[] = [];
   const flags = new Map<string, FlagValue>();
   for (let i = 0; i < words.length; i++) {
@@ -167,25 +167,25 @@ function readBandwidth(text: string): ValueResult {
       };
 }
 
-export const flagBoolean = (flags: PlayWords['flags'], name: string): boolean | undefined => {
+export const flagBoolean = (flags: PlayArgs['flags'], name: string): boolean | undefined => {
   const v = flags.get(name);
   return typeof v === 'boolean' ? v : undefined;
 };
-export const flagNumber = (flags: PlayWords['flags'], name: string): number | undefined => {
+export const flagNumber = (flags: PlayArgs['flags'], name: string): number | undefined => {
   const v = flags.get(name);
   return typeof v === 'number' ? v : undefined;
 };
-export const flagText = (flags: PlayWords['flags'], name: string): string | undefined => {
+export const flagText = (flags: PlayArgs['flags'], name: string): string | undefined => {
   const v = flags.get(name);
   return typeof v === 'string' ? v : undefined;
 };
-export const flagRange = (flags: PlayWords['flags'], name: string): LatencyRange | undefined => {
+export const flagRange = (flags: PlayArgs['flags'], name: string): LatencyRange | undefined => {
   const v = flags.get(name);
   return typeof v === 'object' ? v : undefined;
 };
 
 /** Drops keys whose value is undefined, for optional properties that must be absent. */
-export function defined<T extends Readonly<Record<string, unknown>>>(
+export function omitUndefined<T extends Readonly<Record<string, unknown>>>(
   fields: T,
 ): { [K in keyof T]?: Exclude<T[K], undefined> } {
   const out: { [K in keyof T]?: Exclude<T[K], undefined> } = {};

@@ -5,7 +5,7 @@
 
 import { goQuote } from '#base/text/go-quote.ts';
 import type { Word } from '#terminal/text/lexer.ts';
-import type { SyntaxProblem } from '#terminal/text/syntax-problem.ts';
+import type { LineSyntaxError } from '#terminal/text/syntax-problem.ts';
 import type { NodeRef } from '#terminal/sim-command.ts';
 
 /** Names known in the run when a line is parsed. Without a context, names are not validated. */
@@ -18,13 +18,13 @@ export interface PlayContext {
   readonly events?: readonly string[];
 }
 
-const problem = (message: string, column: number): SyntaxProblem => ({
+const problem = (message: string, column: number): LineSyntaxError => ({
   type: 'error',
   message,
   column,
 });
 
-type NodesResult = { readonly type: 'ok'; readonly nodes: readonly NodeRef[] } | SyntaxProblem;
+type NodesResult = { readonly type: 'ok'; readonly nodes: readonly NodeRef[] } | LineSyntaxError;
 /** References that select members by role. */
 export const ROLES: ReadonlySet<string> = new Set(['leader', 'followers', 'all']);
 
@@ -61,7 +61,7 @@ export function checkNode(
   column: number,
   context: PlayContext | undefined,
   clients: readonly string[] = [],
-): SyntaxProblem | undefined {
+): LineSyntaxError | undefined {
   if (!/^[A-Za-z0-9][A-Za-z0-9._-]*$/.test(name))
     return problem(`${goQuote(name)} is no name of a member`, column);
   if (

@@ -5,13 +5,13 @@
 
 import { goQuote } from '#base/text/go-quote.ts';
 import type { Word } from '#terminal/text/lexer.ts';
-import type { SyntaxProblem } from '#terminal/text/syntax-problem.ts';
+import type { LineSyntaxError } from '#terminal/text/syntax-problem.ts';
 import {
-  defined,
+  omitUndefined,
   flagBoolean,
   flagNumber,
   type FlagKind,
-  type PlayWords,
+  type PlayArgs,
 } from '#terminal/play/play-flags.ts';
 import type { PlayCommand } from '#terminal/sim-command.ts';
 
@@ -28,7 +28,7 @@ export const START_FLAGS: Readonly<Record<string, FlagKind>> = {
   'strict-reconfig-check': 'switch',
 };
 
-const problem = (message: string, column: number): SyntaxProblem => ({
+const problem = (message: string, column: number): LineSyntaxError => ({
   type: 'error',
   message,
   column,
@@ -36,9 +36,9 @@ const problem = (message: string, column: number): SyntaxProblem => ({
 
 /** Parses the command. The member does not have to exist in the run yet. */
 export function readStart(
-  { words, flags }: PlayWords,
+  { words, flags }: PlayArgs,
   head: Word,
-): { readonly type: 'ok'; readonly command: PlayCommand } | SyntaxProblem {
+): { readonly type: 'ok'; readonly command: PlayCommand } | LineSyntaxError {
   const [node, extra] = words;
   if (node === undefined)
     return problem('play start needs a member: play start etcd-4', head.column);
@@ -46,7 +46,7 @@ export function readStart(
     return problem(`play start takes one member, not ${goQuote(extra.text)} too`, extra.column);
   if (!/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/.test(node.text))
     return problem(`${goQuote(node.text)} is no name of a member`, node.column);
-  const changes = defined({
+  const changes = omitUndefined({
     forceNewCluster: flagBoolean(flags, 'force-new-cluster'),
     snapshotCount: flagNumber(flags, 'snapshot-count'),
     snapshotCatchUpEntries: flagNumber(flags, 'catch-up-entries'),

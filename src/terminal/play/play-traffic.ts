@@ -2,9 +2,9 @@
 
 import { goQuote } from '#base/text/go-quote.ts';
 import type { Word } from '#terminal/text/lexer.ts';
-import type { SyntaxProblem } from '#terminal/text/syntax-problem.ts';
+import type { LineSyntaxError } from '#terminal/text/syntax-problem.ts';
 import { LOAD_DEFAULTS, LOAD_KINDS, LOAD_LIMITS, parseMix } from '#terminal/load-settings.ts';
-import { flagNumber, flagText, type FlagKind, type PlayWords } from '#terminal/play/play-flags.ts';
+import { flagNumber, flagText, type FlagKind, type PlayArgs } from '#terminal/play/play-flags.ts';
 import type { PlayCommand } from '#terminal/sim-command.ts';
 
 export const TRAFFIC_FLAGS: Readonly<Record<string, FlagKind>> = {
@@ -17,7 +17,7 @@ export const TRAFFIC_FLAGS: Readonly<Record<string, FlagKind>> = {
   through: 'text',
 };
 
-const problem = (message: string, column: number): SyntaxProblem => ({
+const problem = (message: string, column: number): LineSyntaxError => ({
   type: 'error',
   message,
   column,
@@ -25,10 +25,10 @@ const problem = (message: string, column: number): SyntaxProblem => ({
 
 /** @param members Valid names for `--through`, or undefined to skip validation. */
 export function readTraffic(
-  { words, flags }: PlayWords,
+  { words, flags }: PlayArgs,
   head: Word,
   members: readonly string[] | undefined,
-): { readonly type: 'ok'; readonly command: PlayCommand } | SyntaxProblem {
+): { readonly type: 'ok'; readonly command: PlayCommand } | LineSyntaxError {
   const [verb, extra] = words;
   if (verb === undefined || (verb.text !== 'start' && verb.text !== 'stop'))
     return problem(

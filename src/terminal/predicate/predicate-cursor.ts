@@ -4,7 +4,7 @@
  */
 
 import type { Comparison, Scope } from '#terminal/predicate/predicate.ts';
-import type { PredicateProblem, PredicateToken } from '#terminal/predicate/predicate-tokens.ts';
+import type { PredicateSyntaxError, PredicateToken } from '#terminal/predicate/predicate-tokens.ts';
 
 /** Names that a condition may use. Omitted lists are not validated. */
 export interface PredicateNames {
@@ -14,7 +14,7 @@ export interface PredicateNames {
 }
 
 /** A parsed value or a syntax error with its position. */
-export type Read<T> = { readonly type: 'ok'; readonly value: T } | PredicateProblem;
+export type CursorResult<T> = { readonly type: 'ok'; readonly value: T } | PredicateSyntaxError;
 
 const SCOPE_NODES = new Set(['leader', 'followers', 'any', 'all', 'majority']);
 const COMPARISONS = ['=', '!=', '<', '<=', '>', '>='] as const;
@@ -41,7 +41,7 @@ export class PredicateCursor {
     return this.#tokens[this.#at++];
   }
 
-  problem(message: string, token = this.peek()): PredicateProblem {
+  problem(message: string, token = this.peek()): PredicateSyntaxError {
     return { type: 'error', message, column: token?.column ?? this.#end };
   }
 
@@ -54,7 +54,7 @@ export class PredicateCursor {
   }
 
   /** Consumes one of the given words. */
-  oneOf<T extends string>(words: readonly T[], message: string): Read<T> {
+  oneOf<T extends string>(words: readonly T[], message: string): CursorResult<T> {
     const token = this.peek();
     const word = token?.type === 'word' ? words.find((each) => each === token.text) : undefined;
     if (word === undefined) return this.problem(message);
@@ -82,12 +82,12 @@ export class PredicateCursor {
    * Parses a comparison with an integer.
    * @param what The quantity's name, for error messages.
    */
-  compared(what: string): Read<{ readonly comparison: Comparison; readonly value: number }> {
+  compared(what: string): CursorResult<{ readonly comparison: Comparison; readonly value: number }> {
     return this.#compared(what, /^\d{1,15}$/, 'a whole number');
   }
 
   /** Parses a comparison with a decimal number. */
-  comparedDecimal(what: string): Read<{ readonly comparison: Comparison; readonly value: number }> {
+  comparedDecimal(what: string): CursorResult<{ readonly comparison: Comparison; readonly value: number }> {
     return this.#compared(what, /^\d{1,15}(?:\.\d{1,9})?$/, 'a number');
   }
 
@@ -95,7 +95,7 @@ export class PredicateCursor {
     what: string,
     pattern: RegExp,
     kind: string,
-  ): Read<{ readonly comparison: Comparison; readonly value: number }> {
+  ): CursorResult<{ readonly comparison: Comparison; readonly value: number }> {
     const token = this.peek();
     const comparison = this.#comparison();
     if (token?.type !== 'sign' || comparison === undefined)
@@ -107,11 +107,11 @@ export class PredicateCursor {
       : { type: 'ok', value: { comparison, value: number.value } };
   }
 
-  whole(message: string): Read<number> {
+  whole(message: string): CursorResult<number> {
     return this.#number(/^\d{1,15}$/, message);
   }
 
-  #number(pattern: RegExp, message: string): Read<number> {
+  #number(pattern: RegExp, message: string): CursorResult<number> {
     const token = this.peek();
     if (token?.type !== 'word' || !pattern.test(token.text)) return this.problem(message);
     this.#at++;
@@ -119,7 +119,7 @@ export class PredicateCursor {
   }
 
   /** Parses a word or a quoted string. */
-  text(message: string): Read<string> {
+  text(message: string): CursorResult<string> {
     const token = this.peek();
     if (token === undefined || token.type === 'sign') return this.problem(message);
     this.#at++;
@@ -127,7 +127,7 @@ export class PredicateCursor {
   }
 
   /** Parses `on MEMBER`. Defaults to any member. */
-  scope(): Read<Scope> {
+  scope(): CursorResult<Scope> {
     if (!this.accept('on')) return { type: 'ok', value: { type: 'any' } };
     const node = this.node();
     if (node.type === 'error') return node;
@@ -141,7 +141,7 @@ export class PredicateCursor {
     };
   }
 
-  node(): Read<string> {
+  node(): CursorResult<string> {
     const token = this.peek();
     if (token === undefined || token.type === 'sign')
       return this.problem(

@@ -3,7 +3,7 @@
 import { unreachable } from '#base/assert.ts';
 import { NO_NODE, type NodeId } from '#base/brand.ts';
 import type {
-  Changing,
+  ChangeSubject,
   Comparison,
   NumberQuantity,
   JobStatus,
@@ -63,7 +63,7 @@ export interface PredicateSim {
     to: readonly number[] | undefined,
   ): number;
   /** Counts the active faults of a member or client, or of the whole simulation. */
-  faultsInForce(node: string | undefined): number;
+  countActiveFaults(node: string | undefined): number;
   /** Returns the active alarms known to a member. */
   alarms(member: number): readonly string[];
   /** Returns the lease IDs in a member's store, as lowercase hex without leading zeros. */
@@ -112,7 +112,7 @@ export interface PredicateSim {
 const live = (m: PredicateMember): boolean => m.alive && !m.frozen;
 
 /** Returns a live leader that a quorum of its voters follows in its term, if any. */
-export function workingLeader(members: readonly PredicateMember[]): PredicateMember | undefined {
+export function findQuorumLeader(members: readonly PredicateMember[]): PredicateMember | undefined {
   return members.find((leader) => {
     const { id, term, role, voters } = leader.status;
     if (!live(leader) || role !== 'leader') return false;
@@ -130,7 +130,7 @@ export function workingLeader(members: readonly PredicateMember[]): PredicateMem
  */
 export function resolveNodes(members: readonly PredicateMember[], node: string): readonly number[] {
   const indices = [...members.keys()];
-  const leader = workingLeader(members);
+  const leader = findQuorumLeader(members);
   if (node === 'all' || node === 'any' || node === 'majority') return indices;
   if (node === 'leader') return leader === undefined ? [] : [members.indexOf(leader)];
   if (node === 'followers')
@@ -194,7 +194,7 @@ function isMajority(
   members: readonly PredicateMember[],
   some: readonly PredicateMember[],
 ): boolean {
-  const voters = workingLeader(members)?.status.voters;
+  const voters = findQuorumLeader(members)?.status.voters;
   if (voters === undefined) return some.length * 2 > members.length;
   return some.filter(({ status }) => voters.includes(status.id)).length * 2 > voters.length;
 }
@@ -262,26 +262,26 @@ function liveness(sim: PredicateSim, what: 'alive' | 'frozen' | 'dead', node: st
 }
 
 /** Returns whether a predicate tracks changes and so must be evaluated every time. */
-function remembers(p: Predicate): boolean {
+function tracksChanges(p: Predicate): boolean {
   switch (p.type) {
     case 'and':
     case 'or':
-      return remembers(p.left) || remembers(p.right);
+      return tracksChanges(p.left) || tracksChanges(p.right);
     case 'not':
-      return remembers(p.operand);
+      return tracksChanges(p.operand);
     default:
       return p.type === 'changes';
   }
 }
 
 /** Returns whether part of a condition holds only during the step in which an event occurs. */
-export function hasMoments(p: Predicate): boolean {
+export function hasMomentaryPart(p: Predicate): boolean {
   switch (p.type) {
     case 'and':
     case 'or':
-      return hasMoments(p.left) || hasMoments(p.right);
+      return hasMomentaryPart(p.left) || hasMomentaryPart(p.right);
     case 'not':
-      return hasMoments(p.operand);
+      return hasMomentaryPart(p.operand);
     default:
       return (
         p.type === 'changes' || p.type === 'steps-down' || p.type === 'event' || p.type === 'log'
@@ -292,7 +292,7 @@ export function hasMoments(p: Predicate): boolean {
 /** Returns the value that `changes` compares, as text. */
 function valueOf(
   sim: PredicateSim,
-  of: Exclude<Changing, { type: 'leader' | 'leaders' | 'outcomes' }>,
+  of: Exclude<ChangeSubject, { type: 'leader' | 'leaders' | 'outcomes' }>,
   member: PredicateMember,
   i: number,
 ): string {
@@ -323,7 +323,7 @@ function changes(p: Extract<Predicate, { readonly type: 'changes' }>, sim: Predi
   switch (of.type) {
     case 'leader': {
       // A period without a leader does not count as a change.
-      const name = workingLeader(sim.members())?.name;
+      const name = findQuorumLeader(sim.members())?.name;
       return name !== undefined && sim.changed(p, '', name);
     }
     case 'leaders':
@@ -347,11 +347,11 @@ export function evaluate(p: Predicate, sim: PredicateSim): boolean {
   switch (p.type) {
     case 'and': {
       const left = evaluate(p.left, sim);
-      return (left || remembers(p.right)) && evaluate(p.right, sim) && left;
+      return (left || tracksChanges(p.right)) && evaluate(p.right, sim) && left;
     }
     case 'or': {
       const left = evaluate(p.left, sim);
-      return (left && !remembers(p.right)) || evaluate(p.right, sim) || left;
+      return (left && !tracksChanges(p.right)) || evaluate(p.right, sim) || left;
     }
     case 'not':
       return !evaluate(p.operand, sim);
@@ -366,10 +366,10 @@ function evaluateStatement(
 ): boolean {
   switch (p.type) {
     case 'has-leader':
-      return workingLeader(sim.members()) !== undefined;
+      return findQuorumLeader(sim.members()) !== undefined;
     case 'leader-is': {
       const members = sim.members();
-      const leader = workingLeader(members);
+      const leader = findQuorumLeader(members);
       if (leader === undefined) return false;
       return resolveNodes(members, p.node).includes(members.indexOf(leader)) === p.equal;
     }
@@ -407,7 +407,7 @@ function evaluateStatement(
       return compare(sim.messagesInFlight(p.kind, ends(p.from), ends(p.to)), p.comparison, p.value);
     }
     case 'faults':
-      return compare(sim.faultsInForce(p.node), p.comparison, p.value);
+      return compare(sim.countActiveFaults(p.node), p.comparison, p.value);
     case 'alarm':
       return holds(sim, p.scope, (_, i) =>
         p.alarm === 'any' ? sim.alarms(i).length > 0 : sim.alarms(i).includes(p.alarm),

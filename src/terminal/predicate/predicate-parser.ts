@@ -6,11 +6,11 @@
 import type { Predicate } from '#terminal/predicate/predicate.ts';
 import { readStatement, type StatementResult } from '#terminal/predicate/predicate-statements.ts';
 import { PredicateCursor, type PredicateNames } from '#terminal/predicate/predicate-cursor.ts';
-import { tokenize, type PredicateProblem } from '#terminal/predicate/predicate-tokens.ts';
+import { tokenize, type PredicateSyntaxError } from '#terminal/predicate/predicate-tokens.ts';
 
 export type PredicateResult =
   | { readonly type: 'ok'; readonly predicate: Predicate }
-  | PredicateProblem;
+  | PredicateSyntaxError;
 
 const DEPTH_MAX = 64;
 /** Maximum number of statements in one condition. */

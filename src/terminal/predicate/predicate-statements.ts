@@ -4,18 +4,18 @@ import {
   NUMBER_QUANTITIES,
   OUTCOMES,
   ROLES,
-  type Changing,
+  type ChangeSubject,
   type Comparison,
   type NumberQuantity,
   type Predicate,
   type Scope,
 } from '#terminal/predicate/predicate.ts';
-import type { PredicateCursor, Read } from '#terminal/predicate/predicate-cursor.ts';
-import type { PredicateProblem } from '#terminal/predicate/predicate-tokens.ts';
+import type { PredicateCursor, CursorResult } from '#terminal/predicate/predicate-cursor.ts';
+import type { PredicateSyntaxError } from '#terminal/predicate/predicate-tokens.ts';
 
 export type StatementResult =
   | { readonly type: 'ok'; readonly predicate: Predicate }
-  | PredicateProblem;
+  | PredicateSyntaxError;
 
 type Reader = (cursor: PredicateCursor) => StatementResult;
 
@@ -78,7 +78,7 @@ function scoped(cursor: PredicateCursor, make: (scope: Scope) => Predicate): Sta
 }
 
 /** Parses `changes [on M]` if it is next. */
-function changes(cursor: PredicateCursor, of: Changing): StatementResult | undefined {
+function changes(cursor: PredicateCursor, of: ChangeSubject): StatementResult | undefined {
   return cursor.accept('changes')
     ? scoped(cursor, (scope) => ({ type: 'changes', of, scope }))
     : undefined;
@@ -92,7 +92,7 @@ interface Compared {
 function numberOrChanges(
   cursor: PredicateCursor,
   what: string,
-  of: Changing,
+  of: ChangeSubject,
   make: (compared: Compared) => Predicate,
 ): StatementResult {
   const changing = changes(cursor, of);
@@ -139,7 +139,7 @@ function readVote(cursor: PredicateCursor): StatementResult {
   if (changing !== undefined) return changing;
   const equal = cursor.equality();
   if (equal === undefined) return cursor.problem('vote needs = or != and a member, or none');
-  const node: Read<string> = cursor.accept('none') ? { type: 'ok', value: 'none' } : cursor.node();
+  const node: CursorResult<string> = cursor.accept('none') ? { type: 'ok', value: 'none' } : cursor.node();
   return node.type === 'error'
     ? node
     : scoped(cursor, (scope) => ({ type: 'vote', node: node.value, equal, scope }));
@@ -203,7 +203,7 @@ function readFaults(cursor: PredicateCursor): StatementResult {
   return node.type === 'error' ? node : ok({ type: 'faults', ...compared.value, node: node.value });
 }
 
-function end(cursor: PredicateCursor, word: 'from' | 'to'): Read<string | undefined> {
+function end(cursor: PredicateCursor, word: 'from' | 'to'): CursorResult<string | undefined> {
   return cursor.accept(word) ? cursor.node() : { type: 'ok', value: undefined };
 }
 
@@ -216,7 +216,7 @@ function readAlarm(cursor: PredicateCursor): StatementResult {
     : scoped(cursor, (scope) => ({ type: 'alarm', alarm: alarm.value, scope }));
 }
 
-function readLeaseId(cursor: PredicateCursor): Read<string> {
+function readLeaseId(cursor: PredicateCursor): CursorResult<string> {
   const token = cursor.peek();
   const id = cursor.text('lease needs an id in hex');
   if (id.type === 'error') return id;
@@ -240,7 +240,7 @@ function readLeaseOf(cursor: PredicateCursor): StatementResult {
   const equal = cursor.equality();
   if (equal === undefined)
     return cursor.problem('lease-of needs = or != and an id or none, or changes');
-  const id: Read<string> = cursor.accept('none')
+  const id: CursorResult<string> = cursor.accept('none')
     ? { type: 'ok', value: 'none' }
     : readLeaseId(cursor);
   return id.type === 'error'
@@ -309,11 +309,11 @@ function readOutcomes(cursor: PredicateCursor): StatementResult {
   return numberOrChanges(cursor, 'outcomes', of, (compared) => ({ ...of, ...compared }));
 }
 
-const JOINTS = new Set(['and', 'or', ')']);
+const TERMINATORS = new Set(['and', 'or', ')']);
 
 function readViolated(cursor: PredicateCursor): StatementResult {
   const next = cursor.peek();
-  if (next === undefined || (next.type !== 'text' && JOINTS.has(next.text)))
+  if (next === undefined || (next.type !== 'text' && TERMINATORS.has(next.text)))
     return ok({ type: 'violated', property: undefined });
   const property = cursor.text('violated is followed by the name of a property, or by nothing');
   return property.type === 'error' ? property : ok({ type: 'violated', property: property.value });

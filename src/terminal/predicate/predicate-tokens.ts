@@ -1,6 +1,6 @@
 /** Tokenizes a condition into words, quoted strings and operators. */
 
-export interface PredicateProblem {
+export interface PredicateSyntaxError {
   readonly type: 'error';
   readonly message: string;
   /** 1-based column in the condition. */
@@ -21,7 +21,7 @@ const PATTERN =
 
 export function tokenize(
   text: string,
-): { readonly type: 'ok'; readonly tokens: readonly PredicateToken[] } | PredicateProblem {
+): { readonly type: 'ok'; readonly tokens: readonly PredicateToken[] } | PredicateSyntaxError {
   const tokens: PredicateToken[] = [];
   let at = 0;
   while (text.slice(at).trim() !== '') {

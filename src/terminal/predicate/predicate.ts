@@ -170,10 +170,10 @@ export type Predicate =
    * A member wrote an etcd log line in this step, matched by ID or by a substring of its message.
    */
   | { readonly type: 'log'; readonly line: number | string; readonly scope: Scope }
-  | { readonly type: 'changes'; readonly of: Changing; readonly scope: Scope };
+  | { readonly type: 'changes'; readonly of: ChangeSubject; readonly scope: Scope };
 
 /** The values that `changes` can track. */
-export type Changing =
+export type ChangeSubject =
   | { readonly type: 'leader' }
   | { readonly type: 'leaders' }
   | { readonly type: 'role' }

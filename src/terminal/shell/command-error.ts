@@ -9,4 +9,4 @@ export class CommandError extends Error {
 }
 
 /** A fatal error that aborts the rest of the script. */
-export class EndingProblem extends CommandError {}
+export class FatalShellError extends CommandError {}

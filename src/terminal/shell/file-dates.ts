@@ -3,7 +3,7 @@
  * stores these overrides.
  */
 
-import type { FileAnswer, FolderEntry, PlainFileRequest } from '#terminal/file-request.ts';
+import type { FileResponse, FolderEntry, PlainFileRequest } from '#terminal/file-request.ts';
 import type { Task } from '#terminal/shell/task.ts';
 
 export class FileDates {
@@ -24,7 +24,7 @@ export class FileDates {
    * Applies the overrides to a file response. An override follows a renamed file and is dropped
    * when the file is written or removed.
    */
-  *over<W>(request: PlainFileRequest, task: Task<FileAnswer, W>): Task<FileAnswer, W> {
+  *over<W>(request: PlainFileRequest, task: Task<FileResponse, W>): Task<FileResponse, W> {
     const answer = yield* task;
     const { path } = request;
     if (answer.type === 'names') {

@@ -2,7 +2,7 @@
  * The interface between a shell and its host, which is either the terminal or a simulated program.
  */
 
-import type { FileAnswer, PlainFileRequest } from '#terminal/file-request.ts';
+import type { FileResponse, PlainFileRequest } from '#terminal/file-request.ts';
 import type { ServerStart } from '#terminal/etcd-flags/start.ts';
 import type { Streams } from '#terminal/shell/streams.ts';
 import type { Task, TaskGroup } from '#terminal/shell/task.ts';
@@ -45,7 +45,7 @@ export interface ShellHost<W> {
   /** Runs a program to completion and returns its exit code. */
   readonly run: (command: ExternalCommand, group: TaskGroup) => Task<number, W>;
   /** Paths are absolute. */
-  readonly file: (request: PlainFileRequest) => Task<FileAnswer, W>;
+  readonly file: (request: PlainFileRequest) => Task<FileResponse, W>;
   /** Sleeps for a duration of virtual time. */
   readonly sleep: (micros: number) => Task<void, W>;
   /** Runs a `play` command, given the words after `play`. Undefined inside a simulated program. */

@@ -3,7 +3,7 @@
  * plus the bash extensions that tutorials use.
  */
 
-import { CommandError, EndingProblem } from '#terminal/shell/command-error.ts';
+import { CommandError, FatalShellError } from '#terminal/shell/command-error.ts';
 import type {
   Command,
   CommandNode,
@@ -13,25 +13,25 @@ import type {
   PipelineNode,
   Statement,
 } from 'unbash';
-import { takeSignals } from '#terminal/shell/commands/traps.ts';
+import { handlePendingSignals } from '#terminal/shell/commands/traps.ts';
 import type { Word } from '#terminal/text/lexer.ts';
-import type { SyntaxProblem } from '#terminal/text/syntax-problem.ts';
+import type { LineSyntaxError } from '#terminal/text/syntax-problem.ts';
 import type { ShellHost } from '#terminal/shell/host.ts';
 import { playWords } from '#terminal/shell/play-words.ts';
-import { jobLine, JOBS_MAX } from '#terminal/shell/jobs.ts';
+import { formatJob, JOBS_MAX } from '#terminal/shell/jobs.ts';
 import {
   arithmetic,
   expandOne,
   expandPattern,
   expandWords,
-  specialValue,
+  lookUpParameter,
 } from '#terminal/shell/words/expand.ts';
 import { printError, type ExecContext, print } from '#terminal/shell/exec-context.ts';
 import { BreakLoop, ExitShell, ReturnFunction } from '#terminal/shell/leave.ts';
 import { matchesPattern, patternFlags } from '#terminal/shell/words/pattern.ts';
 import { Pipe } from '#terminal/shell/pipe.ts';
 import { loop, select } from '#terminal/shell/loop.ts';
-import { afterProblem, guarded, subshellWithTrap } from '#terminal/shell/problem.ts';
+import { reportCommandError, runGuarded, subshellWithTrap } from '#terminal/shell/problem.ts';
 import { pipeStage, runPiped } from '#terminal/shell/pipeline.ts';
 import { openRedirects } from '#terminal/shell/redirect.ts';
 import { runSimple } from '#terminal/shell/simple.ts';
@@ -83,7 +83,7 @@ export function* runText<W>(
 function* runScriptText<W>(text: string, frame: ExecContext<W>, name: string): Task<number, W> {
   const { play } = frame.state.shared.host;
   const words =
-    play === undefined ? undefined : playWords(text, (word) => specialValue(frame, word));
+    play === undefined ? undefined : playWords(text, (word) => lookUpParameter(frame, word));
   if (play !== undefined && words !== undefined) return yield* playDirectly(words, play, frame);
   const parsed = parseShell(text);
   if (parsed.type !== 'ok') {
@@ -99,7 +99,7 @@ function* runScriptText<W>(text: string, frame: ExecContext<W>, name: string): T
 }
 
 function* playDirectly<W>(
-  words: readonly Word[] | SyntaxProblem,
+  words: readonly Word[] | LineSyntaxError,
   play: NonNullable<ShellHost<W>['play']>,
   frame: ExecContext<W>,
 ): Task<number, W> {
@@ -111,7 +111,7 @@ function* playDirectly<W>(
 }
 
 /** Tracks call depth to stop infinite recursion. */
-function* deeper<T, W>(frame: ExecContext<W>, run: () => Task<T, W>): Task<T, W> {
+function* withDepthLimit<T, W>(frame: ExecContext<W>, run: () => Task<T, W>): Task<T, W> {
   const { state } = frame;
   if (state.depth >= DEPTH_MAX)
     throw new CommandError(`more than ${DEPTH_MAX} calls within each other`);
@@ -160,10 +160,10 @@ function* substitute<W>(script: ParsedScript, frame: ExecContext<W>): Task<strin
   const run = (f: ExecContext<W>): Task<number, W> =>
     redirects === undefined
       ? runStatements(script.commands, f)
-      : guarded(f, (g) => printInput(redirects, g));
+      : runGuarded(f, (g) => printInput(redirects, g));
   const [error] = script.errors ?? [];
   if (error !== undefined) throw new CommandError(`syntax error in $(…): ${error.message}`, SYNTAX);
-  frame.state.status = yield* deeper(inner, () => subshellWithTrap(inner, run));
+  frame.state.status = yield* withDepthLimit(inner, () => subshellWithTrap(inner, run));
   frame.state.substitutions++;
   return textOfBytes(concatBytes(parts)).replace(/(?<!\n)\n+$/, '');
 }
@@ -192,7 +192,7 @@ function stream<W>(script: ParsedScript, frame: ExecContext<W>, reads: boolean):
   let number = DESCRIPTOR_MAX;
   while (open.has(`/dev/fd/${number}`)) number--;
   open.set(`/dev/fd/${number}`, pipe);
-  const task = guarded(inner, (f) => runStatements(script.commands, f));
+  const task = runGuarded(inner, (f) => runStatements(script.commands, f));
   const handle = shared.scheduler.spawn(
     reads ? pipeStage(task, pipe, undefined) : pipeStage(task, undefined, pipe),
     group,
@@ -207,7 +207,7 @@ function* runStatements<W>(
 ): Task<number, W> {
   let code = 0;
   for (const statement of statements) {
-    const frame = withLasting(given);
+    const frame = withExecRedirects(given);
     code =
       statement.background === true
         ? yield* inBackground(statement, frame)
@@ -234,7 +234,7 @@ const innerType = (node: PipelineNode): string =>
  * Runs a pipeline. A failure outside a condition triggers the ERR trap and, with `set -e`, exits
  * the script.
  */
-function* watched<W>(node: PipelineNode, frame: ExecContext<W>): Task<number, W> {
+function* runWithErrorHandling<W>(node: PipelineNode, frame: ExecContext<W>): Task<number, W> {
   const { state } = frame;
   const at = { source: frame.source, pos: node.pos, end: node.end };
   if (state.conditions === 0) state.at = at;
@@ -305,7 +305,7 @@ function* inBackground<W>(statement: Statement, frame: ExecContext<W>): Task<num
     frame.state,
     group,
     shared.scheduler.spawn(
-      guarded(inner, (f) => subshellWithTrap(f, () => asProcess(statement, f))),
+      runGuarded(inner, (f) => subshellWithTrap(f, () => asProcess(statement, f))),
       group,
     ),
   );
@@ -315,14 +315,14 @@ function* inBackground<W>(statement: Statement, frame: ExecContext<W>): Task<num
 }
 
 function* runNode<W>(node: Statement['command'], frame: ExecContext<W>): Task<number, W> {
-  if (node.type !== 'AndOr') return yield* watched(node, frame);
+  if (node.type !== 'AndOr') return yield* runWithErrorHandling(node, frame);
   let code = 0;
   for (const [i, part] of node.commands.entries()) {
     const operator = i === 0 ? undefined : node.operators[i - 1];
     if ((operator === '&&' && code !== 0) || (operator === '||' && code === 0)) continue;
     code = yield* i < node.commands.length - 1
       ? asCondition(frame, () => runPipeline(part, frame))
-      : watched(part, frame);
+      : runWithErrorHandling(part, frame);
     frame.state.status = code;
   }
   return code;
@@ -341,7 +341,7 @@ function* runPipeline<W>(node: PipelineNode, frame: ExecContext<W>): Task<number
         : yield* runPiped(node.commands, node.operators, frame, (command, stage) =>
             runStage(command, stage, frame),
           );
-  yield* takeSignals(frame);
+  yield* handlePendingSignals(frame);
   if (node.prefixes.some((p) => p.type === 'Time'))
     yield* printError(frame, timeReport(host.now() - begun, variable(frame.state, 'TIMEFORMAT')));
   return node.prefixes.filter((p) => p.type === 'Negation').length % 2 === 1
@@ -361,11 +361,11 @@ function runStage<W>(
   { state }: ExecContext<W>,
 ): Task<number, W> {
   const run = (): Task<number, W> => runCommand(command, stage);
-  return guarded(stage, stage.state === state ? run : () => subshellWithTrap(stage, run));
+  return runGuarded(stage, stage.state === state ? run : () => subshellWithTrap(stage, run));
 }
 
 /** Applies the redirections made by earlier `exec` commands. */
-function withLasting<W>(frame: ExecContext<W>): ExecContext<W> {
+function withExecRedirects<W>(frame: ExecContext<W>): ExecContext<W> {
   const { lasting } = frame.state;
   let { streams } = frame;
   for (let next = lasting.get(streams); next !== undefined; next = lasting.get(streams))
@@ -377,7 +377,7 @@ function withLasting<W>(frame: ExecContext<W>): ExecContext<W> {
 function* runAlone<W>(node: CommandNode, frame: ExecContext<W>): Task<number, W> {
   const code = yield* runCommand(node, frame);
   frame.state.pipeStatus = undefined;
-  yield* takeSignals(frame);
+  yield* handlePendingSignals(frame);
   return code;
 }
 
@@ -400,10 +400,10 @@ function* runCommand<W>(node: CommandNode, frame: ExecContext<W>): Task<number, 
   try {
     return yield* runUnguarded(node, frame);
   } catch (error) {
-    const code = yield* afterProblem(error, frame);
+    const code = yield* reportCommandError(error, frame);
     const endsList =
       LISTS.has(innerType(node)) && frame.state.options.has('e') && frame.state.conditions === 0;
-    if (error instanceof EndingProblem || endsList) throw new ExitShell(code);
+    if (error instanceof FatalShellError || endsList) throw new ExitShell(code);
     return code;
   }
 }
@@ -461,9 +461,9 @@ function* callFunction<W>(
   const outerTrap = state.traps.get('RETURN');
   state.traps.delete('RETURN');
   try {
-    const code = yield* deeper(frame, () => runBody(found, frame));
+    const code = yield* withDepthLimit(frame, () => runBody(found, frame));
     const onReturn = state.traps.get('RETURN');
-    if (onReturn !== undefined) yield* deeper(frame, () => runScriptText(onReturn, frame, 'trap'));
+    if (onReturn !== undefined) yield* withDepthLimit(frame, () => runScriptText(onReturn, frame, 'trap'));
     return code;
   } finally {
     if (outerTrap !== undefined) state.traps.set('RETURN', outerTrap);
@@ -478,7 +478,7 @@ function* runWords<W>(
   frame: ExecContext<W>,
   env: Readonly<Record<string, string>> = {},
 ): Task<number, W> {
-  return yield* deeper(frame, () => runSimple({ argv, env }, frame, callFunction));
+  return yield* withDepthLimit(frame, () => runSimple({ argv, env }, frame, callFunction));
 }
 
 function* runCompound<W>(node: CompoundCommand, frame: ExecContext<W>): Task<number, W> {
@@ -582,5 +582,5 @@ export function* announceJobs<W>(frame: Pick<ExecContext<W>, 'state' | 'streams'
     command: runWords,
     script: runScriptText,
   };
-  for (const job of frame.state.shared.jobs.takeEnded()) yield* print(full, jobLine(job, true));
+  for (const job of frame.state.shared.jobs.takeEnded()) yield* print(full, formatJob(job, true));
 }

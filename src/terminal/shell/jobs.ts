@@ -78,7 +78,7 @@ export class Jobs {
 }
 
 /** Formats a job the way bash lists it. */
-export function jobLine(job: Job, latest: boolean): string {
+export function formatJob(job: Job, latest: boolean): string {
   const { task } = job;
   const state = !task.done
     ? 'Running'

@@ -22,7 +22,7 @@ export function* loop<W>(
   try {
     let code = 0;
     while (yield* next()) {
-      yield* spend(frame);
+      yield* chargeIteration(frame);
       try {
         code = yield* body();
       } catch (error) {
@@ -74,7 +74,7 @@ const ROUNDS_MAX = 100;
 const ROUND_MICROS = 1000;
 
 /** Charges one iteration of a potentially infinite operation against the budget. */
-export function* spend<W>(frame: ExecContext<W>): Task<void, W> {
+export function* chargeIteration<W>(frame: ExecContext<W>): Task<void, W> {
   const { shared, group } = frame.state;
   if (group.interrupted !== undefined) throw new Interrupted(group.interrupted);
   const now = shared.host.now();

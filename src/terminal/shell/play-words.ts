@@ -4,7 +4,7 @@
  */
 
 import { lex, type VariableLookup, type Word } from '#terminal/text/lexer.ts';
-import type { SyntaxProblem } from '#terminal/text/syntax-problem.ts';
+import type { LineSyntaxError } from '#terminal/text/syntax-problem.ts';
 
 const SEPARATORS = new Set([';', '&&', '||', '|', '&']);
 
@@ -24,7 +24,7 @@ export const isRedirection = (command: string, operator: string, target: string)
 export function playWords(
   line: string,
   lookup?: VariableLookup,
-): readonly Word[] | SyntaxProblem | undefined {
+): readonly Word[] | LineSyntaxError | undefined {
   if (!/^\s*play(\s|$)/.test(line) || line.includes('\n')) return undefined;
   if (/^\s*play\s+(script|load|status|help)\b/.test(line) && /[<>$`*]/.test(line)) return undefined;
   const lexed = lex(line, lookup);

@@ -28,19 +28,19 @@ export const subshellWithTrap = <W>(
 ): Task<number, W> => subshell(frame, () => withTraps(frame, () => subshell(frame, run)));
 
 /** Runs a subshell, printing any error and converting it to an exit code. */
-export function* guarded<W>(
+export function* runGuarded<W>(
   frame: ExecContext<W>,
   run: (frame: ExecContext<W>) => Task<number, W>,
 ): Task<number, W> {
   try {
     return yield* subshell(frame, run);
   } catch (error) {
-    return yield* afterProblem(error, frame);
+    return yield* reportCommandError(error, frame);
   }
 }
 
 /** Prints a command or write error and returns its exit code. Rethrows other errors. */
-export function* afterProblem<W>(error: unknown, frame: ExecContext<W>): Task<number, W> {
+export function* reportCommandError<W>(error: unknown, frame: ExecContext<W>): Task<number, W> {
   if (error instanceof WriteFailed) {
     yield* printError(frame, `sh: ${error.message}\n`);
     return 1;

@@ -7,21 +7,21 @@ import { exists } from '#terminal/shell/tools/whole-file.ts';
 import { expandOne, expandParts, expandWords } from '#terminal/shell/words/expand.ts';
 import type { ExecContext } from '#terminal/shell/exec-context.ts';
 import { Pipe } from '#terminal/shell/pipe.ts';
-import { connects, specialFile } from '#terminal/shell/special-files.ts';
+import { tryOpenTcp, specialFile } from '#terminal/shell/special-files.ts';
 import { writeTo, type OpenFile, type Sink, type Streams } from '#terminal/shell/streams.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { bytesOfText, EMPTY_BYTES } from '#base/bytes.ts';
-import { sentence } from '#terminal/shell/words/file-words.ts';
+import { capitalizeError } from '#terminal/shell/words/file-words.ts';
 import { setVariable, variable } from '#terminal/shell/state.ts';
 
-export interface Opened<W> {
+export interface OpenedRedirects<W> {
   readonly streams: Streams;
   /** Closes the redirections, creating any files that were never written to. */
   readonly close: () => Task<void, W>;
 }
 
 /** Commands that write all their output before anything else can observe the file. */
-const SAYS_AT_ONCE: ReadonlySet<string> = new Set(['echo', 'printf']);
+const SINGLE_WRITE_COMMANDS: ReadonlySet<string> = new Set(['echo', 'printf']);
 
 /**
  * Applies redirections in order. As in any shell, `>` truncates before the command runs, so `sort f
@@ -33,11 +33,11 @@ export function* openRedirects<W>(
   redirects: readonly Redirection[],
   frame: ExecContext<W>,
   command = '',
-): Task<Opened<W>, W> {
+): Task<OpenedRedirects<W>, W> {
   let { streams } = frame;
   const isAtOnce =
     frame.state.shared.isOfFirstRelease === true ||
-    SAYS_AT_ONCE.has(command) ||
+    SINGLE_WRITE_COMMANDS.has(command) ||
     (command === 'cat' && redirects.some((r) => r.type !== 'Redirect'));
   const files: OpenFile[] = [];
   for (const redirect of redirects) {
@@ -61,7 +61,7 @@ export function* openRedirects<W>(
         streams.stdin !== frame.streams.stdin &&
         ![...(frame.streams.more?.values() ?? [])].includes(streams.stdin);
       if (isOwn) streams.stdin.close(); // remaining writers get a broken pipe
-      yield* endFed(streams, frame);
+      yield* closeOutputSubstitutions(streams, frame);
       for (const file of files) {
         if (file.fresh) yield* writeTo({ type: 'file', file }, EMPTY_BYTES, write);
         if (locks.get(file.path) === file) locks.delete(file.path);
@@ -71,7 +71,7 @@ export function* openRedirects<W>(
 }
 
 /** Ends the input of each `>(…)` substitution and waits for it to finish. */
-export function* endFed<W>(
+export function* closeOutputSubstitutions<W>(
   { stdout, stderr }: Streams,
   { state, streams }: Pick<ExecContext<W>, 'state' | 'streams'>,
 ): Task<void, W> {
@@ -91,7 +91,7 @@ export function* endFed<W>(
 function withInput({ descriptor }: Redirection, streams: Streams, text: string): Streams {
   const input = Pipe.of(bytesOfText(text));
   return descriptor?.type === 'FileDescriptor' && descriptor.value > 0
-    ? withMore(streams, descriptor.value, input)
+    ? withDescriptor(streams, descriptor.value, input)
     : { ...streams, stdin: input, typed: false };
 }
 
@@ -126,20 +126,20 @@ function* openOne<W>(
     const input = yield* openInput(name, frame);
     return number === undefined || number === 0
       ? { ...streams, stdin: input, typed: false }
-      : withMore(streams, number, input);
+      : withDescriptor(streams, number, input);
   }
   if (operator === '<&') {
     if (name === '-')
       return (number ?? 0) === 0
         ? { ...streams, stdin: Pipe.of(EMPTY_BYTES), typed: false }
-        : withMore(streams, number ?? 0, undefined);
+        : withDescriptor(streams, number ?? 0, undefined);
     const input = name === '0' ? streams.stdin : streams.more?.get(Number(name));
     if (!(input instanceof Pipe)) throw new CommandError(`${name}: Bad file descriptor`);
-    if ((number ?? 0) > 0) return withMore(streams, number ?? 0, input);
+    if ((number ?? 0) > 0) return withDescriptor(streams, number ?? 0, input);
     return name === '0' ? streams : { ...streams, stdin: input, typed: false };
   }
   if (operator === '>&' && (/^\d+$/.test(name) || name === '-')) {
-    if (name === '-' && (number ?? 1) > 2) return withMore(streams, number ?? 1, undefined);
+    if (name === '-' && (number ?? 1) > 2) return withDescriptor(streams, number ?? 1, undefined);
     const source =
       name === '1'
         ? streams.stdout
@@ -161,7 +161,7 @@ function* openOne<W>(
   )
     throw new CommandError(`${name}: cannot overwrite existing file`);
   if (sink.type === 'file') {
-    if (!isAtOnce) yield* empty(sink.file, frame);
+    if (!isAtOnce) yield* createOrTruncate(sink.file, frame);
     files.push(sink.file);
   }
   if (operator === '&>' || operator === '&>>' || (operator === '>&' && number === undefined))
@@ -186,11 +186,11 @@ function namedNumber<W>(
 function put(streams: Streams, number: number, sink: Sink): Streams {
   if (number === 1) return { ...streams, stdout: sink };
   if (number === 2) return { ...streams, stderr: sink };
-  return withMore(streams, number, sink);
+  return withDescriptor(streams, number, sink);
 }
 
 /** @param to Undefined closes the descriptor. */
-function withMore(streams: Streams, number: number, to: Sink | Pipe | undefined): Streams {
+function withDescriptor(streams: Streams, number: number, to: Sink | Pipe | undefined): Streams {
   const more = new Map(streams.more);
   if (to === undefined) more.delete(number);
   else more.set(number, to);
@@ -200,7 +200,7 @@ function withMore(streams: Streams, number: number, to: Sink | Pipe | undefined)
 function* openInput<W>(name: string, frame: ExecContext<W>): Task<Pipe, W> {
   const special = specialFile(name, frame);
   if (special !== undefined) return special;
-  if (yield* connects(frame, name)) return Pipe.of(EMPTY_BYTES);
+  if (yield* tryOpenTcp(frame, name)) return Pipe.of(EMPTY_BYTES);
   if (name === '') throw new CommandError('a file is missing');
   const answer = yield* frame.state.shared.host.file({
     type: 'read',
@@ -208,12 +208,12 @@ function* openInput<W>(name: string, frame: ExecContext<W>): Task<Pipe, W> {
   });
   if (answer.type === 'data') return Pipe.of(answer.data);
   throw new CommandError(
-    `${name}: ${answer.type === 'error' ? sentence(answer.message) : 'cannot be read'}`,
+    `${name}: ${answer.type === 'error' ? capitalizeError(answer.message) : 'cannot be read'}`,
   );
 }
 
 function* openOutput<W>(name: string, append: boolean, frame: ExecContext<W>): Task<Sink, W> {
-  if (name === '/dev/null' || (yield* connects(frame, name))) return { type: 'nothing' };
+  if (name === '/dev/null' || (yield* tryOpenTcp(frame, name))) return { type: 'nothing' };
   if (/^\/dev\/(?:stdout|tty|fd\/1)$/.test(name)) return frame.streams.stdout;
   if (name === '/dev/stderr' || name === '/dev/fd/2') return frame.streams.stderr;
   const pipe = frame.state.open.get(name);
@@ -237,7 +237,7 @@ export function* openSink<W>(name: string, append: boolean, frame: ExecContext<W
     };
   }
   const sink = yield* openOutput(name, append, frame);
-  if (sink.type === 'file') yield* empty(sink.file, frame);
+  if (sink.type === 'file') yield* createOrTruncate(sink.file, frame);
   return sink;
 }
 
@@ -255,13 +255,13 @@ export function* openFile<W>(
   if (answer.type === 'names' && answer.folder) throw new CommandError(`${name}: Is a directory`);
   const isThere = answer.type === 'names';
   if (answer.type === 'error' && answer.code !== 'ENOENT')
-    throw new CommandError(`${name}: ${sentence(answer.message)}`);
+    throw new CommandError(`${name}: ${capitalizeError(answer.message)}`);
   if (!isThere) {
     const above = yield* frame.state.shared.host.file({
       type: 'list',
       path: resolvePath('..', path),
     });
-    if (above.type === 'error') throw new CommandError(`${name}: ${sentence(above.message)}`);
+    if (above.type === 'error') throw new CommandError(`${name}: ${capitalizeError(above.message)}`);
   }
   const isEmpty = isThere && (answer.entries[0]?.bytes ?? 0) === 0;
   return { path, name, exists: isThere, fresh: !(isThere && (append || isEmpty)) };
@@ -271,7 +271,7 @@ export function* openFile<W>(
  * Creates or truncates the file.
  * @throws CommandError
  */
-export function* empty<W>(file: OpenFile, frame: ExecContext<W>): Task<void, W> {
+export function* createOrTruncate<W>(file: OpenFile, frame: ExecContext<W>): Task<void, W> {
   if (!file.fresh) return;
   file.fresh = false;
   const answer = yield* frame.state.shared.host.file({
@@ -280,5 +280,5 @@ export function* empty<W>(file: OpenFile, frame: ExecContext<W>): Task<void, W> 
     data: EMPTY_BYTES,
     append: false,
   });
-  if (answer.type === 'error') throw new CommandError(`${file.name}: ${sentence(answer.message)}`);
+  if (answer.type === 'error') throw new CommandError(`${file.name}: ${capitalizeError(answer.message)}`);
 }

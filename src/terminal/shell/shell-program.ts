@@ -5,7 +5,7 @@
  * checkpoint.
  */
 
-import type { FileAnswer } from '#terminal/file-request.ts';
+import type { FileResponse } from '#terminal/file-request.ts';
 import type {
   Program,
   ProgramRegistry,
@@ -23,7 +23,7 @@ import { createState } from '#terminal/shell/state.ts';
 import { writeTo, type Sink, type Streams } from '#terminal/shell/streams.ts';
 import { Scheduler, type Task, type TaskGroup, type TaskHandle } from '#terminal/shell/task.ts';
 import { bytesOfText, EMPTY_BYTES, utf8, type Bytes } from '#base/bytes.ts';
-import { asPlain } from '#base/serializable.ts';
+import { asSerializable } from '#base/serializable.ts';
 import { FileDates } from '#terminal/shell/file-dates.ts';
 
 /** Maximum number of events over a shell's lifetime. */
@@ -59,12 +59,12 @@ class ShellRun {
   readonly #task: TaskHandle;
   readonly #stdin = new Pipe();
   readonly #children = new Map<number, ChildState>();
-  readonly #files = new Map<number, FileAnswer>();
+  readonly #files = new Map<number, FileResponse>();
   readonly #timers = new Set<number>();
   #effects: ProgramEffect[] = [];
   #now: number;
   /** The type of each request made so far. Request numbers start at 1. */
-  readonly #asked: ProgramEvent['type'][] = [];
+  readonly #requestTypes: ProgramEvent['type'][] = [];
   #ended = false;
 
   constructor({ start, programs: stored }: ShellProgramState, programs: ProgramRegistry) {
@@ -141,7 +141,7 @@ class ShellRun {
           : 'child' in event
             ? event.child
             : undefined;
-    return number === undefined || this.#asked[number - 1] === event.type;
+    return number === undefined || this.#requestTypes[number - 1] === event.type;
   }
 
   handle(event: ProgramEvent, now: number): void {
@@ -196,14 +196,14 @@ class ShellRun {
   }
 
   *#sleep(micros: number): Task<void, ProgramWait> {
-    const timer = this.#asked.push('timer');
+    const timer = this.#requestTypes.push('timer');
     this.#timers.add(timer);
     this.#effects.push({ type: 'timer', timer, afterMicros: Math.max(1, micros) });
     yield { type: 'host', wait: { isReady: () => !this.#timers.has(timer) } };
   }
 
-  *#file(request: Parameters<ShellHost<ProgramWait>['file']>[0]): Task<FileAnswer, ProgramWait> {
-    const file = this.#asked.push('file');
+  *#file(request: Parameters<ShellHost<ProgramWait>['file']>[0]): Task<FileResponse, ProgramWait> {
+    const file = this.#requestTypes.push('file');
     this.#effects.push({ type: 'file', file, request });
     yield { type: 'host', wait: { isReady: () => this.#files.has(file) } };
     const answer = this.#files.get(file);
@@ -218,7 +218,7 @@ class ShellRun {
     const input = reads ? streams.stdin.take() : EMPTY_BYTES;
     const whole = !reads || streams.stdin.isAtEnd;
     if (!whole) streams.stdin.unread(input);
-    const number = this.#asked.push('child');
+    const number = this.#requestTypes.push('child');
     const child: ChildState = { chunks: [], code: undefined, failure: undefined };
     this.#children.set(number, child);
     const inherits = streams.stdout.type === 'direct' && streams.stderr.type === 'direct';
@@ -304,28 +304,28 @@ export function shellProgram(programs: ProgramRegistry): Program {
       const state: ShellProgramState = { start, events: [] };
       const run = new ShellRun(state, programs);
       LIVE.set(state, run);
-      return { state: asPlain(state), effects: run.take() };
+      return { state: asSerializable(state), effects: run.take() };
     },
     step(plain, event, now) {
       const old = plain as unknown as ShellProgramState; // this program produced the state
       if (old.events.length >= EVENTS_MAX)
-        return { state: plain, effects: givingUp('has run for too long') };
+        return { state: plain, effects: abortEffects('has run for too long') };
       const run = LIVE.get(old) ?? replay(old, programs);
       LIVE.delete(old);
       if (run?.expects(event) !== true)
         return {
           state: plain,
-          effects: givingUp('was begun by another version of the playground: start it again'),
+          effects: abortEffects('was begun by another version of the playground: start it again'),
         };
       run.handle(event, now);
       const state: ShellProgramState = { ...old, events: [...old.events, [now, event]] };
       LIVE.set(state, run);
-      return { state: asPlain(state), effects: run.take() };
+      return { state: asSerializable(state), effects: run.take() };
     },
   };
 }
 
-const givingUp = (why: string): readonly ProgramEffect[] => [
+const abortEffects = (why: string): readonly ProgramEffect[] => [
   { type: 'stderr', data: utf8(`sh: this script ${why}\n`) },
   { type: 'exit', code: GIVEN_UP },
 ];

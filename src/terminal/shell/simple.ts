@@ -6,17 +6,17 @@
 import { CommandError } from '#terminal/shell/command-error.ts';
 import type { Assignment, Command, Word } from 'unbash';
 import { runAlias } from '#terminal/shell/commands/aliases.ts';
-import { OwnHelp } from '#terminal/shell/commands/options.ts';
+import { HelpRequested } from '#terminal/shell/commands/options.ts';
 import { setOptions } from '#terminal/shell/commands/set-options.ts';
 import { runScript } from '#terminal/shell/commands/traps.ts';
 import { isRedirection } from '#terminal/shell/play-words.ts';
-import { assign, assignedText, DECLARING, declareArrays } from '#terminal/shell/words/assign.ts';
+import { assign, expandAssignmentValue, DECLARATION_COMMANDS, declareArrays } from '#terminal/shell/words/assign.ts';
 import { lex } from '#terminal/text/lexer.ts';
 import { resolvePath } from '#terminal/file-request.ts';
 import { findCommand, TOOLS } from '#terminal/shell/commands/command-table.ts';
-import { expandOne, expandWords, specialValue } from '#terminal/shell/words/expand.ts';
+import { expandOne, expandWords, lookUpParameter } from '#terminal/shell/words/expand.ts';
 import { printError, print, type ExecContext } from '#terminal/shell/exec-context.ts';
-import { afterProblem } from '#terminal/shell/problem.ts';
+import { reportCommandError } from '#terminal/shell/problem.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { openRedirects } from '#terminal/shell/redirect.ts';
 import {
@@ -32,7 +32,7 @@ import { textOfBytes } from '#base/bytes.ts';
 const NOT_FOUND = 127;
 
 /** A command whose words are already expanded. */
-export interface Ready {
+export interface ExpandedCommand {
   readonly argv: readonly string[];
   readonly env: Readonly<Record<string, string>>;
 }
@@ -44,13 +44,13 @@ type CallFunction = <W>(
 ) => Task<number, W>;
 
 export function* runSimple<W>(
-  command: Command | Ready,
+  command: Command | ExpandedCommand,
   frame: ExecContext<W>,
   callFunction: CallFunction,
 ): Task<number, W> {
   if (!('type' in command)) return yield* dispatch(command.argv, command.env, frame, callFunction);
   if (command.name?.text === 'play') return yield* runPlay(command, frame);
-  const args = DECLARING.has(command.name?.text ?? '')
+  const args = DECLARATION_COMMANDS.has(command.name?.text ?? '')
     ? yield* declareArrays(command, frame)
     : command.args;
   if (args === undefined) return 0;
@@ -58,9 +58,9 @@ export function* runSimple<W>(
   const argv = command.name === undefined ? [] : yield* expandWords(frame, [command.name]);
   for (const argument of args) {
     // Like any assignment, `local a=$(…)` is not word-split.
-    if (argument.type === 'Assignment' && DECLARING.has(argv[0] ?? ''))
+    if (argument.type === 'Assignment' && DECLARATION_COMMANDS.has(argv[0] ?? ''))
       argv.push(
-        `${argument.name}=${argument.append === true ? (variable(frame.state, argument.name) ?? '') : ''}${yield* assignedText(argument, frame)}`,
+        `${argument.name}=${argument.append === true ? (variable(frame.state, argument.name) ?? '') : ''}${yield* expandAssignmentValue(argument, frame)}`,
       );
     else for (const word of yield* expandWords(frame, [wordOfArgument(argument)])) argv.push(word);
   }
@@ -68,7 +68,7 @@ export function* runSimple<W>(
   for (const part of command.prefix) {
     if (part.type !== 'Assignment') continue;
     if (argv.length === 0) yield* assign(part, frame);
-    else env[part.name] = yield* withVariables(frame, env, () => assignedText(part, frame));
+    else env[part.name] = yield* withVariables(frame, env, () => expandAssignmentValue(part, frame));
   }
   const opened = yield* openRedirects(command.redirects, frame, argv[0]);
   let isLasting = false;
@@ -149,7 +149,7 @@ function* runPlay<W>(command: Command, frame: ExecContext<W>): Task<number, W> {
     frame.source,
   );
   const text = blanked.slice(command.pos, command.end);
-  const lexed = lex(text, (word) => specialValue(frame, word));
+  const lexed = lex(text, (word) => lookUpParameter(frame, word));
   if (lexed.type === 'error') throw new CommandError(`${lexed.message} (at ${lexed.column})`, 2);
   const words = lexed.tokens
     .slice(1)
@@ -177,7 +177,7 @@ function* dispatch<W>(
 ): Task<number, W> {
   const [word = '', ...args] = argv;
   if (word === '') throw new CommandError(': command not found', NOT_FOUND);
-  if (!frame.state.functions.has(word)) yield* takeExported(word, frame);
+  if (!frame.state.functions.has(word)) yield* importExportedFunction(word, frame);
   if (frame.state.functions.has(word))
     return yield* withVariables(frame, env, () => callFunction(word, args, frame));
   // `command NAME` bypasses a function with that name, which may be the caller.
@@ -199,7 +199,7 @@ function* runCommand<W>(
 }
 
 /** Imports a function that a parent shell exported with `export -f`. */
-function* takeExported<W>(name: string, frame: ExecContext<W>): Task<void, W> {
+function* importExportedFunction<W>(name: string, frame: ExecContext<W>): Task<void, W> {
   const text = frame.state.variables.get(exportedFunction(name))?.value;
   if (text !== undefined) yield* frame.script(text, frame, name);
 }
@@ -217,7 +217,7 @@ function* ownCommand<W>(
   try {
     return yield* own(frame, args, name);
   } catch (error) {
-    if (error instanceof OwnHelp) {
+    if (error instanceof HelpRequested) {
       yield* print(frame, error.message);
       return 0;
     }
@@ -226,7 +226,7 @@ function* ownCommand<W>(
       !Object.hasOwn(TOOLS, name) ||
       !error.message.startsWith(`${name}: `)
     )
-      return yield* afterProblem(error, frame);
+      return yield* reportCommandError(error, frame);
     yield* printError(frame, `${error.message}\n`);
     return error.code;
   }

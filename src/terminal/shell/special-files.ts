@@ -49,7 +49,7 @@ const [REFUSED, UNKNOWN_HOST, SILENT] = [7, 6, 28];
  * Handles `/dev/tcp/HOST/PORT`, which scripts open to test whether a port is listening.
  * @returns Whether the name has that form.
  */
-export function* connects<W>(frame: ExecContext<W>, name: string): Task<boolean, W> {
+export function* tryOpenTcp<W>(frame: ExecContext<W>, name: string): Task<boolean, W> {
   const [, host, port] = /^\/dev\/tcp\/([^/]+)\/(\d+)$/.exec(name) ?? [];
   if (host === undefined || port === undefined) return false;
   if (!(yield* isListening(frame, host, port)))

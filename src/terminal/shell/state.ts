@@ -32,13 +32,13 @@ export interface ShellFunction {
 }
 
 /** The outer binding of a name that `local` shadows. */
-interface Hidden {
+interface ShadowedBinding {
   readonly variable: Variable | undefined;
   readonly array: ShellArray | undefined;
 }
 
 /** State shared by a shell and all its subshells. */
-export interface Shared<W> {
+export interface SharedShellState<W> {
   readonly host: ShellHost<W>;
   readonly scheduler: Scheduler<W>;
   readonly jobs: Jobs;
@@ -75,7 +75,7 @@ export const DEPTH_MAX = 60;
 
 /** The state of one shell or subshell. */
 export interface ShellState<W> {
-  readonly shared: Shared<W>;
+  readonly shared: SharedShellState<W>;
   readonly variables: Map<string, Variable>;
   /** A name is either an array or a scalar variable, never both. */
   readonly arrays: Map<string, ShellArray>;
@@ -105,7 +105,7 @@ export interface ShellState<W> {
   /** Redirections made by `exec > log`, which last for the rest of the script. */
   readonly lasting: Map<Streams, Streams>;
   /** Bindings shadowed by `local`, one map per running function. */
-  readonly locals: Map<string, Hidden>[];
+  readonly locals: Map<string, ShadowedBinding>[];
   /** Enclosing jobs, outermost first. `wait` ignores them. */
   readonly within: readonly TaskGroup[];
   /** An alias is removed from this map while it runs. */
@@ -157,7 +157,7 @@ const BASE: Readonly<Record<string, string>> = {
 };
 
 export function createState<W>(
-  shared: Shared<W>,
+  shared: SharedShellState<W>,
   group: TaskGroup,
   name: string,
   env: Readonly<Record<string, string>>,
@@ -271,13 +271,13 @@ function computed<W>(state: ShellState<W>, name: string): readonly (string | num
 }
 
 /** Resolves a nameref to its target. Other names are returned unchanged. */
-export function meant<W>(state: ShellState<W>, name: string): string {
+export function resolveNameref<W>(state: ShellState<W>, name: string): string {
   const found = state.variables.get(name);
   return found?.isReference === true ? (found.value ?? name) : name;
 }
 
 export function variable<W>(state: ShellState<W>, given: string): string | undefined {
-  const name = meant(state, given);
+  const name = resolveNameref(state, given);
   return (
     computed(state, name)?.[0]?.toString() ??
     state.variables.get(name)?.value ??
@@ -286,7 +286,7 @@ export function variable<W>(state: ShellState<W>, given: string): string | undef
 }
 
 /** Returns the names of set variables that start with a prefix. */
-export const namesWith = <W>(
+export const variableNamesWithPrefix = <W>(
   { variables, arrays }: ShellState<W>,
   prefix: string,
 ): readonly string[] =>
@@ -322,7 +322,7 @@ export function restoreLocals<W>({ locals, variables, arrays }: ShellState<W>): 
 
 /** Looks up an array. A scalar is treated as a one-element array. */
 export function arrayNamed<W>(state: ShellState<W>, given: string): ShellArray | undefined {
-  const name = meant(state, given);
+  const name = resolveNameref(state, given);
   const own = computed(state, name);
   if (own !== undefined)
     return new ShellArray(
@@ -339,7 +339,7 @@ export function arrayNamed<W>(state: ShellState<W>, given: string): ShellArray |
 /**
  * Returns a writable array, creating it if needed. An existing scalar becomes its first element.
  */
-export function ownArray<W>(state: ShellState<W>, name: string, named = false): ShellArray {
+export function writableArray<W>(state: ShellState<W>, name: string, named = false): ShellArray {
   const array = arrayNamed(state, name)?.owned() ?? new ShellArray(named);
   putArray(state, name, array);
   return array;
@@ -347,7 +347,7 @@ export function ownArray<W>(state: ShellState<W>, name: string, named = false): 
 
 /** Binds a name to an array, replacing any scalar. */
 export function putArray<W>(state: ShellState<W>, given: string, array: ShellArray): void {
-  const name = meant(state, given);
+  const name = resolveNameref(state, given);
   if (state.arrays.get(name)?.fixed === true) throw new CommandError(`${name}: readonly variable`);
   state.variables.delete(name);
   state.arrays.set(name, array);
@@ -360,9 +360,9 @@ export function setVariable<W>(
   value: string,
   exported?: boolean,
 ): void {
-  const name = meant(state, given);
+  const name = resolveNameref(state, given);
   if (name === 'SECONDS') state.startedAt = state.shared.host.now() - (Number(value) || 0) * 1e6;
-  if (state.arrays.has(name)) return ownArray(state, name).set('0', value);
+  if (state.arrays.has(name)) return writableArray(state, name).set('0', value);
   const old = state.variables.get(name);
   if (old?.fixed === true) throw new CommandError(`${name}: readonly variable`);
   state.variables.set(name, {
@@ -403,4 +403,4 @@ export const loginEnvironment = <W>(state: ShellState<W>): Readonly<Record<strin
   );
 
 /** Returns the exit code for an unset variable error, which is different under `sh -c`. */
-export const endingCode = <W>({ options }: ShellState<W>): number => (options.has('c') ? 127 : 1);
+export const unsetVariableExitCode = <W>({ options }: ShellState<W>): number => (options.has('c') ? 127 : 1);

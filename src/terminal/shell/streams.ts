@@ -3,7 +3,7 @@
 import { bytesOfText, concatBytes, EMPTY_BYTES, textOfBytes, type Bytes } from '#base/bytes.ts';
 import { Interrupted, type Task } from '#terminal/shell/task.ts';
 import type { Pipe } from '#terminal/shell/pipe.ts';
-import type { FileAnswer } from '#terminal/file-request.ts';
+import type { FileResponse } from '#terminal/file-request.ts';
 
 /** An output destination. */
 export type Sink =
@@ -39,7 +39,7 @@ export interface Streams {
 }
 
 /** Writes to a file. Provided by the host. */
-export type FileWriter<W> = (path: string, data: Bytes, append: boolean) => Task<FileAnswer, W>;
+export type FileWriter<W> = (path: string, data: Bytes, append: boolean) => Task<FileResponse, W>;
 
 export const BROKEN_PIPE = 141;
 

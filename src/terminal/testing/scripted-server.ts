@@ -7,20 +7,20 @@ import { concatBytes, fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
 import { simTime } from '#base/brand.ts';
 import { decodePlain, encodePlain, type Serializable } from '#base/serializable.ts';
 import type { Method } from '#etcd/api/rpc.ts';
-import { fileFailure, type FileAnswer, type FileRequest } from '#terminal/file-request.ts';
+import { fileFailure, type FileResponse, type FileRequest } from '#terminal/file-request.ts';
 import type { ChildEvent, Program, ProgramEffect, ProgramEvent } from '#terminal/program.ts';
 
 /** A scripted endpoint's response to a call. */
-export type Answer =
+export type ScriptedResponse =
   | { readonly type: 'ok'; readonly body: Bytes }
   | { readonly type: 'error'; readonly code: number; readonly message: string }
   | { readonly type: 'refuse' }
   | { readonly type: 'silence' };
 
 /** Receives the endpoint, method path and request body. Called once per message on streams. */
-export type Handler = (endpoint: string, method: string, body: Bytes) => Answer;
+export type Handler = (endpoint: string, method: string, body: Bytes) => ScriptedResponse;
 
-export const ok = <T>(method: Pick<Method<unknown, T>, 'response'>, value: T): Answer => ({
+export const ok = <T>(method: Pick<Method<unknown, T>, 'response'>, value: T): ScriptedResponse => ({
   type: 'ok',
   body: method.response.encode(value).finish(),
 });
@@ -134,7 +134,7 @@ export class ScriptedRun {
   /**
    * Fakes a single directory. `full` rejects writes, and a snapshot's status reports its length.
    */
-  #onFile(request: FileRequest): FileAnswer {
+  #onFile(request: FileRequest): FileResponse {
     if (request.type === 'restore') {
       this.restores.push(request);
       return this.files.has(request.snapshot)

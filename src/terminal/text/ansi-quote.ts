@@ -1,12 +1,12 @@
 /** Bash's `$'…'` quoting. Bytes that are not valid UTF-8 are represented as in `textOfBytes`. */
 
-import type { SyntaxProblem } from '#terminal/text/syntax-problem.ts';
+import type { LineSyntaxError } from '#terminal/text/syntax-problem.ts';
 import { textOfBytes } from '#base/bytes.ts';
 
 /** The value of a quoted part of a word. `end` is the index after it. */
-export type Piece =
+export type QuotedPart =
   | { readonly type: 'piece'; readonly text: string; readonly end: number }
-  | SyntaxProblem;
+  | LineSyntaxError;
 
 const NAMED: Readonly<Record<string, string>> = {
   n: '\n',
@@ -56,7 +56,7 @@ export function decodeAnsiQuoted(body: string): string {
 }
 
 /** Reads a quoted piece that starts with the `$` at `start`. */
-export function readAnsiQuoted(line: string, start: number): Piece {
+export function readAnsiQuoted(line: string, start: number): QuotedPart {
   for (let at = start + 2; at < line.length; at += line[at] === '\\' ? 2 : 1)
     if (line[at] === "'")
       return { type: 'piece', text: decodeAnsiQuoted(line.slice(start + 2, at)), end: at + 1 };

@@ -1,6 +1,6 @@
 /** Parses dates the way `date -d` does. */
 
-import { daysUntil, MONTHS } from '#terminal/text/dates.ts';
+import { daysSinceEpoch, MONTHS } from '#terminal/text/dates.ts';
 import { civilDate } from '#base/calendar.ts';
 
 const SPANS: Readonly<Record<string, number>> = {
@@ -20,7 +20,7 @@ function monthsLater(millis: number, months: number): number {
   const DAY = 86_400_000;
   const { year, month, day } = civilDate(Math.floor(millis / DAY));
   const count = year * 12 + month - 1 + months;
-  const first = daysUntil(Math.floor(count / 12), (((count % 12) + 12) % 12) + 1, 1);
+  const first = daysSinceEpoch(Math.floor(count / 12), (((count % 12) + 12) % 12) + 1, 1);
   return (first + day - 1) * DAY + (((millis % DAY) + DAY) % DAY);
 }
 
@@ -28,7 +28,7 @@ function monthsLater(millis: number, months: number): number {
  * Parses `@SECONDS`, `2024-01-31 12:00`, `now`, `yesterday`, `7 days ago` or `-1 hour` into Unix
  * milliseconds.
  */
-export function dateOf(given: string, now: number): number | undefined {
+export function parseDateString(given: string, now: number): number | undefined {
   // Normalize the format printed by openssl and date: `Jan  5 10:00:00 2025 GMT`.
   const text = given.replace(
     /^(?:\w{3} )?(\w{3}) +(\d+) ([\d:]+) (?:UTC )?(\d{4})(?: GMT)?/,
@@ -55,7 +55,7 @@ export function dateOf(given: string, now: number): number | undefined {
       text,
     ) ?? [];
   const seconds =
-    daysUntil(Number(year), Number(month), Number(day)) * 86_400 +
+    daysSinceEpoch(Number(year), Number(month), Number(day)) * 86_400 +
     Number(hour) * 3600 +
     Number(minute) * 60 +
     Number(second);

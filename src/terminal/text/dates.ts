@@ -49,7 +49,7 @@ function civil(days: number): readonly [number, number, number] {
 }
 
 /** Returns the number of days from 1970 to a date. */
-export function daysUntil(year: number, month: number, day: number): number {
+export function daysSinceEpoch(year: number, month: number, day: number): number {
   const y = month <= 2 ? year - 1 : year;
   const era = Math.floor(y / 400);
   const yoe = y - era * 400;

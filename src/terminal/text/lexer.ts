@@ -10,8 +10,8 @@
  * Globs, command substitution, here-documents and field splitting are not supported.
  */
 
-import { readAnsiQuoted, type Piece } from '#terminal/text/ansi-quote.ts';
-import type { SyntaxProblem } from '#terminal/text/syntax-problem.ts';
+import { readAnsiQuoted, type QuotedPart } from '#terminal/text/ansi-quote.ts';
+import type { LineSyntaxError } from '#terminal/text/syntax-problem.ts';
 
 /** A word. Columns are 1-based and counted in UTF-16 code units. */
 export interface Word {
@@ -30,7 +30,7 @@ export interface Operator {
 
 export type Token = Word | Operator;
 
-export type LexResult = { readonly type: 'ok'; readonly tokens: readonly Token[] } | SyntaxProblem;
+export type LexResult = { readonly type: 'ok'; readonly tokens: readonly Token[] } | LineSyntaxError;
 
 /**
  * Returns the value of `$NAME`, where undefined expands to an empty string. Without a lookup, `$`
@@ -80,14 +80,14 @@ function readWord(
   line: string,
   start: number,
   lookup: VariableLookup | undefined,
-): { readonly type: 'word'; readonly word: Word; readonly end: number } | SyntaxProblem {
+): { readonly type: 'word'; readonly word: Word; readonly end: number } | LineSyntaxError {
   let text = '';
   let quoted = false;
   let at = start;
   while (at < line.length) {
     const ch = line[at] ?? '';
     if (/\s/.test(ch) || OPERATORS.some((o) => o === ch)) break;
-    let piece: Piece;
+    let piece: QuotedPart;
     if (ch === "'") piece = readSingleQuoted(line, at);
     else if (ch === '"') piece = readDoubleQuoted(line, at, lookup);
     else if (ch === '\\')
@@ -106,13 +106,13 @@ function readWord(
   return { type: 'word', word: { type: 'word', text, column: start + 1, quoted }, end: at };
 }
 
-function readSingleQuoted(line: string, start: number): Piece {
+function readSingleQuoted(line: string, start: number): QuotedPart {
   const end = line.indexOf("'", start + 1);
   if (end < 0) return { type: 'error', message: "missing closing '", column: start + 1 };
   return { type: 'piece', text: line.slice(start + 1, end), end: end + 1 };
 }
 
-function readDoubleQuoted(line: string, start: number, lookup: VariableLookup | undefined): Piece {
+function readDoubleQuoted(line: string, start: number, lookup: VariableLookup | undefined): QuotedPart {
   let text = '';
   let at = start + 1;
   while (at < line.length) {
@@ -135,7 +135,7 @@ function readDoubleQuoted(line: string, start: number, lookup: VariableLookup | 
   return { type: 'error', message: 'missing closing "', column: start + 1 };
 }
 
-function readVariable(line: string, start: number, lookup: VariableLookup): Piece {
+function readVariable(line: string, start: number, lookup: VariableLookup): QuotedPart {
   const match = /^\$(?:([A-Za-z_][A-Za-z0-9_]*)|\{([A-Za-z_][A-Za-z0-9_]*)\})/.exec(
     line.slice(start),
   );

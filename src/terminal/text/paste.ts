@@ -72,13 +72,13 @@ function commandsOf(lines: readonly string[]): readonly string[] {
     if (match === null && !isOpen) continue;
     const command = match === null ? line.replace(/^\s*>\s?/, '') : line.slice(match[0].length);
     out.push(command);
-    isOpen = goesOn(command, isOpen);
+    isOpen = isContinued(command, isOpen);
   }
   return out.filter((line) => line.trim() !== '');
 }
 
 /** Returns whether a line continues because of a trailing `\` or an open quote. */
-function goesOn(line: string, wasOpen: boolean): boolean {
+function isContinued(line: string, wasOpen: boolean): boolean {
   if (line.endsWith('\\')) return true;
   const quotes = line.replace(/\\./g, '').replace(/"[^"]*"|'[^']*'/g, '');
   return /["']/.test(quotes) !== (wasOpen && /^[^"']*["']/.test(line) && !line.endsWith('\\'));

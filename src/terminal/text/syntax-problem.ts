@@ -1,5 +1,5 @@
 /** A syntax error and its position. */
-export interface SyntaxProblem {
+export interface LineSyntaxError {
   readonly type: 'error';
   readonly message: string;
   readonly column: number;

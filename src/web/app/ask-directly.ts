@@ -1,8 +1,8 @@
 /** Queries a remote cluster's gateway from the browser, subject to the cluster's CORS policy. */
 
-import { ResponseBuffer, type AskGateway } from '#runtime/remote/gateway.ts';
+import { ResponseBuffer, type GatewayTransport } from '#runtime/remote/gateway.ts';
 
-export const askDirectly: AskGateway = async ({ url, path, body, token, millis, until }) => {
+export const fetchFromGateway: GatewayTransport = async ({ url, path, body, token, millis, until }) => {
   const arriving = new ResponseBuffer(until);
   let status = 0;
   try {

@@ -8,29 +8,29 @@ import { createRoot } from 'react-dom/client';
 import type { SimController, TerminalEvent, Update } from '#protocol/controller.ts';
 import {
   ATTACHED_PATH,
-  readWithBytes,
-  textWithBytes,
-  type CopyAnswer,
+  parseWithBytes,
+  stringifyWithBytes,
+  type CopyResponse,
   type CopyQuery,
-  type LineAnswer,
-  type LineQuery,
-  type LookQuery,
-  type RealCluster,
+  type EtcdctlResponse,
+  type EtcdctlQuery,
+  type RemoteStatusQuery,
+  type RemoteClusterView,
 } from '#protocol/remote.ts';
-import type { DataAnswer, DataQuery, DataSource } from '#protocol/data/data.ts';
+import type { DataResponse, DataQuery, DataSource } from '#protocol/data/data.ts';
 import type { Frame } from '#protocol/frame.ts';
 import { createPlayground, type Playground } from '#web/store/playground.ts';
-import { AttachedPage } from '#web/features/remote/AttachedPage.tsx';
-import { realFrame } from '#web/features/remote/real-frame.ts';
-import { realSource } from '#web/features/remote/real-source.ts';
+import { RemoteClusterPage } from '#web/features/remote/AttachedPage.tsx';
+import { remoteFrame } from '#web/features/remote/real-frame.ts';
+import { remoteDataSource } from '#web/features/remote/real-source.ts';
 import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
 import { createFrameTicker } from '#web/shared/hooks/frame-ticker.ts';
 import { PlaygroundContext } from '#web/shared/hooks/playground-context.ts';
 import { openCopy } from '#web/app/copy-of-cluster.ts';
-import { DARK_SYSTEM, followPage } from '#web/app/follow-page.ts';
+import { PREFERS_DARK, syncDocument } from '#web/app/follow-page.ts';
 import { localPreferences } from '#web/app/local-preferences.ts';
-import { RealLines } from '#web/app/real-lines.ts';
-import { keptSamples } from '#web/app/seen-samples.ts';
+import { RemoteCommandRunner } from '#web/app/real-lines.ts';
+import { createSampleStore } from '#web/app/seen-samples.ts';
 
 const nothing = { answer: new Promise<never>(() => undefined), end: () => undefined };
 const now = (): number => Math.round(performance.now() * 1000);
@@ -52,19 +52,19 @@ const updateOf = (frame: Frame, terminal: readonly TerminalEvent[] = []): Update
 });
 
 /** Sends a query to the remote cluster. */
-export type AskCluster = (query: LookQuery | CopyQuery | LineQuery | DataQuery) => Promise<unknown>;
+export type QueryCluster = (query: RemoteStatusQuery | CopyQuery | EtcdctlQuery | DataQuery) => Promise<unknown>;
 
 /** A page for remote clusters. */
-export interface RealPage {
+export interface RemotePageHandle {
   readonly render: (content: JSX.Element) => void;
   /**
    * Shows a cluster.
    * @param home URL of the playground.
    */
-  readonly show: (ask: AskCluster, home: string) => void;
+  readonly show: (ask: QueryCluster, home: string) => void;
 }
 
-export function openRealPage(element: HTMLElement): RealPage {
+export function openRemotePage(element: HTMLElement): RemotePageHandle {
   const root = createRoot(element);
   let execute: SimController['execute'] = async () => undefined;
   const controller: Pick<SimController, 'execute' | 'interrupt'> = {
@@ -75,8 +75,8 @@ export function openRealPage(element: HTMLElement): RealPage {
     controller: controller as SimController, // this page uses no other controller methods
     storage: localPreferences(),
     languages: navigator.languages,
-    prefersDark: DARK_SYSTEM.matches,
-    judgeDrawing: () => nothing,
+    prefersDark: PREFERS_DARK.matches,
+    checkSketch: () => nothing,
     findDecision: () => nothing,
     judgeHistory: () => nothing,
     readSnapshot: () => nothing,
@@ -96,15 +96,15 @@ export function openRealPage(element: HTMLElement): RealPage {
         </PlaygroundContext>
       </StrictMode>,
     );
-  followPage(playground);
+  syncDocument(playground);
   return {
     render,
     show: (ask, home) => {
       const page = pageOf(playground, ask);
-      const kept = keptSamples();
+      const kept = createSampleStore();
       execute = page.lines.execute;
       render(
-        <AttachedPage
+        <RemoteClusterPage
           look={page.look}
           kept={kept}
           sourceOf={page.sourceOf}
@@ -118,44 +118,44 @@ export function openRealPage(element: HTMLElement): RealPage {
 }
 
 /** Creates the data sources for one cluster's page. */
-function pageOf(playground: Playground, ask: AskCluster) {
-  const lines = new RealLines(
-    async (query) => (await ask(query)) as LineAnswer, // the server is from the same build
+function pageOf(playground: Playground, ask: QueryCluster) {
+  const lines = new RemoteCommandRunner(
+    async (query) => (await ask(query)) as EtcdctlResponse, // the server is from the same build
     (events) => {
       const { frame } = playground.store.getState();
       if (frame !== undefined)
         playground.actions.receive(updateOf({ ...frame, now: now() }, events));
     },
   );
-  let seen: RealCluster | undefined;
-  const look = async (): Promise<RealCluster> => {
+  let seen: RemoteClusterView | undefined;
+  const look = async (): Promise<RemoteClusterView> => {
     // The server is from the same build.
-    const cluster = (await ask({ type: 'look' })) as RealCluster;
-    playground.actions.receive(updateOf(realFrame(cluster, now())));
+    const cluster = (await ask({ type: 'look' })) as RemoteClusterView;
+    playground.actions.receive(updateOf(remoteFrame(cluster, now())));
     seen = cluster;
     return cluster;
   };
   // The server is from the same build.
-  const copy = async (query: CopyQuery): Promise<CopyAnswer> => (await ask(query)) as CopyAnswer;
+  const copy = async (query: CopyQuery): Promise<CopyResponse> => (await ask(query)) as CopyResponse;
   // The server is from the same build.
-  const askData = async (query: DataQuery): Promise<DataAnswer> => (await ask(query)) as DataAnswer;
+  const askData = async (query: DataQuery): Promise<DataResponse> => (await ask(query)) as DataResponse;
   const sourceOf = (mayWrite: boolean): DataSource =>
-    realSource(askData, mayWrite, () => seen, now);
+    remoteDataSource(askData, mayWrite, () => seen, now);
   return { lines, look, copy, sourceOf };
 }
 
 /** Shows the remote cluster page served by `etcd-playground`, which queries only that server. */
-export function showAttached(element: HTMLElement, secret: string): void {
+export function showRemoteCluster(element: HTMLElement, secret: string): void {
   // Keep the rest of the URL, which sets the client ports for a copy of the cluster.
   const home = new URL(location.href);
   home.searchParams.delete('attached');
-  openRealPage(element).show(async (query) => {
+  openRemotePage(element).show(async (query) => {
     const response = await fetch(`.${ATTACHED_PATH}?secret=${encodeURIComponent(secret)}`, {
       method: 'POST',
-      body: textWithBytes(query),
+      body: stringifyWithBytes(query),
     });
     const text = await response.text();
     if (!response.ok) throw new Error(text);
-    return readWithBytes(text);
+    return parseWithBytes(text);
   }, home.pathname + home.search);
 }

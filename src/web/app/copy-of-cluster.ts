@@ -4,7 +4,7 @@
 
 import type { Playground } from '#web/store/playground.ts';
 
-const KEPT = 'etcd-playground.copy-of-cluster';
+const STORAGE_KEY = 'etcd-playground.copy-of-cluster';
 /** File name used in messages. */
 const NAME = 'copy.play';
 
@@ -13,7 +13,7 @@ const NAME = 'copy.play';
  */
 export function openCopy(home: string, text: string): boolean {
   try {
-    sessionStorage.setItem(KEPT, text);
+    sessionStorage.setItem(STORAGE_KEY, text);
   } catch {
     return false;
   }
@@ -22,11 +22,11 @@ export function openCopy(home: string, text: string): boolean {
 }
 
 /** Starts a cluster from the stored copy, if there is one, once the engine is ready. */
-export function beginWithCopy({ store, actions }: Playground): void {
+export function startFromCopy({ store, actions }: Playground): void {
   let text: string | null = null;
   try {
-    text = sessionStorage.getItem(KEPT);
-    sessionStorage.removeItem(KEPT);
+    text = sessionStorage.getItem(STORAGE_KEY);
+    sessionStorage.removeItem(STORAGE_KEY);
   } catch {
     // Without session storage, there is no copy to load.
   }

@@ -7,10 +7,10 @@ import type { ExternalControls } from '#protocol/controller.ts';
 
 /** Must match the close code in `src/node/server/page/page-connection.ts`. */
 const REPLACED = 4001;
-const AGAIN_MILLIS = 2000;
+const RECONNECT_MILLIS = 2000;
 
 /** @returns A function that reports whether the server is currently connected. */
-export function carryClients(
+export function connectExternalClients(
   controller: ExternalControls,
   secret: string,
   clientPort: number | undefined,
@@ -31,7 +31,7 @@ export function carryClients(
     socket.onclose = ({ code }) => {
       if (isOpen) void controller.endExternal();
       isOpen = false;
-      if (code !== REPLACED) setTimeout(dial, AGAIN_MILLIS);
+      if (code !== REPLACED) setTimeout(dial, RECONNECT_MILLIS);
     };
   };
   dial();

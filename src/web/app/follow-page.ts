@@ -1,13 +1,13 @@
 import type { Playground } from '#web/store/playground.ts';
-import { wordsOf } from '#web/shared/hooks/playground-context.ts';
+import { messagesFor } from '#web/shared/hooks/playground-context.ts';
 
-export const DARK_SYSTEM = window.matchMedia('(prefers-color-scheme: dark)');
+export const PREFERS_DARK = window.matchMedia('(prefers-color-scheme: dark)');
 
 /**
  * Applies the language, title and theme to the document, and follows the system's theme and other
  * tabs.
  */
-export function followPage(
+export function syncDocument(
   { store, actions, readStorage }: Playground,
   listening: AddEventListenerOptions = {},
 ): void {
@@ -16,10 +16,10 @@ export function followPage(
     document.documentElement.lang = language === 'zh' ? 'zh-CN' : 'en';
     document.documentElement.dataset['theme'] = theme;
     document.documentElement.dataset['mode'] = mode;
-    document.title = wordsOf(language).name;
+    document.title = messagesFor(language).name;
   };
   apply();
-  DARK_SYSTEM.addEventListener(
+  PREFERS_DARK.addEventListener(
     'change',
     ({ matches }) => actions.setSystemTheme(matches ? 'dark' : 'light'),
     listening,

@@ -7,7 +7,7 @@ import type { Playground } from '#web/store/playground.ts';
 import { numberParameter } from '#web/app/link-parameters.ts';
 
 /** Opens the lesson in the URL and keeps the URL in sync afterward. */
-export function followLessonAddress({ store, actions }: Playground): void {
+export function syncLessonUrl({ store, actions }: Playground): void {
   const parameters = new URLSearchParams(location.search);
   const name = parameters.get('lesson');
   const beat = numberParameter(parameters, 'beat') ?? 1;

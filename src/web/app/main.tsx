@@ -3,9 +3,9 @@
 import { createRoot } from 'react-dom/client';
 import { languageFor, readPreferences } from '#web/store/saved/preferences.ts';
 import { FailureMessage } from '#web/shared/components/ErrorBoundary.tsx';
-import { wordsOf } from '#web/shared/hooks/playground-context.ts';
+import { messagesFor } from '#web/shared/hooks/playground-context.ts';
 import { engine } from '#web/app/engine.ts';
-import { DARK_SYSTEM } from '#web/app/follow-page.ts';
+import { PREFERS_DARK } from '#web/app/follow-page.ts';
 import { localPreferences } from '#web/app/local-preferences.ts';
 import { showPlayground } from '#web/app/show-playground.tsx';
 import '#web/app/styles.ts';
@@ -14,7 +14,7 @@ import '#web/app/styles.ts';
  * Stops the engine when the page enters the back/forward cache, where it would hold the files and
  * lock that the next page in this tab needs. Returning to the page reloads it.
  */
-function endWhileKept(end: () => void): void {
+function closeWhenCached(end: () => void): void {
   window.addEventListener('pagehide', ({ persisted }) => {
     if (persisted) end();
   });
@@ -25,10 +25,10 @@ function endWhileKept(end: () => void): void {
 
 /** There is no store yet, so the language is read here. */
 function showLoadFailure(root: HTMLElement): void {
-  const words = wordsOf(
+  const words = messagesFor(
     readPreferences(localPreferences()).language ?? languageFor(navigator.languages),
   ).failedPart;
-  document.documentElement.dataset['theme'] = DARK_SYSTEM.matches ? 'dark' : 'light';
+  document.documentElement.dataset['theme'] = PREFERS_DARK.matches ? 'dark' : 'light';
   createRoot(root).render(<FailureMessage words={words} />);
 }
 
@@ -42,12 +42,12 @@ function main(): void {
   if (attached !== null) {
     engine.close();
     void import('#web/app/attached.tsx').then(
-      ({ showAttached }) => showAttached(root, attached),
+      ({ showRemoteCluster }) => showRemoteCluster(root, attached),
       () => showLoadFailure(root),
     );
     return;
   }
-  endWhileKept(engine.close);
+  closeWhenCached(engine.close);
   showPlayground(root);
 }
 
@@ -55,7 +55,7 @@ function main(): void {
 async function showGallery(): Promise<void> {
   const { Gallery } = await import('#web/app/gallery/Gallery.tsx');
   const root = document.getElementById('root');
-  document.documentElement.dataset['theme'] = DARK_SYSTEM.matches ? 'dark' : 'light';
+  document.documentElement.dataset['theme'] = PREFERS_DARK.matches ? 'dark' : 'light';
   if (root !== null) createRoot(root).render(<Gallery />);
 }
 

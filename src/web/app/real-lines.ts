@@ -3,7 +3,7 @@
  * cluster wait for the user's confirmation.
  */
 
-import type { LineAnswer, LineQuery } from '#protocol/remote.ts';
+import type { EtcdctlResponse, EtcdctlQuery } from '#protocol/remote.ts';
 import type { TerminalEvent } from '#protocol/controller.ts';
 import type { PendingConfirmations } from '#web/features/remote/ConfirmLine.tsx';
 
@@ -16,24 +16,24 @@ interface Waiting {
 }
 
 /** Queue of commands awaiting confirmation. */
-export class RealLines implements PendingConfirmations {
-  readonly #ask: (query: LineQuery) => Promise<LineAnswer>;
-  readonly #tell: (events: readonly TerminalEvent[]) => void;
-  readonly #heard = new Set<() => void>();
+export class RemoteCommandRunner implements PendingConfirmations {
+  readonly #query: (query: EtcdctlQuery) => Promise<EtcdctlResponse>;
+  readonly #emit: (events: readonly TerminalEvent[]) => void;
+  readonly #listeners = new Set<() => void>();
   #waiting: readonly Waiting[] = [];
 
   /** @param tell Receives each command's output and exit code. */
   constructor(
-    ask: (query: LineQuery) => Promise<LineAnswer>,
-    tell: (events: readonly TerminalEvent[]) => void,
+    ask: (query: EtcdctlQuery) => Promise<EtcdctlResponse>,
+    emit: (events: readonly TerminalEvent[]) => void,
   ) {
-    this.#ask = ask;
-    this.#tell = tell;
+    this.#query = ask;
+    this.#emit = emit;
   }
 
   readonly subscribe = (listener: () => void): (() => void) => {
-    this.#heard.add(listener);
-    return () => this.#heard.delete(listener);
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
   };
 
   readonly line = (): string | undefined => this.#waiting[0]?.line;
@@ -46,22 +46,22 @@ export class RealLines implements PendingConfirmations {
 
   readonly execute = async (terminal: string, line: string): Promise<void> => {
     try {
-      let answer = await this.#ask({ type: 'line', line, agreed: false });
+      let answer = await this.#query({ type: 'line', line, agreed: false });
       if (answer.changes) {
         const agreed = await new Promise<boolean>((resolve) =>
           this.#wait([...this.#waiting, { line, answer: resolve }]),
         );
         answer = agreed
-          ? await this.#ask({ type: 'line', line, agreed })
+          ? await this.#query({ type: 'line', line, agreed })
           : { printed: [], code: NOT_SENT, changes: false };
       }
       const output = answer.printed.map(
         (printed) => ({ type: 'output', terminal, ...printed }) as const,
       );
-      this.#tell([...output, { type: 'exit', terminal, code: answer.code }]);
+      this.#emit([...output, { type: 'exit', terminal, code: answer.code }]);
     } catch (error) {
       const text = error instanceof Error ? error.message : String(error);
-      this.#tell([
+      this.#emit([
         { type: 'output', terminal, stderr: true, text },
         { type: 'exit', terminal, code: 1 },
       ]);
@@ -70,6 +70,6 @@ export class RealLines implements PendingConfirmations {
 
   #wait(waiting: readonly Waiting[]): void {
     this.#waiting = waiting;
-    for (const listener of this.#heard) listener();
+    for (const listener of this.#listeners) listener();
   }
 }

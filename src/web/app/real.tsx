@@ -4,29 +4,29 @@
  */
 
 import { readEndpoints } from '#runtime/remote/endpoints.ts';
-import { answerAbout, type Question } from '#runtime/remote/answer.ts';
-import { RealClusterReader } from '#runtime/remote/real-cluster.ts';
+import { handleRemoteQuery, type RemotePageQuery } from '#runtime/remote/answer.ts';
+import { RemoteClusterReader } from '#runtime/remote/real-cluster.ts';
 import { DirectPage } from '#web/features/remote/DirectPage.tsx';
-import type { AttachAnswer, AttachQuery } from '#protocol/remote.ts';
-import { askDirectly } from '#web/app/ask-directly.ts';
-import { openRealPage } from '#web/app/attached.tsx';
+import type { AttachResponse, AttachQuery } from '#protocol/remote.ts';
+import { fetchFromGateway } from '#web/app/ask-directly.ts';
+import { openRemotePage } from '#web/app/attached.tsx';
 import '#web/app/styles.ts';
 
 const HOME = './';
 
 const element = document.getElementById('root');
 if (element === null) throw new Error('real.html has no #root');
-const page = openRealPage(element);
+const page = openRemotePage(element);
 
-const attach = async ({ endpoints, user, password }: AttachQuery): Promise<AttachAnswer> => {
+const attach = async ({ endpoints, user, password }: AttachQuery): Promise<AttachResponse> => {
   try {
-    const reader = new RealClusterReader(
+    const reader = new RemoteClusterReader(
       readEndpoints(endpoints),
-      askDirectly,
+      fetchFromGateway,
       user === '' ? undefined : { name: user, password },
     );
     // Only views with supported queries are enabled.
-    page.show((query) => answerAbout(reader, query as Question), HOME);
+    page.show((query) => handleRemoteQuery(reader, query as RemotePageQuery), HOME);
     return { type: 'ok', secret: '' };
   } catch (error) {
     return {

@@ -17,7 +17,7 @@ const sleep = (millis: number): Promise<void> =>
   new Promise((resolve) => setTimeout(resolve, millis));
 
 /** Returns the run saved in this history entry, if any. */
-export function runOfTab(): string | undefined {
+export function loadTabRun(): string | undefined {
   const kept: unknown = history.state;
   return typeof kept === 'object' && kept !== null && 'run' in kept && typeof kept.run === 'string'
     ? kept.run
@@ -33,7 +33,7 @@ function write(run: string | undefined): void {
 }
 
 /** Saves the run on every change until the history entry belongs to another run. */
-export function keepRunInTab({ store, actions }: Playground, ended: AbortSignal): void {
+export function persistRunInTab({ store, actions }: Playground, ended: AbortSignal): void {
   let isStale = false;
   let isWriting = false;
   /** Ends the delay between saves early. */

@@ -6,14 +6,14 @@
 
 import { deleteDB, openDB, type DBSchema, type IDBPDatabase } from 'idb';
 
-import type { RealCluster } from '#protocol/remote.ts';
+import type { RemoteClusterView } from '#protocol/remote.ts';
 import { SAMPLES_MAX, type SampleStore, type Sample } from '#web/features/remote/sample-history.ts';
 
 /**
- * Schema version. Increment it when {@link RealCluster} changes incompatibly, which discards older
+ * Schema version. Increment it when {@link RemoteClusterView} changes incompatibly, which discards older
  * samples.
  */
-const FORM = 1;
+const SCHEMA_VERSION = 1;
 const NAME = 'etcd-playground/real-clusters';
 /** Used by earlier releases. Another site on the same origin could have a database of this name. */
 const OLD_NAME = 'real-clusters';
@@ -65,7 +65,7 @@ export async function deleteSamples(): Promise<void> {
 }
 
 async function open(): Promise<IDBPDatabase<Samples>> {
-  const database = await openDB<Samples>(NAME, FORM, {
+  const database = await openDB<Samples>(NAME, SCHEMA_VERSION, {
     upgrade: (made) => {
       for (const name of Array.from(made.objectStoreNames)) made.deleteObjectStore(name);
       made.createObjectStore(STORE, { keyPath: ['addresses', 'at'] }).createIndex('at', 'at');
@@ -77,7 +77,7 @@ async function open(): Promise<IDBPDatabase<Samples>> {
   return database;
 }
 
-const addressesOf = ({ endpoints }: RealCluster): string =>
+const addressesOf = ({ endpoints }: RemoteClusterView): string =>
   endpoints
     .map(({ url }) => url)
     .toSorted()
@@ -87,7 +87,7 @@ const samplesOf = (addresses: string): IDBKeyRange =>
   IDBKeyRange.bound([addresses, 0], [addresses, Infinity]);
 
 /** Creates the sample store. If the browser blocks IndexedDB, it loads and saves nothing. */
-export function keptSamples(): SampleStore {
+export function createSampleStore(): SampleStore {
   let database: Promise<IDBPDatabase<Samples>> | undefined;
   const inDatabase = async <T>(
     work: (opened: IDBPDatabase<Samples>) => Promise<T>,

@@ -9,29 +9,29 @@ import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
 import { createFrameTicker, reducedMotion } from '#web/shared/hooks/frame-ticker.ts';
 import { PlaygroundContext } from '#web/shared/hooks/playground-context.ts';
 import { findDecision } from '#runtime/browser/jobs/find-decision.ts';
-import { judgeHistory } from '#runtime/browser/jobs/judge-history.ts';
+import { checkHistoryInWorker } from '#runtime/browser/jobs/judge-history.ts';
 import { readIncident } from '#runtime/browser/jobs/read-incident.ts';
 import { readSnapshot } from '#runtime/browser/jobs/read-snapshot.ts';
-import { judgeDrawing } from '#runtime/browser/jobs/judge-drawing.ts';
+import { checkSketch } from '#runtime/browser/jobs/judge-drawing.ts';
 import { openController } from '#runtime/browser/open-controller.ts';
 import { attachCluster } from '#web/app/attach-cluster.ts';
-import { beginWithCopy } from '#web/app/copy-of-cluster.ts';
+import { startFromCopy } from '#web/app/copy-of-cluster.ts';
 import { engine } from '#web/app/engine.ts';
-import { DARK_SYSTEM, followPage } from '#web/app/follow-page.ts';
-import { followLessonAddress } from '#web/app/lesson-address.ts';
+import { PREFERS_DARK, syncDocument } from '#web/app/follow-page.ts';
+import { syncLessonUrl } from '#web/app/lesson-address.ts';
 import { lessonFiles } from '#web/app/lesson-files.ts';
 import { clientPortOf, findBadParameter } from '#web/app/link-parameters.ts';
-import { carryClients } from '#web/app/external-clients.ts';
+import { connectExternalClients } from '#web/app/external-clients.ts';
 import { localPreferences } from '#web/app/local-preferences.ts';
-import { keepRunInTab, runOfTab } from '#web/app/run-of-tab.ts';
+import { persistRunInTab, loadTabRun } from '#web/app/run-of-tab.ts';
 import { deleteSiteData } from '#web/app/site-data.ts';
 
 /**
  * One shared handler, because a `then` per playground on the pending promise would keep them all in
  * memory.
  */
-let tellLoss = (_reason: string): void => undefined;
-void engine.lost.then((reason) => tellLoss(reason));
+let onEngineLost = (_reason: string): void => undefined;
+void engine.lost.then((reason) => onEngineLost(reason));
 
 async function copyText(text: string): Promise<boolean> {
   try {
@@ -81,10 +81,10 @@ export function showPlayground(place: HTMLElement): void {
     storage: localPreferences(),
     deleteSiteData: scope === '' ? deleteSiteData : undefined,
     languages: navigator.languages,
-    prefersDark: DARK_SYSTEM.matches,
-    judgeDrawing: until(signal, judgeDrawing),
+    prefersDark: PREFERS_DARK.matches,
+    checkSketch: until(signal, checkSketch),
     findDecision: until(signal, findDecision),
-    judgeHistory: until(signal, judgeHistory),
+    judgeHistory: until(signal, checkHistoryInWorker),
     readSnapshot: until(signal, readSnapshot),
     attach: secret === null ? undefined : (query) => attachCluster(secret, query),
     readIncident: until(signal, readIncident),
@@ -96,7 +96,7 @@ export function showPlayground(place: HTMLElement): void {
   });
   const embedded = parameters.has('embed');
   if (embedded) playground.actions.setMode('embed');
-  followPage(playground, { signal });
+  syncDocument(playground, { signal });
   const context = { playground, ticker: createFrameTicker(playground.clock, signal) };
   const root = createRoot(place);
   root.render(
@@ -108,11 +108,11 @@ export function showPlayground(place: HTMLElement): void {
       </PlaygroundContext>
     </StrictMode>,
   );
-  tellLoss = playground.actions.fail;
+  onEngineLost = playground.actions.fail;
   const linked = location.hash.slice(1);
-  const fragment = embedded ? linked : (runOfTab() ?? linked);
-  if (!embedded) keepRunInTab(playground, signal);
-  beginWithCopy(playground);
+  const fragment = embedded ? linked : (loadTabRun() ?? linked);
+  if (!embedded) persistRunInTab(playground, signal);
+  startFromCopy(playground);
   playground.actions.open({ fragment, scope, forgets: embedded });
   const motion = reducedMotion();
   if (motion.matches) playground.actions.setReducedMotion(true);
@@ -120,16 +120,16 @@ export function showPlayground(place: HTMLElement): void {
     signal,
   });
   playground.actions.setBadParameter(findBadParameter(location));
-  followLessonAddress(playground);
-  const hasClients = secret === null ? () => false : carryClients(controller, secret, clientPort);
+  syncLessonUrl(playground);
+  const hasClients = secret === null ? () => false : connectExternalClients(controller, secret, clientPort);
   const update = (): void => playground.actions.setUpdateReady(true);
   // The service worker may have found an update before this script ran.
   if (document.documentElement.dataset['update'] === 'ready') update();
   window.addEventListener('site-update', update, { signal });
   // External clients use the cluster from another window.
-  const tellVisible = (): void =>
+  const updateVisibility = (): void =>
     playground.actions.setVisible(document.visibilityState === 'visible' || hasClients());
-  document.addEventListener('visibilitychange', tellVisible, { signal });
+  document.addEventListener('visibilitychange', updateVisibility, { signal });
   const openLink = (): void => {
     const { phase, updateReady, loadFailed } = playground.store.getState();
     shown.abort();

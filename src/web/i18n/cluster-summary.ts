@@ -31,11 +31,11 @@ export interface ClusterSummary {
   readonly cutOff: readonly string[];
 }
 
-type Seen = Pick<Frame, 'headline' | 'partition' | 'safety'> & {
+type SummaryInput = Pick<Frame, 'headline' | 'partition' | 'safety'> & {
   readonly members: readonly Pick<MemberView, 'name' | 'life' | 'role' | 'term'>[];
 };
 
-export function situationOf(frame: Seen): ClusterSummary {
+export function summarizeCluster(frame: SummaryInput): ClusterSummary {
   const having = (life: string): readonly string[] =>
     frame.members.filter((member) => member.life === life).map((member) => member.name);
   const { headline, partition } = frame;

@@ -2,7 +2,7 @@
  * Parses fault settings in trace format (`walLatency=2000..8000us full=true`) for use in sentences.
  */
 
-import { durationText } from '#web/i18n/measure.ts';
+import { formatShortDuration } from '#web/i18n/measure.ts';
 
 export interface FaultSetting {
   readonly name: string;
@@ -15,7 +15,7 @@ export interface FaultSetting {
   readonly text: string;
 }
 
-export function faultSettings(setting: string): readonly FaultSetting[] {
+export function parseFaultSettings(setting: string): readonly FaultSetting[] {
   return setting
     .split(' ')
     .filter((part) => part !== '')
@@ -30,11 +30,11 @@ export function faultSettings(setting: string): readonly FaultSetting[] {
 function valueText(name: string, value: string): string {
   const range = /^(?:spiky:)?(\d+)\.\.(\d+)us$/.exec(value);
   if (range !== null) {
-    const [least, most] = [durationText(Number(range[1])), durationText(Number(range[2]))];
+    const [least, most] = [formatShortDuration(Number(range[1])), formatShortDuration(Number(range[2]))];
     return least === most ? least : `${least}–${most}`;
   }
   if (name === 'loss' || name === 'duplicate' || name === 'reorder')
     return `${Number((Number(value) * 100).toFixed(2))}%`;
   const jump = /^-?(\d+)us$/.exec(value);
-  return jump === null ? value : durationText(Number(jump[1]));
+  return jump === null ? value : formatShortDuration(Number(jump[1]));
 }

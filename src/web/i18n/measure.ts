@@ -6,7 +6,7 @@ export function formatTime(micros: number): string {
 }
 
 /** Formats a duration (µs) in the most readable unit: `1.31 s`, `150 ms`, `2.4 ms`, `800 µs`. */
-export function durationText(micros: number): string {
+export function formatShortDuration(micros: number): string {
   const millis = micros / 1000;
   if (millis >= 1000) return `${Number((millis / 1000).toFixed(2))} s`;
   if (millis >= 10) return `${Math.round(millis)} ms`;
@@ -15,11 +15,11 @@ export function durationText(micros: number): string {
 }
 
 /** Formats a playback speed: `1×`, `1/50×`. */
-export function rateText(rate: number): string {
+export function formatSpeed(rate: number): string {
   if (rate <= 0) return '0×';
   if (rate >= 1) return `${Number(rate.toFixed(rate < 10 ? 1 : 0))}×`;
   return `1/${Math.round(1 / rate)}×`;
 }
 
 /** Formats a fraction (0 to 1) as a percentage. */
-export const percentText = (share: number): string => `${Math.round(share * 100)}%`;
+export const formatPercent = (share: number): string => `${Math.round(share * 100)}%`;

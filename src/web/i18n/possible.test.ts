@@ -4,10 +4,10 @@
  */
 import { describe, expect, it } from 'vitest';
 
-import { drawn } from '#analysis/reachability/examples.ts';
+import { sketchFromText } from '#analysis/reachability/examples.ts';
 import { checkReachability } from '#analysis/reachability/check.ts';
-import { chinesePossible } from '#web/i18n/zh-CN/learning/possible.ts';
-import { englishPossible } from '#web/i18n/en/learning/possible.ts';
+import { chineseReachability } from '#web/i18n/zh-CN/learning/possible.ts';
+import { englishReachability } from '#web/i18n/en/learning/possible.ts';
 
 const STATES = {
   'no-holes': 'S1: 1 _ 1',
@@ -23,15 +23,15 @@ const STATES = {
 
 describe('explanation of an unreachable state', () => {
   it.each(Object.entries(STATES))('%s', (rule, text) => {
-    const answer = checkReachability(drawn(text));
+    const answer = checkReachability(sketchFromText(text));
     if (answer.type !== 'impossible') throw new Error(`${text}: ${answer.type}`);
     expect(answer.breach.rule).toBe(rule);
     const name = answer.part[answer.breach.member]?.name ?? '?';
-    for (const words of [englishPossible, chinesePossible]) {
+    for (const words of [englishReachability, chineseReachability]) {
       const told = words.breach(answer.part, answer.breach);
       expect(told).toContain(name);
       expect(told).not.toMatch(/undefined|NaN/);
     }
-    expect(chinesePossible.breach(answer.part, answer.breach)).toMatch(/[\u4e00-\u9fff]/);
+    expect(chineseReachability.breach(answer.part, answer.breach)).toMatch(/[\u4e00-\u9fff]/);
   });
 });

@@ -4,19 +4,19 @@
  */
 
 /** One segment of rich text. */
-export interface PhrasePart {
+export interface RichTextPart {
   readonly text: string;
   readonly strong: boolean;
 }
 
-export type RichText = readonly PhrasePart[];
+export type RichText = readonly RichTextPart[];
 
 /** Template tag that emphasizes the interpolated values. */
-export function say(
+export function richText(
   words: TemplateStringsArray,
   ...values: readonly (string | number)[]
 ): RichText {
-  const parts: PhrasePart[] = [];
+  const parts: RichTextPart[] = [];
   words.forEach((text, at) => {
     if (text !== '') parts.push({ text, strong: false });
     const value = values[at];
@@ -26,13 +26,13 @@ export function say(
 }
 
 /** Joins the nonempty phrases with `between`. */
-export function joinPhrases(phrases: readonly RichText[], between: string): RichText {
+export function joinRichText(phrases: readonly RichText[], between: string): RichText {
   return phrases
     .filter((phrase) => phrase.length > 0)
     .flatMap((phrase, at) => (at === 0 ? phrase : [{ text: between, strong: false }, ...phrase]));
 }
 
 /** Returns the phrase as plain text. */
-export function phraseText(phrase: RichText): string {
+export function toPlainText(phrase: RichText): string {
   return phrase.map((part) => part.text).join('');
 }

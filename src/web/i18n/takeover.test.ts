@@ -5,15 +5,15 @@ import type {
   ManualAction,
   DecisionName,
   Guarantee,
-  OwnReason,
-  QuestionKind,
+  DefaultDecisionReason,
+  ManualPromptKind,
 } from '#base/manual-action.ts';
 import type { DecisionPrompt, VerdictView } from '#protocol/takeover.ts';
 import { chineseTakeover } from '#web/i18n/zh-CN/learning/takeover.ts';
 import { englishTakeover } from '#web/i18n/en/learning/takeover.ts';
 
 /** Choices for each prompt kind. A missing kind is a compile error. */
-const CHOICES: Readonly<Record<QuestionKind, readonly DecisionName[]>> = {
+const CHOICES: Readonly<Record<ManualPromptKind, readonly DecisionName[]>> = {
   vote: ['grant', 'refuse', 'ignore'],
   'pre-vote': ['grant', 'refuse', 'ignore'],
   votes: ['lead', 'wait', 'step-down'],
@@ -27,7 +27,7 @@ const CHOICES: Readonly<Record<QuestionKind, readonly DecisionName[]>> = {
   proposal: ['append', 'commit', 'ignore'],
   'timeout-now': ['campaign', 'ignore'],
 };
-const REASONS: Readonly<Record<OwnReason, true>> = {
+const REASONS: Readonly<Record<DefaultDecisionReason, true>> = {
   free: true,
   again: true,
   'voted-for-other': true,
@@ -65,7 +65,7 @@ const RISKS: readonly (Guarantee | undefined)[] = [
   undefined,
 ];
 
-const asked = (kind: QuestionKind, entries: DecisionPrompt['entries'] = []): DecisionPrompt => ({
+const asked = (kind: ManualPromptKind, entries: DecisionPrompt['entries'] = []): DecisionPrompt => ({
   event: 1,
   kind,
   from: 'etcd-1',
@@ -90,7 +90,7 @@ describe.each([
   ['Chinese', chineseTakeover, /[\u4e00-\u9fff]/],
 ] as const)('takeover messages in %s', (_, words, isSaid) => {
   it.each(Object.entries(CHOICES))('%s', (name, choices) => {
-    const kind = name as QuestionKind; // a key of `CHOICES`
+    const kind = name as ManualPromptKind; // a key of `CHOICES`
     for (const question of [asked(kind), asked(kind, [{ index: 9, term: 3 }])]) {
       expect(words.question(question)).toMatch(isSaid);
       for (const own of choices.map(decision)) {
@@ -117,7 +117,7 @@ describe.each([
   });
 
   it('explains every reason', () => {
-    for (const reason of Object.keys(REASONS) as OwnReason[]) {
+    for (const reason of Object.keys(REASONS) as DefaultDecisionReason[]) {
       const verdict: VerdictView = {
         asked: asked('vote'),
         chosen: undefined,

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { englishInspect } from '#web/i18n/en/cluster/inspect.ts';
 import { englishWhy } from '#web/i18n/en/cluster/why.ts';
 import { english } from '#web/i18n/en/messages.ts';
-import { phraseText } from '#web/i18n/rich-text.ts';
+import { toPlainText } from '#web/i18n/rich-text.ts';
 import type { ClusterSummary } from '#web/i18n/cluster-summary.ts';
 
 const CALM: ClusterSummary = {
@@ -31,7 +31,7 @@ describe('English catalog', () => {
 
   it("separates the violated guarantee's name from the count of others", () => {
     const headline = (others: number): string =>
-      phraseText(
+      toPlainText(
         english.headline({ ...CALM, broken: { property: 'monotone-vote', at: 330_000, others } }),
       );
     expect(headline(1)).toContain('“One vote per term”, and one more guarantee.');

@@ -7,10 +7,10 @@ import { chinese } from '#web/i18n/zh-CN/messages.ts';
 import { chineseData } from '#web/i18n/zh-CN/cluster/data.ts';
 import { english, type LocaleMessages } from '#web/i18n/en/messages.ts';
 import { HINT_IDS } from '#web/i18n/hint-id.ts';
-import { durationText, formatTime, rateText } from '#web/i18n/measure.ts';
-import { joinPhrases, phraseText, say } from '#web/i18n/rich-text.ts';
+import { formatShortDuration, formatTime, formatSpeed } from '#web/i18n/measure.ts';
+import { joinRichText, toPlainText, richText } from '#web/i18n/rich-text.ts';
 import type { SafetyProperty, SafetyView } from '#protocol/safety.ts';
-import { situationOf } from '#web/i18n/cluster-summary.ts';
+import { summarizeCluster } from '#web/i18n/cluster-summary.ts';
 
 /** One sample per event type. A missing type is a compile error. */
 const FACTS: { readonly [T in FeedEvent['type']]: Extract<FeedEvent, { readonly type: T }> } = {
@@ -200,7 +200,7 @@ describe.each<readonly [string, LocaleMessages]>([
         frozen: [],
         cutOff: ['etcd-3'],
       });
-      expect(phraseText(phrase)).not.toMatch(/^$|undefined/);
+      expect(toPlainText(phrase)).not.toMatch(/^$|undefined/);
     }
     for (const notice of NOTICES) expect(words.notices.text(notice)).not.toBe('');
   });
@@ -281,11 +281,11 @@ describe('event and headline sentences', () => {
     });
     const headline: Headline = { type: 'leader', leader: 'etcd-4', term: 3, commit: 18, stale: [] };
     const safety = [view('log-matching', 900_000), view('election-safety', 330_000)];
-    const situation = situationOf({ headline, members: [], partition: [], safety });
-    expect(phraseText(english.headline(situation))).toBe(
+    const situation = summarizeCluster({ headline, members: [], partition: [], safety });
+    expect(toPlainText(english.headline(situation))).toBe(
       'Guarantee broken at 0.330 s: “Election safety”, and one more guarantee. etcd-4 leads term 3. Committed up to 18.',
     );
-    expect(phraseText(chinese.headline(situation))).toContain('0.330 s 时保证被破坏：“选举安全');
+    expect(toPlainText(chinese.headline(situation))).toContain('0.330 s 时保证被破坏：“选举安全');
   });
 
   it('emphasize member names and numbers in the headline', () => {
@@ -299,7 +299,7 @@ describe('event and headline sentences', () => {
       frozen: [],
       cutOff: ['etcd-1', 'etcd-2'],
     });
-    expect(phraseText(phrase)).toBe(
+    expect(toPlainText(phrase)).toBe(
       'etcd-4 leads term 3. Committed up to 18. etcd-1 and etcd-2 are cut off.',
     );
     expect(phrase.filter((part) => part.strong).map((part) => part.text)).toEqual([
@@ -326,7 +326,7 @@ describe('event and headline sentences', () => {
       frozen: [],
       cutOff: [],
     });
-    expect(phraseText(phrase)).toBe('etcd-4 leads term 3, but no majority follows it.');
+    expect(toPlainText(phrase)).toBe('etcd-4 leads term 3, but no majority follows it.');
   });
 
   it.each([
@@ -368,14 +368,14 @@ describe('event and headline sentences', () => {
       leader === undefined
         ? { type: 'booting' }
         : { type: 'leader', leader, term: 2, commit: 1, stale: [] };
-    expect(situationOf({ headline, members: [], partition, safety: [] }).cutOff).toEqual(cutOff);
+    expect(summarizeCluster({ headline, members: [], partition, safety: [] }).cutOff).toEqual(cutOff);
   });
 
   it('report a stopped member as down but not as cut off', () => {
     const members = ['a', 'b', 'c'].map(
       (name) => ({ name, life: name === 'a' ? 'dead' : 'up', role: 'follower', term: 2 }) as const,
     );
-    const situation = situationOf({
+    const situation = summarizeCluster({
       headline: { type: 'booting' },
       members,
       partition: [['a'], ['b', 'c']],
@@ -387,17 +387,17 @@ describe('event and headline sentences', () => {
 
 describe('formatting helpers', () => {
   it('format durations, times and speeds', () => {
-    expect([1_310_000, 150_000, 2_400, 800].map(durationText)).toEqual([
+    expect([1_310_000, 150_000, 2_400, 800].map(formatShortDuration)).toEqual([
       '1.31 s',
       '150 ms',
       '2.4 ms',
       '800 µs',
     ]);
     expect(formatTime(4_811_000)).toBe('4.811');
-    expect([1, 0.02, 10, 0].map(rateText)).toEqual(['1×', '1/50×', '10×', '0×']);
+    expect([1, 0.02, 10, 0].map(formatSpeed)).toEqual(['1×', '1/50×', '10×', '0×']);
   });
 
   it('join nonempty phrases with a separator', () => {
-    expect(phraseText(joinPhrases([say`a ${1}`, [], say`b`], ' '))).toBe('a 1 b');
+    expect(toPlainText(joinRichText([richText`a ${1}`, [], richText`b`], ' '))).toBe('a 1 b');
   });
 });

@@ -24,7 +24,7 @@ describe('while a link is replayed', () => {
     actions.type('main', 'etcdctl put a 1');
     await settled();
     actions.receive(update({ opened: { at: '5000000', time } }));
-    actions.toMember('kill', 'etcd-1');
+    actions.clickMemberAction('kill', 'etcd-1');
     await settled();
     expect(sent.slice(1)).toEqual(['seek 5000000']);
 

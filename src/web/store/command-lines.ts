@@ -74,7 +74,7 @@ export interface NewClusterInput {
 }
 
 /** Builds `play new --nodes N …`, including only the options that are set. */
-export function newLine(input: NewClusterInput): string {
+export function newClusterLine(input: NewClusterInput): string {
   const flags: readonly (readonly [string, string | number | boolean | undefined])[] = [
     ['nodes', input.nodes],
     ['seed', input.seed],

@@ -21,7 +21,7 @@ export interface DataState {
   readonly runs: readonly RunState[];
 }
 
-export const FIRST_DATA: DataState = { view: 'keys', member: undefined, runs: [] };
+export const INITIAL_DATA_STATE: DataState = { view: 'keys', member: undefined, runs: [] };
 
 /**
  * Maximum number of concurrent commands. Each has its own terminal, so a hung command does not

@@ -15,7 +15,7 @@ import { syncWithStorage } from '#web/store/saved/sync.ts';
 import { followRelated } from '#web/store/actions/related-events.ts';
 import { queueCalls } from '#web/store/call-queue.ts';
 import { isLoadFailure } from '#web/store/load-failure.ts';
-import { firstState, type PlaygroundState } from '#web/store/state.ts';
+import { initialPlaygroundState, type PlaygroundState } from '#web/store/state.ts';
 import { withClick } from '#web/store/terminal/terminal-tabs.ts';
 import { PAGE_TERMINAL } from '#web/store/updates.ts';
 import { createVirtualClock, type VirtualClock } from '#web/store/virtual-clock.ts';
@@ -45,7 +45,7 @@ function createTools(given: Environment): ActionContext {
   const language = preferences.language ?? languageFor(env.languages);
   const theme = preferences.theme ?? (env.prefersDark ? 'dark' : 'light');
   const store = createStore<PlaygroundState>(() =>
-    firstState(preferences, readProgress(env.storage), language, theme),
+    initialPlaygroundState(preferences, readProgress(env.storage), language, theme),
   );
   const send = (call: Promise<unknown>): void => {
     call.catch((error: unknown) => {

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 
 import { memberLine } from '#analysis/reachability/answer-text.ts';
 import { checkReachability } from '#analysis/reachability/check.ts';
-import { presentDrawing, type PresentDrawing } from '#web/store/present-drawing.ts';
+import { sketchCluster, type RunningClusterSketch } from '#web/store/present-drawing.ts';
 import type { LogCell, MemberView } from '#protocol/frame.ts';
-import { PLAIN_MEMBER } from '#protocol/plain-member.ts';
+import { DEFAULT_MEMBER_VIEW } from '#protocol/plain-member.ts';
 
 const cells = (from: number, terms: readonly number[]): readonly LogCell[] =>
   terms.map((term, i) => ({
@@ -22,15 +22,15 @@ function present(
   from: number,
   commit: number,
   logs: readonly (readonly number[])[],
-): PresentDrawing | undefined {
+): RunningClusterSketch | undefined {
   const members = logs.map((terms, i): MemberView => ({
-    ...PLAIN_MEMBER,
+    ...DEFAULT_MEMBER_VIEW,
     name: `m${i}`,
     role: i === 0 ? 'leader' : 'follower',
     term: terms.at(-1) ?? 0,
     commit,
   }));
-  return presentDrawing(members, {
+  return sketchCluster(members, {
     from,
     to: 99,
     members: logs.map((terms, i) => ({ name: `m${i}`, cells: cells(from, terms) })),
@@ -69,16 +69,16 @@ describe('sketch of the running cluster', () => {
 
   it('includes all terms, marks dead members and keeps only their durable entries', () => {
     const members: readonly MemberView[] = [
-      { ...PLAIN_MEMBER, name: 'm0', life: 'dead', role: 'leader', term: 5 },
-      { ...PLAIN_MEMBER, name: 'm1', life: 'frozen', role: 'leader', term: 7 },
-      { ...PLAIN_MEMBER, name: 'm2', life: 'crashed', term: 8 },
+      { ...DEFAULT_MEMBER_VIEW, name: 'm0', life: 'dead', role: 'leader', term: 5 },
+      { ...DEFAULT_MEMBER_VIEW, name: 'm1', life: 'frozen', role: 'leader', term: 7 },
+      { ...DEFAULT_MEMBER_VIEW, name: 'm2', life: 'crashed', term: 8 },
     ];
     const logs = [
       cells(1, [5, 5]).map((cell) => ({ ...cell, stable: cell.index < 2 })),
       cells(1, [5, 7]),
       cells(1, [5]),
     ];
-    const found = presentDrawing(members, {
+    const found = sketchCluster(members, {
       from: 1,
       to: 9,
       members: logs.map((all, i) => ({ name: `m${i}`, cells: all })),

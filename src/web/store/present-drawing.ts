@@ -9,7 +9,7 @@ import {
   type StateSketch,
 } from '#analysis/reachability/state-sketch.ts';
 
-export interface PresentDrawing {
+export interface RunningClusterSketch {
   readonly drawing: StateSketch;
   /** Number of shared leading entries that were omitted. */
   readonly leftOut: number;
@@ -24,10 +24,10 @@ const SEEN = 8;
  * Sketches the running cluster, or returns undefined if the logs differ too much.
  * @param window the logs, starting at the first entry that all members still have
  */
-export function presentDrawing(
+export function sketchCluster(
   members: readonly MemberView[],
   { from, members: logs }: LogWindow,
-): PresentDrawing | undefined {
+): RunningClusterSketch | undefined {
   const rows = members.map((member) => ({
     member,
     isDead: member.life === 'dead' || member.life === 'crashed',

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { DEFAULT_PREFERENCES } from '#web/store/saved/preferences.ts';
 import { readView, viewOf } from '#web/store/shared-view.ts';
 import { NO_PROGRESS } from '#web/store/saved/course-progress.ts';
-import { firstState } from '#web/store/state.ts';
+import { initialPlaygroundState } from '#web/store/state.ts';
 
 describe('shared view', () => {
   it('round-trips through a link', () => {
@@ -15,7 +15,7 @@ describe('shared view', () => {
       railTab: 'safety',
       terminal: true,
     } as const;
-    const state = firstState(preferences, NO_PROGRESS, 'en', 'light');
+    const state = initialPlaygroundState(preferences, NO_PROGRESS, 'en', 'light');
     expect(readView(viewOf(state, false))).toEqual({
       at: 0,
       playing: false,
@@ -25,7 +25,7 @@ describe('shared view', () => {
   });
 
   it('includes the taken-over member', () => {
-    const state = firstState(DEFAULT_PREFERENCES, NO_PROGRESS, 'en', 'light');
+    const state = initialPlaygroundState(DEFAULT_PREFERENCES, NO_PROGRESS, 'en', 'light');
     const takeover = { member: 'etcd-3', asked: undefined, answers: 0, last: undefined };
     expect(readView(viewOf({ ...state, takeover }, true)).takes).toBe('etcd-3');
   });

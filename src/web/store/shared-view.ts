@@ -5,7 +5,7 @@ import type { PlaygroundState } from '#web/store/state.ts';
 import type { ViewOptions } from '#protocol/shared-run.ts';
 
 /** View state parsed from a link. Missing or invalid values are undefined. */
-export interface SharedLook {
+export interface SharedViewState {
   /** Virtual µs. */
   readonly at: number | undefined;
   readonly playing: boolean;
@@ -32,7 +32,7 @@ export function viewOf(state: PlaygroundState, playing: boolean): ViewOptions {
 }
 
 /** Parses the view state. Unknown keys are ignored for forward compatibility. */
-export function readView(view: ViewOptions): SharedLook {
+export function readView(view: ViewOptions): SharedViewState {
   const { at = '', time, stage, panels = '', takes = '' } = view;
   const open = panels.split('.');
   const railTab = SIDE_PANEL_TABS.find((tab) => open.includes(tab));

@@ -3,13 +3,13 @@
  * only by actions.
  */
 
-import type { IncidentAnswer } from '#analysis/incident/answer.ts';
+import type { IncidentReportResult } from '#analysis/incident/answer.ts';
 import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
-import { drawn, EXAMPLES } from '#analysis/reachability/examples.ts';
-import type { Answer } from '#analysis/reachability/check.ts';
-import type { HistoryAnswer, HistoryOptions } from '#protocol/explain/client-history.ts';
+import { sketchFromText, EXAMPLES } from '#analysis/reachability/examples.ts';
+import type { ReachabilityResult } from '#analysis/reachability/check.ts';
+import type { HistoryCheckResult, HistoryOptions } from '#protocol/explain/client-history.ts';
 import type { BookmarkView, BranchView, Notice } from '#protocol/controller.ts';
-import type { AskedOutcome, DecidedAnswer } from '#protocol/explain/decided.ts';
+import type { QueriedOutcome, DecisionPointResult } from '#protocol/explain/decided.ts';
 import type { FeedItem, TimelineItem } from '#protocol/feed.ts';
 import type { BreakpointHit, BreakpointView } from '#protocol/breakpoint.ts';
 import type { Frame } from '#protocol/frame.ts';
@@ -17,15 +17,15 @@ import type { LessonPanel, LessonView } from '#protocol/lesson.ts';
 import type { Selection } from '#protocol/selection.ts';
 import type { TakeoverView } from '#protocol/takeover.ts';
 import type { OpenFileError } from '#protocol/shared-run.ts';
-import type { RelatedEntry, RelatedInstant } from '#protocol/explain/why.ts';
+import type { RelatedEntry, RelatedTime } from '#protocol/explain/why.ts';
 import type { RequestInput } from '#web/store/command-lines.ts';
 import type { CourseProgress, FirstAnswers } from '#web/store/saved/course-progress.ts';
-import { FIRST_DATA, type DataState } from '#web/store/data-state.ts';
+import { INITIAL_DATA_STATE, type DataState } from '#web/store/data-state.ts';
 import type { Language, Preferences, StepChoice, Theme } from '#web/store/saved/preferences.ts';
-import type { SnapshotAnswer } from '#protocol/data/snapshot.ts';
-import { FIRST_GAME, type TakeoverGame } from '#web/store/takeover-game.ts';
+import type { SnapshotImportResult } from '#protocol/data/snapshot.ts';
+import { INITIAL_GAME, type TakeoverGame } from '#web/store/takeover-game.ts';
 import type { TerminalState } from '#web/store/terminal/terminal-history.ts';
-import { FIRST_TABS, type TerminalTabs } from '#web/store/terminal/terminal-tabs.ts';
+import { INITIAL_TABS, type TerminalTabs } from '#web/store/terminal/terminal-tabs.ts';
 
 /** Maximum number of feed items. The oldest are dropped. */
 export const FEED_MAX = 600;
@@ -49,7 +49,7 @@ export interface Related {
   /** Related log entries, highlighted in the log matrix. */
   readonly entries: readonly RelatedEntry[];
   /** Times of the related events, highlighted on the timeline. */
-  readonly instants: readonly RelatedInstant[];
+  readonly instants: readonly RelatedTime[];
 }
 
 /** Empty value, with nothing highlighted. */
@@ -90,14 +90,14 @@ export interface SnapshotState {
   readonly file: File;
   /** Key prefix filter. An empty string matches all keys. */
   readonly prefix: string;
-  readonly answer: SnapshotAnswer | undefined;
+  readonly answer: SnapshotImportResult | undefined;
 }
 
 export interface HistoryState {
   readonly name: string;
   readonly file: Uint8Array;
   readonly options: HistoryOptions;
-  readonly answer: HistoryAnswer | undefined;
+  readonly answer: HistoryCheckResult | undefined;
 }
 
 export interface IncidentState {
@@ -105,11 +105,11 @@ export interface IncidentState {
   /** Read progress, from 0 to 1. */
   readonly part: number;
   /** Undefined until the files have been read. */
-  readonly answer: Extract<IncidentAnswer, { readonly type: 'told' }> | undefined;
+  readonly answer: Extract<IncidentReportResult, { readonly type: 'told' }> | undefined;
 }
 
 /** State of the "Can this happen?" dialog. */
-export interface PossibleState {
+export interface ReachabilityState {
   readonly drawing: StateSketch;
   /**
    * For a sketch of the running cluster, how it was simplified. `too-much` means the cluster could
@@ -117,16 +117,16 @@ export interface PossibleState {
    */
   readonly about: { readonly leftOut: number; readonly lower: number } | 'too-much' | undefined;
   /** `asked` while the search is running. */
-  readonly answer: Answer | 'asked' | undefined;
+  readonly answer: ReachabilityResult | 'asked' | undefined;
 }
 
 /** State of a "When was it decided?" query. */
-export interface DecidedState {
-  readonly asked: AskedOutcome;
+export interface DecisionPointState {
+  readonly asked: QueriedOutcome;
   /** Replay progress, from 0 to 1. */
   readonly part: number;
   /** Undefined until the search finishes. */
-  readonly answer: DecidedAnswer | { readonly type: 'failed'; readonly detail: string } | undefined;
+  readonly answer: DecisionPointResult | { readonly type: 'failed'; readonly detail: string } | undefined;
 }
 
 export interface BadParameter {
@@ -167,8 +167,8 @@ export interface PlaygroundState {
   readonly history: HistoryState | undefined;
   /** Imported etcd snapshot file. `answer` is undefined until it has been read. */
   readonly snapshot: SnapshotState | undefined;
-  readonly possible: PossibleState;
-  readonly decided: DecidedState | undefined;
+  readonly possible: ReachabilityState;
+  readonly decided: DecisionPointState | undefined;
   /** Imported logs from real members. */
   readonly incident: IncidentState | undefined;
   /** A newer version of the site was found while this page was open. */
@@ -250,7 +250,7 @@ export const stepOf = ({
   mode === 'room' ? preferences.roomStep : preferences.step;
 
 /** Returns the state before the first update from the simulation worker. */
-export function firstState(
+export function initialPlaygroundState(
   preferences: Preferences,
   course: CourseProgress,
   language: Language,
@@ -275,12 +275,12 @@ export function firstState(
     history: undefined,
     snapshot: undefined,
     incident: undefined,
-    possible: { drawing: drawn(EXAMPLES['figure-8']), about: undefined, answer: undefined },
+    possible: { drawing: sketchFromText(EXAMPLES['figure-8']), about: undefined, answer: undefined },
     decided: undefined,
     updateReady: false,
-    terminals: FIRST_TABS,
+    terminals: INITIAL_TABS,
     requests: [],
-    data: FIRST_DATA,
+    data: INITIAL_DATA_STATE,
     lastCommand: undefined,
     needsTime: false,
     selected: undefined,
@@ -289,7 +289,7 @@ export function firstState(
     choosing: undefined,
     lesson: undefined,
     takeover: undefined,
-    game: FIRST_GAME,
+    game: INITIAL_GAME,
     lessonOpening: undefined,
     lessonPanels: {},
     firstAnswers: {},

@@ -73,14 +73,14 @@ describe('decision point search', () => {
       base: undefined,
       until: 0,
     });
-    actions.askDecided(asked, 0);
+    actions.queryDecisionPoint(asked, 0);
     await vi.waitFor(
       () => expect(store.getState().decided).toEqual({ asked, part: 0.5, answer: undefined }),
       PATIENCE,
     );
     actions.leaveDecided();
     expect([store.getState().decided, ends]).toEqual([undefined, ['leader']]);
-    actions.askDecided(asked, 0);
+    actions.queryDecisionPoint(asked, 0);
     await vi.waitFor(() => expect(store.getState().decided?.part).toBe(0.5), PATIENCE);
     const next = update();
     actions.receive({
@@ -92,7 +92,7 @@ describe('decision point search', () => {
     });
     expect([store.getState().decided, ends]).toEqual([undefined, ['leader', 'leader']]);
     controller.replayed = async () => undefined;
-    actions.askDecided(asked, 0);
+    actions.queryDecisionPoint(asked, 0);
     await vi.waitFor(
       () => expect(store.getState().decided?.answer).toEqual({ type: 'absent' }),
       PATIENCE,
@@ -104,7 +104,7 @@ describe('clicks', () => {
   it('send and display the equivalent command', () => {
     const { store, actions, sent } = testPlayground();
     actions.receive(update());
-    actions.toMember('kill', 'etcd-1');
+    actions.clickMemberAction('kill', 'etcd-1');
     actions.heal();
     actions.newRun({ nodes: 5, seed: 7 });
     expect(sent).toEqual([
@@ -135,7 +135,7 @@ describe('clicks', () => {
   it('show the error of a failed command', () => {
     const { store, actions } = testPlayground();
     actions.receive(update());
-    actions.toMember('restart', 'etcd-1');
+    actions.clickMemberAction('restart', 'etcd-1');
     actions.receive(
       update({
         terminal: [{ type: 'output', terminal: 'page', stderr: true, text: 'etcd-1 is up\n' }],
@@ -147,7 +147,7 @@ describe('clicks', () => {
   it('are cleared from the last command on undo', () => {
     const { store, actions } = testPlayground();
     actions.receive(update());
-    actions.toMember('kill', 'etcd-1');
+    actions.clickMemberAction('kill', 'etcd-1');
     actions.receive(update());
     expect(store.getState().lastCommand?.line).toBe('play kill etcd-1');
     actions.receive(update({ notices: [{ type: 'undone', left: 1, line: 'play kill etcd-1' }] }));

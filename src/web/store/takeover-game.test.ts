@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 
-import { afterUpdate, FIRST_GAME, withPlayers } from '#web/store/takeover-game.ts';
+import { withTakeoverUpdate, INITIAL_GAME, withPlayers } from '#web/store/takeover-game.ts';
 import type { TakeoverView } from '#protocol/takeover.ts';
 
 const told = (answers: number, isRight: boolean, member = 'etcd-3'): TakeoverView =>
@@ -12,7 +12,7 @@ const told = (answers: number, isRight: boolean, member = 'etcd-3'): TakeoverVie
   }) as unknown as TakeoverView; // the test reads no other fields
 
 it('players take turns and are scored separately', () => {
-  let game = withPlayers(FIRST_GAME, 3);
+  let game = withPlayers(INITIAL_GAME, 3);
   const views = [
     told(0, false),
     told(1, true),
@@ -21,7 +21,7 @@ it('players take turns and are scored separately', () => {
     told(3, true),
     told(4, true),
   ];
-  for (const [i, view] of views.entries()) game = afterUpdate(game, views[i - 1], view);
+  for (const [i, view] of views.entries()) game = withTakeoverUpdate(game, views[i - 1], view);
   expect(game.players.map(({ right, answers }) => [right, answers])).toEqual([
     [2, 2],
     [0, 1],
@@ -32,7 +32,7 @@ it('players take turns and are scored separately', () => {
 
 it('a different member resets the scores, and removing players keeps the turn valid', () => {
   const named = {
-    ...withPlayers(FIRST_GAME, 2),
+    ...withPlayers(INITIAL_GAME, 2),
     players: [
       { name: 'Ada', right: 1, answers: 2 },
       { name: 'Bo', right: 0, answers: 1 },
@@ -40,7 +40,7 @@ it('a different member resets the scores, and removing players keeps the turn va
     next: 1,
     isTold: true,
   };
-  expect(afterUpdate(named, told(3, true), told(0, false, 'etcd-1'))).toMatchObject({
+  expect(withTakeoverUpdate(named, told(3, true), told(0, false, 'etcd-1'))).toMatchObject({
     players: [
       { name: 'Ada', answers: 0 },
       { name: 'Bo', answers: 0 },

@@ -5,8 +5,8 @@ import type { TakeoverView } from '#protocol/takeover.ts';
 /**
  * `help` shows a rationale for each choice, `free` hides it, and `clock` also adds a time limit.
  */
-export const GRADES = ['help', 'free', 'clock'] as const;
-export type Grade = (typeof GRADES)[number];
+export const TAKEOVER_DIFFICULTIES = ['help', 'free', 'clock'] as const;
+export type TakeoverDifficulty = (typeof TAKEOVER_DIFFICULTIES)[number];
 
 export const PLAYERS_MAX = 5;
 /** Wall-clock time limit per answer in timed mode, in ms. */
@@ -20,7 +20,7 @@ export interface Player {
 }
 
 export interface TakeoverGame {
-  readonly grade: Grade;
+  readonly grade: TakeoverDifficulty;
   readonly players: readonly Player[];
   /** Index of the player who answers next. */
   readonly next: number;
@@ -33,7 +33,7 @@ export interface TakeoverGame {
 
 const NEW_PLAYER: Player = { name: '', right: 0, answers: 0 };
 
-export const FIRST_GAME: TakeoverGame = {
+export const INITIAL_GAME: TakeoverGame = {
   grade: 'help',
   players: [NEW_PLAYER],
   next: 0,
@@ -50,7 +50,7 @@ export function withPlayers(game: TakeoverGame, count: number): TakeoverGame {
 }
 
 /** Scores a new answer. Taking over a different member restarts the game with the same players. */
-export function afterUpdate(
+export function withTakeoverUpdate(
   game: TakeoverGame,
   before: TakeoverView | undefined,
   told: TakeoverView,

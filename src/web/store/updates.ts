@@ -2,7 +2,7 @@
 
 import type { Notice, TerminalEvent, Update } from '#protocol/controller.ts';
 import type { Frame } from '#protocol/frame.ts';
-import { isOfCourse, type LessonView } from '#protocol/lesson.ts';
+import { isCourseLesson, type LessonView } from '#protocol/lesson.ts';
 import type { Selection } from '#protocol/selection.ts';
 import type { TakeoverView } from '#protocol/takeover.ts';
 import {
@@ -20,7 +20,7 @@ import {
   type RequestState,
 } from '#web/store/state.ts';
 import { keepUnchanged } from '#web/store/structural-share.ts';
-import { afterUpdate } from '#web/store/takeover-game.ts';
+import { withTakeoverUpdate } from '#web/store/takeover-game.ts';
 import { withOutput, type TerminalState } from '#web/store/terminal/terminal-history.ts';
 import { withScreen, type TerminalTabs } from '#web/store/terminal/terminal-tabs.ts';
 
@@ -116,7 +116,7 @@ const isOfRun = (notice: Notice): boolean => notice.type === 'restored' || isOfB
  * Appends notices, keeping only the newest branch notices. Older ones are redundant because the
  * branch list shows every branch.
  */
-function withNoticed(
+function withNotices(
   before: readonly NoticeState[],
   noticed: readonly NoticeState[],
 ): readonly NoticeState[] {
@@ -152,12 +152,12 @@ function firstAnswers(
  * Updates the course progress. Saves each step when it is reached, and completion once the last
  * step has finished.
  */
-function withPlace(
+function withLessonProgress(
   { lesson, course }: PlaygroundState,
   told: LessonView,
   answers: FirstAnswers,
 ): CourseProgress {
-  if (!isOfCourse(told.name)) return course;
+  if (!isCourseLesson(told.name)) return course;
   const isEnd = told.beat + 1 === told.beats && told.phase === 'standing';
   const isThere =
     lesson?.name === told.name &&
@@ -185,7 +185,7 @@ function withLesson(state: PlaygroundState, told: LessonView | 'none'): Playgrou
     firstAnswers: answers,
     hands: lesson?.name === told.name && lesson.beat === told.beat ? state.hands : [],
     decided: lesson?.name === told.name && lesson.beat === told.beat ? state.decided : undefined,
-    course: withPlace(state, told, answers),
+    course: withLessonProgress(state, told, answers),
   };
 }
 
@@ -193,7 +193,7 @@ function withTakeover(state: PlaygroundState, told: TakeoverView | 'none'): Play
   if (told === 'none') return { ...state, takeover: undefined };
   // Lessons always show rationales and have no time limit.
   const game = state.lesson === undefined ? state.game : { ...state.game, grade: 'help' as const };
-  return { ...state, takeover: told, game: afterUpdate(game, state.takeover, told) };
+  return { ...state, takeover: told, game: withTakeoverUpdate(game, state.takeover, told) };
 }
 
 /** Returns true if the update switches to a different branch. */
@@ -229,7 +229,7 @@ export function withUpdate(state: PlaygroundState, update: Update): PlaygroundSt
     stopped: update.stopped ?? (frame.playing || frame.looking ? undefined : state.stopped),
     feed: update.feed.length === 0 ? before : [...before, ...update.feed].slice(-FEED_MAX),
     tape: update.tape ?? (fresh ? [] : state.tape),
-    notices: withNoticed(
+    notices: withNotices(
       fresh ? state.notices.filter(({ notice }) => !isOfRun(notice)) : state.notices,
       noticed,
     ),

@@ -16,7 +16,7 @@ import type { Simulator } from '#sim/simulator/simulator.ts';
 
 type Command = TimedCommand['command'];
 
-const led = (sim: Simulator): GuidedStep =>
+const healUntilLeader = (sim: Simulator): GuidedStep =>
   until(() => leaderSimMember(sim.core) !== undefined, 10 * SECOND, { type: 'heal' });
 const alone = (slot: SimMember, slots: readonly SimMember[]): Command => ({
   type: 'partition',
@@ -41,7 +41,7 @@ const draw = (random: Prng, slots: readonly SimMember[]): SimMember | undefined 
  */
 export function* returningMember(sim: Simulator, random: Prng): Generator<GuidedStep, void, void> {
   for (;;) {
-    yield led(sim);
+    yield healUntilLeader(sim);
     yield pause(between(random, 3 * SECOND, 4 * SECOND));
     const leader = leaderSimMember(sim.core);
     const away = draw(
@@ -57,7 +57,7 @@ export function* returningMember(sim: Simulator, random: Prng): Generator<Guided
 /** Isolates the leader from its peers while clients can still reach it. */
 export function* isolatedLeader(sim: Simulator, random: Prng): Generator<GuidedStep, void, void> {
   for (;;) {
-    yield led(sim);
+    yield healUntilLeader(sim);
     yield pause(between(random, SECOND, 3 * SECOND));
     const leader = leaderSimMember(sim.core);
     if (leader !== undefined)
@@ -80,7 +80,7 @@ const operator = (leader: SimMember, name: string, ...words: readonly string[]):
  * correct cluster allows one change at a time, so the second waits for the first.
  */
 export function* twoRemovals(sim: Simulator, random: Prng): Generator<GuidedStep, void, void> {
-  yield led(sim);
+  yield healUntilLeader(sim);
   // etcd accepts membership changes only after all members have been connected for five seconds.
   yield pause(between(random, 6 * SECOND, 8 * SECOND));
   const leader = leaderSimMember(sim.core);
@@ -109,7 +109,7 @@ export function* twoRemovals(sim: Simulator, random: Prng): Generator<GuidedStep
 export function* laggingMember(sim: Simulator, random: Prng): Generator<GuidedStep, void, void> {
   const { slots } = sim.core;
   for (;;) {
-    yield led(sim);
+    yield healUntilLeader(sim);
     yield pause(between(random, SECOND, 2 * SECOND));
     const at = slots.findIndex((s) => s === leaderSimMember(sim.core));
     // Clients fail over to the next endpoint, so those of `left` move to `behind`.
@@ -153,7 +153,7 @@ export function* slowReader(sim: Simulator, random: Prng): Generator<GuidedStep,
     .map(({ name }) => name)
     .filter((name) => name.startsWith('watcher'));
   for (;;) {
-    yield led(sim);
+    yield healUntilLeader(sim);
     yield pause(between(random, SECOND, 2 * SECOND));
     const bandwidth = 2 ** (15 + random.nextBelow(3));
     const narrow = readers.flatMap((to) =>
@@ -173,8 +173,8 @@ export function* slowReader(sim: Simulator, random: Prng): Generator<GuidedStep,
  * Adds a learner, lets it catch up, then partitions it with the leader. Its acknowledgments must
  * not substitute for those of the voters on the other side, which elect their own leader.
  */
-export function* learningMember(sim: Simulator, random: Prng): Generator<GuidedStep, void, void> {
-  yield led(sim);
+export function* learnerWithLeader(sim: Simulator, random: Prng): Generator<GuidedStep, void, void> {
+  yield healUntilLeader(sim);
   yield pause(between(random, 6 * SECOND, 8 * SECOND));
   const first = leaderSimMember(sim.core);
   if (first === undefined) return;
@@ -203,7 +203,7 @@ export function* learningMember(sim: Simulator, random: Prng): Generator<GuidedS
         type: 'partition',
         sides: [[leader.name, name], others.map((s) => s.name)],
       });
-    yield led(sim);
+    yield healUntilLeader(sim);
     yield pause(between(random, SECOND, 2 * SECOND));
   }
 }

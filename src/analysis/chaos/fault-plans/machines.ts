@@ -3,7 +3,7 @@
  * cluster without a quorum of intact disks are skipped, since it could never recover.
  */
 
-import { operator } from '#analysis/chaos/fault-plans/membership.ts';
+import { operatorCommands } from '#analysis/chaos/fault-plans/membership.ts';
 import type { Prng } from '#base/prng.ts';
 import { CRASH_POINT_NAMES } from '#etcd/server/contract/crash-points.ts';
 import type { ClientActor } from '#sim/state/client.ts';
@@ -84,7 +84,7 @@ export function flipBit(sim: Simulator, random: Prng): readonly Command[] {
 }
 
 /** Returns whether any current member has a corrupted log. */
-export function hasDamaged({ core }: Simulator): boolean {
+export function hasCorruptedMember({ core }: Simulator): boolean {
   const ids = new Set(leaderSimMember(core)?.cluster?.members.map(({ id }) => id));
   return core.slots.some(
     ({ disk, status }) => disk.isCorrupt && ids.has(status?.id.toString(16) ?? ''),
@@ -94,7 +94,7 @@ export function hasDamaged({ core }: Simulator): boolean {
 /**
  * Removes a member that crashed on a corrupted log, so that it can be re-added with an empty disk.
  */
-export function giveUpDamaged(sim: Simulator): readonly Command[] {
+export function removeCorruptedMember(sim: Simulator): readonly Command[] {
   const leader = leaderSimMember(sim.core);
   const ids = new Set(leader?.cluster?.members.map(({ id }) => id));
   const damaged = sim.core.slots.find(
@@ -103,7 +103,7 @@ export function giveUpDamaged(sim: Simulator): readonly Command[] {
   );
   return leader === undefined || damaged === undefined
     ? []
-    : operator(sim, leader, 'member', 'remove', damaged.status?.id.toString(16) ?? '');
+    : operatorCommands(sim, leader, 'member', 'remove', damaged.status?.id.toString(16) ?? '');
 }
 
 /** Adds latency spikes to WAL fsyncs, backend commits or a link, or limits a link's bandwidth. */
@@ -130,7 +130,7 @@ export function slowness(sim: Simulator, random: Prng): readonly Command[] {
 }
 
 /** Drops, duplicates or delays one in-flight Raft message. */
-export function oneMessage(sim: Simulator, random: Prng): readonly Command[] {
+export function messageFault(sim: Simulator, random: Prng): readonly Command[] {
   const flights = sim.core.agenda
     .entries()
     .flatMap(({ item }) =>
@@ -210,5 +210,5 @@ export function maintenance(sim: Simulator, random: Prng): readonly Command[] {
     random,
     sim.core.slots.filter(({ life }) => life === 'up'),
   );
-  return slot === undefined ? [] : operator(sim, slot, 'defrag');
+  return slot === undefined ? [] : operatorCommands(sim, slot, 'defrag');
 }

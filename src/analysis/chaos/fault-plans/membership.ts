@@ -8,10 +8,10 @@
 import { endpointOf } from '#base/text/member-urls.ts';
 import type { Prng } from '#base/prng.ts';
 import type { RemoteCluster, RemoteMember } from '#etcd/server/contract/step.ts';
-import { SLOTS_MAX } from '#sim/simulator/launch.ts';
+import { MACHINES_MAX } from '#sim/simulator/launch.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import { leaderSimMember } from '#sim/state/names.ts';
-import { placeOf } from '#sim/run/options.ts';
+import { defaultMemberAddresses } from '#sim/run/options.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
 import { isRunning } from '#sim/state/sim-state.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
@@ -22,7 +22,7 @@ type Command = TimedCommand['command'];
 const EXTRA_MEMBERS = 2;
 
 /** Returns the commands that run `etcdctl` against a member as the operator. */
-export function operator(
+export function operatorCommands(
   sim: Simulator,
   asked: SimMember,
   ...words: readonly string[]
@@ -53,7 +53,7 @@ export function changeMembership(sim: Simulator, random: Prng): readonly Command
     return dice < 0.75 ? start(sim, cluster, waiting) : remove(sim, leader, waiting);
   const learner = cluster.members.find(({ isLearner }) => isLearner);
   if (learner !== undefined && dice < 0.7)
-    return operator(sim, anybody(sim, random) ?? leader, 'member', 'promote', learner.id);
+    return operatorCommands(sim, randomUpMember(sim, random) ?? leader, 'member', 'promote', learner.id);
   const voters = cluster.members.filter(({ isLearner }) => !isLearner);
   const { nodes } = sim.options;
   const shrinks =
@@ -66,9 +66,9 @@ export function changeMembership(sim: Simulator, random: Prng): readonly Command
 }
 
 const remove = (sim: Simulator, leader: SimMember, { id }: RemoteMember): readonly Command[] =>
-  operator(sim, leader, 'member', 'remove', id);
+  operatorCommands(sim, leader, 'member', 'remove', id);
 
-function anybody({ core }: Simulator, random: Prng): SimMember | undefined {
+function randomUpMember({ core }: Simulator, random: Prng): SimMember | undefined {
   const up = core.slots.filter((slot) => slot.life === 'up');
   return up[random.nextBelow(Math.max(1, up.length))];
 }
@@ -87,12 +87,12 @@ function add(
       !cluster.members.some(({ peerUrls }) => peerUrls.includes(slot.config.peerUrls[0] ?? '')),
   );
   const old = free[random.nextBelow(Math.max(1, free.length))];
-  const isNew = slots.length < SLOTS_MAX && (old === undefined || random.nextBelow(4) === 0);
-  const place = isNew ? placeOf(slots.length + 1, SLOTS_MAX) : old?.config;
+  const isNew = slots.length < MACHINES_MAX && (old === undefined || random.nextBelow(4) === 0);
+  const place = isNew ? defaultMemberAddresses(slots.length + 1, MACHINES_MAX) : old?.config;
   const [url] = place?.peerUrls ?? [];
   if (place === undefined || url === undefined) return [];
   const kind = random.nextBelow(2) === 0 ? ['--learner'] : [];
-  return operator(sim, leader, 'member', 'add', place.name, '--peer-urls', url, ...kind);
+  return operatorCommands(sim, leader, 'member', 'add', place.name, '--peer-urls', url, ...kind);
 }
 
 /**
@@ -126,7 +126,7 @@ function start(sim: Simulator, cluster: RemoteCluster, member: RemoteMember): re
   );
   const slot = slots[number];
   if (slot === undefined)
-    return [{ type: 'start-member', node: placeOf(slots.length + 1, SLOTS_MAX).name, changes: {} }];
+    return [{ type: 'start-member', node: defaultMemberAddresses(slots.length + 1, MACHINES_MAX).name, changes: {} }];
   const begin: Command = { type: 'start-member', node: slot.name, changes: {} };
   if (idOf(slot) === member.id || cluster.members.some(({ id }) => id === idOf(slot)))
     return isRunning(slot) ? [] : [begin];

@@ -6,7 +6,7 @@
 import {
   isolatedLeader,
   laggingMember,
-  learningMember,
+  learnerWithLeader,
   returningMember,
   slowReader,
   twoRemovals,
@@ -22,18 +22,18 @@ import {
   crashPoint,
   failDisk,
   flipBit,
-  giveUpDamaged,
-  hasDamaged,
+  removeCorruptedMember,
+  hasCorruptedMember,
   maintenance,
   healDisks,
-  oneMessage,
+  messageFault,
   slowness as slow,
   tear,
   timers,
 } from '#analysis/chaos/fault-plans/machines.ts';
-import { changeMembership, operator } from '#analysis/chaos/fault-plans/membership.ts';
-import { points } from '#analysis/chaos/fault-plans/points-plan.ts';
-import { seldom, SELDOM_CLOCK_RATE_MAX } from '#analysis/chaos/fault-plans/rare-faults.ts';
+import { changeMembership, operatorCommands } from '#analysis/chaos/fault-plans/membership.ts';
+import { crashPointsPlan } from '#analysis/chaos/fault-plans/points-plan.ts';
+import { rareFaultsPlan, RARE_CLOCK_RATE_MAX } from '#analysis/chaos/fault-plans/rare-faults.ts';
 import type { Prng } from '#base/prng.ts';
 import { leaderSimMember } from '#sim/state/names.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
@@ -179,12 +179,12 @@ export const EVERY_FAULT: FaultMix = {
 };
 
 /** Cases that random faults rarely produce: crashes during snapshots and membership changes. */
-export const SELDOM_FAULTS: FaultMix = {
+export const RARE_FAULTS: FaultMix = {
   ...NONE,
   name: 'seldom',
   pauseMs: 50,
-  clockRateMax: SELDOM_CLOCK_RATE_MAX,
-  plan: seldom,
+  clockRateMax: RARE_CLOCK_RATE_MAX,
+  plan: rareFaultsPlan,
 };
 
 /** Cycles through every crash point and every rare fault. */
@@ -192,14 +192,14 @@ export const POINTS_MIX: FaultMix = {
   ...NONE,
   name: 'points',
   pauseMs: 50,
-  clockRateMax: SELDOM_CLOCK_RATE_MAX,
-  plan: points,
+  clockRateMax: RARE_CLOCK_RATE_MAX,
+  plan: crashPointsPlan,
 };
 
 export const FAULT_MIXES: Readonly<Record<string, FaultMix>> = {
   default: DEFAULT_MIX,
   every: EVERY_FAULT,
-  seldom: SELDOM_FAULTS,
+  seldom: RARE_FAULTS,
   points: POINTS_MIX,
   /** Constant elections, with members restarting right after they vote. */
   votes: {
@@ -252,7 +252,7 @@ export const FAULT_MIXES: Readonly<Record<string, FaultMix>> = {
   },
   'isolated-leader': { ...NONE, name: 'isolated-leader', plan: isolatedLeader },
   'two-removals': { ...NONE, name: 'two-removals', plan: twoRemovals },
-  'learning-member': { ...NONE, name: 'learning-member', plan: learningMember },
+  'learning-member': { ...NONE, name: 'learning-member', plan: learnerWithLeader },
   'lagging-member': { ...NONE, name: 'lagging-member', plan: laggingMember },
   'slow-reader': { ...NONE, name: 'slow-reader', plan: slowReader },
   /** Frequent restarts, which exercise recovery from disk. */
@@ -269,7 +269,7 @@ export function quietMicros(mix: FaultMix, random: Prng): number {
 }
 
 /** Picks a fault and returns its commands in order, or none if it applies to no member. */
-export function drawFault(mix: FaultMix, sim: Simulator, random: Prng): readonly Command[] {
+export function pickFault(mix: FaultMix, sim: Simulator, random: Prng): readonly Command[] {
   const { slots } = sim.core;
   const up = slots.filter((s) => s.life === 'up');
   const running = slots.filter((s) => s.life === 'up' || s.life === 'frozen');
@@ -325,15 +325,15 @@ export function drawFault(mix: FaultMix, sim: Simulator, random: Prng): readonly
     [mix.transfer, () => transfer(sim, random)],
     // Replace a corrupted member first. Removing a different one might leave no quorum of healthy
     // members.
-    [mix.reconfigure, () => (hasDamaged(sim) ? giveUpDamaged(sim) : changeMembership(sim, random))],
+    [mix.reconfigure, () => (hasCorruptedMember(sim) ? removeCorruptedMember(sim) : changeMembership(sim, random))],
     [mix.crashPoint, () => crashPoint(sim, random)],
     [mix.full, () => failDisk(sim, random, 'full')],
     [mix.failFsync, () => failDisk(sim, random, 'failFsync')],
     [mix.mendDisks, () => healDisks(sim)],
     [mix.tear, () => tear(sim, random)],
-    [mix.flipBit, () => [...flipBit(sim, random), ...giveUpDamaged(sim)]],
+    [mix.flipBit, () => [...flipBit(sim, random), ...removeCorruptedMember(sim)]],
     [mix.slowness, () => slow(sim, random)],
-    [mix.oneMessage, () => oneMessage(sim, random)],
+    [mix.oneMessage, () => messageFault(sim, random)],
     [mix.clock, () => clock(sim, random, mix.clockRateMax)],
     [mix.timers, () => timers(random)],
     [mix.client, () => clientFault(sim, random)],
@@ -362,7 +362,7 @@ function transfer(sim: Simulator, random: Prng): readonly Command[] {
   const target = pick(random, others)?.status?.id;
   return leader === undefined || target === undefined
     ? []
-    : operator(sim, leader, 'move-leader', target.toString(16));
+    : operatorCommands(sim, leader, 'move-leader', target.toString(16));
 }
 
 function partition(slots: readonly SimMember[], random: Prng): readonly Command[] {

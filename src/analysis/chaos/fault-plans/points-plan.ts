@@ -11,9 +11,9 @@ import {
   SECOND,
   type GuidedStep,
 } from '#analysis/chaos/fault-plans/guided-faults.ts';
-import { flipBit, giveUpDamaged, hasDamaged } from '#analysis/chaos/fault-plans/machines.ts';
-import { changeMembership, operator } from '#analysis/chaos/fault-plans/membership.ts';
-import { disturb, leftBehind, mend, CALM_MICROS } from '#analysis/chaos/fault-plans/rare-faults.ts';
+import { flipBit, removeCorruptedMember, hasCorruptedMember } from '#analysis/chaos/fault-plans/machines.ts';
+import { changeMembership, operatorCommands } from '#analysis/chaos/fault-plans/membership.ts';
+import { disturb, crashDuringSnapshot, healCluster, CALM_MICROS } from '#analysis/chaos/fault-plans/rare-faults.ts';
 import {
   CRASH_POINTS,
   CRASH_POINT_NAMES,
@@ -33,7 +33,7 @@ type FaultScript = (sim: Simulator, random: Prng) => Steps;
  * etcd cancels streams that require a leader after three leaderless checks, one election timeout
  * apart.
  */
-const LOOKS_WITHOUT_LEADER = 4;
+const LEADERLESS_CHECKS = 4;
 /** Virtual time within which an armed crash point is reached, in µs. */
 const POINT_MICROS = 4 * SECOND;
 
@@ -63,7 +63,7 @@ function memberReaching(sim: Simulator, at: CrashPoint, random: Prng): SimMember
 function* diesAt(sim: Simulator, random: Prng, at: CrashPoint): Steps {
   const slot = memberReaching(sim, at, random);
   if (slot === undefined) return;
-  const asked = CRASH_POINTS[at].area === 'defragmentation' ? operator(sim, slot, 'defrag') : [];
+  const asked = CRASH_POINTS[at].area === 'defragmentation' ? operatorCommands(sim, slot, 'defrag') : [];
   yield until(() => slot.life === 'dead', POINT_MICROS, deathOf(slot, at, random), ...asked);
 }
 
@@ -102,15 +102,15 @@ function* flips(sim: Simulator, random: Prng): Steps {
   const [nodes] = flip.flatMap((command) => (command.type === 'disk' ? [command.nodes] : []));
   if (nodes === undefined) return;
   yield pause(SECOND, ...flip, { type: 'kill', nodes, powerLoss: false });
-  yield pause(CALM_MICROS, ...mend(sim));
-  for (let tries = 3; hasDamaged(sim) && tries > 0; tries--)
-    yield pause(2 * SECOND, ...giveUpDamaged(sim));
+  yield pause(CALM_MICROS, ...healCluster(sim));
+  for (let tries = 3; hasCorruptedMember(sim) && tries > 0; tries--)
+    yield pause(2 * SECOND, ...removeCorruptedMember(sim));
 }
 
 /** Isolates a follower until its clients' watches are canceled for lack of a leader. */
 function* withoutLeader(sim: Simulator, random: Prng): Steps {
   const slot = pick(random, followers(sim));
-  const micros = LOOKS_WITHOUT_LEADER * sim.options.electionMicros + 2 * SECOND;
+  const micros = LEADERLESS_CHECKS * sim.options.electionMicros + 2 * SECOND;
   if (slot !== undefined) yield pause(micros, { type: 'isolate', nodes: [slot.name] });
 }
 
@@ -124,7 +124,7 @@ function* losesLeadership(sim: Simulator, random: Prng): Steps {
 
 const scriptOf = (at: CrashPoint): FaultScript => {
   const { area } = CRASH_POINTS[at];
-  if (area === 'snapshot') return (sim, random) => leftBehind(sim, random, at);
+  if (area === 'snapshot') return (sim, random) => crashDuringSnapshot(sim, random, at);
   return (sim, random) => (area === 'membership' ? diesInChange : diesAt)(sim, random, at);
 };
 const SCRIPTS: readonly FaultScript[] = [
@@ -144,14 +144,14 @@ function shuffled<T>(list: readonly T[], random: Prng): readonly T[] {
 }
 
 /** The plan for the `points` mix. */
-export function* points(sim: Simulator, random: Prng): Steps {
+export function* crashPointsPlan(sim: Simulator, random: Prng): Steps {
   for (;;) {
     for (const tell of shuffled(SCRIPTS, random)) {
-      yield until(() => leaderSimMember(sim.core) !== undefined, 10 * SECOND, ...mend(sim));
+      yield until(() => leaderSimMember(sim.core) !== undefined, 10 * SECOND, ...healCluster(sim));
       if (random.nextBelow(3) === 0)
         yield pause(between(random, 0, SECOND / 2), ...disturb(sim, random));
       yield* tell(sim, random);
-      yield pause(between(random, SECOND / 10, SECOND), ...mend(sim));
+      yield pause(between(random, SECOND / 10, SECOND), ...healCluster(sim));
     }
   }
 }

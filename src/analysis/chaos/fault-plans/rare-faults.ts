@@ -16,7 +16,7 @@ import {
   clientFault,
   clock,
   maintenance,
-  oneMessage,
+  messageFault,
   slowness,
   timers,
 } from '#analysis/chaos/fault-plans/machines.ts';
@@ -41,7 +41,7 @@ const LEFT_BEHIND_ENTRIES = 80;
 export const CALM_MICROS = 6 * SECOND;
 
 /** Maximum factor by which clocks run fast or slow. */
-export const SELDOM_CLOCK_RATE_MAX = 1.2;
+export const RARE_CLOCK_RATE_MAX = 1.2;
 
 const pick = <T>(random: Prng, list: readonly T[]): T | undefined =>
   list.length === 0 ? undefined : list[random.nextBelow(list.length)];
@@ -60,7 +60,7 @@ const cluster = (sim: Simulator): readonly SimMember[] => {
 };
 
 /** Heals the network, resets clock rates, and brings dead, frozen and newly added members up. */
-export function mend(sim: Simulator): readonly Command[] {
+export function healCluster(sim: Simulator): readonly Command[] {
   const named = (life: SimMember['life']) =>
     sim.core.slots.filter((slot) => slot.life === life).map(({ name }) => name);
   const dead = named('dead');
@@ -78,13 +78,13 @@ export function mend(sim: Simulator): readonly Command[] {
 export function disturb(sim: Simulator, random: Prng): readonly Command[] {
   switch (random.nextBelow(6)) {
     case 0:
-      return oneMessage(sim, random);
+      return messageFault(sim, random);
     case 1:
       return clientFault(sim, random);
     case 2:
       return slowness(sim, random);
     case 3:
-      return clock(sim, random, SELDOM_CLOCK_RATE_MAX);
+      return clock(sim, random, RARE_CLOCK_RATE_MAX);
     case 4:
       return maintenance(sim, random);
     default:
@@ -96,7 +96,7 @@ export function disturb(sim: Simulator, random: Prng): readonly Command[] {
  * Makes a member miss more entries than the log retains, then crashes it at the chosen (or a
  * random) point of the resulting snapshot.
  */
-export function* leftBehind(sim: Simulator, random: Prng, chosen?: CrashPoint): Steps {
+export function* crashDuringSnapshot(sim: Simulator, random: Prng, chosen?: CrashPoint): Steps {
   const leader = leaderSimMember(sim.core);
   const behind = pick(
     random,
@@ -135,17 +135,17 @@ function* changes(sim: Simulator, random: Prng): Steps {
       ? [{ type: 'kill', nodes: [victim.name], powerLoss: random.nextBelow(2) === 0, at }]
       : [];
     yield pause(between(random, SECOND, 3 * SECOND), ...death, ...changeMembership(sim, random));
-    yield pause(between(random, SECOND / 2, SECOND), ...mend(sim));
+    yield pause(between(random, SECOND / 2, SECOND), ...healCluster(sim));
   }
 }
 
 /** The plan for the `seldom` mix. */
-export function* seldom(sim: Simulator, random: Prng): Steps {
+export function* rareFaultsPlan(sim: Simulator, random: Prng): Steps {
   for (;;) {
-    yield until(() => leaderSimMember(sim.core) !== undefined, 10 * SECOND, ...mend(sim));
+    yield until(() => leaderSimMember(sim.core) !== undefined, 10 * SECOND, ...healCluster(sim));
     yield pause(between(random, SECOND / 2, 2 * SECOND), ...disturb(sim, random));
-    if (random.nextBelow(2) === 0) yield* leftBehind(sim, random);
+    if (random.nextBelow(2) === 0) yield* crashDuringSnapshot(sim, random);
     else yield* changes(sim, random);
-    yield pause(between(random, SECOND / 2, 2 * SECOND), ...mend(sim));
+    yield pause(between(random, SECOND / 2, 2 * SECOND), ...healCluster(sim));
   }
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 
 import { Coverage } from '#analysis/chaos/coverage.ts';
-import { EVERY_FAULT, POINTS_MIX, SELDOM_FAULTS } from '#analysis/chaos/fault-plans/mix.ts';
+import { EVERY_FAULT, POINTS_MIX, RARE_FAULTS } from '#analysis/chaos/fault-plans/mix.ts';
 import { runSeeds } from '#analysis/chaos/testing/many-seeds.ts';
 
 it(
@@ -10,7 +10,7 @@ it(
   () => {
     const seen = new Coverage();
     expect(runSeeds(3, 1, 16, EVERY_FAULT, seen).violations).toEqual([]);
-    expect(runSeeds(3, 1, 6, SELDOM_FAULTS, seen).violations).toEqual([]);
+    expect(runSeeds(3, 1, 6, RARE_FAULTS, seen).violations).toEqual([]);
     expect(runSeeds(3, 1, 6, POINTS_MIX, seen).violations).toEqual([]);
     expect(seen.missing()).toEqual([]);
   },

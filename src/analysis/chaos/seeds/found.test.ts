@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 
-import { EVERY_FAULT, SELDOM_FAULTS } from '#analysis/chaos/fault-plans/mix.ts';
+import { EVERY_FAULT, RARE_FAULTS } from '#analysis/chaos/fault-plans/mix.ts';
 import { runChaos } from '#analysis/chaos/run.ts';
 import { seedPlan } from '#analysis/chaos/seed-plan.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
@@ -53,7 +53,7 @@ it.each([
   ],
 ] as const)('seed %d of the seldom mix with %d members: %s', (seed, nodes, _found) => {
   expect(
-    runChaos(seedPlan(seed, nodes, 60_000_000, SELDOM_FAULTS), createEtcdHost()).violations,
+    runChaos(seedPlan(seed, nodes, 60_000_000, RARE_FAULTS), createEtcdHost()).violations,
   ).toEqual([]);
 });
 

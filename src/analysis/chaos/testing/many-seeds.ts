@@ -3,7 +3,7 @@
 import { runChaos, type ChaosResult } from '#analysis/chaos/run.ts';
 import { DEFAULT_MIX, FAULT_MIXES, type FaultMix } from '#analysis/chaos/fault-plans/mix.ts';
 import { seedPlan } from '#analysis/chaos/seed-plan.ts';
-import { violationText } from '#analysis/checker/report/violation.ts';
+import { formatViolation } from '#analysis/checker/report/violation.ts';
 import type { TraceSink } from '#sim/state/trace-log.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 
@@ -64,7 +64,7 @@ export function runSeeds(
     installs += result.installs;
     for (const v of result.violations)
       violations.push(
-        `${violationText(v)}\n  npm run chaos -- --seeds ${seed}..${seed} --nodes ${nodes} --for 60s --mix ${mix.name}`,
+        `${formatViolation(v)}\n  npm run chaos -- --seeds ${seed}..${seed} --nodes ${nodes} --for 60s --mix ${mix.name}`,
       );
   }
   return { violations, acknowledged, changes, transfers, joins, installs };

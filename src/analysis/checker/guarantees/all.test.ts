@@ -4,11 +4,11 @@ import { ERRORS } from '#etcd/api/errors.ts';
 import { checkHistory } from '#analysis/checker/guarantees/all.ts';
 import { checkLeases } from '#analysis/checker/guarantees/leases.ts';
 import type {
-  Answer,
+  OperationResponse,
   History,
   Operation,
   Watch,
-  WatchAnswer,
+  RecordedWatchResponse,
 } from '#analysis/checker/history/operations.ts';
 import { ChangeLog } from '#analysis/checker/history/change-log.ts';
 import type { RunChecks } from '#analysis/chaos/run-checks.ts';
@@ -39,7 +39,7 @@ const withOperation = (
   const op = must(sound.operations.find(of), 'such operation');
   return { ...sound, operations: sound.operations.map((one) => (one === op ? change(one) : one)) };
 };
-const withAnswer = (op: Operation, change: (answer: Answer) => Answer): Operation =>
+const withAnswer = (op: Operation, change: (answer: OperationResponse) => OperationResponse): Operation =>
   op.outcome.type === 'ok'
     ? { ...op, outcome: { type: 'ok', answer: change(op.outcome.answer) } }
     : op;
@@ -59,7 +59,7 @@ const readsSomething = ({ outcome }: Operation): boolean =>
   outcome.answer.type === 'txn' &&
   outcome.answer.results.some((r) => r.type === 'range' && r.kvs.length > 0);
 
-const otherValue = (answer: Answer): Answer =>
+const otherValue = (answer: OperationResponse): OperationResponse =>
   answer.type !== 'txn'
     ? answer
     : {
@@ -68,11 +68,11 @@ const otherValue = (answer: Answer): Answer =>
           r.type === 'range' ? { ...r, kvs: r.kvs.map((kv) => ({ ...kv, value: 'spoilt' })) } : r,
         ),
       };
-const earlier = (answer: Answer): Answer => ({ ...answer, revision: answer.revision - 1 });
+const earlier = (answer: OperationResponse): OperationResponse => ({ ...answer, revision: answer.revision - 1 });
 
 /** Returns the history with the responses of the busiest watcher changed. */
 const withWatch = (
-  change: (answers: readonly WatchAnswer[], watch: Watch) => readonly WatchAnswer[],
+  change: (answers: readonly RecordedWatchResponse[], watch: Watch) => readonly RecordedWatchResponse[],
   fits: (watch: Watch) => boolean = () => true,
 ): History => {
   const count = (watch: Watch): number =>
@@ -86,7 +86,7 @@ const withWatch = (
     ),
   };
 };
-const busy = (answers: readonly WatchAnswer[]): number =>
+const busy = (answers: readonly RecordedWatchResponse[]): number =>
   answers.findIndex(({ events }, i) => i > 3 && events.length > 0);
 
 describe('a fault-free run', () => {

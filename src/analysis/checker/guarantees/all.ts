@@ -4,8 +4,8 @@
  */
 
 import { claimRevisions } from '#analysis/checker/guarantees/operations.ts';
-import { checkOrder, floorsOf } from '#analysis/checker/guarantees/order.ts';
-import { checkRefusals, compactionBound } from '#analysis/checker/guarantees/refusals.ts';
+import { checkOrder, revisionFloors } from '#analysis/checker/guarantees/order.ts';
+import { checkRejections, compactionBound } from '#analysis/checker/guarantees/refusals.ts';
 import { checkUnclaimed } from '#analysis/checker/guarantees/unknown-outcomes.ts';
 import { checkWatch } from '#analysis/checker/guarantees/watch.ts';
 import type { History } from '#analysis/checker/history/operations.ts';
@@ -28,14 +28,14 @@ export function checkHistory(
 ): readonly Violation[] {
   const { operations, watches } = history;
   const claims = claimRevisions(operations, replay);
-  const floors = floorsOf(operations);
+  const floors = revisionFloors(operations);
   const compactedBefore = compactionBound(operations);
   const rules = { isOldRelease: profile === '3.4.23', compactedBefore };
   const found = [
     ...claims.violations,
     ...checkOrder(operations, floors, replay, claims),
     ...checkUnclaimed(operations, floors, replay, claims, clockRateMax),
-    ...checkRefusals(operations, floors, compactedBefore, clockRateMax),
+    ...checkRejections(operations, floors, compactedBefore, clockRateMax),
     ...watches.flatMap((watch) => checkWatch(watch, replay, rules)),
   ];
   return found.slice(0, FINDINGS_MAX).toSorted((a, b) => a.at - b.at);

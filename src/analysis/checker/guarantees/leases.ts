@@ -7,7 +7,7 @@
 import { simTime } from '#base/brand.ts';
 import { isDeletionOf } from '#analysis/checker/guarantees/operations.ts';
 import type { Operation } from '#analysis/checker/history/operations.ts';
-import { changeText, operationText } from '#analysis/checker/history/text.ts';
+import { formatKeyChange, formatOperation } from '#analysis/checker/history/text.ts';
 import type { ChangeLog, RevisionChanges } from '#analysis/checker/history/change-log.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
 
@@ -88,7 +88,7 @@ function revokedWithKeys(operations: readonly Operation[], replay: ChangeLog): V
             index: 0,
             at: simTime(op.returnedAt),
             detail,
-            events: [operationText(op)],
+            events: [formatOperation(op)],
           },
         ];
   });
@@ -118,7 +118,7 @@ export function checkLeases(
     ended.add(step.revision);
     const keys = replay.leaseKeys(lease, step.revision - 1);
     const at = simTime(step.at);
-    const shown = [`revision ${step.revision}: ${step.changes.map(changeText).join(', ')}`];
+    const shown = [`revision ${step.revision}: ${step.changes.map(formatKeyChange).join(', ')}`];
     if (keys.length !== step.changes.length) {
       const detail = `lease ${lease.toString(16)} ended with ${step.changes.length} of its ${keys.length} keys deleted in revision ${step.revision}`;
       violations.push({
@@ -141,7 +141,7 @@ export function checkLeases(
       index: 0,
       at,
       detail: `it ended at ${(step.at / 1000).toFixed(3)} ms and was to live until ${(floor.until / 1000).toFixed(3)} ms at least`,
-      events: [operationText(floor.sign), ...shown],
+      events: [formatOperation(floor.sign), ...shown],
     });
   }
   return { violations, ended };

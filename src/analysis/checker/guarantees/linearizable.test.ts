@@ -6,7 +6,7 @@ import type {
   Guard,
   Operation,
   TxnRequest,
-  Version,
+  KeyVersion,
 } from '#analysis/checker/history/operations.ts';
 import { checkLinearizable } from '#analysis/checker/guarantees/linearizable.ts';
 import { ChangeLog } from '#analysis/checker/history/change-log.ts';
@@ -60,7 +60,7 @@ type Line = readonly [
 
 function historyOf(lines: readonly Line[]): readonly Operation[] {
   return lines.map(([client, invokedAt, to, action, shown], call): Operation => {
-    const kv: Version = {
+    const kv: KeyVersion = {
       key: action.type === 'put' ? '' : action.range.start,
       value: String(shown),
       create: 0,
@@ -341,7 +341,7 @@ describe('the exhaustive search and the revision-based fast path', () => {
     count: number,
   ): { readonly operations: Operation[]; readonly replay: ChangeLog } {
     const replay = new ChangeLog();
-    const keys = new Map<string, Version>();
+    const keys = new Map<string, KeyVersion>();
     const state: KeyState = {
       at: (key) => keys.get(key),
       range: ({ start, end }) =>

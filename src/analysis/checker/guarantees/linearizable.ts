@@ -13,19 +13,19 @@ import { isInRange, type KeyRange } from '#etcd/mvcc/keys/byte-key.ts';
 import {
   operationName,
   type Action,
-  type Answer,
+  type OperationResponse,
   type Operation,
   type TxnRequest,
-  type Version,
+  type KeyVersion,
 } from '#analysis/checker/history/operations.ts';
-import { operationText } from '#analysis/checker/history/text.ts';
+import { formatOperation } from '#analysis/checker/history/text.ts';
 import {
   searchOrder,
   SEARCH_STEPS_MAX,
   type Interval,
   type Model,
 } from '#analysis/checker/guarantees/search.ts';
-import { evaluate, isSameAnswer, type KeyState } from '#analysis/checker/history/txn-model.ts';
+import { evaluate, matchesModel, type KeyState } from '#analysis/checker/history/txn-model.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
 
 export interface LinearizabilityRules {
@@ -43,10 +43,10 @@ export type Linearizability =
 /** The model's state: its keys and revision. */
 interface Store {
   readonly revision: number;
-  readonly keys: ReadonlyMap<string, Version>;
+  readonly keys: ReadonlyMap<string, KeyVersion>;
 }
 
-type TxnAnswer = Extract<Answer, { readonly type: 'txn' }>;
+type TxnResult = Extract<OperationResponse, { readonly type: 'txn' }>;
 interface TxnOperation extends Operation {
   readonly request: TxnRequest;
 }
@@ -83,7 +83,7 @@ const intervalOf = ({
   returnedAt,
   request,
   outcome,
-}: TxnOperation): Interval<TxnRequest, TxnAnswer> => ({
+}: TxnOperation): Interval<TxnRequest, TxnResult> => ({
   invokedAt,
   returnedAt,
   input: request,
@@ -91,7 +91,7 @@ const intervalOf = ({
 });
 
 /** @param isWhole whether revisions are part of the state */
-function storeModel(revisions: boolean, isWhole: boolean): Model<Store, TxnRequest, TxnAnswer> {
+function storeModel(revisions: boolean, isWhole: boolean): Model<Store, TxnRequest, TxnResult> {
   return {
     initial: { revision: 1, keys: new Map() },
     step(store, request, answer) {
@@ -100,7 +100,7 @@ function storeModel(revisions: boolean, isWhole: boolean): Model<Store, TxnReque
       if (answer !== undefined) {
         if (revisions && answer.revision !== store.revision + (isWrite ? 1 : 0)) return undefined;
         if (
-          !(revisions ? isSameAnswer({ changes, ...model }, answer) : isSameInValues(model, answer))
+          !(revisions ? matchesModel({ changes, ...model }, answer) : isSameInValues(model, answer))
         )
           return undefined;
       }
@@ -134,7 +134,7 @@ const stateOf = ({ keys }: Store): KeyState => ({
 /** Compares only keys and values, for responses without revisions. */
 function isSameInValues(
   { succeeded, results }: Omit<ReturnType<typeof evaluate>, 'changes'>,
-  answer: TxnAnswer,
+  answer: TxnResult,
 ): boolean {
   if (succeeded !== answer.succeeded) return false;
   return results.every((model, i) => {
@@ -208,6 +208,6 @@ function violationOf(
       first === undefined || first.returnedAt === Infinity ? 0 : Math.floor(first.returnedAt),
     ),
     detail: `no order of ${operations.length} operations explains all answers: after ${best.length} of them, none of those that had begun can come next`,
-    events: [...before, ...open].map(operationText),
+    events: [...before, ...open].map(formatOperation),
   };
 }

@@ -9,16 +9,16 @@ import type { SimTime } from '#base/brand.ts';
 import type { KeyRange } from '#etcd/mvcc/keys/byte-key.ts';
 import {
   operationName,
-  type Answer,
+  type OperationResponse,
   type Operation,
   type TxnRequest,
-  type Version,
+  type KeyVersion,
 } from '#analysis/checker/history/operations.ts';
-import { changeText, operationText, versionText } from '#analysis/checker/history/text.ts';
+import { formatKeyChange, formatOperation, formatKeyVersion } from '#analysis/checker/history/text.ts';
 import type { ChangeLog, RevisionChanges } from '#analysis/checker/history/change-log.ts';
 import {
   evaluate,
-  isSameAnswer,
+  matchesModel,
   isSameChanges,
   type KeyState,
   type ModelOutcome,
@@ -26,7 +26,7 @@ import {
 import type { Property, Violation } from '#analysis/checker/report/violation.ts';
 
 /** The operation that produced each revision, and the violations found in the others. */
-export interface Claims {
+export interface RevisionClaims {
   readonly byRevision: ReadonlyMap<number, Operation>;
   readonly violations: readonly Violation[];
 }
@@ -35,7 +35,7 @@ export function stateAt(replay: ChangeLog, revision: number): KeyState {
   return {
     at: (key) => replay.at(key, revision),
     range: (range) => replay.range(range, revision),
-    past: (range: KeyRange, at: number): readonly Version[] | undefined =>
+    past: (range: KeyRange, at: number): readonly KeyVersion[] | undefined =>
       at <= replay.revision ? replay.range(range, at) : undefined,
   };
 }
@@ -44,7 +44,7 @@ export function stateAt(replay: ChangeLog, revision: number): KeyState {
  * Builds a violation for one operation. `events` is supporting evidence other than the operation
  * itself.
  */
-export const against = (
+export const operationViolation = (
   property: Property,
   op: Operation,
   detail: string,
@@ -56,14 +56,14 @@ export const against = (
   // Recorded times are virtual times.
   at: (op.returnedAt === Infinity ? op.invokedAt : op.returnedAt) as SimTime,
   detail,
-  events: [...events, operationText(op)],
+  events: [...events, formatOperation(op)],
 });
 
 const stepText = (step: RevisionChanges): string =>
-  `revision ${step.revision}, applied at ${(step.at / 1000).toFixed(3)} ms: ${step.changes.map(changeText).join(', ')}`;
+  `revision ${step.revision}, applied at ${(step.at / 1000).toFixed(3)} ms: ${step.changes.map(formatKeyChange).join(', ')}`;
 
 /** Checks all successful transactions and revocations against the change log. */
-export function claimRevisions(operations: readonly Operation[], replay: ChangeLog): Claims {
+export function claimRevisions(operations: readonly Operation[], replay: ChangeLog): RevisionClaims {
   const byRevision = new Map<number, Operation>();
   const violations: Violation[] = [];
   for (const op of operations) {
@@ -73,7 +73,7 @@ export function claimRevisions(operations: readonly Operation[], replay: ChangeL
     if (request.type === 'txn') checkTxn(op, request, answer, replay, byRevision, violations);
     if (answer.revision > replay.revision)
       violations.push(
-        against(
+        operationViolation(
           'linearizability',
           op,
           `answered with revision ${answer.revision}; no member has got beyond ${replay.revision}`,
@@ -95,7 +95,7 @@ export function claimRevisions(operations: readonly Operation[], replay: ChangeL
 function checkTxn(
   op: Operation,
   request: TxnRequest,
-  answer: Answer,
+  answer: OperationResponse,
   replay: ChangeLog,
   byRevision: Map<number, Operation>,
   violations: Violation[],
@@ -106,7 +106,7 @@ function checkTxn(
     const written = evaluate(request, stateAt(replay, revision - 1), revision);
     if (
       written.changes.length > 0 &&
-      isSameAnswer(written, answer) &&
+      matchesModel(written, answer) &&
       isSameChanges(written.changes, step)
     ) {
       claim(op, step, byRevision, violations);
@@ -114,10 +114,10 @@ function checkTxn(
     }
   }
   const read = evaluate(request, stateAt(replay, revision), revision + 1);
-  if (read.changes.length === 0 && isSameAnswer(read, answer)) return;
+  if (read.changes.length === 0 && matchesModel(read, answer)) return;
   const property = request.serializable ? 'serializable-read' : 'linearizability';
   violations.push(
-    against(
+    operationViolation(
       property,
       op,
       mismatchText(request, answer, read, step),
@@ -136,11 +136,11 @@ function claim(
   if (other === undefined) byRevision.set(step.revision, op);
   else
     violations.push(
-      against(
+      operationViolation(
         'one-revision',
         op,
         `revision ${step.revision} was given to ${operationName(other)} too`,
-        [stepText(step), operationText(other)],
+        [stepText(step), formatOperation(other)],
       ),
     );
 }
@@ -152,7 +152,7 @@ export const isDeletionOf = (step: RevisionChanges, lease: bigint): boolean =>
 
 function mismatchText(
   request: TxnRequest,
-  answer: Answer,
+  answer: OperationResponse,
   read: ModelOutcome,
   step: RevisionChanges | undefined,
 ): string {
@@ -168,9 +168,9 @@ function mismatchText(
     if (wanted?.type !== 'range' || got?.type !== 'range') continue;
     if (got.count !== wanted.count)
       return `counted ${got.count} keys at revision ${answer.revision}, where there are ${wanted.count}`;
-    const at = wanted.kvs.findIndex((kv, k) => versionText(kv) !== versionText(got.kvs[k]));
+    const at = wanted.kvs.findIndex((kv, k) => formatKeyVersion(kv) !== formatKeyVersion(got.kvs[k]));
     if (at !== -1)
-      return `read ${JSON.stringify(got.kvs[at]?.key ?? '')} as ${versionText(got.kvs[at])} at revision ${answer.revision}, where it is ${versionText(wanted.kvs[at])}`;
+      return `read ${JSON.stringify(got.kvs[at]?.key ?? '')} as ${formatKeyVersion(got.kvs[at])} at revision ${answer.revision}, where it is ${formatKeyVersion(wanted.kvs[at])}`;
   }
   return `its answer is not what revision ${answer.revision} holds (${request.success.length} operations)`;
 }

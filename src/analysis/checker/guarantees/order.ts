@@ -5,8 +5,8 @@
  */
 
 import type { Operation } from '#analysis/checker/history/operations.ts';
-import { operationText } from '#analysis/checker/history/text.ts';
-import { against, type Claims } from '#analysis/checker/guarantees/operations.ts';
+import { formatOperation } from '#analysis/checker/history/text.ts';
+import { operationViolation, type RevisionClaims } from '#analysis/checker/guarantees/operations.ts';
 import type { ChangeLog } from '#analysis/checker/history/change-log.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
 
@@ -24,7 +24,7 @@ const isLinearizable = ({ request }: Operation): boolean =>
     : request.type !== 'lease-renew' && request.type !== 'other';
 
 /** The latest revision that any client had seen before a given time. */
-export interface Floor {
+export interface RevisionFloor {
   readonly revision: number;
   readonly by: Operation | undefined;
 }
@@ -33,14 +33,14 @@ export interface Floor {
  * Maps each operation, in start order, to the latest revision among the operations that ended
  * before it started.
  */
-export function floorsOf(operations: readonly Operation[]): ReadonlyMap<Operation, Floor> {
+export function revisionFloors(operations: readonly Operation[]): ReadonlyMap<Operation, RevisionFloor> {
   const begun = operations.toSorted((a, b) => a.invokedAt - b.invokedAt);
   const ended = operations
     .filter((op) => op.returnedAt !== Infinity)
     .toSorted((a, b) => a.returnedAt - b.returnedAt);
-  const floors = new Map<Operation, Floor>();
+  const floors = new Map<Operation, RevisionFloor>();
   let next = 0;
-  let floor: Floor = { revision: 0, by: undefined };
+  let floor: RevisionFloor = { revision: 0, by: undefined };
   for (const op of begun) {
     for (
       let one = ended[next];
@@ -56,9 +56,9 @@ export function floorsOf(operations: readonly Operation[]): ReadonlyMap<Operatio
 /** Checks the real-time order of all successful operations. */
 export function checkOrder(
   operations: readonly Operation[],
-  floors: ReadonlyMap<Operation, Floor>,
+  floors: ReadonlyMap<Operation, RevisionFloor>,
   replay: ChangeLog,
-  claims: Claims,
+  claims: RevisionClaims,
 ): readonly Violation[] {
   const violations: Violation[] = [];
   for (const op of operations) {
@@ -67,7 +67,7 @@ export function checkOrder(
     const seenAt = replay.step(revision)?.at ?? 0;
     if (seenAt > op.returnedAt)
       violations.push(
-        against(
+        operationViolation(
           'linearizability',
           op,
           `answered with revision ${revision} before any member had applied it`,
@@ -76,13 +76,13 @@ export function checkOrder(
     const isWrite = claims.byRevision.get(revision) === op;
     if (isWrite && seenAt < op.invokedAt)
       violations.push(
-        against('linearizability', op, `revision ${revision} was applied before it was asked for`),
+        operationViolation('linearizability', op, `revision ${revision} was applied before it was asked for`),
       );
     const floor = floors.get(op);
     if (floor?.by === undefined || !isLinearizable(op)) continue;
     if (revision > floor.revision || (revision === floor.revision && !isWrite)) continue;
     const detail = `answered with revision ${revision} though revision ${floor.revision} had been answered before it began`;
-    violations.push(against('linearizability', op, detail, [operationText(floor.by)]));
+    violations.push(operationViolation('linearizability', op, detail, [formatOperation(floor.by)]));
   }
   return [...violations, ...checkSessions(operations)];
 }
@@ -108,7 +108,7 @@ function checkSessions(operations: readonly Operation[]): readonly Violation[] {
       continue;
     }
     const detail = `the member answered with revision ${revisionOf(op)} after ${revisionOf(before)}`;
-    violations.push(against('monotone-revision', op, detail, [operationText(before)]));
+    violations.push(operationViolation('monotone-revision', op, detail, [formatOperation(before)]));
   }
   return violations;
 }

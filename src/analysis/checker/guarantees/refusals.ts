@@ -4,11 +4,11 @@
  */
 
 import { ERRORS } from '#etcd/api/errors.ts';
-import { against } from '#analysis/checker/guarantees/operations.ts';
-import type { Floor } from '#analysis/checker/guarantees/order.ts';
+import { operationViolation } from '#analysis/checker/guarantees/operations.ts';
+import type { RevisionFloor } from '#analysis/checker/guarantees/order.ts';
 import { leaseHistories } from '#analysis/checker/guarantees/leases.ts';
 import type { Operation } from '#analysis/checker/history/operations.ts';
-import { operationText } from '#analysis/checker/history/text.ts';
+import { formatOperation } from '#analysis/checker/history/text.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
 
 const MICROS_PER_SECOND = 1_000_000;
@@ -49,9 +49,9 @@ export function compactionBound(operations: readonly Operation[]): CompactionBou
   };
 }
 
-export function checkRefusals(
+export function checkRejections(
   operations: readonly Operation[],
-  floors: ReadonlyMap<Operation, Floor>,
+  floors: ReadonlyMap<Operation, RevisionFloor>,
   compactedBefore: CompactionBound,
   clockRateMax = 1,
 ): readonly Violation[] {
@@ -69,7 +69,7 @@ export function checkRefusals(
       const asked = op.request.type === 'compact' ? op.request.revision : pastRevision(op) + 1;
       if (compacted < asked)
         violations.push(
-          against(
+          operationViolation(
             'linearizability',
             op,
             `refused as compacted; nobody had compacted beyond ${compacted}`,
@@ -81,8 +81,8 @@ export function checkRefusals(
       const isStale = op.request.type === 'txn' && op.request.serializable;
       if (floor?.by !== undefined && asked <= floor.revision && !isStale)
         violations.push(
-          against('linearizability', op, `refused as a revision to come, and it had passed`, [
-            operationText(floor.by),
+          operationViolation('linearizability', op, `refused as a revision to come, and it had passed`, [
+            formatOperation(floor.by),
           ]),
         );
     } else if (message === ERRORS.LeaseNotFound.message)
@@ -105,8 +105,8 @@ function readsTooFarBack(op: Operation, operations: readonly Operation[]): reado
   return by === undefined
     ? []
     : [
-        against('linearizability', op, `read at ${asked}, which had been compacted`, [
-          operationText(by),
+        operationViolation('linearizability', op, `read at ${asked}, which had been compacted`, [
+          formatOperation(by),
         ]),
       ];
 }
@@ -140,8 +140,8 @@ function missedLease(
   return sign === undefined
     ? []
     : [
-        against('lease-floor', op, `lease ${lease.toString(16)} was said to be gone`, [
-          operationText(sign),
+        operationViolation('lease-floor', op, `lease ${lease.toString(16)} was said to be gone`, [
+          formatOperation(sign),
         ]),
       ];
 }

@@ -33,7 +33,7 @@ export interface Model<State, Input, Output> {
   name(state: State): string;
 }
 
-export type SearchEnd =
+export type OrderSearchResult =
   /** `order` lists the operations' indexes in a valid order. */
   | { readonly type: 'ordered'; readonly order: readonly number[] }
   /**
@@ -70,7 +70,7 @@ export function searchOrder<State, Input, Output>(
   operations: readonly Interval<Input, Output>[],
   model: Model<State, Input, Output>,
   stepsMax = SEARCH_STEPS_MAX,
-): SearchEnd {
+): OrderSearchResult {
   const head = timeline(operations);
   const needed = operations.filter(({ returnedAt }) => returnedAt !== Infinity).length;
   const taken = new Uint16Array(Math.ceil(operations.length / 16));
@@ -119,7 +119,7 @@ export function searchOrder<State, Input, Output>(
     flip(taken, last.entry.op);
     if (operations[last.entry.op]?.returnedAt !== Infinity) answered--;
     state = last.state;
-    drop(last.entry);
+    unlift(last.entry);
     entry = last.entry.next;
   }
   return { type: 'ordered', order: stack.map(({ entry }) => entry.op) };
@@ -179,8 +179,8 @@ function lift({ previous, next, end }: Entry): void {
 }
 
 /** Undoes the most recent {@link lift}. */
-function drop(entry: Entry): void {
-  if (entry.end !== undefined) drop(entry.end);
+function unlift(entry: Entry): void {
+  if (entry.end !== undefined) unlift(entry.end);
   if (entry.previous !== undefined) entry.previous.next = entry;
   if (entry.next !== undefined) entry.next.previous = entry;
 }

@@ -6,11 +6,11 @@
  */
 
 import { simTime } from '#base/brand.ts';
-import { stateAt, type Claims } from '#analysis/checker/guarantees/operations.ts';
+import { stateAt, type RevisionClaims } from '#analysis/checker/guarantees/operations.ts';
 import { checkLeases } from '#analysis/checker/guarantees/leases.ts';
-import type { Floor } from '#analysis/checker/guarantees/order.ts';
+import type { RevisionFloor } from '#analysis/checker/guarantees/order.ts';
 import { mayWrite, type Operation } from '#analysis/checker/history/operations.ts';
-import { changeText } from '#analysis/checker/history/text.ts';
+import { formatKeyChange } from '#analysis/checker/history/text.ts';
 import type { ChangeLog, RevisionChanges } from '#analysis/checker/history/change-log.ts';
 import { evaluate, isSameChanges } from '#analysis/checker/history/txn-model.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
@@ -18,9 +18,9 @@ import type { Violation } from '#analysis/checker/report/violation.ts';
 /** Reports the revisions that cannot be accounted for. */
 export function checkUnclaimed(
   operations: readonly Operation[],
-  floors: ReadonlyMap<Operation, Floor>,
+  floors: ReadonlyMap<Operation, RevisionFloor>,
   replay: ChangeLog,
-  claims: Claims,
+  claims: RevisionClaims,
   clockRateMax: number,
 ): readonly Violation[] {
   const unclaimed = replay.steps.filter(({ revision }) => !claims.byRevision.has(revision));
@@ -62,7 +62,7 @@ export function checkUnclaimed(
       at: simTime(step.at),
       detail:
         'nobody asked for it: it is no answered write, no unanswered one that has not been applied already, and no end of a lease',
-      events: [step.changes.map(changeText).join(', ')],
+      events: [step.changes.map(formatKeyChange).join(', ')],
     });
   }
   return violations;
@@ -72,7 +72,7 @@ function mayHaveMade(
   op: Operation,
   step: RevisionChanges,
   replay: ChangeLog,
-  floors: ReadonlyMap<Operation, Floor>,
+  floors: ReadonlyMap<Operation, RevisionFloor>,
 ): boolean {
   if (
     op.request.type !== 'txn' ||

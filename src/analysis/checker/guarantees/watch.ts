@@ -8,8 +8,8 @@
 import { simTime } from '#base/brand.ts';
 import type { CompactionBound } from '#analysis/checker/guarantees/refusals.ts';
 import { isInRange } from '#etcd/mvcc/keys/byte-key.ts';
-import type { Watch, WatchAnswer, WatchedEvent } from '#analysis/checker/history/operations.ts';
-import { rangeText, versionText } from '#analysis/checker/history/text.ts';
+import type { Watch, RecordedWatchResponse, WatchedEvent } from '#analysis/checker/history/operations.ts';
+import { formatKeyRange, formatKeyVersion } from '#analysis/checker/history/text.ts';
 import {
   isSameVersion,
   type Change,
@@ -41,7 +41,7 @@ export function checkWatch(
   rules: WatchRules,
 ): readonly Violation[] {
   const violations: Violation[] = [];
-  const name = `${watch.client}#${watch.call} watch ${watch.id} of ${rangeText(watch.range)} from ${watch.startRevision}`;
+  const name = `${watch.client}#${watch.call} watch ${watch.id} of ${formatKeyRange(watch.range)} from ${watch.startRevision}`;
   const report: Report = (property, at, detail, events = []) =>
     void violations.push({ property, members: [name], index: 0, at: simTime(at), detail, events });
   const delivered = watch.answers.flatMap(({ at, events }): readonly Delivered[] =>
@@ -86,8 +86,8 @@ function checkUnique(delivered: readonly Delivered[], report: Report): void {
   }
 }
 
-function checkAtomic(answers: readonly WatchAnswer[], report: Report): void {
-  let open: WatchAnswer | undefined;
+function checkAtomic(answers: readonly RecordedWatchResponse[], report: Report): void {
+  let open: RecordedWatchResponse | undefined;
   for (const answer of answers) {
     if (answer.events.length === 0) continue;
     const last = open?.events.at(-1)?.kv.mod;
@@ -191,13 +191,13 @@ function checkContent(
     report(
       'watch-reliable',
       at,
-      `${eventText(event)} shows ${versionText(kv)}, not ${versionText(change.after)}`,
+      `${eventText(event)} shows ${formatKeyVersion(kv)}, not ${formatKeyVersion(change.after)}`,
     );
   if (type === 'put' && (kv.create === kv.mod) !== (change.before === undefined))
     report(
       'watch-is-create',
       at,
-      `${eventText(event)} says ${kv.create === kv.mod ? 'created' : 'changed'}; before it was ${versionText(change.before)}`,
+      `${eventText(event)} says ${kv.create === kv.mod ? 'created' : 'changed'}; before it was ${formatKeyVersion(change.before)}`,
     );
   const wanted = watch.prevKv ? change.before : undefined;
   // A compacted previous value can no longer be returned.
@@ -206,6 +206,6 @@ function checkContent(
     report(
       'watch-prev-kv',
       at,
-      `${eventText(event)} shows ${versionText(previous)} before it, not ${versionText(wanted)}`,
+      `${eventText(event)} shows ${formatKeyVersion(previous)} before it, not ${formatKeyVersion(wanted)}`,
     );
 }

@@ -5,7 +5,7 @@
  */
 
 import { isInRange, type KeyRange } from '#etcd/mvcc/keys/byte-key.ts';
-import type { Version } from '#analysis/checker/history/operations.ts';
+import type { KeyVersion } from '#analysis/checker/history/operations.ts';
 
 /**
  * A change to one key. `after` is undefined for a delete, and `before` is undefined if the key did
@@ -16,8 +16,8 @@ export interface Change {
   readonly revision: number;
   /** Zero-based position within its revision. */
   readonly sub: number;
-  readonly after: Version | undefined;
-  readonly before: Version | undefined;
+  readonly after: KeyVersion | undefined;
+  readonly before: KeyVersion | undefined;
 }
 
 /** A revision's changes, and the time a member first applied it (virtual µs). */
@@ -28,8 +28,8 @@ export interface RevisionChanges {
 }
 
 /** A change as reported by a member. */
-export interface ShownChange {
-  readonly version: Version;
+export interface ReportedChange {
+  readonly version: KeyVersion;
   readonly sub: number;
   readonly tombstone: boolean;
 }
@@ -56,7 +56,7 @@ export class ChangeLog {
   }
 
   /** Adds the changes of the next revision. */
-  append(revision: number, shown: readonly ShownChange[], at: number): void {
+  append(revision: number, shown: readonly ReportedChange[], at: number): void {
     const changes = shown.map(({ version, sub, tombstone }): Change => {
       const list = this.#historyOf(version.key);
       const before = list.at(-1)?.after;
@@ -84,7 +84,7 @@ export class ChangeLog {
   }
 
   /** Returns a key's version at a revision. */
-  at(key: string, revision: number): Version | undefined {
+  at(key: string, revision: number): KeyVersion | undefined {
     const list = this.#byKey.get(key) ?? [];
     let low = 0;
     let high = list.length;
@@ -97,12 +97,12 @@ export class ChangeLog {
   }
 
   /** Returns the keys in a range at a revision, sorted. */
-  range(range: KeyRange, revision: number): readonly Version[] {
+  range(range: KeyRange, revision: number): readonly KeyVersion[] {
     if (range.end === undefined) {
       const one = this.at(range.start, revision);
       return one === undefined ? [] : [one];
     }
-    const found: Version[] = [];
+    const found: KeyVersion[] = [];
     const keys = this.#sorted();
     for (let i = lowerBound(keys, range.start); i < keys.length; i++) {
       const key = keys[i] ?? '';
@@ -147,7 +147,7 @@ function lowerBound(keys: readonly string[], key: string): number {
   return low;
 }
 
-export const isSameVersion = (a: Version | undefined, b: Version | undefined): boolean =>
+export const isSameVersion = (a: KeyVersion | undefined, b: KeyVersion | undefined): boolean =>
   a === undefined || b === undefined
     ? a === b
     : a.key === b.key &&

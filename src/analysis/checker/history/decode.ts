@@ -26,10 +26,10 @@ import { bytesToKey, keyRange } from '#etcd/mvcc/keys/byte-key.ts';
 import type {
   Action,
   ActionResult,
-  Answer,
+  OperationResponse,
   Guard,
   Request,
-  Version,
+  KeyVersion,
 } from '#analysis/checker/history/operations.ts';
 
 export const toVersion = ({
@@ -39,7 +39,7 @@ export const toVersion = ({
   modRevision,
   version,
   lease,
-}: KeyValue): Version => ({
+}: KeyValue): KeyVersion => ({
   key: bytesToKey(key),
   value: bytesToKey(value),
   create: Number(createRevision),
@@ -238,12 +238,12 @@ function resultOf({ response }: ResponseOp): readonly ActionResult[] {
   }
 }
 
-interface Headed {
+interface WithHeader {
   readonly header: { readonly revision: bigint } | undefined;
 }
 
-const revisionOf = ({ header }: Headed): number => Number(header?.revision ?? 0n);
-const alone = (response: Headed, result: ActionResult): Answer => ({
+const revisionOf = ({ header }: WithHeader): number => Number(header?.revision ?? 0n);
+const alone = (response: WithHeader, result: ActionResult): OperationResponse => ({
   type: 'txn',
   revision: revisionOf(response),
   succeeded: true,
@@ -254,7 +254,7 @@ const alone = (response: Headed, result: ActionResult): Answer => ({
  * Decodes a response.
  * @throws WireError
  */
-export function toAnswer(method: string, body: Bytes): Answer {
+export function toOperationResponse(method: string, body: Bytes): OperationResponse {
   switch (method) {
     case KVService.Range.path: {
       const response = KVService.Range.response.decode(body);

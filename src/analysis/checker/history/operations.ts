@@ -8,7 +8,7 @@
 import type { KeyRange } from '#etcd/mvcc/keys/byte-key.ts';
 
 /** A key at a revision, as returned in a response. */
-export interface Version {
+export interface KeyVersion {
   readonly key: string;
   /** Empty for keys-only requests and tombstones. */
   readonly value: string;
@@ -72,15 +72,15 @@ export type Request =
 export type ActionResult =
   | {
       readonly type: 'range';
-      readonly kvs: readonly Version[];
+      readonly kvs: readonly KeyVersion[];
       readonly count: number;
       readonly more: boolean;
     }
-  | { readonly type: 'put'; readonly previous: Version | undefined }
-  | { readonly type: 'delete'; readonly deleted: number; readonly previous: readonly Version[] };
+  | { readonly type: 'put'; readonly previous: KeyVersion | undefined }
+  | { readonly type: 'delete'; readonly deleted: number; readonly previous: readonly KeyVersion[] };
 
 /** A successful response. `revision` comes from its header, or is 0 if there is none. */
-export type Answer =
+export type OperationResponse =
   | {
       readonly type: 'txn';
       readonly revision: number;
@@ -91,7 +91,7 @@ export type Answer =
   | { readonly type: 'done'; readonly revision: number };
 
 export type OperationResult =
-  | { readonly type: 'ok'; readonly answer: Answer }
+  | { readonly type: 'ok'; readonly answer: OperationResponse }
   /** The request definitely had no effect. */
   | { readonly type: 'failed'; readonly code: number; readonly message: string }
   /** The request may or may not have taken effect, and still might. */
@@ -113,11 +113,11 @@ export interface Operation {
 
 export interface WatchedEvent {
   readonly type: 'put' | 'delete';
-  readonly kv: Version;
-  readonly previous: Version | undefined;
+  readonly kv: KeyVersion;
+  readonly previous: KeyVersion | undefined;
 }
 
-export interface WatchAnswer {
+export interface RecordedWatchResponse {
   readonly at: number;
   readonly revision: number;
   readonly events: readonly WatchedEvent[];
@@ -139,7 +139,7 @@ export interface Watch {
   readonly prevKv: boolean;
   /** The store's revision when the watcher was created. */
   readonly createdRevision: number;
-  readonly answers: readonly WatchAnswer[];
+  readonly answers: readonly RecordedWatchResponse[];
   /** Set if the watcher was canceled because its revisions were compacted. */
   readonly compactRevision: number | undefined;
 }

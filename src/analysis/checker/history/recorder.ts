@@ -14,19 +14,19 @@ import type { Bytes } from '#base/bytes.ts';
 import { keyRange } from '#etcd/mvcc/keys/byte-key.ts';
 import type { ClientCallEvent } from '#sim/state/sim-state.ts';
 import {
-  toAnswer,
+  toOperationResponse,
   toRequest,
   toVersion,
   toWatchRequest,
 } from '#analysis/checker/history/decode.ts';
 import type {
-  Answer,
+  OperationResponse,
   History,
   Operation,
   OperationResult,
   Request,
   Watch,
-  WatchAnswer,
+  RecordedWatchResponse,
   WatchedEvent,
 } from '#analysis/checker/history/operations.ts';
 
@@ -44,13 +44,13 @@ interface OpenCall {
   readonly index: number;
   readonly operation: Omit<Operation, 'outcome' | 'returnedAt'>;
   readonly method: string;
-  answer: Answer | undefined;
+  answer: OperationResponse | undefined;
 }
 
 interface OpenWatch extends Watch {
   createdRevision: number;
   compactRevision: number | undefined;
-  readonly answers: WatchAnswer[];
+  readonly answers: RecordedWatchResponse[];
 }
 
 interface OpenStream {
@@ -81,7 +81,7 @@ export interface HistoryHooks {
   opened(operation: Omit<Operation, 'outcome' | 'returnedAt'>): void;
   closed(operation: Operation): void;
   /** Called when a watcher is created or receives a response. */
-  watched(watch: Watch, answer: WatchAnswer | undefined): void;
+  watched(watch: Watch, answer: RecordedWatchResponse | undefined): void;
 }
 
 /** Records the history of one run. */
@@ -210,7 +210,7 @@ export class HistoryRecorder {
     if (open === undefined) return;
     switch (event.type) {
       case 'message':
-        open.answer = toAnswer(open.method, event.body);
+        open.answer = toOperationResponse(open.method, event.body);
         // A keep-alive stream stays open, so its first response completes the operation. A TTL of 0
         // means that the lease is gone.
         if (open.method === LeaseService.LeaseKeepAlive.path)
@@ -314,13 +314,13 @@ const termOf = (keepAlive: Bytes): number =>
  * guarantee. etcd 3.5.16 confirms leadership only if its loop recently stalled
  * (etcd/server/lease/confirm-leadership.ts).
  */
-function renewal(answer: Answer, holds: boolean): OperationResult {
+function renewal(answer: OperationResponse, holds: boolean): OperationResult {
   if (answer.type !== 'lease') return { type: 'ok', answer };
   if (answer.ttl === 0n) return { type: 'failed', code: 5, message: 'the lease is gone' };
   return { type: 'ok', answer: holds ? answer : { type: 'done', revision: answer.revision } };
 }
 
-function outcomeOf(answer: Answer | undefined, code: number, message: string): OperationResult {
+function outcomeOf(answer: OperationResponse | undefined, code: number, message: string): OperationResult {
   if (code === 0)
     return answer === undefined
       ? { type: 'unknown', message: 'no message before the end' }

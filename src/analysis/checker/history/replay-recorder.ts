@@ -4,20 +4,20 @@
  */
 
 import type { MemberStatus } from '#etcd/server/contract/step.ts';
-import type { ChangesAnswer } from '#etcd/server/contract/inspection.ts';
+import type { ChangesInspection } from '#etcd/server/contract/inspection.ts';
 import type { SimTime } from '#base/brand.ts';
 import { bytesToKey } from '#etcd/mvcc/keys/byte-key.ts';
-import { changeText } from '#analysis/checker/history/text.ts';
+import { formatKeyChange } from '#analysis/checker/history/text.ts';
 import {
   isSameVersion,
   ChangeLog,
-  type ShownChange,
+  type ReportedChange,
   type RevisionChanges,
 } from '#analysis/checker/history/change-log.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
 
 /** Returns a member's changes for a range of revisions, to the extent that it still has them. */
-export type ChangeProbe = (actor: number, from: number, to: number) => ChangesAnswer;
+export type ChangeProbe = (actor: number, from: number, to: number) => ChangesInspection;
 
 /** Number of revisions compared after a member restarts or installs a snapshot. */
 const LOOK_BACK = 200;
@@ -73,7 +73,7 @@ export class ReplayRecorder {
     name: string,
     { revision, compactRevision }: MemberStatus,
     from: number,
-    shown: ReadonlyMap<number, ShownChange[]>,
+    shown: ReadonlyMap<number, ReportedChange[]>,
   ): void {
     for (let main = from; main <= revision && this.violations.length < VIOLATIONS_MAX; main++) {
       const changes = shown.get(main) ?? [];
@@ -89,7 +89,7 @@ export class ReplayRecorder {
         (main > compactRevision && changes.length !== step.changes.length)
       ) {
         const text = changes.map(({ version, sub, tombstone }) =>
-          changeText({
+          formatKeyChange({
             key: version.key,
             revision: main,
             sub,
@@ -98,7 +98,7 @@ export class ReplayRecorder {
           }),
         );
         this.#report(at, name, `shows another revision ${main} than was shown before`, [
-          `before: ${step.changes.map(changeText).join(', ')}`,
+          `before: ${step.changes.map(formatKeyChange).join(', ')}`,
           `${name}: ${text.length === 0 ? 'nothing' : text.join(', ')}`,
         ]);
         return;
@@ -121,15 +121,15 @@ export class ReplayRecorder {
 /**
  * Returns whether all of these changes belong to the revision. Compaction may have removed others.
  */
-const isPartOf = (changes: readonly ShownChange[], step: RevisionChanges): boolean =>
+const isPartOf = (changes: readonly ReportedChange[], step: RevisionChanges): boolean =>
   changes.every(({ version, sub, tombstone }) => {
     const known = step.changes.find((change) => change.sub === sub);
     if (known === undefined || known.key !== version.key) return false;
     return tombstone ? known.after === undefined : isSameVersion(known.after, version);
   });
 
-function groupByRevision({ changes }: ChangesAnswer): ReadonlyMap<number, ShownChange[]> {
-  const groups = new Map<number, ShownChange[]>();
+function groupByRevision({ changes }: ChangesInspection): ReadonlyMap<number, ReportedChange[]> {
+  const groups = new Map<number, ReportedChange[]>();
   for (const {
     key,
     value,
@@ -140,7 +140,7 @@ function groupByRevision({ changes }: ChangesAnswer): ReadonlyMap<number, ShownC
     lease,
     tombstone,
   } of changes) {
-    const shown: ShownChange = {
+    const shown: ReportedChange = {
       version: {
         key: bytesToKey(key),
         value: bytesToKey(value),

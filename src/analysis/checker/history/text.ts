@@ -5,7 +5,7 @@ import {
   type Action,
   type Operation,
   type Request,
-  type Version,
+  type KeyVersion,
 } from '#analysis/checker/history/operations.ts';
 import type { Change } from '#analysis/checker/history/change-log.ts';
 import type { KeyRange } from '#etcd/mvcc/keys/byte-key.ts';
@@ -18,33 +18,33 @@ const quoted = (text: string): string =>
 const millisText = (micros: number): string =>
   micros === Infinity ? 'never' : `${(micros / 1000).toFixed(3)} ms`;
 
-export const rangeText = ({ start, end }: KeyRange): string =>
+export const formatKeyRange = ({ start, end }: KeyRange): string =>
   end === undefined
     ? quoted(start)
     : end === ''
       ? `[${quoted(start)}, ∞)`
       : `[${quoted(start)}, ${quoted(end)})`;
 
-export const versionText = (v: Version | undefined): string =>
+export const formatKeyVersion = (v: KeyVersion | undefined): string =>
   v === undefined
     ? 'absent'
     : `${quoted(v.value)} (create ${v.create}, mod ${v.mod}, version ${v.version})`;
 
-export const changeText = ({ key, after }: Change): string =>
-  after === undefined ? `delete ${quoted(key)}` : `put ${quoted(key)} = ${versionText(after)}`;
+export const formatKeyChange = ({ key, after }: Change): string =>
+  after === undefined ? `delete ${quoted(key)}` : `put ${quoted(key)} = ${formatKeyVersion(after)}`;
 
 function actionText(action: Action): string {
   switch (action.type) {
     case 'put':
       return `put ${quoted(action.key)} ${quoted(action.value)}`;
     case 'delete':
-      return `delete ${rangeText(action.range)}`;
+      return `delete ${formatKeyRange(action.range)}`;
     case 'range':
-      return `get ${rangeText(action.range)}${action.revision === 0 ? '' : ` at ${action.revision}`}`;
+      return `get ${formatKeyRange(action.range)}${action.revision === 0 ? '' : ` at ${action.revision}`}`;
   }
 }
 
-export function requestText(request: Request): string {
+export function formatHistoryRequest(request: Request): string {
   switch (request.type) {
     case 'txn': {
       const actions = [...request.success, ...request.failure].map(actionText);
@@ -70,7 +70,7 @@ export function requestText(request: Request): string {
 /**
  * Formats an operation, such as `traffic1#12, 31.000 ms to 35.000 ms: put "a" "1" → revision 7`.
  */
-export function operationText(op: Operation): string {
+export function formatOperation(op: Operation): string {
   const { outcome } = op;
   const end =
     outcome.type === 'ok'
@@ -78,5 +78,5 @@ export function operationText(op: Operation): string {
       : outcome.type === 'failed'
         ? `failed: ${outcome.message}`
         : `unknown: ${outcome.message}`;
-  return `${operationName(op)}, ${millisText(op.invokedAt)} to ${millisText(op.returnedAt)}: ${requestText(op.request)} → ${end}`;
+  return `${operationName(op)}, ${millisText(op.invokedAt)} to ${millisText(op.returnedAt)}: ${formatHistoryRequest(op.request)} → ${end}`;
 }

@@ -7,25 +7,25 @@ import { isInRange, type KeyRange } from '#etcd/mvcc/keys/byte-key.ts';
 import type {
   Action,
   ActionResult,
-  Answer,
+  OperationResponse,
   Guard,
   TxnRequest,
-  Version,
+  KeyVersion,
 } from '#analysis/checker/history/operations.ts';
 import { isSameVersion, type RevisionChanges } from '#analysis/checker/history/change-log.ts';
 
 /** The keyspace at some point in time. */
 export interface KeyState {
-  at(key: string): Version | undefined;
+  at(key: string): KeyVersion | undefined;
   /** Returns the keys in a range, sorted. */
-  range(range: KeyRange): readonly Version[];
+  range(range: KeyRange): readonly KeyVersion[];
   /** Like `range`, but at a given revision. Returns undefined if the result cannot be known. */
-  past(range: KeyRange, revision: number): readonly Version[] | undefined;
+  past(range: KeyRange, revision: number): readonly KeyVersion[] | undefined;
 }
 
 export interface ModelChange {
   readonly key: string;
-  readonly after: Version | undefined;
+  readonly after: KeyVersion | undefined;
 }
 
 export interface ModelOutcome {
@@ -38,14 +38,14 @@ export interface ModelOutcome {
 /** @param revision the revision assigned to any changes */
 export function evaluate(request: TxnRequest, state: KeyState, revision: number): ModelOutcome {
   const succeeded = request.guards.every((guard) => holds(guard, state.at(guard.key)));
-  const written = new Map<string, Version | undefined>();
+  const written = new Map<string, KeyVersion | undefined>();
   const results = (succeeded ? request.success : request.failure).map((action) =>
     perform(action, state, written, revision),
   );
   return { succeeded, results, changes: [...written].map(([key, after]) => ({ key, after })) };
 }
 
-function holds(guard: Guard, version: Version | undefined): boolean {
+function holds(guard: Guard, version: KeyVersion | undefined): boolean {
   const order = orderOf(guard, version);
   if (order === undefined) return false;
   switch (guard.result) {
@@ -64,7 +64,7 @@ function holds(guard: Guard, version: Version | undefined): boolean {
  * Compares the key with the guard's operand. Returns undefined for the value of a missing key,
  * which fails every comparison.
  */
-function orderOf({ target, wanted }: Guard, version: Version | undefined): number | undefined {
+function orderOf({ target, wanted }: Guard, version: KeyVersion | undefined): number | undefined {
   if (target === 'value') {
     if (version === undefined) return undefined;
     const text = String(wanted);
@@ -78,10 +78,10 @@ function orderOf({ target, wanted }: Guard, version: Version | undefined): numbe
 function perform(
   action: Action,
   state: KeyState,
-  written: Map<string, Version | undefined>,
+  written: Map<string, KeyVersion | undefined>,
   revision: number,
 ): ActionResult | undefined {
-  const current = (key: string): Version | undefined =>
+  const current = (key: string): KeyVersion | undefined =>
     written.has(key) ? written.get(key) : state.at(key);
   switch (action.type) {
     case 'put': {
@@ -120,8 +120,8 @@ function perform(
 function currentRange(
   range: KeyRange,
   state: KeyState,
-  written: ReadonlyMap<string, Version | undefined>,
-): readonly Version[] {
+  written: ReadonlyMap<string, KeyVersion | undefined>,
+): readonly KeyVersion[] {
   const stored = state.range(range);
   if (written.size === 0) return stored;
   const merged = stored.filter(({ key }) => !written.has(key));
@@ -130,7 +130,7 @@ function currentRange(
   return merged.sort((a, b) => (a.key < b.key ? -1 : 1));
 }
 
-const isSameList = (a: readonly Version[], b: readonly Version[]): boolean =>
+const isSameList = (a: readonly KeyVersion[], b: readonly KeyVersion[]): boolean =>
   a.length === b.length && a.every((version, i) => isSameVersion(version, b[i]));
 
 function isSameResult(model: ActionResult | undefined, real: ActionResult | undefined): boolean {
@@ -150,7 +150,7 @@ function isSameResult(model: ActionResult | undefined, real: ActionResult | unde
 }
 
 /** Returns whether the response matches the model. */
-export const isSameAnswer = (model: ModelOutcome, answer: Answer): boolean =>
+export const matchesModel = (model: ModelOutcome, answer: OperationResponse): boolean =>
   answer.type === 'txn' &&
   answer.succeeded === model.succeeded &&
   answer.results.length === model.results.length &&

@@ -10,7 +10,7 @@ import type { Simulator } from '#sim/simulator/simulator.ts';
 const SECOND = 1_000_000;
 
 /** A fake two-member cluster whose roles and responses the test controls. */
-class Stage {
+class FakeCluster {
   readonly checks: LiveChecks;
   readonly #slots = [1, 2].map((actor) => ({
     actor,
@@ -75,7 +75,7 @@ class Stage {
 }
 
 describe.each(['3.4.23', '3.5'])('a renewed lease (%s)', (profile) => {
-  const stage = (): Stage => new Stage(profile);
+  const stage = (): FakeCluster => new FakeCluster(profile);
 
   it('must live for its reported TTL', () => {
     const led = stage().roles(0, ['leader', 2], ['follower', 2]);
@@ -94,7 +94,7 @@ describe.each(['3.4.23', '3.5'])('a renewed lease (%s)', (profile) => {
   });
 
   it('may expire early while a deposed leader is running or its proposals may be in flight', () => {
-    const both = (): Stage => stage().roles(0, ['leader', 2], ['leader', 3]);
+    const both = (): FakeCluster => stage().roles(0, ['leader', 2], ['leader', 3]);
     expect(both().renewal(1, 3, 5).renewal(2, 3, 0).found).toEqual([]);
     const over = both().roles(3, ['follower', 3], ['leader', 3]);
     expect(over.renewal(6, 3, 5).renewal(6.5, 3, 0).found).toEqual([]);
@@ -102,7 +102,7 @@ describe.each(['3.4.23', '3.5'])('a renewed lease (%s)', (profile) => {
   });
 
   it('may expire early while a deposed leader is frozen, but not if it is dead', () => {
-    const deposed = (life: 'frozen' | 'dead'): Stage =>
+    const deposed = (life: 'frozen' | 'dead'): FakeCluster =>
       stage().roles(0, ['leader', 2, life], ['leader', 3]).renewal(2, 3, 5);
     expect(deposed('frozen').renewal(3, 3, 0).found).toEqual([]);
     expect(deposed('dead').renewal(3, 3, 0).found).toEqual(['lease-floor']);

@@ -5,15 +5,15 @@ import type {
   ActionResult,
   Operation,
   Request,
-  Version,
+  KeyVersion,
   Watch,
-  WatchAnswer,
+  RecordedWatchResponse,
   WatchedEvent,
 } from '#analysis/checker/history/operations.ts';
 import { PropertyTracker } from '#analysis/checker/report/property-tracker.ts';
 import { WatchChecks } from '#analysis/checker/live/watch.ts';
 
-const version = (key: string, value: string, mod: number, create = mod, count = 1): Version => ({
+const version = (key: string, value: string, mod: number, create = mod, count = 1): KeyVersion => ({
   key,
   value,
   create,
@@ -38,7 +38,7 @@ const get = (key: string): Action => ({
 });
 
 /** Fake clients and watchers whose responses the test supplies. */
-class Stage {
+class FakeClients {
   readonly board = new PropertyTracker();
   readonly #clients = new ClientChecks(this.board);
   readonly #watches = new WatchChecks(this.board, false);
@@ -93,7 +93,7 @@ class Stage {
     times: readonly [number, number],
     key: string,
     revision: number,
-    kv: Version | undefined,
+    kv: KeyVersion | undefined,
     serializable = false,
   ): this {
     const kvs = kv === undefined ? [] : [kv];
@@ -128,7 +128,7 @@ class Stage {
       ...own,
     };
     for (const [i, one] of answers.entries()) {
-      const answer: WatchAnswer =
+      const answer: RecordedWatchResponse =
         typeof one === 'number'
           ? { at: i, revision: one, events: [], fragment: false }
           : { at: i, revision: one.at(-1)?.kv.mod ?? 0, events: one, fragment: false };
@@ -142,11 +142,11 @@ class Stage {
   }
 }
 
-const came = (kv: Version, previous?: Version): WatchedEvent => ({ type: 'put', kv, previous });
+const came = (kv: KeyVersion, previous?: KeyVersion): WatchedEvent => ({ type: 'put', kv, previous });
 
 describe('live client checks', () => {
   it('accepts a valid history, including concurrent and stale responses', () => {
-    const stage = new Stage()
+    const stage = new FakeClients()
       .put('a', [0, 5], 'k', '1', 2)
       .put('b', [0, 9], 'k', '2', 3)
       .get('c', [6, 8], 'k', 3, version('k', '2', 3, 2, 2))
@@ -160,46 +160,46 @@ describe('live client checks', () => {
     [
       'a read that misses what was acknowledged before it',
       'linearizability',
-      (s: Stage) => s.get('b', [6, 7], 'k', 1, undefined),
+      (s: FakeClients) => s.get('b', [6, 7], 'k', 1, undefined),
     ],
     [
       'a write that is ordered before what was acknowledged',
       'linearizability',
-      (s: Stage) => s.put('b', [6, 7], 'j', '2', 1),
+      (s: FakeClients) => s.put('b', [6, 7], 'j', '2', 1),
     ],
     [
       'a value that nobody put',
       'linearizability',
-      (s: Stage) => s.get('b', [6, 7], 'k', 2, version('k', 'x', 2)),
+      (s: FakeClients) => s.get('b', [6, 7], 'k', 2, version('k', 'x', 2)),
     ],
     [
       'a state that never was',
       'serializable-read',
-      (s: Stage) =>
+      (s: FakeClients) =>
         s.put('a', [6, 7], 'k', '2', 3).get('b', [8, 9], 'k', 3, version('k', '1', 2), true),
     ],
     [
       'a member that goes back in time',
       'monotone-revision',
-      (s: Stage) => s.get('a', [6, 7], 'k', 1, undefined, true),
+      (s: FakeClients) => s.get('a', [6, 7], 'k', 1, undefined, true),
     ],
   ] as const)('finds %s', (_what, property, spoil) => {
-    expect(spoil(new Stage().put('a', [0, 5], 'k', '1', 2)).found).toEqual([property]);
+    expect(spoil(new FakeClients().put('a', [0, 5], 'k', '1', 2)).found).toEqual([property]);
   });
 
   it('finds two writes with the same revision', () => {
-    const stage = new Stage();
+    const stage = new FakeClients();
     stage.put('a', [0, 9], 'k', '1', 2);
     // Both writes claim revision 2.
-    expect(new Stage().put('a', [0, 5], 'k', '1', 2).put('b', [6, 9], 'j', '1', 2).found).toContain(
+    expect(new FakeClients().put('a', [0, 5], 'k', '1', 2).put('b', [6, 9], 'j', '1', 2).found).toContain(
       'one-revision',
     );
     expect(stage.found).toEqual([]);
   });
 
   it('finds a lease that expires early, unless it was revoked', () => {
-    const granted = (): Stage =>
-      new Stage().answered(
+    const granted = (): FakeClients =>
+      new FakeClients().answered(
         'a',
         [0, 10],
         { type: 'lease-grant', id: 7n, ttl: 2n },
@@ -230,52 +230,52 @@ describe('live watch checks', () => {
     [
       'an event of another range',
       'watch-filter',
-      (s: Stage) => s.watch({ range: { start: 'x', end: undefined } }, [first]),
+      (s: FakeClients) => s.watch({ range: { start: 'x', end: undefined } }, [first]),
     ],
     [
       'an event that was filtered out',
       'watch-filter',
-      (s: Stage) => s.watch({ noPut: true }, [first]),
+      (s: FakeClients) => s.watch({ noPut: true }, [first]),
     ],
-    ['events out of order', 'watch-ordered', (s: Stage) => s.watch({}, [second], [first])],
-    ['an event that comes twice', 'watch-unique', (s: Stage) => s.watch({}, [first, first])],
+    ['events out of order', 'watch-ordered', (s: FakeClients) => s.watch({}, [second], [first])],
+    ['an event that comes twice', 'watch-unique', (s: FakeClients) => s.watch({}, [first, first])],
     [
       'a revision in two answers',
       'watch-atomic',
-      (s: Stage) => s.watch({}, [first], [came(version('l', '1', 2))]),
+      (s: FakeClients) => s.watch({}, [first], [came(version('l', '1', 2))]),
     ],
     [
       'an event that a notice had promised not to come',
       'watch-bookmarkable',
-      (s: Stage) => s.watch({}, [first], 3, [second]),
+      (s: FakeClients) => s.watch({}, [first], 3, [second]),
     ],
     [
       'an event of before the start',
       'watch-resumable',
-      (s: Stage) => s.watch({ startRevision: 3 }, [first]),
+      (s: FakeClients) => s.watch({ startRevision: 3 }, [first]),
     ],
     [
       'a change that never comes',
       'watch-reliable',
-      (s: Stage) => s.put('a', [0, 5], 'k', '1', 2).watch({}, [second]),
+      (s: FakeClients) => s.put('a', [0, 5], 'k', '1', 2).watch({}, [second]),
     ],
     [
       'another value than was put',
       'watch-reliable',
-      (s: Stage) => s.put('a', [0, 5], 'k', 'x', 2).watch({}, [first]),
+      (s: FakeClients) => s.put('a', [0, 5], 'k', 'x', 2).watch({}, [first]),
     ],
     [
       'a creation that is none',
       'watch-is-create',
-      (s: Stage) => s.watch({}, [came(version('k', '1', 4, 4, 2))]),
+      (s: FakeClients) => s.watch({}, [came(version('k', '1', 4, 4, 2))]),
     ],
     [
       'an old value in the place of the previous one',
       'watch-prev-kv',
-      (s: Stage) =>
+      (s: FakeClients) =>
         s.watch({ prevKv: true }, [first, second], [came(version('k', '3', 4, 2, 3), first.kv)]),
     ],
   ] as const)('finds %s', (_what, property, play) => {
-    expect(play(new Stage()).found).toEqual([property]);
+    expect(play(new FakeClients()).found).toEqual([property]);
   });
 });

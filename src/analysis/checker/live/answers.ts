@@ -10,12 +10,12 @@ import {
   mayWrite,
   operationName,
   type Action,
-  type Answer,
+  type OperationResponse,
   type Operation,
   type TxnRequest,
-  type Version,
+  type KeyVersion,
 } from '#analysis/checker/history/operations.ts';
-import { operationText, versionText } from '#analysis/checker/history/text.ts';
+import { formatOperation, formatKeyVersion } from '#analysis/checker/history/text.ts';
 import { KnownChanges } from '#analysis/checker/live/known-changes.ts';
 import {
   BoundedMap,
@@ -29,7 +29,7 @@ import type { Property } from '#analysis/checker/report/violation.ts';
 const REMEMBERED_MAX = 5000;
 
 type Opened = Omit<Operation, 'outcome' | 'returnedAt'>;
-type TxnAnswer = Extract<Answer, { readonly type: 'txn' }>;
+type TxnResult = Extract<OperationResponse, { readonly type: 'txn' }>;
 
 /** A completed operation, reduced to the fields that later checks and reports need. */
 interface Witness {
@@ -136,7 +136,7 @@ export class ClientChecks {
     if (request.type === 'lease-grant' || request.type === 'lease-renew')
       this.#keepLease(op, answer);
     if (answer.revision === 0) return;
-    const text = operationText(op);
+    const text = formatOperation(op);
     this.#checkSession(op, { name, text, revision: answer.revision, returnedAt: op.returnedAt });
     if (request.type === 'txn' && answer.type === 'txn')
       this.#checkTxn(op, request, answer, floor, text);
@@ -154,7 +154,7 @@ export class ClientChecks {
     this.#board.violated({ property, members, index: 0, at: simTime(at), detail, events });
   }
 
-  #against(
+  #reportOperation(
     property: Property,
     op: Operation,
     detail: string,
@@ -163,14 +163,14 @@ export class ClientChecks {
     const events = others.filter((other) => other !== undefined);
     this.report(property, op.returnedAt, [operationName(op)], detail, [
       ...events,
-      operationText(op),
+      formatOperation(op),
     ]);
   }
 
   #checkTxn(
     op: Operation,
     request: TxnRequest,
-    answer: TxnAnswer,
+    answer: TxnResult,
     floor: Floor,
     text: string,
   ): void {
@@ -180,7 +180,7 @@ export class ClientChecks {
     if (!request.serializable) {
       this.#board.checked('linearizability', op.returnedAt);
       if (revision < floor.revision || (writes && revision === floor.revision))
-        this.#against(
+        this.#reportOperation(
           'linearizability',
           op,
           `answered with revision ${revision} though revision ${floor.revision} had been answered before it began`,
@@ -196,14 +196,14 @@ export class ClientChecks {
   #takeWrite(
     op: Operation,
     actions: readonly Action[],
-    { revision, results }: TxnAnswer,
+    { revision, results }: TxnResult,
     by: string,
   ): void {
     this.#board.checked('one-revision', op.returnedAt);
     const other = this.#writers.get(revision);
     if (other === undefined) this.#writers.set(revision, { name: operationName(op), text: by });
     else
-      this.#against(
+      this.#reportOperation(
         'one-revision',
         op,
         `revision ${revision} was given to ${other.name} too`,
@@ -227,12 +227,12 @@ export class ClientChecks {
     key: string,
     revision: number,
     value: string | undefined,
-    whole: Version | undefined,
+    whole: KeyVersion | undefined,
     by: string,
   ): void {
     const known = this.known.learn({ key, revision, value, whole, by });
     if (known !== undefined)
-      this.#against(
+      this.#reportOperation(
         'linearizability',
         op,
         `shows ${JSON.stringify(key)} of revision ${revision} as ${valueText(value)}, where it was seen as ${valueText(known.value)}`,
@@ -244,7 +244,7 @@ export class ClientChecks {
     op: Operation,
     request: TxnRequest,
     action: Action,
-    result: TxnAnswer['results'][number] | undefined,
+    result: TxnResult['results'][number] | undefined,
     answered: number,
   ): void {
     if (action.type !== 'range' || result?.type !== 'range' || action.countOnly || action.keysOnly)
@@ -256,19 +256,19 @@ export class ClientChecks {
     for (const kv of result.kvs) {
       const last = this.known.lastAt(kv.key, at);
       if (kv.mod > at)
-        this.#against(
+        this.#reportOperation(
           property,
           op,
           `shows ${JSON.stringify(kv.key)} of revision ${kv.mod}, asked at revision ${at}`,
         );
       else if (last !== undefined && last.revision > kv.mod)
-        this.#against(
+        this.#reportOperation(
           property,
           op,
-          `read ${JSON.stringify(kv.key)} as ${versionText(kv)} at revision ${at}, after it had been changed at revision ${last.revision}`,
+          `read ${JSON.stringify(kv.key)} as ${formatKeyVersion(kv)} at revision ${at}, after it had been changed at revision ${last.revision}`,
           last.by,
         );
-      this.#learn(op, kv.key, kv.mod, kv.value, kv, (by ??= operationText(op)));
+      this.#learn(op, kv.key, kv.mod, kv.value, kv, (by ??= formatOperation(op)));
     }
   }
 
@@ -284,7 +284,7 @@ export class ClientChecks {
     const isBack = before !== undefined && seen.revision < before.revision;
     if (!isBack) this.#sessions.set(session, seen);
     else if (before.returnedAt < op.invokedAt)
-      this.#against(
+      this.#reportOperation(
         'monotone-revision',
         op,
         `the member answered with revision ${seen.revision} after ${before.revision}`,
@@ -296,13 +296,13 @@ export class ClientChecks {
    * Records a grant or renewal. The lease must live for at least its TTL from the time of the
    * request.
    */
-  #keepLease(op: Operation, answer: Answer): void {
+  #keepLease(op: Operation, answer: OperationResponse): void {
     if (answer.type !== 'lease') return;
     this.#board.checked('lease-floor', op.returnedAt);
     const until = op.invokedAt + (Number(answer.ttl) * 1_000_000) / this.#clockRateMax;
     const known = this.#leases.get(answer.id);
     if (known === undefined || known.until < until)
-      this.#leases.set(answer.id, { until, by: operationText(op) });
+      this.#leases.set(answer.id, { until, by: formatOperation(op) });
   }
 
   /** Checks that a "lease not found" error did not come too early. */
@@ -312,7 +312,7 @@ export class ClientChecks {
     for (const id of ids) {
       const lease = this.#leases.get(id);
       if (lease === undefined || this.#revoked.has(id) || op.returnedAt >= lease.until) continue;
-      this.#against(
+      this.#reportOperation(
         'lease-floor',
         op,
         `lease ${id.toString(16)} was gone before its time at ${(lease.until / 1000).toFixed(3)} ms`,
@@ -327,7 +327,7 @@ const leasesOf = ({ success, failure }: TxnRequest): readonly bigint[] =>
     action.type === 'put' && action.lease !== 0n ? [action.lease] : [],
   );
 
-const hasWritten = (actions: readonly Action[], { results }: TxnAnswer): boolean =>
+const hasWritten = (actions: readonly Action[], { results }: TxnResult): boolean =>
   actions.some(({ type }, i) => {
     const result = results[i];
     return type === 'put' || (type === 'delete' && result?.type === 'delete' && result.deleted > 0);

@@ -3,7 +3,7 @@
  * have gaps.
  */
 
-import type { Version } from '#analysis/checker/history/operations.ts';
+import type { KeyVersion } from '#analysis/checker/history/operations.ts';
 import {
   BoundedMap,
   type SavedBlock,
@@ -23,7 +23,7 @@ export interface KnownChange {
   /** Undefined if the key was deleted. */
   readonly value: string | undefined;
   /** The key's metadata, if a response or an event showed it. */
-  readonly whole: Pick<Version, 'create' | 'version' | 'lease'> | undefined;
+  readonly whole: Pick<KeyVersion, 'create' | 'version' | 'lease'> | undefined;
   /** The observer, for reports. */
   readonly by: string;
 }

@@ -8,7 +8,7 @@ import type { SimListener } from '#sim/state/sim-state.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
 /** Tracks the violations in one scenario or lesson file. */
-export class SeenViolations {
+export class ViolationMonitor {
   #sim: Simulator | undefined;
   #checks: LiveChecks | undefined;
 

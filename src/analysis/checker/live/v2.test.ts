@@ -4,7 +4,7 @@ import { V2Checks } from '#analysis/checker/live/v2.ts';
 import { utf8 } from '#base/bytes.ts';
 
 /** Fake v2 API clients whose responses the test supplies. */
-class Stage {
+class FakeV2Clients {
   readonly board = new PropertyTracker();
   readonly #checks = new V2Checks(this.board);
   #call = 0;
@@ -66,7 +66,7 @@ class Stage {
 }
 
 it('accepts writes in index order, current quorum reads and stale local reads', () => {
-  const stage = new Stage()
+  const stage = new FakeV2Clients()
     .set('a', [0, 5], '1', 7)
     .set('a', [6, 9], '2', 8)
     .get('b', [10, 12], '?quorum=true', 8, '2', 8)
@@ -78,13 +78,13 @@ it('accepts writes in index order, current quorum reads and stale local reads', 
 it.each([
   [
     'a quorum read that misses an acknowledged write',
-    (s: Stage) => s.get('b', [10, 12], '?quorum=true', 7, '1', 7),
+    (s: FakeV2Clients) => s.get('b', [10, 12], '?quorum=true', 7, '1', 7),
   ],
-  ['a local read of a state that never was', (s: Stage) => s.get('far', [10, 12], '', 8, '1', 7)],
-  ['a value that nobody wrote', (s: Stage) => s.get('far', [10, 12], '', 8, 'x', 8)],
-  ['two writes of one index', (s: Stage) => s.set('b', [4, 12], '3', 8)],
-  ['a write ordered before what had been answered', (s: Stage) => s.set('far', [10, 12], '3', 6)],
-  ['a member that goes back', (s: Stage) => s.get('a', [10, 12], '', 7, '1', 7)],
+  ['a local read of a state that never was', (s: FakeV2Clients) => s.get('far', [10, 12], '', 8, '1', 7)],
+  ['a value that nobody wrote', (s: FakeV2Clients) => s.get('far', [10, 12], '', 8, 'x', 8)],
+  ['two writes of one index', (s: FakeV2Clients) => s.set('b', [4, 12], '3', 8)],
+  ['a write ordered before what had been answered', (s: FakeV2Clients) => s.set('far', [10, 12], '3', 6)],
+  ['a member that goes back', (s: FakeV2Clients) => s.get('a', [10, 12], '', 7, '1', 7)],
 ])('finds %s', (_what, spoil) => {
-  expect(spoil(new Stage().set('a', [0, 5], '1', 7).set('a', [6, 9], '2', 8)).found).toBe(1);
+  expect(spoil(new FakeV2Clients().set('a', [0, 5], '1', 7).set('a', [6, 9], '2', 8)).found).toBe(1);
 });

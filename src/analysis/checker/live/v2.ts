@@ -47,7 +47,7 @@ interface V2Node {
   readonly modifiedIndex?: unknown;
 }
 
-interface Answer {
+interface V2NodeResponse {
   readonly action: string;
   readonly key: string;
   /** Undefined for a deleted key or a directory. */
@@ -162,7 +162,7 @@ export class V2Checks {
 
   #close(request: OpenRequest, at: number): void {
     this.#board.checked('v2-order', at);
-    const answer = request.status < 300 ? answerOf(request.body) : undefined;
+    const answer = request.status < 300 ? parseNodeResponse(request.body) : undefined;
     const text = `${request.name}, ${(request.invokedAt / 1000).toFixed(3)} ms to ${(at / 1000).toFixed(3)} ms: ${request.method} ${request.target} → ${request.status}, index ${request.index}${answer === undefined ? '' : `, modified ${answer.modified}`}`;
     this.#checkSession(request, at, text);
     if (answer !== undefined && request.method !== 'GET')
@@ -189,7 +189,7 @@ export class V2Checks {
 
   #takeWrite(
     request: OpenRequest,
-    { key, value, modified, isDirectory }: Answer,
+    { key, value, modified, isDirectory }: V2NodeResponse,
     at: number,
     text: string,
   ): void {
@@ -232,7 +232,7 @@ export class V2Checks {
       );
   }
 
-  #checkRead(request: OpenRequest, answer: Answer | undefined, at: number, text: string): void {
+  #checkRead(request: OpenRequest, answer: V2NodeResponse | undefined, at: number, text: string): void {
     const { index, isQuorum, floor } = request;
     if (isQuorum && index < floor.index)
       this.#report(
@@ -260,7 +260,7 @@ export class V2Checks {
 const textOf = (body: Bytes): string => fromUtf8(body);
 
 /** Parses a successful response body. Returns undefined unless it describes a single node. */
-function answerOf(body: string): Answer | undefined {
+function parseNodeResponse(body: string): V2NodeResponse | undefined {
   let parsed: { readonly action?: unknown; readonly node?: V2Node } | null;
   try {
     parsed = JSON.parse(body) as typeof parsed; // Each field is validated below.

@@ -9,8 +9,8 @@ import { isInRange } from '#etcd/mvcc/keys/byte-key.ts';
 import { assertDefined } from '#base/assert.ts';
 import { simTime } from '#base/brand.ts';
 import type { KnownChanges } from '#analysis/checker/live/known-changes.ts';
-import type { Watch, WatchAnswer, WatchedEvent } from '#analysis/checker/history/operations.ts';
-import { rangeText, versionText } from '#analysis/checker/history/text.ts';
+import type { Watch, RecordedWatchResponse, WatchedEvent } from '#analysis/checker/history/operations.ts';
+import { formatKeyRange, formatKeyVersion } from '#analysis/checker/history/text.ts';
 import type { PropertyTracker } from '#analysis/checker/report/property-tracker.ts';
 import type { Property } from '#analysis/checker/report/violation.ts';
 
@@ -62,7 +62,7 @@ export class WatchChecks {
   }
 
   /** @param known the changes seen in the watch's cluster */
-  watched(watch: Watch, answer: WatchAnswer | undefined, known: KnownChanges): void {
+  watched(watch: Watch, answer: RecordedWatchResponse | undefined, known: KnownChanges): void {
     if (answer === undefined) return;
     const progress = this.#of(watch);
     const { at, revision, events, fragment } = answer;
@@ -86,7 +86,7 @@ export class WatchChecks {
   #of(watch: Watch): Progress {
     const known = this.#progress.get(watch);
     if (known !== undefined) return known;
-    const name = `${watch.client}#${watch.call} watch ${watch.id} of ${rangeText(watch.range)} from ${watch.startRevision}`;
+    const name = `${watch.client}#${watch.call} watch ${watch.id} of ${formatKeyRange(watch.range)} from ${watch.startRevision}`;
     const fresh: Progress = { name, last: 0, lastKeys: new Set(), isFragment: false, bookmark: 0 };
     this.#progress.set(watch, fresh);
     return fresh;
@@ -164,13 +164,13 @@ export class WatchChecks {
         );
     }
     if (type === 'put' && (kv.create === kv.mod) !== (kv.version === 1))
-      this.#report('watch-is-create', progress, at, `${text} shows ${versionText(kv)}`);
+      this.#report('watch-is-create', progress, at, `${text} shows ${formatKeyVersion(kv)}`);
     if (previous !== undefined && before !== undefined && previous.mod < before.revision)
       this.#report(
         'watch-prev-kv',
         progress,
         at,
-        `${text} shows ${versionText(previous)} before it`,
+        `${text} shows ${formatKeyVersion(previous)} before it`,
         before.by,
       );
     const whole = type === 'put' ? kv : undefined;

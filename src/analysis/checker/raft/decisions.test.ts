@@ -7,23 +7,23 @@ import { describe, expect, it } from 'vitest';
 import { runChaos } from '#analysis/chaos/run.ts';
 import { seedPlan } from '#analysis/chaos/seed-plan.ts';
 import { DEFAULT_MIX } from '#analysis/chaos/fault-plans/mix.ts';
-import { playChecked } from '#analysis/chaos/checked-scenario.ts';
-import { Person } from '#analysis/checker/testing/person.ts';
-import type { DecisionName, Guarantee, OwnReason, QuestionKind } from '#base/manual-action.ts';
+import { runCheckedScenario } from '#analysis/chaos/checked-scenario.ts';
+import { ScriptedUser } from '#analysis/checker/testing/person.ts';
+import type { DecisionName, Guarantee, DefaultDecisionReason, ManualPromptKind } from '#base/manual-action.ts';
 import { isSameDecision } from '#sim/takeover/question.ts';
 import { guaranteeAtRisk } from '#sim/takeover/consequence.ts';
 import { eventIdFromNumber } from '#base/brand.ts';
 import { decodeEvent } from '#etcd/raft/codec/event-codec.ts';
 import type { PendingDecision } from '#sim/takeover/due.ts';
-import { ownStep } from '#sim/takeover/own-step.ts';
+import { deriveDefaultAction } from '#sim/takeover/own-step.ts';
 import { decodeTrace, type TraceEvent } from '#etcd/trace/event.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 
 interface Case {
-  readonly kind: QuestionKind;
+  readonly kind: ManualPromptKind;
   readonly does: DecisionName;
   /** The member's reason for deciding differently. */
-  readonly reason: OwnReason;
+  readonly reason: DefaultDecisionReason;
   readonly member: string;
   readonly breaks: Guarantee;
   readonly script: string;
@@ -279,7 +279,7 @@ describe('a wrong decision', () => {
   it.each(CASES)(
     '$kind: $does despite $reason violates $breaks',
     ({ kind, does, reason, member, breaks, script }) => {
-      const person = new Person(({ own, choices, message, standing, ...question }) => {
+      const person = new ScriptedUser(({ own, choices, message, standing, ...question }) => {
         // Nothing has been guaranteed to clients before the cluster is serving.
         const isMeant =
           question.kind === kind &&
@@ -296,9 +296,9 @@ describe('a wrong decision', () => {
         disruption: false,
         atEnd: 'nothing',
       } as const;
-      const sound = playChecked(scenario, createEtcdHost());
+      const sound = runCheckedScenario(scenario, createEtcdHost());
       expect(sound.violations).toEqual([]);
-      const { violations } = playChecked({ ...scenario, person: person.look }, createEtcdHost());
+      const { violations } = runCheckedScenario({ ...scenario, person: person.look }, createEtcdHost());
       expect(person.wrong.length).toBeGreaterThan(0);
       expect(violations.map(({ property }) => property)).toContain(breaks);
     },
@@ -310,7 +310,7 @@ describe('a wrong decision', () => {
  * member's own reason; if omitted, any matches.
  */
 const HARMLESS: readonly (Pick<Case, 'kind' | 'does' | 'member' | 'script'> & {
-  readonly reason?: OwnReason;
+  readonly reason?: DefaultDecisionReason;
 })[] = [
   { kind: 'vote', does: 'refuse', member: 'etcd-2', script: ELECTION },
   { kind: 'vote', does: 'ignore', member: 'etcd-2', script: ELECTION },
@@ -393,7 +393,7 @@ describe('a decision described as harmless', () => {
     '$kind: $does violates nothing, and the cluster makes progress',
     ({ kind, does, reason, member, script }) => {
       // Stop after three wrong decisions, since repeating them forever would block progress.
-      const person = new Person(({ own, choices, message, standing, ...question }) => {
+      const person = new ScriptedUser(({ own, choices, message, standing, ...question }) => {
         // A starting member publishes its attributes and retries only after several seconds.
         const isStarting = kind === 'proposal' && standing.status.commit < 8;
         if (
@@ -412,7 +412,7 @@ describe('a decision described as harmless', () => {
         });
       }, member);
       const text = `${script}\nplay until "leader" --within 60s\nplay run 3s\n&last at leader: etcdctl put last 1\nplay until "outcome last = ok" --within 20s\n`;
-      const { violations, failure } = playChecked(
+      const { violations, failure } = runCheckedScenario(
         { text, broken: [], disruption: false, atEnd: 'nothing', person: person.look },
         createEtcdHost(),
       );
@@ -423,7 +423,7 @@ describe('a decision described as harmless', () => {
 });
 
 it('a member that acknowledges a snapshot without installing it panics, and no data is lost', () => {
-  const person = new Person(
+  const person = new ScriptedUser(
     ({ kind }) => (kind === 'snapshot' ? { does: 'acknowledge' } : undefined),
     'etcd-3',
   );
@@ -433,7 +433,7 @@ it('a member that acknowledges a snapshot without installing it panics, and no d
     disruption: false,
     atEnd: 'nothing',
   } as const;
-  const { violations } = playChecked({ ...scenario, person: person.look }, createEtcdHost());
+  const { violations } = runCheckedScenario({ ...scenario, person: person.look }, createEtcdHost());
   expect(new Set(violations.map(({ property }) => property))).toEqual(
     new Set(['durable-before-sent', 'crash']),
   );
@@ -446,7 +446,7 @@ describe('a user who decides as the members would', () => {
   it('leaves the traces of chaos runs unchanged', () => {
     for (let seed = 1; seed <= 2; seed++) {
       const plan = seedPlan(seed, 3, 3_000_000, DEFAULT_MIX);
-      const person = new Person(({ own }) => own.decision);
+      const person = new ScriptedUser(({ own }) => own.decision);
       const played = runChaos({ ...plan, person: person.look }, createEtcdHost());
       expect(person.asked).toBeGreaterThan(30);
       expect(played.hash).toBe(runChaos(plan, createEtcdHost()).hash);
@@ -456,7 +456,7 @@ describe('a user who decides as the members would', () => {
   it("is shown each member's actual decision and reason", () => {
     const events: TraceEvent[] = [];
     const asked: PendingDecision[] = [];
-    const person = new Person((question) => void asked.push(question));
+    const person = new ScriptedUser((question) => void asked.push(question));
     const sink = { block: (bytes: Uint8Array) => void events.push(...decodeTrace(bytes)) };
     runChaos(
       { ...seedPlan(3, 3, 3_000_000, DEFAULT_MIX), person: person.look, sink },
@@ -472,7 +472,7 @@ describe('a user who decides as the members would', () => {
       const done = events.flatMap((each) =>
         each.type === 'raft' && each.cause === delivery ? [decodeEvent(each.event)] : [],
       );
-      const real = ownStep(kind, message, standing, done);
+      const real = deriveDefaultAction(kind, message, standing, done);
       return real !== undefined &&
         isSameDecision(real.decision, own.decision) &&
         real.reason === own.reason

@@ -3,7 +3,7 @@
 import { NO_NODE, type NodeId } from '#base/brand.ts';
 
 /** An in-progress WAL write. */
-export interface Save {
+export interface PendingSave {
   /** 0 if the write does not wait for an fsync. */
   readonly op: number;
   readonly bytes: number;
@@ -15,12 +15,12 @@ export interface Save {
   readonly commit: number;
 }
 
-export interface SavedDurable extends Pick<Durable, 'term' | 'vote' | 'commit' | 'to' | 'isKnown'> {
-  readonly pending: readonly Save[];
+export interface SavedDurable extends Pick<DurableState, 'term' | 'vote' | 'commit' | 'to' | 'isKnown'> {
+  readonly pending: readonly PendingSave[];
 }
 
 /** The durable state of one member process. Unknown until the trace reveals it. */
-export class Durable {
+export class DurableState {
   term = 0;
   /** Undefined if unknown. */
   vote: NodeId | undefined = NO_NODE;
@@ -28,15 +28,15 @@ export class Durable {
   /** The log is durable up to this index. */
   to = 0;
   isKnown = false;
-  #pending: Save[] = [];
+  #pending: PendingSave[] = [];
 
   save(): SavedDurable {
     const { term, vote, commit, to, isKnown } = this;
     return { term, vote, commit, to, isKnown, pending: this.#pending };
   }
 
-  static load({ term, vote, commit, to, isKnown, pending }: SavedDurable): Durable {
-    const durable = new Durable();
+  static load({ term, vote, commit, to, isKnown, pending }: SavedDurable): DurableState {
+    const durable = new DurableState();
     durable.found(term, vote, commit, to);
     durable.isKnown = isKnown;
     durable.#pending = [...pending];
@@ -57,7 +57,7 @@ export class Durable {
     if (term === this.term) this.vote = vote;
   }
 
-  submitted(save: Save): void {
+  submitted(save: PendingSave): void {
     if (save.op === 0) return;
     // The overwritten entries on disk no longer match the log.
     if (save.entries > 0) this.to = Math.min(this.to, save.last - save.entries);

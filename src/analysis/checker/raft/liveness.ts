@@ -11,7 +11,7 @@ import type { Simulator } from '#sim/simulator/simulator.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
 
 /** Interval between checks, in µs. */
-const LOOK_MICROS = 50_000;
+const CHECK_INTERVAL_MICROS = 50_000;
 /**
  * Election timeouts within which a leader without a quorum must step down. This is generous because
  * a slow disk loses ticks.
@@ -52,11 +52,11 @@ export class LivenessMonitor {
   /** Checks the simulator after a step. */
   look(sim: Simulator): void {
     if (sim.now < this.#next) return;
-    this.#next = sim.now + LOOK_MICROS;
-    for (const slot of sim.core.slots) this.#lookAt(sim, slot);
+    this.#next = sim.now + CHECK_INTERVAL_MICROS;
+    for (const slot of sim.core.slots) this.#checkMember(sim, slot);
   }
 
-  #lookAt(sim: Simulator, slot: SimMember): void {
+  #checkMember(sim: Simulator, slot: SimMember): void {
     const leadership = this.#leaderships.get(slot.actor);
     const { status, incarnation } = slot;
     const isLeading = slot.life === 'up' && status?.role === 'leader';
@@ -66,7 +66,7 @@ export class LivenessMonitor {
     ) {
       this.#leaderships.delete(slot.actor);
       if (slot.life === 'up' && leadership.incarnation === incarnation)
-        this.#onFall(sim, slot, leadership);
+        this.#onLeadershipLost(sim, slot, leadership);
     }
     if (!isLeading) return;
     const now = sim.now;
@@ -92,7 +92,7 @@ export class LivenessMonitor {
     });
   }
 
-  #onFall(sim: Simulator, slot: SimMember, leadership: Leadership): void {
+  #onLeadershipLost(sim: Simulator, slot: SimMember, leadership: Leadership): void {
     if (
       !this.#watchesDisruption ||
       sim.now - leadership.heardSince < CALM_TIMEOUTS * sim.options.electionMicros

@@ -21,7 +21,7 @@ export interface LogCellView {
   readonly label: string;
 }
 
-interface Known {
+interface KnownEntry {
   readonly text: string;
   /** Term of the preceding entry, or 0 if unknown. */
   readonly before: number;
@@ -31,7 +31,7 @@ interface Known {
 /** The Log Matching check for one run. */
 export class LogCells {
   readonly #board: PropertyTracker;
-  readonly #known = new BoundedMap<string, Known>(ENTRIES_MAX);
+  readonly #known = new BoundedMap<string, KnownEntry>(ENTRIES_MAX);
 
   constructor(board: PropertyTracker) {
     this.#board = board;

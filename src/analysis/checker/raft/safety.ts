@@ -22,7 +22,7 @@ export interface SafetyProbe {
   cells(actor: number, from: number, to: number): readonly LogCellProbe[];
 }
 
-interface Place {
+interface LogPosition {
   readonly term: number;
   /**
    * Digest of all entries up to and including this one, or undefined if earlier ones are unknown.
@@ -30,16 +30,16 @@ interface Place {
   readonly chain: number | undefined;
 }
 
-interface Watched {
+interface TrackedMember {
   readonly name: string;
   incarnation: number;
   status: MemberStatus | undefined;
   /** Log entries by index. */
-  readonly log: Map<number, Place>;
+  readonly log: Map<number, LogPosition>;
   lastIndex: number;
 }
 
-const watched = (name: string): Watched => ({
+const watched = (name: string): TrackedMember => ({
   name,
   incarnation: 0,
   status: undefined,
@@ -48,7 +48,7 @@ const watched = (name: string): Watched => ({
 });
 
 /** A committed entry and the first member to commit it. */
-interface Committed extends Place {
+interface Committed extends LogPosition {
   readonly by: string;
 }
 
@@ -70,7 +70,7 @@ const mix = (chain: number, term: number, digest: number): number => {
 /** The safety checks for one run. */
 export class SafetyChecker {
   readonly #probe: SafetyProbe;
-  readonly #members: Watched[];
+  readonly #members: TrackedMember[];
   /** Leader by term. */
   readonly #leaders = new Map<number, { readonly name: string; readonly id: NodeId }>();
   /**
@@ -139,7 +139,7 @@ export class SafetyChecker {
       this.violations.push({ property, members, index, at, detail });
   }
 
-  #checkMonotone(at: SimTime, member: Watched, before: MemberStatus, now: MemberStatus): void {
+  #checkMonotone(at: SimTime, member: TrackedMember, before: MemberStatus, now: MemberStatus): void {
     if (now.term < before.term)
       this.#report(
         'monotone-term',
@@ -175,7 +175,7 @@ export class SafetyChecker {
   }
 
   /** Reads the changed tail of a log and checks Log Matching on it. */
-  #readLog(at: SimTime, actor: number, member: Watched, status: MemberStatus): void {
+  #readLog(at: SimTime, actor: number, member: TrackedMember, status: MemberStatus): void {
     let from = status.lastIndex;
     const first = status.firstIndex;
     const known = Math.min(member.lastIndex, status.lastIndex);
@@ -210,12 +210,12 @@ export class SafetyChecker {
    * Returns the digest before `index`. Entries before the first index are committed, and a snapshot
    * may have replaced the member's own.
    */
-  #chainBefore(member: Watched, index: number, first: number): number | undefined {
+  #chainBefore(member: TrackedMember, index: number, first: number): number | undefined {
     const own = index - 1 < first ? undefined : member.log.get(index - 1)?.chain;
     return own ?? this.#committed.get(index - 1)?.chain;
   }
 
-  #checkMatching(at: SimTime, member: Watched, index: number, term: number, chain: number): void {
+  #checkMatching(at: SimTime, member: TrackedMember, index: number, term: number, chain: number): void {
     let chains = this.#chains.get(term);
     if (chains === undefined) this.#chains.set(term, (chains = new Map<number, Chain>()));
     const known = chains.get(index);
@@ -230,7 +230,7 @@ export class SafetyChecker {
       );
   }
 
-  #checkCommit(at: SimTime, member: Watched, before: number, status: MemberStatus): void {
+  #checkCommit(at: SimTime, member: TrackedMember, before: number, status: MemberStatus): void {
     for (let index = Math.max(before + 1, status.firstIndex); index <= status.commit; index++) {
       const place = member.log.get(index);
       const known = this.#committed.get(index);
@@ -261,7 +261,7 @@ export class SafetyChecker {
   }
 
   /** Checks that members that applied the same entries have the same revision. */
-  #checkApplied(at: SimTime, member: Watched, status: MemberStatus): void {
+  #checkApplied(at: SimTime, member: TrackedMember, status: MemberStatus): void {
     if (status.applied > status.commit)
       this.#report(
         'state-machine-safety',
@@ -285,7 +285,7 @@ export class SafetyChecker {
 
   #checkLeader(
     at: SimTime,
-    member: Watched,
+    member: TrackedMember,
     before: MemberStatus | undefined,
     status: MemberStatus,
   ): void {
@@ -305,7 +305,7 @@ export class SafetyChecker {
   }
 
   /** Checks that a leader has every entry committed in an earlier term. */
-  #checkComplete(at: SimTime, member: Watched, status: MemberStatus): void {
+  #checkComplete(at: SimTime, member: TrackedMember, status: MemberStatus): void {
     for (let index = this.#commitMax; index >= status.firstIndex; index--) {
       const committed = this.#committed.get(index);
       if (committed === undefined || committed.term >= status.term) continue;

@@ -34,7 +34,7 @@ const status = (actor: number, own: Partial<MemberStatus>): MemberStatus => ({
 });
 
 /** A fake cluster whose members' traces the test writes. */
-class Stage {
+class FakeCluster {
   readonly board = new PropertyTracker();
   readonly #checks = new TraceChecks(this.board, (actor) => ({
     name: `etcd-${actor}`,
@@ -45,9 +45,9 @@ class Stage {
   #at = 0;
 
   /** Runs one member step, given the status it reports and the trace records it writes. */
-  step(actor: number, shown: Partial<MemberStatus>, write: (say: Voice) => void): this {
+  step(actor: number, shown: Partial<MemberStatus>, write: (say: FakeTraceWriter) => void): this {
     const out = new TraceWriter(actor, 1);
-    write(new Voice(out));
+    write(new FakeTraceWriter(out));
     this.#at += 1000;
     this.#checks.hear(actor, out.take(), this.#at);
     this.#checks.look(actor, status(actor, shown));
@@ -59,7 +59,7 @@ class Stage {
   }
 }
 
-class Voice {
+class FakeTraceWriter {
   readonly #out: TraceWriter;
 
   constructor(out: TraceWriter) {
@@ -136,7 +136,7 @@ class Voice {
 }
 
 describe('durability of votes and acknowledgments before sending (figure 2)', () => {
-  const begin = (): Stage => new Stage().step(1, { term: 1 }, (say) => say.started());
+  const begin = (): FakeCluster => new FakeCluster().step(1, { term: 1 }, (say) => say.started());
 
   it('detects a vote sent before its save completes, but accepts one sent after', () => {
     const vote = { term: 2, vote: idOf(2) };
@@ -201,8 +201,8 @@ describe('durability of votes and acknowledgments before sending (figure 2)', ()
 });
 
 describe('durable state across a restart', () => {
-  const saved = (): Stage =>
-    new Stage()
+  const saved = (): FakeCluster =>
+    new FakeCluster()
       .step(1, { term: 1 }, (say) => say.started())
       .step(1, { term: 4, vote: idOf(2), commit: 3 }, (say) => {
         say.save(1, 4, 2, 6, 6, 3);
@@ -232,8 +232,8 @@ describe('durable state across a restart', () => {
 
 describe('within one process', () => {
   it("the term and commit index never decrease, and a term's vote never changes", () => {
-    const stage = (): Stage =>
-      new Stage().step(1, { term: 3, vote: idOf(1), commit: 5 }, (say) => say.started());
+    const stage = (): FakeCluster =>
+      new FakeCluster().step(1, { term: 3, vote: idOf(1), commit: 5 }, (say) => say.started());
     const next = (shown: Partial<MemberStatus>) =>
       stage().step(1, shown, (say) => say.saved(9)).found;
     expect(next({ term: 3, vote: idOf(1), commit: 6 })).toEqual([]);
@@ -244,7 +244,7 @@ describe('within one process', () => {
   });
 
   it('reports members by name, or by ID if they have not been seen yet', () => {
-    const stage = new Stage()
+    const stage = new FakeCluster()
       .step(2, { term: 3 }, (say) => say.started())
       .step(1, { term: 3, vote: idOf(2) }, (say) => say.started());
     stage.step(1, { term: 3, vote: idOf(3) }, (say) => say.saved(9));
@@ -255,11 +255,11 @@ describe('within one process', () => {
 });
 
 describe('leaders', () => {
-  const elected = (say: Voice, of: number): void =>
+  const elected = (say: FakeTraceWriter, of: number): void =>
     say.raft({ type: 'became-leader', term: term(of) });
 
   it('are unique per term (election safety, §5.2)', () => {
-    const stage = new Stage()
+    const stage = new FakeCluster()
       .step(1, {}, (say) => elected(say, 2))
       .step(2, { term: 3 }, (say) => elected(say, 3));
     expect(stage.found).toEqual([]);
@@ -274,7 +274,7 @@ describe('leaders', () => {
       term: term(2),
       proposed: true,
     } as const;
-    const stage = new Stage().step(1, {}, (say) => {
+    const stage = new FakeCluster().step(1, {}, (say) => {
       elected(say, 2);
       say.raft(appended);
     });
@@ -288,7 +288,7 @@ describe('leaders', () => {
       { type: 'unstable-truncated', index: 5 } as const,
       { ...appended, proposed: false },
     ]) {
-      const broken = new Stage().step(1, {}, (say) => {
+      const broken = new FakeCluster().step(1, {}, (say) => {
         elected(say, 2);
         say.raft(event);
       });
@@ -297,7 +297,7 @@ describe('leaders', () => {
   });
 
   it('have every entry committed in earlier terms (leader completeness, §5.4)', () => {
-    const stage = new Stage()
+    const stage = new FakeCluster()
       .step(2, { lastIndex: 8 }, (say) => say.started(8))
       .step(3, { lastIndex: 9 }, (say) => say.started(9))
       .step(1, {}, (say) => say.applied(9, 2, 'put'));
@@ -309,7 +309,7 @@ describe('leaders', () => {
 });
 
 it('members apply the same entry at each index (state-machine safety, §5.4.3)', () => {
-  const stage = new Stage()
+  const stage = new FakeCluster()
     .step(1, {}, (say) => say.applied(7, 2, 'put'))
     .step(2, {}, (say) => say.applied(7, 2, 'put'));
   expect(stage.found).toEqual([]);

@@ -15,20 +15,20 @@ import type { MemberStatus } from '#etcd/server/contract/step.ts';
 import { NO_NODE, simTime, type NodeId } from '#base/brand.ts';
 import { fromLatin1, type Bytes } from '#base/bytes.ts';
 import { Reader } from '#base/codec.ts';
-import { Durable, type SavedDurable } from '#analysis/checker/raft/durable.ts';
+import { DurableState, type SavedDurable } from '#analysis/checker/raft/durable.ts';
 import {
   BoundedMap,
   type SavedBlock,
   type SavedMap,
 } from '#analysis/checker/report/bounded-map.ts';
-import { rememberIn } from '#analysis/checker/report/remember.ts';
+import { setBounded } from '#analysis/checker/report/remember.ts';
 import type { PropertyTracker } from '#analysis/checker/report/property-tracker.ts';
 import {
-  APPEND_ANSWER,
+  APPEND_RESPONSE,
   BY_QUORUM,
   KINDS,
   RAFT,
-  VOTE_ANSWER,
+  VOTE_RESPONSE,
 } from '#analysis/checker/raft/trace-kinds.ts';
 import type { Property } from '#analysis/checker/report/violation.ts';
 
@@ -51,7 +51,7 @@ type Status = Pick<MemberStatus, 'id' | 'term' | 'vote' | 'commit' | 'applied' |
 interface Member {
   readonly folder: string;
   readonly restores: number;
-  durable: Durable;
+  durable: DurableState;
   status: Status | undefined;
   /** Whether a `recovered` event preceded the current process's start. */
   recovered: boolean;
@@ -116,7 +116,7 @@ export class TraceChecks {
       this.#members.set(actor, {
         folder,
         restores,
-        durable: Durable.load(durable),
+        durable: DurableState.load(durable),
         status,
         recovered,
         leads,
@@ -307,7 +307,7 @@ export class TraceChecks {
         );
     }
     const vote = durable.term === term ? durable.vote : undefined;
-    member.durable = new Durable();
+    member.durable = new DurableState();
     member.durable.found(term, vote, commit, last);
     member.status = undefined;
     member.recovered = true;
@@ -317,7 +317,7 @@ export class TraceChecks {
     switch (r.varint()) {
       case RAFT.started:
         if (!member.recovered) {
-          member.durable = new Durable();
+          member.durable = new DurableState();
           member.status = undefined;
         }
         member.recovered = false;
@@ -406,9 +406,9 @@ export class TraceChecks {
     const to = r.u64();
     const length = r.varint();
     // Most names differ in length, so check that first to avoid allocating a string.
-    if (length !== APPEND_ANSWER.length && length !== VOTE_ANSWER.length) return;
+    if (length !== APPEND_RESPONSE.length && length !== VOTE_RESPONSE.length) return;
     const name = fromLatin1(trace, r.skip(length), r.offset);
-    if (name !== APPEND_ANSWER && name !== VOTE_ANSWER) return;
+    if (name !== APPEND_RESPONSE && name !== VOTE_RESPONSE) return;
     const { durable } = member;
     const term = r.varint();
     r.varint(); // log term
@@ -418,7 +418,7 @@ export class TraceChecks {
     if (r.bool() || !durable.isKnown) return;
     this.#board.checked('durable-before-sent', this.#at);
     const what =
-      name === VOTE_ANSWER
+      name === VOTE_RESPONSE
         ? `a vote of term ${term}`
         : `an acknowledgement of entry ${index} in term ${term}`;
     if (durable.term < term)
@@ -428,7 +428,7 @@ export class TraceChecks {
         index,
         `sent ${what} when only term ${durable.term} was on its disk`,
       );
-    else if (name === APPEND_ANSWER && durable.to < index)
+    else if (name === APPEND_RESPONSE && durable.to < index)
       this.#report(
         'durable-before-sent',
         [who.name],
@@ -436,7 +436,7 @@ export class TraceChecks {
         `sent ${what} when its disk had entries up to ${durable.to}`,
       );
     else if (
-      name === VOTE_ANSWER &&
+      name === VOTE_RESPONSE &&
       durable.term === term &&
       durable.vote !== undefined &&
       durable.vote !== to
@@ -457,7 +457,7 @@ export class TraceChecks {
     r.skip(r.varint()); // operation
     r.skip(r.varint()); // key
     const revision = r.varint();
-    if (!this.#reached.has(revision)) rememberIn(this.#reached, revision, this.#at, REMEMBERED_MAX);
+    if (!this.#reached.has(revision)) setBounded(this.#reached, revision, this.#at, REMEMBERED_MAX);
     const cluster = this.#cluster(who);
     this.#board.checked('state-machine-safety', this.#at);
     const known = cluster.applied.get(index);
@@ -492,7 +492,7 @@ const statusOf = ({ id, term, vote, commit, applied, lastIndex }: Status): Statu
 const newMember = ({ folder, restores }: TracedMember): Member => ({
   folder,
   restores,
-  durable: new Durable(),
+  durable: new DurableState(),
   status: undefined,
   recovered: false,
   leads: 0,

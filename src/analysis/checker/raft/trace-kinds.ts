@@ -28,5 +28,5 @@ export const KINDS = {
   applied: TRACE_SCHEMA.applied.kind,
 };
 /** Messages that imply durability. */
-export const APPEND_ANSWER = 'MsgAppResp';
-export const VOTE_ANSWER = 'MsgVoteResp';
+export const APPEND_RESPONSE = 'MsgAppResp';
+export const VOTE_RESPONSE = 'MsgVoteResp';

@@ -6,7 +6,7 @@
 
 import { assertDefined } from '#base/assert.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { asPlain, decodePlain, encodePlain } from '#base/serializable.ts';
+import { asSerializable, decodePlain, encodePlain } from '#base/serializable.ts';
 
 const BLOCK_SIZE = 32;
 
@@ -88,7 +88,7 @@ export class BoundedMap<K extends string | number | bigint, V> {
       blocks.push(
         (block.saved ??= {
           keys: encodePlain(block.keys),
-          values: encodePlain(asPlain(valuesOf(block))),
+          values: encodePlain(asSerializable(valuesOf(block))),
         }),
       );
     return [start, blocks.length];

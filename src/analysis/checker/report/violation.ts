@@ -67,6 +67,6 @@ export interface Violation {
 }
 
 /** Formats a violation as one line, plus one line per event. */
-export const violationText = (v: Violation): string =>
+export const formatViolation = (v: Violation): string =>
   `${v.property} at ${(v.at / 1000).toFixed(3)} ms, ${v.members.join(' and ')}${v.index === 0 ? '' : `, index ${v.index}`}: ${v.detail}` +
   (v.events ?? []).map((event) => `\n    ${event}`).join('');

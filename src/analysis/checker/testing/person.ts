@@ -1,7 +1,7 @@
 /** A scripted user who makes decisions for members in tests. */
 
 import type { ManualAction } from '#base/manual-action.ts';
-import { mayBeAsked, nextQuestion, type PendingDecision } from '#sim/takeover/due.ts';
+import { mayHavePendingDecision, findPendingDecision, type PendingDecision } from '#sim/takeover/due.ts';
 import { isSameDecision } from '#sim/takeover/question.ts';
 import type { SyncNodeHost } from '#sim/state/member-host.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
@@ -10,7 +10,7 @@ import type { Simulator } from '#sim/simulator/simulator.ts';
 export type Decide = (question: PendingDecision) => ManualAction | undefined;
 
 /** Makes the decisions for one run. */
-export class Person {
+export class ScriptedUser {
   readonly #decide: Decide;
   readonly #member: string | undefined;
   readonly #answered = new Set<number>();
@@ -32,8 +32,8 @@ export class Person {
     const isAnswered = (event: number): boolean => this.#answered.has(event);
     for (const { actor, name } of sim.core.slots) {
       if (name !== (this.#member ?? name)) continue;
-      while (mayBeAsked(sim, actor, isAnswered)) {
-        const question = nextQuestion(sim, sim.core.programs, host.checkpoint(actor), isAnswered);
+      while (mayHavePendingDecision(sim, actor, isAnswered)) {
+        const question = findPendingDecision(sim, sim.core.programs, host.checkpoint(actor), isAnswered);
         if (question === undefined) break;
         this.asked++;
         this.#answered.add(question.event);

@@ -180,7 +180,7 @@ function moved(member: string, from: ClockShift, { least, most }: Bounds): Clock
 }
 
 /** Returns all observations aligned to one clock, in time order. */
-export function byOneClock(
+export function alignClocks(
   signs: readonly LogObservation[],
   shifts: readonly ClockShift[],
 ): readonly LogObservation[] {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { readLine } from '#analysis/incident/log/log-line.ts';
-import { readSign } from '#analysis/incident/log/sign.ts';
+import { parseLogEvent } from '#analysis/incident/log/sign.ts';
 import { utf8 } from '#base/bytes.ts';
-import { inYear, NO_YEAR, readStamp, timeText } from '#analysis/incident/log/time.ts';
+import { inYear, NO_YEAR, parseLogTimestamp, formatLogTime } from '#analysis/incident/log/time.ts';
 
 const TIME = '2024-05-06T07:08:09.101112Z';
 const LEADS = '8e9e05c52164694d became leader at term 7';
@@ -86,8 +86,8 @@ describe('readLine', () => {
     const line = readLine(text);
     if (line === undefined) throw new Error('no line of a log');
     expect(line.source).toBe(source);
-    expect(timeText(readStamp(line.time)?.at ?? 0).slice(11, 23)).toBe(time);
-    expect(readSign(line)).toEqual({
+    expect(formatLogTime(parseLogTimestamp(line.time)?.at ?? 0).slice(11, 23)).toBe(time);
+    expect(parseLogEvent(line)).toEqual({
       told: { type: 'role', role: 'leader', term: 7 },
       id: '8e9e05c52164694d',
     });
@@ -97,7 +97,7 @@ describe('readLine', () => {
     const line = readLine(
       `{"level":"info","ts":"${TIME}","msg":"8e9e05c52164694d became leader at term 1`,
     );
-    expect(line !== undefined && readSign(line)).toBe(undefined);
+    expect(line !== undefined && parseLogEvent(line)).toBe(undefined);
   });
 
   it.each([
@@ -134,7 +134,7 @@ describe('readLine', () => {
     ],
   ])('extracts the event from: %s', (text, told) => {
     const line = readLine(text);
-    expect(line === undefined ? undefined : readSign(line)?.told).toEqual(told);
+    expect(line === undefined ? undefined : parseLogEvent(line)?.told).toEqual(told);
   });
 });
 
@@ -144,12 +144,12 @@ describe('timestamps', () => {
     ['2024-05-06T07:08:09-03:30', '2024-05-06T10:38:09.000Z'],
     ['"ts":1714979289.5,', '2024-05-06T07:08:09.500Z'],
   ])('parses a zone offset or Unix seconds: %s', (text, expected) => {
-    expect(timeText(readStamp(text)?.at ?? 0)).toBe(expected);
+    expect(formatLogTime(parseLogTimestamp(text)?.at ?? 0)).toBe(expected);
   });
 
   it('applies the given year when there is none, including on a leap day', () => {
-    const stamp = readStamp('Feb 29 23:59:59 node etcd[1]:');
-    expect(timeText(inYear(stamp?.at ?? 0, 2024))).toBe('2024-02-29T23:59:59.000Z');
-    expect(timeText(stamp?.at ?? 0).slice(0, 4)).toBe(String(NO_YEAR));
+    const stamp = parseLogTimestamp('Feb 29 23:59:59 node etcd[1]:');
+    expect(formatLogTime(inYear(stamp?.at ?? 0, 2024))).toBe('2024-02-29T23:59:59.000Z');
+    expect(formatLogTime(stamp?.at ?? 0).slice(0, 4)).toBe(String(NO_YEAR));
   });
 });

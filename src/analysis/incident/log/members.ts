@@ -3,7 +3,7 @@
  * contain several members' logs.
  */
 
-import type { LogPart, RawSign, ReadLogs } from '#analysis/incident/log/read-logs.ts';
+import type { LogPart, RawObservation, ReadLogsResult } from '#analysis/incident/log/read-logs.ts';
 import type { LogEvent } from '#analysis/incident/log/sign.ts';
 
 /** A line's location. `file` is its index among the input files, and `line` is 1-based. */
@@ -29,7 +29,7 @@ export interface LogObservation<T extends LogEvent = LogEvent> {
   readonly isGuess: boolean;
 }
 
-export interface Speakers {
+export interface AttributedLogs {
   /** All member names, including those that are only mentioned in others' logs. */
   readonly members: readonly string[];
   readonly signs: readonly LogObservation[];
@@ -131,9 +131,9 @@ function sendersOf(
   part: LogPart,
   names: Names,
   owners: ReadonlySet<string>,
-): ReadonlyMap<RawSign, string> {
-  const senders = new Map<RawSign, string>();
-  let round: RawSign[] = [];
+): ReadonlyMap<RawObservation, string> {
+  const senders = new Map<RawObservation, string>();
+  let round: RawObservation[] = [];
   const end = (): void => {
     const asked = new Set(round.map(({ told }) => names.of(peerOf(told))));
     const [sender, other] = [...owners].filter((owner) => !asked.has(owner));
@@ -155,8 +155,8 @@ function* attribute(
   part: LogPart,
   names: Names,
   fallback: string,
-): Generator<readonly [RawSign, string, boolean]> {
-  const ownerOf = ({ id, name }: RawSign): string | undefined =>
+): Generator<readonly [RawObservation, string, boolean]> {
+  const ownerOf = ({ id, name }: RawObservation): string | undefined =>
     name ?? (id === undefined ? undefined : names.of(id));
   const owners = new Set(part.signs.flatMap((sign) => ownerOf(sign) ?? []));
   const [only] = owners;
@@ -208,10 +208,10 @@ function* attribute(
 const byName = (a: string, b: string): number => a.length - b.length || (a < b ? -1 : 1);
 
 /** Attributes every observation to a member. Times are still on each member's own clock. */
-export function findSpeakers({
+export function attributeLogs({
   parts,
   files,
-}: Extract<ReadLogs, { readonly type: 'ok' }>): Speakers {
+}: Extract<ReadLogsResult, { readonly type: 'ok' }>): AttributedLogs {
   const names = learnNames(parts, files);
   const signs: LogObservation[] = [];
   const seen = new Set<string>();

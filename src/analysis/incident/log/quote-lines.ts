@@ -3,10 +3,10 @@
  * of logs is too large to keep in memory.
  */
 
-import { readPieces } from '#base/files/pieces.ts';
+import { readTextChunks } from '#base/files/pieces.ts';
 import { LOG_BYTES_MAX } from '#base/files/problem.ts';
 import type { Incident } from '#analysis/incident/incident.ts';
-import type { GivenLog, ReadingProgress } from '#analysis/incident/log/read-logs.ts';
+import type { LogFile, ReadingProgress } from '#analysis/incident/log/read-logs.ts';
 import type { LineRef } from '#analysis/incident/log/members.ts';
 
 /** Maximum characters kept per line. */
@@ -19,7 +19,7 @@ export const lineKey = ({ file, line }: LineRef): string => `${file}:${line}`;
 
 /** Extracts the lines that an incident refers to. */
 export function* quoteLines(
-  given: readonly GivenLog[],
+  given: readonly LogFile[],
   { events, elections, successions }: Incident,
 ): Generator<ReadingProgress, Quotes> {
   const quotes: Record<string, string> = {};
@@ -29,7 +29,7 @@ export function* quoteLines(
       ...new Set(refs.filter((ref) => ref.file === file).map(({ line }) => line)),
     ].toSorted((a, b) => a - b);
     let [next, line, characters] = [0, 0, 0];
-    for (const text of readPieces(bytes, LOG_BYTES_MAX)) {
+    for (const text of readTextChunks(bytes, LOG_BYTES_MAX)) {
       for (let at = 0; at < text.length && next < wanted.length;) {
         const found = text.indexOf('\n', at);
         const end = found < 0 ? text.length : found;

@@ -3,16 +3,16 @@
  * cancel.
  */
 
-import { detectFileType, type OtherKind } from '#base/files/kind.ts';
-import { readPieces } from '#base/files/pieces.ts';
-import { LOG_BYTES_MAX, type FileProblem } from '#base/files/problem.ts';
+import { detectFileType, type UnsupportedFileType } from '#base/files/kind.ts';
+import { readTextChunks } from '#base/files/pieces.ts';
+import { LOG_BYTES_MAX, type FileReadError } from '#base/files/problem.ts';
 import { readLine, type LogLine } from '#analysis/incident/log/log-line.ts';
-import { readSign, type LogEvent } from '#analysis/incident/log/sign.ts';
-import { Joiner } from '#analysis/incident/log/wrapped-line.ts';
-import { inYear, NO_YEAR, readStamp, yearOf, type Stamp } from '#analysis/incident/log/time.ts';
+import { parseLogEvent, type LogEvent } from '#analysis/incident/log/sign.ts';
+import { JsonLineJoiner } from '#analysis/incident/log/wrapped-line.ts';
+import { inYear, NO_YEAR, parseLogTimestamp, yearOf, type LogTimestamp } from '#analysis/incident/log/time.ts';
 import { utf8, type Bytes } from '#base/bytes.ts';
 
-export interface GivenLog {
+export interface LogFile {
   readonly name: string;
   readonly bytes: Bytes;
 }
@@ -20,7 +20,7 @@ export interface GivenLog {
 /**
  * An event parsed from one line. It happened between `from` and `to`, on the writer's own clock.
  */
-export interface RawSign {
+export interface RawObservation {
   readonly told: LogEvent;
   readonly id: string | undefined;
   readonly name: string | undefined;
@@ -34,7 +34,7 @@ export interface RawSign {
 export interface LogPart {
   readonly file: number;
   readonly source: string;
-  readonly signs: RawSign[];
+  readonly signs: RawObservation[];
 }
 
 export interface FileCount {
@@ -45,17 +45,17 @@ export interface FileCount {
 }
 
 /** Why a file is not a usable etcd log. `kind` says what it looks like instead. */
-export type LogProblem =
-  | FileProblem
-  | { readonly type: 'no-log'; readonly kind: OtherKind | undefined };
+export type LogReadError =
+  | FileReadError
+  | { readonly type: 'no-log'; readonly kind: UnsupportedFileType | undefined };
 
-export type ReadLogs =
+export type ReadLogsResult =
   | {
       readonly type: 'ok';
       readonly files: readonly FileCount[];
       readonly parts: readonly LogPart[];
     }
-  | { readonly type: 'error'; readonly file: string; readonly problem: LogProblem };
+  | { readonly type: 'error'; readonly file: string; readonly problem: LogReadError };
 
 /** The current file and how many of its characters have been read. */
 export interface ReadingProgress {
@@ -89,7 +89,7 @@ class Source {
   private line = 0;
   /** Times of the lines just before and after the latest silence. */
   private quiet: readonly [number, number] | undefined;
-  private stamp: Stamp = { at: 0, open: 0 };
+  private stamp: LogTimestamp = { at: 0, open: 0 };
   private year: number | undefined;
 
   constructor(
@@ -106,9 +106,9 @@ class Source {
   }
 
   take(line: LogLine, number: number): void {
-    const stamp = this.dated(readStamp(line.time));
+    const stamp = this.dated(parseLogTimestamp(line.time));
     if (stamp !== undefined) this.goOn(stamp, number);
-    const reading = readSign(line);
+    const reading = parseLogEvent(line);
     if (reading === undefined || (this.last === undefined && stamp === undefined)) return;
     const { told, id, name } = reading;
     if (told.type === 'boot')
@@ -132,7 +132,7 @@ class Source {
    * Adds a missing year to a timestamp. Journal lines may lack one, but Raft's own lines include
    * it.
    */
-  private dated(stamp: Stamp | undefined): Stamp | undefined {
+  private dated(stamp: LogTimestamp | undefined): LogTimestamp | undefined {
     if (stamp === undefined) return undefined;
     const year = yearOf(stamp.at);
     if (year === NO_YEAR)
@@ -157,7 +157,7 @@ class Source {
       });
   }
 
-  private goOn(stamp: Stamp, line: number): void {
+  private goOn(stamp: LogTimestamp, line: number): void {
     const { last } = this;
     // A whole-second timestamp could mean any time within that second.
     const spoken = this.stamp.at + this.stamp.open;
@@ -199,7 +199,7 @@ function narrow(part: LogPart): void {
  * Gives timestamps without a year the year of the other lines.
  * @param year the fallback if no line has one
  */
-function giveYears(
+function assignYears(
   parts: readonly LogPart[],
   withoutYear: ReadonlySet<LogPart>,
   year: number,
@@ -245,12 +245,12 @@ class Sources {
 
 /** Calls `take` with each etcd line, in file order. */
 function* eachLine(
-  given: GivenLog,
+  given: LogFile,
   file: number,
   take: (line: LogLine, number: number) => void,
-): Generator<ReadingProgress, FileCount | LogProblem> {
-  const joiner = new Joiner();
-  const pieces = readPieces(given.bytes, LOG_BYTES_MAX);
+): Generator<ReadingProgress, FileCount | LogReadError> {
+  const joiner = new JsonLineJoiner();
+  const pieces = readTextChunks(given.bytes, LOG_BYTES_MAX);
   let [lines, skipped, characters, own, head] = [0, 0, 0, 0, ''];
   for (let next = pieces.next(); ; next = pieces.next()) {
     if (next.done === true) {
@@ -273,7 +273,7 @@ function* eachLine(
         skipped++;
         continue;
       }
-      if (own === 0 && isEtcds(line, one)) own = 1;
+      if (own === 0 && isEtcdLine(line, one)) own = 1;
       take(line, lines - joiner.behind);
     }
     characters += text.length;
@@ -287,17 +287,17 @@ function* eachLine(
  * Returns whether a line is specific to etcd. Panics do not count, since all Go programs print them
  * the same way.
  */
-function isEtcds(line: LogLine, text: string): boolean {
-  const told = readSign(line)?.told;
+function isEtcdLine(line: LogLine, text: string): boolean {
+  const told = parseLogEvent(line)?.told;
   return (
     CALLER.test(text) || (told !== undefined && !(told.type === 'ending' && told.how === 'panic'))
   );
 }
 
 function* readFile(
-  given: GivenLog,
+  given: LogFile,
   file: number,
-): Generator<ReadingProgress, OneFile | LogProblem> {
+): Generator<ReadingProgress, OneFile | LogReadError> {
   const sources = new Sources(file);
   const count = yield* eachLine(given, file, (line, number) => sources.take(line, number));
   if ('type' in count) return count;
@@ -309,7 +309,7 @@ function* readFile(
   return { count, parts: turned.end() };
 }
 
-function kindOf(head: string): OtherKind | undefined {
+function kindOf(head: string): UnsupportedFileType | undefined {
   const given = detectFileType(utf8(head));
   return given.type === 'other' && given.kind !== 'member-log' ? given.kind : undefined;
 }
@@ -319,9 +319,9 @@ function kindOf(head: string): OtherKind | undefined {
  * @param year the year to assume if no line has one
  */
 export function* readLogs(
-  given: readonly GivenLog[],
+  given: readonly LogFile[],
   year: number,
-): Generator<ReadingProgress, ReadLogs> {
+): Generator<ReadingProgress, ReadLogsResult> {
   const files: FileCount[] = [];
   const parts: LogPart[] = [];
   for (const [file, one] of given.entries()) {
@@ -331,7 +331,7 @@ export function* readLogs(
     for (const part of read.parts) parts.push(part);
   }
   const told = parts.filter(({ signs }) => signs.length > 0);
-  giveYears(
+  assignYears(
     told,
     new Set(told.filter(({ signs }) => signs.some(({ from }) => yearOf(from) === NO_YEAR))),
     year,

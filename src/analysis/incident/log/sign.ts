@@ -12,7 +12,7 @@ export type Role = 'leader' | 'follower' | 'candidate' | 'pre-candidate';
  * How a connection was lost: closed cleanly (`goodbye`), ended abruptly (`broken`) or timed out
  * (`silent`).
  */
-export type Loss = 'goodbye' | 'broken' | 'silent' | 'other';
+export type ConnectionLoss = 'goodbye' | 'broken' | 'silent' | 'other';
 
 /**
  * An event in a log line. IDs are etcd member IDs in hex. `peer` is the member that the line refers
@@ -89,7 +89,7 @@ export type LogEvent =
   | {
       readonly type: 'stream-lost';
       readonly peer: string;
-      readonly loss: Loss;
+      readonly loss: ConnectionLoss;
       readonly isGone: boolean;
     }
   | { readonly type: 'stream-up'; readonly peer: string }
@@ -110,7 +110,7 @@ export type LogEvent =
   | { readonly type: 'line' };
 
 /** A line's event, and its writer's ID or name if the line includes them. */
-export interface Reading {
+export interface ParsedLogEvent {
   readonly told: LogEvent;
   readonly id?: string;
   readonly name?: string;
@@ -223,7 +223,7 @@ const ids = (text: string | undefined): readonly string[] =>
 const SPEAKER =
   /^(?:raft\.node: )?([0-9a-f]{1,16}) (?=became|elected|changed|lost|is starting|\[|received|stepped|switched)/;
 
-function readRaft(message: string): Reading | undefined {
+function readRaft(message: string): ParsedLogEvent | undefined {
   const speaker = SPEAKER.exec(message);
   if (speaker === null) return undefined;
   const rest = message.slice(speaker[0].length);
@@ -239,7 +239,7 @@ function readRaft(message: string): Reading | undefined {
   return undefined;
 }
 
-function lossOf(error: string): Loss {
+function lossOf(error: string): ConnectionLoss {
   if (/unexpected EOF|connection reset|broken pipe/.test(error)) return 'broken';
   // A proxy in front of a member accepts and closes connections regardless of how the member
   // exited.
@@ -259,7 +259,7 @@ function reachOf(error: string): 'refused' | 'no-way' | 'no-answer' | 'other' {
   return /dial tcp.{0,1000}(?:timeout|no route|unreachable)/.test(error) ? 'no-way' : 'other';
 }
 
-type Reader = (line: LogLine) => Reading | undefined;
+type Reader = (line: LogLine) => ParsedLogEvent | undefined;
 
 const peerOf = (fields: string): string =>
   field(fields, 'remote-peer-id') ??
@@ -267,7 +267,7 @@ const peerOf = (fields: string): string =>
   field(fields, 'remote-member-id') ??
   '';
 
-function own(fields: string, told: LogEvent): Reading {
+function own(fields: string, told: LogEvent): ParsedLogEvent {
   const id = field(fields, 'local-member-id');
   return id === undefined ? { told } : { told, id };
 }
@@ -288,12 +288,12 @@ const start = (isNamed: boolean, fields = ''): Extract<LogEvent, { readonly type
 const FORCED: LogEvent = { ...start(false), isForced: true };
 
 /** Parses the process's command line. */
-function readArguments({ fields }: LogLine): Reading {
+function readArguments({ fields }: LogLine): ParsedLogEvent {
   const name = /"--?name(?:=|", ?")([^"]+)"/.exec(fields)?.[1];
   return { told: { type: 'boot', cluster: fields }, ...(name === undefined ? {} : { name }) };
 }
 
-const readEnding = ({ fields }: LogLine): Reading | undefined => {
+const readEnding = ({ fields }: LogLine): ParsedLogEvent | undefined => {
   const isRemoved = (field(fields, 'error') ?? '').includes('permanently removed');
   return isRemoved ? { told: { type: 'ending', how: 'removed' } } : undefined;
 };
@@ -377,28 +377,28 @@ function urlOf(
   peer: string | undefined,
   urls: string,
   change: 'add' | undefined,
-): Reading | undefined {
+): ParsedLogEvent | undefined {
   const url = /https?:\/\/[^"\],]+/.exec(urls)?.[0] ?? '';
   return peer === undefined || peer === ''
     ? undefined
     : own(fields, { type: 'member-url', peer, url, change });
 }
 
-const lost = (fields: string, isGone: boolean): Reading =>
+const lost = (fields: string, isGone: boolean): ParsedLogEvent =>
   own(fields, {
     type: 'stream-lost',
     peer: peerOf(fields),
     loss: lossOf(field(fields, 'error') ?? ''),
     isGone,
   });
-const unreachable = (fields: string): Reading => ({
+const unreachable = (fields: string): ParsedLogEvent => ({
   told: { type: 'unreachable', peer: peerOf(fields), why: reachOf(field(fields, 'error') ?? '') },
 });
-const alarm = (name = '', peer = '', state: 'raised' | 'disarmed' = 'raised'): Reading => ({
+const alarm = (name = '', peer = '', state: 'raised' | 'disarmed' = 'raised'): ParsedLogEvent => ({
   told: { type: 'alarm', peer, alarm: name, state },
 });
 
-type Bare = (found: readonly string[]) => Reading;
+type Bare = (found: readonly string[]) => ParsedLogEvent;
 
 /** Unstructured 3.4 messages, whose values are embedded in the text. */
 const BARE: readonly (readonly [RegExp, Bare])[] = [
@@ -468,7 +468,7 @@ const CRASHED = /^(?:panic|fatal error): /;
 const FATAL = /^\{"level":"(?:fatal|panic)"|^\S+ \S+ C \| |\s(?:fatal|panic)\s/;
 
 /** Returns a line's event, or undefined if it is irrelevant. */
-export function readSign(line: LogLine): Reading | undefined {
+export function parseLogEvent(line: LogLine): ParsedLogEvent | undefined {
   const { message, fields, speaker, isCut } = line;
   if (speaker === 'system')
     return /status=9\/KILL|Killed process|Kill process/.test(message)

@@ -5,7 +5,7 @@
 
 import { civilDate, civilDays } from '#base/calendar.ts';
 
-export interface Stamp {
+export interface LogTimestamp {
   readonly at: number;
   /** The timestamp's resolution in ms, which is how much later the true time may be. */
   readonly open: number;
@@ -62,7 +62,7 @@ function dayOf(year: string, month: string, day: string): number {
 }
 
 /** Parses the first timestamp in a text. */
-export function readStamp(text: string): Stamp | undefined {
+export function parseLogTimestamp(text: string): LogTimestamp | undefined {
   const iso = ISO.exec(text);
   if (iso !== null) {
     const [, year = '', month = '', day = '', hour, minute, second, digits, zone] = iso;
@@ -97,7 +97,7 @@ export const yearOf = (at: number): number => civilDate(Math.floor(at / DAY)).ye
 const two = (value: number, digits = 2): string => String(value).padStart(digits, '0');
 
 /** Formats a time as ISO 8601 in UTC, with milliseconds. */
-export function timeText(at: number): string {
+export function formatLogTime(at: number): string {
   const whole = Math.round(at);
   const { year, month, day } = civilDate(Math.floor(whole / DAY));
   const rest = whole - Math.floor(whole / DAY) * DAY;

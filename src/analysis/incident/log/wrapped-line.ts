@@ -5,8 +5,8 @@
  */
 
 import { isRecord } from '#base/serializable.ts';
-import { plainText } from '#base/files/text.ts';
-import { timeText } from '#analysis/incident/log/time.ts';
+import { normalizeText } from '#base/files/text.ts';
+import { formatLogTime } from '#analysis/incident/log/time.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 
 type Entry = Readonly<Record<string, unknown>>;
@@ -41,14 +41,14 @@ const first = (entry: Entry, paths: readonly string[]): string | undefined => {
 function lineOf(entry: Entry): string | undefined {
   const { MESSAGE: bytes } = entry;
   if (!Array.isArray(bytes)) return first(entry, TEXTS);
-  return plainText(fromUtf8(Uint8Array.from(bytes.filter((byte) => typeof byte === 'number'))));
+  return normalizeText(fromUtf8(Uint8Array.from(bytes.filter((byte) => typeof byte === 'number'))));
 }
 
 /** Returns the entry's time. The journal uses Unix microseconds. */
 function timeOf(entry: Entry): string {
   const micros = textAt(entry, '__REALTIME_TIMESTAMP') ?? '';
   if (!/^\d{15,17}$/.test(micros)) return first(entry, TIMES) ?? '';
-  return timeText(Number(micros) / 1000);
+  return formatLogTime(Number(micros) / 1000);
 }
 
 /**
@@ -66,7 +66,7 @@ function cellOf(text: string): string | undefined {
 }
 
 /** Joins the lines of a pretty-printed JSON object, as `jq` writes it. */
-export class Joiner {
+export class JsonLineJoiner {
   private open: string[] = [];
   /** How many lines before the last one the joined object's message appeared. */
   behind = 0;

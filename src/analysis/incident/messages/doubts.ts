@@ -6,18 +6,18 @@
 import type { Election, Incident, IncidentEvent } from '#analysis/incident/incident.ts';
 import type { englishIncident } from '#analysis/incident/messages/en.ts';
 
-type Words = typeof englishIncident;
+type IncidentMessages = typeof englishIncident;
 
 /** Clock shifts up to this many milliseconds are not worth reporting. */
 const CLOCKS_AGREE = 50;
 
-export const electionText = (election: Election, words: Words): string =>
+export const formatElection = (election: Election, words: IncidentMessages): string =>
   words.election(election, ((election.to - election.from) / 1000).toFixed(1));
 
 /** @param told formats an event that only one log reports */
-export function doubtsOf(
+export function formatUncertainties(
   { clocks, files, lanes, events }: Incident,
-  words: Words,
+  words: IncidentMessages,
   told: (event: IncidentEvent) => string,
 ): readonly string[] {
   const off = clocks.flatMap(({ member, shift, doubt }) => {

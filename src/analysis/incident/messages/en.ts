@@ -9,7 +9,7 @@ import type {
   IncidentEvent,
   RoleSpan,
 } from '#analysis/incident/incident.ts';
-import type { NoScenario, ScenarioNotes } from '#analysis/incident/scenario.ts';
+import type { NoScenarioReason, ScenarioNotes } from '#analysis/incident/scenario.ts';
 
 const outcomes: Readonly<Record<Election['outcome'], string>> = {
   won: 'and was elected',
@@ -124,7 +124,7 @@ function event({
   }
 }
 
-function noScenario(reason: NoScenario): string {
+function noScenario(reason: NoScenarioReason): string {
   switch (reason.type) {
     case 'no-leader':
       return 'These logs do not show any leader.';

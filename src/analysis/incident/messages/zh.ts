@@ -6,7 +6,7 @@ import type {
   IncidentEvent,
   RoleSpan,
 } from '#analysis/incident/incident.ts';
-import type { NoScenario } from '#analysis/incident/scenario.ts';
+import type { NoScenarioReason } from '#analysis/incident/scenario.ts';
 import type { englishIncident } from '#analysis/incident/messages/en.ts';
 
 const outcomes: Readonly<Record<Election['outcome'], string>> = {
@@ -120,7 +120,7 @@ function event({
   }
 }
 
-function noScenario(reason: NoScenario): string {
+function noScenario(reason: NoScenarioReason): string {
   switch (reason.type) {
     case 'no-leader':
       return '这些日志中没有已知的领导者。';

@@ -1,10 +1,10 @@
 /** Runs the incident analysis to completion, for tests. */
 
 import type { Incident } from '#analysis/incident/incident.ts';
-import type { GivenLog } from '#analysis/incident/log/read-logs.ts';
+import type { LogFile } from '#analysis/incident/log/read-logs.ts';
 import { analyzeIncident } from '#analysis/incident/analyze.ts';
 
-export function tellAll(given: readonly GivenLog[]): Incident {
+export function analyzeAll(given: readonly LogFile[]): Incident {
   const steps = analyzeIncident(given, 2024);
   let step = steps.next();
   while (step.done !== true) step = steps.next();

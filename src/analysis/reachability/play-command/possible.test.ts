@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { utf8 } from '#base/bytes.ts';
 import { FIGURES } from '#analysis/reachability/testing/figures.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
-import { possibleState } from '#analysis/reachability/play-command/possible.ts';
+import { runReachabilityCommand } from '#analysis/reachability/play-command/possible.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
 
@@ -15,7 +15,7 @@ describe('the generated run', () => {
   it.each(
     FIGURES.filter(({ name, verdict }) => verdict === 'possible' && !/figure 7 \(/.test(name)),
   )('reaches $name', ({ text }) => {
-    const { lines, code } = possibleState(utf8(text));
+    const { lines, code } = runReachabilityCommand(utf8(text));
     expect(lines.at(-1), lines.at(-2)).toBe('possible');
     expect(code).toBe(0);
   });
@@ -23,7 +23,7 @@ describe('the generated run', () => {
 
 describe('dead members', () => {
   it('have the sketched state on disk and restore it on restart', () => {
-    const { lines } = possibleState(
+    const { lines } = runReachabilityCommand(
       utf8('a leader 4: 1 2 4\nb term 6 dead: 1 2 4\nc dead term 3: 1 3\n'),
     );
     expect(lines.at(-1)).toBe('possible');
@@ -37,7 +37,7 @@ play until "term = 8 on etcd-2 and entry 11 = 6 on etcd-2 and term = 5 on etcd-3
       programs: PROGRAMS,
       print: () => {},
       output: () => {},
-      possible: possibleState,
+      possible: runReachabilityCommand,
     };
     expect(playScenarioSync(setup, createEtcdHost()).failure).toBeUndefined();
   });
@@ -45,7 +45,7 @@ play until "term = 8 on etcd-2 and entry 11 = 6 on etcd-2 and term = 5 on etcd-3
 
 describe("the command's output", () => {
   it('names the rule, the violation and the minimal part', () => {
-    expect(possibleState(utf8('a: 1 1 3 2 2\nb: 1\nc: 1\n'))).toEqual({
+    expect(runReachabilityCommand(utf8('a: 1 1 3 2 2\nb: 1\nc: 1\n'))).toEqual({
       problem: undefined,
       lines: [
         'Entry 4 of a is from term 2 and follows one from a later term: terms never decrease within a log.',
@@ -58,13 +58,13 @@ describe("the command's output", () => {
   });
 
   it('reports "not found" rather than "impossible" when the search gives up', () => {
-    const { lines, code } = possibleState(utf8('a: 1\nb: 2\nc: 3\n'), 1);
+    const { lines, code } = runReachabilityCommand(utf8('a: 1\nb: 2\nc: 3\n'), 1);
     expect(lines.at(-1)).toBe('not found');
     expect(code).toBe(2);
   });
 
   it('reports a parse error for an invalid line', () => {
-    const { problem, lines, code } = possibleState(utf8('a: 1\nb: x\n'));
+    const { problem, lines, code } = runReachabilityCommand(utf8('a: 1\nb: x\n'));
     expect(problem).toMatch(/^line 2: x is no term/);
     expect([lines, code]).toEqual([[], 2]);
   });
@@ -77,7 +77,7 @@ describe("the command's output", () => {
       programs: PROGRAMS,
       print: () => {},
       output: () => {},
-      possible: possibleState,
+      possible: runReachabilityCommand,
     };
     expect(playScenarioSync(setup, createEtcdHost()).failure).toBeUndefined();
   });

@@ -3,29 +3,29 @@
  * that state, or the rule that forbids it.
  */
 
-import { problemText } from '#base/files/problem.ts';
+import { formatFileReadError } from '#base/files/problem.ts';
 import { readText } from '#base/files/text.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { breachText, memberLine } from '#analysis/reachability/answer-text.ts';
+import { formatRuleViolation, memberLine } from '#analysis/reachability/answer-text.ts';
 import { checkReachability, STEPS_MAX } from '#analysis/reachability/check.ts';
-import { readDrawing } from '#analysis/reachability/read-sketch.ts';
+import { parseSketch } from '#analysis/reachability/read-sketch.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
-import type { PossibleState } from '#sim/shell/play-line.ts';
+import type { ReachabilityOutput } from '#sim/shell/play-line.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 
-export const POSSIBLE_EXITS = { possible: 0, impossible: 1, 'not found': 2, unread: 2 } as const;
+export const REACHABILITY_EXIT_CODES = { possible: 0, impossible: 1, 'not found': 2, unread: 2 } as const;
 
-const unread = (problem: string): PossibleState => ({
+const unread = (problem: string): ReachabilityOutput => ({
   problem,
   lines: [],
-  code: POSSIBLE_EXITS.unread,
+  code: REACHABILITY_EXIT_CODES.unread,
 });
 
 /** Checks the sketch in a file. */
-export function possibleState(file: Bytes, stepsMax = STEPS_MAX): PossibleState {
+export function runReachabilityCommand(file: Bytes, stepsMax = STEPS_MAX): ReachabilityOutput {
   const text = readText(file);
-  if (text.type === 'error') return unread(problemText(text.problem));
-  const read = readDrawing(text.text);
+  if (text.type === 'error') return unread(formatFileReadError(text.problem));
+  const read = parseSketch(text.text);
   if (read.type === 'error') return unread(`line ${read.line}: ${read.message}`);
   const answer = checkReachability(read.drawing, stepsMax);
   switch (answer.type) {
@@ -35,7 +35,7 @@ export function possibleState(file: Bytes, stepsMax = STEPS_MAX): PossibleState 
         return {
           problem: undefined,
           lines: [...answer.lines, 'possible'],
-          code: POSSIBLE_EXITS.possible,
+          code: REACHABILITY_EXIT_CODES.possible,
         };
       return notFound(
         `No rule forbids it, but the cluster did not follow the run that should lead there: ${played.message}`,
@@ -45,12 +45,12 @@ export function possibleState(file: Bytes, stepsMax = STEPS_MAX): PossibleState 
       const { part, breach } = answer;
       const head = 'The smallest part that is already impossible:';
       const lines = [
-        breachText(part, breach),
+        formatRuleViolation(part, breach),
         head,
         ...part.map((member) => `  ${memberLine(member)}`),
         `impossible: ${breach.rule}`,
       ];
-      return { problem: undefined, lines, code: POSSIBLE_EXITS.impossible };
+      return { problem: undefined, lines, code: REACHABILITY_EXIT_CODES.impossible };
     }
     case 'not-found':
       return notFound(
@@ -59,8 +59,8 @@ export function possibleState(file: Bytes, stepsMax = STEPS_MAX): PossibleState 
   }
 }
 
-const notFound = (why: string): PossibleState => ({
+const notFound = (why: string): ReachabilityOutput => ({
   problem: undefined,
   lines: [why, 'not found'],
-  code: POSSIBLE_EXITS['not found'],
+  code: REACHABILITY_EXIT_CODES['not found'],
 });

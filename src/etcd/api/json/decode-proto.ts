@@ -20,7 +20,7 @@ const PREFIX = 'proto:\u00a0';
 const PLAIN_PREFIX = 'proto: ';
 
 /** Never escapes this file. */
-class Refusal extends Error {}
+class ProtoJsonError extends Error {}
 
 /** A JSON token's source text and offset. */
 interface Token {
@@ -59,7 +59,7 @@ class Tokens {
   /** @throws Refusal if a string contains a lone surrogate */
   take(): Token {
     const token = this.#next;
-    if (token.raw.includes('\\u')) this.#checkHalves(token);
+    if (token.raw.includes('\\u')) this.#checkSurrogates(token);
     this.#next = this.#scan();
     return token;
   }
@@ -68,7 +68,7 @@ class Tokens {
    * Checks that each surrogate is immediately followed by its pair. This reads the next six bytes
    * even if they extend past the string.
    */
-  #checkHalves({ raw, at }: Token): void {
+  #checkSurrogates({ raw, at }: Token): void {
     for (let i = 1; i < raw.length - 1; i++) {
       if (raw[i] !== '\\') continue;
       i++;
@@ -77,11 +77,11 @@ class Tokens {
       i += 4;
       if (first < 0xd800 || first > 0xdfff) continue;
       const next = utf8(this.#text.slice(at + i + 1, at + i + 7)).subarray(0, 6);
-      if (next.length < 6) throw new Refusal(`${PREFIX}unexpected EOF`);
+      if (next.length < 6) throw new ProtoJsonError(`${PREFIX}unexpected EOF`);
       const text = fromUtf8(next);
       const isPair = first < 0xdc00 && /^\\u[dD][c-fC-F]/.test(text);
       if (!isPair)
-        throw new Refusal(
+        throw new ProtoJsonError(
           `${PREFIX}syntax error (${this.place(at)}): invalid escape code ${goQuote(text)} in string`,
         );
       i += 6;
@@ -105,7 +105,7 @@ class Tokens {
   }
 
   unexpected({ raw, at }: Token): never {
-    throw new Refusal(`${PREFIX}syntax error (${this.place(at)}): unexpected token ${raw}`);
+    throw new ProtoJsonError(`${PREFIX}syntax error (${this.place(at)}): unexpected token ${raw}`);
   }
 }
 
@@ -122,7 +122,7 @@ export function messageFromProtoJson(type: string, text: string, isSpaced: boole
   try {
     return { type: 'ok', message: readMessage(type, new Tokens(text.trimStart())) };
   } catch (error) {
-    if (error instanceof Refusal)
+    if (error instanceof ProtoJsonError)
       return {
         type: 'error',
         message: isSpaced ? error.message : error.message.replace(PREFIX, PLAIN_PREFIX),
@@ -148,7 +148,7 @@ function readMessage(type: string, tokens: Tokens): Message {
       continue;
     }
     if (seen.has(field.name))
-      throw new Refusal(`${PREFIX}(${tokens.place(token.at)}): duplicate field ${token.raw}`);
+      throw new ProtoJsonError(`${PREFIX}(${tokens.place(token.at)}): duplicate field ${token.raw}`);
     seen.add(field.name);
     if (tokens.peek.raw === 'null') tokens.take();
     else if (field.repeated === true) out[field.prop] = readList(field, tokens);
@@ -156,7 +156,7 @@ function readMessage(type: string, tokens: Tokens): Message {
       out[field.prop] = readValue(field, tokens) ?? out[field.prop];
     else {
       if (out[field.oneof] !== undefined)
-        throw new Refusal(
+        throw new ProtoJsonError(
           `${PREFIX}(${tokens.place(token.at)}): error parsing ${token.raw}, oneof ${type}.${snake(field.oneof)} is already set`,
         );
       out[field.oneof] = { type: field.prop, value: readValue(field, tokens) };
@@ -184,24 +184,24 @@ function readValue(field: FieldSchema, tokens: Tokens): unknown {
   if (field.kind === 'message') return readMessage(field.type ?? '', tokens);
   const token = tokens.take();
   const value = readScalar(field, token);
-  if (value === REFUSED)
-    throw new Refusal(
+  if (value === INVALID)
+    throw new ProtoJsonError(
       `${PREFIX}(${tokens.place(token.at)}): invalid value for ${field.kind} field ${field.prop}: ${token.raw}`,
     );
   return value;
 }
 
-const REFUSED = Symbol('refused');
+const INVALID = Symbol('refused');
 
 function readScalar(field: FieldSchema, token: Token): unknown {
   const isText = token.raw.startsWith('"');
   switch (field.kind) {
     case 'bool':
-      return token.raw === 'true' ? true : token.raw === 'false' ? false : REFUSED;
+      return token.raw === 'true' ? true : token.raw === 'false' ? false : INVALID;
     case 'string':
-      return isText ? textOf(token) : REFUSED;
+      return isText ? textOf(token) : INVALID;
     case 'bytes':
-      return isText ? readBytes(textOf(token)) : REFUSED;
+      return isText ? readBytes(textOf(token)) : INVALID;
     case 'int64':
       return readInteger(token, -(2n ** 63n), 2n ** 63n - 1n);
     case 'uint64':
@@ -213,12 +213,12 @@ function readScalar(field: FieldSchema, token: Token): unknown {
         ? ENUMS[field.type ?? '']?.[textOf(token)]
         : numberOr(readInteger(token, -(2n ** 31n), 2n ** 31n - 1n));
     case 'message':
-      return REFUSED;
+      return INVALID;
   }
 }
 
-const numberOr = (value: bigint | typeof REFUSED): number | typeof REFUSED =>
-  value === REFUSED ? REFUSED : Number(value);
+const numberOr = (value: bigint | typeof INVALID): number | typeof INVALID =>
+  value === INVALID ? INVALID : Number(value);
 
 /**
  * Decodes standard or URL-safe base64. Padding is expected only if the length is a multiple of
@@ -232,12 +232,12 @@ function readBytes(text: string): unknown {
       : text.replaceAll('-', '+').replaceAll('_', '/')
     : text;
   const isPadded = text.length % 4 === 0;
-  if (!isPadded && standard.includes('=')) return REFUSED;
+  if (!isPadded && standard.includes('=')) return INVALID;
   const bare = standard.replace(/[\r\n]/g, '');
   const decoded = fromBase64(
     isPadded ? standard : bare.padEnd(Math.ceil(bare.length / 4) * 4, '='),
   );
-  return decoded.type === 'ok' ? decoded.bytes : REFUSED;
+  return decoded.type === 'ok' ? decoded.bytes : INVALID;
 }
 
 const NUMBER = /^(-?)(0|[1-9]\d*)(?:\.(\d+))?(?:[eE]([-+]?\d+))?$/;
@@ -245,17 +245,17 @@ const NUMBER = /^(-?)(0|[1-9]\d*)(?:\.(\d+))?(?:[eE]([-+]?\d+))?$/;
 const EXPONENT_MAX = 20;
 
 /** Parses an optionally quoted integer in any notation, including `1e3` and `5.0`. */
-function readInteger(token: Token, low: bigint, high: bigint): bigint | typeof REFUSED {
+function readInteger(token: Token, low: bigint, high: bigint): bigint | typeof INVALID {
   const match = NUMBER.exec(token.raw.startsWith('"') ? textOf(token) : token.raw);
-  if (match === null) return REFUSED;
+  if (match === null) return INVALID;
   const [, sign = '', whole = '', fraction = '', power = '0'] = match;
   const digits = `${whole}${fraction}`.replace(/^0+(?=\d)/, '');
   const shift = Number(power) - fraction.length;
   if (/^0+$/.test(digits)) return 0n;
   const isWhole = shift >= 0 || /^0+$/.test(digits.slice(shift));
-  if (!isWhole || shift > EXPONENT_MAX || digits.length + shift <= 0) return REFUSED;
+  if (!isWhole || shift > EXPONENT_MAX || digits.length + shift <= 0) return INVALID;
   const value = BigInt(
     `${sign}${shift >= 0 ? digits.padEnd(digits.length + shift, '0') : digits.slice(0, shift)}`,
   );
-  return value < low || value > high ? REFUSED : value;
+  return value < low || value > high ? INVALID : value;
 }

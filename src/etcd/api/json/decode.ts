@@ -18,7 +18,7 @@ export type DecodeResult =
   | { readonly type: 'error'; readonly message: string };
 
 /** Never escapes this file. */
-class JsonProblem extends Error {}
+class JsonDecodeError extends Error {}
 
 /**
  * Decodes a request.
@@ -32,7 +32,7 @@ export function messageFromJson(type: string, text: string): DecodeResult {
   try {
     return { type: 'ok', message: readMessage(type, scanned.node) };
   } catch (error) {
-    if (error instanceof JsonProblem) return { type: 'error', message: error.message };
+    if (error instanceof JsonDecodeError) return { type: 'error', message: error.message };
     throw error;
   }
 }
@@ -67,7 +67,7 @@ export function zeroMessage(type: string): Record<string, unknown> {
 
 const shown = (node: JsonNode): string => (node.type === 'bool' ? 'bool' : node.type);
 const mismatch = (node: JsonNode, goType: string): never => {
-  throw new JsonProblem(`json: cannot unmarshal ${shown(node)} into Go value of type ${goType}`);
+  throw new JsonDecodeError(`json: cannot unmarshal ${shown(node)} into Go value of type ${goType}`);
 };
 
 function readMessage(type: string, node: JsonNode): Message {
@@ -102,7 +102,7 @@ function readScalar(field: FieldSchema, node: JsonNode): unknown {
         return Uint8Array.from(node.items, (item) => (item.type === 'null' ? 0 : readByte(item)));
       if (node.type !== 'string') return mismatch(node, '[]uint8');
       const decoded = fromBase64(node.text);
-      if (decoded.type === 'error') throw new JsonProblem(decoded.message);
+      if (decoded.type === 'error') throw new JsonDecodeError(decoded.message);
       return decoded.bytes;
     }
     case 'string':
@@ -126,7 +126,7 @@ function readInteger(node: JsonNode, goType: string, low: bigint, high: bigint):
   if (node.type === 'string') {
     // The quoted text is parsed verbatim, without unescaping.
     const scanned = scanWholeJson(node.raw);
-    if (scanned.type === 'error') throw new JsonProblem(scanned.message);
+    if (scanned.type === 'error') throw new JsonDecodeError(scanned.message);
     inner = scanned.node;
   }
   if (inner.type === 'null') return 0n;
@@ -134,7 +134,7 @@ function readInteger(node: JsonNode, goType: string, low: bigint, high: bigint):
   // Go rejects any sign on an unsigned integer, even for zero.
   const value = (low < 0n ? /^-?\d+$/ : /^\d+$/).test(inner.text) ? BigInt(inner.text) : undefined;
   if (value === undefined || value < low || value > high)
-    throw new JsonProblem(
+    throw new JsonDecodeError(
       `json: cannot unmarshal number ${inner.text} into Go value of type ${goType}`,
     );
   return value;
@@ -154,7 +154,7 @@ function readEnum(type: string, node: JsonNode): number {
     // Names are looked up and reported verbatim, without unescaping.
     const value = ENUMS[type]?.[node.raw];
     if (value === undefined)
-      throw new JsonProblem(`unknown value ${goQuote(node.raw)} for enum ${goEnumName(type)}`);
+      throw new JsonDecodeError(`unknown value ${goQuote(node.raw)} for enum ${goEnumName(type)}`);
     return value;
   }
   return Number(readInteger(node, goEnumName(type), -(2n ** 31n), 2n ** 31n - 1n));

@@ -145,14 +145,14 @@ const STATUS_TEXTS: Readonly<Record<number, string>> = {
 };
 
 /** Returns Go's text for an HTTP status, or '' if it is unknown. */
-export const statusTextOf = (status: number): string => STATUS_TEXTS[status] ?? '';
+export const goHttpStatusText = (status: number): string => STATUS_TEXTS[status] ?? '';
 
 /** Returns the last line of a failed stream: `{"error":{…}}`. */
 export function streamErrorLine(error: Status, gateway: GatewayRelease): string {
   if (isGateway2(gateway))
     return `{"error":{"code":${error.code},"message":${goJsonString(error.message)}}}\n`;
   const status = gatewayStatus(error.code, gateway);
-  return `{"error":{"grpc_code":${error.code},"http_code":${status},"message":${goJsonString(error.message)},"http_status":${goJsonString(statusTextOf(status))}}}\n`;
+  return `{"error":{"grpc_code":${error.code},"http_code":${status},"message":${goJsonString(error.message)},"http_status":${goJsonString(goHttpStatusText(status))}}}\n`;
 }
 
 /**

@@ -39,7 +39,7 @@ export function scanJson(text: string): ScanResult {
 }
 
 /** Parses a sequence of values, optionally separated by whitespace. */
-export function scanJsonTexts(
+export function scanJsonSequence(
   text: string,
 ):
   | { readonly type: 'ok'; readonly nodes: readonly JsonNode[] }
@@ -121,12 +121,12 @@ class Scanner {
     throw new ScanError(
       ch === undefined
         ? 'unexpected EOF'
-        : `invalid character ${quoteByte(this.#whole())} ${context}`,
+        : `invalid character ${quoteByte(this.#currentCodePoint())} ${context}`,
     );
   }
 
   /** Returns the current code point, including both halves of a surrogate pair. */
-  #whole(): string {
+  #currentCodePoint(): string {
     return String.fromCodePoint(this.#text.codePointAt(this.#at) ?? 0);
   }
 

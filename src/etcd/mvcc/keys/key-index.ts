@@ -22,7 +22,7 @@ export interface KeyHistory {
  * Maximum number of new keys buffered before insertion into the tree. A sorted batch costs half as
  * much, because neighbors share a path. Operations that need key order flush the buffer first.
  */
-const FRESH_MAX = 1024;
+const PENDING_KEYS_MAX = 1024;
 
 export class KeyIndex {
   readonly #byKey = new Map<string, KeyHistory>();
@@ -47,7 +47,7 @@ export class KeyIndex {
     if (history === undefined) {
       const fresh = { key, revisions: [change] };
       this.#byKey.set(key, fresh);
-      if (this.#fresh.push(fresh) >= FRESH_MAX) this.#order();
+      if (this.#fresh.push(fresh) >= PENDING_KEYS_MAX) this.#flushPending();
       return;
     }
     const last = history.revisions.at(-1);
@@ -60,7 +60,7 @@ export class KeyIndex {
   }
 
   /** Inserts the buffered histories into the tree. */
-  #order(): void {
+  #flushPending(): void {
     if (this.#fresh.length === 0) return;
     this.#fresh.sort((a, b) => (a.key < b.key ? -1 : 1));
     for (const history of this.#fresh) this.#ordered.set(history.key, history);
@@ -77,7 +77,7 @@ export class KeyIndex {
       if (one !== undefined) visit(one);
       return;
     }
-    this.#order();
+    this.#flushPending();
     const high = range.end === '' ? this.#ordered.maxKey() : range.end;
     if (high === undefined || high < range.start) return;
     this.#ordered.forRange(range.start, high, range.end === '', (_, history) =>
@@ -101,7 +101,7 @@ export class KeyIndex {
   ): ReadonlySet<StoredRevision> {
     const gone = new Set<StoredRevision>();
     const touched = new Set<KeyHistory>();
-    this.#order();
+    this.#flushPending();
     for (const change of changes) {
       const history = this.#byKey.get(bytesToKey(change.key));
       const newest = history?.revisions[countUpTo(history.revisions, revision) - 1];

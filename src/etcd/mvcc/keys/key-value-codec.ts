@@ -88,7 +88,7 @@ export const encodeBackendKey = (change: StoredRevision): Bytes =>
   encodeWith(writeBackendKey, change);
 
 /** Resets `w` to the hashed form of a change: its backend key followed by its stored value. */
-export function setPair(w: Writer, change: StoredRevision): void {
+export function writeHashInput(w: Writer, change: StoredRevision): void {
   w.reset();
   writeBackendKey(w, change);
   writeKeyValue(w, change);

@@ -38,8 +38,8 @@ export class RevisionLog {
 
   /** Returns the changes with main revisions in [from, to], oldest first. */
   between(from: number, to: number): readonly StoredRevision[] {
-    const first = this.#place(from);
-    const last = this.#place(to + 1);
+    const first = this.#locate(from);
+    const last = this.#locate(to + 1);
     if (first.chunk === last.chunk)
       return this.#chunks[first.chunk]?.slice(first.offset, last.offset) ?? [];
     return [
@@ -51,7 +51,7 @@ export class RevisionLog {
 
   /** Returns the position of the first change whose main revision is at least `main`. */
   lowerBound(main: number): number {
-    const { chunk, offset } = this.#place(main);
+    const { chunk, offset } = this.#locate(main);
     let position = offset;
     for (let i = 0; i < chunk; i++) position += assertDefined(this.#chunks[i], 'chunk').length;
     return position;
@@ -85,7 +85,7 @@ export class RevisionLog {
   }
 
   /** Locates the first change with a main revision of at least `main`, or its insertion point. */
-  #place(main: number): { readonly chunk: number; readonly offset: number } {
+  #locate(main: number): { readonly chunk: number; readonly offset: number } {
     const chunk =
       countWhile(
         this.#chunks.length,

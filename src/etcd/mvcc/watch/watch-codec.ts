@@ -4,11 +4,11 @@
  */
 
 import type { Bytes } from '#base/bytes.ts';
-import { DecodeError, readForm, Reader, Writer } from '#base/codec.ts';
+import { DecodeError, readFormatVersion, Reader, Writer } from '#base/codec.ts';
 import { bytesToKey, keyToBytes } from '#etcd/mvcc/keys/byte-key.ts';
 import type { StoredRevision } from '#etcd/mvcc/keys/record.ts';
 import { readChange, writeChange } from '#etcd/mvcc/store-codec.ts';
-import { freshWatchState, place, streamOf, type WatchState } from '#etcd/mvcc/watch/watch-sync.ts';
+import { createWatchState, addToGroup, streamOf, type WatchState } from '#etcd/mvcc/watch/watch-sync.ts';
 import type { WatchableStore } from '#etcd/mvcc/watch/watchable-store.ts';
 import type { EventBatch, StreamState, Watcher, WatcherState } from '#etcd/mvcc/watch/watcher.ts';
 
@@ -38,15 +38,15 @@ export function encodeWatches(store: WatchableStore): Bytes {
 /** @throws DecodeError */
 export function decodeWatches(bytes: Bytes): WatchState {
   const r = new Reader(bytes);
-  readForm(r, 'watches', FORM);
-  const state = freshWatchState();
+  readFormatVersion(r, 'watches', FORM);
+  const state = createWatchState();
   state.nextStream = r.varint();
   for (let n = r.varint(); n > 0; n--) {
     const stream = readStream(r);
     state.streams.set(stream.id, stream);
   }
-  for (const watcher of readOrder(r, state)) place(state, watcher, 'synced');
-  for (const watcher of readOrder(r, state)) place(state, watcher, 'unsynced');
+  for (const watcher of readOrder(r, state)) addToGroup(state, watcher, 'synced');
+  for (const watcher of readOrder(r, state)) addToGroup(state, watcher, 'unsynced');
   for (const watcher of readOrder(r, state)) {
     const revisions = r.varint();
     const moreRevision = r.varint();

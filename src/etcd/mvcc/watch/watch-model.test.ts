@@ -55,7 +55,7 @@ const action = fc.oneof(
   { weight: 2, arbitrary: fc.constant({ type: 'restore' as const }) },
 );
 
-interface Told {
+interface WatcherRecord {
   readonly from: number;
   readonly key: Bytes;
   readonly rangeEnd: Bytes;
@@ -66,7 +66,7 @@ interface Told {
 /** A store, its model, and the events that its clients received. */
 class Bench {
   readonly model = new Model();
-  readonly told = new Map<string, Told>();
+  readonly told = new Map<string, WatcherRecord>();
   readonly values = new Map<string, string>();
   store = new WatchableStore({ profile: '3.5' });
 

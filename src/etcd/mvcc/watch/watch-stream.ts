@@ -12,7 +12,7 @@ import {
 } from '#etcd/mvcc/errors.ts';
 import type { StoredRevision, WatchEvent } from '#etcd/mvcc/keys/record.ts';
 import type { MvccStore } from '#etcd/mvcc/store.ts';
-import { displace, place, type WatchState } from '#etcd/mvcc/watch/watch-sync.ts';
+import { removeFromGroup, addToGroup, type WatchState } from '#etcd/mvcc/watch/watch-sync.ts';
 import {
   STREAM_BUFFER_MAX,
   type StreamState,
@@ -101,7 +101,7 @@ export class WatchStream {
       restored: false,
     };
     this.#stream.watchers.set(id, watcher);
-    place(this.#state, watcher, isSynced ? 'synced' : 'unsynced');
+    addToGroup(this.#state, watcher, isSynced ? 'synced' : 'unsynced');
     return { type: 'created', watchId: id, revision: current };
   }
 
@@ -109,7 +109,7 @@ export class WatchStream {
   cancel(watchId: number): MvccError | undefined {
     const watcher = this.#stream.watchers.get(watchId);
     if (watcher === undefined) return WATCHER_NOT_EXIST;
-    displace(this.#state, watcher);
+    removeFromGroup(this.#state, watcher);
     this.#stream.watchers.delete(watchId);
     return undefined;
   }
@@ -157,7 +157,7 @@ export class WatchStream {
 
   /** Cancels all watchers and closes the stream. */
   close(): void {
-    for (const watcher of this.#stream.watchers.values()) displace(this.#state, watcher);
+    for (const watcher of this.#stream.watchers.values()) removeFromGroup(this.#state, watcher);
     this.#stream.watchers.clear();
     this.#stream.buffer = [];
     this.#state.streams.delete(this.#stream.id);

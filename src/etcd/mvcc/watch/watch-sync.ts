@@ -12,7 +12,7 @@ import { bytesToKey } from '#etcd/mvcc/keys/byte-key.ts';
 import type { StoredRevision } from '#etcd/mvcc/keys/record.ts';
 import {
   addToBatch,
-  sendTo,
+  sendToWatcher,
   STREAM_BUFFER_MAX,
   WATCHERS_PER_SYNC_MAX,
   type EventBatch,
@@ -38,7 +38,7 @@ export interface WatchHistory {
   changesBetween(from: number, to: number): readonly StoredRevision[];
 }
 
-export const freshWatchState = (): WatchState => ({
+export const createWatchState = (): WatchState => ({
   streams: new Map(),
   synced: new WatcherIndex(),
   unsynced: new Set(),
@@ -50,14 +50,14 @@ export const streamOf = (state: WatchState, watcher: Watcher): StreamState =>
   assertDefined(state.streams.get(watcher.stream), () => `watch stream ${watcher.stream}`);
 
 /** Adds a watcher to the synced or unsynced group. */
-export function place(state: WatchState, watcher: Watcher, group: 'synced' | 'unsynced'): void {
+export function addToGroup(state: WatchState, watcher: Watcher, group: 'synced' | 'unsynced'): void {
   watcher.state = group;
   if (group === 'synced') state.synced.add(watcher);
   else state.unsynced.add(watcher);
 }
 
 /** Removes a watcher from its current group. */
-export function displace(state: WatchState, watcher: Watcher): void {
+export function removeFromGroup(state: WatchState, watcher: Watcher): void {
   if (watcher.state === 'synced') state.synced.delete(watcher);
   state.unsynced.delete(watcher);
   state.victims.delete(watcher);
@@ -72,7 +72,7 @@ export function notify(
   if (state.synced.size === 0) return;
   for (const [watcher, batch] of batchesFor(state.synced, changes)) {
     assert(batch.revisions === 1, () => `notify: ${batch.revisions} revisions in one batch`);
-    if (sendTo(streamOf(state, watcher), watcher, batch.changes, revision)) continue;
+    if (sendToWatcher(streamOf(state, watcher), watcher, batch.changes, revision)) continue;
     watcher.minRevision = revision + 1;
     state.synced.delete(watcher);
     makeVictim(state, watcher, batch);
@@ -120,15 +120,15 @@ export function syncWatchers(state: WatchState, history: WatchHistory): void {
     state.unsynced.delete(watcher);
     const batch = batches.get(watcher);
     if (batch === undefined) {
-      place(state, watcher, 'synced');
+      addToGroup(state, watcher, 'synced');
       continue;
     }
     if (batch.moreRevision !== 0) watcher.minRevision = batch.moreRevision;
-    if (!sendTo(streamOf(state, watcher), watcher, batch.changes, currentRevision))
+    if (!sendToWatcher(streamOf(state, watcher), watcher, batch.changes, currentRevision))
       makeVictim(state, watcher, batch);
     // A watcher with more to read moves to the back of the queue, so that none starves behind 512
     // slow ones (etcd chooses at random).
-    else place(state, watcher, batch.moreRevision === 0 ? 'synced' : 'unsynced');
+    else addToGroup(state, watcher, batch.moreRevision === 0 ? 'synced' : 'unsynced');
   }
 }
 
@@ -162,10 +162,10 @@ function choose(state: WatchState, currentRevision: number, compactRevision: num
 /** Retries the victims' batches. etcd does this every 10 ms. */
 export function serveVictims(state: WatchState, currentRevision: number): void {
   for (const [watcher, batch] of state.victims) {
-    if (!sendTo(streamOf(state, watcher), watcher, batch.changes, watcher.minRevision - 1))
+    if (!sendToWatcher(streamOf(state, watcher), watcher, batch.changes, watcher.minRevision - 1))
       continue;
     state.victims.delete(watcher);
     if (batch.moreRevision !== 0) watcher.minRevision = batch.moreRevision;
-    place(state, watcher, watcher.minRevision <= currentRevision ? 'unsynced' : 'synced');
+    addToGroup(state, watcher, watcher.minRevision <= currentRevision ? 'unsynced' : 'synced');
   }
 }

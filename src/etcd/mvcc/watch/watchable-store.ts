@@ -8,16 +8,16 @@
 import { MvccStore, type MvccOptions } from '#etcd/mvcc/store.ts';
 import type { StoreState } from '#etcd/mvcc/store-state.ts';
 import {
-  freshWatchState,
+  createWatchState,
   notify,
-  place,
+  addToGroup,
   serveVictims,
   streamOf,
   syncWatchers,
   type WatchState,
 } from '#etcd/mvcc/watch/watch-sync.ts';
 import { streamHandle, WatchStream } from '#etcd/mvcc/watch/watch-stream.ts';
-import type { Committed, WriteTxn } from '#etcd/mvcc/write-txn.ts';
+import type { WriteTxnResult, WriteTxn } from '#etcd/mvcc/write-txn.ts';
 import { STREAM_BUFFER_MAX, type StreamState, type Watcher } from '#etcd/mvcc/watch/watcher.ts';
 
 export class WatchableStore extends MvccStore {
@@ -27,12 +27,12 @@ export class WatchableStore extends MvccStore {
    * Creates an empty store, or restores one from a decoded `state` and `watches` (see
    * store-codec.ts and watch-codec.ts).
    */
-  constructor(options: MvccOptions, state?: StoreState, watches: WatchState = freshWatchState()) {
+  constructor(options: MvccOptions, state?: StoreState, watches: WatchState = createWatchState()) {
     super(options, state);
     this.#watches = watches;
   }
 
-  override writeTxn(onEnd?: (committed: Committed) => void): WriteTxn {
+  override writeTxn(onEnd?: (committed: WriteTxnResult) => void): WriteTxn {
     return super.writeTxn((committed) => {
       if (committed.changes.length > 0)
         notify(this.#watches, committed.revision, committed.changes);
@@ -133,7 +133,7 @@ export class WatchableStore extends MvccStore {
     for (const watcher of synced) {
       watcher.restored = true;
       watcher.minRevision = Math.max(watcher.minRevision, next);
-      place(this.#watches, watcher, 'unsynced');
+      addToGroup(this.#watches, watcher, 'unsynced');
     }
   }
 

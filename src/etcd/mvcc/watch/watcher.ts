@@ -97,7 +97,7 @@ export function addToBatch(batch: EventBatch, change: StoredRevision): void {
  * out.
  * @returns false if the buffer is full
  */
-export function sendTo(
+export function sendToWatcher(
   stream: StreamState,
   watcher: Watcher,
   changes: readonly StoredRevision[],

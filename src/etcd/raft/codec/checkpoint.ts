@@ -10,7 +10,7 @@ import { BlockCodec, type BlockSource } from '#base/blocks.ts';
 import { DecodeError, Reader, Writer } from '#base/codec.ts';
 import { restorePrng } from '#base/prng.ts';
 import {
-  coreFrom,
+  createRaftState,
   type CandidateRole,
   type RaftState,
   type LeaderRole,
@@ -83,7 +83,7 @@ function writeFlow(w: Writer, flow: Flow): void {
 }
 
 function readFlow(r: Reader, limits: InflightLimits): Flow {
-  const type = codec.readWord(r, FLOWS, 'flow');
+  const type = codec.readEnumValue(r, FLOWS, 'flow');
   if (type === 'snapshot') return { type, pendingSnapshot: codec.readIndex(r) };
   const paused = r.bool();
   if (type === 'probe') return { type, paused };
@@ -165,7 +165,7 @@ function writeRole(w: Writer, role: Role): void {
 }
 
 function readRole(r: Reader, limits: InflightLimits): Role {
-  const type = codec.readWord(r, ROLES, 'role');
+  const type = codec.readEnumValue(r, ROLES, 'role');
   if (type === 'follower') return { type };
   if (type === 'leader') return readLeader(r, limits);
   const votes: CandidateRole['votes'] = new Map(
@@ -179,7 +179,7 @@ function writeSoftState(w: Writer, { lead, role }: SoftState): void {
 }
 const readSoftState = (r: Reader): SoftState => ({
   lead: codec.readId(r),
-  role: codec.readWord(r, ROLES, 'role'),
+  role: codec.readEnumValue(r, ROLES, 'role'),
 });
 
 function writeLog(
@@ -280,7 +280,7 @@ export function restoreState(
     index: codec.readIndex(inner),
     context: inner.copy(),
   });
-  const core = coreFrom({
+  const core = createRaftState({
     settings,
     id,
     emit: settings.onEvent,

@@ -15,7 +15,7 @@ import {
 import type { Configuration } from '#etcd/raft/membership/configuration.ts';
 import { RAFT_EVENTS, type FieldSpec, type RaftEvent } from '#etcd/raft/event.ts';
 import type { ProgressView } from '#etcd/raft/replication/progress.ts';
-import { readIds, readIndex, readWord, readId, writeIds } from '#etcd/raft/codec/state-codec.ts';
+import { readIds, readIndex, readEnumValue, readId, writeIds } from '#etcd/raft/codec/state-codec.ts';
 
 /** The event table's rows in a uniform shape. */
 const LAYOUTS = Object.entries(RAFT_EVENTS).map(([type, { id, fields }]) => ({
@@ -41,7 +41,7 @@ function writeProgress(w: Writer, view: ProgressView): void {
 }
 
 const readProgress = (r: Reader): ProgressView => ({
-  state: readWord(r, FLOWS, 'progress state'),
+  state: readEnumValue(r, FLOWS, 'progress state'),
   match: readIndex(r),
   next: readIndex(r),
   isLearner: r.bool(),
@@ -99,7 +99,7 @@ function readField(r: Reader, spec: FieldSpec): unknown {
   if (spec === 'ids') return readIds(r);
   if (spec === 'config') return readConfiguration(r);
   if (spec === 'progress') return readProgress(r);
-  return spec === 'change' ? readChange(r) : readWord(r, spec, 'word');
+  return spec === 'change' ? readChange(r) : readEnumValue(r, spec, 'word');
 }
 
 /** Appends one event to `w`. */

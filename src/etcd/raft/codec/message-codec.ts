@@ -15,7 +15,7 @@ import {
   readOptional,
   readSnapshot,
   readTerm,
-  readWord,
+  readEnumValue,
   writeEntry,
   writeEntryType,
   writeHardState,
@@ -126,7 +126,7 @@ const readResponses = (r: Reader, depth: number): Message[] =>
 
 function readAtDepth(r: Reader, depth: number): Message {
   if (depth > DEPTH_MAX) throw new DecodeError(`messages nested deeper than ${DEPTH_MAX}`);
-  const type = readWord(r, MESSAGE_TYPES, 'message type');
+  const type = readEnumValue(r, MESSAGE_TYPES, 'message type');
   const from = readId(r);
   const to = readId(r);
   const term = readTerm(r);

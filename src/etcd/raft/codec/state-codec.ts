@@ -12,7 +12,7 @@ import type { ConfState, HardState, Snapshot } from '#etcd/raft/state.ts';
 const ENTRY_TYPES: readonly EntryType[] = ['EntryNormal', 'EntryConfChange', 'EntryConfChangeV2'];
 
 /** Reads an enum value encoded as its index in `words`. */
-export function readWord<T>(r: Reader, words: readonly T[], what: string): T {
+export function readEnumValue<T>(r: Reader, words: readonly T[], what: string): T {
   const at = r.u8();
   const word = words[at];
   if (word === undefined) throw new DecodeError(`unknown ${what} ${at} at offset ${r.offset - 1}`);
@@ -62,7 +62,7 @@ export const readIds = (r: Reader): NodeId[] => readList(r, readId);
 
 export const writeEntryType = (w: Writer, type: EntryType): Writer =>
   w.u8(ENTRY_TYPES.indexOf(type));
-export const readEntryType = (r: Reader): EntryType => readWord(r, ENTRY_TYPES, 'entry type');
+export const readEntryType = (r: Reader): EntryType => readEnumValue(r, ENTRY_TYPES, 'entry type');
 
 export function writeEntry(w: Writer, entry: Entry): void {
   writeEntryType(w, entry.type).varint(entry.term).varint(entry.index).bytes(entry.data);

@@ -16,14 +16,14 @@ import {
   msgVote,
   msgVoteResp,
   sentTo,
-  type NodeStart,
+  type TestNodeOptions,
 } from '#etcd/raft/testing/build.ts';
 import { id, Network, type NetworkOptions } from '#etcd/raft/testing/network.ts';
 
 const ROLES: readonly RoleType[] = ['follower', 'pre-candidate', 'candidate', 'leader'];
 
 /** Creates a node with the given role and term, whose log ends at index 3 in term 2. */
-function nodeIn(role: RoleType, at: number, start: NodeStart = {}): TestNode {
+function nodeIn(role: RoleType, at: number, start: TestNodeOptions = {}): TestNode {
   const before = role === 'candidate' || role === 'leader' ? at - 1 : at;
   const lone = new TestNode({
     log: [1, 1, 2],

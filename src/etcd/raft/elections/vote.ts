@@ -45,7 +45,7 @@ export function ignoresInLease(core: RaftState, message: MsgVote): boolean {
   return true;
 }
 
-function answer(core: RaftState, message: MsgVote, to: NodeId, term: Term, reject: boolean): void {
+function sendVoteResponse(core: RaftState, message: MsgVote, to: NodeId, term: Term, reject: boolean): void {
   sendAfterAppend(core, {
     type: message.type === 'MsgVote' ? 'MsgVoteResp' : 'MsgPreVoteResp',
     from: core.id,
@@ -58,11 +58,11 @@ function answer(core: RaftState, message: MsgVote, to: NodeId, term: Term, rejec
 /** Rejects a pre-vote for a stale term, so that the sender learns the current one. */
 export function rejectOldPreVote(core: RaftState, message: MsgVote): void {
   core.emit({ type: 'vote-rejected', ...ballotOf(core, message), reason: 'lower-term' });
-  answer(core, message, message.from, core.term, true);
+  sendVoteResponse(core, message, message.from, core.term, true);
 }
 
 /** Returns why the vote must be rejected, or undefined if it can be granted. */
-function refusalOf(
+function rejectionReason(
   core: RaftState,
   message: MsgVote,
 ): RaftEventFields<'vote-rejected'>['reason'] | undefined {
@@ -85,16 +85,16 @@ function refusalOf(
  * Learners vote too, because they may have been promoted without knowing it yet.
  */
 export function handleVote(core: RaftState, message: MsgVote): void {
-  const reason = refusalOf(core, message);
+  const reason = rejectionReason(core, message);
   if (reason !== undefined) {
     core.emit({ type: 'vote-rejected', ...ballotOf(core, message), reason });
-    answer(core, message, message.from, core.term, true);
+    sendVoteResponse(core, message, message.from, core.term, true);
     return;
   }
   core.emit({ type: 'vote-cast', ...ballotOf(core, message) });
   // A granted pre-vote carries the requested term. Ours may be lower, and the candidate would then
   // ignore the response.
-  answer(core, message, message.from, message.term, false);
+  sendVoteResponse(core, message, message.from, message.term, false);
   if (message.type === 'MsgVote') {
     const { broken } = core.settings;
     const isFirst =

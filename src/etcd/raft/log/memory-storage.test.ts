@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { logIndex, term } from '#base/brand.ts';
 import { EMPTY_BYTES } from '#base/bytes.ts';
 import { entriesSize, NO_LIMIT } from '#etcd/raft/log/entry.ts';
-import { MemoryStorage, storageErrorText } from '#etcd/raft/log/memory-storage.ts';
+import { MemoryStorage, formatStorageError } from '#etcd/raft/log/memory-storage.ts';
 import { EMPTY_HARD_STATE, EMPTY_SNAPSHOT } from '#etcd/raft/state.ts';
 import { confState, entriesOf, entry, snapshotAt } from '#etcd/raft/testing/build.ts';
 import { id } from '#etcd/raft/testing/network.ts';
@@ -176,8 +176,8 @@ describe('MemoryStorage', () => {
   });
 
   it("uses etcd's error messages", () => {
-    expect(storageErrorText('compacted')).toBe('requested index is unavailable due to compaction');
-    expect(storageErrorText('snapshot-out-of-date')).toBe(
+    expect(formatStorageError('compacted')).toBe('requested index is unavailable due to compaction');
+    expect(formatStorageError('snapshot-out-of-date')).toBe(
       'requested index is older than the existing snapshot',
     );
   });

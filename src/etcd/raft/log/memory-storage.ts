@@ -25,11 +25,11 @@ import {
   type StorageResult,
 } from '#etcd/raft/log/storage.ts';
 
-/** Why a storage update was rejected. See `storageErrorText`. */
+/** Why a storage update was rejected. See `formatStorageError`. */
 export type MemoryStorageError = 'compacted' | 'snapshot-out-of-date';
 
 /** Returns etcd's message for a storage error. */
-export const storageErrorText = (error: MemoryStorageError): string =>
+export const formatStorageError = (error: MemoryStorageError): string =>
   error === 'compacted'
     ? 'requested index is unavailable due to compaction'
     : 'requested index is older than the existing snapshot';

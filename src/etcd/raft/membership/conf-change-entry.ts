@@ -70,7 +70,7 @@ export function toV2(change: ConfChange): ConfChangeV2 {
  * Classifies a change. It enters a joint configuration if that is requested or it has several
  * operations. An empty `auto` change leaves one.
  */
-export function planOf(change: ConfChangeV2): ConfChangePlan {
+export function classifyConfChange(change: ConfChangeV2): ConfChangePlan {
   if (change.transition === 'auto' && change.changes.length === 0) return { type: 'leave-joint' };
   if (change.transition !== 'auto' || change.changes.length > 1)
     return { type: 'enter-joint', autoLeave: change.transition !== 'joint-explicit' };

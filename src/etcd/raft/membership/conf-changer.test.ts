@@ -6,7 +6,7 @@ import { DecodeError } from '#base/codec.ts';
 import type { ConfState } from '#etcd/raft/state.ts';
 import {
   changeConfiguration,
-  confChangeErrorText,
+  formatConfChangeError,
   enterJoint,
   leaveJoint,
   restoreConfiguration,
@@ -18,7 +18,7 @@ import {
   formatChanges,
   LEAVE_JOINT,
   parseChanges,
-  planOf,
+  classifyConfChange,
   type ConfChangeSingle,
   type ConfChangeType,
 } from '#etcd/raft/membership/conf-change-entry.ts';
@@ -188,7 +188,7 @@ describe('configuration change validation', () => {
   const single = restoreConfiguration(stateOf({ voters: [1] }));
   const ops = (text: string): readonly ConfChangeSingle[] => parseChanges(text) ?? [];
   const refusal = (outcome: ReturnType<typeof simpleChange>): string =>
-    outcome.ok ? 'none' : confChangeErrorText(outcome.error);
+    outcome.ok ? 'none' : formatConfChangeError(outcome.error);
 
   it.each([
     ['a second joint one', () => enterJoint(start, false, ops('v5')), 'config is already joint'],
@@ -345,7 +345,7 @@ describe('a configuration change', () => {
     const of = (
       transition: 'auto' | 'joint-implicit' | 'joint-explicit',
       list: readonly ConfChangeSingle[],
-    ) => planOf({ version: 2, transition, changes: list, context: EMPTY_BYTES });
+    ) => classifyConfChange({ version: 2, transition, changes: list, context: EMPTY_BYTES });
     expect(of('auto', [])).toEqual({ type: 'leave-joint' });
     expect(of('auto', one)).toEqual({ type: 'simple' });
     expect(of('auto', two)).toEqual({ type: 'enter-joint', autoLeave: true });

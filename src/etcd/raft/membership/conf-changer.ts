@@ -7,13 +7,13 @@ import { assert } from '#base/assert.ts';
 import { NO_NODE, type NodeId } from '#base/brand.ts';
 import { isJoint, sortedIds, type Configuration } from '#etcd/raft/membership/configuration.ts';
 import {
-  planOf,
+  classifyConfChange,
   type ConfChangeSingle,
   type ConfChangeV2,
 } from '#etcd/raft/membership/conf-change-entry.ts';
 import type { ConfState } from '#etcd/raft/state.ts';
 
-/** Why a change was rejected. See {@link confChangeErrorText}. */
+/** Why a change was rejected. See {@link formatConfChangeError}. */
 export type ConfChangeError =
   | 'already-joint'
   | 'zero-voter-joint'
@@ -32,7 +32,7 @@ const ERROR_TEXTS: Readonly<Record<ConfChangeError, string>> = {
 };
 
 /** Returns etcd's message for a rejected change. */
-export const confChangeErrorText = (error: ConfChangeError): string => ERROR_TEXTS[error];
+export const formatConfChangeError = (error: ConfChangeError): string => ERROR_TEXTS[error];
 
 /**
  * The result of a change. `fresh` lists the nodes whose progress is reset because they were added
@@ -59,7 +59,7 @@ const draftOf = (config: Configuration): Draft => ({
   fresh: new Set(),
 });
 
-const refuse = (error: ConfChangeError): ConfChangeOutcome => ({ ok: false, error });
+const reject = (error: ConfChangeError): ConfChangeOutcome => ({ ok: false, error });
 
 function finish(draft: Draft, autoLeave: boolean): ConfChangeOutcome {
   for (const id of draft.learners) {
@@ -133,12 +133,12 @@ export function simpleChange(
   config: Configuration,
   changes: readonly ConfChangeSingle[],
 ): ConfChangeOutcome {
-  if (isJoint(config)) return refuse('simple-while-joint');
+  if (isJoint(config)) return reject('simple-while-joint');
   const draft = draftOf(config);
   const error = applyOperations(draft, changes);
-  if (error !== undefined) return refuse(error);
+  if (error !== undefined) return reject(error);
   const before = new Set(config.voters);
-  if (symmetricDifference(before, draft.voters) > 1) return refuse('more-than-one-voter');
+  if (symmetricDifference(before, draft.voters) > 1) return reject('more-than-one-voter');
   return finish(draft, false);
 }
 
@@ -151,17 +151,17 @@ export function enterJoint(
   autoLeave: boolean,
   changes: readonly ConfChangeSingle[],
 ): ConfChangeOutcome {
-  if (isJoint(config)) return refuse('already-joint');
-  if (config.voters.length === 0) return refuse('zero-voter-joint');
+  if (isJoint(config)) return reject('already-joint');
+  if (config.voters.length === 0) return reject('zero-voter-joint');
   const draft = draftOf(config);
   for (const id of config.voters) draft.outgoing.add(id);
   const error = applyOperations(draft, changes);
-  return error === undefined ? finish(draft, autoLeave) : refuse(error);
+  return error === undefined ? finish(draft, autoLeave) : reject(error);
 }
 
 /** Drops the outgoing half and turns `learnersNext` into learners. */
 export function leaveJoint(config: Configuration): ConfChangeOutcome {
-  if (!isJoint(config)) return refuse('not-joint');
+  if (!isJoint(config)) return reject('not-joint');
   const draft = draftOf(config);
   for (const id of draft.learnersNext) draft.learners.add(id);
   draft.learnersNext.clear();
@@ -174,7 +174,7 @@ export function changeConfiguration(
   config: Configuration,
   change: ConfChangeV2,
 ): ConfChangeOutcome {
-  const plan = planOf(change);
+  const plan = classifyConfChange(change);
   if (plan.type === 'leave-joint') return leaveJoint(config);
   return plan.type === 'enter-joint'
     ? enterJoint(config, plan.autoLeave, change.changes)

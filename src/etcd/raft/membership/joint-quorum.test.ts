@@ -10,11 +10,11 @@ import { EMPTY_BYTES } from '#base/bytes.ts';
 import { parseChanges } from '#etcd/raft/membership/conf-change-entry.ts';
 import { InvariantChecker } from '#etcd/raft/testing/invariants.ts';
 import {
-  isFound,
-  jointText,
-  playJoint,
-  shortened,
-  stepsOf,
+  reproducesViolation,
+  formatJointSteps,
+  runJointSteps,
+  shrinkJointSteps,
+  generateJointSteps,
 } from '#etcd/raft/testing/joint-search.ts';
 import { id, Network } from '#etcd/raft/testing/network.ts';
 
@@ -25,7 +25,7 @@ const SEEDS_MAX = 2000;
  * Runs a scenario where only node 1 knows that the joint configuration is committed. It is then
  * partitioned together with the new voters, and both sides keep running.
  */
-function play(ignoreOutgoing: boolean): Network {
+function runScenario(ignoreOutgoing: boolean): Network {
   const net = new Network([1, 2, 3], { broken: { ignoreOutgoing } });
   const checker = new InvariantChecker(net);
   net.afterStep = () => checker.check();
@@ -47,20 +47,20 @@ function play(ignoreOutgoing: boolean): Network {
 }
 
 it('the side without the outgoing majority commits nothing when both halves are required', () => {
-  const net = play(false);
+  const net = runScenario(false);
   expect(net.peer(1).applied).toEqual([]);
   expect(net.node(2).basicStatus().role).toBe('leader');
 });
 
 it('the two sides commit different entries at one index when the outgoing half is ignored', () => {
-  expect(() => play(true)).toThrow(AssertionError);
+  expect(() => runScenario(true)).toThrow(AssertionError);
 });
 
 it('a seed search finds and shrinks a violation only when the outgoing half is ignored', () => {
   let seed = 1;
-  while (!isFound(stepsOf(seed)) && seed < SEEDS_MAX) seed++;
-  const script = shortened(stepsOf(seed));
-  expect(`seed ${seed}\n${jointText(script)}`).toBe(`seed 1072
+  while (!reproducesViolation(generateJointSteps(seed)) && seed < SEEDS_MAX) seed++;
+  const script = shrinkJointSteps(generateJointSteps(seed));
+  expect(`seed ${seed}\n${formatJointSteps(script)}`).toBe(`seed 1072
 cut 2,4 off
 leader 3 proposes v1 r2 r3 r4 r5
 leader 5 proposes v1 v3 r4 r5
@@ -69,7 +69,7 @@ tick 3 17 times
 cut 1,4 off
 leader 5 proposes r1 v2 r3 r4 v5
 deliver 23`);
-  expect(playJoint(script, true)).toBe('at index 5 term 2 was applied, node 2 applies term 3');
+  expect(runJointSteps(script, true)).toBe('at index 5 term 2 was applied, node 2 applies term 3');
   for (let sound = 1; sound <= 300; sound++)
-    expect(playJoint(stepsOf(sound), false)).toBeUndefined();
+    expect(runJointSteps(generateJointSteps(sound), false)).toBeUndefined();
 });

@@ -10,7 +10,7 @@ import { broadcastHeartbeatWith } from '#etcd/raft/replication/replicate.ts';
 import { send } from '#etcd/raft/send.ts';
 
 /** Delivers the read index to the local application or the requesting node. */
-export function answerRead(
+export function respondToRead(
   core: RaftState,
   request: ReadRequest,
   index: LogIndex,
@@ -38,7 +38,7 @@ export function handleReadIndex(core: RaftState, role: LeaderRole, message: MsgR
   const request = { from: message.from, context: message.context };
   const isSingle = core.config.voters.length === 1 && !isJoint(core.config);
   if (isSingle) {
-    answerRead(core, request, core.log.committed, [core.id]);
+    respondToRead(core, request, core.log.committed, [core.id]);
   } else if (hasCommittedInTerm(core)) {
     startRead(core, role, request);
   } else {
@@ -50,7 +50,7 @@ export function handleReadIndex(core: RaftState, role: LeaderRole, message: MsgR
 
 function startRead(core: RaftState, role: LeaderRole, request: ReadRequest): void {
   if (core.settings.readOnly === 'lease-based' || core.settings.broken.readWithoutQuorum === true) {
-    answerRead(core, request, core.log.committed, []);
+    respondToRead(core, request, core.log.committed, []);
     return;
   }
   role.reads.add(request, core.log.committed);

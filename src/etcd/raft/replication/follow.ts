@@ -36,8 +36,8 @@ export function handleAppend(core: RaftState, message: MsgApp): void {
     return;
   }
   const entries =
-    core.settings.broken.keepConflicting === true ? keptOr(core, message) : message.entries;
-  const last = log.maybeAppend(matchedOr(core, message), entries, message.commit);
+    core.settings.broken.keepConflicting === true ? keepLocalEntries(core, message) : message.entries;
+  const last = log.maybeAppend(previousEntryId(core, message), entries, message.commit);
   if (last !== undefined) {
     acknowledge(core, message.from, last);
     return;
@@ -72,7 +72,7 @@ export function handleAppend(core: RaftState, message: MsgApp): void {
  * Returns the ID of the entry preceding the message's entries. With `skipLogMatching`, uses the
  * local term at that index.
  */
-function matchedOr(
+function previousEntryId(
   core: RaftState,
   message: MsgApp,
 ): { readonly term: MsgApp['logTerm']; readonly index: LogIndex } {
@@ -85,7 +85,7 @@ function matchedOr(
 }
 
 /** Implements `keepConflicting` by substituting existing local entries for the leader's. */
-function keptOr(core: RaftState, { entries }: MsgApp): readonly Entry[] {
+function keepLocalEntries(core: RaftState, { entries }: MsgApp): readonly Entry[] {
   const { log } = core;
   return entries.map((entry) => {
     const own =

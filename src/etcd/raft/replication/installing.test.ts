@@ -20,7 +20,7 @@ import {
   msgVoteResp,
   sentTo,
   snapshotAt,
-  type NodeStart,
+  type TestNodeOptions,
 } from '#etcd/raft/testing/build.ts';
 import { id } from '#etcd/raft/testing/network.ts';
 
@@ -32,7 +32,7 @@ const changeOf = (text: string, transition: ConfChangeTransition = 'auto'): Conf
 });
 
 /** Creates a leader in term 2 whose three entries are fully replicated. */
-function leader(start: NodeStart = {}): TestNode {
+function leader(start: TestNodeOptions = {}): TestNode {
   const lone = new TestNode({ log: [1, 1], commit: 2, applied: 2, ...start }).lead();
   for (const from of [...lone.status.config.voters, ...lone.status.config.learners]) {
     if (from !== lone.node.id) lone.step(msgAppResp({ from: Number(from), term: 2 }, 3));

@@ -76,7 +76,7 @@ describe('progress', () => {
     expect(progress.isPaused(of)).toBe(false);
     progress.recordAppend(of, 2, 10);
     expect([progress.isPaused(of), of.next]).toEqual([true, 5]);
-    progress.liftPause(of);
+    progress.unpause(of);
     expect(progress.isPaused(of)).toBe(false);
   });
 

@@ -126,12 +126,12 @@ export function raiseMatch(progress: Progress, index: LogIndex): boolean {
   if (index <= progress.match) return false;
   progress.match = index;
   if (progress.next <= index) progress.next = after(index);
-  liftPause(progress);
+  unpause(progress);
   return true;
 }
 
 /** Allows one more append, even if the window is full. */
-export function liftPause({ flow }: Progress): void {
+export function unpause({ flow }: Progress): void {
   if (flow.type !== 'snapshot') flow.paused = false;
 }
 
@@ -157,7 +157,7 @@ export function lowerNext(progress: Progress, rejected: LogIndex, hint: LogIndex
   const floor = after(progress.match);
   progress.next = next > floor ? next : floor;
   progress.sentCommit = min(progress.sentCommit, before(progress.next));
-  liftPause(progress);
+  unpause(progress);
   return true;
 }
 

@@ -17,7 +17,7 @@ import {
 import { send } from '#etcd/raft/send.ts';
 
 /** Returns a view of a peer's progress, for events and status. */
-export const viewOf = (core: RaftState, id: NodeId, progress: Progress): ProgressView =>
+export const peerProgressView = (core: RaftState, id: NodeId, progress: Progress): ProgressView =>
   viewProgress(progress, isLearner(core.config, id));
 
 /** Returns the IDs of all other nodes, sorted. */
@@ -63,7 +63,7 @@ export function maybeSendAppend(
   recordAppend(progress, entries.length, payloadsSize(entries));
   progress.sentCommit = commit;
   if (entries.length > 0 && progress.flow.type === 'replicate' && progress.flow.paused) {
-    core.emit({ type: 'window-full', peer: to, progress: viewOf(core, to, progress) });
+    core.emit({ type: 'window-full', peer: to, progress: peerProgressView(core, to, progress) });
   }
   return true;
 }
@@ -91,10 +91,10 @@ function maybeSendSnapshot(core: RaftState, to: NodeId, progress: Progress): boo
     index: snapshot.index,
     snapshotTerm: snapshot.term,
     peer: to,
-    progress: viewOf(core, to, progress),
+    progress: peerProgressView(core, to, progress),
   });
   becomeSnapshot(progress, snapshot.index);
-  core.emit({ type: 'replication-paused', peer: to, progress: viewOf(core, to, progress) });
+  core.emit({ type: 'replication-paused', peer: to, progress: peerProgressView(core, to, progress) });
   send(core, { type: 'MsgSnap', from: core.id, to, term: core.term, snapshot });
   return true;
 }

@@ -22,18 +22,18 @@ import {
   msgVoteResp,
   sentTo,
   snapshotAt,
-  type NodeStart,
+  type TestNodeOptions,
 } from '#etcd/raft/testing/build.ts';
 import { id } from '#etcd/raft/testing/network.ts';
 
 /** Returns the events of the given types that `run` emits, in order. */
-function said(lone: TestNode, types: readonly RaftEventType[], run: () => void): RaftEvent[] {
+function eventsDuring(lone: TestNode, types: readonly RaftEventType[], run: () => void): RaftEvent[] {
   const before = lone.events.length;
   run();
   return lone.events.slice(before).filter(({ type }) => types.includes(type));
 }
 /** Creates a leader in term 2 with three entries, all committed by node 2's acknowledgment. */
-function leader(config: NodeStart['config'] = {}): TestNode {
+function leader(config: TestNodeOptions['config'] = {}): TestNode {
   const lone = new TestNode({ log: [1, 1], commit: 2, applied: 2, config }).lead();
   lone.step(msgAppResp({ from: 2, term: 2 }, 3));
   return lone;
@@ -44,10 +44,10 @@ describe('election events', () => {
   it('report a requested election and the reason for reverting to follower', () => {
     const lone = new TestNode({ log: [1] });
     const types = ['election-started', 'became-follower', 'votes-counted'] as const;
-    expect(said(lone, types, () => lone.node.campaign())).toEqual([
+    expect(eventsDuring(lone, types, () => lone.node.campaign())).toEqual([
       { type: 'election-started', term: 1, reason: 'asked', ticks: 0 },
     ]);
-    const lost = said(lone, types, () => {
+    const lost = eventsDuring(lone, types, () => {
       lone.flush();
       lone.step(
         msgVoteResp('MsgVoteResp', { from: 2, term: 2 }, true),
@@ -112,7 +112,7 @@ describe('election events', () => {
 describe('vote events', () => {
   it('give the reason for each rejection', () => {
     const reasonOf = (
-      start: NodeStart,
+      start: TestNodeOptions,
       hear: readonly Message[],
       type: 'MsgVote' | 'MsgPreVote',
       term: number,
@@ -229,7 +229,7 @@ describe('replication events', () => {
       'peer-unreachable',
       'snapshot-reported',
     ] as const;
-    const rejected = said(
+    const rejected = eventsDuring(
       lone,
       types,
       () => void lone.step(msgReject({ from: 2, term: 2 }, 4, 3, 2)),
@@ -243,7 +243,7 @@ describe('replication events', () => {
         reason: 'rejected',
       },
     ]);
-    const matched = said(lone, types, () => void lone.step(msgAppResp({ from: 2, term: 2 }, 4)));
+    const matched = eventsDuring(lone, types, () => void lone.step(msgAppResp({ from: 2, term: 2 }, 4)));
     expect(matched).toMatchObject([
       {
         type: 'progress-changed',
@@ -252,7 +252,7 @@ describe('replication events', () => {
         reason: 'matched',
       },
     ]);
-    expect(said(lone, types, () => lone.node.reportUnreachable(id(2)))).toMatchObject([
+    expect(eventsDuring(lone, types, () => lone.node.reportUnreachable(id(2)))).toMatchObject([
       { type: 'peer-unreachable', peer: id(2), progress: { state: 'probe' } },
     ]);
   });
@@ -270,7 +270,7 @@ describe('replication events', () => {
 
   it('report a full window once, for the append that filled it', () => {
     const lone = leader({ maxInflightMessages: 2 });
-    const full = said(lone, ['window-full'], () => {
+    const full = eventsDuring(lone, ['window-full'], () => {
       for (const data of ['a', 'b', 'c']) lone.node.propose(utf8(data));
     });
     expect(full).toMatchObject([
@@ -286,7 +286,7 @@ describe('replication events', () => {
       term: lone.status.term,
       context: EMPTY_BYTES,
     } as const;
-    expect(said(lone, ['window-full'], () => void lone.step(empty))).toEqual([]);
+    expect(eventsDuring(lone, ['window-full'], () => void lone.step(empty))).toEqual([]);
     // A paused probe has no window.
     expect(lone.eventsOf('window-full').every(({ peer }) => peer === id(2))).toBe(true);
   });
@@ -300,14 +300,14 @@ describe('replication events', () => {
     );
     lone.storage.compact(lone.status.lastIndex);
     lone.step(msgReject({ from: 3, term: 2 }, 2, 0, 0));
-    const early = said(
+    const early = eventsDuring(
       lone,
       ['replication-resumed', 'snapshot-sent'],
       () => void lone.step(msgAppResp({ from: 3, term: 2 }, 2)),
     );
     expect(early).toEqual([]); // its log does not reach our first index yet
     for (const failed of [true, false]) {
-      const reported = said(lone, ['snapshot-reported'], () =>
+      const reported = eventsDuring(lone, ['snapshot-reported'], () =>
         lone.node.reportSnapshot(id(3), failed ? 'failure' : 'finish'),
       );
       expect(reported).toMatchObject([
@@ -436,7 +436,7 @@ describe('a leader transferring leadership', () => {
 describe('a batch of proposals', () => {
   it('is appended in order with a single event', () => {
     const lone = leader();
-    const appended = said(lone, ['entries-appended'], () => {
+    const appended = eventsDuring(lone, ['entries-appended'], () => {
       lone.node.proposeBatch(
         ['a', 'b', 'c'].map((text) => ({ type: 'EntryNormal', data: utf8(text) })),
       );

@@ -14,15 +14,15 @@ import {
   becomeProbeAfterFailure,
   becomeReplicate,
   canBumpCommit,
-  liftPause,
+  unpause,
   lowerNext,
   pauseProbe,
   raiseMatch,
   type Progress,
 } from '#etcd/raft/replication/progress.ts';
 import { jointVote } from '#etcd/raft/membership/quorum.ts';
-import { answerRead, releasePostponedReads } from '#etcd/raft/reads/reads.ts';
-import { broadcastAppend, maybeSendAppend, viewOf } from '#etcd/raft/replication/replicate.ts';
+import { respondToRead, releasePostponedReads } from '#etcd/raft/reads/reads.ts';
+import { broadcastAppend, maybeSendAppend, peerProgressView } from '#etcd/raft/replication/replicate.ts';
 import { continueTransfer } from '#etcd/raft/elections/transfer.ts';
 import { compareIds } from '#etcd/raft/membership/configuration.ts';
 
@@ -57,13 +57,13 @@ function handleRejection(
   const hint: LogIndex =
     logTerm > 0 ? core.log.findConflictByTerm(rejectHint, logTerm).index : rejectHint;
   if (!lowerNext(progress, index, hint)) return;
-  core.emit({ type: 'progress-decreased', peer, progress: viewOf(core, peer, progress) });
+  core.emit({ type: 'progress-decreased', peer, progress: peerProgressView(core, peer, progress) });
   if (progress.flow.type === 'replicate') {
     becomeProbe(progress);
     core.emit({
       type: 'progress-changed',
       peer,
-      progress: viewOf(core, peer, progress),
+      progress: peerProgressView(core, peer, progress),
       reason: 'rejected',
     });
   }
@@ -106,14 +106,14 @@ export function resumeFlow(core: RaftState, message: MsgAppResp, progress: Progr
     // Any match from which the log can continue is enough. The peer may have received the entries
     // another way.
     if (progress.match + 1 < core.log.firstIndex()) return;
-    core.emit({ type: 'replication-resumed', peer, progress: viewOf(core, peer, progress) });
+    core.emit({ type: 'replication-resumed', peer, progress: peerProgressView(core, peer, progress) });
     becomeProbe(progress);
   }
   becomeReplicate(progress, core.inflightLimits);
   core.emit({
     type: 'progress-changed',
     peer,
-    progress: viewOf(core, peer, progress),
+    progress: peerProgressView(core, peer, progress),
     reason: flow.type === 'snapshot' ? 'caught-up' : 'matched',
   });
 }
@@ -130,7 +130,7 @@ export function handleHeartbeatResponse(
 ): void {
   const { from: peer, context } = message;
   progress.recentActive = true;
-  liftPause(progress);
+  unpause(progress);
   if (progress.match < core.log.lastIndex() || progress.flow.type === 'probe')
     maybeSendAppend(core, role, peer, 'send');
   // The context is empty, and matches nothing, if no read is pending or reads are lease-based.
@@ -139,7 +139,7 @@ export function handleHeartbeatResponse(
     return;
   const ids = [...acks.keys()].sort(compareIds);
   for (const { request, index } of role.reads.confirm(context))
-    answerRead(core, request, index, ids);
+    respondToRead(core, request, index, ids);
 }
 
 /** Handles the application's report on a snapshot transfer. */
@@ -156,7 +156,7 @@ export function handleSnapshotStatus(
     type: 'snapshot-reported',
     peer,
     failed: reject,
-    progress: viewOf(core, peer, progress),
+    progress: peerProgressView(core, peer, progress),
   });
   // Wait for an append or heartbeat response before sending again.
   pauseProbe(progress);
@@ -173,5 +173,5 @@ export function handleUnreachable(
 ): void {
   const { from: peer } = message;
   if (progress.flow.type === 'replicate') becomeProbe(progress);
-  core.emit({ type: 'peer-unreachable', peer, progress: viewOf(core, peer, progress) });
+  core.emit({ type: 'peer-unreachable', peer, progress: peerProgressView(core, peer, progress) });
 }

@@ -17,7 +17,7 @@ export function stepFollower(core: RaftState, message: Message): StepResult {
     case 'MsgApp':
     case 'MsgHeartbeat':
     case 'MsgSnap':
-      hearLeader(core, message);
+      recordLeaderContact(core, message);
       return undefined;
     case 'MsgTransferLeader':
       if (core.lead === NO_NODE)
@@ -70,7 +70,7 @@ function forwardProposal(core: RaftState, message: MsgProp): StepResult {
   return undefined;
 }
 
-function hearLeader(core: RaftState, message: MsgApp | MsgHeartbeat | MsgSnap): void {
+function recordLeaderContact(core: RaftState, message: MsgApp | MsgHeartbeat | MsgSnap): void {
   core.electionElapsed = 0;
   if (core.lead !== message.from) {
     core.lead = message.from;

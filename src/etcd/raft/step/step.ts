@@ -22,7 +22,7 @@ export function step(core: RaftState, message: Message): StepResult {
   if (message.term > core.term) {
     if (!enterHigherTerm(core, message)) return undefined;
   } else if (message.term < core.term && message.term !== 0) {
-    answerLowerTerm(core, message);
+    handleLowerTerm(core, message);
     return undefined;
   }
   switch (message.type) {
@@ -83,7 +83,7 @@ function enterHigherTerm(core: RaftState, message: Message): boolean {
  * Handles a message from an earlier term. Most are ignored, but some senders must learn that their
  * term is stale.
  */
-function answerLowerTerm(core: RaftState, message: Message): void {
+function handleLowerTerm(core: RaftState, message: Message): void {
   const { type, from, term } = message;
   const { checkQuorum, preVote } = core.settings;
   if ((checkQuorum || preVote) && (type === 'MsgHeartbeat' || type === 'MsgApp')) {

@@ -38,13 +38,13 @@ const lastOf = ({ index, entries }: MsgApp): LogIndex => logIndex(index + entrie
 export function decideAppend(core: RaftState, message: MsgApp, { does }: ManualAction): boolean {
   switch (does) {
     case 'append':
-      return takeOver(core, message);
+      return forceAppend(core, message);
     case 'acknowledge':
       follow(core, message);
       acknowledgeAs(core, message, lastOf(message));
       return true;
     case 'refuse':
-      return message.term >= core.term && message.index > 0 && refuse(core, message);
+      return message.term >= core.term && message.index > 0 && forceReject(core, message);
     default:
       return false;
   }
@@ -54,7 +54,7 @@ export function decideAppend(core: RaftState, message: MsgApp, { does }: ManualA
  * Appends entries without checking the previous entry's term. Committed entries are kept because
  * they are already applied, and gaps are not allowed.
  */
-function takeOver(core: RaftState, message: MsgApp): boolean {
+function forceAppend(core: RaftState, message: MsgApp): boolean {
   const { log } = core;
   const news = message.entries.filter(({ index }) => index > log.committed);
   const before = logIndex((news[0]?.index ?? message.index + 1) - 1);
@@ -65,7 +65,7 @@ function takeOver(core: RaftState, message: MsgApp): boolean {
   return true;
 }
 
-function refuse(core: RaftState, message: MsgApp): boolean {
+function forceReject(core: RaftState, message: MsgApp): boolean {
   follow(core, message);
   const { index, logTerm, from } = message;
   const hint = core.log.findConflictByTerm(

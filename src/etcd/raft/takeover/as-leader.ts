@@ -11,7 +11,7 @@ import { handleAppendResponse, resumeFlow } from '#etcd/raft/step/leader-answers
 import type { MsgAppResp, MsgProp, MsgReadIndex } from '#etcd/raft/message.ts';
 import { raiseMatch } from '#etcd/raft/replication/progress.ts';
 import { propose } from '#etcd/raft/proposal.ts';
-import { answerRead, releasePostponedReads } from '#etcd/raft/reads/reads.ts';
+import { respondToRead, releasePostponedReads } from '#etcd/raft/reads/reads.ts';
 import { broadcastAppend, maybeSendAppend } from '#etcd/raft/replication/replicate.ts';
 
 /**
@@ -39,7 +39,7 @@ function commitUpTo(core: RaftState, role: LeaderRole, index: number): boolean {
 }
 
 /** Commits an index other than the quorum's, or counts a rejection as an acknowledgment. */
-export function decideAnswer(
+export function decideAppendResponse(
   core: RaftState,
   message: MsgAppResp,
   { does, index }: ManualAction,
@@ -85,6 +85,6 @@ export function decideRead(
   { does }: ManualAction,
 ): boolean {
   if (core.role.type !== 'leader' || does !== 'answer') return false;
-  answerRead(core, { from: message.from, context: message.context }, core.log.committed, [core.id]);
+  respondToRead(core, { from: message.from, context: message.context }, core.log.committed, [core.id]);
   return true;
 }

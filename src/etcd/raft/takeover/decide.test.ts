@@ -19,12 +19,12 @@ import {
   msgVoteResp,
   sentTo,
   snapshotAt,
-  type NodeStart,
+  type TestNodeOptions,
 } from '#etcd/raft/testing/build.ts';
 import { id } from '#etcd/raft/testing/network.ts';
 
 /** Creates a node in term 3 with log terms 1, 2, 2. */
-const follower = (start: NodeStart = {}): TestNode =>
+const follower = (start: TestNodeOptions = {}): TestNode =>
   new TestNode({ log: [1, 2, 2], term: 3, ...start });
 const candidate = (voters: readonly number[] = [1, 2, 3, 4, 5]): TestNode => {
   const lone = follower({ voters });

@@ -6,9 +6,9 @@
 
 import type { ManualAction } from '#base/manual-action.ts';
 import type { RaftState } from '#etcd/raft/core.ts';
-import { decideAnswer, decideProposal, decideRead } from '#etcd/raft/takeover/as-leader.ts';
+import { decideAppendResponse, decideProposal, decideRead } from '#etcd/raft/takeover/as-leader.ts';
 import { decideAppend, decideHeartbeat, decideSnapshot } from '#etcd/raft/takeover/as-follower.ts';
-import { decideCount, decideTerm, decideVote } from '#etcd/raft/takeover/in-election.ts';
+import { decideVoteResponse, decideTerm, decideVote } from '#etcd/raft/takeover/in-election.ts';
 import type { StepResult } from '#etcd/raft/error.ts';
 import type { Message } from '#etcd/raft/message.ts';
 import { step } from '#etcd/raft/step/step.ts';
@@ -16,11 +16,11 @@ import { step } from '#etcd/raft/step/step.ts';
 /** Handles one message according to a manual decision. */
 export function decide(core: RaftState, message: Message, decision: ManualAction): StepResult {
   if (decision.does === 'ignore') return undefined;
-  return isCarriedOut(core, message, decision) ? undefined : step(core, message);
+  return tryApplyDecision(core, message, decision) ? undefined : step(core, message);
 }
 
 /** @returns false if the decision does not apply and the node should step normally */
-function isCarriedOut(core: RaftState, message: Message, decision: ManualAction): boolean {
+function tryApplyDecision(core: RaftState, message: Message, decision: ManualAction): boolean {
   if (decideTerm(core, message, decision)) return true;
   switch (message.type) {
     case 'MsgVote':
@@ -28,7 +28,7 @@ function isCarriedOut(core: RaftState, message: Message, decision: ManualAction)
       return decideVote(core, message, decision);
     case 'MsgVoteResp':
     case 'MsgPreVoteResp':
-      return decideCount(core, message, decision);
+      return decideVoteResponse(core, message, decision);
     case 'MsgApp':
       return decideAppend(core, message, decision);
     case 'MsgHeartbeat':
@@ -36,7 +36,7 @@ function isCarriedOut(core: RaftState, message: Message, decision: ManualAction)
     case 'MsgSnap':
       return decideSnapshot(core, message, decision);
     case 'MsgAppResp':
-      return decideAnswer(core, message, decision);
+      return decideAppendResponse(core, message, decision);
     case 'MsgProp':
       return decideProposal(core, message, decision);
     case 'MsgReadIndex':

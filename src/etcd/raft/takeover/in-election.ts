@@ -23,7 +23,7 @@ export function decideVote(core: RaftState, message: MsgVote, { does }: ManualAc
   const ballot = ballotOf(core, message);
   core.emit(
     reject
-      ? { type: 'vote-rejected', ...ballot, reason: refusalFor(core, message) }
+      ? { type: 'vote-rejected', ...ballot, reason: closestRejectionReason(core, message) }
       : { type: 'vote-cast', ...ballot },
   );
   const type = isReal ? 'MsgVoteResp' : 'MsgPreVoteResp';
@@ -44,7 +44,7 @@ export function decideVote(core: RaftState, message: MsgVote, { does }: ManualAc
 }
 
 /** Picks the closest rejection reason, because the trace has none for an arbitrary rejection. */
-const refusalFor = (
+const closestRejectionReason = (
   core: RaftState,
   message: MsgVote,
 ): 'lower-term' | 'voted-for-other' | 'log-not-up-to-date' => {
@@ -58,7 +58,7 @@ const refusalFor = (
  * Wins or declines an election regardless of the vote count. For a pre-candidate, `lead` starts the
  * real election.
  */
-export function decideCount(
+export function decideVoteResponse(
   core: RaftState,
   message: MsgVoteResp,
   { does }: ManualAction,

@@ -17,7 +17,7 @@ import {
   msgVote,
   msgVoteResp,
   sentTo,
-  type NodeStart,
+  type TestNodeOptions,
 } from '#etcd/raft/testing/build.ts';
 import { id } from '#etcd/raft/testing/network.ts';
 
@@ -28,7 +28,7 @@ function both<T>(
 ): { readonly kept: T; readonly broken: T } {
   return { kept: run({}), broken: run({ [rule]: true }) };
 }
-const leaderOf = (broken: BrokenRules, start: NodeStart = {}): TestNode =>
+const leaderOf = (broken: BrokenRules, start: TestNodeOptions = {}): TestNode =>
   new TestNode({ ...start, config: { broken } }).lead();
 const voters = [1, 2, 3, 4, 5];
 const joint = { version: 2, transition: 'joint-explicit', context: utf8('') } as const;
@@ -79,14 +79,14 @@ describe('commits', () => {
 });
 
 describe('votes', () => {
-  const votes = (start: NodeStart, from: number, logTerm: number): boolean => {
+  const votes = (start: TestNodeOptions, from: number, logTerm: number): boolean => {
     const lone = new TestNode(start);
     return (
       sentTo(lone.step(msgVote('MsgVote', { from, term: 2 }, logTerm, 1)), from, 'MsgVoteResp')[0]
         ?.reject === false
     );
   };
-  it.each<readonly [keyof BrokenRules, NodeStart, number]>([
+  it.each<readonly [keyof BrokenRules, TestNodeOptions, number]>([
     ['forgetVoteOnRestart', { log: [1], term: 2, vote: 2 }, 1],
     ['voteTwice', { log: [1], term: 2, vote: 2 }, 1],
     ['voteForOutdatedLog', { log: [1], term: 2 }, 0],

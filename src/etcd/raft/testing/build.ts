@@ -77,19 +77,19 @@ export const snapshotAt = (
   data: EMPTY_BYTES,
 });
 
-interface Ends {
+interface EnvelopeInput {
   readonly from: number;
   readonly to?: number;
   readonly term: number;
 }
-const envelope = ({ from, to = 1, term: at }: Ends): Pick<Message, 'from' | 'to' | 'term'> => ({
+const envelope = ({ from, to = 1, term: at }: EnvelopeInput): Pick<Message, 'from' | 'to' | 'term'> => ({
   from: id(from),
   to: id(to),
   term: term(at),
 });
 
 export const msgApp = (
-  ends: Ends,
+  ends: EnvelopeInput,
   logTerm: number,
   index: number,
   entries: readonly Entry[] = [],
@@ -102,7 +102,7 @@ export const msgApp = (
   entries,
   commit: logIndex(commit),
 });
-export const msgAppResp = (ends: Ends, index: number): MsgAppResp => ({
+export const msgAppResp = (ends: EnvelopeInput, index: number): MsgAppResp => ({
   type: 'MsgAppResp',
   ...envelope(ends),
   index: logIndex(index),
@@ -111,7 +111,7 @@ export const msgAppResp = (ends: Ends, index: number): MsgAppResp => ({
   logTerm: term(0),
 });
 export const msgReject = (
-  ends: Ends,
+  ends: EnvelopeInput,
   index: number,
   hint: number,
   hintTerm: number,
@@ -123,7 +123,7 @@ export const msgReject = (
 });
 export const msgVote = (
   type: MsgVote['type'],
-  ends: Ends,
+  ends: EnvelopeInput,
   logTerm: number,
   index: number,
   transfer = false,
@@ -136,23 +136,23 @@ export const msgVote = (
 });
 export const msgVoteResp = (
   type: MsgVoteResp['type'],
-  ends: Ends,
+  ends: EnvelopeInput,
   reject = false,
 ): MsgVoteResp => ({ type, ...envelope(ends), reject });
-export const msgHeartbeat = (ends: Ends, commit = 0): MsgHeartbeat => ({
+export const msgHeartbeat = (ends: EnvelopeInput, commit = 0): MsgHeartbeat => ({
   type: 'MsgHeartbeat',
   ...envelope(ends),
   commit: logIndex(commit),
   context: EMPTY_BYTES,
 });
-export const msgSnap = (ends: Ends, snapshot: Snapshot): MsgSnap => ({
+export const msgSnap = (ends: EnvelopeInput, snapshot: Snapshot): MsgSnap => ({
   type: 'MsgSnap',
   ...envelope(ends),
   snapshot,
 });
 
 /** Initial state of a `TestNode`. */
-export interface NodeStart {
+export interface TestNodeOptions {
   readonly self?: number;
   readonly voters?: readonly number[];
   readonly learners?: readonly number[];
@@ -175,7 +175,7 @@ export class TestNode {
   readonly node: RawNode;
   readonly events: RaftEvent[] = [];
 
-  constructor(start: NodeStart = {}) {
+  constructor(start: TestNodeOptions = {}) {
     const {
       self = 1,
       voters = [1, 2, 3],

@@ -56,10 +56,10 @@ export function runChaos(seed: number, options: ChaosOptions): ChaosResult {
   const prng = createPrng(seed, 'chaos');
   const run = { network, prng, proposed: 0, reads: 0, leaders: 0, reconfigure, restart };
   for (let i = 0; i < steps; i++) {
-    const peer = present(prng, [...network.peers.values()]);
+    const peer = pickRandom(prng, [...network.peers.values()]);
     act(run, peer);
     if (reloadEvery !== undefined && i % reloadEvery === 0) network.reload(Number(peer.id));
-    if (network.queue.length > QUEUE_MAX) loseOne(run);
+    if (network.queue.length > QUEUE_MAX) dropOne(run);
     checker.check();
   }
   network.heal();
@@ -79,7 +79,7 @@ interface Run {
   readonly restart: boolean;
 }
 
-function present<T>(prng: Prng, items: readonly T[]): T {
+function pickRandom<T>(prng: Prng, items: readonly T[]): T {
   const item = items[prng.nextBelow(items.length)];
   assert(item !== undefined, 'nothing to choose from');
   return item;
@@ -92,17 +92,17 @@ function act(run: Run, peer: Peer): void {
   else if (dice < 50) work(network, peer);
   else if (dice < 66) peer.node.tick();
   else if (dice < 72) propose(run, peer);
-  else if (dice < 76) loseOne(run);
+  else if (dice < 76) dropOne(run);
   else if (dice < 79) duplicateOne(run);
   else if (dice < 80 && run.restart) network.restart(Number(peer.id));
   else if (dice < 82) network.isolate(Number(peer.id));
   else if (dice < 86) network.heal();
-  else if (dice < 87) peer.node.transferLeader(present(prng, [...network.peers.values()]).id);
-  else if (dice < 88) peer.node.reportUnreachable(present(prng, [...network.peers.values()]).id);
+  else if (dice < 87) peer.node.transferLeader(pickRandom(prng, [...network.peers.values()]).id);
+  else if (dice < 88) peer.node.reportUnreachable(pickRandom(prng, [...network.peers.values()]).id);
   else if (dice < 90) compact(peer);
   else if (dice < 91)
     peer.node.reportSnapshot(
-      present(prng, [...network.peers.values()]).id,
+      pickRandom(prng, [...network.peers.values()]).id,
       prng.nextBelow(2) === 0 ? 'finish' : 'failure',
     );
   else if (dice < 93) peer.node.readIndex(utf8(`read-${run.reads++}`));
@@ -118,7 +118,7 @@ function act(run: Run, peer: Peer): void {
 const isOwn = (message: Message): boolean =>
   message.from === message.to || isStorageThread(message.from);
 
-function loseOne({ network, prng }: Run): void {
+function dropOne({ network, prng }: Run): void {
   const at = prng.nextBelow(Math.max(1, network.queue.length));
   const message = network.queue[at];
   if (message !== undefined && !isOwn(message)) network.queue.splice(at, 1);
@@ -171,8 +171,8 @@ const CHANGES: readonly ConfChangeType[] = [
 function changeMembers({ network, prng }: Run, peer: Peer): void {
   const peers = [...network.peers.values()];
   const change = (): ConfChangeSingle => ({
-    type: present(prng, CHANGES),
-    nodeId: present(prng, peers).id,
+    type: pickRandom(prng, CHANGES),
+    nodeId: pickRandom(prng, peers).id,
   });
   const changes = Array.from({ length: 1 + prng.nextBelow(2) }, change);
   // Node 1 always remains a voter, so that a quorum can form again.

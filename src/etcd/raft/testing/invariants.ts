@@ -76,17 +76,17 @@ export class InvariantChecker {
   }
 }
 
-type One = Pick<Peer, 'node' | 'id'>;
+type CheckedNode = Pick<Peer, 'node' | 'id'>;
 
 /** Checks the invariants that must hold within a node after every step. */
-export function checkNode(one: One): void {
+export function checkNode(one: CheckedNode): void {
   checkLog(one);
   checkLead(one);
   checkProgress(one);
 }
 
 /** Checks the ordering of the log's indexes. */
-function checkLog({ node, id }: One): void {
+function checkLog({ node, id }: CheckedNode): void {
   const { log } = node.state().core;
   const { applied, applying, committed, unstable } = log;
   assert(applied <= applying && applying <= committed && committed <= log.lastIndex(), () => {
@@ -105,7 +105,7 @@ function checkLog({ node, id }: One): void {
 }
 
 /** Checks that the known leader is consistent with the role (paper §5.1). */
-function checkLead({ node, id }: One): void {
+function checkLead({ node, id }: CheckedNode): void {
   const { role, lead } = node.state().core;
   const isRight =
     role.type === 'leader'
@@ -117,7 +117,7 @@ function checkLead({ node, id }: One): void {
 }
 
 /** Checks that a leader tracks exactly its configuration and that its progress is consistent. */
-function checkProgress({ node, id }: One): void {
+function checkProgress({ node, id }: CheckedNode): void {
   const { role, config, log } = node.state().core;
   if (role.type !== 'leader') return;
   const tracked = trackedIds(config);

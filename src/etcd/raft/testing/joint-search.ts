@@ -27,7 +27,7 @@ const STEPS = 40;
  * Generates random steps. Initially, 1, 2 and 3 are voters led by 1, and 4 and 5 are empty nodes
  * that know that configuration.
  */
-export function stepsOf(seed: number): readonly JointStep[] {
+export function generateJointSteps(seed: number): readonly JointStep[] {
   const prng = createPrng(seed, 'joint');
   const node = (): number => assertDefined(NODES[prng.nextBelow(NODES.length)], 'a node');
   // Keep or add at least one voter, because a configuration without voters is rejected.
@@ -48,7 +48,7 @@ export function stepsOf(seed: number): readonly JointStep[] {
 }
 
 /** @returns the invariant violation, or undefined if there is none */
-export function playJoint(
+export function runJointSteps(
   steps: readonly JointStep[],
   ignoreOutgoing: boolean,
 ): string | undefined {
@@ -59,7 +59,7 @@ export function playJoint(
   net.afterStep = () => undefined;
   try {
     for (const step of steps) {
-      take(net, step);
+      applyStep(net, step);
       checker.check();
     }
     return undefined;
@@ -69,7 +69,7 @@ export function playJoint(
   }
 }
 
-function take(net: Network, step: JointStep): void {
+function applyStep(net: Network, step: JointStep): void {
   switch (step.type) {
     case 'change': {
       const changes = parseChanges(step.changes);
@@ -117,20 +117,20 @@ function deliver(net: Network): void {
 }
 
 /** Returns whether the steps cause a violation only when the outgoing half is ignored. */
-export const isFound = (steps: readonly JointStep[]): boolean =>
-  playJoint(steps, true) !== undefined && playJoint(steps, false) === undefined;
+export const reproducesViolation = (steps: readonly JointStep[]): boolean =>
+  runJointSteps(steps, true) !== undefined && runJointSteps(steps, false) === undefined;
 
 /** Removes the steps that are not needed to reproduce the violation. */
-export function shortened(steps: readonly JointStep[]): readonly JointStep[] {
+export function shrinkJointSteps(steps: readonly JointStep[]): readonly JointStep[] {
   for (let i = 0; i < steps.length; i++) {
     const without = steps.toSpliced(i, 1);
-    if (isFound(without)) return shortened(without);
+    if (reproducesViolation(without)) return shrinkJointSteps(without);
   }
   return steps;
 }
 
 /** Formats the steps, one per line. */
-export function jointText(steps: readonly JointStep[]): string {
+export function formatJointSteps(steps: readonly JointStep[]): string {
   const line = (step: JointStep): string => {
     switch (step.type) {
       case 'change':

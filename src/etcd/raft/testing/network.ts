@@ -202,7 +202,7 @@ export class Network {
   /** Queues a message unless the filter drops it. */
   send(message: Message): void {
     const sender = this.peers.get(message.from);
-    if (sender !== undefined) checkPromise(sender, message);
+    if (sender !== undefined) checkDurableBeforeSend(sender, message);
     const isOwn = message.from === message.to || isStorageThread(message.from);
     if (isOwn || this.filter(message)) this.queue.push(message);
   }
@@ -278,7 +278,7 @@ export class Network {
  * Checks that a vote or acknowledgment is durable when it is sent (paper, figure 2: "updated on
  * stable storage before responding to RPCs").
  */
-export function checkPromise({ id: own, storage }: Peer, message: Message): void {
+export function checkDurableBeforeSend({ id: own, storage }: Peer, message: Message): void {
   const { hardState } = storage.state();
   if (message.type === 'MsgAppResp' && !message.reject) {
     assert(

@@ -18,7 +18,7 @@ import {
   msgVoteResp,
   sentTo,
   snapshotAt,
-  type NodeStart,
+  type TestNodeOptions,
 } from '#etcd/raft/testing/build.ts';
 import { id, Network } from '#etcd/raft/testing/network.ts';
 
@@ -26,7 +26,7 @@ import { id, Network } from '#etcd/raft/testing/network.ts';
  * Creates a node in the given role with log terms 1 and 2. Its term is 2, or 3 for a candidate or
  * leader.
  */
-function inRole(role: RoleType, start: NodeStart = {}): TestNode {
+function inRole(role: RoleType, start: TestNodeOptions = {}): TestNode {
   const lone = new TestNode({
     log: [1, 2],
     commit: 1,

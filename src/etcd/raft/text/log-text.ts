@@ -27,7 +27,7 @@ export interface LogLine {
 /** Returns the line that etcd logs for an event on node `id`, or undefined if it logs none. */
 export function logLine(event: RaftEvent, id: NodeId): LogLine | undefined {
   const { level } = RAFT_EVENTS[event.type];
-  const text = level === 'none' ? undefined : textOf(event, hexId(id));
+  const text = level === 'none' ? undefined : formatEvent(event, hexId(id));
   return level === 'none' || text === undefined ? undefined : { level, text };
 }
 
@@ -40,7 +40,7 @@ type SnapshotEvent = Extract<RaftEvent, { readonly type: `snapshot-${string}` }>
 
 const bracketed = (progress: ProgressView): string => `[${describeProgress(progress)}]`;
 
-function textOf(event: RaftEvent, r: string): string | undefined {
+function formatEvent(event: RaftEvent, r: string): string | undefined {
   switch (event.type) {
     case 'switched-to-configuration':
       return `${r} switched to configuration ${describeConfiguration(event.config)}`;

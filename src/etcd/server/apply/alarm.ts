@@ -7,7 +7,7 @@ import {
   type AlarmResponse,
 } from '#etcd/api/gen/rpc.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
-import { alarmName, alarmText } from '#etcd/server/backend/maintenance.ts';
+import { alarmName, formatAlarm } from '#etcd/server/backend/maintenance.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 
@@ -27,7 +27,7 @@ export function applyAlarm(server: ServerState, r: AlarmRequest): AlarmResponse 
       alarms.raise(alarm);
       if (isFirst) {
         if (versionRules(server.config).logsAlarms) server.out.log('alarm-raised', fields);
-        if (!isKnown) server.out.log('alarm-unimplemented', { alarm: alarmText(alarm) });
+        if (!isKnown) server.out.log('alarm-unimplemented', { alarm: formatAlarm(alarm) });
       }
       return { header: undefined, alarms: [message] };
     }
@@ -37,7 +37,7 @@ export function applyAlarm(server: ServerState, r: AlarmRequest): AlarmResponse 
         if (isKnown && versionRules(server.config).logsAlarms)
           server.out.log('alarm-disarmed', fields);
         else if (!isKnown)
-          server.out.log('alarm-disarm-unimplemented', { alarm: alarmText(alarm) });
+          server.out.log('alarm-disarm-unimplemented', { alarm: formatAlarm(alarm) });
       }
       return { header: undefined, alarms: [message] };
     }

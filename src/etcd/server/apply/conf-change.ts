@@ -14,18 +14,18 @@ import {
 } from '#etcd/raft/membership/conf-change-entry.ts';
 import type { Entry } from '#etcd/raft/log/entry.ts';
 import { fail } from '#etcd/server/responses/answer.ts';
-import { answerChange, refuseChange } from '#etcd/server/cluster/member-changes.ts';
+import { respondToMemberChange, validateConfChange } from '#etcd/server/cluster/member-changes.ts';
 import { hitCrashPoint } from '#etcd/server/contract/crash-points.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import { learnerField } from '#etcd/server/logging/start-log.ts';
 import { decodeMember } from '#etcd/server/state/membership.ts';
 import { isLeader, type ServerState } from '#etcd/server/state/server-state.ts';
 import { STOP_DELAY_MICROS } from '#etcd/server/cluster/peer-notice.ts';
-import { answerPromotion } from '#etcd/server/cluster/promotion.ts';
+import { sendPromotionResponse } from '#etcd/server/cluster/promotion.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
-import { keepAdded, keepChanged, keepRemoved, lookUpMembers } from '#etcd/server/state/v2-store.ts';
+import { storeMemberAdded, storeMemberUpdated, storeMemberRemoved, lookUpMembers } from '#etcd/server/state/v2-store.ts';
 
-const WORDS = {
+const TRACE_LABELS = {
   'add-node': 'add',
   'add-learner-node': 'add-learner',
   'remove-node': 'remove',
@@ -51,12 +51,12 @@ export function applyConfEntry(
   const [single] = toV2(change).changes;
   if (single !== undefined) lookUpMembers(server.machine.v2);
   const refusal =
-    single === undefined ? undefined : refuseChange(server, single, change.context, entry.index);
+    single === undefined ? undefined : validateConfChange(server, single, change.context, entry.index);
   server.machine.confState = server.raft.applyConfChange(
-    refusal === undefined ? change : nothing(),
+    refusal === undefined ? change : noopConfChange(),
   );
   const request = change.version === 1 ? change.id : 0n;
-  const what = single === undefined ? 'leave-joint' : WORDS[single.type];
+  const what = single === undefined ? 'leave-joint' : TRACE_LABELS[single.type];
   const revision = server.machine.kv.currentRevision;
   const event = server.out.emit(
     'applied',
@@ -79,7 +79,7 @@ export function applyConfEntry(
   hitCrashPoint(server, 'playAfterApplyOneConfChange');
   const proposal = server.proposals.take(request);
   if (proposal?.waiter.type === 'peer')
-    answerPromotion(server, proposal.waiter.from, proposal.waiter.call, refusal, event);
+    sendPromotionResponse(server, proposal.waiter.from, proposal.waiter.call, refusal, event);
   if (proposal?.waiter.type !== 'call') return;
   if (single !== undefined) {
     const kind = {
@@ -93,11 +93,11 @@ export function applyConfEntry(
     );
   }
   if (refusal === undefined)
-    answerChange(server, proposal.waiter.call, single?.nodeId ?? NO_NODE, event);
+    respondToMemberChange(server, proposal.waiter.call, single?.nodeId ?? NO_NODE, event);
   else fail(server, proposal.waiter.call, refusal, event);
 }
 
-const nothing = (): ConfChange => ({
+const noopConfChange = (): ConfChange => ({
   version: 1,
   id: 0n,
   change: { type: 'update-node', nodeId: NO_NODE },
@@ -119,7 +119,7 @@ function changeMembership(
   if (type === 'remove-node') {
     const { peerUrls = [], isLearner = false } = cluster.get(id) ?? {};
     cluster.remove(id);
-    keepRemoved(server, id);
+    storeMemberRemoved(server, id);
     server.peers.forget(id);
     const peer = { 'removed-remote-peer-id': formatId(id), 'removed-remote-peer-urls': peerUrls };
     server.out.log(
@@ -136,7 +136,7 @@ function changeMembership(
   if (known !== undefined && type === 'add-node') {
     const promoted = { ...known, isLearner: false };
     cluster.put(promoted);
-    keepChanged(server, promoted);
+    storeMemberUpdated(server, promoted);
     if (isLeader(server)) server.metrics.promotions++;
     server.out.log(
       'promoted-member',
@@ -154,7 +154,7 @@ function changeMembership(
     const isLearner = known.isLearner && versionRules(server.config).keepsLearners;
     const updated = { ...known, peerUrls: member.peerUrls, isLearner };
     cluster.put(updated);
-    keepChanged(server, updated);
+    storeMemberUpdated(server, updated);
     const peer = {
       'updated-remote-peer-id': formatId(id),
       'updated-remote-peer-urls': member.peerUrls,
@@ -167,7 +167,7 @@ function changeMembership(
     return;
   }
   cluster.put({ ...member, id });
-  keepAdded(server, { ...member, id });
+  storeMemberAdded(server, { ...member, id });
   const peer = { 'added-peer-id': formatId(id), 'added-peer-peer-urls': member.peerUrls };
   const line =
     isReplayed && versionRules(server.config).logsBootstrap

@@ -11,7 +11,7 @@ import { InternalRaftRequest } from '#etcd/api/gen/raft-internal.ts';
 import { logIndex, NO_NODE, term, type EventId } from '#base/brand.ts';
 import { assert } from '#base/assert.ts';
 import type { Entry } from '#etcd/raft/log/entry.ts';
-import { answerProposal, failProposal } from '#etcd/server/apply/outcome.ts';
+import { respondToProposal, failProposal } from '#etcd/server/apply/outcome.ts';
 import { onAutoCompacted } from '#etcd/server/backend/auto-compaction.ts';
 import { applyConfEntry } from '#etcd/server/apply/conf-change.ts';
 import { isRuleDisabled } from '#etcd/server/contract/broken-rules.ts';
@@ -23,7 +23,7 @@ import { onFirstEntryOfTerm } from '#etcd/server/cluster/leadership.ts';
 import { onAppliedForLeases } from '#etcd/server/lease/forwarding.ts';
 import { onAppliedForReads } from '#etcd/server/kv/read-index.ts';
 import type { Proposal } from '#etcd/server/state/proposals.ts';
-import { rotHistory } from '#etcd/server/kv/planted-faults.ts';
+import { corruptHistory } from '#etcd/server/kv/planted-faults.ts';
 import type { AppliedEntry } from '#etcd/server/logging/slow-request.ts';
 import { finishRenewal } from '#etcd/server/lease/forwarding.ts';
 import { finishPublish } from '#etcd/server/cluster/publish.ts';
@@ -98,18 +98,18 @@ function applyEntry(server: ServerState, entry: Entry, cause: EventId): AppliedE
     server.machine.changedIndex = logIndex(entry.index);
   const event = emitApplied(server, entry, what, key, id, cause);
   hitCrashPoint(server, 'playAfterApply');
-  if (server.config.broken.length > 0) rotHistory(server);
+  if (server.config.broken.length > 0) corruptHistory(server);
   const proposal = server.proposals.take(id);
   // Until a leader is known, the member is replaying entries from before its restart.
   const isNews = coreOf(server).lead !== NO_NODE && !server.machine.alarms.has(AlarmType.NOSPACE);
   if (isNews && !outcome.ok && outcome.error === ERRORS.NoSpace)
     onAppliedOverQuota(server, proposal?.waiter ?? { type: 'nobody' }, event);
-  else if (proposal !== undefined) conclude(server, proposal, outcome, event);
+  else if (proposal !== undefined) notifyWaiter(server, proposal, outcome, event);
   return { request, outcome };
 }
 
 /** Delivers a proposal's outcome to its waiter. */
-function conclude(
+function notifyWaiter(
   server: ServerState,
   proposal: Proposal,
   outcome: AppliedRequest['outcome'],
@@ -127,7 +127,7 @@ function conclude(
     onAutoCompacted(server, outcome.ok ? undefined : outcome.error, event);
   else if (proposal.waiter.type === 'renewal') finishRenewal(server, proposal.waiter, event);
   else if (proposal.waiter.type === 'call') {
-    if (outcome.ok) answerProposal(server, proposal.waiter.call, outcome.response, event);
+    if (outcome.ok) respondToProposal(server, proposal.waiter.call, outcome.response, event);
     else failProposal(server, proposal, outcome.error, event);
   }
 }

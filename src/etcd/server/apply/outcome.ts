@@ -5,17 +5,17 @@ import { failRenewal } from '#etcd/server/lease/forwarding.ts';
 import { KVService, LeaseService, MaintenanceService } from '#etcd/api/rpc.ts';
 import { ERRORS, type ApiError } from '#etcd/api/errors.ts';
 import type { EventId } from '#base/brand.ts';
-import { answer, answerBare, fail } from '#etcd/server/responses/answer.ts';
+import { respondUnary, respondWithoutHeader, fail } from '#etcd/server/responses/answer.ts';
 import { sendHealth } from '#etcd/server/responses/gateway.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import { coreOf, type ServerState } from '#etcd/server/state/server-state.ts';
 import type { Proposal } from '#etcd/server/state/proposals.ts';
-import { answerDowngrade } from '#etcd/server/cluster/downgrade.ts';
-import { answerV2 } from '#etcd/server/v2/success.ts';
+import { respondToDowngrade } from '#etcd/server/cluster/downgrade.ts';
+import { completeV2Call } from '#etcd/server/v2/success.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 
 /** Responds to a call with the state machine's result. */
-export function answerProposal(
+export function respondToProposal(
   server: ServerState,
   call: CallId,
   response: RequestResponse,
@@ -23,38 +23,38 @@ export function answerProposal(
 ): void {
   switch (response.type) {
     case 'put':
-      return answer(server, call, KVService.Put, response.value, cause);
+      return respondUnary(server, call, KVService.Put, response.value, cause);
     case 'delete':
-      return answer(server, call, KVService.DeleteRange, response.value, cause);
+      return respondUnary(server, call, KVService.DeleteRange, response.value, cause);
     case 'txn':
-      return answer(server, call, KVService.Txn, response.value, cause);
+      return respondUnary(server, call, KVService.Txn, response.value, cause);
     case 'compact':
       if (response.waitsFor > Math.max(0, server.machine.kv.finishedCompactRevision))
         server.loop.compactWaits.push({ call, revision: response.waitsFor });
-      else answer(server, call, KVService.Compact, response.value, cause);
+      else respondUnary(server, call, KVService.Compact, response.value, cause);
       return;
     case 'lease-grant':
-      return answer(server, call, LeaseService.LeaseGrant, response.value, cause);
+      return respondUnary(server, call, LeaseService.LeaseGrant, response.value, cause);
     case 'lease-revoke':
-      return answer(server, call, LeaseService.LeaseRevoke, response.value, cause);
+      return respondUnary(server, call, LeaseService.LeaseRevoke, response.value, cause);
     case 'alarm':
       // The alarm was raised on behalf of a different request that ran out of space.
       if (server.calls.get(call)?.method !== MaintenanceService.Alarm.path)
         return fail(server, call, ERRORS.NoSpace, cause);
       if (!versionRules(server.config).alarmHasHeader)
-        answerBare(server, call, MaintenanceService.Alarm, response.value, cause);
-      else answer(server, call, MaintenanceService.Alarm, response.value, cause);
+        respondWithoutHeader(server, call, MaintenanceService.Alarm, response.value, cause);
+      else respondUnary(server, call, MaintenanceService.Alarm, response.value, cause);
       return;
     case 'auth':
       return response.send(server, call, cause);
     case 'downgrade':
-      return answerDowngrade(server, call, cause);
+      return respondToDowngrade(server, call, cause);
     case 'v2':
     case 'nothing': {
       // A 3.4 health check succeeds once its proposal has been applied.
       const open = server.calls.get(call);
       if (open?.http?.kind === 'v2' && response.type === 'v2')
-        answerV2(server, open, response.result, cause);
+        completeV2Call(server, open, response.result, cause);
       if (open?.http?.kind !== 'health') return;
       const at = server.forwarded.findIndex(
         (f) => f.call.client === call.client && f.call.call === call.call,
@@ -80,7 +80,7 @@ export function failProposal(
  * Returns etcd's error for a timed-out proposal. As in etcd, one that never reached Raft because
  * there was no leader fails with the bare context error.
  */
-export function timeoutOf(
+export function proposalTimeoutError(
   server: ServerState,
   proposal: Proposal,
   isQueued: boolean,

@@ -11,7 +11,7 @@ import { simTime, type EventId, type SimTime } from '#base/brand.ts';
 import type { Entry } from '#etcd/raft/log/entry.ts';
 import type { Message } from '#etcd/raft/message.ts';
 import { MaintenanceService } from '#etcd/api/rpc.ts';
-import { answerBare } from '#etcd/server/responses/answer.ts';
+import { respondWithoutHeader } from '#etcd/server/responses/answer.ts';
 import { applyEntries } from '#etcd/server/apply/entries.ts';
 import { IDLE, defragmentedAt } from '#etcd/server/state/backend.ts';
 import { hitCrashPoint } from '#etcd/server/contract/crash-points.ts';
@@ -24,7 +24,7 @@ import { isSlow, warnOfSlowApply } from '#etcd/server/logging/slow-request.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import { humanBytes } from '#etcd/server/logging/human-bytes.ts';
-import { tellHealthWatchers } from '#etcd/server/responses/grpc-health.ts';
+import { notifyHealthWatchers } from '#etcd/server/responses/grpc-health.ts';
 
 /**
  * Applies committed entries, or queues them while the backend is busy.
@@ -39,11 +39,11 @@ export function scheduleApply(
   const isFree = server.loop.backend.type === 'idle' && server.loop.applyQueue.length === 0;
   if (!isFree && entries.length === 0 && responses.length === 0) return;
   server.loop.applyQueue.push({ entries, responses, cause, since: server.out.now });
-  if (isFree || entries.some(({ type }) => type !== 'EntryNormal')) applyWaiting(server);
+  if (isFree || entries.some(({ type }) => type !== 'EntryNormal')) drainApplyQueue(server);
 }
 
 /** Applies all queued entries. */
-export function applyWaiting(server: ServerState): void {
+export function drainApplyQueue(server: ServerState): void {
   for (
     let job = server.loop.applyQueue.shift();
     job !== undefined;
@@ -62,7 +62,7 @@ export function applyWaiting(server: ServerState): void {
  * Starts a backend commit if the backend is idle.
  * @returns whether it started
  */
-export function beginCommit(server: ServerState): boolean {
+export function startBackendCommit(server: ServerState): boolean {
   const { loop, machine, out } = server;
   if (loop.backend.type !== 'idle') return false;
   hitCrashPoint(server, 'beforeCommit');
@@ -92,7 +92,7 @@ export function onBackendSaved(server: ServerState, op: number): boolean {
  * Starts rewriting the file without its free pages. Applies and reads are blocked until it
  * finishes.
  */
-export function beginDefragment(server: ServerState, call: OpenCall): void {
+export function startDefragment(server: ServerState, call: OpenCall): void {
   const { loop, out, machine } = server;
   const { size } = machine.kv;
   hitCrashPoint(server, 'defragBeforeCopy');
@@ -110,7 +110,7 @@ export function beginDefragment(server: ServerState, call: OpenCall): void {
     since: out.now,
     doneAt: defragmentedAt(out.now, size.bytesInUse),
   };
-  tellHealthWatchers(server, call.event);
+  notifyHealthWatchers(server, call.event);
 }
 
 /** Finishes a defragmentation once its duration has elapsed. */
@@ -143,15 +143,15 @@ export function onDefragmentTimer(server: ServerState): void {
   out.log('finished-defragment', {}, event);
   if (versionRules(server.config).hasNewMethods)
     out.log('grpc-status', { service: '', status: 'SERVING' }, event);
-  answerBare(server, backend.call, MaintenanceService.Defragment, { header: undefined }, event);
+  respondWithoutHeader(server, backend.call, MaintenanceService.Defragment, { header: undefined }, event);
   release(server);
-  tellHealthWatchers(server, event);
+  notifyHealthWatchers(server, event);
 }
 
 /** Marks the backend as idle and resumes blocked applies and reads. */
 function release(server: ServerState): void {
   server.loop.backend = IDLE;
-  applyWaiting(server);
+  drainApplyQueue(server);
   if (server.halt !== undefined) return;
   const reads = server.loop.blockedReads;
   server.loop.blockedReads = [];

@@ -8,7 +8,7 @@ import {
   applied,
   type Applied,
   type AppliedRequest,
-  refused,
+  applyFailure,
   type RequestResponse,
 } from '#etcd/server/responses/applied.ts';
 import type { CompactionRequest, RequestOp } from '#etcd/api/gen/rpc.ts';
@@ -17,9 +17,9 @@ import { ERRORS, type ApiError } from '#etcd/api/errors.ts';
 import { leaseId, nodeId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { applyAlarm } from '#etcd/server/apply/alarm.ts';
-import { deleteIn, putIn, refusePut } from '#etcd/server/kv/put-range-delete.ts';
+import { deleteIn, putIn, validatePut } from '#etcd/server/kv/put-range-delete.ts';
 import { applyAuth } from '#etcd/server/auth/apply-auth.ts';
-import { refuseEntry } from '#etcd/server/auth/permissions.ts';
+import { checkEntryPermission } from '#etcd/server/auth/permissions.ts';
 import { applyTxn } from '#etcd/server/kv/txn.ts';
 import { revisionHeader, toApiError } from '#etcd/server/responses/kv-messages.ts';
 import { scheduleCompaction } from '#etcd/server/backend/compaction.ts';
@@ -28,26 +28,26 @@ import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { isOverQuota } from '#etcd/server/backend/quota.ts';
 import { onDowngradeSet, onVersionSet } from '#etcd/server/cluster/version-monitor.ts';
 import { applyAttributes } from '#etcd/server/cluster/publish.ts';
-import { keepSet, VERSION_KEY } from '#etcd/server/state/v2-store.ts';
+import { storeClusterValue, VERSION_KEY } from '#etcd/server/state/v2-store.ts';
 import { applyV2 } from '#etcd/server/v2/apply-v2.ts';
 
 const NOTHING: Applied<RequestResponse> = applied({ type: 'nothing' });
 
 export function applyRequest(server: ServerState, r: InternalRaftRequest): AppliedRequest {
   // Alarms are checked before permissions, following the order of etcd's appliers.
-  const refusal = refusedByAlarm(server, r) ?? refuseEntry(server, r);
+  const refusal = checkAlarms(server, r) ?? checkEntryPermission(server, r);
   if (refusal !== undefined)
-    return { what: 'denied', key: firstKeyOf(r), outcome: refused(refusal) };
+    return { what: 'denied', key: firstKeyOf(r), outcome: applyFailure(refusal) };
   // etcd also checks the quota at apply time. A request over quota is still applied, but returns
   // the error.
   const isOver = isOverQuota(server, r);
   const result = applyBody(server, r);
-  if (result.outcome.ok) count(server, r, result.outcome.response);
-  return isOver && result.outcome.ok ? { ...result, outcome: refused(ERRORS.NoSpace) } : result;
+  if (result.outcome.ok) recordMetrics(server, r, result.outcome.response);
+  return isOver && result.outcome.ok ? { ...result, outcome: applyFailure(ERRORS.NoSpace) } : result;
 }
 
 /** Updates the metrics for an entry, as etcd's storage does for each transaction. */
-function count(
+function recordMetrics(
   { metrics }: ServerState,
   { put }: InternalRaftRequest,
   response: RequestResponse,
@@ -85,8 +85,8 @@ function applyBody(server: ServerState, r: InternalRaftRequest): AppliedRequest 
   const { kv, lessor } = server.machine;
   if (r.put !== undefined) {
     const { put } = r;
-    const refusal = refusePut(kv, put, lessor);
-    if (refusal !== undefined) return { what: 'put', key: put.key, outcome: refused(refusal) };
+    const refusal = validatePut(kv, put, lessor);
+    if (refusal !== undefined) return { what: 'put', key: put.key, outcome: applyFailure(refusal) };
     const txn = kv.writeTxn();
     const value = putIn(txn, put);
     txn.end();
@@ -123,7 +123,7 @@ function applyBody(server: ServerState, r: InternalRaftRequest): AppliedRequest 
     const { what, key, result } = applyV2(server, r.v2);
     return { what, key, outcome: result === undefined ? NOTHING : applied({ type: 'v2', result }) };
   }
-  const own = applyOwn(server, r);
+  const own = applyClusterRequest(server, r);
   if (own !== undefined)
     return {
       what: own,
@@ -135,7 +135,7 @@ function applyBody(server: ServerState, r: InternalRaftRequest): AppliedRequest 
     return {
       what: auth.what,
       key: undefined,
-      outcome: auth.ok ? applied({ type: 'auth', send: auth.send }) : refused(auth.error),
+      outcome: auth.ok ? applied({ type: 'auth', send: auth.send }) : applyFailure(auth.error),
     };
   return { what: 'nothing', key: undefined, outcome: NOTHING };
 }
@@ -145,13 +145,13 @@ function applyBody(server: ServerState, r: InternalRaftRequest): AppliedRequest 
  * also read.
  * @returns the kind of request applied, if any
  */
-function applyOwn(
+function applyClusterRequest(
   server: ServerState,
   { clusterVersionSet, clusterMemberAttrSet, downgradeInfoSet }: InternalRaftRequest,
 ): string | undefined {
   if (clusterVersionSet !== undefined) {
     onVersionSet(server, clusterVersionSet.ver);
-    keepSet(server, VERSION_KEY, clusterVersionSet.ver);
+    storeClusterValue(server, VERSION_KEY, clusterVersionSet.ver);
     return 'cluster-version';
   }
   if (clusterMemberAttrSet !== undefined) {
@@ -178,7 +178,7 @@ function applyCompaction(
     : asked;
   const compacted = kv.compact(at);
   if (compacted.type !== 'scheduled')
-    return { what: 'compact', key: undefined, outcome: refused(toApiError(compacted)) };
+    return { what: 'compact', key: undefined, outcome: applyFailure(toApiError(compacted)) };
   scheduleCompaction(server, at);
   const value = { header: revisionHeader(kv.currentRevision) };
   return {
@@ -192,7 +192,7 @@ function applyCompaction(
  * Returns the error for a request blocked by an alarm. CORRUPT blocks all changes, and NOSPACE
  * blocks growth (applierV3Corrupt, applierV3Capped). Reads bypass both.
  */
-function refusedByAlarm(
+function checkAlarms(
   server: ServerState,
   { put, txn, leaseGrant, deleteRange, compaction, leaseRevoke }: InternalRaftRequest,
 ): ApiError | undefined {
@@ -241,11 +241,11 @@ function applyLease(server: ServerState, r: InternalRaftRequest): AppliedRequest
         : granted.error === 'ttl-too-large'
           ? ERRORS.LeaseTTLTooLarge
           : ERRORS.LeaseNotFound;
-    return { what, key: undefined, outcome: refused(error) };
+    return { what, key: undefined, outcome: applyFailure(error) };
   }
   const keys = lessor.revoke(leaseId(r.leaseRevoke?.ID ?? 0n));
   if (keys === undefined)
-    return { what: 'lease-revoke', key: undefined, outcome: refused(ERRORS.LeaseNotFound) };
+    return { what: 'lease-revoke', key: undefined, outcome: applyFailure(ERRORS.LeaseNotFound) };
   if (keys.length > 0) {
     const txn = kv.writeTxn();
     for (const key of isRuleDisabled(server.config, 'revoke-half') ? keys.slice(0, 1) : keys)

@@ -10,14 +10,14 @@ import { ERRORS, type ApiError } from '#etcd/api/errors.ts';
 import type { AuthInfo } from '#etcd/auth/auth-store.ts';
 import { leaseId } from '#base/brand.ts';
 import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
-import { whoAsks } from '#etcd/server/proposals/caller-identity.ts';
+import { resolveCaller } from '#etcd/server/proposals/caller-identity.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 
-type Need = 'user' | 'root';
+type RequiredAccess = 'user' | 'root';
 
-const NEEDS: ReadonlyMap<string, Need> = new Map<string, Need>([
+const REQUIRED_ACCESS: ReadonlyMap<string, RequiredAccess> = new Map<string, RequiredAccess>([
   [KVService.Compact.path, 'root'],
   [MaintenanceService.MoveLeader.path, 'root'],
   [MaintenanceService.Downgrade.path, 'root'],
@@ -29,23 +29,23 @@ const NEEDS: ReadonlyMap<string, Need> = new Map<string, Need>([
 ]);
 
 /** Returns an error if the caller may not use this method. */
-export function refuseCaller(
+export function checkMethodAccess(
   server: ServerState,
   call: OpenCall,
   body: Bytes,
 ): ApiError | undefined {
   if (!server.machine.auth.isEnabled || !versionRules(server.config).guardsAllCalls)
     return undefined;
-  const need = needOf(call.method, body);
+  const need = requiredAccessOf(call.method, body);
   if (need === undefined) return undefined;
-  const who = whoAsks(server, call);
+  const who = resolveCaller(server, call);
   if (!who.ok) return who.error;
   if (who.info.username === '') return ERRORS.UserEmpty;
-  return need === 'root' ? server.machine.auth.refuseAdmin(who.info) : undefined;
+  return need === 'root' ? server.machine.auth.checkAdmin(who.info) : undefined;
 }
 
-function needOf(method: string, body: Bytes): Need | undefined {
-  if (method !== MaintenanceService.Alarm.path) return NEEDS.get(method);
+function requiredAccessOf(method: string, body: Bytes): RequiredAccess | undefined {
+  if (method !== MaintenanceService.Alarm.path) return REQUIRED_ACCESS.get(method);
   return AlarmRequest.decode(body).action === AlarmRequest_AlarmAction.GET ? 'user' : 'root';
 }
 
@@ -53,25 +53,25 @@ function needOf(method: string, body: Bytes): Need | undefined {
  * Returns an error unless the caller may renew the lease, which requires write access to all its
  * keys.
  */
-export const refuseRenewal = (
+export const checkLeaseRenewPermission = (
   server: ServerState,
   call: Pick<OpenCall, 'token'>,
   id: bigint,
-): ApiError | undefined => refuseLeases(server, call, [id], 'write');
+): ApiError | undefined => checkLeasesPermission(server, call, [id], 'write');
 
 /** Returns an error unless the caller may list leases. */
-export const refuseLeaseList = (
+export const checkLeaseListPermission = (
   server: ServerState,
   call: Pick<OpenCall, 'token'>,
 ): ApiError | undefined =>
-  refuseLeases(
+  checkLeasesPermission(
     server,
     call,
     server.machine.lessor.list().map(({ id }) => BigInt(id)),
     'read',
   );
 
-function refuseLeases(
+function checkLeasesPermission(
   server: ServerState,
   call: Pick<OpenCall, 'token'>,
   ids: readonly bigint[],
@@ -79,17 +79,17 @@ function refuseLeases(
 ): ApiError | undefined {
   if (!server.machine.auth.isEnabled || !versionRules(server.config).guardsAllCalls)
     return undefined;
-  const who = whoAsks(server, call);
+  const who = resolveCaller(server, call);
   if (!who.ok) return who.error;
   if (who.info.username === '') return ERRORS.UserEmpty;
   for (const id of ids) {
-    const refusal = refuseKeys(server, who.info, id, what);
+    const refusal = checkAttachedKeys(server, who.info, id, what);
     if (refusal !== undefined) return refusal;
   }
   return undefined;
 }
 
-function refuseKeys(
+function checkAttachedKeys(
   server: ServerState,
   who: AuthInfo,
   id: bigint,

@@ -1,34 +1,34 @@
 /** Applies auth entries (server/etcdserver/apply_auth.go). */
 
-import type { SendAnswer } from '#etcd/server/responses/applied.ts';
+import type { SendResponse } from '#etcd/server/responses/applied.ts';
 import type { InternalRaftRequest } from '#etcd/api/gen/raft-internal.ts';
 import { AuthService } from '#etcd/api/rpc.ts';
 import { ERRORS, type ApiError } from '#etcd/api/errors.ts';
 import type { AuthInfo, AuthOutcome } from '#etcd/auth/auth-store.ts';
-import { answer, type Answering, type Headed } from '#etcd/server/responses/answer.ts';
+import { respondUnary, type ResponseEncoder, type WithResponseHeader } from '#etcd/server/responses/answer.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { isPermissionRange } from '#etcd/auth/permission.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 
 export type AuthApplied =
-  | { readonly what: string; readonly ok: true; readonly send: SendAnswer }
+  | { readonly what: string; readonly ok: true; readonly send: SendResponse }
   | { readonly what: string; readonly ok: false; readonly error: ApiError };
 
-function done<Response extends Headed>(
+function done<Response extends WithResponseHeader>(
   what: string,
-  method: Answering<Response>,
+  method: ResponseEncoder<Response>,
   response: Response,
 ): AuthApplied {
   return {
     what,
     ok: true,
-    send: (server, call, cause) => answer(server, call, method, response, cause),
+    send: (server, call, cause) => respondUnary(server, call, method, response, cause),
   };
 }
 
-function change<Response extends Headed>(
+function change<Response extends WithResponseHeader>(
   what: string,
-  method: Answering<Response>,
+  method: ResponseEncoder<Response>,
   response: Response,
   refusal: AuthOutcome,
 ): AuthApplied {
@@ -38,8 +38,8 @@ function change<Response extends Headed>(
 const EMPTY = { header: undefined };
 
 /** Returns an error unless the entry's user may manage users and roles. */
-const refuseManager = ({ machine }: ServerState, who: AuthInfo): AuthOutcome =>
-  machine.alarms.isPastAuth ? undefined : machine.auth.refuseAdmin(who);
+const checkAdminPermission = ({ machine }: ServerState, who: AuthInfo): AuthOutcome =>
+  machine.alarms.isPastAuth ? undefined : machine.auth.checkAdmin(who);
 
 /** Applies an auth entry. Returns undefined for other entries. */
 export function applyAuth(server: ServerState, r: InternalRaftRequest): AuthApplied | undefined {
@@ -50,8 +50,8 @@ export function applyAuth(server: ServerState, r: InternalRaftRequest): AuthAppl
     revision: Number(r.header?.authRevision ?? 0n),
   };
   return (
-    applyQuestion(server, r, who) ??
-    applySwitch(server, r, who) ??
+    applyAuthQuery(server, r, who) ??
+    applyEnableDisable(server, r, who) ??
     applyUser(server, r, who) ??
     applyRole(server, r, who)
   );
@@ -68,13 +68,13 @@ function applyAuthenticate(server: ServerState, name: string, prefix: string): A
 }
 
 /** Applies read-only auth requests. Non-admin users may look up themselves and their own roles. */
-function applyQuestion(
+function applyAuthQuery(
   server: ServerState,
   r: InternalRaftRequest,
   who: AuthInfo,
 ): AuthApplied | undefined {
   const { auth } = server.machine;
-  const denied = refuseManager(server, who);
+  const denied = checkAdminPermission(server, who);
   if (r.authUserGet !== undefined) {
     const { name } = r.authUserGet;
     const roles = auth.rolesOf(name);
@@ -132,7 +132,7 @@ function applyQuestion(
   return undefined;
 }
 
-function applySwitch(
+function applyEnableDisable(
   server: ServerState,
   r: InternalRaftRequest,
   who: AuthInfo,
@@ -143,10 +143,10 @@ function applySwitch(
       'auth-enable',
       AuthService.AuthEnable,
       EMPTY,
-      refuseManager(server, who) ?? auth.enable(),
+      checkAdminPermission(server, who) ?? auth.enable(),
     );
   if (r.authDisable === undefined) return undefined;
-  const refusal = refuseManager(server, who) ?? auth.disable();
+  const refusal = checkAdminPermission(server, who) ?? auth.disable();
   if (refusal === undefined) server.tokens.forget();
   return change('auth-disable', AuthService.AuthDisable, EMPTY, refusal);
 }
@@ -157,7 +157,7 @@ function applyUser(
   who: AuthInfo,
 ): AuthApplied | undefined {
   const { auth } = server.machine;
-  const denied = refuseManager(server, who);
+  const denied = checkAdminPermission(server, who);
   if (r.authUserAdd !== undefined) {
     const { name, hashedPassword, options } = r.authUserAdd;
     const refusal = denied ?? auth.addUser(name, hashedPassword, options?.noPassword ?? false);
@@ -199,7 +199,7 @@ function applyRole(
   who: AuthInfo,
 ): AuthApplied | undefined {
   const { auth } = server.machine;
-  const denied = refuseManager(server, who);
+  const denied = checkAdminPermission(server, who);
   if (r.authRoleAdd !== undefined)
     return change(
       'role-add',

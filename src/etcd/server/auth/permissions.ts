@@ -3,7 +3,7 @@
  * are checked when a request is applied or served.
  */
 
-import { bareAuthError, whoAsks } from '#etcd/server/proposals/caller-identity.ts';
+import { rawAuthError, resolveCaller } from '#etcd/server/proposals/caller-identity.ts';
 import type { InternalRaftRequest } from '#etcd/api/gen/raft-internal.ts';
 import type {
   DeleteRangeRequest,
@@ -20,25 +20,25 @@ import type { OpenCall } from '#etcd/server/state/calls.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 
-type Refusal = ApiError | undefined;
+type PermissionResult = ApiError | undefined;
 
-const refuseRange = (
+const checkRangePermission = (
   server: ServerState,
   who: AuthInfo,
   r: Pick<RangeRequest, 'key' | 'rangeEnd'>,
-): Refusal => server.machine.auth.refuse(who, 'read', r.key, r.rangeEnd);
+): PermissionResult => server.machine.auth.refuse(who, 'read', r.key, r.rangeEnd);
 
-function refusePut(server: ServerState, who: AuthInfo, r: PutRequest): Refusal {
+function checkPutPermission(server: ServerState, who: AuthInfo, r: PutRequest): PermissionResult {
   const { auth } = server.machine;
   return (
     auth.refuse(who, 'write', r.key, EMPTY_BYTES) ??
-    refuseLease(server, who, r.lease) ??
+    checkLeasePermission(server, who, r.lease) ??
     (r.prevKv ? auth.refuse(who, 'read', r.key, EMPTY_BYTES) : undefined)
   );
 }
 
 /** Using a lease requires write access to all its keys. */
-function refuseLease(server: ServerState, who: AuthInfo, id: bigint): Refusal {
+function checkLeasePermission(server: ServerState, who: AuthInfo, id: bigint): PermissionResult {
   const lease = id === 0n ? undefined : server.machine.lessor.get(leaseId(id));
   for (const key of lease?.keys ?? []) {
     const refusal = server.machine.auth.refuse(who, 'write', key, EMPTY_BYTES);
@@ -47,77 +47,77 @@ function refuseLease(server: ServerState, who: AuthInfo, id: bigint): Refusal {
   return undefined;
 }
 
-const refuseDelete = (server: ServerState, who: AuthInfo, r: DeleteRangeRequest): Refusal =>
+const checkDeletePermission = (server: ServerState, who: AuthInfo, r: DeleteRangeRequest): PermissionResult =>
   server.machine.auth.refuse(who, 'write', r.key, r.rangeEnd) ??
-  (r.prevKv ? refuseRange(server, who, r) : undefined);
+  (r.prevKv ? checkRangePermission(server, who, r) : undefined);
 
-function refuseOp(server: ServerState, who: AuthInfo, { request }: RequestOp): Refusal {
+function checkOpPermission(server: ServerState, who: AuthInfo, { request }: RequestOp): PermissionResult {
   switch (request?.type) {
     case 'requestRange':
-      return refuseRange(server, who, request.value);
+      return checkRangePermission(server, who, request.value);
     case 'requestPut':
-      if (versionRules(server.config).guardsAllCalls) return refusePut(server, who, request.value);
+      if (versionRules(server.config).guardsAllCalls) return checkPutPermission(server, who, request.value);
       return server.machine.auth.refuse(who, 'write', request.value.key, EMPTY_BYTES);
     case 'requestDeleteRange':
-      return refuseDelete(server, who, request.value);
+      return checkDeletePermission(server, who, request.value);
     // 3.4.23 and 3.5.16 do not check nested transactions, so any user's are applied.
     case 'requestTxn':
       return versionRules(server.config).guardsAllCalls
-        ? refuseTxn(server, who, request.value)
+        ? checkTxnPermission(server, who, request.value)
         : undefined;
     case undefined:
       return undefined;
   }
 }
 
-function refuseTxn(server: ServerState, who: AuthInfo, r: TxnRequest): Refusal {
+function checkTxnPermission(server: ServerState, who: AuthInfo, r: TxnRequest): PermissionResult {
   for (const compare of r.compare) {
-    const refusal = refuseRange(server, who, compare);
+    const refusal = checkRangePermission(server, who, compare);
     if (refusal !== undefined) return refusal;
   }
   for (const op of [...r.success, ...r.failure]) {
-    const refusal = refuseOp(server, who, op);
+    const refusal = checkOpPermission(server, who, op);
     if (refusal !== undefined) return refusal;
   }
   return undefined;
 }
 
 /** Checks permissions at apply time for the user recorded in the entry. */
-export function refuseEntry(server: ServerState, r: InternalRaftRequest): Refusal {
+export function checkEntryPermission(server: ServerState, r: InternalRaftRequest): PermissionResult {
   if (!server.machine.auth.isEnabled || server.machine.alarms.isPastAuth) return undefined;
   const who: AuthInfo = {
     username: r.header?.username ?? '',
     revision: Number(r.header?.authRevision ?? 0n),
   };
-  if (r.put !== undefined) return refusePut(server, who, r.put);
-  if (r.deleteRange !== undefined) return refuseDelete(server, who, r.deleteRange);
-  if (r.txn !== undefined) return refuseTxn(server, who, r.txn);
-  if (r.leaseRevoke !== undefined) return refuseLease(server, who, r.leaseRevoke.ID);
+  if (r.put !== undefined) return checkPutPermission(server, who, r.put);
+  if (r.deleteRange !== undefined) return checkDeletePermission(server, who, r.deleteRange);
+  if (r.txn !== undefined) return checkTxnPermission(server, who, r.txn);
+  if (r.leaseRevoke !== undefined) return checkLeasePermission(server, who, r.leaseRevoke.ID);
   return undefined;
 }
 
 /** Checks permissions when a read is served. */
-export function refuseRead(
+export function checkReadPermission(
   server: ServerState,
   call: Pick<OpenCall, 'token'>,
   request: { readonly range: RangeRequest } | { readonly txn: TxnRequest },
-): Refusal {
-  const who = whoAsks(server, call);
+): PermissionResult {
+  const who = resolveCaller(server, call);
   if (!who.ok) return who.error;
   if (!server.machine.auth.isEnabled) return undefined;
   return 'range' in request
-    ? refuseRange(server, who.info, request.range)
-    : refuseTxn(server, who.info, request.txn);
+    ? checkRangePermission(server, who.info, request.range)
+    : checkTxnPermission(server, who.info, request.txn);
 }
 
 /** Returns an error unless the caller may read all of a lease's keys. */
-export function refuseKeysOfLease(
+export function checkLeaseKeysPermission(
   server: ServerState,
   call: Pick<OpenCall, 'token'>,
   id: bigint,
-): Refusal {
+): PermissionResult {
   if (!server.machine.auth.isEnabled) return undefined;
-  const who = whoAsks(server, call);
+  const who = resolveCaller(server, call);
   if (!who.ok) return who.error;
   if (who.info.username === '') return ERRORS.UserEmpty;
   for (const key of server.machine.lessor.get(leaseId(id))?.keys ?? []) {
@@ -128,35 +128,35 @@ export function refuseKeysOfLease(
 }
 
 /** Returns an error unless the caller may watch the range. */
-export function refuseWatch(
+export function checkWatchPermission(
   server: ServerState,
   call: Pick<OpenCall, 'token'>,
   range: Pick<RangeRequest, 'key' | 'rangeEnd'>,
-): Refusal {
-  const who = whoAsks(server, call);
+): PermissionResult {
+  const who = resolveCaller(server, call);
   // For an open-ended range, etcd up to 3.5.16 checks only the start key.
   const isFirstOnly =
     range.rangeEnd.length === 1 &&
     range.rangeEnd[0] === 0 &&
     !versionRules(server.config).guardsAllCalls;
   return who.ok
-    ? refuseRange(server, who.info, isFirstOnly ? { ...range, rangeEnd: EMPTY_BYTES } : range)
+    ? checkRangePermission(server, who.info, isFirstOnly ? { ...range, rangeEnd: EMPTY_BYTES } : range)
     : who.error;
 }
 
 /** Returns an error unless the caller may change the membership. */
-export function refuseOperator(server: ServerState, call: Pick<OpenCall, 'token'>): Refusal {
-  const who = whoAsks(server, call);
-  return who.ok ? server.machine.auth.refuseAdmin(who.info) : who.error;
+export function checkMembershipPermission(server: ServerState, call: Pick<OpenCall, 'token'>): PermissionResult {
+  const who = resolveCaller(server, call);
+  return who.ok ? server.machine.auth.checkAdmin(who.info) : who.error;
 }
 
 /**
  * Returns an error unless the caller may use maintenance RPCs. 3.4 and 3.5 send these errors
  * without a code.
  */
-export function refuseMaintenance(server: ServerState, call: Pick<OpenCall, 'token'>): Refusal {
-  const refusal = refuseOperator(server, call);
+export function checkMaintenancePermission(server: ServerState, call: Pick<OpenCall, 'token'>): PermissionResult {
+  const refusal = checkMembershipPermission(server, call);
   return refusal === undefined || versionRules(server.config).guardsAllCalls
     ? refusal
-    : bareAuthError(refusal);
+    : rawAuthError(refusal);
 }

@@ -5,14 +5,14 @@
  * samples, so that a new leader has the history.
  */
 
-import { HOUR_MICROS, pauseOf } from '#etcd/server/state/compactor.ts';
+import { HOUR_MICROS, sampleIntervalOf } from '#etcd/server/state/compactor.ts';
 import { CompactionRequest } from '#etcd/api/gen/rpc.ts';
 import { InternalRaftRequest } from '#etcd/api/gen/raft-internal.ts';
 import { ERRORS, type ApiError } from '#etcd/api/errors.ts';
 import { type EventId, simTime } from '#base/brand.ts';
 import { goDuration } from '#base/text/go-duration.ts';
 import { isLeader, type ServerState } from '#etcd/server/state/server-state.ts';
-import { register } from '#etcd/server/proposals/propose.ts';
+import { registerProposal } from '#etcd/server/proposals/propose.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';
 
 /** Runs the compactor's check if it is due. */
@@ -21,10 +21,10 @@ export function onAutoCompaction(server: ServerState, cause: EventId): void {
   const { now } = server.out;
   if (compactor.at === 0 || now < compactor.at) return;
   const { autoCompaction: settings } = settingsOf(server.config);
-  compactor.at = simTime(now + pauseOf(settings));
+  compactor.at = simTime(now + sampleIntervalOf(settings));
   const revision = server.machine.kv.currentRevision;
   if (settings.mode === 'periodic') {
-    const looks = Math.floor(settings.retentionMicros / pauseOf(settings)) + 1;
+    const looks = Math.floor(settings.retentionMicros / sampleIntervalOf(settings)) + 1;
     const [oldest = revision] = compactor.notes;
     compactor.notes = [...compactor.notes, revision].slice(-looks);
     const interval = compactor.isFirst
@@ -76,7 +76,7 @@ function compact(server: ServerState, revision: number, cause: EventId): void {
   const data = InternalRaftRequest.encode(
     InternalRaftRequest.create({ header: { ID: id, username: '', authRevision: 0n }, compaction }),
   ).finish();
-  register(server, { id, waiter: { type: 'compactor' }, data }, event);
+  registerProposal(server, { id, waiter: { type: 'compactor' }, data }, event);
 }
 
 /**

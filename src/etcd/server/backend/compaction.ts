@@ -5,7 +5,7 @@
 
 import { KVService } from '#etcd/api/rpc.ts';
 import { simTime } from '#base/brand.ts';
-import { answer } from '#etcd/server/responses/answer.ts';
+import { respondUnary } from '#etcd/server/responses/answer.ts';
 import { goDuration } from '#base/text/go-duration.ts';
 import { sizeFields } from '#etcd/server/logging/backend-text.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
@@ -67,5 +67,5 @@ function releaseWaits(server: ServerState, finished: number): void {
   if (done.length === 0) return;
   server.loop.compactWaits = server.loop.compactWaits.filter(({ revision }) => revision > finished);
   for (const { call } of done)
-    answer(server, call, KVService.Compact, { header: undefined }, server.out.cause);
+    respondUnary(server, call, KVService.Compact, { header: undefined }, server.out.cause);
 }

@@ -5,7 +5,7 @@ import { MaintenanceService } from '#etcd/api/rpc.ts';
 import { ERRORS } from '#etcd/api/errors.ts';
 import { NO_NODE } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { answer, fail } from '#etcd/server/responses/answer.ts';
+import { respondUnary, fail } from '#etcd/server/responses/answer.ts';
 import { hashedMetaPairs, otherBuckets } from '#etcd/server/backend/buckets.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import type { Alarm } from '#etcd/server/state/alarms.ts';
@@ -32,7 +32,7 @@ export const alarmName = (type: number): string =>
   type === AlarmType.NONE ? 'NONE' : (ALARM_NAMES.get(type as AlarmType) ?? `${type}`);
 
 /** Formats an alarm as Go does, omitting zero-valued fields. */
-export const alarmText = ({ memberId, type }: Alarm): string =>
+export const formatAlarm = ({ memberId, type }: Alarm): string =>
   `${memberId === 0n ? '' : `memberID:${memberId} `}${type === AlarmType.NONE ? '' : `alarm:${alarmName(type)} `}`;
 
 export function status(server: ServerState, call: OpenCall): void {
@@ -40,8 +40,8 @@ export function status(server: ServerState, call: OpenCall): void {
   const { kv, alarms } = server.machine;
   const { total, inUse } = dbSizeOf(server);
   const errors = core.lead === NO_NODE ? [ERRORS.NoLeader.message] : [];
-  for (const alarm of alarms.list()) errors.push(alarmText(alarm));
-  answer(
+  for (const alarm of alarms.list()) errors.push(formatAlarm(alarm));
+  respondUnary(
     server,
     call.id,
     MaintenanceService.Status,
@@ -106,7 +106,7 @@ export function hashKv(server: ServerState, call: OpenCall, body: Bytes): void {
     fail(server, call.id, toApiError(result), call.event);
     return;
   }
-  answer(
+  respondUnary(
     server,
     call.id,
     MaintenanceService.HashKV,
@@ -128,5 +128,5 @@ export function hashBackend(server: ServerState, call: OpenCall): void {
     otherBuckets(server.machine, isNewer),
     hashedMetaPairs(server.machine, isNewer),
   );
-  answer(server, call.id, MaintenanceService.Hash, { header: undefined, hash }, call.event);
+  respondUnary(server, call.id, MaintenanceService.Hash, { header: undefined, hash }, call.event);
 }

@@ -20,7 +20,7 @@ import type { OpenCall } from '#etcd/server/state/calls.ts';
 import { dbSizeOf } from '#etcd/server/backend/maintenance.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 import type { Waiter } from '#etcd/server/state/proposals.ts';
-import { proposeOwn, type RequestBody } from '#etcd/server/proposals/propose.ts';
+import { proposeInternal, type RequestBody } from '#etcd/server/proposals/propose.ts';
 
 /** etcd's estimated cost of a lease, and its per-key overhead. */
 const LEASE_COST_BYTES = 64;
@@ -54,7 +54,7 @@ export function isOverQuota(server: ServerState, body: RequestBody): boolean {
  * Rejects a request that would exceed the quota.
  * @returns true if the request was rejected
  */
-export function refuseOverQuota(server: ServerState, call: OpenCall, body: RequestBody): boolean {
+export function rejectIfOverQuota(server: ServerState, call: OpenCall, body: RequestBody): boolean {
   if (!isOverQuota(server, body)) return false;
   raiseNoSpace(server, { type: 'call', call: call.id }, call.event);
   return true;
@@ -77,7 +77,7 @@ export function onAppliedOverQuota(server: ServerState, waiter: Waiter, cause: E
  * @param waiter receives the no-space error once the alarm is active
  */
 const raiseNoSpace = (server: ServerState, waiter: Waiter, cause: EventId): void =>
-  proposeOwn(
+  proposeInternal(
     server,
     {
       alarm: AlarmRequest.create({

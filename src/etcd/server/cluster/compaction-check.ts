@@ -4,7 +4,7 @@
  * one matches on all members.
  */
 
-import { askPeers, raiseCorrupt } from '#etcd/server/cluster/corruption-round.ts';
+import { requestPeerHashes, raiseCorrupt } from '#etcd/server/cluster/corruption-round.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
@@ -17,7 +17,7 @@ import { NO_NODE, type NodeId } from '#base/brand.ts';
 export const hasCompactionCheck = ({ config }: Pick<ServerState, 'config'>): boolean =>
   settingsOf(config).compactHashCheck && versionRules(config).hasNewMethods;
 
-export function beginCompactionCheck(server: ServerState): void {
+export function startCompactionCheck(server: ServerState): void {
   server.out.log('compact-check-starting', {
     'local-member-id': formatId(server.self),
     timeout: goDuration(requestTimeoutMicros(server)),
@@ -35,7 +35,7 @@ function checkNext(server: ServerState, before: number): void {
   const next = hashes.findLast(({ revision }) => revision < before);
   if (next === undefined || server.machine.cluster.list().length === 1)
     finish(server, hashes.length);
-  else askPeers(server, 'compaction', next, server.out.cause);
+  else requestPeerHashes(server, 'compaction', next, server.out.cause);
 }
 
 const finish = (server: ServerState, count: number): void =>
@@ -76,7 +76,7 @@ function raiseForMinority(
 }
 
 /** Compares the peers' hashes with the leader's. */
-export function judgeCompaction(server: ServerState, { own, answers }: CheckRound): void {
+export function evaluateCompactionHashes(server: ServerState, { own, answers }: CheckRound): void {
   const { revision } = own;
   const compared = answers.filter(
     ({ outcome, compactRevision }) => outcome === 'hash' && compactRevision === own.compactRevision,

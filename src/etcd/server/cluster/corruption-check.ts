@@ -13,18 +13,18 @@
 import { ERRORS } from '#etcd/api/errors.ts';
 import { simTime, type EventId, type NodeId } from '#base/brand.ts';
 import { goDuration } from '#base/text/go-duration.ts';
-import { askPeers, raiseCorrupt } from '#etcd/server/cluster/corruption-round.ts';
+import { requestPeerHashes, raiseCorrupt } from '#etcd/server/cluster/corruption-round.ts';
 import { type CheckMessage, sendCheck } from '#etcd/server/cluster/corruption-message.ts';
 import {
-  type CheckAnswer,
+  type HashCheckResponse,
   type CheckRound,
   CorruptionChecks,
 } from '#etcd/server/state/corruption.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import {
-  beginCompactionCheck,
+  startCompactionCheck,
   hasCompactionCheck,
-  judgeCompaction,
+  evaluateCompactionHashes,
 } from '#etcd/server/cluster/compaction-check.ts';
 import {
   isLeader,
@@ -37,7 +37,7 @@ import { settingsOf } from '#etcd/server/contract/settings.ts';
  * Creates the check state of a starting member.
  * @param isKnown whether the member has run before; a new member has nothing to compare
  */
-export function freshChecks(
+export function createCorruptionChecks(
   server: Pick<ServerState, 'config' | 'out'>,
   isKnown: boolean,
 ): CorruptionChecks {
@@ -57,18 +57,18 @@ export function freshChecks(
  * Reports whether the member is still running its initial check and not yet participating in the
  * cluster.
  */
-export const isBeforeStart = ({ checks }: ServerState): boolean => checks.round?.kind === 'initial';
+export const isInInitialCheck = ({ checks }: ServerState): boolean => checks.round?.kind === 'initial';
 
 /**
  * Starts the initial check, if enabled. Called once a starting member has applied all entries it
  * knew to be committed.
  */
-export function beginInitialCheck(server: ServerState): void {
+export function startInitialCheck(server: ServerState): void {
   const { corruptCheckMicros } = settingsOf(server.config);
   if (server.checks.isInitialDue) {
     server.checks.isInitialDue = false;
     const timeout = goDuration(requestTimeoutMicros(server));
-    begin(
+    startRound(
       server,
       'initial',
       server.out.log('check-starting', { 'local-member-id': formatId(server.self), timeout }),
@@ -91,25 +91,25 @@ export function onCheckTimers(server: ServerState): void {
   }
   if (checks.compactAt !== 0 && out.now >= checks.compactAt) {
     checks.compactAt = simTime(out.now + settingsOf(server.config).compactHashCheckMicros);
-    if (isLeader(server)) return beginCompactionCheck(server);
+    if (isLeader(server)) return startCompactionCheck(server);
   }
   if (checks.at === 0 || out.now < checks.at) return;
   checks.at = simTime(out.now + settingsOf(server.config).corruptCheckMicros);
-  if (isLeader(server) && !server.machine.kv.isCompacting) begin(server, 'periodic', out.cause);
+  if (isLeader(server) && !server.machine.kv.isCompacting) startRound(server, 'periodic', out.cause);
 }
 
-function begin(server: ServerState, kind: CheckRound['kind'], cause: EventId): void {
+function startRound(server: ServerState, kind: CheckRound['kind'], cause: EventId): void {
   const own = server.machine.kv.hashKv(0);
   if (own.type !== 'hash') return;
   const { hash, compactRevision, hashRevision } = own;
-  askPeers(server, kind, { hash, compactRevision, revision: hashRevision }, cause);
+  requestPeerHashes(server, kind, { hash, compactRevision, revision: hashRevision }, cause);
 }
 
 /** Handles a peer's hash request or response. */
 export function onCheckMessage(server: ServerState, message: CheckMessage, cause: EventId): void {
   if (message.type === 'question') {
     // A member does not respond until it has started.
-    if (!isBeforeStart(server))
+    if (!isInInitialCheck(server))
       sendCheck(
         server,
         message.from,
@@ -117,7 +117,7 @@ export function onCheckMessage(server: ServerState, message: CheckMessage, cause
           type: 'answer',
           from: server.self,
           since: message.since,
-          ...answerOf(server, message.revision),
+          ...buildHashResponse(server, message.revision),
         },
         cause,
       );
@@ -133,12 +133,12 @@ export function onCheckMessage(server: ServerState, message: CheckMessage, cause
 }
 
 /** Stops waiting for an unreachable peer. */
-export function onSilentPeer({ checks }: ServerState, peer: NodeId): void {
+export function onCheckPeerUnreachable({ checks }: ServerState, peer: NodeId): void {
   if (checks.round !== undefined)
     checks.round = { ...checks.round, waitsFor: checks.round.waitsFor.filter((id) => id !== peer) };
 }
 
-function answerOf(server: ServerState, at: number): Omit<CheckAnswer, 'type' | 'from' | 'since'> {
+function buildHashResponse(server: ServerState, at: number): Omit<HashCheckResponse, 'type' | 'from' | 'since'> {
   const { kv, appliedIndex: applied } = server.machine;
   const stored = server.checks.hashes.findLast((one) => one.revision === at);
   if (stored !== undefined)
@@ -167,7 +167,7 @@ export function concludeCheck(server: ServerState): void {
   if (round.waitsFor.length > 0 && !isLate) return;
   if (round.kind === 'initial') {
     server.checks.round = undefined;
-    judgeStart(server, round);
+    evaluateInitialCheck(server, round);
     return;
   }
   if (!isLeader(server)) {
@@ -176,7 +176,7 @@ export function concludeCheck(server: ServerState): void {
   }
   if (round.kind === 'compaction') {
     server.checks.round = undefined;
-    judgeCompaction(server, round);
+    evaluateCompactionHashes(server, round);
     return;
   }
   const needed = Math.max(0, ...round.answers.map(({ applied }) => applied));
@@ -185,14 +185,14 @@ export function concludeCheck(server: ServerState): void {
   server.checks.at = simTime(server.out.now + settingsOf(server.config).corruptCheckMicros);
   if (server.machine.appliedIndex < needed)
     server.out.log('check-failed', { error: ERRORS.Timeout.message });
-  else judgePeers(server, round);
+  else evaluatePeriodicCheck(server, round);
 }
 
 /**
  * Halts the member if a peer has a different hash at the same compact revision (etcd's
  * CheckInitialHashKV).
  */
-function judgeStart(server: ServerState, { own, answers }: CheckRound): void {
+function evaluateInitialCheck(server: ServerState, { own, answers }: CheckRound): void {
   let mismatches = 0;
   for (const { from, outcome, hash, revision, compactRevision } of answers) {
     const fields = {
@@ -228,7 +228,7 @@ function judgeStart(server: ServerState, { own, answers }: CheckRound): void {
 }
 
 /** Raises the alarm for the first member that differs (etcd's checkHashKV). */
-function judgePeers(server: ServerState, { own, answers }: CheckRound): void {
+function evaluatePeriodicCheck(server: ServerState, { own, answers }: CheckRound): void {
   const now = server.machine.kv.hashKv(0);
   if (now.type !== 'hash') return;
   const suspects: { readonly id: NodeId; readonly event: EventId }[] = [];

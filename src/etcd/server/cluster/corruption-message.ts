@@ -3,7 +3,7 @@
  * port. Here they are separate peer messages, distinguished from Raft messages by their first byte.
  */
 
-import type { CheckAnswer, CheckQuestion } from '#etcd/server/state/corruption.ts';
+import type { HashCheckResponse, HashCheckRequest } from '#etcd/server/state/corruption.ts';
 import { type EventId, nodeId, type NodeId, simTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { DecodeError, Reader, Writer } from '#base/codec.ts';
@@ -12,7 +12,7 @@ import { coreOf, type ServerState } from '#etcd/server/state/server-state.ts';
 /** Leading byte of hash check messages. No Raft message starts with it. */
 export const CHECK_MESSAGE = 0xf3;
 
-export type CheckMessage = CheckQuestion | CheckAnswer;
+export type CheckMessage = HashCheckRequest | HashCheckResponse;
 
 const TYPES = ['question', 'answer'] as const;
 const OUTCOMES = ['hash', 'future', 'compacted', 'unsettled'] as const;

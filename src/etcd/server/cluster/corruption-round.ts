@@ -3,7 +3,7 @@
 import { AlarmRequest, AlarmRequest_AlarmAction, AlarmType } from '#etcd/api/gen/rpc.ts';
 import { sendCheck } from '#etcd/server/cluster/corruption-message.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
-import { proposeOwn } from '#etcd/server/proposals/propose.ts';
+import { proposeInternal } from '#etcd/server/proposals/propose.ts';
 import type { CheckRound } from '#etcd/server/state/corruption.ts';
 import { requestTimeoutMicros, type ServerState } from '#etcd/server/state/server-state.ts';
 import { simTime, type EventId, type NodeId } from '#base/brand.ts';
@@ -12,7 +12,7 @@ const peersOf = (server: ServerState): readonly NodeId[] =>
   server.machine.cluster.list().flatMap(({ id }) => (id === server.self ? [] : [id]));
 
 /** Starts a round by requesting every peer's hash at this member's revision. */
-export function askPeers(
+export function requestPeerHashes(
   server: ServerState,
   kind: CheckRound['kind'],
   own: CheckRound['own'],
@@ -43,7 +43,7 @@ export function askPeers(
  */
 export function raiseCorrupt(server: ServerState, id: NodeId, cause: EventId): void {
   const memberID = versionRules(server.config).namesCorruptMember ? id : 0n;
-  proposeOwn(
+  proposeInternal(
     server,
     {
       alarm: AlarmRequest.create({

@@ -9,7 +9,7 @@ import { MaintenanceService } from '#etcd/api/rpc.ts';
 import { Code, ERRORS, unimplemented, type ApiError } from '#etcd/api/errors.ts';
 import type { EventId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { answer, fail } from '#etcd/server/responses/answer.ts';
+import { respondUnary, fail } from '#etcd/server/responses/answer.ts';
 import { shortVersion } from '#etcd/server/cluster/version-monitor.ts';
 import { proposeCall } from '#etcd/server/proposals/propose.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
@@ -33,7 +33,7 @@ export function downgrade(server: ServerState, call: OpenCall, body: Bytes): voi
   if (action === DowngradeRequest_DowngradeAction.CANCEL) {
     if (!downgrades) return fail(server, call.id, ERRORS.NoInflightDowngrade, call.event);
     // If no downgrade is in progress, 3.6 only logs that and reports success.
-    if (cluster.downgradeTo === undefined) return answerDowngrade(server, call.id, call.event);
+    if (cluster.downgradeTo === undefined) return respondToDowngrade(server, call.id, call.event);
     return proposeCall(
       server,
       call.id,
@@ -49,7 +49,7 @@ export function downgrade(server: ServerState, call: OpenCall, body: Bytes): voi
       { code: Code.Unknown, message: 'etcdserver: unknown method' },
       call.event,
     );
-  const refusal = refuse(server, version);
+  const refusal = validateDowngrade(server, version);
   if (refusal !== undefined) return fail(server, call.id, refusal, call.event);
   if (isEnable && !downgrades) {
     const message = 'a downgrade is not supported here: no older version can be run';
@@ -64,11 +64,11 @@ export function downgrade(server: ServerState, call: OpenCall, body: Bytes): voi
       call.event,
     );
   }
-  answerDowngrade(server, call.id, call.event);
+  respondToDowngrade(server, call.id, call.event);
 }
 
 /** Validates a downgrade in the same order as etcd, target version first. */
-function refuse(server: ServerState, version: string): ApiError | undefined {
+function validateDowngrade(server: ServerState, version: string): ApiError | undefined {
   const { cluster } = server.machine;
   const target = parseVersion(version);
   if (target === undefined) return ERRORS.WrongDowngradeVersionFormat;
@@ -80,8 +80,8 @@ function refuse(server: ServerState, version: string): ApiError | undefined {
 }
 
 /** Responds with success and the current cluster version, which only changes later. */
-export function answerDowngrade(server: ServerState, id: CallId, cause: EventId): void {
+export function respondToDowngrade(server: ServerState, id: CallId, cause: EventId): void {
   const version = server.machine.cluster.version ?? '';
   const told = versionRules(server.config).downgrades ? shortVersion(version) : version;
-  answer(server, id, MaintenanceService.Downgrade, { header: undefined, version: told }, cause);
+  respondUnary(server, id, MaintenanceService.Downgrade, { header: undefined, version: told }, cause);
 }

@@ -15,7 +15,7 @@ import { nodeId, simTime, type EventId, type NodeId, type SimTime } from '#base/
 import type { Bytes } from '#base/bytes.ts';
 import type { Reader, Writer } from '#base/codec.ts';
 import { goDuration } from '#base/text/go-duration.ts';
-import { answerBare, fail } from '#etcd/server/responses/answer.ts';
+import { respondWithoutHeader, fail } from '#etcd/server/responses/answer.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
@@ -27,7 +27,7 @@ import {
 } from '#etcd/server/state/server-state.ts';
 
 /** Placeholder call ID for a transfer during shutdown. */
-const ENDING: CallId = { client: 0, call: 0 };
+const SHUTDOWN_CALL: CallId = { client: 0, call: 0 };
 
 /** Transfers leadership and responds once the transferee is seen to be leader. */
 export function moveLeader(server: ServerState, call: OpenCall, body: Bytes): void {
@@ -42,7 +42,7 @@ export function moveLeader(server: ServerState, call: OpenCall, body: Bytes): vo
     return;
   }
   const event = logStart(server, target, call.event);
-  const transfer = { call: call.id, target, startedAt: server.out.now, lookAt: nextLook(server) };
+  const transfer = { call: call.id, target, startedAt: server.out.now, lookAt: nextPollTime(server) };
   if (target === server.self) {
     finish(server, transfer, event);
     return;
@@ -65,7 +65,7 @@ const logStart = (server: ServerState, target: NodeId, cause: EventId): EventId 
  * down without waiting.
  */
 export function onTerminate(server: ServerState): void {
-  const isEnding = server.transfers.some(({ call }) => call.client === ENDING.client);
+  const isEnding = server.transfers.some(({ call }) => call.client === SHUTDOWN_CALL.client);
   const others = server.machine.cluster
     .list()
     .flatMap(({ id, isLearner }) => (isLearner || id === server.self ? [] : [id]));
@@ -77,10 +77,10 @@ export function onTerminate(server: ServerState): void {
   logStart(server, target, server.out.cause);
   server.raft.transferLeader(target);
   server.transfers.push({
-    call: ENDING,
+    call: SHUTDOWN_CALL,
     target,
     startedAt: server.out.now,
-    lookAt: nextLook(server),
+    lookAt: nextPollTime(server),
   });
 }
 
@@ -94,15 +94,15 @@ export function onTransferTimers(server: ServerState, cause: EventId): void {
   for (const [i, transfer] of [...server.transfers.entries()].toReversed()) {
     const isOver = coreOf(server).lead === transfer.target;
     if (transfer.lookAt > server.out.now) continue;
-    if (transfer.call.client === ENDING.client) {
+    if (transfer.call.client === SHUTDOWN_CALL.client) {
       if (isOver) end(server, logEnd(server, transfer, cause));
       else if (server.out.now >= transfer.startedAt + requestTimeoutMicros(server))
         end(server, cause);
-      else server.transfers[i] = { ...transfer, lookAt: nextLook(server) };
+      else server.transfers[i] = { ...transfer, lookAt: nextPollTime(server) };
       continue;
     }
     if (isOver || server.calls.get(transfer.call) === undefined) server.transfers.splice(i, 1);
-    else server.transfers[i] = { ...transfer, lookAt: nextLook(server) };
+    else server.transfers[i] = { ...transfer, lookAt: nextPollTime(server) };
     if (isOver) finish(server, transfer, cause);
   }
 }
@@ -113,7 +113,7 @@ export const nextTransferTimer = (server: ServerState): SimTime | undefined =>
     ? undefined
     : simTime(Math.min(...server.transfers.map(({ lookAt }) => lookAt)));
 
-const nextLook = (server: ServerState): SimTime =>
+const nextPollTime = (server: ServerState): SimTime =>
   simTime(server.out.now + server.config.heartbeatMicros);
 
 function logEnd(
@@ -133,7 +133,7 @@ function logEnd(
 function finish(server: ServerState, transfer: LeaderTransfer, cause: EventId): void {
   const { call } = transfer;
   if (server.calls.get(call) === undefined) return;
-  answerBare(
+  respondWithoutHeader(
     server,
     call,
     MaintenanceService.MoveLeader,

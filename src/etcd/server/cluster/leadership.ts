@@ -3,12 +3,12 @@
 import { NO_NODE, simTime, type EventId, type NodeId } from '#base/brand.ts';
 import type { SoftState } from '#etcd/raft/state.ts';
 import { isRuleDisabled } from '#etcd/server/contract/broken-rules.ts';
-import { askAnew } from '#etcd/server/lease/forwarding.ts';
+import { markLeaseRequestsUnsent } from '#etcd/server/lease/forwarding.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import { coreOf, type ServerState } from '#etcd/server/state/server-state.ts';
-import { askNewLeader } from '#etcd/server/cluster/promotion.ts';
-import { askAgain, onLeaderChangedForReads } from '#etcd/server/kv/read-index.ts';
-import { momentOf } from '#etcd/server/contract/time-of-day.ts';
+import { resendPromotions } from '#etcd/server/cluster/promotion.ts';
+import { retryReadIndex, onLeaderChangedForReads } from '#etcd/server/kv/read-index.ts';
+import { readWallClock } from '#etcd/server/contract/time-of-day.ts';
 import { checkVersion } from '#etcd/server/cluster/version-monitor.ts';
 import { LEASE_CHECK_MICROS } from '#etcd/lease/lessor.ts';
 
@@ -17,25 +17,25 @@ export function onSoftState(server: ServerState, soft: SoftState, cause: EventId
   const before = server.loop.knownLead;
   const isNewLeader = soft.lead !== NO_NODE && soft.lead !== before;
   server.loop.knownLead = soft.lead;
-  if (isNewLeader) server.v2Stats.leaderSince = momentOf(server.out);
+  if (isNewLeader) server.v2Stats.leaderSince = readWallClock(server.out);
   if (soft.lead === NO_NODE && before !== NO_NODE) server.loop.leaderLostAt = server.out.now;
   if (soft.lead !== before) logLeader(server, before, soft.lead, cause);
   if (soft.role !== 'leader') {
     server.machine.lessor.demote();
     server.loop.leaseCheckAt = simTime(0);
-    server.peers.forgetBeats();
+    server.peers.resetHeartbeats();
   } else if (isNewLeader) {
     server.loop.electedAt = server.out.now;
   }
   if (isNewLeader) server.loop.leaderChanges++;
   if (isNewLeader) onLeaderChangedForReads(server, cause);
-  if (isNewLeader) askAnew(server);
-  if (isNewLeader) askNewLeader(server, cause);
+  if (isNewLeader) markLeaseRequestsUnsent(server);
+  if (isNewLeader) resendPromotions(server, cause);
 }
 
 /** Called when the first entry of a leader's term is applied. */
 export function onFirstEntryOfTerm(server: ServerState, cause: EventId, leads: boolean): void {
-  askAgain(server);
+  retryReadIndex(server);
   if (!leads) return;
   // With this rule disabled, lease TTLs count from this member's start time.
   if (isRuleDisabled(server.config, 'lease-clock'))

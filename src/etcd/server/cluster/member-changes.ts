@@ -14,8 +14,8 @@ import {
   type ConfChangeSingle,
 } from '#etcd/raft/membership/conf-change-entry.ts';
 import { progressOf } from '#etcd/raft/status.ts';
-import { answer, fail, headerWithoutRevision } from '#etcd/server/responses/answer.ts';
-import { refuseOperator } from '#etcd/server/auth/permissions.ts';
+import { respondUnary, fail, headerWithoutRevision } from '#etcd/server/responses/answer.ts';
+import { checkMembershipPermission } from '#etcd/server/auth/permissions.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
@@ -25,15 +25,15 @@ import { decodeMember, encodeMember, type ClusterMember } from '#etcd/server/sta
 import {
   coreOf,
   isLeader,
-  knownDatabase,
+  startupDatabase,
   type ServerState,
 } from '#etcd/server/state/server-state.ts';
-import { answerPromotion, forwardPromotion } from '#etcd/server/cluster/promotion.ts';
+import { sendPromotionResponse, forwardPromotion } from '#etcd/server/cluster/promotion.ts';
 import type { Waiter } from '#etcd/server/state/proposals.ts';
-import { register } from '#etcd/server/proposals/propose.ts';
+import { registerProposal } from '#etcd/server/proposals/propose.ts';
 import { wallMillis } from '#etcd/server/contract/time-of-day.ts';
 
-export type Refusal = ApiError | undefined;
+export type MembershipCheckResult = ApiError | undefined;
 type Handler = (server: ServerState, call: OpenCall, body: Bytes) => void;
 
 /**
@@ -54,7 +54,7 @@ const isStarted = ({ name }: ClusterMember): boolean => name !== '';
  * connection to the leader as a proxy, or returns `NO_NODE` if it was notified that the peer is
  * unreachable.
  */
-const witnessOf = (server: ServerState, id: NodeId): NodeId => {
+const connectionProxyOf = (server: ServerState, id: NodeId): NodeId => {
   const { lead } = coreOf(server);
   if (isLeader(server) || id === lead) return id;
   return server.peers.apart.includes(id) ? NO_NODE : lead;
@@ -67,15 +67,15 @@ function connectedVoters(server: ServerState): number {
     .filter(isStarted)
     .filter(
       ({ id }) =>
-        id === server.self || server.peers.isConnectedSince(witnessOf(server, id), since, now),
+        id === server.self || server.peers.isConnectedSince(connectionProxyOf(server, id), since, now),
     ).length;
 }
 
 /** Runs a check unless `--strict-reconfig-check=false` is set. */
-const strictly = (server: ServerState, check: () => Refusal): Refusal =>
+const strictly = (server: ServerState, check: () => MembershipCheckResult): MembershipCheckResult =>
   server.config.strictReconfigCheck ? check() : undefined;
 
-function refuseAdd(server: ServerState, isLearner: boolean): Refusal {
+function validateAdd(server: ServerState, isLearner: boolean): MembershipCheckResult {
   const present = voters(server);
   const started = present.filter(isStarted).length;
   const size = present.length + 1;
@@ -93,9 +93,9 @@ function refuseAdd(server: ServerState, isLearner: boolean): Refusal {
 export const isActive = (server: ServerState, id: NodeId): boolean =>
   server.machine.cluster.get(id)?.name !== '' &&
   server.machine.cluster.get(id) !== undefined &&
-  server.peers.isActive(witnessOf(server, id), server.out.now);
+  server.peers.isActive(connectionProxyOf(server, id), server.out.now);
 
-function refuseRemove(server: ServerState, id: NodeId): Refusal {
+function validateRemove(server: ServerState, id: NodeId): MembershipCheckResult {
   if (server.machine.cluster.get(id)?.isLearner === true) return undefined;
   const others = voters(server).filter((member) => member.id !== id);
   if (others.filter(isStarted).length < Math.floor(others.length / 2) + 1)
@@ -108,7 +108,7 @@ function refuseRemove(server: ServerState, id: NodeId): Refusal {
     : undefined;
 }
 
-function refusePromote(server: ServerState, id: NodeId): Refusal {
+function validatePromote(server: ServerState, id: NodeId): MembershipCheckResult {
   if (!isLeader(server)) return ERRORS.NotLeader;
   const progress = progressOf(coreOf(server));
   const learner = progress.get(id);
@@ -140,7 +140,7 @@ function proposeChange(
 ): void {
   const id = server.ids.next();
   const data = encodeConfChange({ version: 1, id, change, context });
-  register(server, { id, waiter, data, entry: 'EntryConfChange' }, cause);
+  registerProposal(server, { id, waiter, data, entry: 'EntryConfChange' }, cause);
 }
 
 const waiterOf = ({ id }: OpenCall): Waiter => ({ type: 'call', call: id });
@@ -149,7 +149,7 @@ const waiterOf = ({ id }: OpenCall): Waiter => ({ type: 'call', call: id });
  * Fails the call if there is an error.
  * @returns whether the call was rejected
  */
-function isRefused(server: ServerState, call: OpenCall, refusal: Refusal): boolean {
+function isRefused(server: ServerState, call: OpenCall, refusal: MembershipCheckResult): boolean {
   if (refusal !== undefined) fail(server, call.id, refusal, call.event);
   return refusal !== undefined;
 }
@@ -161,11 +161,11 @@ const memberAdd: Handler = (server, call, body) => {
   const { peerURLs, isLearner } = rpc.MemberAddRequest.decode(body);
   const parsed = parseUrls(peerURLs);
   if (!parsed.ok) return fail(server, call.id, ERRORS.MemberBadURLs, call.event);
-  if (isRefused(server, call, refuseOperator(server, call))) return;
+  if (isRefused(server, call, checkMembershipPermission(server, call))) return;
   const peerUrls = parsed.urls;
   const seconds = Math.floor(wallMillis(server) / 1000);
   const id = memberIdOf(peerUrls, '', seconds);
-  const refusal = strictly(server, () => refuseAdd(server, isLearner));
+  const refusal = strictly(server, () => validateAdd(server, isLearner));
   if (refusal !== undefined) {
     const line =
       refusal === ERRORS.UnhealthyCluster ? 'member-add-rejected' : 'member-add-unhealthy';
@@ -197,7 +197,7 @@ const memberRemove: Handler = (server, call, body) => {
     isRefused(
       server,
       call,
-      refuseOperator(server, call) ?? strictly(server, () => refuseRemove(server, id)),
+      checkMembershipPermission(server, call) ?? strictly(server, () => validateRemove(server, id)),
     )
   )
     return;
@@ -212,7 +212,7 @@ const memberRemove: Handler = (server, call, body) => {
 
 const memberUpdate: Handler = (server, call, body) => {
   const { ID, peerURLs } = rpc.MemberUpdateRequest.decode(body);
-  if (isRefused(server, call, refuseOperator(server, call))) return;
+  if (isRefused(server, call, checkMembershipPermission(server, call))) return;
   const id = nodeId(ID);
   const context = encodeMember({
     id,
@@ -226,9 +226,9 @@ const memberUpdate: Handler = (server, call, body) => {
 
 export const memberPromote: Handler = (server, call, body) => {
   const id = nodeId(rpc.MemberPromoteRequest.decode(body).ID);
-  if (isRefused(server, call, refuseOperator(server, call))) return;
+  if (isRefused(server, call, checkMembershipPermission(server, call))) return;
   if (!isLeader(server)) return forwardPromotion(server, call, id);
-  if (!isRefused(server, call, refusePromote(server, id)))
+  if (!isRefused(server, call, validatePromote(server, id)))
     promote(server, waiterOf(call), id, call.event);
 };
 
@@ -237,16 +237,16 @@ const promote = (server: ServerState, waiter: Waiter, id: NodeId, cause: EventId
   proposeChange(server, waiter, { type: 'add-node', nodeId: id }, EMPTY_BYTES, cause);
 
 /** Handles a promotion forwarded by another member. */
-export function promoteFor(
+export function handleForwardedPromotion(
   server: ServerState,
   from: NodeId,
   call: CallId,
   id: NodeId,
   cause: EventId,
 ): void {
-  const refusal = refusePromote(server, id);
+  const refusal = validatePromote(server, id);
   if (refusal === undefined) promote(server, { type: 'peer', from, call }, id, cause);
-  else answerPromotion(server, from, call, refusal, cause);
+  else sendPromotionResponse(server, from, call, refusal, cause);
 }
 
 /** Handlers by gRPC method path. */
@@ -261,12 +261,12 @@ export const CLUSTER_HANDLERS: readonly (readonly [string, Handler])[] = [
  * Validates a change at apply time (ValidateConfigurationChange), since conflicting changes can be
  * proposed concurrently.
  */
-export function refuseChange(
+export function validateConfChange(
   server: ServerState,
   { type, nodeId: id }: ConfChangeSingle,
   context: Bytes,
   index: number,
-): Refusal {
+): MembershipCheckResult {
   const { cluster } = server.machine;
   if (cluster.isRemoved(id)) return ERRORS.MemberNotFound;
   const known = cluster.get(id);
@@ -301,7 +301,7 @@ export function refuseChange(
  * regardless of the current `--max-learners`.
  */
 function hasRoomForLearner(server: ServerState, id: NodeId, index: number): boolean {
-  const known = knownDatabase(server, index);
+  const known = startupDatabase(server, index);
   if (known !== undefined)
     return [...known.members.map((member) => member.id), ...known.removed].includes(formatId(id));
   return (
@@ -316,7 +316,7 @@ const hasTakenUrl = (server: ServerState, { id, peerUrls }: ClusterMember): bool
     .some((other) => other.id !== id && other.peerUrls.some((url) => peerUrls.includes(url)));
 
 /** Responds to a membership call after its change is applied. */
-export function answerChange(
+export function respondToMemberChange(
   server: ServerState,
   id: CallId,
   changed: NodeId,
@@ -327,7 +327,7 @@ export function answerChange(
   switch (server.calls.get(id)?.method) {
     case ClusterService.MemberAdd.path: {
       const member = server.machine.cluster.get(changed);
-      return answer(
+      return respondUnary(
         server,
         id,
         ClusterService.MemberAdd,
@@ -336,11 +336,11 @@ export function answerChange(
       );
     }
     case ClusterService.MemberRemove.path:
-      return answer(server, id, ClusterService.MemberRemove, { header, members }, cause);
+      return respondUnary(server, id, ClusterService.MemberRemove, { header, members }, cause);
     case ClusterService.MemberUpdate.path:
-      return answer(server, id, ClusterService.MemberUpdate, { header, members }, cause);
+      return respondUnary(server, id, ClusterService.MemberUpdate, { header, members }, cause);
     case ClusterService.MemberPromote.path:
-      return answer(server, id, ClusterService.MemberPromote, { header, members }, cause);
+      return respondUnary(server, id, ClusterService.MemberPromote, { header, members }, cause);
     default:
   }
 }

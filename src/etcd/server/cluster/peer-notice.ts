@@ -27,7 +27,7 @@ export const STOP_DELAY_MICROS = 1_000_000;
 /** etcd's error message for a removed member. */
 export const REMOVED_TEXT = 'the member has been permanently removed from the cluster';
 
-function tell(server: ServerState, to: NodeId, notice: Notice, cause: EventId): void {
+function sendNotice(server: ServerState, to: NodeId, notice: Notice, cause: EventId): void {
   const bytes = new Writer(16)
     .u8(NOTICE_MESSAGE)
     .u8(NOTICES.indexOf(notice))
@@ -47,21 +47,21 @@ function tell(server: ServerState, to: NodeId, notice: Notice, cause: EventId): 
 }
 
 /** Rejects a message from a removed member. */
-export function refuseRemoved(server: ServerState, from: NodeId, cause: EventId): void {
+export function rejectRemovedPeer(server: ServerState, from: NodeId, cause: EventId): void {
   if (server.peers.refuse(from))
     server.out.log(
       'rejected-removed',
       { 'local-member-id': formatId(server.self), 'remote-peer-id-from': formatId(from) },
       cause,
     );
-  tell(server, from, 'removed', cause);
+  sendNotice(server, from, 'removed', cause);
 }
 
 /**
  * Rejects a message from a member of a different cluster that has mistaken this member for its
  * peer.
  */
-export function refuseOtherCluster(
+export function rejectClusterMismatch(
   server: ServerState,
   { from }: Message,
   clusterId: ClusterId,
@@ -74,7 +74,7 @@ export function refuseOtherCluster(
     'remote-peer-server-name': formatId(from),
     'remote-peer-cluster-id': formatId(clusterId),
   };
-  tell(server, from, 'other-cluster', server.out.log('cluster-mismatch', fields, cause));
+  sendNotice(server, from, 'other-cluster', server.out.log('cluster-mismatch', fields, cause));
 }
 
 /**

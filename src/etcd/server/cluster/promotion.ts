@@ -12,7 +12,7 @@ import { nodeId, NO_NODE, simTime, type EventId, type NodeId } from '#base/brand
 import type { Bytes } from '#base/bytes.ts';
 import { Reader, Writer } from '#base/codec.ts';
 import { readList, writeList } from '#etcd/raft/codec/state-codec.ts';
-import { answer, fail, headerWithoutRevision } from '#etcd/server/responses/answer.ts';
+import { respondUnary, fail, headerWithoutRevision } from '#etcd/server/responses/answer.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import { toMemberMessage } from '#etcd/server/kv/local-reads.ts';
@@ -23,7 +23,7 @@ import { coreOf, requestTimeoutMicros, type ServerState } from '#etcd/server/sta
 export const PROMOTE_MESSAGE = 0xf2;
 
 /** Response codes. Errors other than `refused` are returned to the client immediately. */
-const ANSWERS = {
+const RESPONSE_CODES = {
   promoted: 0,
   'not-ready': 1,
   'not-learner': 2,
@@ -45,7 +45,7 @@ function post(server: ServerState, to: NodeId, kind: string, bytes: Bytes, cause
   );
 }
 
-const begin = (server: ServerState, isQuestion: boolean, call: CallId): Writer =>
+const writeHeader = (server: ServerState, isQuestion: boolean, call: CallId): Writer =>
   new Writer(64)
     .u8(PROMOTE_MESSAGE)
     .bool(isQuestion)
@@ -61,23 +61,23 @@ export function forwardPromotion(server: ServerState, call: OpenCall, learner: N
     promote: learner,
   };
   server.forwarded.push(waiting);
-  ask(server, waiting, call.event);
+  sendPromotionRequest(server, waiting, call.event);
 }
 
-function ask(server: ServerState, { call, promote }: ForwardedCall, cause: EventId): void {
+function sendPromotionRequest(server: ServerState, { call, promote }: ForwardedCall, cause: EventId): void {
   const { lead } = coreOf(server);
   if (lead === NO_NODE || promote === undefined) return;
-  post(server, lead, 'PromoteQuestion', begin(server, true, call).u64(promote).finish(), cause);
+  post(server, lead, 'PromoteQuestion', writeHeader(server, true, call).u64(promote).finish(), cause);
 }
 
 /** Resends pending promotions to a new leader. */
-export function askNewLeader(server: ServerState, cause: EventId): void {
+export function resendPromotions(server: ServerState, cause: EventId): void {
   if (coreOf(server).lead === server.self) return;
-  for (const waiting of server.forwarded) ask(server, waiting, cause);
+  for (const waiting of server.forwarded) sendPromotionRequest(server, waiting, cause);
 }
 
 /** Sends the result of a forwarded promotion back to the requesting member. */
-export function answerPromotion(
+export function sendPromotionResponse(
   server: ServerState,
   to: NodeId,
   call: CallId,
@@ -94,7 +94,7 @@ export function answerPromotion(
           : refusal === ERRORS.MemberNotFound
             ? 'not-found'
             : 'refused';
-  const w = begin(server, false, call).u8(ANSWERS[known]);
+  const w = writeHeader(server, false, call).u8(RESPONSE_CODES[known]);
   if (known === 'promoted')
     writeList(w, server.machine.cluster.list(), (out, member) => out.bytes(encodeMember(member)));
   post(server, to, 'PromoteAnswer', w.finish(), cause);
@@ -127,14 +127,14 @@ export function onPromoteMessage(
   const at = server.forwarded.findIndex(
     (f) => f.call.client === call.client && f.call.call === call.call,
   );
-  if (at < 0 || outcome === ANSWERS.refused) return;
+  if (at < 0 || outcome === RESPONSE_CODES.refused) return;
   server.forwarded.splice(at, 1);
-  if (outcome === ANSWERS['not-ready'])
+  if (outcome === RESPONSE_CODES['not-ready'])
     return fail(server, call, ERRORS.MemberLearnerNotReady, cause);
-  if (outcome === ANSWERS['not-learner']) return fail(server, call, ERRORS.MemberNotLearner, cause);
-  if (outcome === ANSWERS['not-found']) return fail(server, call, ERRORS.MemberNotFound, cause);
+  if (outcome === RESPONSE_CODES['not-learner']) return fail(server, call, ERRORS.MemberNotLearner, cause);
+  if (outcome === RESPONSE_CODES['not-found']) return fail(server, call, ERRORS.MemberNotFound, cause);
   const members = readList(r, (inner) => toMemberMessage(decodeMember(inner.copy())));
-  answer(
+  respondUnary(
     server,
     call,
     ClusterService.MemberPromote,

@@ -3,7 +3,7 @@
  * and client URLs, retrying until it succeeds. It does not serve clients until then.
  */
 
-import { logStorageChange, tellNewerVersion } from '#etcd/server/cluster/version-monitor.ts';
+import { logStorageChange, reportNewerVersion } from '#etcd/server/cluster/version-monitor.ts';
 import { textOfBytes } from '#base/bytes.ts';
 import type { Request } from '#etcd/api/gen/raft-internal.ts';
 import type { EventId, NodeId } from '#base/brand.ts';
@@ -11,10 +11,10 @@ import { formatId } from '#etcd/server/contract/ids.ts';
 import { goDuration } from '#base/text/go-duration.ts';
 import { logServing } from '#etcd/server/logging/start-log.ts';
 import { requestTimeoutMicros, type ServerState } from '#etcd/server/state/server-state.ts';
-import { proposeOwn } from '#etcd/server/proposals/propose.ts';
+import { proposeInternal } from '#etcd/server/proposals/propose.ts';
 import { proposeV2 } from '#etcd/server/proposals/propose-v2.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
-import { ATTRIBUTES, keepSet, MEMBERS } from '#etcd/server/state/v2-store.ts';
+import { ATTRIBUTES, storeClusterValue, MEMBERS } from '#etcd/server/state/v2-store.ts';
 
 const pathOf = (id: NodeId): string => `${MEMBERS}/${formatId(id)}/${ATTRIBUTES}`;
 const valueOf = ({ name, clientUrls }: Pick<Attributes, 'name' | 'clientUrls'>): string =>
@@ -28,14 +28,14 @@ export function applyAttributes(
 ): void {
   const { cluster } = server.machine;
   cluster.publish(id, attributes.name, attributes.clientUrls);
-  if (cluster.get(id) !== undefined) keepSet(server, pathOf(id), valueOf(attributes));
+  if (cluster.get(id) !== undefined) storeClusterValue(server, pathOf(id), valueOf(attributes));
 }
 
 /** Proposes this member's attributes. */
 export function publish(server: ServerState, cause: EventId): void {
   const { name, clientUrls } = server.config;
   if (versionRules(server.config).proposesByV3)
-    return proposeOwn(
+    return proposeInternal(
       server,
       { clusterMemberAttrSet: { memberID: server.self, memberAttributes: { name, clientUrls } } },
       cause,
@@ -69,7 +69,7 @@ export function finishPublish(server: ServerState, cause: EventId): void {
   server.loop.isServing = true;
   logServing(server);
   if (server.info.migratedTo !== undefined) logStorageChange(server, server.info.migratedTo);
-  tellNewerVersion(server, cause);
+  reportNewerVersion(server, cause);
 }
 
 export interface Attributes {

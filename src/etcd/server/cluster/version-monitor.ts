@@ -16,13 +16,13 @@ import {
   clusterVersion,
   coreOf,
   isLeader,
-  knownDatabase,
+  startupDatabase,
   OLDEST_STORAGE,
   serverVersion,
   storageVersion,
   type ServerState,
 } from '#etcd/server/state/server-state.ts';
-import { proposeOwn } from '#etcd/server/proposals/propose.ts';
+import { proposeInternal } from '#etcd/server/proposals/propose.ts';
 import { proposeV2 } from '#etcd/server/proposals/propose-v2.ts';
 import { VERSION_KEY } from '#etcd/server/state/v2-store.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
@@ -53,7 +53,7 @@ export function checkVersion(server: ServerState, cause: EventId): void {
   const { loop, machine, self } = server;
   const { version, downgradeTo } = machine.cluster;
   loop.versionCheckAt = simTime(0);
-  if (!isLeader(server)) return tellNewerVersion(server, cause);
+  if (!isLeader(server)) return reportNewerVersion(server, cause);
   if (version === clusterVersion(server) && downgradeTo === undefined) return;
   checkLater(server);
   if (version === undefined && !versionRules(server.config).asksForVersions)
@@ -92,7 +92,7 @@ function post(
  * leader logs a warning each time. Deviation: etcd's leader polls continuously, even when all
  * versions match.
  */
-export function tellNewerVersion(server: ServerState, cause: EventId): void {
+export function reportNewerVersion(server: ServerState, cause: EventId): void {
   const { version, downgradeTo } = server.machine.cluster;
   if (version === undefined || !isOlder(version, serverVersion(server)) || isLeader(server)) return;
   checkLater(server);
@@ -153,7 +153,7 @@ function decide(server: ServerState, cause: EventId): void {
     setVersion(server, downgradeTo, cause);
   else if (known.every((one) => minorOf(one) === minorOf(downgradeTo))) {
     const event = server.out.log('cluster-downgraded', { 'cluster-version': downgradeTo }, cause);
-    proposeOwn(server, { downgradeInfoSet: { enabled: false, ver: '' } }, event);
+    proposeInternal(server, { downgradeInfoSet: { enabled: false, ver: '' } }, event);
   }
 }
 
@@ -175,7 +175,7 @@ function setVersion(server: ServerState, version: string, cause: EventId): void 
           cause,
         );
   if (proposesByV3)
-    proposeOwn(server, { clusterVersionSet: { ver: version } }, event, { type: 'cluster-version' });
+    proposeInternal(server, { clusterVersionSet: { ver: version } }, event, { type: 'cluster-version' });
   else
     proposeV2(
       server,
@@ -197,7 +197,7 @@ export function onVersionSet(server: ServerState, version: string): void {
     'local-member-id': formatId(server.self),
   };
   // An entry replayed after a restart sees the version already stored in the database.
-  const recovered = knownDatabase(server, machine.appliedIndex)?.version;
+  const recovered = startupDatabase(server, machine.appliedIndex)?.version;
   const from = recovered ?? before;
   if (from === undefined) out.log('set-cluster-version', { ...ids, 'cluster-version': text });
   else if (before !== version)
@@ -205,7 +205,7 @@ export function onVersionSet(server: ServerState, version: string): void {
   if (from !== version) out.log('enabled-capabilities', { 'cluster-version': text });
   cluster.version = version;
   machine.lessor.setCheckpointing(checkpointing(config, version));
-  if (isOlder(serverVersion(server), version)) return refuseCluster(server, version);
+  if (isOlder(serverVersion(server), version)) return haltOlderThanCluster(server, version);
   if (!versionRules(config).hasStorageVersion) return;
   if (before !== undefined && isOlder(version, before)) {
     out.log('downgrade-detected');
@@ -233,7 +233,7 @@ export function logStorageChange(server: ServerState, stored: string): void {
   server.out.log('storage-updated', { 'new-storage-version': next });
 }
 
-function refuseCluster(server: ServerState, version: string): void {
+function haltOlderThanCluster(server: ServerState, version: string): void {
   const fields = {
     'current-server-version': serverVersion(server),
     'determined-cluster-version': shortVersion(version),

@@ -18,7 +18,7 @@ type CrashArea =
   | 'compaction'
   | 'defragmentation';
 
-interface CrashPointFacts {
+interface CrashPointInfo {
   readonly area: CrashArea;
   /** The etcd function that contains the failpoint. */
   readonly where: string;
@@ -66,7 +66,7 @@ export const CRASH_POINTS = {
   compactAfterSetFinishedCompact: { area: 'compaction', where: 'mvcc.(*store).scheduleCompaction' },
   defragBeforeCopy: { area: 'defragmentation', where: 'backend.(*backend).defrag' },
   defragBeforeRename: { area: 'defragmentation', where: 'backend.(*backend).defrag' },
-} as const satisfies Readonly<Record<string, CrashPointFacts>>;
+} as const satisfies Readonly<Record<string, CrashPointInfo>>;
 
 export type CrashPoint = keyof typeof CRASH_POINTS;
 
@@ -99,5 +99,5 @@ export function hitCrashPoint(
 }
 
 /** Parses a crash point name. Returns undefined for anything else, including `''`. */
-export const crashPointOf = (text: string): CrashPoint | undefined =>
+export const parseCrashPoint = (text: string): CrashPoint | undefined =>
   isCrashPoint(text) ? text : undefined;

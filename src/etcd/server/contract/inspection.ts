@@ -6,7 +6,7 @@
 import type { Bytes } from '#base/bytes.ts';
 
 /** Result of the `raft` query. */
-export interface RaftAnswer {
+export interface RaftInspection {
   readonly id: bigint;
   readonly clusterId: bigint;
   readonly role: string;
@@ -57,7 +57,7 @@ export interface RaftAnswer {
 }
 
 /** Summary of a log entry. */
-export interface LogCellAnswer {
+export interface LogCellInspection {
   readonly index: number;
   readonly term: number;
   readonly kind: 'normal' | 'empty' | 'conf-change' | 'cluster';
@@ -68,7 +68,7 @@ export interface LogCellAnswer {
 }
 
 /** Result of the `log` query. */
-export interface LogAnswer {
+export interface LogInspection {
   readonly firstIndex: number;
   readonly lastIndex: number;
   /**
@@ -77,11 +77,11 @@ export interface LogAnswer {
    */
   readonly bootstrapTo: number;
   /** The requested entries that exist in the log, in ascending order. */
-  readonly cells: readonly LogCellAnswer[];
+  readonly cells: readonly LogCellInspection[];
 }
 
 /** Result of the `keys` query. */
-export interface KeysAnswer {
+export interface KeysInspection {
   readonly revision: number;
   readonly compactRevision: number;
   readonly count: number;
@@ -99,7 +99,7 @@ export interface KeysAnswer {
 }
 
 /** Result of the `changes` query, oldest first. */
-export interface ChangesAnswer {
+export interface ChangesInspection {
   readonly changes: readonly {
     readonly key: Bytes;
     readonly value: Bytes;
@@ -114,7 +114,7 @@ export interface ChangesAnswer {
 }
 
 /** Result of the `key-changes` query, newest first. */
-export interface KeyChangesAnswer {
+export interface KeyChangesInspection {
   readonly revision: number;
   readonly compactRevision: number;
   /** Whether older changes exist. */
@@ -133,7 +133,7 @@ export interface KeyChangesAnswer {
 }
 
 /** Result of the `auth` query. */
-export interface AuthAnswer {
+export interface AuthInspection {
   readonly enabled: boolean;
   readonly revision: number;
   readonly users: readonly { readonly name: string; readonly roles: readonly string[] }[];
@@ -148,7 +148,7 @@ export interface AuthAnswer {
 }
 
 /** Result of the `v2-keys` query, with nodes in pre-order. */
-export interface V2KeysAnswer {
+export interface V2KeysInspection {
   readonly enabled: boolean;
   readonly index: number;
   readonly more: boolean;
@@ -163,7 +163,7 @@ export interface V2KeysAnswer {
 }
 
 /** Result of the `hash` query. */
-export interface HashAnswer {
+export interface HashInspection {
   /** -1 if the revision cannot be read. */
   readonly hash: number;
   readonly revision: number;
@@ -171,7 +171,7 @@ export interface HashAnswer {
 }
 
 /** Result of the `watchers` query. */
-export interface WatchersAnswer {
+export interface WatchersInspection {
   readonly count: number;
   readonly watchers: readonly {
     readonly client: number;
@@ -186,7 +186,7 @@ export interface WatchersAnswer {
 }
 
 /** Result of the `leases` query. */
-export interface LeasesAnswer {
+export interface LeasesInspection {
   readonly isPrimary: boolean;
   /** In hex, as etcdctl prints them. */
   readonly ids: readonly string[];
@@ -199,7 +199,7 @@ export interface LeasesAnswer {
 }
 
 /** Result of the `members` query. */
-export interface MembersAnswer {
+export interface MembersInspection {
   readonly version: string;
   /** Distinct alarm names, such as `NOSPACE`. */
   readonly alarms: readonly string[];
@@ -215,7 +215,7 @@ export interface MembersAnswer {
 }
 
 /** Result of the `disk` query. */
-export interface DiskAnswer {
+export interface DiskInspection {
   readonly files: readonly { readonly name: string; readonly bytes: number }[];
   readonly dbSize: number;
   readonly dbSizeInUse: number;
@@ -230,6 +230,6 @@ export interface DiskAnswer {
 }
 
 /** Result of the `digest` query: the hex SHA-256 of the entire state. */
-export interface DigestAnswer {
+export interface DigestInspection {
   readonly digest: string;
 }

@@ -120,7 +120,7 @@ const DEFAULT_SETTINGS: ServerSettings = {
 };
 
 /** Cached because settings are read on every step. */
-const IN_FORCE = new WeakMap<Partial<ServerSettings>, ServerSettings>();
+const RESOLVED_SETTINGS = new WeakMap<Partial<ServerSettings>, ServerSettings>();
 
 /** Returns the effective settings, with defaults applied. */
 export function settingsOf({
@@ -129,8 +129,8 @@ export function settingsOf({
   readonly settings?: Partial<ServerSettings>;
 }): ServerSettings {
   if (settings === undefined) return DEFAULT_SETTINGS;
-  let known = IN_FORCE.get(settings);
-  if (known === undefined) IN_FORCE.set(settings, (known = { ...DEFAULT_SETTINGS, ...settings }));
+  let known = RESOLVED_SETTINGS.get(settings);
+  if (known === undefined) RESOLVED_SETTINGS.set(settings, (known = { ...DEFAULT_SETTINGS, ...settings }));
   return known;
 }
 

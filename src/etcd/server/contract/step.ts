@@ -117,7 +117,7 @@ export interface StartInfo {
    */
   readonly remote: RemoteCluster | undefined;
   /** Database metadata left by the previous process in this data directory. */
-  readonly database?: DatabaseFacts;
+  readonly database?: DatabaseMetadata;
   /** Storage version set by `etcdutl migrate` since the previous process ran. */
   readonly migratedTo?: string;
 }
@@ -127,7 +127,7 @@ export interface StartInfo {
  * database is rebuilt from the snapshot and log, so the simulator retains this while the member is
  * down.
  */
-export interface DatabaseFacts {
+export interface DatabaseMetadata {
   /** Applied index at the last change to this metadata. */
   readonly applied: number;
   readonly snapshotIndex: number;
@@ -379,7 +379,7 @@ export interface StepOutput {
   /** This member's view of the cluster. Only set if the step changed it. */
   readonly cluster?: RemoteCluster | undefined;
   /** Only set if the step changed it. */
-  readonly database?: DatabaseFacts | undefined;
+  readonly database?: DatabaseMetadata | undefined;
   /** Only set by the member's final step. */
   readonly halt?: Halt | undefined;
 }

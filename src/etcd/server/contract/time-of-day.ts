@@ -9,7 +9,7 @@ import type { SimTime } from '#base/brand.ts';
 import type { MemberConfig } from '#etcd/server/contract/step.ts';
 
 /** A time on the member's monotonic clock and the wall-clock offset at that time, in µs. */
-export interface Moment {
+export interface WallClockReading {
   readonly at: SimTime;
   readonly wallOffset: number;
 }
@@ -24,18 +24,18 @@ interface Clocked {
   readonly out: Now;
 }
 
-export const momentOf = ({ now, wallOffset }: Now): Moment => ({ at: now, wallOffset });
+export const readWallClock = ({ now, wallOffset }: Now): WallClockReading => ({ at: now, wallOffset });
 
 /** Returns the machine's wall-clock time at that moment, in Unix microseconds. */
-export const wallMicrosOf = ({ epochMillis }: Clock, { at, wallOffset }: Moment): number =>
+export const wallMicrosOf = ({ epochMillis }: Clock, { at, wallOffset }: WallClockReading): number =>
   epochMillis * 1000 + at + wallOffset;
 
 export const nanosOfMicros = (micros: number): bigint => BigInt(Math.round(micros)) * 1000n;
 
 /** Returns the wall-clock time in fractional Unix milliseconds. */
 export const wallMillis = ({ config, out }: Clocked): number =>
-  wallMicrosOf(config, momentOf(out)) / 1000;
+  wallMicrosOf(config, readWallClock(out)) / 1000;
 
 /** Returns the wall-clock time in Unix nanoseconds. */
 export const wallNanos = ({ config, out }: Clocked): bigint =>
-  nanosOfMicros(wallMicrosOf(config, momentOf(out)));
+  nanosOfMicros(wallMicrosOf(config, readWallClock(out)));

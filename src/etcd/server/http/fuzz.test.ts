@@ -13,7 +13,7 @@ import { MS, TestCluster } from '#etcd/server/testing/cluster.ts';
 const SEED = Number(process.env['HTTP_FUZZ_SEED'] ?? 20_240_101);
 const RUNS = Number(process.env['HTTP_FUZZ_RUNS'] ?? 300);
 /** etcd's longest request timeout, plus a margin. */
-const ANSWER_MICROS = 15_000 * MS;
+const RESPONSE_TIMEOUT_MICROS = 15_000 * MS;
 const CLIENT = 77;
 
 type HttpItem = Extract<InboxItem, { type: 'http' }>;
@@ -171,13 +171,13 @@ const request: fc.Arbitrary<Request> = fc.record({
 });
 
 /** Sends the requests in sequence and asserts that each gets a response. */
-function holdsAgainst(requests: readonly Request[], profile: '3.4.23' | '3.5'): void {
+function expectResponses(requests: readonly Request[], profile: '3.4.23' | '3.5'): void {
   const c = new TestCluster({ nodes: 1, config: { profile } }).boot();
   for (const [i, one] of requests.entries()) {
     const id = { client: CLIENT, call: i + 1 };
     c.calls.set(`${CLIENT}/${i + 1}`, { messages: [], end: undefined, endedAt: 0, untaken: 0 });
     c.item(0, { type: 'http', id, ...one, cause: NO_EVENT });
-    const end = c.now + ANSWER_MICROS;
+    const end = c.now + RESPONSE_TIMEOUT_MICROS;
     // Streams only need a response head, and other requests must complete. As in etcd, an empty
     // watch or a contended lock waits silently.
     const isWaiting =
@@ -201,7 +201,7 @@ describe('arbitrary HTTP requests', () => {
     (profile) => {
       fc.assert(
         fc.property(fc.array(request, { minLength: 1, maxLength: 6 }), (requests) =>
-          holdsAgainst(requests, profile),
+          expectResponses(requests, profile),
         ),
         { seed: SEED, numRuns: RUNS, endOnFailure: false },
       );

@@ -5,19 +5,19 @@ import { NO_EVENT } from '#base/brand.ts';
 import { httpDate } from '#etcd/server/responses/http-head.ts';
 import { MS, TestCluster } from '#etcd/server/testing/cluster.ts';
 
-interface Answer {
+interface TestResponse {
   readonly status: number;
   readonly headers: readonly (readonly [string, string])[];
   readonly body: string;
 }
 
-function ask(
+function sendRequest(
   c: TestCluster,
   method: string,
   target: string,
   body = '',
   headers: readonly (readonly [string, string])[] = [],
-): Answer {
+): TestResponse {
   const record = c.record(c.http(0, method, target, body, headers));
   c.until(() => record.end !== undefined);
   return {
@@ -27,8 +27,8 @@ function ask(
   };
 }
 
-const names = (answer: Answer): readonly string[] => answer.headers.map(([name]) => name);
-const alone = (profile: '3.4.23' | '3.5' = '3.4.23'): TestCluster =>
+const names = (answer: TestResponse): readonly string[] => answer.headers.map(([name]) => name);
+const singleNode = (profile: '3.4.23' | '3.5' = '3.4.23'): TestCluster =>
   new TestCluster({ nodes: 1, config: { profile } }).boot();
 
 describe('httpDate', () => {
@@ -43,7 +43,7 @@ describe('httpDate', () => {
 });
 
 describe('non-gateway endpoints', () => {
-  const c = alone();
+  const c = singleNode();
 
   it.each([
     ['GET', '/version', 200, '{"etcdserver":"3.4.23","etcdcluster":"3.4.0"}'],
@@ -56,28 +56,28 @@ describe('non-gateway endpoints', () => {
     ['GET', '//version?a=1', 301, '<a href="/version?a=1">Moved Permanently</a>.\n\n'],
     ['OPTIONS', '/version', 200, ''],
   ])('%s %s', (method, target, status, body) => {
-    const answer = ask(c, method, target);
+    const answer = sendRequest(c, method, target);
     expect([answer.status, answer.body]).toEqual([status, body]);
   });
 
   it('distinguishes client and peer ports by the Host header', () => {
     const [url = ''] = c.slots[0]?.config.peerUrls ?? [];
-    const answer = ask(c, 'GET', '/members', '', [['Host', url.replace('http://', '')]]);
+    const answer = sendRequest(c, 'GET', '/members', '', [['Host', url.replace('http://', '')]]);
     expect(answer.body).toMatch(/^\[\{"id":\d+,"peerURLs":/);
     expect(names(answer)).not.toContain('Access-Control-Allow-Origin');
-    expect(ask(c, 'GET', '/members').status).toBe(404);
+    expect(sendRequest(c, 'GET', '/members').status).toBe(404);
   });
 
   it('reports member state in /metrics', () => {
-    expect(ask(c, 'GET', '/metrics').body).toContain('\netcd_server_has_leader 1\n');
+    expect(sendRequest(c, 'GET', '/metrics').body).toContain('\netcd_server_has_leader 1\n');
   });
 
   it('checks health through the log in 3.4 and with a read in 3.5', () => {
-    const newer = alone('3.5');
+    const newer = singleNode('3.5');
     const index = (one: TestCluster): number => one.status(0).applied;
     const before = [index(c), index(newer)];
-    ask(c, 'GET', '/health');
-    expect(ask(newer, 'GET', '/health').body).toBe('{"health":"true","reason":""}');
+    sendRequest(c, 'GET', '/health');
+    expect(sendRequest(newer, 'GET', '/health').body).toBe('{"health":"true","reason":""}');
     expect([index(c), index(newer)]).toEqual([(before[0] ?? 0) + 1, before[1]]);
   });
 
@@ -91,7 +91,7 @@ describe('non-gateway endpoints', () => {
     expect(three.now - before).toBeLessThanOrEqual(1500 * MS);
     expect(late.head?.status).toBe(503);
     three.run(5000 * MS);
-    expect(ask(three, 'GET', '/health')).toMatchObject({
+    expect(sendRequest(three, 'GET', '/health')).toMatchObject({
       status: 503,
       body: '{"health":"false"}\n',
     });
@@ -99,10 +99,10 @@ describe('non-gateway endpoints', () => {
 });
 
 describe('the gateway', () => {
-  const c = alone();
+  const c = singleNode();
 
   it('sends Content-Length on success and a chunked response with a trailer on failure', () => {
-    const done = ask(c, 'POST', '/v3/kv/put', '{"key":"YQ==","value":"MQ=="}');
+    const done = sendRequest(c, 'POST', '/v3/kv/put', '{"key":"YQ==","value":"MQ=="}');
     expect(done.status).toBe(200);
     expect(names(done).slice(3)).toEqual([
       'Content-Type',
@@ -110,7 +110,7 @@ describe('the gateway', () => {
       'Date',
       'Content-Length',
     ]);
-    const refused = ask(c, 'POST', '/v3beta/kv/put', '{}');
+    const refused = sendRequest(c, 'POST', '/v3beta/kv/put', '{}');
     expect(refused).toMatchObject({
       status: 400,
       body: '{"error":"etcdserver: key is not provided","message":"etcdserver: key is not provided","code":3}',
@@ -124,10 +124,10 @@ describe('the gateway', () => {
   });
 
   it('rejects invalid JSON before it reaches a service', () => {
-    const answer = ask(c, 'POST', '/v3/kv/put', '{"key":');
+    const answer = sendRequest(c, 'POST', '/v3/kv/put', '{"key":');
     expect(answer.status).toBe(400);
     expect(names(answer).slice(3)).toEqual(['Content-Type', 'Date', 'Content-Length']);
-    expect(ask(c, 'POST', '/v3/watch', '{"create_request":').status).toBe(500);
+    expect(sendRequest(c, 'POST', '/v3/watch', '{"create_request":').status).toBe(500);
   });
 
   it('streams a watch line by line until the client disconnects, even across a checkpoint restore', () => {
@@ -164,8 +164,8 @@ describe('the gateway', () => {
   });
 
   it('ends a keep-alive stream after the response', () => {
-    ask(c, 'POST', '/v3/lease/grant', '{"ID":7,"TTL":100}');
-    expect(ask(c, 'POST', '/v3/lease/keepalive', '{"ID":7}').body).toMatch(
+    sendRequest(c, 'POST', '/v3/lease/grant', '{"ID":7,"TTL":100}');
+    expect(sendRequest(c, 'POST', '/v3/lease/keepalive', '{"ID":7}').body).toMatch(
       /^\{"result":\{.*"ID":"7","TTL":"100"\}\}\n$/,
     );
   });
@@ -173,9 +173,9 @@ describe('the gateway', () => {
 
 describe('auth over the gateway', () => {
   it('accepts a valid token and rejects a missing or invalid one', () => {
-    const c = alone();
-    const post = (path: string, body: object, token = ''): Answer =>
-      ask(
+    const c = singleNode();
+    const post = (path: string, body: object, token = ''): TestResponse =>
+      sendRequest(
         c,
         'POST',
         `/v3/${path}`,

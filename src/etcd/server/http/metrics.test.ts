@@ -3,7 +3,7 @@ import { KVService, WatchService } from '#etcd/api/rpc.ts';
 import { concatBytes, fromUtf8, utf8 } from '#base/bytes.ts';
 import { goFloat } from '#etcd/server/http/metrics.ts';
 import { MS, TestCluster } from '#etcd/server/testing/cluster.ts';
-import { FORM_14 } from '#etcd/server/testing/form-14.ts';
+import { CHECKPOINT_V14 } from '#etcd/server/testing/form-14.ts';
 import { fromBase64 } from '#base/text/base64.ts';
 
 function metricsOf(c: TestCluster, i = 0): ReadonlyMap<string, number> {
@@ -145,7 +145,7 @@ describe('metrics used by 3.5 dashboards', () => {
 it('a member restored from an older checkpoint without rare-event metrics starts counting them', () => {
   const c = new TestCluster({ nodes: 1 });
   c.run(2500 * MS);
-  const stored = fromBase64(FORM_14);
+  const stored = fromBase64(CHECKPOINT_V14);
   if (stored.type === 'ok') c.swap(0, stored.bytes);
   for (const TTL of [10, 9e9, 9e9]) post(c, 'lease/grant', JSON.stringify({ TTL }));
   post(c, 'kv/compaction', '{"revision":2,"physical":true}');

@@ -67,7 +67,7 @@ const flag = (on: boolean): number => (on ? 1 : 0);
  * Baseline process memory, and memory per database byte. Measured with 10,000 keys of 1 KB each.
  */
 const BARE_PROCESS_BYTES = 31_600_000;
-const PROCESS_PART = 3;
+const MEMORY_PER_DB_BYTE = 3;
 
 /** Maps etcd's metric names to the member's counters. */
 const COUNTED: readonly (readonly [name: string, counter: Counter, help: string])[] = [
@@ -257,14 +257,14 @@ function callMetrics(server: ServerState): readonly Metric[] {
 }
 
 /** Metrics removed in 3.5. */
-const OLDER: ReadonlySet<string> = new Set(
+const REMOVED_IN_35: ReadonlySet<string> = new Set(
   ['put_total', 'delete_total', 'txn_total', 'db_total_size_in_bytes'].map(
     (name) => `etcd_debugging_mvcc_${name}`,
   ),
 );
 
 /** Metric removed in 3.6. */
-const ENDED = 'etcd_debugging_mvcc_range_total';
+const REMOVED_IN_36 = 'etcd_debugging_mvcc_range_total';
 
 /** Returns the metrics added in 3.6. */
 function newerMetrics(server: ServerState): readonly Metric[] {
@@ -465,7 +465,7 @@ function stateOf(server: ServerState): readonly Metric[] {
     gauge(
       'process_resident_memory_bytes',
       'Memory of the process, as one of etcd 3.5 with such a database has.',
-      BARE_PROCESS_BYTES + PROCESS_PART * total,
+      BARE_PROCESS_BYTES + MEMORY_PER_DB_BYTE * total,
     ),
     gauge(
       'etcd_disk_wal_write_bytes_total',
@@ -563,16 +563,16 @@ function metricsOf(server: ServerState): readonly Metric[] {
     ),
     perPeer('etcd_network_peer_sent_bytes_total', 'To', 'Bytes to a peer.', metrics.sentTo),
   ]
-    .filter(({ name }) => name !== ENDED || !versionRules(server.config).measuresGates)
+    .filter(({ name }) => name !== REMOVED_IN_36 || !versionRules(server.config).measuresGates)
     .filter(
       ({ name, samples }) =>
-        samples.length > 0 && (versionRules(server.config).hasOlderMetrics || !OLDER.has(name)),
+        samples.length > 0 && (versionRules(server.config).hasOlderMetrics || !REMOVED_IN_35.has(name)),
     )
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
 /** Renders the `/metrics` page, sorted by name, with HELP and TYPE lines. */
-export function metricsText(server: ServerState): string {
+export function formatMetrics(server: ServerState): string {
   const text = ({ name, type, help, samples }: Metric): string =>
     `# HELP ${name} ${help}\n# TYPE ${name} ${type}\n${samples.map(({ labels, value }) => `${name}${labels} ${goFloat(value)}\n`).join('')}`;
   return metricsOf(server).map(text).join('');

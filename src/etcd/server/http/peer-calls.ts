@@ -9,30 +9,30 @@ import {
   LeaseTimeToLiveRequest,
   MemberPromoteRequest,
 } from '#etcd/api/gen/rpc.ts';
-import { scanJsonTexts } from '#etcd/api/json/scan.ts';
+import { scanJsonSequence } from '#etcd/api/json/scan.ts';
 import { ClusterService, LeaseService } from '#etcd/api/rpc.ts';
 import { BinaryReader, WireError } from '#etcd/api/wire.ts';
 import { leaseId } from '#base/brand.ts';
 import { EMPTY_BYTES, fromUtf8, type Bytes } from '#base/bytes.ts';
-import { sendPlainError, sendWhole, type Header } from '#etcd/server/responses/http-head.ts';
+import { sendPlainError, sendHttpResponse, type Header } from '#etcd/server/responses/http-head.ts';
 import {
   framingOf,
   headerOf,
-  isRefused,
+  rejectUnlessMethod,
   type ParsedHttpRequest,
 } from '#etcd/server/responses/http-request.ts';
 import { toApiError } from '#etcd/server/responses/kv-messages.ts';
-import { WRAPPED } from '#etcd/server/responses/peer-calls.ts';
+import { LEASE_WRAPPER_TAG } from '#etcd/server/responses/peer-calls.ts';
 import { clusterHeader, JSON_TYPE } from '#etcd/server/responses/v2.ts';
 import { hashAt } from '#etcd/server/backend/maintenance.ts';
 import { memberPromote } from '#etcd/server/cluster/member-changes.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
-import { answerOwn, NOT_PRIMARY } from '#etcd/server/lease/forwarding.ts';
-import { tellClient } from '#etcd/server/lease/renewal.ts';
+import { serveLocalLeaseRequest, NOT_PRIMARY } from '#etcd/server/lease/forwarding.ts';
+import { sendLeaseResponse } from '#etcd/server/lease/renewal.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
-import type { LeaseQuestion } from '#etcd/server/state/waits.ts';
+import type { LeaseQuery } from '#etcd/server/state/waits.ts';
 
 export const PROMOTE_PATH = '/members/promote/';
 const UNREADABLE = 'error unmarshalling request';
@@ -76,7 +76,7 @@ function open(
 
 /** Serves a promotion request. The member ID in the path is decimal. */
 export function servePromotion(server: ServerState, ask: ParsedHttpRequest): void {
-  if (isRefused(server, ask, 'POST')) return;
+  if (rejectUnlessMethod(server, ask, 'POST')) return;
   const id = ask.path.slice(PROMOTE_PATH.length);
   if (!/^\d+$/.test(id) || BigInt(id) >= 2n ** 64n)
     return refuse(server, ask, 404, `member ${id} not found in cluster`, [clusterHeader(server)]);
@@ -91,8 +91,8 @@ export function servePromotion(server: ServerState, ask: ParsedHttpRequest): voi
  * Parses the revision as Go's encoding/json does: a case-insensitive field name and an unquoted
  * integer.
  */
-function revisionIn(body: Bytes): number | undefined {
-  const scanned = scanJsonTexts(fromUtf8(body));
+function parseRevision(body: Bytes): number | undefined {
+  const scanned = scanJsonSequence(fromUtf8(body));
   const node = scanned.type === 'ok' && scanned.nodes.length === 1 ? scanned.nodes[0] : undefined;
   if (node?.type !== 'object') return node?.type === 'null' ? 0 : undefined;
   const value = node.entries.findLast(([name]) => name.toLowerCase() === 'revision')?.[1];
@@ -103,12 +103,12 @@ function revisionIn(body: Bytes): number | undefined {
 }
 
 export function serveHash(server: ServerState, ask: ParsedHttpRequest): void {
-  if (isRefused(server, ask, 'GET')) return;
+  if (rejectUnlessMethod(server, ask, 'GET')) return;
   const { hashesForOwnCluster, hasStorageVersion } = versionRules(server.config);
   const cluster = headerOf(ask.item, 'x-etcd-cluster-id');
   if (hashesForOwnCluster && cluster !== '' && cluster !== formatId(server.clusterId))
     return refuse(server, ask, 412, 'cluster ID mismatch');
-  const asked = revisionIn(ask.item.body);
+  const asked = parseRevision(ask.item.body);
   if (asked === undefined) return refuse(server, ask, 400, UNREADABLE);
   const result = hashAt(server, asked);
   if (result.type !== 'hash')
@@ -120,7 +120,7 @@ export function serveHash(server: ServerState, ask: ParsedHttpRequest): void {
     compact_revision: result.compactRevision || undefined,
     hash_revision: hasStorageVersion ? asked || revision : undefined,
   });
-  sendWhole(
+  sendHttpResponse(
     server,
     ask.item.id,
     framingOf(ask, 200, [JSON_TYPE, clusterHeader(server)]),
@@ -129,12 +129,12 @@ export function serveHash(server: ServerState, ask: ParsedHttpRequest): void {
   );
 }
 
-function questionIn({ path, item }: ParsedHttpRequest): LeaseQuestion | undefined {
+function parseLeaseRequest({ path, item }: ParsedHttpRequest): LeaseQuery | undefined {
   try {
     if (path === '/leases')
       return { type: 'renew', id: LeaseKeepAliveRequest.decode(item.body).ID };
     const reader = new BinaryReader(item.body);
-    if (reader.uint32() !== WRAPPED) return undefined;
+    if (reader.uint32() !== LEASE_WRAPPER_TAG) return undefined;
     const { ID, keys } = LeaseTimeToLiveRequest.decode(reader.bytes());
     return { type: 'remaining', id: ID, withKeys: keys };
   } catch (error) {
@@ -146,7 +146,7 @@ function questionIn({ path, item }: ParsedHttpRequest): LeaseQuestion | undefine
 /** Serves a peer's lease request without forwarding it to the leader. */
 export function serveLease(server: ServerState, ask: ParsedHttpRequest): void {
   if (ask.item.method !== 'POST') return refuse(server, ask, 405, 'Method Not Allowed');
-  const question = questionIn(ask);
+  const question = parseLeaseRequest(ask);
   if (question === undefined) return refuse(server, ask, 400, UNREADABLE);
   const { lessor } = server.machine;
   if (question.type === 'renew' && !lessor.isPrimary)
@@ -159,9 +159,9 @@ export function serveLease(server: ServerState, ask: ParsedHttpRequest): void {
     ask,
     (question.type === 'renew' ? LeaseService.LeaseKeepAlive : LeaseService.LeaseTimeToLive).path,
   );
-  if (lessor.isPrimary) return answerOwn(server, id, question, event);
+  if (lessor.isPrimary) return serveLocalLeaseRequest(server, id, question, event);
   const keys = question.type === 'remaining' && question.withKeys ? (lease?.keys ?? []) : [];
-  tellClient(
+  sendLeaseResponse(
     server,
     id,
     { type: 'remaining', id: question.id, ttl: FOREVER_SECONDS, granted: lease?.ttl ?? 0n, keys },

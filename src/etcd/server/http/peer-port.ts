@@ -6,10 +6,10 @@
 import { rfc3339 } from '#etcd/v2store/event.ts';
 import {
   framingOf,
-  isRefused,
+  rejectUnlessMethod,
   type ParsedHttpRequest,
 } from '#etcd/server/responses/http-request.ts';
-import { sendPlainError, sendWhole, type Header } from '#etcd/server/responses/http-head.ts';
+import { sendPlainError, sendHttpResponse, type Header } from '#etcd/server/responses/http-head.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import { wallNanos } from '#etcd/server/contract/time-of-day.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
@@ -31,12 +31,12 @@ export const notFound = (server: ServerState, ask: ParsedHttpRequest): void =>
   sendPlainError(server, ask.item.id, framingOf(ask, 404), '404 page not found', ask.event);
 
 export function serveVersion(server: ServerState, ask: ParsedHttpRequest): void {
-  if (isRefused(server, ask, 'GET')) return;
+  if (rejectUnlessMethod(server, ask, 'GET')) return;
   const storage = versionRules(server.config).hasStorageVersion
     ? `,"storage":"${storageVersion(server) ?? 'unknown'}"`
     : '';
   const body = `{"etcdserver":"${serverVersion(server)}","etcdcluster":"${server.machine.cluster.version ?? 'not_decided'}"${storage}}`;
-  sendWhole(
+  sendHttpResponse(
     server,
     ask.item.id,
     framingOf(ask, 200, [['Content-Type', 'application/json']]),
@@ -48,7 +48,7 @@ export function serveVersion(server: ServerState, ask: ParsedHttpRequest): void 
 export function servePeer(server: ServerState, ask: ParsedHttpRequest): void {
   if (ask.path === '/version') serveVersion(server, ask);
   else if (ask.path === '/members') {
-    if (!isRefused(server, ask, 'GET'))
+    if (!rejectUnlessMethod(server, ask, 'GET'))
       sendMembers(
         server,
         ask.item.id,
@@ -72,7 +72,7 @@ function serveOthers(server: ServerState, ask: ParsedHttpRequest): void {
     sendPlainError(server, item.id, framingOf(ask, status, headers), text, event);
   if (path === '/raft/probing') {
     const body = `{"OK":true,"Now":"${rfc3339(wallNanos(server))}"}\n`;
-    sendWhole(
+    sendHttpResponse(
       server,
       item.id,
       { ...framingOf(ask, 200), detected: 'text/plain; charset=utf-8' },
@@ -80,13 +80,13 @@ function serveOthers(server: ServerState, ask: ParsedHttpRequest): void {
       event,
     );
   } else if (path === '/raft' || path === '/raft/snapshot') {
-    if (!isRefused(server, ask, 'POST')) refuse(412, [own], 'incompatible version');
+    if (!rejectUnlessMethod(server, ask, 'POST')) refuse(412, [own], 'incompatible version');
   } else if (path.startsWith('/raft/stream/')) {
-    if (!isRefused(server, ask, 'GET'))
+    if (!rejectUnlessMethod(server, ask, 'GET'))
       refuse(412, [own, ['X-Server-Version', serverVersion(server)]], 'incompatible version');
   } else if (path === '/downgrade/enabled' && versionRules(server.config).hasProbes) {
-    if (!isRefused(server, ask, 'GET'))
-      sendWhole(
+    if (!rejectUnlessMethod(server, ask, 'GET'))
+      sendHttpResponse(
         server,
         item.id,
         framingOf(ask, 200, [['Content-Type', 'text/plain'], own]),

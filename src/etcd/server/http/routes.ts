@@ -16,7 +16,7 @@ import { decodePath, encodePath } from '#etcd/v2store/form.ts';
 import {
   framingOf,
   headerOf,
-  isRefused,
+  rejectUnlessMethod,
   type ParsedHttpRequest,
   type HttpItem,
 } from '#etcd/server/responses/http-request.ts';
@@ -24,11 +24,11 @@ import { CERTIFICATE_MARK } from '#etcd/server/contract/step.ts';
 import {
   sendHead,
   sendPlainError,
-  sendWhole,
+  sendHttpResponse,
   type Framing,
   type Header,
 } from '#etcd/server/responses/http-head.ts';
-import { metricsText } from '#etcd/server/http/metrics.ts';
+import { formatMetrics } from '#etcd/server/http/metrics.ts';
 import { notFound, servePeer, serveVersion } from '#etcd/server/http/peer-port.ts';
 import { probeChecks, serveHealth, serveProbe } from '#etcd/server/http/health.ts';
 import { basicStatusOf } from '#etcd/raft/status.ts';
@@ -41,7 +41,7 @@ import { metricsUrlsOf } from '#etcd/server/contract/settings.ts';
 
 /** Handles an HTTP request. Client requests wait until the member is serving. */
 export function onHttp(server: ServerState, item: HttpItem): void {
-  const isPeer = cameTo(server, item, [...server.config.peerUrls, ...server.config.listenPeerUrls]);
+  const isPeer = isAddressedTo(server, item, [...server.config.peerUrls, ...server.config.listenPeerUrls]);
   if (!server.loop.isServing && !isPeer) {
     if (server.held.length < HELD_ITEMS_MAX) server.held.push(item);
     return;
@@ -49,7 +49,7 @@ export function onHttp(server: ServerState, item: HttpItem): void {
   const cut = item.target.indexOf('?');
   const path = decodePath(cut < 0 ? item.target : item.target.slice(0, cut));
   if (path === undefined) {
-    refuseTarget(server, item);
+    rejectMalformedTarget(server, item);
     return;
   }
   const ask: ParsedHttpRequest = {
@@ -70,7 +70,7 @@ export function onHttp(server: ServerState, item: HttpItem): void {
     : path === '/v3';
   if (clean !== path || isFolder) redirect(server, ask, clean === path ? `${path}/` : clean);
   else if (ask.isPeer) servePeer(server, ask);
-  else if (cameTo(server, item, metricsUrlsOf(server.config))) serveMonitoring(server, ask, true);
+  else if (isAddressedTo(server, item, metricsUrlsOf(server.config))) serveMonitoring(server, ask, true);
   else serveClient(server, ask);
 }
 
@@ -78,7 +78,7 @@ export function onHttp(server: ServerState, item: HttpItem): void {
  * Reports whether the request was addressed to one of `urls`. All ports share one handler, so the
  * Host header identifies the port.
  */
-function cameTo(server: ServerState, item: HttpItem, urls: readonly string[]): boolean {
+function isAddressedTo(server: ServerState, item: HttpItem, urls: readonly string[]): boolean {
   const host = headerOf(item, 'host');
   const portOf = (text: string): string => /:(\d+)\/*$/.exec(text)?.[1] ?? '';
   const port = portOf(host);
@@ -108,14 +108,14 @@ function redirect(server: ServerState, ask: ParsedHttpRequest, to: string): void
   ];
   const href = location.replaceAll('&', '&amp;').replaceAll('"', '&#34;').replaceAll('<', '&lt;');
   const body = isRead ? `<a href="${href}">Moved Permanently</a>.\n\n` : '';
-  sendWhole(server, ask.item.id, framingOf(ask, 301, headers), body, ask.event);
+  sendHttpResponse(server, ask.item.id, framingOf(ask, 301, headers), body, ask.event);
 }
 
 /**
  * Rejects a malformed request target as Go's server does before any handler runs: with no date or
  * length, closing the connection.
  */
-function refuseTarget(server: ServerState, { id, cause }: HttpItem): void {
+function rejectMalformedTarget(server: ServerState, { id, cause }: HttpItem): void {
   const headers: readonly Header[] = [
     ['Content-Type', 'text/plain; charset=utf-8'],
     ['Connection', 'close'],
@@ -130,10 +130,10 @@ function serveClient(server: ServerState, ask: ParsedHttpRequest): void {
   else if (servesV2(server.config) && serveV2(server, ask)) return;
   else if (path === '/version') serveVersion(server, ask);
   else if (path === '/config/local/log' && versionRules(server.config).hasLogLevelPage) {
-    if (!isRefused(server, ask, 'PUT')) serveLogLevel(server, ask);
+    if (!rejectUnlessMethod(server, ask, 'PUT')) serveLogLevel(server, ask);
   } else if (path === '/debug/vars') {
     const body = `{\n"cmdline": ["etcd"],\n"raft.status": ${raftStatus(server)}\n}\n`;
-    sendWhole(
+    sendHttpResponse(
       server,
       item.id,
       framingOf(ask, 200, [['Content-Type', 'application/json; charset=utf-8']]),
@@ -149,13 +149,13 @@ function serveMonitoring(server: ServerState, ask: ParsedHttpRequest, withProbes
   const checks =
     withProbes && versionRules(server.config).hasProbes ? probeChecks(server, path) : undefined;
   if (path === '/health') {
-    if (!isRefused(server, ask, 'GET')) serveHealth(server, item.id, ask.query, event);
+    if (!rejectUnlessMethod(server, ask, 'GET')) serveHealth(server, item.id, ask.query, event);
   } else if (checks !== undefined) {
-    if (!isRefused(server, ask, 'GET')) serveProbe(server, item.id, checks, ask.query, event);
+    if (!rejectUnlessMethod(server, ask, 'GET')) serveProbe(server, item.id, checks, ask.query, event);
   } else if (path === '/metrics') {
     const escaping = isGateway2(gatewayOf(server.config)) ? '; escaping=underscores' : '';
     const type: Header = ['Content-Type', `text/plain; version=0.0.4; charset=utf-8${escaping}`];
-    sendWhole(server, item.id, framingOf(ask, 200, [type]), metricsText(server), event);
+    sendHttpResponse(server, item.id, framingOf(ask, 200, [type]), formatMetrics(server), event);
   } else notFound(server, ask);
 }
 
@@ -191,7 +191,7 @@ function serveLogLevel(server: ServerState, ask: ParsedHttpRequest): void {
   const { item, event } = ask;
   const scanned = scanJson(fromUtf8(item.body));
   const refuse = (message: string): void =>
-    sendWhole(
+    sendHttpResponse(
       server,
       item.id,
       framingOf(ask, 400, [['Content-Type', 'application/json']]),
@@ -211,7 +211,7 @@ function serveLogLevel(server: ServerState, ask: ParsedHttpRequest): void {
     return;
   }
   const text = level?.type === 'string' ? level.text : '';
-  if (LOG_LEVELS.test(text)) sendWhole(server, item.id, framingOf(ask, 204), '', event);
+  if (LOG_LEVELS.test(text)) sendHttpResponse(server, item.id, framingOf(ask, 204), '', event);
   else refuse(`Invalid log level ${text}`);
 }
 
@@ -232,13 +232,13 @@ const UNIT_MICROS: Readonly<Record<string, number>> = {
  * The gateway calls the server under its own identity, so it cannot use a client certificate's
  * common name.
  */
-const NAMELESS =
+const COMMON_NAME_IGNORED =
   'CommonName of client sending a request against gateway will be ignored and not used as expected';
 
 function serveGateway(server: ServerState, ask: ParsedHttpRequest): void {
   const { item, path } = ask;
   if (server.machine.auth.isEnabled && headerOf(item, CERTIFICATE_MARK) !== '') {
-    sendPlainError(server, item.id, framingOf(ask, 400), NAMELESS, ask.event);
+    sendPlainError(server, item.id, framingOf(ask, 400), COMMON_NAME_IGNORED, ask.event);
     return;
   }
   const isNewer =
@@ -249,7 +249,7 @@ function serveGateway(server: ServerState, ask: ParsedHttpRequest): void {
   if (method === undefined) {
     if (hasPlainErrors)
       sendPlainError(server, item.id, framingOf(ask, 404), 'Not Found', ask.event);
-    else refuseCall(server, ask, { code: Code.NotFound, message: 'Not Found' });
+    else sendGatewayError(server, ask, { code: Code.NotFound, message: 'Not Found' });
     return;
   }
   // Method override for clients that can only send forms. The gateway consumes the form, so the
@@ -261,12 +261,12 @@ function serveGateway(server: ServerState, ask: ParsedHttpRequest): void {
   if (item.method !== 'POST' || (override !== '' && override !== 'POST')) {
     if (hasPlainErrors)
       sendPlainError(server, item.id, framingOf(ask, 405), 'Method Not Allowed', ask.event);
-    else refuseCall(server, ask, { code: Code.Unimplemented, message: 'Method Not Allowed' });
+    else sendGatewayError(server, ask, { code: Code.Unimplemented, message: 'Method Not Allowed' });
     return;
   }
   const timeout = headerOf(item, 'grpc-timeout');
   if (timeout !== '' && !GRPC_TIMEOUT.test(timeout)) {
-    refuseCall(server, ask, {
+    sendGatewayError(server, ask, {
       code: Code.InvalidArgument,
       message: `invalid grpc-timeout: ${timeout}`,
     });
@@ -274,7 +274,7 @@ function serveGateway(server: ServerState, ask: ParsedHttpRequest): void {
   }
   // 0 means no timeout.
   const micros = Number(timeout.slice(0, -1)) * (UNIT_MICROS[timeout.slice(-1)] ?? 0);
-  if (micros !== 0 && micros < 1) return refuseCall(server, ask, DEADLINE_EXCEEDED);
+  if (micros !== 0 && micros < 1) return sendGatewayError(server, ask, DEADLINE_EXCEEDED);
   openGatewayCall(
     server,
     override === '' ? ask : { ...ask, item: { ...item, body: EMPTY_BYTES } },
@@ -310,7 +310,7 @@ function jsonValues(text: string): readonly string[] {
 }
 
 /** Sends a gateway error before any call is opened. */
-function refuseCall(
+function sendGatewayError(
   server: ServerState,
   { item, event }: ParsedHttpRequest,
   error: Pick<ApiError, 'code' | 'message'>,
@@ -320,7 +320,7 @@ function refuseCall(
     status: gatewayStatus(error.code, gateway),
     headers: [['Content-Type', 'application/json']],
   };
-  sendWhole(server, item.id, framing, errorBody(error, gateway), event);
+  sendHttpResponse(server, item.id, framing, errorBody(error, gateway), event);
 }
 
 function openGatewayCall(server: ServerState, ask: ParsedHttpRequest, method: Method): void {
@@ -343,7 +343,7 @@ function openGatewayCall(server: ServerState, ask: ParsedHttpRequest, method: Me
       code: isStream && !isNewer ? Code.Unknown : Code.InvalidArgument,
       message: decoded.message,
     };
-    refuseCall(server, ask, error);
+    sendGatewayError(server, ask, error);
     return;
   }
   const token =
@@ -388,7 +388,7 @@ function openGatewayCall(server: ServerState, ask: ParsedHttpRequest, method: Me
 }
 
 /** Processes the requests that arrived before the member was serving. */
-export function releaseHeld(server: ServerState): void {
+export function releaseHeldRequests(server: ServerState): void {
   if (!server.loop.isServing || server.held.length === 0) return;
   for (const item of server.held.splice(0)) {
     if (item.type === 'http') onHttp(server, item);

@@ -11,15 +11,15 @@ import {
 import { AuthService, ClusterService, KVService } from '#etcd/api/rpc.ts';
 import type { EventId } from '#base/brand.ts';
 import { assert } from '#base/assert.ts';
-import { answer, fail, headerWithoutRevision } from '#etcd/server/responses/answer.ts';
-import { refuseRead } from '#etcd/server/auth/permissions.ts';
+import { respondUnary, fail, headerWithoutRevision } from '#etcd/server/responses/answer.ts';
+import { checkReadPermission } from '#etcd/server/auth/permissions.ts';
 import { authenticate } from '#etcd/server/auth/authenticate.ts';
 import { rangeIn } from '#etcd/server/kv/put-range-delete.ts';
 import { applyTxn } from '#etcd/server/kv/txn.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import type { ClusterMember } from '#etcd/server/state/membership.ts';
 import type { CallRead } from '#etcd/server/state/reads.ts';
-import { spoiltRange } from '#etcd/server/kv/planted-faults.ts';
+import { corruptRangeResponse } from '#etcd/server/kv/planted-faults.ts';
 import { warnOfSlowRead } from '#etcd/server/logging/slow-request.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 
@@ -30,60 +30,60 @@ export function serveRead(server: ServerState, read: CallRead): void {
   if (call === undefined) return;
   switch (call.method) {
     case KVService.Range.path: {
-      if (isHeldUp(server, read)) return;
+      if (deferIfBackendBusy(server, read)) return;
       const request = RangeRequest.decode(body);
       const refusal =
         call.http?.kind === 'health' || call.http?.kind === 'probe'
           ? undefined
-          : refuseRead(server, call, { range: request });
+          : checkReadPermission(server, call, { range: request });
       if (refusal !== undefined) return fail(server, id, refusal, cause);
       server.metrics.add('ranges');
       const result = rangeIn(server.machine.kv, request);
       server.metrics.worked('Range', result.ok, server.out.now - read.since);
       warnOfSlowRead(server, read.since, { method: call.method, body }, result, cause);
       if (result.ok)
-        answer(
+        respondUnary(
           server,
           id,
           KVService.Range,
-          spoiltIfBroken(server, request, result.response, id),
+          corruptIfBroken(server, request, result.response, id),
           cause,
         );
       else fail(server, id, result.error, cause);
       return;
     }
     case KVService.Txn.path: {
-      if (isHeldUp(server, read)) return;
+      if (deferIfBackendBusy(server, read)) return;
       const { kv, lessor } = server.machine;
       const request = TxnRequest.decode(body);
-      const refusal = refuseRead(server, call, { txn: request });
+      const refusal = checkReadPermission(server, call, { txn: request });
       if (refusal !== undefined) return fail(server, id, refusal, cause);
       const result = applyTxn(kv, () => kv.writeTxn(), request, lessor);
       warnOfSlowRead(server, read.since, { method: call.method, body }, result, cause);
-      if (result.ok) answer(server, id, KVService.Txn, result.response, cause);
+      if (result.ok) respondUnary(server, id, KVService.Txn, result.response, cause);
       else fail(server, id, result.error, cause);
       return;
     }
     case AuthService.Authenticate.path:
       return authenticate(server, call, body, cause);
     case ClusterService.MemberList.path:
-      answerMembers(server, id, cause);
+      respondWithMembers(server, id, cause);
       return;
     default:
       assert(false, `no read of ${call.method}`);
   }
 }
 
-const spoiltIfBroken = (
+const corruptIfBroken = (
   server: ServerState,
   request: RangeRequest,
   response: RangeResponse,
   id: CallId,
 ): RangeResponse =>
-  server.config.broken.length === 0 ? response : spoiltRange(server, request, response, id.call);
+  server.config.broken.length === 0 ? response : corruptRangeResponse(server, request, response, id.call);
 
 /** Queues the read if the backend is busy (apply/queue.ts). */
-function isHeldUp(server: ServerState, read: CallRead): boolean {
+function deferIfBackendBusy(server: ServerState, read: CallRead): boolean {
   if (server.loop.backend.type === 'idle') return false;
   server.loop.blockedReads.push(read);
   return true;
@@ -97,9 +97,9 @@ export const toMemberMessage = (member: ClusterMember): MemberMessage => ({
   isLearner: member.isLearner,
 });
 
-export function answerMembers(server: ServerState, id: CallId, cause: EventId): void {
+export function respondWithMembers(server: ServerState, id: CallId, cause: EventId): void {
   const members = server.machine.cluster.list().map(toMemberMessage);
-  answer(
+  respondUnary(
     server,
     id,
     ClusterService.MemberList,

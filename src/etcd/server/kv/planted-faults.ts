@@ -17,10 +17,10 @@ import { toEventMessage } from '#etcd/server/responses/kv-messages.ts';
 import { rangeIn } from '#etcd/server/kv/put-range-delete.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 
-type Answer = Partial<WatchResponse> & Pick<WatchResponse, 'events'>;
+type PartialWatchResponse = Partial<WatchResponse> & Pick<WatchResponse, 'events'>;
 
 /** Returns the corrupted responses to send in place of a watch response. */
-export function spoiltWatch(server: ServerState, answer: Answer): readonly Answer[] {
+export function corruptWatchResponse(server: ServerState, answer: PartialWatchResponse): readonly PartialWatchResponse[] {
   const revision = Number(answer.header?.revision ?? 0n);
   const { events } = answer;
   if (events.length === 0)
@@ -57,7 +57,7 @@ const earlierEvents = ({ machine: { kv } }: ServerState, revision: number) =>
   );
 
 /** Corrupts a range response with wrong values or data from an earlier revision. */
-export function spoiltRange(
+export function corruptRangeResponse(
   server: ServerState,
   request: RangeRequest,
   response: RangeResponse,
@@ -90,7 +90,7 @@ const STALE_BY = 20;
  * cancellation skips to the latest revision. It receives neither the missed events nor the
  * cancellation.
  */
-export function skipSlow({ machine: { kv } }: ServerState): void {
+export function skipCompactedWatchers({ machine: { kv } }: ServerState): void {
   for (const watcher of kv.unsyncedWithoutRoom()) {
     if (watcher.minRevision >= kv.compactRevision) continue;
     watcher.minRevision = kv.currentRevision + 1;
@@ -103,7 +103,7 @@ export function skipSlow({ machine: { kv } }: ServerState): void {
 const ROT_AGE = 20;
 
 /** Corrupts a historical value in one member's store. Reads at newer revisions do not show it. */
-export function rotHistory(server: ServerState): void {
+export function corruptHistory(server: ServerState): void {
   if (!isRuleDisabled(server.config, 'rot-history') || !server.config.name.endsWith('2')) return;
   const { kv } = server.machine;
   const [old] = kv.changesBetween(kv.currentRevision - ROT_AGE, kv.currentRevision - ROT_AGE);

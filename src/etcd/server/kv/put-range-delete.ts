@@ -4,7 +4,7 @@
  * rejects the request the same way.
  */
 
-import { applied, type Applied, refused } from '#etcd/server/responses/applied.ts';
+import { applied, type Applied, applyFailure } from '#etcd/server/responses/applied.ts';
 import type {
   DeleteRangeRequest,
   DeleteRangeResponse,
@@ -55,14 +55,14 @@ const refuseMissingLease = (r: PutRequest, leases: LeaseLookup): ApiError | unde
  * Returns the error for a put that cannot be applied. As in etcd, a missing lease takes precedence
  * over a missing key.
  */
-export const refusePut = (
+export const validatePut = (
   view: ReadView,
   r: PutRequest,
   leases: LeaseLookup,
 ): ApiError | undefined => refuseMissingLease(r, leases) ?? refuseMissingKey(view, r);
 
 /** Validates a put in a transaction, where a missing key takes precedence. */
-export const refusePutInTxn = (
+export const validatePutInTxn = (
   view: ReadView,
   r: PutRequest,
   leases: LeaseLookup,
@@ -92,5 +92,5 @@ export function deleteIn(txn: WriteTxn, r: DeleteRangeRequest): DeleteRangeRespo
 
 export function rangeIn(view: ReadView, r: RangeRequest): Applied<RangeResponse> {
   const result = view.range(toEngineRange(r));
-  return result.type === 'range' ? applied(toRangeResponse(result)) : refused(toApiError(result));
+  return result.type === 'range' ? applied(toRangeResponse(result)) : applyFailure(toApiError(result));
 }

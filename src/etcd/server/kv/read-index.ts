@@ -12,9 +12,9 @@ import type { ReadState } from '#etcd/raft/state.ts';
 import { fail } from '#etcd/server/responses/answer.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
-import { logLeadershipUnknown, stillLeads } from '#etcd/server/lease/confirm-leadership.ts';
+import { logLeadershipUnknown, isStillLeader } from '#etcd/server/lease/confirm-leadership.ts';
 import { ignoreRevoke, revoke } from '#etcd/server/lease/expiry.ts';
-import { refuseRenewal, renewAsLeader } from '#etcd/server/lease/forwarding.ts';
+import { rejectRenewal, renewAsLeader } from '#etcd/server/lease/forwarding.ts';
 import { serveRead } from '#etcd/server/kv/local-reads.ts';
 import { coreOf, requestTimeoutMicros, type ServerState } from '#etcd/server/state/server-state.ts';
 import { warnOfSlowRead } from '#etcd/server/logging/slow-request.ts';
@@ -102,13 +102,13 @@ function onConfirmed(server: ServerState, read: PendingRead, event: EventId): vo
     case 'call':
       return serveRead(server, { ...read, event });
     case 'revoke':
-      return stillLeads(server, event)
+      return isStillLeader(server, event)
         ? revoke(server, read.leases, event)
         : ignoreRevoke(server, event);
     case 'renew':
-      return stillLeads(server, event)
+      return isStillLeader(server, event)
         ? renewAsLeader(server, read.call, read.lease, event)
-        : refuseRenewal(server, read.call, event);
+        : rejectRenewal(server, read.call, event);
   }
 }
 
@@ -126,7 +126,7 @@ export function onLeaderChangedForReads(server: ServerState, cause: EventId): vo
  * Retries ReadIndex after the first commit of a leader's term, when the leader becomes able to
  * respond (etcd 3.5).
  */
-export function askAgain(server: ServerState): void {
+export function retryReadIndex(server: ServerState): void {
   const { phase } = server.reads;
   if (phase.type === 'asking') server.raft.readIndex(contextOf(phase.requestId));
 }
@@ -190,6 +190,6 @@ function onUnconfirmed(
     case 'revoke':
       return ignoreRevoke(server, cause);
     case 'renew':
-      return refuseRenewal(server, read.call, cause);
+      return rejectRenewal(server, read.call, cause);
   }
 }

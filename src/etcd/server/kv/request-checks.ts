@@ -17,7 +17,7 @@ import {
 } from '#etcd/api/gen/rpc.ts';
 
 /** A validation error, or undefined if the request is well-formed. */
-export type Refusal = ApiError | undefined;
+export type RequestCheckResult = ApiError | undefined;
 
 const INVALID_SORT: ApiError = {
   code: Code.InvalidArgument,
@@ -29,7 +29,7 @@ const [ORDERS, TARGETS] = [
   Object.values<number>(RangeRequest_SortTarget),
 ];
 
-export function checkRange(r: RangeRequest, rules: VersionRules): Refusal {
+export function checkRange(r: RangeRequest, rules: VersionRules): RequestCheckResult {
   if (r.key.length === 0) return ERRORS.EmptyKey;
   return rules.refusesUnknownSorts &&
     !(ORDERS.includes(r.sortOrder) && TARGETS.includes(r.sortTarget))
@@ -37,18 +37,18 @@ export function checkRange(r: RangeRequest, rules: VersionRules): Refusal {
     : undefined;
 }
 
-export function checkPut(r: PutRequest): Refusal {
+export function checkPut(r: PutRequest): RequestCheckResult {
   if (r.key.length === 0) return ERRORS.EmptyKey;
   if (r.ignoreValue && r.value.length > 0) return ERRORS.ValueProvided;
   if (r.ignoreLease && r.lease !== 0n) return ERRORS.LeaseProvided;
   return undefined;
 }
 
-export const checkDelete = (r: DeleteRangeRequest): Refusal =>
+export const checkDelete = (r: DeleteRangeRequest): RequestCheckResult =>
   r.key.length === 0 ? ERRORS.EmptyKey : undefined;
 
 /** @param maxOps `--max-txn-ops`; nested transactions get the budget left by their parents */
-export function checkTxn(r: TxnRequest, maxOps: number, rules: VersionRules): Refusal {
+export function checkTxn(r: TxnRequest, maxOps: number, rules: VersionRules): RequestCheckResult {
   const refusal = checkTxnShape(r, maxOps, rules);
   if (refusal !== undefined) return refusal;
   return hasOverlappingWrites(r.success) || hasOverlappingWrites(r.failure)
@@ -56,7 +56,7 @@ export function checkTxn(r: TxnRequest, maxOps: number, rules: VersionRules): Re
     : undefined;
 }
 
-function checkTxnShape(r: TxnRequest, maxOps: number, rules: VersionRules): Refusal {
+function checkTxnShape(r: TxnRequest, maxOps: number, rules: VersionRules): RequestCheckResult {
   const ops = Math.max(r.compare.length, r.success.length, r.failure.length);
   if (ops > maxOps) return ERRORS.TooManyOps;
   if (r.compare.some((c) => c.key.length === 0)) return ERRORS.EmptyKey;
@@ -67,7 +67,7 @@ function checkTxnShape(r: TxnRequest, maxOps: number, rules: VersionRules): Refu
   return undefined;
 }
 
-function checkOp(op: RequestOp, maxOps: number, rules: VersionRules): Refusal {
+function checkOp(op: RequestOp, maxOps: number, rules: VersionRules): RequestCheckResult {
   switch (op.request?.type) {
     case 'requestRange':
       return checkRange(op.request.value, rules);

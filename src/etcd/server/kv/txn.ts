@@ -4,7 +4,7 @@
  * run in order, at a single revision. If any is invalid, the whole transaction is rejected.
  */
 
-import { applied, type Applied, refused } from '#etcd/server/responses/applied.ts';
+import { applied, type Applied, applyFailure } from '#etcd/server/responses/applied.ts';
 import {
   Compare_CompareResult,
   Compare_CompareTarget,
@@ -28,7 +28,7 @@ import {
   putIn,
   rangeIn,
   type ReadView,
-  refusePutInTxn,
+  validatePutInTxn,
 } from '#etcd/server/kv/put-range-delete.ts';
 import { revisionHeader } from '#etcd/server/responses/kv-messages.ts';
 
@@ -62,8 +62,8 @@ export function applyTxn(
   leases: LeaseLookup,
 ): Applied<TxnResponse> {
   const path = pathOf(store, r);
-  const refusal = refuseOps(store, r, path, leases);
-  if (refusal !== undefined) return refused(refusal);
+  const refusal = validateOps(store, r, path, leases);
+  if (refusal !== undefined) return applyFailure(refusal);
   if (isReadOnlyTxn(r))
     return applied({
       ...executeReads(store, r, path),
@@ -145,31 +145,31 @@ function orderOf(c: Compare, kv: KeyValue | undefined): number {
  * Returns the first error among the operations on the path. Like etcd, checks puts first, then
  * ranges.
  */
-function refuseOps(
+function validateOps(
   store: MvccStore,
   r: TxnRequest,
   path: TxnPath,
   leases: LeaseLookup,
 ): ApiError | undefined {
   return (
-    firstRefusal(r, path, (op) =>
+    firstError(r, path, (op) =>
       op.request?.type === 'requestPut'
-        ? refusePutInTxn(store, op.request.value, leases)
+        ? validatePutInTxn(store, op.request.value, leases)
         : undefined,
     ) ??
-    firstRefusal(r, path, (op) =>
-      op.request?.type === 'requestRange' ? refuseRange(store, op.request.value) : undefined,
+    firstError(r, path, (op) =>
+      op.request?.type === 'requestRange' ? validateRangeRevision(store, op.request.value) : undefined,
     )
   );
 }
 
-function refuseRange(store: MvccStore, r: RangeRequest): ApiError | undefined {
+function validateRangeRevision(store: MvccStore, r: RangeRequest): ApiError | undefined {
   if (r.revision === 0n) return undefined;
   if (r.revision > BigInt(store.currentRevision)) return ERRORS.FutureRev;
   return r.revision < BigInt(store.compactRevision) ? ERRORS.Compacted : undefined;
 }
 
-function firstRefusal(
+function firstError(
   r: TxnRequest,
   path: TxnPath,
   refuse: (op: RequestOp) => ApiError | undefined,
@@ -179,7 +179,7 @@ function firstRefusal(
     const inner = op.request?.type === 'requestTxn' ? path.nested[nested++] : undefined;
     const refusal =
       op.request?.type === 'requestTxn' && inner !== undefined
-        ? firstRefusal(op.request.value, inner, refuse)
+        ? firstError(op.request.value, inner, refuse)
         : refuse(op);
     if (refusal !== undefined) return refusal;
   }

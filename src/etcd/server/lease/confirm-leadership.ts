@@ -16,12 +16,12 @@ import { versionRules } from '#etcd/server/contract/versions.ts';
 const ACTIVE_TICKS = 3;
 
 /** Reports whether the leader can skip leadership confirmation. */
-export const isSureToLead = (server: ServerState): boolean =>
+export const canSkipLeaderCheck = (server: ServerState): boolean =>
   !versionRules(server.config).confirmsLeadership ||
   server.out.now < server.loop.tickedAt + ACTIVE_TICKS * server.config.heartbeatMicros;
 
 /** Reports whether this member is still the leader. Called once the read index is applied. */
-export function stillLeads(server: ServerState, cause: EventId): boolean {
+export function isStillLeader(server: ServerState, cause: EventId): boolean {
   if (isLeader(server)) return true;
   server.out.log(
     'not-the-leader',

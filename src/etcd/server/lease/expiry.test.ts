@@ -24,7 +24,7 @@ const ttls = (c: TestCluster, call: CallId): readonly number[] =>
   c.record(call).messages.map((body) => Number(LeaseKeepAliveResponse.decode(body).TTL));
 
 /** Reports whether a member has lease 7. */
-const isThere = (c: TestCluster, i: number): boolean =>
+const hasLease = (c: TestCluster, i: number): boolean =>
   (c.call(i, LeaseService.LeaseLeases, {}).response?.leases ?? []).some(({ ID }) => ID === 7n);
 
 /** Sets up a partitioned leader that has not stepped down yet. */
@@ -75,7 +75,7 @@ describe('an expired lease', () => {
     const c = new TestCluster({ nodes: 3, config: { profile } }).boot();
     c.call(c.leader, LeaseService.LeaseGrant, { ID: 7n, TTL: 2n });
     c.run(3 * SECOND);
-    expect(isThere(c, 0)).toBe(false);
+    expect(hasLease(c, 0)).toBe(false);
   });
 
   it('is not revoked by a stalled, deposed 3.5 leader, even across a checkpoint restore', () => {
@@ -84,7 +84,7 @@ describe('an expired lease', () => {
     c.swap(old);
     pass(c, leader, 10);
     expect(c.status(old).role).toBe('follower');
-    expect(isThere(c, leader)).toBe(true);
+    expect(hasLease(c, leader)).toBe(true);
     expect(messages(c)).toEqual(
       expect.arrayContaining([
         "Failed to check current member's leadership",
@@ -96,7 +96,7 @@ describe('an expired lease', () => {
   it('is revoked by a stalled, deposed 3.4.23 leader (etcd issue 15247)', () => {
     const { c, leader } = hanging('3.4.23');
     pass(c, leader, 16);
-    expect(isThere(c, leader)).toBe(false);
+    expect(hasLease(c, leader)).toBe(false);
   });
 
   it.each(PROFILES)(

@@ -1,9 +1,9 @@
 /** Revocation of expired leases by the leader. */
 
 import type { EventId, LeaseId } from '#base/brand.ts';
-import { isSureToLead } from '#etcd/server/lease/confirm-leadership.ts';
+import { canSkipLeaderCheck } from '#etcd/server/lease/confirm-leadership.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
-import { proposeOwn } from '#etcd/server/proposals/propose.ts';
+import { proposeInternal } from '#etcd/server/proposals/propose.ts';
 
 /** Revokes expired leases, confirming leadership first if necessary. */
 export function revokeExpired(
@@ -12,7 +12,7 @@ export function revokeExpired(
   cause: EventId,
 ): void {
   if (leases.length === 0) return;
-  if (isSureToLead(server)) revoke(server, leases, cause);
+  if (canSkipLeaderCheck(server)) revoke(server, leases, cause);
   else server.reads.next.push({ type: 'revoke', leases, event: cause, since: server.out.now });
 }
 
@@ -20,7 +20,7 @@ export function revokeExpired(
 export function revoke(server: ServerState, leases: readonly LeaseId[], cause: EventId): void {
   for (const id of leases) {
     server.metrics.add('leasesExpired');
-    proposeOwn(server, { leaseRevoke: { ID: id } }, cause);
+    proposeInternal(server, { leaseRevoke: { ID: id } }, cause);
   }
 }
 

@@ -4,7 +4,7 @@
  * the leader does not respond to times out as in etcd.
  */
 
-import type { LeaseFact, LeaseQuestion, LeaseWait } from '#etcd/server/state/waits.ts';
+import type { LeaseQueryResult, LeaseQuery, LeaseWait } from '#etcd/server/state/waits.ts';
 import { Code, ERRORS, type ApiError } from '#etcd/api/errors.ts';
 import {
   type EventId,
@@ -21,13 +21,13 @@ import { readList, writeList } from '#etcd/raft/codec/state-codec.ts';
 import { fail } from '#etcd/server/responses/answer.ts';
 import { callKey, type OpenCall } from '#etcd/server/state/calls.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
-import { isSureToLead } from '#etcd/server/lease/confirm-leadership.ts';
+import { canSkipLeaderCheck } from '#etcd/server/lease/confirm-leadership.ts';
 import type { Waiter } from '#etcd/server/state/proposals.ts';
 import {
-  answerAtOnce,
-  answerLeaseQuestion,
+  serveLeaseRequestNow,
+  serveLeaseRequest,
   renewAfterClearing,
-  tellClient,
+  sendLeaseResponse,
 } from '#etcd/server/lease/renewal.ts';
 import { coreOf, requestTimeoutMicros, type ServerState } from '#etcd/server/state/server-state.ts';
 
@@ -39,13 +39,13 @@ type LeaseMessage =
       readonly type: 'question';
       readonly from: NodeId;
       readonly call: CallId;
-      readonly question: LeaseQuestion;
+      readonly question: LeaseQuery;
     }
   | {
       readonly type: 'answer';
       readonly from: NodeId;
       readonly call: CallId;
-      readonly fact: LeaseFact;
+      readonly fact: LeaseQueryResult;
     }
   /** The recipient is not the leader. */
   | { readonly type: 'not-leader'; readonly from: NodeId; readonly call: CallId };
@@ -148,7 +148,7 @@ function send(
 export function forwardToLeader(
   server: ServerState,
   call: OpenCall,
-  question: LeaseQuestion,
+  question: LeaseQuery,
 ): void {
   server.forwarded.push({
     call: call.id,
@@ -156,20 +156,20 @@ export function forwardToLeader(
     question,
     isSent: false,
   });
-  askLeader(server, call.event);
+  flushLeaseRequests(server, call.event);
 }
 
 /**
  * Serves a local client on the leader, confirming leadership before a renewal if necessary
  * (EtcdServer.LeaseRenew).
  */
-export function answerOwn(
+export function serveLocalLeaseRequest(
   server: ServerState,
   call: CallId,
-  question: LeaseQuestion,
+  question: LeaseQuery,
   cause: EventId,
 ): void {
-  if (question.type === 'renew' && !isSureToLead(server))
+  if (question.type === 'renew' && !canSkipLeaderCheck(server))
     server.reads.next.push({
       type: 'renew',
       call,
@@ -177,17 +177,17 @@ export function answerOwn(
       event: cause,
       since: server.out.now,
     });
-  else answerAsLeader(server, call, question, cause);
+  else serveAsLeader(server, call, question, cause);
 }
 
-function answerAsLeader(
+function serveAsLeader(
   server: ServerState,
   call: CallId,
-  question: LeaseQuestion,
+  question: LeaseQuery,
   cause: EventId,
 ): void {
-  const fact = answerLeaseQuestion(server, question, { from: server.self, call });
-  if (fact !== undefined) tell(server, call, fact, cause);
+  const fact = serveLeaseRequest(server, question, { from: server.self, call });
+  if (fact !== undefined) respondToClient(server, call, fact, cause);
 }
 
 /** Renews a lease after leadership has been confirmed. */
@@ -199,7 +199,7 @@ export function renewAsLeader(
 ): void {
   const open = server.calls.get(call);
   if (open === undefined) return;
-  if (server.machine.lessor.isPrimary) answerAsLeader(server, call, { type: 'renew', id }, cause);
+  if (server.machine.lessor.isPrimary) serveAsLeader(server, call, { type: 'renew', id }, cause);
   else forwardToLeader(server, open, { type: 'renew', id });
 }
 
@@ -207,7 +207,7 @@ export function renewAsLeader(
  * Rejects a renewal when leadership is lost or unconfirmed. The client should try a different
  * member.
  */
-export function refuseRenewal(server: ServerState, call: CallId, cause: EventId): void {
+export function rejectRenewal(server: ServerState, call: CallId, cause: EventId): void {
   // Drop the later requests on the same stream.
   for (let at = server.forwarded.length; at-- > 0;) {
     const waiting = server.forwarded[at];
@@ -224,7 +224,7 @@ export const NOT_PRIMARY = { code: Code.Unknown, message: 'not a primary lessor'
  * Sends pending requests to the current leader, or serves them locally if this member has become
  * leader. Called on every tick.
  */
-export function askLeader(server: ServerState, cause: EventId): void {
+export function flushLeaseRequests(server: ServerState, cause: EventId): void {
   const { lead } = coreOf(server);
   const present = server.forwarded.slice(); // Copy the list, since serving a request removes it.
   for (const waiting of present) {
@@ -234,7 +234,7 @@ export function askLeader(server: ServerState, cause: EventId): void {
     const at = server.forwarded.indexOf(waiting);
     if (server.machine.lessor.isPrimary) {
       server.forwarded.splice(at, 1);
-      answerOwn(server, call, question, cause);
+      serveLocalLeaseRequest(server, call, question, cause);
     } else if (lead !== NO_NODE && lead !== server.self) {
       server.forwarded[at] = { ...waiting, isSent: true };
       send(
@@ -249,15 +249,15 @@ export function askLeader(server: ServerState, cause: EventId): void {
 }
 
 /** Marks forwarded requests as unsent after a leader change, so that the next tick resends them. */
-export function askAnew(server: ServerState): void {
+export function markLeaseRequestsUnsent(server: ServerState): void {
   for (const [i, waiting] of server.forwarded.entries())
     if (waiting.question !== undefined) server.forwarded[i] = { ...waiting, isSent: false };
 }
 
 /** Sends a response, and ends a half-closed stream after its last one. */
-function tell(server: ServerState, id: CallId, fact: LeaseFact, cause: EventId): void {
-  tellClient(server, id, fact, cause);
-  if (server.calls.get(id)?.halfClosed === true && !isWaiting(server, id))
+function respondToClient(server: ServerState, id: CallId, fact: LeaseQueryResult, cause: EventId): void {
+  sendLeaseResponse(server, id, fact, cause);
+  if (server.calls.get(id)?.halfClosed === true && !hasPendingLeaseRequest(server, id))
     fail(server, id, { code: Code.OK, message: '' }, cause);
 }
 
@@ -265,7 +265,7 @@ function tell(server: ServerState, id: CallId, fact: LeaseFact, cause: EventId):
  * Reports whether a call is waiting for the leader, for committed entries to be applied, or for a
  * checkpoint to be cleared.
  */
-export const isWaiting = (server: ServerState, id: CallId): boolean =>
+export const hasPendingLeaseRequest = (server: ServerState, id: CallId): boolean =>
   server.forwarded.some(({ call }) => callKey(call) === callKey(id)) || isHeldHere(server, id);
 
 const isHeldHere = (server: ServerState, id: CallId): boolean =>
@@ -282,31 +282,31 @@ export function onAppliedForLeases(server: ServerState): void {
     server.leaseWaits[0].index <= server.machine.appliedIndex
   ) {
     const waiting = server.leaseWaits.shift();
-    if (waiting !== undefined) answerWait(server, waiting, server.out.cause);
+    if (waiting !== undefined) serveLeaseWait(server, waiting, server.out.cause);
   }
 }
 
-function answerWait(
+function serveLeaseWait(
   server: ServerState,
   { question, from, call }: LeaseWait,
   cause: EventId,
 ): void {
   const fact = server.machine.lessor.isPrimary
-    ? answerAtOnce(server, question, { from, call })
+    ? serveLeaseRequestNow(server, question, { from, call })
     : 'not-leader';
   if (fact === undefined) return; // The response is sent later.
   if (from !== server.self) return reply(server, from, call, fact, cause);
   const open = server.calls.get(call);
-  if (fact !== 'not-leader') tell(server, call, fact, cause);
+  if (fact !== 'not-leader') respondToClient(server, call, fact, cause);
   else if (open !== undefined) forwardToLeader(server, open, question);
-  askLeader(server, cause);
+  flushLeaseRequests(server, cause);
 }
 
 /**
  * Times out requests waiting for the applied index. A forwarded request returns to its member,
  * whose own timeout is still running.
  */
-function giveUpWaits(server: ServerState, cause: EventId): void {
+function expireLeaseWaits(server: ServerState, cause: EventId): void {
   while (server.leaseWaits[0] !== undefined && server.leaseWaits[0].deadline <= server.out.now) {
     const late = server.leaseWaits.shift();
     if (late === undefined) return;
@@ -319,7 +319,7 @@ function reply(
   server: ServerState,
   to: NodeId,
   call: CallId,
-  fact: LeaseFact | 'not-leader',
+  fact: LeaseQueryResult | 'not-leader',
   cause: EventId,
 ): void {
   const message: LeaseMessage =
@@ -340,9 +340,9 @@ export function finishRenewal(
   const fact = renewAfterClearing(server, lease);
   if (from !== server.self) return reply(server, from, call, fact ?? 'not-leader', cause);
   const open = server.calls.get(call);
-  if (fact !== undefined) tell(server, call, fact, cause);
+  if (fact !== undefined) respondToClient(server, call, fact, cause);
   else if (open !== undefined) forwardToLeader(server, open, { type: 'renew', id: lease });
-  askLeader(server, cause);
+  flushLeaseRequests(server, cause);
 }
 
 /**
@@ -367,7 +367,7 @@ export function onLeaseMessage(server: ServerState, bytes: Bytes, cause: EventId
   if (message.type === 'question') {
     const { from, call, question } = message;
     const fact = server.machine.lessor.isPrimary
-      ? answerLeaseQuestion(server, question, { from, call })
+      ? serveLeaseRequest(server, question, { from, call })
       : 'not-leader';
     // Otherwise the response is sent later.
     if (fact !== undefined) reply(server, from, call, fact, cause);
@@ -383,12 +383,12 @@ export function onLeaseMessage(server: ServerState, bytes: Bytes, cause: EventId
     return;
   }
   server.forwarded.splice(at, 1);
-  tell(server, message.call, message.fact, cause);
+  respondToClient(server, message.call, message.fact, cause);
 }
 
 /** Times out requests that the leader has not responded to. */
 export function onForwardTimers(server: ServerState, cause: EventId): void {
-  giveUpWaits(server, cause);
+  expireLeaseWaits(server, cause);
   while (server.forwarded[0] !== undefined && server.forwarded[0].deadline <= server.out.now) {
     const late = server.forwarded.shift();
     if (late === undefined) return;

@@ -3,12 +3,12 @@
  * forwarded by another member (forwarding.ts).
  */
 
-import type { Asker, LeaseFact, LeaseQuestion } from '#etcd/server/state/waits.ts';
+import type { LeaseRequester, LeaseQueryResult, LeaseQuery } from '#etcd/server/state/waits.ts';
 import { LeaseService } from '#etcd/api/rpc.ts';
 import { type EventId, leaseId, MICROS_PER_SECOND, simTime } from '#base/brand.ts';
 import { CHECKPOINT_BATCH, type LeaseCheckpointView } from '#etcd/lease/lessor.ts';
-import { proposeOwn } from '#etcd/server/proposals/propose.ts';
-import { answer, headerOf, stream } from '#etcd/server/responses/answer.ts';
+import { proposeInternal } from '#etcd/server/proposals/propose.ts';
+import { respondUnary, headerOf, stream } from '#etcd/server/responses/answer.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 
@@ -21,13 +21,13 @@ const APPLY_TIMEOUT_MICROS = 1_000_000;
  * @returns undefined if the response is deferred, either to `onAppliedForLeases` or until a
  * renewal's checkpoint is cleared
  */
-export function answerLeaseQuestion(
+export function serveLeaseRequest(
   server: ServerState,
-  question: LeaseQuestion,
-  asker: Asker,
-): LeaseFact | undefined {
+  question: LeaseQuery,
+  asker: LeaseRequester,
+): LeaseQueryResult | undefined {
   const index = server.loop.knownCommit;
-  if (server.machine.appliedIndex >= index) return answerAtOnce(server, question, asker);
+  if (server.machine.appliedIndex >= index) return serveLeaseRequestNow(server, question, asker);
   server.leaseWaits.push({
     question,
     ...asker,
@@ -42,17 +42,17 @@ export function answerLeaseQuestion(
  * @returns undefined for a renewal that must clear a checkpoint first, which {@link
  * renewAfterClearing} completes (Lessor.Renew)
  */
-export function answerAtOnce(
+export function serveLeaseRequestNow(
   server: ServerState,
-  question: LeaseQuestion,
-  asker: Asker,
-): LeaseFact | undefined {
+  question: LeaseQuery,
+  asker: LeaseRequester,
+): LeaseQueryResult | undefined {
   const { lessor } = server.machine;
   const id = leaseId(question.id);
   if (question.type === 'renew') {
     if (!lessor.mustClearCheckpoint(id, server.out.now)) return renew(server, question.id);
     const waiter = { type: 'renewal', lease: question.id, ...asker } as const;
-    proposeOwn(
+    proposeInternal(
       server,
       { leaseCheckpoint: { checkpoints: [{ ID: question.id, remainingTTL: 0n }] } },
       server.out.cause,
@@ -76,7 +76,7 @@ export function answerAtOnce(
   };
 }
 
-function renew(server: ServerState, id: bigint): LeaseFact {
+function renew(server: ServerState, id: bigint): LeaseQueryResult {
   const ttl = server.machine.lessor.renew(leaseId(id), server.out.now);
   if (ttl !== undefined) server.metrics.add('leasesRenewed');
   return { type: 'renewed', id, ttl: ttl ?? 0n };
@@ -87,7 +87,7 @@ function renew(server: ServerState, id: bigint): LeaseFact {
  * @returns undefined if this member is no longer the leader. Deviation: etcd reports success in
  * that case, although the renewal has no effect
  */
-export const renewAfterClearing = (server: ServerState, id: bigint): LeaseFact | undefined =>
+export const renewAfterClearing = (server: ServerState, id: bigint): LeaseQueryResult | undefined =>
   server.machine.lessor.isPrimary ? renew(server, id) : undefined;
 
 /** Proposes the remaining TTLs of leases, in batches of `CHECKPOINT_BATCH` per entry. */
@@ -100,12 +100,12 @@ export function proposeCheckpoints(
     const checkpoints = due
       .slice(at, at + CHECKPOINT_BATCH)
       .map(({ id, remaining }) => ({ ID: id, remainingTTL: remaining }));
-    proposeOwn(server, { leaseCheckpoint: { checkpoints } }, cause);
+    proposeInternal(server, { leaseCheckpoint: { checkpoints } }, cause);
   }
 }
 
 /** Sends the leader's result to the client. */
-export function tellClient(server: ServerState, id: CallId, fact: LeaseFact, cause: EventId): void {
+export function sendLeaseResponse(server: ServerState, id: CallId, fact: LeaseQueryResult, cause: EventId): void {
   const call = server.calls.get(id);
   if (call === undefined) return;
   const header = headerOf(server, 0n);
@@ -124,7 +124,7 @@ export function tellClient(server: ServerState, id: CallId, fact: LeaseFact, cau
     );
     return;
   }
-  answer(
+  respondUnary(
     server,
     id,
     LeaseService.LeaseTimeToLive,

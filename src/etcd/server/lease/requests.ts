@@ -3,16 +3,16 @@
  * clock. Other members forward them (forwarding.ts).
  */
 
-import type { LeaseQuestion } from '#etcd/server/state/waits.ts';
+import type { LeaseQuery } from '#etcd/server/state/waits.ts';
 import { LeaseKeepAliveRequest, LeaseTimeToLiveRequest } from '#etcd/api/gen/rpc.ts';
 import { LeaseService } from '#etcd/api/rpc.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { answer, fail } from '#etcd/server/responses/answer.ts';
-import { refuseLeaseList, refuseRenewal } from '#etcd/server/auth/access.ts';
-import { refuseKeysOfLease } from '#etcd/server/auth/permissions.ts';
+import { respondUnary, fail } from '#etcd/server/responses/answer.ts';
+import { checkLeaseListPermission, checkLeaseRenewPermission } from '#etcd/server/auth/access.ts';
+import { checkLeaseKeysPermission } from '#etcd/server/auth/permissions.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
-import { answerOwn, forwardToLeader, isWaiting } from '#etcd/server/lease/forwarding.ts';
+import { serveLocalLeaseRequest, forwardToLeader, hasPendingLeaseRequest } from '#etcd/server/lease/forwarding.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 
 /** Opens a keep-alive stream and handles its first request, if any. */
@@ -22,8 +22,8 @@ export function openLeaseKeepAlive(server: ServerState, call: OpenCall, body: By
 
 export function leaseKeepAlive(server: ServerState, call: OpenCall, body: Bytes): void {
   const { ID: id } = LeaseKeepAliveRequest.decode(body);
-  const refusal = refuseRenewal(server, call, id);
-  if (refusal === undefined) ask(server, call, { type: 'renew', id });
+  const refusal = checkLeaseRenewPermission(server, call, id);
+  if (refusal === undefined) dispatchLeaseRequest(server, call, { type: 'renew', id });
   else fail(server, call.id, refusal, call.event);
 }
 
@@ -31,21 +31,21 @@ export function leaseTimeToLive(server: ServerState, call: OpenCall, body: Bytes
   const request = LeaseTimeToLiveRequest.decode(body);
   const refusal =
     request.keys && versionRules(server.config).guardsKeysOfLeases
-      ? refuseKeysOfLease(server, call, request.ID)
+      ? checkLeaseKeysPermission(server, call, request.ID)
       : undefined;
   if (refusal !== undefined) return fail(server, call.id, refusal, call.event);
-  ask(server, call, { type: 'remaining', id: request.ID, withKeys: request.keys });
+  dispatchLeaseRequest(server, call, { type: 'remaining', id: request.ID, withKeys: request.keys });
 }
 
-function ask(server: ServerState, call: OpenCall, question: LeaseQuestion): void {
-  if (!server.machine.lessor.isPrimary || isWaiting(server, call.id))
+function dispatchLeaseRequest(server: ServerState, call: OpenCall, question: LeaseQuery): void {
+  if (!server.machine.lessor.isPrimary || hasPendingLeaseRequest(server, call.id))
     return forwardToLeader(server, call, question);
-  answerOwn(server, call.id, question, call.event);
+  serveLocalLeaseRequest(server, call.id, question, call.event);
 }
 
 export function leaseList(server: ServerState, call: OpenCall): void {
-  const refusal = refuseLeaseList(server, call);
+  const refusal = checkLeaseListPermission(server, call);
   if (refusal !== undefined) return fail(server, call.id, refusal, call.event);
   const leases = server.machine.lessor.list().map(({ id }) => ({ ID: BigInt(id) }));
-  answer(server, call.id, LeaseService.LeaseLeases, { header: undefined, leases }, call.event);
+  respondUnary(server, call.id, LeaseService.LeaseLeases, { header: undefined, leases }, call.event);
 }

@@ -41,7 +41,7 @@ const TARGETS = ['VERSION', 'CREATE', 'MOD', 'VALUE', 'LEASE'];
 const RESULTS = ['EQUAL', 'GREATER', 'LESS', 'NOT_EQUAL'];
 
 /** Formats a range request for a slow-read warning. */
-export const rangeText = (r: RangeRequest): string =>
+export const formatRangeRequest = (r: RangeRequest): string =>
   field('key', r.key) +
   field('range_end', r.rangeEnd) +
   field('limit', r.limit) +
@@ -56,7 +56,7 @@ export const rangeText = (r: RangeRequest): string =>
   field('min_create_revision', r.minCreateRevision) +
   field('max_create_revision', r.maxCreateRevision);
 
-const putText = (r: PutRequest): string =>
+const formatPutRequest = (r: PutRequest): string =>
   field('key', r.key) +
   field('value_size', r.value.length) +
   field('lease', r.lease) +
@@ -64,29 +64,29 @@ const putText = (r: PutRequest): string =>
   field('ignore_value', r.ignoreValue) +
   field('ignore_lease', r.ignoreLease);
 
-const deleteText = (r: DeleteRangeRequest): string =>
+const formatDeleteRequest = (r: DeleteRangeRequest): string =>
   field('key', r.key) + field('range_end', r.rangeEnd) + field('prev_kv', r.prevKv);
 
 /**
  * Formats an operation. One with no value to redact is printed as a plain message, with a trailing
  * space.
  */
-function opText({ request }: RequestOp): string {
+function formatRequestOp({ request }: RequestOp): string {
   switch (request?.type) {
     case 'requestPut':
-      return `request_put:<${putText(request.value)}>`;
+      return `request_put:<${formatPutRequest(request.value)}>`;
     case 'requestTxn':
-      return `request_txn:<${txnText(request.value)}>`;
+      return `request_txn:<${formatTxnRequest(request.value)}>`;
     case 'requestRange':
-      return `request_range:<${rangeText(request.value)}> `;
+      return `request_range:<${formatRangeRequest(request.value)}> `;
     case 'requestDeleteRange':
-      return `request_delete_range:<${deleteText(request.value)}> `;
+      return `request_delete_range:<${formatDeleteRequest(request.value)}> `;
     case undefined:
       return '';
   }
 }
 
-function compareText({ result, target, key, targetUnion, rangeEnd }: Compare): string {
+function formatCompare({ result, target, key, targetUnion, rangeEnd }: Compare): string {
   const union =
     targetUnion === undefined
       ? ''
@@ -104,25 +104,25 @@ function compareText({ result, target, key, targetUnion, rangeEnd }: Compare): s
 const snake = (name: string): string =>
   name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
 
-export const txnText = ({ compare, success, failure }: TxnRequest): string =>
-  `compare:<${compare.map(compareText).join(' ')}> success:<${success.map(opText).join(' ')}> failure:<${failure.map(opText).join(' ')}>`;
+export const formatTxnRequest = ({ compare, success, failure }: TxnRequest): string =>
+  `compare:<${compare.map(formatCompare).join(' ')}> success:<${success.map(formatRequestOp).join(' ')}> failure:<${failure.map(formatRequestOp).join(' ')}>`;
 
 const hex = (id: bigint): string => BigInt.asUintN(64, id).toString(16).padStart(16, '0');
 
 /** Formats a request, for example `header:<ID:7587855094 > put:<key:"foo" value_size:3 >`. */
-export function requestText(r: InternalRaftRequest): string {
+export function formatRaftRequest(r: InternalRaftRequest): string {
   const { header } = r;
   const user =
     header === undefined || header.username === ''
       ? ''
       : `username:"${header.username}" auth_revision:${header.authRevision} `;
   const head = header === undefined ? '' : `header:<ID:${header.ID} ${user}> `;
-  if (r.put !== undefined) return `${head}put:<${putText(r.put)}>`;
-  if (r.txn !== undefined) return `${head}txn:<${txnText(r.txn)}>`;
+  if (r.put !== undefined) return `${head}put:<${formatPutRequest(r.put)}>`;
+  if (r.txn !== undefined) return `${head}txn:<${formatTxnRequest(r.txn)}>`;
   if (r.leaseGrant !== undefined)
     return `${head}lease_grant:<ttl:${r.leaseGrant.TTL}-second id:${hex(r.leaseGrant.ID)}>`;
   if (r.leaseRevoke !== undefined) return `${head}lease_revoke:<id:${hex(r.leaseRevoke.ID)}>`;
-  if (r.deleteRange !== undefined) return `${head}delete_range:<${deleteText(r.deleteRange)}> `;
+  if (r.deleteRange !== undefined) return `${head}delete_range:<${formatDeleteRequest(r.deleteRange)}> `;
   if (r.compaction !== undefined)
     return `${head}compaction:<${field('revision', r.compaction.revision)}${field('physical', r.compaction.physical)}> `;
   return head;

@@ -26,7 +26,7 @@ import type { EventId, SimTime } from '#base/brand.ts';
 import { goDuration } from '#base/text/go-duration.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 import type { MessageCodec } from '#etcd/api/wire.ts';
-import { rangeText, requestText, txnText } from '#etcd/server/logging/request-text.ts';
+import { formatRangeRequest, formatRaftRequest, formatTxnRequest } from '#etcd/server/logging/request-text.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 
@@ -88,7 +88,7 @@ export function warnOfSlowApply(
     since,
     {
       prefix: '',
-      request: requestText(request),
+      request: formatRaftRequest(request),
       response,
       error: outcome.ok ? undefined : outcome.error,
     },
@@ -141,7 +141,7 @@ export function warnOfSlowRead(
       since,
       {
         prefix: 'read-only range ',
-        request: rangeText(RangeRequest.decode(body)),
+        request: formatRangeRequest(RangeRequest.decode(body)),
         response,
         error,
       },
@@ -159,7 +159,7 @@ export function warnOfSlowRead(
     warnOfSlow(
       server,
       since,
-      { prefix, request: txnText(TxnRequest.decode(body)), response, error },
+      { prefix, request: formatTxnRequest(TxnRequest.decode(body)), response, error },
       cause,
     );
   }

@@ -13,7 +13,7 @@ import type { LogLineName } from '#etcd/server/contract/log-lines.ts';
 import { isServedSecurely, logCertificates, logTls } from '#etcd/server/logging/tls-log.ts';
 import type { Outbox } from '#etcd/server/state/outbox.ts';
 import {
-  knownDatabase,
+  startupDatabase,
   type ServerState,
   type StateMachine,
 } from '#etcd/server/state/server-state.ts';
@@ -161,7 +161,7 @@ function settingFields(
 }
 
 /** Logs the first startup lines, up to opening the backend. */
-export function logBegin(config: MemberConfig, out: Outbox, isInitialized: boolean): void {
+export function logStartup(config: MemberConfig, out: Outbox, isInitialized: boolean): void {
   out.log('configuring-peer-listeners', { 'listen-peer-urls': config.listenPeerUrls });
   logCertificates(config, out, 'peer', isInitialized);
   logTls(config, out, 'peer');
@@ -177,10 +177,10 @@ export function logConsistentIndex(config: MemberConfig, out: Outbox, index: num
 }
 
 /** The server state that exists before the Raft core is created. */
-type Found = Pick<ServerState, 'config' | 'info' | 'out' | 'machine' | 'self' | 'clusterId'>;
+type PreRaftState = Pick<ServerState, 'config' | 'info' | 'out' | 'machine' | 'self' | 'clusterId'>;
 
 /** Logs 3.6's bootstrap steps. */
-export function logBootstrap(server: Found): void {
+export function logBootstrap(server: PreRaftState): void {
   if (!versionRules(server.config).logsBootstrap) return;
   server.out.log('bootstrapping-cluster');
   server.out.log('bootstrapping-storage');
@@ -246,14 +246,14 @@ export const learnerField = (
 ): Readonly<Record<string, Serializable>> =>
   versionRules(config).logsBootstrap ? { [`${who}-is-learner`]: isLearner } : {};
 
-const knownVersion = (server: Found): string | undefined =>
-  (knownDatabase(server, 0) ?? server.machine.cluster).version?.replace(/\.\d+$/, '');
+const knownVersion = (server: PreRaftState): string | undefined =>
+  (startupDatabase(server, 0) ?? server.machine.cluster).version?.replace(/\.\d+$/, '');
 
 /** Logs the members and cluster version known before the log is applied. */
-function logKnownCluster(server: Found): void {
+function logKnownCluster(server: PreRaftState): void {
   const { config, out, machine } = server;
   const members =
-    knownDatabase(server, 0)?.members ??
+    startupDatabase(server, 0)?.members ??
     machine.cluster.list().map((member) => ({ ...member, id: formatId(member.id) }));
   const ids = {
     'cluster-id': formatId(server.clusterId),

@@ -99,13 +99,13 @@ export function logCertificates(
   out.log('created-key', { path: `${folder}/key.pem` });
 }
 
-type ComplaintItem = Extract<InboxItem, { readonly type: 'complaint' }>;
+type ConnectionErrorItem = Extract<InboxItem, { readonly type: 'complaint' }>;
 
 /** Logs a failed connection. 3.4 uses the same message for client and peer ports. */
-export function logComplaint(
+export function logConnectionError(
   config: MemberConfig,
   out: Outbox,
-  { line, fields, cause }: ComplaintItem,
+  { line, fields, cause }: ConnectionErrorItem,
 ): void {
   const isOld = !versionRules(config).hasNewMethods && line.startsWith('rejected-');
   const known: Readonly<Record<string, Serializable>> = fields;

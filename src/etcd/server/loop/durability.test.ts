@@ -11,7 +11,7 @@ const value = (c: TestCluster, i: number, key: string): string | undefined => {
   const kv = c.call(i, KVService.Range, { key: utf8(key) }).response?.kvs[0];
   return kv === undefined ? undefined : fromUtf8(kv.value);
 };
-const level = (c: TestCluster): boolean =>
+const isConverged = (c: TestCluster): boolean =>
   new Set(c.slots.map((s) => s.status?.applied)).size === 1 && c.leader >= 0;
 
 describe('acknowledged writes', () => {
@@ -21,7 +21,7 @@ describe('acknowledged writes', () => {
     for (let i = 0; i < 3; i++) c.kill(i, { powerLoss: true });
     c.run(500 * MS);
     for (let i = 0; i < 3; i++) c.start(i);
-    c.until(() => level(c) && c.status(0).revision === 21);
+    c.until(() => isConverged(c) && c.status(0).revision === 21);
     c.run(100 * MS);
     for (let i = 0; i < 20; i++) expect(value(c, 0, `k${i}`)).toBe('v');
     // A restarted cluster holds a new election and republishes its members.
@@ -38,7 +38,7 @@ describe('acknowledged writes', () => {
     c.until(() => c.leader >= 0 && c.leader !== old);
     expect(put(c, other, 'b', '2').code).toBe(0);
     c.start(old);
-    c.until(() => level(c));
+    c.until(() => isConverged(c));
     c.run(100 * MS);
     expect(value(c, old, 'a')).toBe('1');
     expect(value(c, old, 'b')).toBe('2');
@@ -66,7 +66,7 @@ describe('snapshots', () => {
     for (let i = 0; i < 60; i++) expect(put(c, c.leader, `k${i}`).code).toBe(0);
     expect(c.status(c.leader).firstIndex).toBeGreaterThan(40);
     c.start(lagging);
-    c.until(() => level(c));
+    c.until(() => isConverged(c));
     c.run(300 * MS);
     expect(value(c, lagging, 'k0')).toBe('v');
     const kinds = c.trace.flatMap((block) => decodeTrace(block)).map((e) => e.type);
@@ -75,7 +75,7 @@ describe('snapshots', () => {
     // It can also restart from the snapshot it received.
     c.kill(lagging, { powerLoss: true });
     c.start(lagging);
-    c.until(() => level(c));
+    c.until(() => isConverged(c));
     c.run(300 * MS);
     expect(value(c, lagging, 'k59')).toBe('v');
   });
@@ -133,7 +133,7 @@ it('asynchronous storage writes preserve acknowledged data', () => {
   for (let i = 0; i < 20; i++) expect(put(c, i % 3, `k${i}`).code).toBe(0);
   for (let i = 0; i < 3; i++) c.kill(i, { powerLoss: true });
   for (let i = 0; i < 3; i++) c.start(i);
-  c.until(() => level(c) && c.status(0).revision === 21);
+  c.until(() => isConverged(c) && c.status(0).revision === 21);
 });
 
 it("a corrupted WAL fails startup with etcd's error", () => {

@@ -23,7 +23,7 @@ export function sendMessages(
   for (const message of messages) {
     if (message.type === 'MsgAppResp' && message !== lastAck && !message.reject) continue;
     if (server.machine.cluster.isRemoved(message.to)) continue;
-    if (message.type === 'MsgHeartbeat') watchBeat(server, message, cause);
+    if (message.type === 'MsgHeartbeat') checkHeartbeatDelay(server, message, cause);
     send(
       server,
       message.type === 'MsgSnap'
@@ -34,7 +34,7 @@ export function sendMessages(
   }
 }
 
-function watchBeat(server: ServerState, message: Message, cause: EventId): void {
+function checkHeartbeatDelay(server: ServerState, message: Message, cause: EventId): void {
   const late = server.peers.beat(message.to, server.out.now, 2 * server.config.heartbeatMicros);
   if (late === 0) return;
   server.metrics.add('heartbeatFailures');

@@ -5,7 +5,7 @@
 
 import { drive } from '#etcd/server/loop/storage-loop.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
-import { advance } from '#etcd/server/requests/lock-protocol.ts';
+import { advanceRecipe } from '#etcd/server/requests/lock-protocol.ts';
 import { onClientItem, openCall } from '#etcd/server/requests/dispatch.ts';
 import { deliverSnapshots } from '#etcd/server/snapshot/stream.ts';
 import { armTimers, armVictims } from '#etcd/server/loop/timers.ts';
@@ -34,9 +34,9 @@ function runInner(server: ServerState): boolean {
   const replies = server.out.takeInner();
   for (const reply of replies) {
     const recipe = server.inner.recipeOf(reply);
-    if (recipe !== undefined) advance(server, recipe, reply);
+    if (recipe !== undefined) advanceRecipe(server, recipe, reply);
   }
-  const asks = server.inner.takeAsks();
+  const asks = server.inner.takeQueuedCalls();
   for (const ask of asks) {
     if (ask.type === 'call') openCall(server, ask);
     else onClientItem(server, ask);

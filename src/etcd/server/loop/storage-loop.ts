@@ -21,7 +21,7 @@ import {
   type MsgStorageApply,
 } from '#etcd/raft/message.ts';
 import type { Ready } from '#etcd/raft/ready.ts';
-import { applyWaiting, onBackendSaved, scheduleApply } from '#etcd/server/apply/queue.ts';
+import { drainApplyQueue, onBackendSaved, scheduleApply } from '#etcd/server/apply/queue.ts';
 import { isRuleDisabled } from '#etcd/server/contract/broken-rules.ts';
 import { hitCrashPoint } from '#etcd/server/contract/crash-points.ts';
 import { onSoftState } from '#etcd/server/cluster/leadership.ts';
@@ -68,7 +68,7 @@ function handleCommon(server: ServerState, ready: Ready): void {
  * Reports whether a message must wait until the state it acknowledges is durable. This also applies
  * to leaders.
  */
-const isPromise = ({ type }: Message): boolean =>
+const requiresDurability = ({ type }: Message): boolean =>
   type === 'MsgAppResp' || type === 'MsgVoteResp' || type === 'MsgPreVoteResp';
 
 function handleSync(server: ServerState, ready: Ready): void {
@@ -80,11 +80,11 @@ function handleSync(server: ServerState, ready: Ready): void {
     hitCrashPoint(server, 'raftBeforeLeaderSend');
     sendMessages(
       server,
-      ready.messages.filter((message) => !isPromise(message)),
+      ready.messages.filter((message) => !requiresDurability(message)),
       cause,
     );
   }
-  const messages = leads ? ready.messages.filter(isPromise) : ready.messages;
+  const messages = leads ? ready.messages.filter(requiresDurability) : ready.messages;
   const { entries, hardState, snapshot } = ready;
   const waits = snapshot !== undefined;
   const save = submit(
@@ -172,7 +172,7 @@ function submit(
   const isDone =
     !needsFlush ||
     isRuleDisabled(server.config, 'ack-before-flush') ||
-    (isRuleDisabled(server.config, 'ack-alone') && isAlone(server));
+    (isRuleDisabled(server.config, 'ack-alone') && isSingleVoter(server));
   const save = {
     op,
     entries,
@@ -189,7 +189,7 @@ function submit(
 }
 
 /** Reports whether the cluster has a single voter. */
-const isAlone = (server: ServerState): boolean => coreOf(server).config.voters.length === 1;
+const isSingleVoter = (server: ServerState): boolean => coreOf(server).config.voters.length === 1;
 
 /** Handles the simulator's completion of a write by performing the actual flush. */
 export function onSaved(server: ServerState, op: number): void {
@@ -231,7 +231,7 @@ function complete(server: ServerState, save: PendingSave, cause: EventId): void 
   server.loop.saves.shift();
   hitCrashPoint(server, 'raftAfterSave');
   if (save.snapshot !== undefined) {
-    applyWaiting(server); // Apply the entries committed before the snapshot first.
+    drainApplyQueue(server); // Apply the entries committed before the snapshot first.
     installSnapshot(server, save.snapshot, cause);
   }
   server.log.append(save.entries);
@@ -272,7 +272,7 @@ function tick(server: ServerState): void {
 }
 
 /** Fast-forwards ticks, as etcd does for a member that has just started. */
-export function forwardTicks(server: ServerState, ticks: number): void {
+export function fastForwardTicks(server: ServerState, ticks: number): void {
   for (let i = 0; i < ticks; i++) tick(server);
 }
 
@@ -280,7 +280,7 @@ export function forwardTicks(server: ServerState, ticks: number): void {
  * Schedules the next tick in phase with the previous one. A delayed ticker skips missed ticks
  * instead of catching up.
  */
-export function nextTickAfter(server: ServerState): void {
+export function scheduleNextTick(server: ServerState): void {
   const { heartbeatMicros } = server.config;
   const missed = Math.floor((server.out.now - server.loop.nextTickAt) / heartbeatMicros);
   server.loop.nextTickAt = simTime(server.loop.nextTickAt + (missed + 1) * heartbeatMicros);
@@ -310,7 +310,7 @@ export const tickFields = (server: ServerState, ticks: number) => ({
 });
 
 /** Fast-forwards election ticks for a member with peers, which first waits for its connections. */
-export function onForwardTimer(server: ServerState): void {
+export function onFastForwardTimer(server: ServerState): void {
   const { loop, out } = server;
   if (loop.forwardTicksAt === 0 || out.now < loop.forwardTicksAt) return;
   loop.forwardTicksAt = simTime(0);
@@ -321,5 +321,5 @@ export function onForwardTimer(server: ServerState): void {
     ...tickFields(server, ticks),
     'active-remote-members': active,
   });
-  forwardTicks(server, ticks);
+  fastForwardTicks(server, ticks);
 }

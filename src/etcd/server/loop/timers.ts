@@ -7,16 +7,16 @@ import { proposeCheckpoints } from '#etcd/server/lease/renewal.ts';
 import { millis, simTime, type SimTime } from '#base/brand.ts';
 import { LEASE_CHECK_MICROS } from '#etcd/lease/lessor.ts';
 import { SYNC_PAUSE_MILLIS, VICTIM_PAUSE_MILLIS } from '#etcd/mvcc/watch/watcher.ts';
-import { beginCommit, nextBackendTimer, onDefragmentTimer } from '#etcd/server/apply/queue.ts';
+import { startBackendCommit, nextBackendTimer, onDefragmentTimer } from '#etcd/server/apply/queue.ts';
 import { onAutoCompacted, onAutoCompaction } from '#etcd/server/backend/auto-compaction.ts';
-import { isBeforeStart, onCheckTimers } from '#etcd/server/cluster/corruption-check.ts';
+import { isInInitialCheck, onCheckTimers } from '#etcd/server/cluster/corruption-check.ts';
 import { onCompactionTimer } from '#etcd/server/backend/compaction.ts';
-import { askLeader, onForwardTimers } from '#etcd/server/lease/forwarding.ts';
+import { flushLeaseRequests, onForwardTimers } from '#etcd/server/lease/forwarding.ts';
 import { nextTransferTimer, onTransferTimers } from '#etcd/server/cluster/leader-transfer.ts';
 import { checkVersion } from '#etcd/server/cluster/version-monitor.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { stopRemoved } from '#etcd/server/cluster/peer-notice.ts';
-import { failProposal, timeoutOf } from '#etcd/server/apply/outcome.ts';
+import { failProposal, proposalTimeoutError } from '#etcd/server/apply/outcome.ts';
 import { revokeExpired } from '#etcd/server/lease/expiry.ts';
 import { publish } from '#etcd/server/cluster/publish.ts';
 import { armSync, onSyncTimer } from '#etcd/server/v2/apply-v2.ts';
@@ -24,9 +24,9 @@ import { nextReadTimer, onReadTimers } from '#etcd/server/kv/read-index.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';
 import { onCallDeadlines } from '#etcd/server/requests/dispatch.ts';
 import { noLeaderAt, onNoLeaderTimer } from '#etcd/server/requests/require-leader.ts';
-import { nextTickAfter, onForwardTimer, onTick } from '#etcd/server/loop/storage-loop.ts';
+import { scheduleNextTick, onFastForwardTimer, onTick } from '#etcd/server/loop/storage-loop.ts';
 import { isRuleDisabled } from '#etcd/server/contract/broken-rules.ts';
-import { skipSlow } from '#etcd/server/kv/planted-faults.ts';
+import { skipCompactedWatchers } from '#etcd/server/kv/planted-faults.ts';
 import { onProgressTimers } from '#etcd/server/watch/streams.ts';
 
 /** Delay before retrying a commit while the backend is busy, in µs. */
@@ -36,19 +36,19 @@ const BUSY_RETRY_MICROS = 1000;
 export function onTimers(server: ServerState): void {
   const { now, cause } = server.out;
   onCheckTimers(server);
-  if (isBeforeStart(server)) return;
+  if (isInInitialCheck(server)) return;
   if (now >= server.loop.nextTickAt) {
     onTick(server);
-    nextTickAfter(server);
-    if (server.forwarded.length > 0) askLeader(server, cause);
+    scheduleNextTick(server);
+    if (server.forwarded.length > 0) flushLeaseRequests(server, cause);
   }
   if (server.loop.stopAt > 0 && now >= server.loop.stopAt) return stopRemoved(server, cause);
-  onForwardTimer(server);
+  onFastForwardTimer(server);
   onReadTimers(server, cause);
   onForwardTimers(server, cause);
   onTransferTimers(server, cause);
   for (const proposal of server.proposals.expired(now)) {
-    const error = timeoutOf(server, proposal, server.proposals.isQueued(proposal.id));
+    const error = proposalTimeoutError(server, proposal, server.proposals.isQueued(proposal.id));
     server.proposals.take(proposal.id);
     server.metrics.add('proposalsFailed');
     if (proposal.waiter.type === 'publish') {
@@ -73,7 +73,7 @@ export function onTimers(server: ServerState): void {
   onProgressTimers(server);
   if (server.loop.watchSyncAt > 0 && now >= server.loop.watchSyncAt) {
     server.loop.watchSyncAt = simTime(0);
-    if (isRuleDisabled(server.config, 'watch-skip-slow')) skipSlow(server);
+    if (isRuleDisabled(server.config, 'watch-skip-slow')) skipCompactedWatchers(server);
     server.machine.kv.syncWatchers();
   }
   if (server.loop.victimsAt > 0 && now >= server.loop.victimsAt) {
@@ -109,7 +109,7 @@ export function armVictims(server: ServerState): void {
 
 function commitBackend(server: ServerState): void {
   if (server.machine.kv.size.uncommitted === 0) server.loop.backendCommitAt = simTime(0);
-  else if (beginCommit(server)) server.loop.backendCommitAt = simTime(0);
+  else if (startBackendCommit(server)) server.loop.backendCommitAt = simTime(0);
   else server.loop.backendCommitAt = simTime(server.out.now + BUSY_RETRY_MICROS);
 }
 
@@ -129,7 +129,7 @@ const sooner = (at: number, time: SimTime | undefined): number =>
 export function nextWake(server: ServerState): SimTime {
   const { loop, checks } = server;
   // Nothing else runs during the initial corruption check. Timers that come due run afterward.
-  if (isBeforeStart(server))
+  if (isInInitialCheck(server))
     return simTime(Math.max(checks.round?.deadline ?? 0, server.out.now + 1));
   let at: number = sooner(loop.nextTickAt, loop.forwardTicksAt);
   at = sooner(at, server.proposals.nextDeadline());

@@ -5,7 +5,7 @@
 
 import { AutoCompactor } from '#etcd/server/state/compactor.ts';
 import { SnapshotStreams, WatchStreams } from '#etcd/server/state/streams.ts';
-import type { ForwardedCall, LeaseQuestion, LeaseWait } from '#etcd/server/state/waits.ts';
+import type { ForwardedCall, LeaseQuery, LeaseWait } from '#etcd/server/state/waits.ts';
 import { sha256 } from '@noble/hashes/sha2.js';
 import {
   MICROS_PER_SECOND,
@@ -17,7 +17,7 @@ import {
 } from '#base/brand.ts';
 import { toHex, type Bytes } from '#base/bytes.ts';
 import { BlockSource } from '#base/blocks.ts';
-import { DecodeError, readForm, Reader, Writer } from '#base/codec.ts';
+import { DecodeError, readFormatVersion, Reader, Writer } from '#base/codec.ts';
 import { decodePlain, encodePlain, type Serializable } from '#base/serializable.ts';
 import { decodeWatches, encodeWatches } from '#etcd/mvcc/watch/watch-codec.ts';
 import { WatchableStore } from '#etcd/mvcc/watch/watchable-store.ts';
@@ -25,14 +25,14 @@ import { restoreState, saveState } from '#etcd/raft/codec/checkpoint.ts';
 import { readList, writeList } from '#etcd/raft/codec/state-codec.ts';
 import type { Disk } from '#etcd/wal/disk.ts';
 import { decodeWalPosition, encodeWalPosition, Wal } from '#etcd/wal/wal.ts';
-import { Tokens } from '#etcd/auth/tokens.ts';
+import { SimpleTokenStore } from '#etcd/auth/tokens.ts';
 import {
   readApplyJob,
   readBackendWork,
   writeApplyJob,
   writeBackendWork,
 } from '#etcd/server/backend/codec.ts';
-import { crashPointOf } from '#etcd/server/contract/crash-points.ts';
+import { parseCrashPoint } from '#etcd/server/contract/crash-points.ts';
 import { CorruptionChecks } from '#etcd/server/state/corruption.ts';
 import { Calls } from '#etcd/server/state/calls.ts';
 import type { InboxItem, MemberConfig, StartInfo } from '#etcd/server/contract/step.ts';
@@ -42,9 +42,9 @@ import { readMachine, storeProfile, writeMachine } from '#etcd/server/snapshot/i
 import { readTransfer, writeTransfer } from '#etcd/server/cluster/leader-transfer.ts';
 import { Outbox } from '#etcd/server/state/outbox.ts';
 import {
-  loopOf,
-  machineOf,
-  partsOf,
+  normalizeLoopState,
+  normalizeStateMachine,
+  normalizeServerState,
   type LoopState,
   type ServerState,
 } from '#etcd/server/state/server-state.ts';
@@ -62,7 +62,7 @@ import { PeerStats } from '#etcd/server/state/v2-stats.ts';
  * Oldest readable and current format versions. See "What is stored" in ARCHITECTURE.md before
  * changing a field.
  */
-const FORM = { oldest: 10, newest: 15 };
+const FORMAT_VERSIONS = { oldest: 10, newest: 15 };
 /** First format with per-method call metrics. */
 const WITH_CALLS = 11;
 /** First format with mixed-version clusters. */
@@ -78,9 +78,9 @@ const WITH_RARE = 15;
  * @param blocks receives most of the log and store as blocks whose identity is stable across saves;
  * if omitted, everything is in the result
  */
-export function saveParts(server: ServerState, blocks?: Bytes[]): Bytes {
+export function saveServerState(server: ServerState, blocks?: Bytes[]): Bytes {
   const w = new Writer(8192);
-  w.u8(FORM.newest)
+  w.u8(FORMAT_VERSIONS.newest)
     .u64(server.self)
     .u64(server.clusterId)
     .varint(server.out.nextEvent)
@@ -128,7 +128,7 @@ export function saveParts(server: ServerState, blocks?: Bytes[]): Bytes {
 }
 
 /** @throws DecodeError */
-export function restoreParts(
+export function restoreServerState(
   config: MemberConfig,
   info: StartInfo,
   disk: Disk,
@@ -137,7 +137,7 @@ export function restoreParts(
 ): ServerState {
   const source = blocks === undefined ? undefined : new BlockSource(blocks);
   const r = new Reader(bytes);
-  const form = readForm(r, 'member checkpoint', FORM);
+  const form = readFormatVersion(r, 'member checkpoint', FORMAT_VERSIONS);
   const self = nodeId(r.u64());
   const clusterId = r.u64();
   const out = new Outbox(info.actor, r.varint(), simTime(r.varint()));
@@ -158,7 +158,7 @@ export function restoreParts(
     source,
   );
   const image = readMachine(r, config, source);
-  const machine = machineOf({
+  const machine = normalizeStateMachine({
     ...image,
     kv: new WatchableStore(
       { profile: storeProfile(config), leases: image.lessor },
@@ -168,7 +168,7 @@ export function restoreParts(
   });
   const loop = readLoop(r);
   owner.loop = loop;
-  const server = partsOf({
+  const server = normalizeServerState({
     config,
     info,
     self,
@@ -188,16 +188,16 @@ export function restoreParts(
     watches: WatchStreams.restore(r),
     snapshots: SnapshotStreams.restore(r),
     peers: Peers.restore(r),
-    tokens: Tokens.restore(r, settingsOf(config).authTokenTtlSeconds * MICROS_PER_SECOND),
+    tokens: SimpleTokenStore.restore(r, settingsOf(config).authTokenTtlSeconds * MICROS_PER_SECOND),
     metrics: Metrics.restore(r, form >= WITH_CALLS, form >= WITH_WORK, form >= WITH_RARE),
     compactor: AutoCompactor.restore(r),
     checks: CorruptionChecks.restore(r),
     v2: V2Calls.restore(r),
     v2Stats: PeerStats.restore(r),
-    // Written by `saveParts`.
+    // Written by `saveServerState`.
     held: readList(r, (inner) => decodePlain(inner.copy()) as unknown as InboxItem),
     forwarded: readList(r, readForwarded),
-    // Written by `saveParts`.
+    // Written by `saveServerState`.
     leaseWaits: readList(r, (inner) => decodePlain(inner.copy()) as unknown as LeaseWait),
     transfers: readList(r, readTransfer),
     halt: undefined,
@@ -218,7 +218,7 @@ export function restoreParts(
 function readForwarded(r: Reader): ForwardedCall {
   const waiting = { call: { client: r.varint(), call: r.varint() }, deadline: simTime(r.varint()) };
   const promote = nodeId(r.u64());
-  const question = decodePlain(r.copy()) as LeaseQuestion | null; // Written by `saveParts`.
+  const question = decodePlain(r.copy()) as LeaseQuery | null; // Written by `saveServerState`.
   const isSent = r.bool();
   if (question !== null) return { ...waiting, question, isSent };
   return promote === NO_NODE ? waiting : { ...waiting, promote };
@@ -258,7 +258,7 @@ function writeLoop(w: Writer, loop: LoopState): void {
 }
 
 const readLoop = (r: Reader): LoopState =>
-  loopOf({
+  normalizeLoopState({
     nextTickAt: simTime(r.varint()),
     tickedAt: simTime(r.varint()),
     isTickHeld: r.bool(),
@@ -289,7 +289,7 @@ const readLoop = (r: Reader): LoopState =>
     syncAt: simTime(r.varint()),
     victimsAt: simTime(r.varint()),
     compactionSince: simTime(r.varint()),
-    armed: crashPointOf(r.text()),
+    armed: parseCrashPoint(r.text()),
     memberVersions: [],
     isSnapshotForced: false,
     recoveredCommit: 0,
@@ -305,10 +305,10 @@ function blockDigest(block: Bytes): Bytes {
   return digest;
 }
 
-/** Returns the hex SHA-256 of the {@link saveParts} output and the digests of its blocks. */
+/** Returns the hex SHA-256 of the {@link saveServerState} output and the digests of its blocks. */
 export function digestOf(server: ServerState): string {
   const blocks: Bytes[] = [];
-  const hash = sha256.create().update(saveParts(server, blocks));
+  const hash = sha256.create().update(saveServerState(server, blocks));
   for (const block of blocks) hash.update(blockDigest(block));
   return toHex(hash.digest());
 }

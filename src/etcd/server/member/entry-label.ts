@@ -6,7 +6,7 @@ import { bytesOfText, fromUtf8Between, textOfBytes, type Bytes } from '#base/byt
 import { decodeConfChange, toV2 } from '#etcd/raft/membership/conf-change-entry.ts';
 import type { Entry } from '#etcd/raft/log/entry.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
-import type { LogCellAnswer } from '#etcd/server/contract/inspection.ts';
+import type { LogCellInspection } from '#etcd/server/contract/inspection.ts';
 import { parseAttributes } from '#etcd/server/cluster/publish.ts';
 import { KEYS, VERSION_KEY } from '#etcd/server/state/v2-store.ts';
 
@@ -48,7 +48,7 @@ const SIGNS = {
 export function describeEntry(
   entry: Entry,
   nameOf: (id: bigint) => string,
-): Pick<LogCellAnswer, 'kind' | 'label'> {
+): Pick<LogCellInspection, 'kind' | 'label'> {
   if (entry.type !== 'EntryNormal') {
     const [change] = toV2(decodeConfChange(entry.type, entry.data)).changes;
     if (change === undefined) return { kind: 'conf-change', label: 'leave joint' };
@@ -70,8 +70,8 @@ export function describeEntry(
 function describeRequest(
   r: InternalRaftRequest,
   nameOf: (id: bigint) => string,
-): Pick<LogCellAnswer, 'kind' | 'label'> {
-  const normal = (label: string): Pick<LogCellAnswer, 'kind' | 'label'> => ({
+): Pick<LogCellInspection, 'kind' | 'label'> {
+  const normal = (label: string): Pick<LogCellInspection, 'kind' | 'label'> => ({
     kind: 'normal',
     label,
   });

@@ -10,9 +10,9 @@ import type { StoredRevision } from '#etcd/mvcc/keys/record.ts';
 import type { NodeView } from '#etcd/v2store/event.ts';
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import type {
-  AuthAnswer,
-  KeyChangesAnswer,
-  V2KeysAnswer,
+  AuthInspection,
+  KeyChangesInspection,
+  V2KeysInspection,
 } from '#etcd/server/contract/inspection.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { quotaOf, settingsOf } from '#etcd/server/contract/settings.ts';
@@ -26,10 +26,10 @@ const WINDOW = 500;
 const V2_NODES_MAX = 2000;
 
 /** Scans the store's changes backward, one window of revisions at a time. */
-export function keyChangesAnswer(
+export function inspectKeyChanges(
   server: ServerState,
   question: Extract<InspectQuery, { type: 'key-changes' }>,
-): KeyChangesAnswer {
+): KeyChangesInspection {
   const { kv } = server.machine;
   const range = keyRange(question.key, question.rangeEnd);
   const limit = Math.max(0, question.limit);
@@ -82,7 +82,7 @@ const KINDS = {
   [Permission_Type.READWRITE]: 'readwrite',
 } as const;
 
-export function authAnswer(server: ServerState): AuthAnswer {
+export function inspectAuth(server: ServerState): AuthInspection {
   const { auth } = server.machine;
   return {
     enabled: auth.isEnabled,
@@ -99,9 +99,9 @@ export function authAnswer(server: ServerState): AuthAnswer {
   };
 }
 
-export function v2KeysAnswer(server: ServerState): V2KeysAnswer {
+export function inspectV2Keys(server: ServerState): V2KeysInspection {
   const { v2 } = server.machine;
-  const nodes: V2KeysAnswer['nodes'][number][] = [];
+  const nodes: V2KeysInspection['nodes'][number][] = [];
   const walk = (node: NodeView): void => {
     if (node.key !== KEYS && nodes.length <= V2_NODES_MAX) {
       const { dir, value = '', ttl, createdIndex, modifiedIndex } = node;
@@ -129,7 +129,7 @@ export function v2KeysAnswer(server: ServerState): V2KeysAnswer {
 /**
  * Returns the effective quota in bytes, or -1 if disabled, since plain data cannot hold Infinity.
  */
-export function quotaShown(server: ServerState): number {
+export function serializableQuota(server: ServerState): number {
   const quota = quotaOf(server.config);
   return quota === Infinity ? -1 : quota;
 }

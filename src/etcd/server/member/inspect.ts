@@ -2,29 +2,29 @@
 
 import { logIndex } from '#base/brand.ts';
 import { keyToBytes } from '#etcd/mvcc/keys/byte-key.ts';
-import { asPlain, type Serializable } from '#base/serializable.ts';
+import { asSerializable, type Serializable } from '#base/serializable.ts';
 import { NO_LIMIT, type Entry } from '#etcd/raft/log/entry.ts';
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import { digestOf } from '#etcd/server/member/checkpoint.ts';
 import { describeEntry } from '#etcd/server/member/entry-label.ts';
 import type {
-  ChangesAnswer,
-  DigestAnswer,
-  DiskAnswer,
-  HashAnswer,
-  KeysAnswer,
-  LeasesAnswer,
-  LogAnswer,
-  MembersAnswer,
-  RaftAnswer,
-  WatchersAnswer,
+  ChangesInspection,
+  DigestInspection,
+  DiskInspection,
+  HashInspection,
+  KeysInspection,
+  LeasesInspection,
+  LogInspection,
+  MembersInspection,
+  RaftInspection,
+  WatchersInspection,
 } from '#etcd/server/contract/inspection.ts';
-import { metricsText } from '#etcd/server/http/metrics.ts';
+import { formatMetrics } from '#etcd/server/http/metrics.ts';
 import {
-  authAnswer,
-  keyChangesAnswer,
-  quotaShown,
-  v2KeysAnswer,
+  inspectAuth,
+  inspectKeyChanges,
+  serializableQuota,
+  inspectV2Keys,
 } from '#etcd/server/member/inspect-data.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import { ALARM_NAMES, dbSizeOf } from '#etcd/server/backend/maintenance.ts';
@@ -34,53 +34,53 @@ import { coreOf, type ServerState } from '#etcd/server/state/server-state.ts';
 /** Maximum number of log entries per result. */
 export const CELLS_MAX = 10_000;
 
-type Answer<T> = { readonly [K in keyof T]: T[K] } & { readonly [key: string]: Serializable };
+type SerializableResult<T> = { readonly [K in keyof T]: T[K] } & { readonly [key: string]: Serializable };
 /**
  * The result types are plain data, but interfaces have no index signature, so the compiler needs a
  * cast.
  */
-const plain = <T extends object>(answer: T): Answer<T> => answer as Answer<T>;
+const plain = <T extends object>(answer: T): SerializableResult<T> => answer as SerializableResult<T>;
 
 export function inspect(server: ServerState, question: InspectQuery): Serializable {
   switch (question.type) {
     case 'raft':
-      return plain(raftAnswer(server));
+      return plain(inspectRaft(server));
     case 'log':
-      return plain(logAnswer(server, question.from, question.to));
+      return plain(inspectLog(server, question.from, question.to));
     case 'entries':
-      return asPlain(entriesOf(server, question.from, question.to));
+      return asSerializable(entriesOf(server, question.from, question.to));
     case 'keys':
-      return plain(keysAnswer(server, question));
+      return plain(inspectKeys(server, question));
     case 'changes':
-      return plain(changesAnswer(server, question.from, question.to));
+      return plain(inspectChanges(server, question.from, question.to));
     case 'hash':
-      return plain(hashAnswer(server, question.revision));
+      return plain(inspectHash(server, question.revision));
     case 'watchers':
-      return plain(watchersAnswer(server));
+      return plain(inspectWatchers(server));
     case 'leases':
-      return plain(leasesAnswer(server));
+      return plain(inspectLeases(server));
     case 'key-changes':
-      return plain(keyChangesAnswer(server, question));
+      return plain(inspectKeyChanges(server, question));
     case 'auth':
-      return plain(authAnswer(server));
+      return plain(inspectAuth(server));
     case 'v2-keys':
-      return plain(v2KeysAnswer(server));
+      return plain(inspectV2Keys(server));
     case 'members':
-      return plain(membersAnswer(server));
+      return plain(inspectMembers(server));
     case 'disk':
-      return plain(diskAnswer(server));
+      return plain(inspectDisk(server));
     case 'database':
       return databaseFile(server);
     case 'files':
       return undefined; // Served by the host.
     case 'metrics':
-      return { text: metricsText(server) };
+      return { text: formatMetrics(server) };
     case 'digest':
-      return plain<DigestAnswer>({ digest: digestOf(server) });
+      return plain<DigestInspection>({ digest: digestOf(server) });
   }
 }
 
-function raftAnswer(server: ServerState): RaftAnswer {
+function inspectRaft(server: ServerState): RaftInspection {
   const status = server.raft.status();
   const { config } = status;
   const { role } = coreOf(server);
@@ -129,7 +129,7 @@ function raftAnswer(server: ServerState): RaftAnswer {
   };
 }
 
-function logAnswer(server: ServerState, from: number, to: number): LogAnswer {
+function inspectLog(server: ServerState, from: number, to: number): LogInspection {
   const { log } = coreOf(server);
   const stable = server.log.lastIndex();
   const nameOf = (id: bigint): string =>
@@ -172,10 +172,10 @@ function bootstrapEnd(server: ServerState): number {
   return Math.min(2 * members + 2, coreOf(server).log.lastIndex());
 }
 
-function keysAnswer(
+function inspectKeys(
   server: ServerState,
   { key, rangeEnd, revision, limit }: Extract<InspectQuery, { type: 'keys' }>,
-): KeysAnswer {
+): KeysInspection {
   const { kv } = server.machine;
   const result = kv.range({ key, rangeEnd, revision, limit });
   const at = { revision: kv.currentRevision, compactRevision: kv.compactRevision };
@@ -188,7 +188,7 @@ function keysAnswer(
   return { ...at, count: result.count, more: result.more, error: '', keys };
 }
 
-function changesAnswer(server: ServerState, from: number, to: number): ChangesAnswer {
+function inspectChanges(server: ServerState, from: number, to: number): ChangesInspection {
   const changes = server.machine.kv.changesBetween(from, Math.min(to, from + CELLS_MAX - 1));
   return {
     changes: changes.map(
@@ -199,7 +199,7 @@ function changesAnswer(server: ServerState, from: number, to: number): ChangesAn
   };
 }
 
-function hashAnswer(server: ServerState, revision: number): HashAnswer {
+function inspectHash(server: ServerState, revision: number): HashInspection {
   const { kv } = server.machine;
   const result = kv.hashKv(revision);
   return {
@@ -209,8 +209,8 @@ function hashAnswer(server: ServerState, revision: number): HashAnswer {
   };
 }
 
-function watchersAnswer(server: ServerState): WatchersAnswer {
-  const watchers: WatchersAnswer['watchers'][number][] = [];
+function inspectWatchers(server: ServerState): WatchersInspection {
+  const watchers: WatchersInspection['watchers'][number][] = [];
   for (const { call, stream } of server.watches.all()) {
     for (const watcher of server.machine.kv.stream(stream).watchers()) {
       const { start, end } = watcher.range;
@@ -230,7 +230,7 @@ function watchersAnswer(server: ServerState): WatchersAnswer {
   return { count: watchers.length, watchers };
 }
 
-function diskAnswer(server: ServerState): DiskAnswer {
+function inspectDisk(server: ServerState): DiskInspection {
   const { total, inUse } = dbSizeOf(server);
   const files = server.disk.list().map((name) => ({ name, bytes: server.disk.size(name) ?? 0 }));
   const { backend, snapshotIndex } = server.loop;
@@ -239,13 +239,13 @@ function diskAnswer(server: ServerState): DiskAnswer {
     files,
     dbSize: total,
     dbSizeInUse: inUse,
-    quota: quotaShown(server),
+    quota: serializableQuota(server),
     defragmentedAt,
     snapshotIndex,
   };
 }
 
-function leasesAnswer(server: ServerState): LeasesAnswer {
+function inspectLeases(server: ServerState): LeasesInspection {
   const leases = server.machine.lessor.list();
   return {
     isPrimary: server.machine.lessor.isPrimary,
@@ -254,7 +254,7 @@ function leasesAnswer(server: ServerState): LeasesAnswer {
   };
 }
 
-function membersAnswer(server: ServerState): MembersAnswer {
+function inspectMembers(server: ServerState): MembersInspection {
   const { cluster, alarms } = server.machine;
   const names = new Set(alarms.list().map(({ type }) => ALARM_NAMES.get(type) ?? 'NONE'));
   const raised = alarms

@@ -14,11 +14,11 @@ import { createPrng } from '#base/prng.ts';
 import { decodeMessage } from '#etcd/raft/codec/message-codec.ts';
 import type { Disk } from '#etcd/wal/disk.ts';
 import { folderDisk } from '#etcd/wal/folder-disk.ts';
-import { promoteFor } from '#etcd/server/cluster/member-changes.ts';
+import { handleForwardedPromotion } from '#etcd/server/cluster/member-changes.ts';
 import { trimLog } from '#etcd/server/snapshot/trim.ts';
-import { digestOf, restoreParts, saveParts } from '#etcd/server/member/checkpoint.ts';
+import { digestOf, restoreServerState, saveServerState } from '#etcd/server/member/checkpoint.ts';
 import type {
-  DatabaseFacts,
+  DatabaseMetadata,
   InboxItem,
   InspectQuery,
   MemberConfig,
@@ -29,20 +29,20 @@ import type {
   StepOutput,
 } from '#etcd/server/contract/step.ts';
 import {
-  beginInitialCheck,
+  startInitialCheck,
   concludeCheck,
-  isBeforeStart,
+  isInInitialCheck,
   onCheckMessage,
-  onSilentPeer,
+  onCheckPeerUnreachable,
 } from '#etcd/server/cluster/corruption-check.ts';
 import { CHECK_MESSAGE, decodeCheck } from '#etcd/server/cluster/corruption-message.ts';
 import { openEnvelope } from '#etcd/server/contract/envelope.ts';
 import { onTerminate } from '#etcd/server/cluster/leader-transfer.ts';
-import { crashPointOf } from '#etcd/server/contract/crash-points.ts';
+import { parseCrashPoint } from '#etcd/server/contract/crash-points.ts';
 import { FORCED_FAILURE, haltOf } from '#etcd/server/member/halt.ts';
 import { inspect } from '#etcd/server/member/inspect.ts';
 import { LEASE_MESSAGE, onLeaseMessage } from '#etcd/server/lease/forwarding.ts';
-import { logComplaint } from '#etcd/server/logging/tls-log.ts';
+import { logConnectionError } from '#etcd/server/logging/tls-log.ts';
 import { settle } from '#etcd/server/loop/settle.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import type { Membership } from '#etcd/server/state/membership.ts';
@@ -51,14 +51,14 @@ import { coreOf, isLeader, type ServerState } from '#etcd/server/state/server-st
 import {
   NOTICE_MESSAGE,
   onNotice,
-  refuseRemoved,
-  refuseOtherCluster,
+  rejectRemovedPeer,
+  rejectClusterMismatch,
 } from '#etcd/server/cluster/peer-notice.ts';
 import { onPromoteMessage, PROMOTE_MESSAGE } from '#etcd/server/cluster/promotion.ts';
 import { onVersionMessage, VERSION_MESSAGE } from '#etcd/server/cluster/version-monitor.ts';
-import { onHttp, releaseHeld } from '#etcd/server/http/routes.ts';
+import { onHttp, releaseHeldRequests } from '#etcd/server/http/routes.ts';
 import { onClientItem } from '#etcd/server/requests/dispatch.ts';
-import { startParts } from '#etcd/server/start/start.ts';
+import { startServerState } from '#etcd/server/start/start.ts';
 import { drive, onSaved, releaseTick, setElectionTimer } from '#etcd/server/loop/storage-loop.ts';
 import { nextWake, onTimers } from '#etcd/server/loop/timers.ts';
 
@@ -67,10 +67,10 @@ export class Member {
   /** Set once the member has halted. It must not be stepped again. */
   #halted = false;
   /** The membership last reported to the simulator, and its change count at that time. */
-  #told: { readonly cluster: Membership; readonly changes: number } | undefined;
+  #reportedCluster: { readonly cluster: Membership; readonly changes: number } | undefined;
   /** The inputs of the database metadata last reported to the simulator. */
-  #toldOfDatabase:
-    | (Pick<DatabaseFacts, 'snapshotIndex' | 'version'> & Pick<ServerState['machine'], 'confState'>)
+  #reportedDatabase:
+    | (Pick<DatabaseMetadata, 'snapshotIndex' | 'version'> & Pick<ServerState['machine'], 'confState'>)
     | undefined;
 
   private constructor(parts: ServerState) {
@@ -90,7 +90,7 @@ export class Member {
     out.cause = info.cause;
     out.wallOffset = info.wallOffset ?? 0;
     try {
-      const member = new Member(startParts(config, info, folderDisk(disk, config.folder), out));
+      const member = new Member(startServerState(config, info, folderDisk(disk, config.folder), out));
       return { member, output: member.#run(undefined) };
     } catch (error) {
       const halt = haltOf(error, out);
@@ -114,11 +114,11 @@ export class Member {
     blocks?: readonly Bytes[],
   ): Member {
     const member = new Member(
-      restoreParts(config, info, folderDisk(disk, config.folder), bytes, blocks),
+      restoreServerState(config, info, folderDisk(disk, config.folder), bytes, blocks),
     );
     // The simulator already has both, so mark them as reported.
-    member.#toldCluster();
-    member.#toldDatabase();
+    member.#takeClusterUpdate();
+    member.#takeDatabaseUpdate();
     return member;
   }
 
@@ -139,7 +139,7 @@ export class Member {
 
   /** @param blocks receives most of the log and store; if omitted, everything is in the result */
   save(blocks?: Bytes[]): Bytes {
-    return saveParts(this.#parts, blocks);
+    return saveServerState(this.#parts, blocks);
   }
 
   /** Returns the hex SHA-256 of the entire state. */
@@ -153,7 +153,7 @@ export class Member {
     if (this.#halted)
       throw new AssertionError(`member ${formatId(server.self)} was stepped after it stopped`);
     try {
-      if (input === undefined) begin(server);
+      if (input === undefined) runFirstStep(server);
       else takeInput(server, input);
       if (server.halt === undefined) settle(server);
     } catch (error) {
@@ -162,8 +162,8 @@ export class Member {
     this.#halted = server.halt !== undefined;
     const { halt } = server;
     const wakeAt = halt === undefined ? nextWake(server) : undefined;
-    const cluster = this.#toldCluster();
-    const database = this.#toldDatabase();
+    const cluster = this.#takeClusterUpdate();
+    const database = this.#takeDatabaseUpdate();
     const { messages, replies, saves, trace, nextEvent } = server.out.take();
     return {
       wakeAt,
@@ -180,10 +180,10 @@ export class Member {
   }
 
   /** Returns the membership if it changed since it was last reported. */
-  #toldCluster(): RemoteCluster | undefined {
+  #takeClusterUpdate(): RemoteCluster | undefined {
     const { cluster } = this.#parts.machine;
-    if (this.#told?.cluster === cluster && this.#told.changes === cluster.changes) return undefined;
-    this.#told = { cluster, changes: cluster.changes };
+    if (this.#reportedCluster?.cluster === cluster && this.#reportedCluster.changes === cluster.changes) return undefined;
+    this.#reportedCluster = { cluster, changes: cluster.changes };
     return remoteView(this.#parts);
   }
 
@@ -191,18 +191,18 @@ export class Member {
    * Returns the database metadata if it changed since it was last reported. Every applied
    * membership change creates a new `confState`, even a rejected one.
    */
-  #toldDatabase(): DatabaseFacts | undefined {
+  #takeDatabaseUpdate(): DatabaseMetadata | undefined {
     const { cluster, confState, appliedIndex: applied } = this.#parts.machine;
     const { snapshotIndex } = this.#parts.loop;
     const { version } = cluster;
-    const told = this.#toldOfDatabase;
+    const reportedCluster = this.#reportedDatabase;
     if (
-      told?.confState === confState &&
-      told.version === version &&
-      told.snapshotIndex === snapshotIndex
+      reportedCluster?.confState === confState &&
+      reportedCluster.version === version &&
+      reportedCluster.snapshotIndex === snapshotIndex
     )
       return undefined;
-    this.#toldOfDatabase = { confState, version, snapshotIndex };
+    this.#reportedDatabase = { confState, version, snapshotIndex };
     return {
       applied,
       snapshotIndex,
@@ -216,10 +216,10 @@ export class Member {
 /**
  * Applies the entries known to be committed, then starts the initial corruption check if enabled.
  */
-function begin(server: ServerState): void {
+function runFirstStep(server: ServerState): void {
   drive(server);
-  server.machine.lessor.forgetUnstored();
-  if (server.halt === undefined) beginInitialCheck(server);
+  server.machine.lessor.dropUnpersistedCheckpoints();
+  if (server.halt === undefined) startInitialCheck(server);
 }
 
 function takeInput(server: ServerState, input: StepInput): void {
@@ -233,7 +233,7 @@ function takeInput(server: ServerState, input: StepInput): void {
   drive(server);
   if (server.halt !== undefined) return;
   releaseTick(server);
-  releaseHeld(server);
+  releaseHeldRequests(server);
   concludeCheck(server);
   if (server.halt === undefined) drive(server);
 }
@@ -250,17 +250,17 @@ function takeItem(server: ServerState, item: InboxItem): void {
       server.metrics.missed(item.peer, server.peers.isOpen(item.peer));
       if (server.peers.lost(item.peer)) server.out.log('peer-inactive', brokenPeer(item.peer));
       server.v2Stats.onFailed(item.peer);
-      onSilentPeer(server, item.peer);
+      onCheckPeerUnreachable(server, item.peer);
       server.raft.reportUnreachable(item.peer);
       return;
     case 'apart':
       server.peers.apart = item.peers;
       return;
     case 'probed':
-      server.metrics.wentRound(item.peer, item.micros);
+      server.metrics.observeRoundTrip(item.peer, item.micros);
       return;
     case 'complaint':
-      logComplaint(server.config, server.out, item);
+      logConnectionError(server.config, server.out, item);
       return;
     case 'snapshot-sent':
       server.raft.reportSnapshot(item.peer, item.ok ? 'finish' : 'failure');
@@ -282,7 +282,7 @@ function takeItem(server: ServerState, item: InboxItem): void {
       setElectionTimer(server, item.ticks);
       return;
     case 'arm':
-      server.loop.armed = crashPointOf(item.point);
+      server.loop.armed = parseCrashPoint(item.point);
       return;
     case 'fail-assertion':
       throw new AssertionError(`${FORCED_FAILURE}: ${item.reason ?? appliedSoFar(server)}`);
@@ -334,26 +334,26 @@ function onPeerMessage(
     if (inner[0] === NOTICE_MESSAGE) return onNotice(server, inner, clusterId, server.out.cause);
     if (clusterId !== server.clusterId) {
       if (isRaftMessage(inner))
-        refuseOtherCluster(server, decodeMessage(inner), clusterId, server.out.cause);
+        rejectClusterMismatch(server, decodeMessage(inner), clusterId, server.out.cause);
       return;
     }
     if (inner[0] === CHECK_MESSAGE)
       return onCheckMessage(server, decodeCheck(inner), server.out.cause);
-    if (isBeforeStart(server)) return; // Raft is not running yet.
+    if (isInInitialCheck(server)) return; // Raft is not running yet.
     if (inner[0] === LEASE_MESSAGE) return onLeaseMessage(server, inner, server.out.cause);
     if (inner[0] === VERSION_MESSAGE) return onVersionMessage(server, inner, server.out.cause);
     if (inner[0] === PROMOTE_MESSAGE)
-      return onPromoteMessage(server, inner, server.out.cause, promoteFor);
+      return onPromoteMessage(server, inner, server.out.cause, handleForwardedPromotion);
     const message = decodeMessage(inner);
     server.metrics.received(message.from, bytes.length);
     if (message.to !== server.self) return; // Addressed to a previous member at this address.
     if (server.machine.cluster.isRemoved(message.from))
-      return refuseRemoved(server, message.from, server.out.cause);
+      return rejectRemovedPeer(server, message.from, server.out.cause);
     const isExpected = isLeader(server) || coreOf(server).lead === message.from;
     if (server.peers.heard(message.from, server.out.now, isExpected))
       server.out.log('peer-active', { 'peer-id': formatId(message.from) });
     if (message.type === 'MsgApp') server.v2Stats.onReceived(bytes.length, server.out.now);
-    else if (message.type === 'MsgAppResp') server.v2Stats.onAnswered(message.from, server.out.now);
+    else if (message.type === 'MsgAppResp') server.v2Stats.onAppendResponse(message.from, server.out.now);
     server.raft.step(message, decision);
   } catch (error) {
     if (!(error instanceof DecodeError)) throw error;

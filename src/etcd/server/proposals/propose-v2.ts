@@ -2,7 +2,7 @@ import { bytesOfText } from '#base/bytes.ts';
 import { InternalRaftRequest, Request } from '#etcd/api/gen/raft-internal.ts';
 import type { EventId } from '#base/brand.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
-import { register } from '#etcd/server/proposals/propose.ts';
+import { registerProposal } from '#etcd/server/proposals/propose.ts';
 import type { Waiter } from '#etcd/server/state/proposals.ts';
 
 /** Fields of a v2 request, with strings instead of bytes. */
@@ -26,7 +26,7 @@ export function proposeV2(
     PrevValue: bytesOfText(prevValue),
   };
   const v2 = Request.create({ ...fields, ...bytes, ID: id });
-  register(
+  registerProposal(
     server,
     {
       id,

@@ -3,7 +3,7 @@
  * timeout.
  */
 
-import { bareAuthError, whoAsks } from '#etcd/server/proposals/caller-identity.ts';
+import { rawAuthError, resolveCaller } from '#etcd/server/proposals/caller-identity.ts';
 import { InternalRaftRequest, RequestHeader } from '#etcd/api/gen/raft-internal.ts';
 import { ERRORS } from '#etcd/api/errors.ts';
 import { AuthService, MaintenanceService } from '#etcd/api/rpc.ts';
@@ -11,7 +11,7 @@ import { BinaryWriter } from '#etcd/api/wire.ts';
 import { NO_NODE, simTime, type EventId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { extended } from '#base/serializable.ts';
-import { NOBODY, ROOT, type AuthInfo } from '#etcd/auth/auth-store.ts';
+import { ANONYMOUS, ROOT, type AuthInfo } from '#etcd/auth/auth-store.ts';
 import { fail } from '#etcd/server/responses/answer.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import { coreOf, requestTimeoutMicros, type ServerState } from '#etcd/server/state/server-state.ts';
@@ -32,7 +32,7 @@ interface NewProposal {
 }
 
 /** Registers a proposal; {@link proposeQueued} hands it to the core. */
-export function register(
+export function registerProposal(
   server: ServerState,
   { id, waiter, data, entry = 'EntryNormal' }: NewProposal,
   cause: EventId,
@@ -107,13 +107,13 @@ function proposeEncoded(
     open?.method === AuthService.Authenticate.path &&
     !versionRules(server.config).checksTokenOfLogin;
   const who =
-    open === undefined || isLogin ? ({ ok: true, info: NOBODY } as const) : whoAsks(server, open);
+    open === undefined || isLogin ? ({ ok: true, info: ANONYMOUS } as const) : resolveCaller(server, open);
   if (!who.ok) {
     // 3.4's alarm handler returns errors unconverted.
     const isBare =
       open?.method === MaintenanceService.Alarm.path &&
       !versionRules(server.config).alarmErrorsHaveCodes;
-    fail(server, call, isBare ? bareAuthError(who.error) : who.error, cause);
+    fail(server, call, isBare ? rawAuthError(who.error) : who.error, cause);
     return;
   }
   const id = server.ids.next();
@@ -122,14 +122,14 @@ function proposeEncoded(
     fail(server, call, ERRORS.RequestTooLarge, cause);
     return;
   }
-  register(server, { id, waiter: { type: 'call', call }, data }, cause);
+  registerProposal(server, { id, waiter: { type: 'call', call }, data }, cause);
 }
 
 /**
  * Proposes an internal request.
  * @param waiter is notified of the outcome
  */
-export function proposeOwn(
+export function proposeInternal(
   server: ServerState,
   body: RequestBody,
   cause: EventId,
@@ -140,9 +140,9 @@ export function proposeOwn(
     username: ROOT,
     revision: server.machine.auth.isEnabled ? server.machine.auth.revision : 0,
   };
-  register(
+  registerProposal(
     server,
-    { id, waiter, data: encodeRequest(id, body, who.revision === 0 ? NOBODY : who) },
+    { id, waiter, data: encodeRequest(id, body, who.revision === 0 ? ANONYMOUS : who) },
     cause,
   );
 }

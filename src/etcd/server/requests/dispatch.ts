@@ -19,30 +19,30 @@ import { WireError } from '#etcd/api/wire.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { extended } from '#base/serializable.ts';
 import { fail, isCounted } from '#etcd/server/responses/answer.ts';
-import { refuseMaintenance } from '#etcd/server/auth/permissions.ts';
+import { checkMaintenancePermission } from '#etcd/server/auth/permissions.ts';
 import { AUTH_HANDLERS } from '#etcd/server/requests/auth.ts';
-import { beginDefragment } from '#etcd/server/apply/queue.ts';
+import { startDefragment } from '#etcd/server/apply/queue.ts';
 import { isReadOnlyTxn, isSerializableTxn } from '#etcd/server/kv/txn.ts';
 import { CLUSTER_HANDLERS } from '#etcd/server/cluster/member-changes.ts';
 import { callKey, type HttpCall, type OpenCall } from '#etcd/server/state/calls.ts';
 import { CONCURRENCY_HANDLERS } from '#etcd/server/requests/lock-and-election.ts';
 import type { InboxItem } from '#etcd/server/contract/step.ts';
-import { refuseCaller } from '#etcd/server/auth/access.ts';
+import { checkMethodAccess } from '#etcd/server/auth/access.ts';
 import { downgrade } from '#etcd/server/cluster/downgrade.ts';
-import { isWaiting } from '#etcd/server/lease/forwarding.ts';
+import { hasPendingLeaseRequest } from '#etcd/server/lease/forwarding.ts';
 import {
   leaseKeepAlive,
   openLeaseKeepAlive,
   leaseList,
   leaseTimeToLive,
 } from '#etcd/server/lease/requests.ts';
-import { answerMembers, serveRead } from '#etcd/server/kv/local-reads.ts';
+import { respondWithMembers, serveRead } from '#etcd/server/kv/local-reads.ts';
 import { moveLeader } from '#etcd/server/cluster/leader-transfer.ts';
 import { hashBackend, hashKv, status } from '#etcd/server/backend/maintenance.ts';
 import { INNER_CLIENT } from '#etcd/server/state/outbox.ts';
 import { HELD_ITEMS_MAX, type ServerState } from '#etcd/server/state/server-state.ts';
 import { proposeBody, proposeCall } from '#etcd/server/proposals/propose.ts';
-import { refuseOverQuota } from '#etcd/server/backend/quota.ts';
+import { rejectIfOverQuota } from '#etcd/server/backend/quota.ts';
 import { abandonRecipe } from '#etcd/server/requests/lock-protocol.ts';
 import { requestRead } from '#etcd/server/kv/read-index.ts';
 import {
@@ -50,9 +50,9 @@ import {
   checkPut,
   checkRange,
   checkTxn,
-  type Refusal,
+  type RequestCheckResult,
 } from '#etcd/server/kv/request-checks.ts';
-import { refuseWithoutLeader } from '#etcd/server/requests/require-leader.ts';
+import { checkRequiredLeader } from '#etcd/server/requests/require-leader.ts';
 import { sendSnapshot } from '#etcd/server/snapshot/stream.ts';
 import { dropV2 } from '#etcd/server/responses/v2.ts';
 import { closeWatchStream, openWatchStream, watchMessage } from '#etcd/server/watch/streams.ts';
@@ -95,7 +95,7 @@ export function onClientItem(
     case 'call-half-close': {
       const call = server.calls.get(item.id);
       if (call?.method !== LeaseService.LeaseKeepAlive.path) return;
-      if (isWaiting(server, item.id)) server.calls.open({ ...call, halfClosed: true });
+      if (hasPendingLeaseRequest(server, item.id)) server.calls.open({ ...call, halfClosed: true });
       else fail(server, item.id, { code: Code.OK, message: '' }, item.cause);
       return;
     }
@@ -132,7 +132,7 @@ export function openCall(
     isRefused(
       server,
       call,
-      refuseForLearner(server, call, body) ?? refuseWithoutLeader(server, call),
+      checkLearnerSupport(server, call, body) ?? checkRequiredLeader(server, call),
     )
   )
     return;
@@ -150,7 +150,7 @@ export function openCall(
     return;
   }
   guarded(server, call, () => {
-    if (!isRefused(server, call, refuseCaller(server, call, body))) handler(server, call, body);
+    if (!isRefused(server, call, checkMethodAccess(server, call, body))) handler(server, call, body);
   });
 }
 
@@ -158,7 +158,7 @@ export function openCall(
  * Rejects calls that a learner does not serve (v3rpc's interceptor). It mainly serves Status and
  * serializable reads.
  */
-function refuseForLearner(server: ServerState, { method, http }: OpenCall, body: Bytes): Refusal {
+function checkLearnerSupport(server: ServerState, { method, http }: OpenCall, body: Bytes): RequestCheckResult {
   if (
     server.machine.cluster.get(server.self)?.isLearner !== true ||
     http?.kind === 'health' ||
@@ -256,7 +256,7 @@ function dropWork(server: ServerState, call: OpenCall, cause: EventId): void {
 }
 
 /** Fails the call if there is an error, and returns whether it did. */
-function isRefused(server: ServerState, call: OpenCall, refusal: Refusal | ApiError): boolean {
+function isRefused(server: ServerState, call: OpenCall, refusal: RequestCheckResult | ApiError): boolean {
   if (refusal !== undefined) fail(server, call.id, refusal, call.event);
   return refusal !== undefined;
 }
@@ -277,7 +277,7 @@ function range(server: ServerState, call: OpenCall, body: Bytes): void {
 
 function put(server: ServerState, call: OpenCall, body: Bytes): void {
   const request = rpc.PutRequest.decode(body);
-  if (isRefused(server, call, checkPut(request)) || refuseOverQuota(server, call, { put: request }))
+  if (isRefused(server, call, checkPut(request)) || rejectIfOverQuota(server, call, { put: request }))
     return;
   proposeBody(server, call.id, 'put', body, call.event);
 }
@@ -306,13 +306,13 @@ function txn(server: ServerState, call: OpenCall, body: Bytes): void {
     else requestRead(server, call.id, body, call.event);
     return;
   }
-  if (!refuseOverQuota(server, call, { txn: request }))
+  if (!rejectIfOverQuota(server, call, { txn: request }))
     proposeBody(server, call.id, 'txn', body, call.event);
 }
 
 function leaseGrant(server: ServerState, call: OpenCall, body: Bytes): void {
   const request = rpc.LeaseGrantRequest.decode(body);
-  if (refuseOverQuota(server, call, { leaseGrant: request })) return;
+  if (rejectIfOverQuota(server, call, { leaseGrant: request })) return;
   const ID = request.ID === 0n ? server.ids.nextLease() : request.ID;
   proposeCall(server, call.id, { leaseGrant: { ...request, ID } }, call.event);
 }
@@ -323,14 +323,14 @@ function memberList(server: ServerState, call: OpenCall, body: Bytes): void {
     versionRules(server.config).listsMembersLinearizably
   )
     requestRead(server, call.id, body, call.event);
-  else answerMembers(server, call.id, call.event);
+  else respondWithMembers(server, call.id, call.event);
 }
 
 /** Wraps a handler to require root permissions when auth is enabled. */
 const guardedMaintenance =
   (handler: Handler): Handler =>
   (server, call, body) => {
-    if (!isRefused(server, call, refuseMaintenance(server, call))) handler(server, call, body);
+    if (!isRefused(server, call, checkMaintenancePermission(server, call))) handler(server, call, body);
   };
 
 const HANDLERS: ReadonlyMap<string, Handler> = new Map<string, Handler>([
@@ -370,7 +370,7 @@ const HANDLERS: ReadonlyMap<string, Handler> = new Map<string, Handler>([
   [MaintenanceService.Status.path, status],
   [MaintenanceService.HashKV.path, guardedMaintenance(hashKv)],
   [MaintenanceService.Hash.path, guardedMaintenance(hashBackend)],
-  [MaintenanceService.Defragment.path, guardedMaintenance(beginDefragment)],
+  [MaintenanceService.Defragment.path, guardedMaintenance(startDefragment)],
   [MaintenanceService.MoveLeader.path, moveLeader],
   [MaintenanceService.Snapshot.path, guardedMaintenance(sendSnapshot)],
   [MaintenanceService.Downgrade.path, downgrade],

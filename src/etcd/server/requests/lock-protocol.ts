@@ -17,19 +17,19 @@ import { Code, ERRORS } from '#etcd/api/errors.ts';
 import { assertDefined } from '#base/assert.ts';
 import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import type { EventId } from '#base/brand.ts';
-import { answer, fail, stream } from '#etcd/server/responses/answer.ts';
+import { respondUnary, fail, stream } from '#etcd/server/responses/answer.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
-import { headerIn, type Recipe, type Step } from '#etcd/server/state/inner-calls.ts';
+import { headerIn, type Recipe, type RecipeStep } from '#etcd/server/state/inner-calls.ts';
 import type { InnerReply } from '#etcd/server/state/outbox.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 import {
   ownerRange,
-  placeBefore,
-  placeKey,
-  placesOf,
+  predecessorRange,
+  waiterKey,
+  waiterKeyRange,
   proclaimTxn,
   resignTxn,
-  takePlace,
+  enqueueTxn,
   watchFrom,
 } from '#etcd/server/requests/recipe-requests.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
@@ -43,7 +43,7 @@ const isLock = ({ method }: Pick<Recipe, 'method'>): boolean => method === LockS
 function next<Request>(
   server: ServerState,
   recipe: Omit<Recipe, 'waitsFor'>,
-  step: Step,
+  step: RecipeStep,
   method: { readonly path: string } & Parameters<ServerState['inner']['ask']>[1],
   request: Request,
   cause: EventId,
@@ -52,8 +52,8 @@ function next<Request>(
 }
 
 /** Starts a recipe once its session's lease is known. */
-export function enter(server: ServerState, recipe: Omit<Recipe, 'waitsFor'>, cause: EventId): void {
-  const key = placeKey(recipe.name, recipe.lease);
+export function startRecipe(server: ServerState, recipe: Omit<Recipe, 'waitsFor'>, cause: EventId): void {
+  const key = waiterKey(recipe.name, recipe.lease);
   switch (recipe.method) {
     case LockService.Lock.path:
       return next(
@@ -61,7 +61,7 @@ export function enter(server: ServerState, recipe: Omit<Recipe, 'waitsFor'>, cau
         { ...recipe, key },
         'acquire',
         KVService.Txn,
-        takePlace(key, EMPTY_BYTES, recipe.lease, recipe.name),
+        enqueueTxn(key, EMPTY_BYTES, recipe.lease, recipe.name),
         cause,
       );
     case ElectionService.Campaign.path:
@@ -70,7 +70,7 @@ export function enter(server: ServerState, recipe: Omit<Recipe, 'waitsFor'>, cau
         { ...recipe, key },
         'acquire',
         KVService.Txn,
-        takePlace(key, recipe.value, recipe.lease),
+        enqueueTxn(key, recipe.value, recipe.lease),
         cause,
       );
     case ElectionService.Proclaim.path:
@@ -96,7 +96,7 @@ export function enter(server: ServerState, recipe: Omit<Recipe, 'waitsFor'>, cau
 }
 
 /** Advances a recipe with a reply to its pending call. */
-export function advance(server: ServerState, recipe: Recipe, reply: InnerReply): void {
+export function advanceRecipe(server: ServerState, recipe: Recipe, reply: InnerReply): void {
   if (reply.type === 'end') {
     if (reply.code === Code.OK) return; // The response message was already handled.
     server.inner.end(recipe, false, reply.event);
@@ -113,19 +113,19 @@ export function advance(server: ServerState, recipe: Recipe, reply: InnerReply):
     return;
   }
   server.inner.end(recipe, false, event);
-  onAnswer(server, recipe, body, event);
+  onInnerResponse(server, recipe, body, event);
 }
 
-function onAnswer(server: ServerState, recipe: Recipe, body: Bytes, event: EventId): void {
+function onInnerResponse(server: ServerState, recipe: Recipe, body: Bytes, event: EventId): void {
   switch (recipe.step) {
     case 'session':
-      return enter(server, { ...recipe, lease: rpc.LeaseGrantResponse.decode(body).ID }, event);
+      return startRecipe(server, { ...recipe, lease: rpc.LeaseGrantResponse.decode(body).ID }, event);
     case 'acquire':
-      return onPlace(server, recipe, rpc.TxnResponse.decode(body), event);
+      return onEnqueued(server, recipe, rpc.TxnResponse.decode(body), event);
     case 'proclaim':
       return onProclaimed(server, recipe, rpc.TxnResponse.decode(body), event);
     case 'find-before':
-      return onPlaceBefore(server, recipe, rpc.RangeResponse.decode(body), event);
+      return onPredecessor(server, recipe, rpc.RangeResponse.decode(body), event);
     case 'verify': {
       const { kvs, header } = rpc.RangeResponse.decode(body);
       return kvs.length === 0
@@ -133,7 +133,7 @@ function onAnswer(server: ServerState, recipe: Recipe, body: Bytes, event: Event
         : win(server, { ...recipe, header }, event);
     }
     case 'question':
-      return onQuestion(server, recipe, body, event);
+      return onSingleCallResponse(server, recipe, body, event);
     case 'observe-find':
       return onLeaderFound(server, recipe, rpc.RangeResponse.decode(body), event);
     default: // No client waits for a release or withdraw.
@@ -146,7 +146,7 @@ function rangeAt({ responses }: rpc.TxnResponse, at: number): rpc.RangeResponse 
   return response?.type === 'responseRange' ? response.value : undefined;
 }
 
-function onPlace(server: ServerState, recipe: Recipe, txn: rpc.TxnResponse, event: EventId): void {
+function onEnqueued(server: ServerState, recipe: Recipe, txn: rpc.TxnResponse, event: EventId): void {
   const header = headerIn(txn);
   const old = txn.succeeded ? undefined : rangeAt(txn, 0)?.kvs[0];
   const revision = old?.createRevision ?? header.revision;
@@ -154,7 +154,7 @@ function onPlace(server: ServerState, recipe: Recipe, txn: rpc.TxnResponse, even
   if (isLock(recipe)) {
     const owner = rangeAt(txn, 1)?.kvs[0];
     if (owner === undefined || owner.createRevision === revision) win(server, placed, event);
-    else findBefore(server, placed, event);
+    else findPredecessor(server, placed, event);
     return;
   }
   if (old !== undefined && !sameBytes(old.value, recipe.value))
@@ -166,7 +166,7 @@ function onPlace(server: ServerState, recipe: Recipe, txn: rpc.TxnResponse, even
       proclaimTxn(recipe.key, revision, recipe.value, recipe.lease),
       event,
     );
-  else findBefore(server, placed, event);
+  else findPredecessor(server, placed, event);
 }
 
 const sameBytes = (a: Bytes, b: Bytes): boolean =>
@@ -181,21 +181,21 @@ function onProclaimed(
   if (!txn.succeeded) {
     if (recipe.method === ElectionService.Campaign.path) withdraw(server, recipe, event);
     failRecipe(server, recipe, 'election: not leader', event);
-  } else if (recipe.method === ElectionService.Campaign.path) findBefore(server, recipe, event);
-  else answer(server, recipe.call, ElectionService.Proclaim, { header: headerIn(txn) }, event);
+  } else if (recipe.method === ElectionService.Campaign.path) findPredecessor(server, recipe, event);
+  else respondUnary(server, recipe.call, ElectionService.Proclaim, { header: headerIn(txn) }, event);
 }
 
-const findBefore = (server: ServerState, recipe: Recipe, event: EventId): void =>
+const findPredecessor = (server: ServerState, recipe: Recipe, event: EventId): void =>
   next(
     server,
     recipe,
     'find-before',
     KVService.Range,
-    placeBefore(recipe.name, recipe.revision),
+    predecessorRange(recipe.name, recipe.revision),
     event,
   );
 
-function onPlaceBefore(
+function onPredecessor(
   server: ServerState,
   recipe: Recipe,
   { kvs, header }: rpc.RangeResponse,
@@ -234,9 +234,9 @@ function win(
   event: EventId,
 ): void {
   if (method === LockService.Lock.path)
-    answer(server, call, LockService.Lock, { header, key }, event);
+    respondUnary(server, call, LockService.Lock, { header, key }, event);
   else
-    answer(
+    respondUnary(
       server,
       call,
       ElectionService.Campaign,
@@ -245,7 +245,7 @@ function win(
     );
 }
 
-function onQuestion(
+function onSingleCallResponse(
   server: ServerState,
   { call, method }: Recipe,
   body: Bytes,
@@ -253,7 +253,7 @@ function onQuestion(
 ): void {
   switch (method) {
     case LockService.Unlock.path:
-      return answer(
+      return respondUnary(
         server,
         call,
         LockService.Unlock,
@@ -261,7 +261,7 @@ function onQuestion(
         event,
       );
     case ElectionService.Resign.path:
-      return answer(
+      return respondUnary(
         server,
         call,
         ElectionService.Resign,
@@ -272,7 +272,7 @@ function onQuestion(
       const { header, kvs } = rpc.RangeResponse.decode(body);
       const [kv] = kvs;
       if (kv === undefined) fail(server, call, ERRORS.ElectionNoLeader, event);
-      else answer(server, call, ElectionService.Leader, { header, kv }, event);
+      else respondUnary(server, call, ElectionService.Leader, { header, kv }, event);
       return;
     }
     default:
@@ -294,7 +294,7 @@ function onWatch(
   if (recipe.step === 'wait-deleted') {
     if (!response.events.some(({ type }) => type === 1)) return;
     server.inner.end(recipe, true, event);
-    findBefore(server, recipe, event);
+    findPredecessor(server, recipe, event);
   } else if (recipe.step === 'observe-first') onFirstPut(server, recipe, response, event);
   else onLeaderEvents(server, recipe, response, event);
 }
@@ -318,7 +318,7 @@ function onLeaderFound(
   const [kv] = kvs;
   const revision = header?.revision ?? 0n;
   if (kv !== undefined) {
-    tell(server, recipe.call, { header, kv }, event);
+    sendObserveResponse(server, recipe.call, { header, kv }, event);
     next(
       server,
       recipe,
@@ -329,7 +329,7 @@ function onLeaderFound(
     );
     return;
   }
-  const { key, rangeEnd } = placesOf(recipe.name);
+  const { key, rangeEnd } = waiterKeyRange(recipe.name);
   next(
     server,
     recipe,
@@ -349,7 +349,7 @@ function onFirstPut(
   const kv = response.events.find(({ type }) => type === 0)?.kv;
   if (kv === undefined) return;
   server.inner.end(recipe, true, event);
-  tell(
+  sendObserveResponse(
     server,
     recipe.call,
     { header: { ...headerIn(response), revision: kv.modRevision }, kv },
@@ -378,7 +378,7 @@ function onLeaderEvents(
       return;
     }
     const { modRevision } = assertDefined(kv, 'the key of an event');
-    tell(
+    sendObserveResponse(
       server,
       recipe.call,
       { header: { ...headerIn(response), revision: modRevision }, kv },
@@ -387,7 +387,7 @@ function onLeaderEvents(
   }
 }
 
-function tell(server: ServerState, id: CallId, response: LeaderResponse, event: EventId): void {
+function sendObserveResponse(server: ServerState, id: CallId, response: LeaderResponse, event: EventId): void {
   const call = server.calls.get(id);
   if (call !== undefined) stream(server, call, ElectionService.Observe, response, event);
 }
@@ -435,7 +435,7 @@ export function openSession(
   recipe: Omit<Recipe, 'waitsFor'>,
   event: EventId,
 ): void {
-  if (recipe.lease !== 0n) enter(server, recipe, event);
+  if (recipe.lease !== 0n) startRecipe(server, recipe, event);
   else
     next(
       server,

@@ -22,11 +22,11 @@ const SLASH = Uint8Array.of(0x2f);
 const AFTER_SLASH = Uint8Array.of(0x30);
 
 /** Returns a waiter's key: `name/` followed by the lease ID in hex. */
-export const placeKey = (name: Bytes, lease: bigint): Bytes =>
+export const waiterKey = (name: Bytes, lease: bigint): Bytes =>
   concatBytes([name, SLASH, utf8(lease < 0n ? `-${(-lease).toString(16)}` : lease.toString(16))]);
 
 /** Returns the key range of all waiters. */
-export const placesOf = (name: Bytes): { readonly key: Bytes; readonly rangeEnd: Bytes } => ({
+export const waiterKeyRange = (name: Bytes): { readonly key: Bytes; readonly rangeEnd: Bytes } => ({
   key: concatBytes([name, SLASH]),
   rangeEnd: concatBytes([name, AFTER_SLASH]),
 });
@@ -34,16 +34,16 @@ export const placesOf = (name: Bytes): { readonly key: Bytes; readonly rangeEnd:
 /** Builds a request for the oldest key, which is the owner's. */
 export const ownerRange = (name: Bytes): RangeRequest =>
   RangeRequest.create({
-    ...placesOf(name),
+    ...waiterKeyRange(name),
     limit: 1n,
     sortOrder: RangeRequest_SortOrder.ASCEND,
     sortTarget: RangeRequest_SortTarget.CREATE,
   });
 
 /** Builds a request for the newest key created before `revision`, which is the one to wait for. */
-export const placeBefore = (name: Bytes, revision: bigint): RangeRequest =>
+export const predecessorRange = (name: Bytes, revision: bigint): RangeRequest =>
   RangeRequest.create({
-    ...placesOf(name),
+    ...waiterKeyRange(name),
     limit: 1n,
     sortOrder: RangeRequest_SortOrder.DESCEND,
     sortTarget: RangeRequest_SortTarget.CREATE,
@@ -67,7 +67,7 @@ const putOp = (key: Bytes, value: Bytes, lease: bigint): RequestOp => {
  * Builds a transaction that creates the waiter's key, or reads it if it exists. For a lock, it also
  * reads the owner.
  */
-export function takePlace(key: Bytes, value: Bytes, lease: bigint, ownerOf?: Bytes): TxnRequest {
+export function enqueueTxn(key: Bytes, value: Bytes, lease: bigint, ownerOf?: Bytes): TxnRequest {
   const owner = ownerOf === undefined ? [] : [rangeOp(ownerRange(ownerOf))];
   return TxnRequest.create({
     compare: [createdAt(key, 0n)],

@@ -34,10 +34,10 @@ const EMPTY_CREATE: WatchCreateRequest = {
   watchId: 0n,
   fragment: false,
 };
-const heard = (c: TestCluster, id: CallId): WatchResponse[] =>
+const watchResponses = (c: TestCluster, id: CallId): WatchResponse[] =>
   c.record(id).messages.map((body) => WatchService.Watch.response.decode(body));
-const story = (c: TestCluster, id: CallId): string[] =>
-  heard(c, id).flatMap((r) =>
+const eventSummaries = (c: TestCluster, id: CallId): string[] =>
+  watchResponses(c, id).flatMap((r) =>
     r.events.map(
       (e) =>
         `${e.type === 0 ? 'put' : 'delete'} ${fromUtf8(e.kv?.key ?? utf8(''))}@${e.kv?.modRevision}`,
@@ -201,7 +201,7 @@ describe('a watch', () => {
     const follower = (c.leader + 1) % 3;
     const live = watch(c, follower, { key: utf8('k'), rangeEnd: utf8('l'), prevKv: true });
     c.run(10 * MS);
-    expect(heard(c, live)[0]).toMatchObject({
+    expect(watchResponses(c, live)[0]).toMatchObject({
       created: true,
       watchId: 0n,
       header: { revision: 1n },
@@ -213,9 +213,9 @@ describe('a watch', () => {
     const late = watch(c, 0, { key: utf8('k1'), startRevision: 1n });
     c.run(300 * MS);
     const expected = ['put k1@2', 'put k1@4', 'delete k1@5'];
-    expect(story(c, live)).toEqual(expected);
-    expect(story(c, late)).toEqual(expected);
-    expect(fromUtf8(heard(c, live).flatMap((r) => r.events)[1]?.prevKv?.value ?? utf8(''))).toBe(
+    expect(eventSummaries(c, live)).toEqual(expected);
+    expect(eventSummaries(c, late)).toEqual(expected);
+    expect(fromUtf8(watchResponses(c, live).flatMap((r) => r.events)[1]?.prevKv?.value ?? utf8(''))).toBe(
       'a',
     );
   });
@@ -226,7 +226,7 @@ describe('a watch', () => {
     expect(c.call(0, KVService.Compact, { revision: 4n }).code).toBe(0);
     const old = watch(c, 0, { key: utf8('k'), startRevision: 2n });
     c.run(300 * MS);
-    expect(heard(c, old)).toMatchObject([
+    expect(watchResponses(c, old)).toMatchObject([
       { created: true },
       { canceled: true, compactRevision: 4n, events: [] },
     ]);
@@ -239,7 +239,7 @@ describe('a watch', () => {
     c.run(MS);
     put(c, 0, 'k');
     c.run(10 * MS);
-    expect(heard(c, live)).toMatchObject([{ created: true }, { canceled: true, watchId: 0n }]);
+    expect(watchResponses(c, live)).toMatchObject([{ created: true }, { canceled: true, watchId: 0n }]);
   });
 
   it('continues after a snapshot replaces the store', () => {
@@ -253,8 +253,8 @@ describe('a watch', () => {
     c.isCut = (from, to) => from === cut || to === cut;
     for (let i = 0; i < 40; i++) put(c, c.leader, `k${i}`);
     c.isCut = () => false;
-    c.until(() => story(c, id).length >= 40);
-    expect(story(c, id)).toEqual(Array.from({ length: 40 }, (_, i) => `put k${i}@${i + 2}`));
+    c.until(() => eventSummaries(c, id).length >= 40);
+    expect(eventSummaries(c, id)).toEqual(Array.from({ length: 40 }, (_, i) => `put k${i}@${i + 2}`));
   });
 });
 

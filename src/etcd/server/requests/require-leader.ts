@@ -14,10 +14,10 @@ import { coreOf, type ServerState } from '#etcd/server/state/server-state.ts';
 import { closeWatchStream } from '#etcd/server/watch/streams.ts';
 
 /** Number of consecutive checks without a leader before streams end (maxNoLeaderCnt). */
-const LOOKS = 3;
+const MAX_NO_LEADER_CHECKS = 3;
 
 /** Returns an error if the call requires a leader and there is none. */
-export const refuseWithoutLeader = (
+export const checkRequiredLeader = (
   server: ServerState,
   call: Pick<OpenCall, 'requireLeader'>,
 ): ApiError | undefined =>
@@ -32,7 +32,7 @@ export function noLeaderAt(server: ServerState): SimTime {
   if (knownLead !== NO_NODE || !server.calls.someRequireLeader) return simTime(0);
   const { electionMicros } = server.config;
   const looksBefore = Math.floor((leaderLostAt - server.info.now) / electionMicros);
-  return simTime(server.info.now + (looksBefore + LOOKS) * electionMicros);
+  return simTime(server.info.now + (looksBefore + MAX_NO_LEADER_CHECKS) * electionMicros);
 }
 
 /** Ends the streams that require a leader once the timer expires. */

@@ -14,10 +14,10 @@ import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { codeOf } from '#etcd/server/contract/versions.ts';
 
 /** A response whose header may not be filled in yet. */
-export type Headed = { readonly header: ResponseHeader | undefined };
+export type WithResponseHeader = { readonly header: ResponseHeader | undefined };
 
 /** The part of a method descriptor needed to encode a response. */
-export interface Answering<Response> {
+export interface ResponseEncoder<Response> {
   readonly response: Pick<MessageCodec<Response>, 'encode'>;
 }
 
@@ -39,16 +39,16 @@ export const headerWithoutRevision = (server: ServerState): ResponseHeader => ({
 });
 
 /** Responds to a unary call and ends it. Does nothing if the call is already closed. */
-export function answer<Response extends Headed>(
+export function respondUnary<Response extends WithResponseHeader>(
   server: ServerState,
   id: CallId,
-  method: Answering<Response>,
+  method: ResponseEncoder<Response>,
   response: Response,
   cause: EventId,
 ): void {
   const header = response.header ?? headerOf(server, 0n);
   const full = header.memberId === 0n ? headerOf(server, header.revision) : header;
-  answerWhole(
+  sendUnaryResponse(
     server,
     id,
     method,
@@ -59,20 +59,20 @@ export function answer<Response extends Headed>(
 }
 
 /** Responds without filling in a header, as etcd does for a few methods. */
-export function answerBare<Response extends Headed>(
+export function respondWithoutHeader<Response extends WithResponseHeader>(
   server: ServerState,
   id: CallId,
-  method: Answering<Response>,
+  method: ResponseEncoder<Response>,
   response: Response,
   cause: EventId,
 ): void {
-  answerWhole(server, id, method, response, 0, cause);
+  sendUnaryResponse(server, id, method, response, 0, cause);
 }
 
-function answerWhole<Response extends object>(
+function sendUnaryResponse<Response extends object>(
   server: ServerState,
   id: CallId,
-  method: Answering<Response>,
+  method: ResponseEncoder<Response>,
   whole: Response,
   revision: number,
   cause: EventId,
@@ -134,7 +134,7 @@ export function fail(
 export function stream<Response extends object>(
   server: ServerState,
   call: OpenCall,
-  method: Answering<Response>,
+  method: ResponseEncoder<Response>,
   response: Response,
   event: EventId,
 ): void {

@@ -23,10 +23,10 @@ export type Applied<T> =
 
 export const applied = <T>(response: T): Applied<T> => ({ ok: true, response });
 
-export const refused = (error: ApiError): Applied<never> => ({ ok: false, error });
+export const applyFailure = (error: ApiError): Applied<never> => ({ ok: false, error });
 
 /** Sends the response for an applied entry to the waiting call. */
-export type SendAnswer = (server: ServerState, call: CallId, cause: EventId) => void;
+export type SendResponse = (server: ServerState, call: CallId, cause: EventId) => void;
 
 export type RequestResponse =
   | { readonly type: 'put'; readonly value: PutResponse }
@@ -40,7 +40,7 @@ export type RequestResponse =
   | { readonly type: 'lease-grant'; readonly value: LeaseGrantResponse }
   | { readonly type: 'lease-revoke'; readonly value: LeaseRevokeResponse }
   | { readonly type: 'alarm'; readonly value: AlarmResponse }
-  | { readonly type: 'auth'; readonly send: SendAnswer }
+  | { readonly type: 'auth'; readonly send: SendResponse }
   | { readonly type: 'v2'; readonly result: V2Result }
   | { readonly type: 'downgrade' }
   | { readonly type: 'nothing' };

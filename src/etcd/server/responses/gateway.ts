@@ -19,14 +19,14 @@ import type { HttpCall, OpenCall } from '#etcd/server/state/calls.ts';
 import {
   sendHead,
   sendPlainError,
-  sendWhole,
+  sendHttpResponse,
   type Header,
 } from '#etcd/server/responses/http-head.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { failV2 } from '#etcd/server/responses/v2-failure.ts';
 import { sendMemberResponse } from '#etcd/server/responses/v2-members.ts';
 import { gatewayOf, versionRules } from '#etcd/server/contract/versions.ts';
-import { answerPeerCall, endPeerCall } from '#etcd/server/responses/peer-calls.ts';
+import { respondToPeerCall, endPeerCall } from '#etcd/server/responses/peer-calls.ts';
 
 const JSON_TYPE: Header = ['Content-Type', 'application/json'];
 const GRPC_TYPE: Header = ['Grpc-Metadata-Content-Type', 'application/grpc'];
@@ -48,7 +48,7 @@ export function httpMessage(
       { ...http, lines: [...(http.lines ?? []), '[+]linearizable_read ok'] },
       event,
     );
-  if (http.kind === 'peer') return answerPeerCall(server, call, response, event);
+  if (http.kind === 'peer') return respondToPeerCall(server, call, response, event);
   if (http.kind === 'v2') return sendMemberResponse(server, call, response, event);
   const type = methodByPath(call.method)?.responseType ?? '';
   if (http.kind === 'unary') {
@@ -59,7 +59,7 @@ export function httpMessage(
       : messageToJson(type, response);
     const chunked = http.takesTrailers === true;
     // Only early v2 gateways set Content-Length regardless of size.
-    sendWhole(
+    sendHttpResponse(
       server,
       call.id,
       { status: 200, headers: [JSON_TYPE, GRPC_TYPE], chunked, tellsLength: isSpaced && !chunked },
@@ -113,7 +113,7 @@ export function httpEnd(
       ...(isNewer ? newerErrorHeaders(error) : [JSON_TYPE]),
       ...(chunked ? [TRAILER] : []),
     ];
-    sendWhole(
+    sendHttpResponse(
       server,
       call.id,
       { status: gatewayStatus(code, gateway), headers, chunked },
@@ -193,7 +193,7 @@ export function sendProbe(
     ['Content-Type', 'text/plain; charset=utf-8'],
     ['X-Content-Type-Options', 'nosniff'],
   ];
-  sendWhole(
+  sendHttpResponse(
     server,
     call.id,
     { status: 200, headers },
@@ -219,6 +219,6 @@ export function sendHealth(
     : `,"reason":${goJsonString(reason ?? '')}`;
   const body = `{"health":"${has}"${more}}`;
   if (has)
-    sendWhole(server, call.id, { status: 200, detected: 'text/plain; charset=utf-8' }, body, event);
+    sendHttpResponse(server, call.id, { status: 200, detected: 'text/plain; charset=utf-8' }, body, event);
   else sendPlainError(server, call.id, { status: 503 }, body, event);
 }

@@ -47,7 +47,7 @@ export function watchHealth(server: ServerState, call: OpenCall, request: Bytes)
 }
 
 /** Notifies health watchers that a defragmentation started or ended. */
-export function tellHealthWatchers(server: ServerState, cause: EventId): void {
+export function notifyHealthWatchers(server: ServerState, cause: EventId): void {
   if (stopsOnDefrag(server))
     for (const call of server.calls.ofMethod(HEALTH_WATCH))
       send(server, call, statusOf(server), cause);

@@ -101,7 +101,7 @@ export function sendHead(
 }
 
 /** Sends a complete response. */
-export function sendWhole(
+export function sendHttpResponse(
   server: ServerState,
   id: CallId,
   framing: Framing,
@@ -131,5 +131,5 @@ export function sendPlainError(
     ['Content-Type', 'text/plain; charset=utf-8'],
     ['X-Content-Type-Options', 'nosniff'],
   ];
-  sendWhole(server, id, { ...framing, headers }, `${text}\n`, event);
+  sendHttpResponse(server, id, { ...framing, headers }, `${text}\n`, event);
 }

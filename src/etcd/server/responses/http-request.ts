@@ -36,7 +36,7 @@ export const framingOf = (
 });
 
 /** Responds with 405 if the method is not allowed, and returns whether it did. */
-export function isRefused(
+export function rejectUnlessMethod(
   server: ServerState,
   ask: ParsedHttpRequest,
   ...allowed: readonly string[]

@@ -12,14 +12,14 @@ import { ClusterService, LeaseService } from '#etcd/api/rpc.ts';
 import { BinaryWriter } from '#etcd/api/wire.ts';
 import type { EventId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { sendPlainError, sendWhole, type Header } from '#etcd/server/responses/http-head.ts';
+import { sendPlainError, sendHttpResponse, type Header } from '#etcd/server/responses/http-head.ts';
 import { clusterHeader, JSON_TYPE } from '#etcd/server/responses/v2.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 
 /** Tag of field 1 in the messages that wrap `/leases/internal` requests and responses. */
-export const WRAPPED = 0x0a;
+export const LEASE_WRAPPER_TAG = 0x0a;
 
 const PROTOBUF_TYPE: Header = ['Content-Type', 'application/protobuf'];
 
@@ -37,7 +37,7 @@ export function sendMembers(
       return `{"id":${id},"peerURLs":${JSON.stringify(peerUrls)}${learner}${name === '' ? '' : `,"name":${JSON.stringify(name)}`}${urls}}`;
     },
   );
-  sendWhole(
+  sendHttpResponse(
     server,
     call,
     { status: 200, headers: [JSON_TYPE, clusterHeader(server)], isPeer: true },
@@ -55,13 +55,13 @@ function leaseBody(method: string, response: object): Bytes | undefined {
   const left = LeaseTimeToLiveResponse.create({ ...response, header: ResponseHeader.create() });
   if (left.grantedTTL === 0n) return undefined;
   return new BinaryWriter()
-    .uint32(WRAPPED)
+    .uint32(LEASE_WRAPPER_TAG)
     .bytes(LeaseTimeToLiveResponse.encode(left).finish())
     .finish();
 }
 
 /** @param response the response of the equivalent gRPC call */
-export function answerPeerCall(
+export function respondToPeerCall(
   server: ServerState,
   { id, method }: OpenCall,
   response: object,
@@ -72,11 +72,11 @@ export function answerPeerCall(
   const body = leaseBody(method, response);
   if (body === undefined)
     sendPlainError(server, id, { status: 404, isPeer: true }, 'lease not found', event);
-  else sendWhole(server, id, { status: 200, headers: [PROTOBUF_TYPE], isPeer: true }, body, event);
+  else sendHttpResponse(server, id, { status: 200, headers: [PROTOBUF_TYPE], isPeer: true }, body, event);
 }
 
 /** Promotion errors that have a specific HTTP status. */
-const REFUSALS: ReadonlyMap<string, readonly [status: number, text: string]> = new Map([
+const PROMOTION_ERRORS: ReadonlyMap<string, readonly [status: number, text: string]> = new Map([
   [ERRORS.MemberNotFound.message, [404, 'membership: ID not found']],
   [ERRORS.MemberNotLearner.message, [412, 'membership: can only promote a learner member']],
   [ERRORS.MemberLearnerNotReady.message, [412, ERRORS.MemberLearnerNotReady.message]],
@@ -92,7 +92,7 @@ export function endPeerCall(
   if (error.code === Code.OK) return;
   if (method !== ClusterService.MemberPromote.path)
     return sendPlainError(server, id, { status: 400, isPeer: true }, error.message, event);
-  const [status = 500, text] = REFUSALS.get(error.message) ?? [];
+  const [status = 500, text] = PROMOTION_ERRORS.get(error.message) ?? [];
   if (text !== undefined)
     sendPlainError(
       server,
@@ -102,7 +102,7 @@ export function endPeerCall(
       event,
     );
   else
-    sendWhole(
+    sendHttpResponse(
       server,
       id,
       { status, headers: [JSON_TYPE, clusterHeader(server)], isPeer: true },

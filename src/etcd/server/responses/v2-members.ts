@@ -6,7 +6,7 @@ import { goJsonString } from '#etcd/api/json/encode.ts';
 import { nodeId, type EventId } from '#base/brand.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
-import { sendWhole } from '#etcd/server/responses/http-head.ts';
+import { sendHttpResponse } from '#etcd/server/responses/http-head.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { clusterHeader, JSON_TYPE, sendMessage } from '#etcd/server/responses/v2.ts';
@@ -36,14 +36,14 @@ export function sendMemberResponse(
     const { member } = response as rpc.MemberAddResponse;
     const body =
       member === undefined ? '' : `${memberJson({ ...member, name: '', clientURLs: [] })}\n`;
-    sendWhole(
+    sendHttpResponse(
       server,
       call.id,
       { status: 201, headers: [JSON_TYPE, clusterHeader(server)] },
       body,
       cause,
     );
-  } else sendWhole(server, call.id, { status: 204, headers: [clusterHeader(server)] }, '', cause);
+  } else sendHttpResponse(server, call.id, { status: 204, headers: [clusterHeader(server)] }, '', cause);
 }
 
 type Failure = Pick<ApiError, 'code' | 'message'>;

@@ -12,7 +12,7 @@ import { v2ErrorJson, v2Status, type V2Error } from '#etcd/v2store/error.ts';
 import type { V2Result } from '#etcd/v2store/store.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import type { ParsedHttpRequest } from '#etcd/server/responses/http-request.ts';
-import { sendWhole, type Header } from '#etcd/server/responses/http-head.ts';
+import { sendHttpResponse, type Header } from '#etcd/server/responses/http-head.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { KEYS } from '#etcd/server/state/v2-store.ts';
@@ -35,14 +35,14 @@ export const storeHeaders = (server: ServerState, index: number): readonly Heade
   ['X-Raft-Term', `${server.machine.appliedTerm}`],
 ];
 
-interface KeyAnswer {
+interface KeyResponseOptions {
   readonly isHead: boolean;
   /** `noValueOnSuccess`. */
   readonly noValue: boolean;
 }
 
 /** Traces the end of a request and returns the event. */
-export const traceAnswer = (
+export const traceV2Response = (
   server: ServerState,
   { client, call }: CallId,
   message: string,
@@ -60,7 +60,7 @@ export function sendKeyResult(
   server: ServerState,
   id: CallId,
   result: V2Result,
-  { isHead, noValue }: KeyAnswer,
+  { isHead, noValue }: KeyResponseOptions,
   cause: EventId,
 ): void {
   if (!result.ok) {
@@ -78,13 +78,13 @@ export function sendKeyResult(
     return;
   }
   const { event } = result;
-  const traced = traceAnswer(server, id, '', event.etcdIndex, cause);
+  const traced = traceV2Response(server, id, '', event.etcdIndex, cause);
   const framing = {
     status: isCreated(event) ? 201 : 200,
     headers: storeHeaders(server, event.etcdIndex),
     isHead,
   };
-  sendWhole(server, id, framing, `${eventJson(event, KEYS, noValue)}\n`, traced);
+  sendHttpResponse(server, id, framing, `${eventJson(event, KEYS, noValue)}\n`, traced);
 }
 
 /** Sends an error for a `/v2/keys` request. */
@@ -96,13 +96,13 @@ export function sendKeyError(
   cause: EventId,
 ): void {
   const body = v2ErrorJson(error);
-  const traced = traceAnswer(server, id, body, error.index, cause);
+  const traced = traceV2Response(server, id, body, error.index, cause);
   const headers: readonly Header[] = [
     JSON_TYPE,
     clusterHeader(server),
     ['X-Etcd-Index', `${error.index}`],
   ];
-  sendWhole(server, id, { status: v2Status(error), headers, isHead }, `${body}\n`, traced);
+  sendHttpResponse(server, id, { status: v2Status(error), headers, isHead }, `${body}\n`, traced);
 }
 
 /** Encodes a watch event as one line. */
@@ -119,8 +119,8 @@ export function sendMessage(
   cause: EventId,
   headers?: readonly Header[],
 ): void {
-  const traced = traceAnswer(server, id, message, 0, cause);
-  sendWhole(
+  const traced = traceV2Response(server, id, message, 0, cause);
+  sendHttpResponse(
     server,
     id,
     { status, headers: [JSON_TYPE, ...(headers ?? [clusterHeader(server)])] },

@@ -6,7 +6,7 @@
 import { logIndex, simTime, term } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import type { BlockSource } from '#base/blocks.ts';
-import { DecodeError, readForm, Reader, Writer } from '#base/codec.ts';
+import { DecodeError, readFormatVersion, Reader, Writer } from '#base/codec.ts';
 import { AuthStore } from '#etcd/auth/auth-store.ts';
 import { Lessor, type Checkpointing } from '#etcd/lease/lessor.ts';
 import { decodeStore, encodeStore } from '#etcd/mvcc/store-codec.ts';
@@ -25,7 +25,7 @@ import { versionRules } from '#etcd/server/contract/versions.ts';
 import { freshV2Store, NAMESPACES } from '#etcd/server/state/v2-store.ts';
 
 /** Versioned like member checkpoints. This is also the format of snapshots on a member's disk. */
-const FORM = { oldest: 6, newest: 6 };
+const FORMAT_VERSIONS = { oldest: 6, newest: 6 };
 
 /**
  * Returns the store's MVCC profile. 3.6 uses the 3.5 store. With etcd issue 18089 deliberately
@@ -72,7 +72,7 @@ export function writeMachine(
   what: 'replicated' | 'all',
   blocks?: Bytes[],
 ): void {
-  w.u8(FORM.newest)
+  w.u8(FORMAT_VERSIONS.newest)
     .varint(machine.appliedIndex)
     .varint(machine.appliedTerm)
     .varint(machine.changedIndex);
@@ -87,7 +87,7 @@ export function writeMachine(
 
 /** @throws DecodeError */
 export function readMachine(r: Reader, config: MemberConfig, blocks?: BlockSource): StateMachine {
-  readForm(r, 'snapshot', FORM);
+  readFormatVersion(r, 'snapshot', FORMAT_VERSIONS);
   const appliedIndex = logIndex(r.varint());
   const appliedTerm = term(r.varint());
   const changedIndex = logIndex(r.varint());

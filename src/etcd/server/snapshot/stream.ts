@@ -4,7 +4,7 @@
  */
 
 import type { Bytes } from '#base/bytes.ts';
-import type { Sending } from '#etcd/server/state/streams.ts';
+import type { SnapshotTransfer } from '#etcd/server/state/streams.ts';
 import { SnapshotResponse } from '#etcd/api/gen/rpc.ts';
 import { MaintenanceService } from '#etcd/api/rpc.ts';
 import { Code } from '#etcd/api/errors.ts';
@@ -17,7 +17,7 @@ import { storageVersion, type ServerState } from '#etcd/server/state/server-stat
 import { encodeDatabase, encodeSnapshotFile } from '#etcd/server/snapshot/file.ts';
 
 /** etcd's snapshotSendBufferSize. */
-const PIECE_BYTES = 32 * 1024;
+const CHUNK_BYTES = 32 * 1024;
 const HASH_BYTES = 32;
 
 const sizeFields = (total: number) => ({ 'total-bytes': total, size: humanBytes(total) });
@@ -47,16 +47,16 @@ export function deliverSnapshots(server: ServerState): void {
   for (const sending of server.snapshots.all()) {
     const call = server.calls.get(sending.call);
     if (call === undefined) server.snapshots.remove(sending.call);
-    else while (server.calls.hasRoom(call.id) && !sendPiece(server, call, sending));
+    else while (server.calls.hasRoom(call.id) && !sendChunk(server, call, sending));
   }
 }
 
 /** @returns whether this was the last chunk */
-function sendPiece(server: ServerState, call: OpenCall, sending: Sending): boolean {
+function sendChunk(server: ServerState, call: OpenCall, sending: SnapshotTransfer): boolean {
   const { file, sent } = sending;
   const total = file.length - HASH_BYTES;
   const isHash = sent === total;
-  const end = isHash ? file.length : Math.min(sent + PIECE_BYTES, total);
+  const end = isHash ? file.length : Math.min(sent + CHUNK_BYTES, total);
   const size = sizeFields(total);
   const event = isHash
     ? server.out.log(

@@ -31,7 +31,7 @@ export interface Identity {
 }
 
 /** Formats `--initial-cluster` as etcd does: sorted by name, with one entry per URL. */
-const clusterText = (cluster: readonly InitialMember[]): string =>
+const formatInitialCluster = (cluster: readonly InitialMember[]): string =>
   cluster
     .toSorted((a, b) => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0))
     .flatMap(({ name, peerUrls }) => peerUrls.toSorted().map((url) => `${name}=${url}`))
@@ -53,10 +53,10 @@ function ownEntry(config: MemberConfig): InitialMember {
 }
 
 /** @throws StartError */
-function refuseDuplicates({ initialCluster }: MemberConfig): void {
+function assertNoDuplicateUrls({ initialCluster }: MemberConfig): void {
   const urls = initialCluster.flatMap(({ peerUrls }) => peerUrls);
   if (new Set(urls).size < urls.length)
-    throw new StartError(`initial cluster ${clusterText(initialCluster)} has duplicate url`);
+    throw new StartError(`initial cluster ${formatInitialCluster(initialCluster)} has duplicate url`);
 }
 
 /**
@@ -65,8 +65,8 @@ function refuseDuplicates({ initialCluster }: MemberConfig): void {
  */
 export function identityOfNew(config: MemberConfig, remote: RemoteCluster | undefined): Identity {
   const own = ownEntry(config);
-  refuseDuplicates(config);
-  if (!sameUrls(own.peerUrls, config.peerUrls)) throw new StartError(mismatchText(config, own));
+  assertNoDuplicateUrls(config);
+  if (!sameUrls(own.peerUrls, config.peerUrls)) throw new StartError(formatUrlMismatch(config, own));
   const { initialClusterToken: token } = config;
   const ids = bootstrapMembers(config.initialCluster, token).map(({ id }) => id);
   const duplicate = ids.find((id, i) => ids.indexOf(id) !== i);
@@ -81,7 +81,7 @@ export function identityOfNew(config: MemberConfig, remote: RemoteCluster | unde
   return { self, clusterId: clusterIdOf(ids) };
 }
 
-function mismatchText({ name, peerUrls }: MemberConfig, own: InitialMember): string {
+function formatUrlMismatch({ name, peerUrls }: MemberConfig, own: InitialMember): string {
   const advertised = peerUrls.toSorted();
   const missing = own.peerUrls
     .filter((url) => !advertised.includes(url))
@@ -104,13 +104,13 @@ export function identityOfJoining(
   remote: RemoteCluster | undefined,
 ): Identity {
   const own = ownEntry(config);
-  refuseDuplicates(config);
+  assertNoDuplicateUrls(config);
   if (remote === undefined)
     throw new StartError(
       'cannot fetch cluster info from peer urls: could not retrieve cluster information from the given URLs',
     );
   const refuse = (why: string): never => {
-    throw new StartError(`error validating peerURLs ${remoteText(remote)}: ${why}`);
+    throw new StartError(`error validating peerURLs ${formatRemoteCluster(remote)}: ${why}`);
   };
   if (remote.members.length !== config.initialCluster.length)
     return refuse('member count is unequal');
@@ -129,7 +129,7 @@ export function identityOfJoining(
 }
 
 /** Formats a cluster like Go's %s. */
-const remoteText = ({ id, members }: RemoteCluster): string =>
-  `{ClusterID:${id} Members:[${members.map(memberText).join(' ')}] RemovedMemberIDs:[]}`;
-const memberText = ({ id, name, peerUrls, clientUrls, isLearner }: RemoteMember): string =>
+const formatRemoteCluster = ({ id, members }: RemoteCluster): string =>
+  `{ClusterID:${id} Members:[${members.map(formatRemoteMember).join(' ')}] RemovedMemberIDs:[]}`;
+const formatRemoteMember = ({ id, name, peerUrls, clientUrls, isLearner }: RemoteMember): string =>
   `&{ID:${id} RaftAttributes:{PeerURLs:[${peerUrls.join(' ')}] IsLearner:${isLearner}} Attributes:{Name:${name} ClientURLs:[${clientUrls.join(' ')}]}}`;

@@ -24,7 +24,7 @@ import { standaloneEntries } from '#etcd/server/start/force-new-cluster.ts';
 import { identityOfJoining, identityOfNew, StartError } from '#etcd/server/start/checks.ts';
 
 /** State loaded from disk, or newly written to it. */
-export interface Stored {
+export interface DataDirState {
   readonly wal: Wal;
   readonly log: MemoryStorage;
   readonly machine: StateMachine;
@@ -47,7 +47,7 @@ function storageOf(
  * an existing one.
  * @throws StartError
  */
-export function begin(config: MemberConfig, { remote }: StartInfo, disk: Disk): Stored {
+export function createDataDir(config: MemberConfig, { remote }: StartInfo, disk: Disk): DataDirState {
   const isNew = config.initialClusterState === 'new';
   const { self, clusterId } = isNew
     ? identityOfNew(config, remote)
@@ -71,7 +71,7 @@ export function begin(config: MemberConfig, { remote }: StartInfo, disk: Disk): 
  * Recovers state from an existing data directory.
  * @throws StartError with the WAL's error message
  */
-export function recover(config: MemberConfig, disk: Disk, out: Outbox): Stored {
+export function recoverDataDir(config: MemberConfig, disk: Disk, out: Outbox): DataDirState {
   const { file, broken } = loadNewestSnapshot(disk, snapshotMarks(disk));
   const path = (name: string): string => `${config.dataDir}/member/${name}`;
   for (const name of broken)

@@ -57,7 +57,7 @@ export type RestoredDirectory =
  * invalid.
  * @param config the configuration of a member of the new cluster
  */
-export function refuseRestore(config: MemberConfig): string | undefined {
+export function validateRestoreConfig(config: MemberConfig): string | undefined {
   try {
     identityOfNew(config, undefined);
     return undefined;
@@ -77,7 +77,7 @@ export function restoreSnapshot(
   config: MemberConfig,
   options: RestoreOptions,
 ): RestoredDirectory {
-  const refusal = refuseRestore(config);
+  const refusal = validateRestoreConfig(config);
   if (refusal !== undefined) return { type: 'error', message: refusal };
   const { self, clusterId } = identityOfNew(config, undefined);
   const snapshot = decodeSnapshotFile(file, options.skipHashCheck);

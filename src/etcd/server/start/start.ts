@@ -21,12 +21,12 @@ import type { RaftConfig } from '#etcd/raft/start.ts';
 import type { Disk } from '#etcd/wal/disk.ts';
 import { hasWal } from '#etcd/wal/wal.ts';
 import { isRuleDisabled, coreBroken } from '#etcd/server/contract/broken-rules.ts';
-import { Tokens } from '#etcd/auth/tokens.ts';
+import { SimpleTokenStore } from '#etcd/auth/tokens.ts';
 import { IDLE } from '#etcd/server/state/backend.ts';
 import { Calls } from '#etcd/server/state/calls.ts';
 import type { MemberConfig, StartInfo } from '#etcd/server/contract/step.ts';
 import {
-  logBegin,
+  logStartup,
   logBootstrap,
   logConsistentIndex,
   logListeners,
@@ -38,27 +38,27 @@ import { STOP_DELAY_MICROS } from '#etcd/server/cluster/peer-notice.ts';
 import { Metrics } from '#etcd/server/state/metrics.ts';
 import type { Outbox } from '#etcd/server/state/outbox.ts';
 import {
-  loopOf,
-  machineOf,
+  normalizeLoopState,
+  normalizeStateMachine,
   OLDEST_STORAGE,
-  partsOf,
+  normalizeServerState,
   type LoopState,
   type ServerState,
   type StateMachine,
 } from '#etcd/server/state/server-state.ts';
 import { Peers } from '#etcd/server/state/peers.ts';
 import { Proposals } from '#etcd/server/state/proposals.ts';
-import { freshChecks } from '#etcd/server/cluster/corruption-check.ts';
+import { createCorruptionChecks } from '#etcd/server/cluster/corruption-check.ts';
 import { publish } from '#etcd/server/cluster/publish.ts';
 import { ReadLoop } from '#etcd/server/state/reads.ts';
 import { RequestIds } from '#etcd/server/state/request-ids.ts';
-import { begin, recover } from '#etcd/server/start/data-directory.ts';
+import { createDataDir, recoverDataDir } from '#etcd/server/start/data-directory.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import { isOlder, OLDER_THAN_CLUSTER } from '#etcd/server/cluster/version-monitor.ts';
 import { StartError } from '#etcd/server/start/checks.ts';
-import { electionTicks, forwardTicks, tickFields } from '#etcd/server/loop/storage-loop.ts';
-import { momentOf, wallMicrosOf } from '#etcd/server/contract/time-of-day.ts';
+import { electionTicks, fastForwardTicks, tickFields } from '#etcd/server/loop/storage-loop.ts';
+import { readWallClock, wallMicrosOf } from '#etcd/server/contract/time-of-day.ts';
 import { V2Calls } from '#etcd/server/state/v2-calls.ts';
 import { PeerStats } from '#etcd/server/state/v2-stats.ts';
 import { hasUserKeys, lookUpCluster } from '#etcd/server/state/v2-store.ts';
@@ -112,7 +112,7 @@ export function raftEventSink(
 }
 
 const freshLoop = (config: MemberConfig, info: StartInfo, machine: StateMachine): LoopState =>
-  loopOf({
+  normalizeLoopState({
     nextTickAt: simTime(info.now + config.heartbeatMicros),
     tickedAt: info.now,
     isTickHeld: false,
@@ -150,7 +150,7 @@ const freshLoop = (config: MemberConfig, info: StartInfo, machine: StateMachine)
 const DISALLOWED_V2 =
   'detected disallowed custom content in v2store for stage --v2-deprecation=write-only';
 
-function refuseBootstrap(out: Outbox, error: string): never {
+function failBootstrap(out: Outbox, error: string): never {
   out.log('bootstrap-failed', { error });
   throw new StartError(error);
 }
@@ -165,31 +165,31 @@ function checkStorageVersion(config: MemberConfig, { migratedTo }: StartInfo, ou
     return;
   const error = `version "${migratedTo}" is not supported`;
   out.log('schema-invalid', { error });
-  refuseBootstrap(out, error);
+  failBootstrap(out, error);
 }
 
 /**
  * Starts a member from its disk.
  * @throws StartError if etcd would fail to start
  */
-export function startParts(
+export function startServerState(
   config: MemberConfig,
   info: StartInfo,
   disk: Disk,
   out: Outbox,
 ): ServerState {
-  logBegin(config, out, hasWal(disk));
+  logStartup(config, out, hasWal(disk));
   checkStorageVersion(config, info, out);
   const { wal, log, machine, isFresh, entries } = hasWal(disk)
-    ? recover(config, disk, out)
-    : begin(config, info, disk);
+    ? recoverDataDir(config, disk, out)
+    : createDataDir(config, info, disk);
   const { version } = machine.cluster;
   if (version !== undefined && isOlder(versionRules(config).serverVersion, version))
     throw new StartError(OLDER_THAN_CLUSTER);
   if (!versionRules(config).hasV2 && hasUserKeys(machine.v2)) {
     if (settingsOf(config).skipV2Check !== true) {
       out.log('illegal-v2-content', { error: DISALLOWED_V2 });
-      refuseBootstrap(out, DISALLOWED_V2);
+      failBootstrap(out, DISALLOWED_V2);
     }
     out.log('v2-check-skipped');
   }
@@ -197,7 +197,7 @@ export function startParts(
     info.database?.members ?? machine.cluster.list();
   const learners = members.filter(({ isLearner }) => isLearner).length;
   if (versionRules(config).countsLearnersAtStart && learners > config.learnersMax)
-    refuseBootstrap(out, 'membership: too many learner members in cluster');
+    failBootstrap(out, 'membership: too many learner members in cluster');
   machine.kv.interruptCompactions();
   if (!isFresh) lookUpCluster(machine.v2);
   const known = wal.metadata;
@@ -239,8 +239,8 @@ export function startParts(
     prng,
     applied: machine.appliedIndex,
   });
-  const ids = RequestIds.create(id, wallMicrosOf(config, momentOf(out)) / 1000);
-  const server = partsOf({
+  const ids = RequestIds.create(id, wallMicrosOf(config, readWallClock(out)) / 1000);
+  const server = normalizeServerState({
     config,
     info,
     self: id,
@@ -264,11 +264,11 @@ export function startParts(
       settingsOf(config).autoCompaction,
       machine.kv.currentRevision,
     ),
-    checks: freshChecks({ config, out }, !isFresh),
-    tokens: new Tokens(settingsOf(config).authTokenTtlSeconds * MICROS_PER_SECOND),
+    checks: createCorruptionChecks({ config, out }, !isFresh),
+    tokens: new SimpleTokenStore(settingsOf(config).authTokenTtlSeconds * MICROS_PER_SECOND),
     v2: new V2Calls(),
-    v2Stats: new PeerStats(momentOf(out)),
-    machine: machineOf(machine),
+    v2Stats: new PeerStats(readWallClock(out)),
+    machine: normalizeStateMachine(machine),
     loop,
     held: [],
     forwarded: [],
@@ -302,5 +302,5 @@ function adjustTicks(server: ServerState): void {
     'local-member-id': formatId(server.self),
     ...tickFields(server, ticks),
   });
-  forwardTicks(server, ticks);
+  fastForwardTicks(server, ticks);
 }

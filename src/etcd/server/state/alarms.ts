@@ -16,19 +16,19 @@ const ALARMS: ReadonlySet<AlarmType> = new Set([AlarmType.NOSPACE, AlarmType.COR
  * all changes (CORRUPT). etcd has only one such applier. A new alarm type replaces it, and clearing
  * either type removes it until the next start.
  */
-export type Refusing = 'nothing' | 'growth' | 'changes';
+export type AlarmRestriction = 'nothing' | 'growth' | 'changes';
 /** Flag added to the encoded `refusing` value in a checkpoint. */
 const PAST_AUTH = 8;
-const REFUSING: readonly Refusing[] = ['nothing', 'growth', 'changes'];
+const REFUSING: readonly AlarmRestriction[] = ['nothing', 'growth', 'changes'];
 
 /** Mutable and owned by the state machine. Holds at most one alarm of each type per member. */
 export class Alarms {
   #alarms: Alarm[] = [];
-  #refusing: Refusing = 'nothing';
+  #refusing: AlarmRestriction = 'nothing';
   #isPastAuth = false;
 
   /** Not replicated. A restart recomputes it from the alarms. */
-  get refusing(): Refusing {
+  get refusing(): AlarmRestriction {
     return this.#refusing;
   }
 

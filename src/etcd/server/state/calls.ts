@@ -52,7 +52,7 @@ export class Calls {
   readonly #open = new Map<string, OpenCall>();
   readonly #requiringLeader = new Set<string>();
   /** Bytes sent on each stream that the client has not read yet. */
-  readonly #untaken = new Map<string, number>();
+  readonly #unreadBytes = new Map<string, number>();
   /** Deadlines of calls with a `Grpc-Timeout`. */
   readonly #deadlines = new Map<string, SimTime>();
 
@@ -87,7 +87,7 @@ export class Calls {
     const key = callKey(id);
     this.#open.delete(key);
     this.#requiringLeader.delete(key);
-    this.#untaken.delete(key);
+    this.#unreadBytes.delete(key);
     this.#deadlines.delete(key);
   }
 
@@ -111,15 +111,15 @@ export class Calls {
   /** Records bytes sent on a stream. */
   sent(id: CallId, bytes: number): void {
     const key = callKey(id);
-    this.#untaken.set(key, (this.#untaken.get(key) ?? 0) + bytes);
+    this.#unreadBytes.set(key, (this.#unreadBytes.get(key) ?? 0) + bytes);
   }
 
   /** Records bytes read by the client. */
   taken(id: CallId, bytes: number): void {
     const key = callKey(id);
-    const left = (this.#untaken.get(key) ?? 0) - bytes;
-    if (left > 0) this.#untaken.set(key, left);
-    else this.#untaken.delete(key);
+    const left = (this.#unreadBytes.get(key) ?? 0) - bytes;
+    if (left > 0) this.#unreadBytes.set(key, left);
+    else this.#unreadBytes.delete(key);
   }
 
   /**
@@ -127,7 +127,7 @@ export class Calls {
    * may exceed the window.
    */
   hasRoom(id: CallId): boolean {
-    return this.#untaken.size === 0 || (this.#untaken.get(callKey(id)) ?? 0) < SEND_WINDOW_BYTES;
+    return this.#unreadBytes.size === 0 || (this.#unreadBytes.get(callKey(id)) ?? 0) < SEND_WINDOW_BYTES;
   }
 
   save(w: Writer): void {
@@ -144,7 +144,7 @@ export class Calls {
       w.varint(id.client).varint(id.call).text(method).text(token).varint(event);
       w.bool(requireLeader ?? false).bool(halfClosed ?? false);
       w.u8(http === undefined ? 0 : KINDS.indexOf(http.kind) + 1).bool(http?.started ?? false);
-      w.varint(this.#untaken.get(callKey(id)) ?? 0);
+      w.varint(this.#unreadBytes.get(callKey(id)) ?? 0);
       w.bool(http?.takesTrailers ?? false).varint(this.#deadlines.get(callKey(id)) ?? 0);
       if (http?.kind === 'probe') w.bool(http.verbose ?? false).text((http.lines ?? []).join('\n'));
     }
@@ -163,8 +163,8 @@ export class Calls {
       const call = r.bool() ? { ...leading, halfClosed: true } : leading;
       const kind = KINDS[r.u8() - 1];
       const started = r.bool();
-      const untaken = r.varint();
-      if (untaken > 0) calls.sent(id, untaken);
+      const unreadBytes = r.varint();
+      if (unreadBytes > 0) calls.sent(id, unreadBytes);
       const trailers = hasHeaders && r.bool() ? { takesTrailers: true } : {};
       const deadline = hasHeaders ? r.varint() : 0;
       if (deadline > 0) calls.#deadlines.set(callKey(id), simTime(deadline));

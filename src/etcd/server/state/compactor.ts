@@ -9,7 +9,7 @@ const REVISION_INTERVAL_MICROS = 300 * MICROS_PER_SECOND;
 export const HOUR_MICROS = 3600 * MICROS_PER_SECOND;
 
 /** Number of revision samples per period. */
-const LOOKS = 10;
+const SAMPLES_PER_PERIOD = 10;
 
 /** Mutable and owned by the member. Holds one revision per sample in the retention period. */
 export class AutoCompactor {
@@ -29,7 +29,7 @@ export class AutoCompactor {
   /** @param revision the store's current revision */
   constructor(now: SimTime, settings: AutoCompaction, revision: number) {
     this.notes = [revision];
-    this.at = settings.mode === 'off' ? simTime(0) : simTime(now + pauseOf(settings));
+    this.at = settings.mode === 'off' ? simTime(0) : simTime(now + sampleIntervalOf(settings));
     this.lastSuccess = now;
   }
 
@@ -59,7 +59,7 @@ export class AutoCompactor {
 }
 
 /** Returns the sampling interval in µs. */
-export function pauseOf(settings: AutoCompaction): number {
+export function sampleIntervalOf(settings: AutoCompaction): number {
   if (settings.mode !== 'periodic') return REVISION_INTERVAL_MICROS;
-  return Math.max(1, Math.floor(Math.min(settings.retentionMicros, HOUR_MICROS) / LOOKS));
+  return Math.max(1, Math.floor(Math.min(settings.retentionMicros, HOUR_MICROS) / SAMPLES_PER_PERIOD));
 }

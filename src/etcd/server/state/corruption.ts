@@ -20,7 +20,7 @@ export interface CheckRound {
   };
   readonly waitsFor: readonly NodeId[];
   /** At most one per peer. */
-  readonly answers: readonly CheckAnswer[];
+  readonly answers: readonly HashCheckResponse[];
 }
 
 /** Hash of the data up to a compaction's revision, computed during that compaction. */
@@ -90,7 +90,7 @@ export class CorruptionChecks {
   }
 }
 
-export interface CheckQuestion {
+export interface HashCheckRequest {
   readonly type: 'question';
   readonly from: NodeId;
   /** The round's start time on the requester's clock, which identifies the round. */
@@ -99,7 +99,7 @@ export interface CheckQuestion {
   readonly revision: number;
 }
 
-export interface CheckAnswer {
+export interface HashCheckResponse {
   readonly type: 'answer';
   readonly from: NodeId;
   readonly since: SimTime;

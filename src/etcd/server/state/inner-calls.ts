@@ -20,7 +20,7 @@ import { INNER_CLIENT, type InnerReply } from '#etcd/server/state/outbox.ts';
  * The call that a recipe is waiting for. `release` and `withdraw` clean up after a client that has
  * disconnected.
  */
-export type Step =
+export type RecipeStep =
   | 'session'
   | 'acquire'
   | 'proclaim'
@@ -41,7 +41,7 @@ export interface Recipe {
   readonly method: string;
   readonly token: string;
   readonly event: EventId;
-  readonly step: Step;
+  readonly step: RecipeStep;
   /** Name of the lock or election, without the trailing `/`. */
   readonly name: Bytes;
   readonly lease: bigint;
@@ -55,7 +55,7 @@ export interface Recipe {
 }
 
 /** An internal call to open or cancel. */
-export type InnerAsk =
+export type InnerCallItem =
   | {
       readonly type: 'call';
       readonly id: CallId;
@@ -75,7 +75,7 @@ const innerId = (call: number): CallId => ({ client: INNER_CLIENT, call });
 export class InnerCalls {
   /** Keyed by the number of each recipe's pending call. */
   readonly #recipes = new Map<number, Recipe>();
-  #asks: InnerAsk[] = [];
+  #queued: InnerCallItem[] = [];
   #lastCall = 0;
 
   /** Queues a recipe's next call and marks the recipe as waiting for it. */
@@ -88,7 +88,7 @@ export class InnerCalls {
     const call = ++this.#lastCall;
     this.#recipes.set(call, { ...recipe, waitsFor: call });
     const body = method.request.encode(request).finish();
-    this.#asks.push({
+    this.#queued.push({
       type: 'call',
       id: innerId(call),
       method: method.path,
@@ -106,7 +106,7 @@ export class InnerCalls {
   /** Ends a recipe's wait and cancels its call if that is still open. */
   end(recipe: Recipe, isOpen: boolean, cause: EventId): void {
     this.#recipes.delete(recipe.waitsFor);
-    if (isOpen) this.#asks.push({ type: 'call-cancel', id: innerId(recipe.waitsFor), cause });
+    if (isOpen) this.#queued.push({ type: 'call-cancel', id: innerId(recipe.waitsFor), cause });
   }
 
   /** Returns the recipe waiting for a reply, or undefined if it was canceled. */
@@ -121,10 +121,10 @@ export class InnerCalls {
     return undefined;
   }
 
-  takeAsks(): readonly InnerAsk[] {
-    const asks = this.#asks;
-    this.#asks = [];
-    return asks;
+  takeQueuedCalls(): readonly InnerCallItem[] {
+    const queued = this.#queued;
+    this.#queued = [];
+    return queued;
   }
 
   /** The call queue is always empty between steps, so it is not saved. */
@@ -148,7 +148,7 @@ export class InnerCalls {
 /** Creates a recipe at its first step. */
 export const newRecipe = (
   call: OpenCall,
-  step: Step,
+  step: RecipeStep,
   fields: Partial<Recipe>,
 ): Omit<Recipe, 'waitsFor'> => ({
   call: call.id,

@@ -203,7 +203,7 @@ export class Metrics {
   }
 
   /** Records a probe's round-trip time. */
-  wentRound(peer: NodeId, micros: number): void {
+  observeRoundTrip(peer: NodeId, micros: number): void {
     const trips = this.roundTrips.get(peer) ?? fresh(TRIP_BUCKETS_MICROS);
     this.roundTrips.set(peer, trips);
     observeIn(trips, TRIP_BUCKETS_MICROS, micros);

@@ -14,7 +14,7 @@ import { compareIds } from '#etcd/server/contract/ids.ts';
 export const CONNECTION_SILENCE_MICROS = 5_000_000;
 
 /** Maximum number of rejected peers (removed or from other clusters) to remember. */
-const REFUSED_MAX = 64;
+const REJECTED_PEERS_MAX = 64;
 
 interface PeerState {
   isActive: boolean;
@@ -27,7 +27,7 @@ interface PeerState {
 /** Mutable and owned by the member. */
 export class Peers {
   readonly #peers = new Map<NodeId, PeerState>();
-  /** Rejected peers that have already been logged, up to {@link REFUSED_MAX}. */
+  /** Rejected peers that have already been logged, up to {@link REJECTED_PEERS_MAX}. */
   readonly #refused = new Set<NodeId>();
   /**
    * Peers that the simulator last reported as disconnected. This is a follower's only information
@@ -82,7 +82,7 @@ export class Peers {
    * @returns true the first time
    */
   refuse(id: NodeId): boolean {
-    if (this.#refused.has(id) || this.#refused.size >= REFUSED_MAX) return false;
+    if (this.#refused.has(id) || this.#refused.size >= REJECTED_PEERS_MAX) return false;
     this.#refused.add(id);
     return true;
   }
@@ -133,7 +133,7 @@ export class Peers {
   }
 
   /** Resets heartbeat tracking when this member stops being leader. */
-  forgetBeats(): void {
+  resetHeartbeats(): void {
     for (const peer of this.#peers.values()) peer.beatAt = simTime(0);
   }
 

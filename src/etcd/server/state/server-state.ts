@@ -22,7 +22,7 @@ import type { WatchableStore } from '#etcd/mvcc/watch/watchable-store.ts';
 import type { CorruptionChecks } from '#etcd/server/state/corruption.ts';
 import type { Calls } from '#etcd/server/state/calls.ts';
 import type {
-  DatabaseFacts,
+  DatabaseMetadata,
   CallId,
   Halt,
   InboxItem,
@@ -33,7 +33,7 @@ import type { ClusterId } from '#etcd/server/contract/ids.ts';
 import type { Alarms } from '#etcd/server/state/alarms.ts';
 import type { AuthStore } from '#etcd/auth/auth-store.ts';
 import type { V2Store } from '#etcd/v2store/store.ts';
-import type { Tokens } from '#etcd/auth/tokens.ts';
+import type { SimpleTokenStore } from '#etcd/auth/tokens.ts';
 import type { Lessor } from '#etcd/lease/lessor.ts';
 import type { InnerCalls } from '#etcd/server/state/inner-calls.ts';
 import type { BackendWork } from '#etcd/server/state/backend.ts';
@@ -69,7 +69,7 @@ export interface StateMachine {
 }
 
 /** Copies a state machine with a fixed property order (see {@link partsOf}). */
-export const machineOf = (from: StateMachine): StateMachine => ({
+export const normalizeStateMachine = (from: StateMachine): StateMachine => ({
   kv: from.kv,
   cluster: from.cluster,
   alarms: from.alarms,
@@ -172,7 +172,7 @@ export interface LoopState {
 }
 
 /** Copies a loop state with a fixed property order (see {@link partsOf}). */
-export const loopOf = (from: LoopState): LoopState => ({
+export const normalizeLoopState = (from: LoopState): LoopState => ({
   nextTickAt: from.nextTickAt,
   tickedAt: from.tickedAt,
   isTickHeld: from.isTickHeld,
@@ -231,7 +231,7 @@ export interface ServerState {
   readonly watches: WatchStreams;
   readonly snapshots: SnapshotStreams;
   readonly peers: Peers;
-  readonly tokens: Tokens;
+  readonly tokens: SimpleTokenStore;
   readonly metrics: Metrics;
   readonly compactor: AutoCompactor;
   readonly checks: CorruptionChecks;
@@ -259,7 +259,7 @@ export interface ServerState {
  * same object shape. A different shape deoptimizes compiled code, which made the first seeks in a
  * process several times slower.
  */
-export const partsOf = (from: ServerState): ServerState => ({
+export const normalizeServerState = (from: ServerState): ServerState => ({
   config: from.config,
   info: from.info,
   self: from.self,
@@ -330,10 +330,10 @@ export const clusterVersion = (server: ServerState): string =>
  * Returns the database metadata that a 3.6 member loaded at startup, if it already reflects the
  * entry at `index`.
  */
-export function knownDatabase(
+export function startupDatabase(
   { config, info: { database } }: Pick<ServerState, 'config' | 'info'>,
   index: number,
-): DatabaseFacts | undefined {
+): DatabaseMetadata | undefined {
   return versionRules(config).startsFromDatabase &&
     database !== undefined &&
     index <= database.applied

@@ -88,7 +88,7 @@ export class WatchStreams {
  * A snapshot being streamed: the file as bolt's read transaction would see it, and the number of
  * bytes sent.
  */
-export interface Sending {
+export interface SnapshotTransfer {
   readonly call: CallId;
   readonly file: Bytes;
   sent: number;
@@ -96,9 +96,9 @@ export interface Sending {
 
 /** Mutable and owned by the member. Has one entry per open Maintenance.Snapshot call. */
 export class SnapshotStreams {
-  readonly #sending = new Map<string, Sending>();
+  readonly #sending = new Map<string, SnapshotTransfer>();
 
-  add(sending: Sending): void {
+  add(sending: SnapshotTransfer): void {
     this.#sending.set(callKey(sending.call), sending);
   }
 
@@ -107,7 +107,7 @@ export class SnapshotStreams {
     this.#sending.delete(callKey(call));
   }
 
-  all(): readonly Sending[] {
+  all(): readonly SnapshotTransfer[] {
     return this.#sending.size === 0 ? NONE : [...this.#sending.values()];
   }
 
@@ -130,4 +130,4 @@ export class SnapshotStreams {
   }
 }
 
-const NONE: readonly Sending[] = [];
+const NONE: readonly SnapshotTransfer[] = [];

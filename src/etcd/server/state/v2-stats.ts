@@ -8,7 +8,7 @@ import { nodeId, type NodeId, type SimTime, simTime } from '#base/brand.ts';
 import type { Reader, Writer } from '#base/codec.ts';
 import { readList, writeList } from '#etcd/raft/codec/state-codec.ts';
 import { compareIds } from '#etcd/server/contract/ids.ts';
-import type { Moment } from '#etcd/server/contract/time-of-day.ts';
+import type { WallClockReading } from '#etcd/server/contract/time-of-day.ts';
 
 /** Number of recent appends used to compute rates. */
 const QUEUE_MAX = 200;
@@ -74,13 +74,13 @@ class Traffic {
 /** Mutable and owned by the member. Bounded by the membership size. */
 export class PeerStats {
   /** When the member started, and when it learned of the current leader. */
-  readonly startedAt: Moment;
-  leaderSince: Moment = { at: simTime(0), wallOffset: 0 };
+  readonly startedAt: WallClockReading;
+  leaderSince: WallClockReading = { at: simTime(0), wallOffset: 0 };
   readonly received = new Traffic();
   readonly sent = new Traffic();
   readonly #followers = new Map<NodeId, FollowerStats>();
 
-  constructor(startedAt: Moment) {
+  constructor(startedAt: WallClockReading) {
     this.startedAt = startedAt;
   }
 
@@ -97,7 +97,7 @@ export class PeerStats {
   }
 
   /** Records an append response. */
-  onAnswered(from: NodeId, at: SimTime): void {
+  onAppendResponse(from: NodeId, at: SimTime): void {
     const follower = this.#follower(from);
     if (follower.sentAt === 0) return;
     const millis = (at - follower.sentAt) / 1000;
@@ -157,7 +157,7 @@ export class PeerStats {
 
   /** @throws DecodeError */
   static restore(r: Reader): PeerStats {
-    const readMoment = (): Moment => ({ at: simTime(r.varint()), wallOffset: r.f64() });
+    const readMoment = (): WallClockReading => ({ at: simTime(r.varint()), wallOffset: r.f64() });
     const stats = new PeerStats(readMoment());
     stats.leaderSince = readMoment();
     for (const traffic of [stats.received, stats.sent]) {

@@ -54,7 +54,7 @@ const raftAttributes = ({ peerUrls, isLearner }: ClusterMember): string =>
   `{"peerURLs":${JSON.stringify(peerUrls)}${isLearner ? ',"isLearner":true' : ''}}`;
 
 /** Stores a new member. */
-export const keepAdded = (server: ServerState, member: ClusterMember): V2Result =>
+export const storeMemberAdded = (server: ServerState, member: ClusterMember): V2Result =>
   server.machine.v2.create(
     `${pathOfMember(member)}/${RAFT_ATTRIBUTES}`,
     false,
@@ -63,7 +63,7 @@ export const keepAdded = (server: ServerState, member: ClusterMember): V2Result 
   );
 
 /** Stores a change to a member's peer URLs or learner status. */
-export const keepChanged = (server: ServerState, member: ClusterMember): V2Result =>
+export const storeMemberUpdated = (server: ServerState, member: ClusterMember): V2Result =>
   server.machine.v2.update(
     `${pathOfMember(member)}/${RAFT_ATTRIBUTES}`,
     raftAttributes(member),
@@ -72,7 +72,7 @@ export const keepChanged = (server: ServerState, member: ClusterMember): V2Resul
   );
 
 /** Records a member's removal. */
-export function keepRemoved(server: ServerState, id: bigint): void {
+export function storeMemberRemoved(server: ServerState, id: bigint): void {
   const { v2 } = server.machine;
   const now = wallNanos(server);
   v2.delete(`${MEMBERS}/${formatId(id)}`, { dir: true, recursive: true }, now);
@@ -80,5 +80,5 @@ export function keepRemoved(server: ServerState, id: bigint): void {
 }
 
 /** Stores a member's published attributes or the cluster version. */
-export const keepSet = (server: ServerState, path: string, value: string): V2Result =>
+export const storeClusterValue = (server: ServerState, path: string, value: string): V2Result =>
   server.machine.v2.set(path, file(value), wallNanos(server));

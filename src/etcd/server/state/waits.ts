@@ -27,12 +27,12 @@ export interface LeaderTransfer {
   readonly lookAt: SimTime;
 }
 
-export type LeaseQuestion =
+export type LeaseQuery =
   | { readonly type: 'renew'; readonly id: bigint }
   | { readonly type: 'remaining'; readonly id: bigint; readonly withKeys: boolean };
 
 /** The leader's result for a lease request. */
-export type LeaseFact =
+export type LeaseQueryResult =
   | { readonly type: 'renewed'; readonly id: bigint; readonly ttl: bigint }
   | {
       readonly type: 'remaining';
@@ -43,14 +43,14 @@ export type LeaseFact =
     };
 
 /** The member and client call that a request came from. */
-export interface Asker {
+export interface LeaseRequester {
   readonly from: NodeId;
   readonly call: CallId;
 }
 
 /** A lease request waiting for the applied index to reach the commit index at its arrival. */
-export interface LeaseWait extends Asker {
-  readonly question: LeaseQuestion;
+export interface LeaseWait extends LeaseRequester {
+  readonly question: LeaseQuery;
   readonly index: LogIndex;
   /** When the request times out (etcd's applyTimeout). */
   readonly deadline: SimTime;
@@ -61,7 +61,7 @@ export interface ForwardedCall {
   readonly call: CallId;
   readonly deadline: SimTime;
   /** The lease request, and whether it was sent to the current leader. */
-  readonly question?: LeaseQuestion;
+  readonly question?: LeaseQuery;
   readonly isSent?: boolean;
   /** The learner to promote. */
   readonly promote?: NodeId;

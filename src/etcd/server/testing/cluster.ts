@@ -345,7 +345,7 @@ export class TestCluster {
   }
 
   /** Makes clients resume reading their streams. */
-  readOn(i: number): void {
+  resumeReading(i: number): void {
     this.isReading = true;
     for (const [key, record] of this.calls) {
       const [client = 0, call = 0] = key.split('/').map(Number);

@@ -10,7 +10,7 @@ import { isLeader, type ServerState } from '#etcd/server/state/server-state.ts';
 import { parseAttributes } from '#etcd/server/cluster/publish.ts';
 import { proposeV2 } from '#etcd/server/proposals/propose-v2.ts';
 import { wallNanos } from '#etcd/server/contract/time-of-day.ts';
-import { keepSet, VERSION_KEY } from '#etcd/server/state/v2-store.ts';
+import { storeClusterValue, VERSION_KEY } from '#etcd/server/state/v2-store.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 
 /** Interval at which the leader removes expired keys, in µs. */
@@ -34,14 +34,14 @@ export function applyV2(server: ServerState, r: Request): V2Applied {
   if (r.Method === 'PUT' && isPlainSet(r)) {
     if (path === VERSION_KEY) {
       onVersionSet(server, textOfBytes(r.Val));
-      keepSet(server, path, textOfBytes(r.Val));
+      storeClusterValue(server, path, textOfBytes(r.Val));
       return { what: 'cluster-version', key: undefined, result: undefined };
     }
     const attributes = parseAttributes(r);
     if (attributes !== undefined) {
       server.machine.cluster.publish(nodeId(attributes.id), attributes.name, attributes.clientUrls);
       if (server.machine.cluster.get(nodeId(attributes.id)) !== undefined)
-        keepSet(server, path, textOfBytes(r.Val));
+        storeClusterValue(server, path, textOfBytes(r.Val));
       return { what: 'publish', key: undefined, result: undefined };
     }
   }

@@ -14,26 +14,26 @@ import {
   getRole,
   getUser,
   isEnabled,
-  type Asking,
-  type StoreAsk,
+  type AuthStoreTask,
+  type AuthStoreRequest,
 } from '#etcd/server/v2/auth-store.ts';
 import { wallNanos } from '#etcd/server/contract/time-of-day.ts';
 
 /** Reads from the member's local store. */
-export const askHere = (
+export const readLocalV2 = (
   server: ServerState,
-  { path }: Extract<StoreAsk, { type: 'get' }>,
+  { path }: Extract<AuthStoreRequest, { type: 'get' }>,
 ): V2Result => server.machine.v2.get(path, { recursive: false, sorted: false }, wallNanos(server));
 
 /**
  * Runs a sequence of store requests using only local reads. Returns `fallback` if it attempts a
  * write.
  */
-function runHere<T>(server: ServerState, asking: Asking<T>, fallback: T): T {
+function runLocally<T>(server: ServerState, asking: AuthStoreTask<T>, fallback: T): T {
   let step = asking.next();
   while (step.done !== true) {
     if (step.value.type !== 'get') return fallback;
-    step = asking.next(askHere(server, step.value));
+    step = asking.next(readLocalV2(server, step.value));
   }
   return step.value;
 }
@@ -42,7 +42,7 @@ function runHere<T>(server: ServerState, asking: Asking<T>, fallback: T): T {
  * Returns the user for a Basic authorization header, or undefined if it is missing or the password
  * is wrong.
  */
-function* userOf(authorization: string): Asking<V2User | undefined> {
+function* userOf(authorization: string): AuthStoreTask<V2User | undefined> {
   const encoded = /^basic (.*)$/i.exec(authorization)?.[1];
   const decoded = encoded === undefined ? undefined : fromBase64(encoded);
   const text = decoded?.type === 'ok' ? fromUtf8(decoded.bytes) : undefined;
@@ -56,7 +56,7 @@ function* userOf(authorization: string): Asking<V2User | undefined> {
 }
 
 /** Reports whether the request has the root role or auth is disabled. */
-export function* isRoot(authorization: string): Asking<boolean> {
+export function* isRoot(authorization: string): AuthStoreTask<boolean> {
   if (!(yield* isEnabled())) return true;
   const user = yield* userOf(authorization);
   return user?.roles?.includes(ROOT_NAME) === true;
@@ -70,7 +70,7 @@ interface KeyUse {
   readonly recursive: boolean;
 }
 
-function* mayUse({ authorization, method, key, recursive }: KeyUse): Asking<boolean> {
+function* mayUse({ authorization, method, key, recursive }: KeyUse): AuthStoreTask<boolean> {
   if (!(yield* isEnabled())) return true;
   const writes = method !== 'GET' && method !== 'HEAD';
   if (authorization === '') {
@@ -86,8 +86,8 @@ function* mayUse({ authorization, method, key, recursive }: KeyUse): Asking<bool
 
 /** Reports whether a request may change the cluster. */
 export const mayAdminister = (server: ServerState, authorization: string): boolean =>
-  runHere(server, isRoot(authorization), false);
+  runLocally(server, isRoot(authorization), false);
 
 /** Reports whether a request may access a key. */
 export const mayUseKey = (server: ServerState, use: KeyUse): boolean =>
-  runHere(server, mayUse(use), false);
+  runLocally(server, mayUse(use), false);

@@ -34,7 +34,7 @@ const ALL: KeyPatterns = { read: ['/*'], write: ['/*'] };
  * Creates a built-in role with full access. Root always exists, and guest is created if missing
  * when auth is enabled.
  */
-export const roleOfAll = (role: string): V2Role => ({
+export const fullAccessRole = (role: string): V2Role => ({
   role,
   permissions: ALL,
   grant: undefined,

@@ -14,7 +14,7 @@ import {
   parseRole,
   parseUser,
   roleJson,
-  roleOfAll,
+  fullAccessRole,
   ROOT_NAME,
   userJson,
   type V2Role,
@@ -22,7 +22,7 @@ import {
 } from '#etcd/server/v2/auth-model.ts';
 
 /** A store request. Plain reads are local. Quorum reads and all writes go through the log. */
-export type StoreAsk =
+export type AuthStoreRequest =
   | { readonly type: 'get'; readonly path: string; readonly quorum: boolean }
   | {
       readonly type: 'put';
@@ -34,15 +34,15 @@ export type StoreAsk =
   | { readonly type: 'delete'; readonly path: string };
 
 /** A generator that yields store requests and returns a value. */
-export type Asking<T> = Generator<StoreAsk, T, V2Result>;
+export type AuthStoreTask<T> = Generator<AuthStoreRequest, T, V2Result>;
 
 /** An etcd auth error with its HTTP status, or a store error. */
-export type Refusal =
+export type AuthStoreFailure =
   | { readonly ok: false; readonly status: number; readonly message: string }
   | { readonly ok: false; readonly error: V2Error };
-type Outcome<T> = { readonly ok: true; readonly value: T } | Refusal;
+type Outcome<T> = { readonly ok: true; readonly value: T } | AuthStoreFailure;
 
-const refuse = (status: number, message: string): Refusal => ({
+const refuse = (status: number, message: string): AuthStoreFailure => ({
   ok: false,
   status,
   message: `auth: ${message}`,
@@ -51,7 +51,7 @@ const ok = <T>(value: T): Outcome<T> => ({ ok: true, value });
 
 const ROOT = '/2';
 
-function* get(path: string, quorum: boolean): Asking<V2Result> {
+function* get(path: string, quorum: boolean): AuthStoreTask<V2Result> {
   return yield { type: 'get', path: `${ROOT}${path}`, quorum };
 }
 
@@ -59,7 +59,7 @@ function* get(path: string, quorum: boolean): Asking<V2Result> {
  * Creates the auth directories before the first write in a process.
  * @returns the failed result, if any
  */
-function* ensure(ensured: boolean): Asking<V2Result | undefined> {
+function* ensureAuthDirectories(ensured: boolean): AuthStoreTask<V2Result | undefined> {
   if (ensured) return undefined;
   for (const dir of ['', '/users/', '/roles/']) {
     const made: V2Result = yield {
@@ -81,15 +81,15 @@ function* ensure(ensured: boolean): Asking<V2Result | undefined> {
   return !off.ok && off.error.code !== V2Code.NodeExist ? off : undefined;
 }
 
-function* put(path: string, value: string, prevExist: boolean, ensured: boolean): Asking<V2Result> {
+function* put(path: string, value: string, prevExist: boolean, ensured: boolean): AuthStoreTask<V2Result> {
   return (
-    (yield* ensure(ensured)) ??
+    (yield* ensureAuthDirectories(ensured)) ??
     (yield { type: 'put', path: `${ROOT}${path}`, value, dir: false, prevExist })
   );
 }
 
-function* remove(path: string, ensured: boolean): Asking<V2Result> {
-  return (yield* ensure(ensured)) ?? (yield { type: 'delete', path: `${ROOT}${path}` });
+function* remove(path: string, ensured: boolean): AuthStoreTask<V2Result> {
+  return (yield* ensureAuthDirectories(ensured)) ?? (yield { type: 'delete', path: `${ROOT}${path}` });
 }
 
 const done = (result: V2Result): Outcome<undefined> =>
@@ -99,12 +99,12 @@ const isMissing = (result: V2Result): boolean =>
 const exists = (result: V2Result): boolean => !result.ok && result.error.code === V2Code.NodeExist;
 
 /** Reports whether v2 auth is enabled. */
-export function* isEnabled(): Asking<boolean> {
+export function* isEnabled(): AuthStoreTask<boolean> {
   const result = yield* get('/enabled', false);
   return result.ok && result.event.node.value === 'true';
 }
 
-export function* getUser(name: string, quorum = false): Asking<Outcome<V2User>> {
+export function* getUser(name: string, quorum = false): AuthStoreTask<Outcome<V2User>> {
   const result = yield* get(`/users/${name}`, quorum);
   if (isMissing(result)) return refuse(404, `User ${name} does not exist.`);
   if (!result.ok) return { ok: false, error: result.error };
@@ -124,14 +124,14 @@ const withRoot = (user: V2User): V2User =>
     ? user
     : { ...user, roles: [...(user.roles ?? []), ROOT_NAME] };
 
-export function* getRole(name: string, quorum = false): Asking<Outcome<V2Role>> {
-  if (name === ROOT_NAME) return ok(roleOfAll(ROOT_NAME));
+export function* getRole(name: string, quorum = false): AuthStoreTask<Outcome<V2Role>> {
+  if (name === ROOT_NAME) return ok(fullAccessRole(ROOT_NAME));
   const result = yield* get(`/roles/${name}`, quorum);
   if (isMissing(result)) return refuse(404, `Role ${name} does not exist.`);
   if (!result.ok) return { ok: false, error: result.error };
   return ok(
     parseRole(result.event.node.value ?? '') ?? {
-      ...roleOfAll(name),
+      ...fullAccessRole(name),
       permissions: { read: undefined, write: undefined },
     },
   );
@@ -141,7 +141,7 @@ const namesIn = (nodes: readonly NodeView[] | undefined): readonly string[] =>
   (nodes ?? []).map(({ key }) => key.slice(key.lastIndexOf('/') + 1));
 
 /** Returns the sorted names of all users or roles. The root role is always included. */
-export function* allNames(kind: 'users' | 'roles'): Asking<Outcome<readonly string[]>> {
+export function* allNames(kind: 'users' | 'roles'): AuthStoreTask<Outcome<readonly string[]>> {
   const always = kind === 'roles' ? [ROOT_NAME] : [];
   const result = yield* get(`/${kind}/`, false);
   if (isMissing(result)) return ok(always);
@@ -149,7 +149,7 @@ export function* allNames(kind: 'users' | 'roles'): Asking<Outcome<readonly stri
   return ok([...always, ...namesIn(result.event.node.nodes)].sort());
 }
 
-export function* createUser(user: V2User, ensured: boolean): Asking<Outcome<V2User>> {
+export function* createUser(user: V2User, ensured: boolean): AuthStoreTask<Outcome<V2User>> {
   if (user.password === '')
     return refuse(400, `Cannot create user ${user.user} with an empty password`);
   const stored = { ...withRoot(user), password: passwordHash(user.user, user.password) };
@@ -158,7 +158,7 @@ export function* createUser(user: V2User, ensured: boolean): Asking<Outcome<V2Us
   return result.ok ? ok(stored) : { ok: false, error: result.error };
 }
 
-export function* updateUser(user: V2User, ensured: boolean): Asking<Outcome<V2User>> {
+export function* updateUser(user: V2User, ensured: boolean): AuthStoreTask<Outcome<V2User>> {
   const old = yield* getUser(user.user, true);
   if (!old.ok) return old;
   const before = old.value;
@@ -179,24 +179,24 @@ export function* updateUser(user: V2User, ensured: boolean): Asking<Outcome<V2Us
   return result.ok ? ok(changed) : { ok: false, error: result.error };
 }
 
-export function* deleteUser(name: string, ensured: boolean): Asking<Outcome<undefined>> {
+export function* deleteUser(name: string, ensured: boolean): AuthStoreTask<Outcome<undefined>> {
   if ((yield* isEnabled()) && name === ROOT_NAME)
     return refuse(403, 'Cannot delete root user while auth is enabled.');
   const result = yield* remove(`/users/${name}`, ensured);
   return isMissing(result) ? refuse(404, `User ${name} does not exist`) : done(result);
 }
 
-const refuseRoot = (role: string): Refusal =>
+const refuseRoot = (role: string): AuthStoreFailure =>
   refuse(403, `Cannot modify role ${role}: is root role.`);
 
-export function* createRole(role: V2Role, ensured: boolean): Asking<Outcome<V2Role>> {
+export function* createRole(role: V2Role, ensured: boolean): AuthStoreTask<Outcome<V2Role>> {
   if (role.role === ROOT_NAME) return refuseRoot(role.role);
   const result = yield* put(`/roles/${role.role}`, roleJson(role), false, ensured);
   if (exists(result)) return refuse(409, `Role ${role.role} already exists.`);
   return result.ok ? ok(role) : { ok: false, error: result.error };
 }
 
-export function* updateRole(role: V2Role, ensured: boolean): Asking<Outcome<V2Role>> {
+export function* updateRole(role: V2Role, ensured: boolean): AuthStoreTask<Outcome<V2Role>> {
   if (role.role === ROOT_NAME) return refuseRoot(role.role);
   const old = yield* getRole(role.role, true);
   if (!old.ok) return old;
@@ -216,26 +216,26 @@ export function* updateRole(role: V2Role, ensured: boolean): Asking<Outcome<V2Ro
   return result.ok ? ok(changed) : { ok: false, error: result.error };
 }
 
-export function* deleteRole(name: string, ensured: boolean): Asking<Outcome<undefined>> {
+export function* deleteRole(name: string, ensured: boolean): AuthStoreTask<Outcome<undefined>> {
   if (name === ROOT_NAME) return refuseRoot(name);
   const result = yield* remove(`/roles/${name}`, ensured);
   return isMissing(result) ? refuse(404, `Role ${name} doesn't exist.`) : done(result);
 }
 
-export function* enable(ensured: boolean): Asking<Outcome<undefined>> {
+export function* enable(ensured: boolean): AuthStoreTask<Outcome<undefined>> {
   if (yield* isEnabled()) return refuse(409, 'already enabled');
   if (!(yield* getUser(ROOT_NAME, true)).ok)
     return refuse(409, 'No root user available, please create one');
   let isThere = ensured;
   if (!(yield* getRole(GUEST_NAME, true)).ok) {
-    const made = yield* createRole(roleOfAll(GUEST_NAME), ensured);
+    const made = yield* createRole(fullAccessRole(GUEST_NAME), ensured);
     if (!made.ok) return made;
     isThere = true;
   }
   return done(yield* put('/enabled', 'true', true, isThere));
 }
 
-export function* disable(ensured: boolean): Asking<Outcome<undefined>> {
+export function* disable(ensured: boolean): AuthStoreTask<Outcome<undefined>> {
   if (!(yield* isEnabled())) return refuse(409, 'already disabled');
   return done(yield* put('/enabled', 'false', true, ensured));
 }

@@ -11,20 +11,20 @@ import { cleanKey } from '#etcd/v2store/key-path.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import {
   headerOf,
-  isRefused,
+  rejectUnlessMethod,
   type ParsedHttpRequest,
 } from '#etcd/server/responses/http-request.ts';
-import { sendWhole } from '#etcd/server/responses/http-head.ts';
+import { sendHttpResponse } from '#etcd/server/responses/http-head.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 import {
   clusterHeader,
   JSON_TYPE,
   sendKeyError,
   sendMessage,
-  traceAnswer,
+  traceV2Response,
   traceRequest,
 } from '#etcd/server/responses/v2.ts';
-import { askHere, isRoot } from '#etcd/server/v2/auth-access.ts';
+import { readLocalV2, isRoot } from '#etcd/server/v2/auth-access.ts';
 import { isEmpty, parseRole, parseUser, roleJson, userJson } from '#etcd/server/v2/auth-model.ts';
 import * as store from '#etcd/server/v2/auth-store.ts';
 import type { AuthRequest, V2Call } from '#etcd/server/state/v2-calls.ts';
@@ -33,13 +33,13 @@ import { proposeV2 } from '#etcd/server/proposals/propose-v2.ts';
 /** The response to an auth request. */
 type Reply =
   | { readonly type: 'json'; readonly status: number; readonly body: string }
-  | { readonly type: 'refused'; readonly refusal: store.Refusal }
+  | { readonly type: 'refused'; readonly refusal: store.AuthStoreFailure }
   | { readonly type: 'message'; readonly status: number; readonly message: string }
   | { readonly type: 'no-auth' };
 
 const json = (body: string, status = 200): Reply => ({ type: 'json', status, body: `${body}\n` });
 const EMPTY: Reply = { type: 'json', status: 200, body: '' };
-const refused = (refusal: store.Refusal): Reply => ({ type: 'refused', refusal });
+const refused = (refusal: store.AuthStoreFailure): Reply => ({ type: 'refused', refusal });
 const message = (status: number, text: string): Reply => ({
   type: 'message',
   status,
@@ -73,7 +73,7 @@ export function serveAuth(server: ServerState, ask: ParsedHttpRequest): boolean 
   const { item } = ask;
   if (route.type === 'invalid') sendMessage(server, item.id, 400, 'Invalid path', ask.event, []);
   else if (
-    !isRefused(server, ask, ...(route.type === 'list' ? ['GET'] : ['GET', 'PUT', 'DELETE']))
+    !rejectUnlessMethod(server, ask, ...(route.type === 'list' ? ['GET'] : ['GET', 'PUT', 'DELETE']))
   ) {
     const event = traceRequest(server, ask, '/v2/auth', '');
     const request = {
@@ -129,7 +129,7 @@ export function continueAuth(
       server.v2.set(call.id, { ...state, results });
       return;
     }
-    const result = known ?? (step.value.type === 'get' ? askHere(server, step.value) : undefined);
+    const result = known ?? (step.value.type === 'get' ? readLocalV2(server, step.value) : undefined);
     if (result === undefined) return;
     results[i] = result;
     // The last auth directory entry now exists, so etcd does not check again.
@@ -145,7 +145,7 @@ export function continueAuth(
 function propose(
   server: ServerState,
   call: OpenCall,
-  ask: Exclude<store.StoreAsk, { type: 'get' }>,
+  ask: Exclude<store.AuthStoreRequest, { type: 'get' }>,
   cause: EventId,
 ): void {
   const { path } = ask;
@@ -159,12 +159,12 @@ function propose(
 function send(server: ServerState, { id }: OpenCall, reply: Reply, cause: EventId): void {
   switch (reply.type) {
     case 'json':
-      return sendWhole(
+      return sendHttpResponse(
         server,
         id,
         { status: reply.status, headers: [JSON_TYPE, clusterHeader(server)] },
         reply.body,
-        traceAnswer(server, id, '', 0, cause),
+        traceV2Response(server, id, '', 0, cause),
       );
     case 'message':
       return sendMessage(server, id, reply.status, reply.message, cause);
@@ -177,7 +177,7 @@ function send(server: ServerState, { id }: OpenCall, reply: Reply, cause: EventI
   }
 }
 
-function* handle(request: AuthRequest, ensured: boolean): store.Asking<Reply> {
+function* handle(request: AuthRequest, ensured: boolean): store.AuthStoreTask<Reply> {
   const route = routeOf(request.path);
   const isOpen = route?.type === 'enable' && request.method === 'GET';
   if (!isOpen && !(yield* isRoot(request.authorization))) return { type: 'no-auth' };
@@ -197,14 +197,14 @@ function* handle(request: AuthRequest, ensured: boolean): store.Asking<Reply> {
   }
 }
 
-function* handleEnable(method: string, ensured: boolean): store.Asking<Reply> {
+function* handleEnable(method: string, ensured: boolean): store.AuthStoreTask<Reply> {
   const isOn = yield* store.isEnabled();
   if (method === 'GET') return json(`{"enabled":${isOn}}`);
   const outcome = yield* method === 'PUT' ? store.enable(ensured) : store.disable(ensured);
   return outcome.ok ? EMPTY : refused(outcome);
 }
 
-function* listRoles(): store.Asking<Reply> {
+function* listRoles(): store.AuthStoreTask<Reply> {
   const names = yield* store.allNames('roles');
   if (!names.ok) return refused(names);
   const roles: string[] = [];
@@ -217,7 +217,7 @@ function* listRoles(): store.Asking<Reply> {
 }
 
 /** Formats a user with full roles instead of role names. */
-function* userWithRoles(name: string): store.Asking<string | store.Refusal> {
+function* userWithRoles(name: string): store.AuthStoreTask<string | store.AuthStoreFailure> {
   const user = yield* store.getUser(name);
   if (!user.ok) return user;
   const roles: string[] = [];
@@ -228,7 +228,7 @@ function* userWithRoles(name: string): store.Asking<string | store.Refusal> {
   return `{"user":${goTextJson(user.value.user)}${roles.length === 0 ? '' : `,"roles":[${roles.join(',')}]`}}`;
 }
 
-function* listUsers(): store.Asking<Reply> {
+function* listUsers(): store.AuthStoreTask<Reply> {
   const names = yield* store.allNames('users');
   if (!names.ok) return refused(names);
   const users: string[] = [];
@@ -244,7 +244,7 @@ function* handleUser(
   { method, body }: AuthRequest,
   name: string,
   ensured: boolean,
-): store.Asking<Reply> {
+): store.AuthStoreTask<Reply> {
   if (method === 'GET') {
     const user = yield* userWithRoles(name);
     return typeof user === 'string' ? json(user) : refused(user);
@@ -272,7 +272,7 @@ function* handleRole(
   { method, body }: AuthRequest,
   name: string,
   ensured: boolean,
-): store.Asking<Reply> {
+): store.AuthStoreTask<Reply> {
   if (method === 'GET') {
     const role = yield* store.getRole(name);
     return role.ok ? json(roleJson(role.value)) : refused(role);

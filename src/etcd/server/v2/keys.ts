@@ -11,7 +11,7 @@ import { parseKeyRequest, type KeyRequest } from '#etcd/v2store/key-request.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import {
   headerOf,
-  isRefused,
+  rejectUnlessMethod,
   type ParsedHttpRequest,
 } from '#etcd/server/responses/http-request.ts';
 import { sendHead } from '#etcd/server/responses/http-head.ts';
@@ -21,7 +21,7 @@ import {
   sendKeyError,
   sendKeyResult,
   storeHeaders,
-  traceAnswer,
+  traceV2Response,
   traceRequest,
 } from '#etcd/server/responses/v2.ts';
 import { proposeV2 } from '#etcd/server/proposals/propose-v2.ts';
@@ -32,7 +32,7 @@ import { KEYS } from '#etcd/server/state/v2-store.ts';
 const NANOS_PER_SECOND = 1_000_000_000n;
 
 export function serveKeys(server: ServerState, ask: ParsedHttpRequest): void {
-  if (isRefused(server, ask, 'HEAD', 'GET', 'PUT', 'POST', 'DELETE')) return;
+  if (rejectUnlessMethod(server, ask, 'HEAD', 'GET', 'PUT', 'POST', 'DELETE')) return;
   const { item } = ask;
   const path = ask.path.slice('/v2/keys'.length);
   const event = traceRequest(server, ask, '/v2/keys', path);
@@ -211,7 +211,7 @@ export function deliverV2Watches(server: ServerState): void {
     if (!isLast) continue;
     if (events.length === 0)
       server.out.reply({ type: 'http-body', id, body: EMPTY_BYTES, last: true }, event);
-    traceAnswer(server, id, '', index, event);
+    traceV2Response(server, id, '', index, event);
     server.machine.v2.hub.remove(watcher.id);
     server.v2.take(id);
     server.calls.close(id);

@@ -14,10 +14,10 @@ import { CLUSTER_HANDLERS } from '#etcd/server/cluster/member-changes.ts';
 import {
   framingOf,
   headerOf,
-  isRefused,
+  rejectUnlessMethod,
   type ParsedHttpRequest,
 } from '#etcd/server/responses/http-request.ts';
-import { sendPlainError, sendWhole } from '#etcd/server/responses/http-head.ts';
+import { sendPlainError, sendHttpResponse } from '#etcd/server/responses/http-head.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import { toMemberMessage } from '#etcd/server/kv/local-reads.ts';
 import { coreOf, type ServerState } from '#etcd/server/state/server-state.ts';
@@ -26,7 +26,7 @@ import { mayAdminister } from '#etcd/server/v2/auth-access.ts';
 import { memberJson } from '#etcd/server/responses/v2-members.ts';
 
 export function serveMembers(server: ServerState, ask: ParsedHttpRequest): void {
-  if (isRefused(server, ask, 'GET', 'POST', 'DELETE', 'PUT')) return;
+  if (rejectUnlessMethod(server, ask, 'GET', 'POST', 'DELETE', 'PUT')) return;
   const { item } = ask;
   if (item.method !== 'GET' && !mayAdminister(server, headerOf(item, 'authorization'))) {
     sendMessage(server, item.id, 401, 'Insufficient credentials', ask.event, []);
@@ -41,7 +41,7 @@ export function serveMembers(server: ServerState, ask: ParsedHttpRequest): void 
 function read(server: ServerState, ask: ParsedHttpRequest, rest: string): void {
   const members = server.machine.cluster.list().map(toMemberMessage);
   const ok = (body: string): void =>
-    sendWhole(
+    sendHttpResponse(
       server,
       ask.item.id,
       framingOf(ask, 200, [JSON_TYPE, clusterHeader(server)]),

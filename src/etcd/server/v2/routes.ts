@@ -2,10 +2,10 @@
 
 import {
   framingOf,
-  isRefused,
+  rejectUnlessMethod,
   type ParsedHttpRequest,
 } from '#etcd/server/responses/http-request.ts';
-import { sendWhole } from '#etcd/server/responses/http-head.ts';
+import { sendHttpResponse } from '#etcd/server/responses/http-head.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { serveAuth } from '#etcd/server/v2/auth.ts';
 import { serveKeys } from '#etcd/server/v2/keys.ts';
@@ -33,8 +33,8 @@ export function serveV2(server: ServerState, ask: ParsedHttpRequest): boolean {
 
 /** Serves the client URLs of all members as plain text. */
 function serveMachines(server: ServerState, ask: ParsedHttpRequest): void {
-  if (isRefused(server, ask, 'GET', 'HEAD')) return;
+  if (rejectUnlessMethod(server, ask, 'GET', 'HEAD')) return;
   const urls = server.machine.cluster.list().flatMap(({ clientUrls }) => clientUrls);
   const framing = { ...framingOf(ask, 200), detected: 'text/plain; charset=utf-8' };
-  sendWhole(server, ask.item.id, framing, urls.toSorted().join(', '), ask.event);
+  sendHttpResponse(server, ask.item.id, framing, urls.toSorted().join(', '), ask.event);
 }

@@ -5,16 +5,16 @@ import { NO_NODE } from '#base/brand.ts';
 import { rfc3339 } from '#etcd/v2store/event.ts';
 import {
   framingOf,
-  isRefused,
+  rejectUnlessMethod,
   type ParsedHttpRequest,
 } from '#etcd/server/responses/http-request.ts';
-import { sendWhole } from '#etcd/server/responses/http-head.ts';
+import { sendHttpResponse } from '#etcd/server/responses/http-head.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import { coreOf, isLeader, type ServerState } from '#etcd/server/state/server-state.ts';
-import { nanosOfMicros, wallMicrosOf, type Moment } from '#etcd/server/contract/time-of-day.ts';
+import { nanosOfMicros, wallMicrosOf, type WallClockReading } from '#etcd/server/contract/time-of-day.ts';
 import { JSON_TYPE, sendMessage } from '#etcd/server/responses/v2.ts';
 
-const stamp = (server: ServerState, moment: Moment): string =>
+const stamp = (server: ServerState, moment: WallClockReading): string =>
   rfc3339(nanosOfMicros(wallMicrosOf(server.config, moment)));
 
 /** Formats whole microseconds as a Go duration. */
@@ -91,7 +91,7 @@ export function serveStats(
   ask: ParsedHttpRequest,
   name: 'store' | 'self' | 'leader',
 ): void {
-  if (isRefused(server, ask, 'GET')) return;
+  if (rejectUnlessMethod(server, ask, 'GET')) return;
   if (name === 'leader' && !isLeader(server)) {
     sendMessage(server, ask.item.id, 403, 'not current leader', ask.event, []);
     return;
@@ -102,5 +102,5 @@ export function serveStats(
       : name === 'self'
         ? selfJson(server)
         : leaderJson(server);
-  sendWhole(server, ask.item.id, framingOf(ask, 200, [JSON_TYPE]), body, ask.event);
+  sendHttpResponse(server, ask.item.id, framingOf(ask, 200, [JSON_TYPE]), body, ask.event);
 }

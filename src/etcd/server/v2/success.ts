@@ -6,7 +6,7 @@ import { sendKeyResult } from '#etcd/server/responses/v2.ts';
 import { continueAuth } from '#etcd/server/v2/auth.ts';
 
 /** Completes or continues a v2 call after its request is applied. */
-export function answerV2(
+export function completeV2Call(
   server: ServerState,
   open: OpenCall,
   result: V2Result,

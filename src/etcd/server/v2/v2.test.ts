@@ -14,7 +14,7 @@ const cluster = (nodes: number, more: object = {}): TestCluster =>
   }).boot();
 
 /** Sends a request and waits for the complete response. */
-function ask(
+function sendRequest(
   c: TestCluster,
   method: string,
   target: string,
@@ -32,25 +32,25 @@ describe('the v2 API', () => {
   it('is disabled by default', () => {
     const c = new TestCluster({ nodes: 1, config: { profile: '3.4.23' } }).boot();
     for (const path of ['/v2/keys/a', '/v2/members', '/v2/stats/self', '/v2/auth/enable'])
-      expect(ask(c, 'GET', path)).toMatchObject({ status: 404, body: '404 page not found\n' });
+      expect(sendRequest(c, 'GET', path)).toMatchObject({ status: 404, body: '404 page not found\n' });
   });
 
   it('replicates a write from any member, at index 8 in a three-member cluster', () => {
     const c = cluster(3);
     const follower = (c.leader + 1) % 3;
     const other = (c.leader + 2) % 3;
-    const made = ask(c, 'PUT', '/v2/keys/a', 'value=1', FORM, follower);
+    const made = sendRequest(c, 'PUT', '/v2/keys/a', 'value=1', FORM, follower);
     expect(made).toEqual({
       status: 201,
       index: '8',
       body: '{"action":"set","node":{"key":"/a","value":"1","modifiedIndex":8,"createdIndex":8}}\n',
     });
-    expect(ask(c, 'GET', '/v2/keys/a?quorum=true', '', FORM, other).body).toContain('"value":"1"');
-    expect(ask(c, 'GET', '/v2/stats/leader', '', FORM, follower)).toMatchObject({
+    expect(sendRequest(c, 'GET', '/v2/keys/a?quorum=true', '', FORM, other).body).toContain('"value":"1"');
+    expect(sendRequest(c, 'GET', '/v2/stats/leader', '', FORM, follower)).toMatchObject({
       status: 403,
       body: '{"message":"not current leader"}',
     });
-    expect(ask(c, 'GET', '/v2/stats/leader', '', FORM, c.leader).body).toMatch(
+    expect(sendRequest(c, 'GET', '/v2/stats/leader', '', FORM, c.leader).body).toMatch(
       /"counts":\{"fail":0,"success":[1-9]\d*\}/,
     );
   });
@@ -69,20 +69,20 @@ describe('the v2 API', () => {
     c.run(10 * MS);
     expect(c.record(id).head?.status).toBe(200);
     c.item(follower, { type: 'call-cancel', id: gone, cause: 0 as never });
-    ask(c, 'PUT', '/v2/keys/a', 'value=1', FORM, c.leader);
+    sendRequest(c, 'PUT', '/v2/keys/a', 'value=1', FORM, c.leader);
     c.until(() => c.record(id).end !== undefined);
     expect(fromUtf8(concatBytes(c.record(id).messages))).toContain('"value":"1"');
     expect(c.record(gone).messages).toEqual([]);
-    expect(ask(c, 'GET', '/v2/stats/store', '', FORM, follower).body).toContain('"watchers":0');
+    expect(sendRequest(c, 'GET', '/v2/stats/store', '', FORM, follower).body).toContain('"watchers":0');
   });
 
   it("expires a key on all members at the leader's next sync", () => {
     const c = cluster(3);
-    ask(c, 'PUT', '/v2/keys/a', 'value=1&ttl=1');
+    sendRequest(c, 'PUT', '/v2/keys/a', 'value=1&ttl=1');
     c.run(1600 * MS);
     for (let i = 0; i < 3; i++)
-      expect(ask(c, 'GET', '/v2/keys/a', '', FORM, i)).toMatchObject({ status: 404, index: '9' });
-    expect(ask(c, 'GET', '/v2/keys/a?wait=true&waitIndex=9').body).toMatch(
+      expect(sendRequest(c, 'GET', '/v2/keys/a', '', FORM, i)).toMatchObject({ status: 404, index: '9' });
+    expect(sendRequest(c, 'GET', '/v2/keys/a?wait=true&waitIndex=9').body).toMatch(
       /^\{"action":"expire","node":\{"key":"\/a"/,
     );
   });
@@ -103,37 +103,37 @@ describe('the v2 API', () => {
     const c = cluster(3, { snapshotCount: 5, snapshotCatchUpEntries: 1 });
     const away = (c.leader + 1) % 3;
     c.kill(away);
-    for (let i = 0; i < 12; i++) ask(c, 'PUT', `/v2/keys/d/${i}`, `value=${i}`, FORM, c.leader);
+    for (let i = 0; i < 12; i++) sendRequest(c, 'PUT', `/v2/keys/d/${i}`, `value=${i}`, FORM, c.leader);
     c.start(away);
     c.run(3000 * MS);
-    const wanted = ask(c, 'GET', '/v2/keys/?recursive=true', '', FORM, c.leader).body;
-    expect(ask(c, 'GET', '/v2/keys/?recursive=true', '', FORM, away).body).toBe(wanted);
-    expect(ask(c, 'GET', '/v2/keys/d/3?wait=true&waitIndex=1', '', FORM, away).body).toContain(
+    const wanted = sendRequest(c, 'GET', '/v2/keys/?recursive=true', '', FORM, c.leader).body;
+    expect(sendRequest(c, 'GET', '/v2/keys/?recursive=true', '', FORM, away).body).toBe(wanted);
+    expect(sendRequest(c, 'GET', '/v2/keys/d/3?wait=true&waitIndex=1', '', FORM, away).body).toContain(
       '"value":"3"',
     );
     c.kill(away, { powerLoss: true });
     c.start(away);
     c.run(3000 * MS);
-    expect(ask(c, 'GET', '/v2/keys/?recursive=true', '', FORM, away).body).toBe(wanted);
+    expect(sendRequest(c, 'GET', '/v2/keys/?recursive=true', '', FORM, away).body).toBe(wanted);
   });
 
   it('restricts keys by role once auth is enabled', () => {
     const c = cluster(1);
     const user = (text: string): Headers => [...FORM, ['Authorization', `Basic ${btoa(text)}`]];
-    ask(c, 'PUT', '/v2/auth/users/root', '{"user":"root","password":"pw"}', JSON_BODY);
-    ask(
+    sendRequest(c, 'PUT', '/v2/auth/users/root', '{"user":"root","password":"pw"}', JSON_BODY);
+    sendRequest(
       c,
       'PUT',
       '/v2/auth/roles/guest',
       '{"role":"guest","permissions":{"kv":{"read":["/open/*"]}}}',
       JSON_BODY,
     );
-    expect(ask(c, 'PUT', '/v2/auth/enable')).toMatchObject({ status: 200, body: '' });
-    expect(ask(c, 'PUT', '/v2/keys/a', 'value=1')).toMatchObject({ status: 401, index: '0' });
-    expect(ask(c, 'PUT', '/v2/keys/a', 'value=1', user('root:no')).status).toBe(401);
-    expect(ask(c, 'PUT', '/v2/keys/a', 'value=1', user('root:pw')).status).toBe(201);
-    expect(ask(c, 'GET', '/v2/keys/open/x').status).toBe(404);
-    expect(ask(c, 'DELETE', '/v2/auth/enable').body).toBe('{"message":"Insufficient credentials"}');
+    expect(sendRequest(c, 'PUT', '/v2/auth/enable')).toMatchObject({ status: 200, body: '' });
+    expect(sendRequest(c, 'PUT', '/v2/keys/a', 'value=1')).toMatchObject({ status: 401, index: '0' });
+    expect(sendRequest(c, 'PUT', '/v2/keys/a', 'value=1', user('root:no')).status).toBe(401);
+    expect(sendRequest(c, 'PUT', '/v2/keys/a', 'value=1', user('root:pw')).status).toBe(201);
+    expect(sendRequest(c, 'GET', '/v2/keys/open/x').status).toBe(404);
+    expect(sendRequest(c, 'DELETE', '/v2/auth/enable').body).toBe('{"message":"Insufficient credentials"}');
   });
 });
 
@@ -243,7 +243,7 @@ describe('arbitrary v2 requests', () => {
     const [original, swapped] = [cluster(1), cluster(1)].map((c, i) => {
       if (i === 1) c.swap(0);
       c.run(3 * MS);
-      ask(c, 'PUT', '/v2/keys/a?ttl=1');
+      sendRequest(c, 'PUT', '/v2/keys/a?ttl=1');
       c.run(3000 * MS);
       return concatBytes(c.trace);
     });

@@ -25,7 +25,7 @@ function put(c: TestCluster, count: number): void {
     c.call(0, KVService.Put, { key: utf8(`k${i % 7}`), value: VALUE });
 }
 
-const heard = (c: TestCluster, call: CallId) =>
+const receivedRevisions = (c: TestCluster, call: CallId) =>
   c
     .record(call)
     .messages.flatMap((body) =>
@@ -50,9 +50,9 @@ describe('a client that does not read its watch stream', () => {
     const call = watch(c);
     c.isReading = false;
     put(c, 10);
-    expect(heard(c, call)).toEqual(revisions(2, 11));
+    expect(receivedRevisions(c, call)).toEqual(revisions(2, 11));
     put(c, 40);
-    const sent = heard(c, call).length;
+    const sent = receivedRevisions(c, call).length;
     expect(sent * VALUE.length).toBeGreaterThanOrEqual(SEND_WINDOW_BYTES - PIECE);
     expect(sent * VALUE.length).toBeLessThan(SEND_WINDOW_BYTES + PIECE);
     expect(states(c)).toEqual(['synced']);
@@ -61,7 +61,7 @@ describe('a client that does not read its watch stream', () => {
     put(c, 1);
     expect(states(c)).toEqual(['victim']);
     put(c, 100);
-    expect(heard(c, call)).toHaveLength(sent);
+    expect(receivedRevisions(c, call)).toHaveLength(sent);
     expect(states(c)).toEqual(['victim']);
   });
 
@@ -70,7 +70,7 @@ describe('a client that does not read its watch stream', () => {
     const call = watch(c);
     c.isReading = false;
     put(c, 250);
-    c.readOn(0);
+    c.resumeReading(0);
     const seen = new Set<unknown>();
     for (let i = 0; i < 500; i++) {
       c.run(1 * MS);
@@ -78,7 +78,7 @@ describe('a client that does not read its watch stream', () => {
     }
     expect([...seen]).toEqual(['victim', 'unsynced', 'synced']);
     put(c, 3);
-    expect(heard(c, call)).toEqual(revisions(2, 254));
+    expect(receivedRevisions(c, call)).toEqual(revisions(2, 254));
   });
 
   it('behaves the same after a checkpoint restore at any stage', () => {
@@ -93,7 +93,7 @@ describe('a client that does not read its watch stream', () => {
         put(c, count);
         swap();
       }
-      c.readOn(0);
+      c.resumeReading(0);
       for (let i = 0; i < 20; i++) {
         c.run(7 * MS);
         swap();
@@ -111,9 +111,9 @@ describe('a client that does not read its watch stream', () => {
     c.isReading = true;
     const quick = watch(c, { startRevision: 2n });
     c.run(300 * MS);
-    expect(heard(c, slow).length).toBeLessThan(200);
+    expect(receivedRevisions(c, slow).length).toBeLessThan(200);
     put(c, 1);
-    expect(heard(c, quick)).toEqual(revisions(2, 202));
+    expect(receivedRevisions(c, quick)).toEqual(revisions(2, 202));
   });
 
   it('receives the compaction error after the events already in flight', () => {
@@ -122,9 +122,9 @@ describe('a client that does not read its watch stream', () => {
     c.isReading = false;
     put(c, 250);
     c.call(0, KVService.Compact, { revision: 251n });
-    c.readOn(0);
+    c.resumeReading(0);
     c.run(1000 * MS);
-    const events = heard(c, call);
+    const events = receivedRevisions(c, call);
     expect(events).toEqual(revisions(2, events.length + 1));
     const last = WatchResponse.decode(c.record(call).messages.at(-1) ?? new Uint8Array());
     expect(last).toMatchObject({ canceled: true, compactRevision: 251n });
@@ -145,7 +145,7 @@ it('gateway watches are also flow-controlled', () => {
   const bytes = (): number => c.record(call).messages.reduce((sum, { length }) => sum + length, 0);
   expect(bytes()).toBeLessThan(SEND_WINDOW_BYTES + 2 * PIECE);
   expect(states(c)).toEqual(['victim']);
-  c.readOn(0);
+  c.resumeReading(0);
   c.run(1000 * MS);
   const text = fromUtf8(concatBytes(c.record(call).messages));
   const found = [...text.matchAll(/"mod_revision":"(\d+)"/g)].map(([, revision]) =>
@@ -168,7 +168,7 @@ it('an unread v2 stream is closed once it is 100 events behind, as in etcd', () 
   };
   for (let i = 0; i < 150; i++) set();
   expect(c.record(call).end).toBeUndefined();
-  c.readOn(0);
+  c.resumeReading(0);
   c.run(100 * MS);
   expect(c.record(call).end).toEqual({ code: 0, message: '' });
   expect(c.record(call).messages.length).toBeLessThan(150);
@@ -186,7 +186,7 @@ it("a snapshot streams the state at request time, at the client's reading speed"
   expect(concatBytes(blobs()).length).toBeLessThan(SEND_WINDOW_BYTES + 40_000);
   put(c, 5);
   c.swap(0);
-  c.readOn(0);
+  c.resumeReading(0);
   c.until(() => c.record(call).end !== undefined);
   const file = concatBytes(blobs());
   expect(decodeSnapshotFile(file)).toMatchObject({ type: 'snapshot', hasHash: true });

@@ -11,12 +11,12 @@ import {
   type WatchResponse as WatchMessage,
 } from '#etcd/api/gen/rpc.ts';
 import { WatchService } from '#etcd/api/rpc.ts';
-import { ERRORS, statusText } from '#etcd/api/errors.ts';
+import { ERRORS, formatGrpcStatus } from '#etcd/api/errors.ts';
 import { type EventId, simTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import type { WatchResponse } from '#etcd/mvcc/watch/watcher.ts';
 import type { WatchStream } from '#etcd/mvcc/watch/watch-stream.ts';
-import { refuseWatch } from '#etcd/server/auth/permissions.ts';
+import { checkWatchPermission } from '#etcd/server/auth/permissions.ts';
 import { headerOf, stream as respond } from '#etcd/server/responses/answer.ts';
 import { isRuleDisabled } from '#etcd/server/contract/broken-rules.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
@@ -24,7 +24,7 @@ import type { CallId } from '#etcd/server/contract/step.ts';
 import { toEventMessage } from '#etcd/server/responses/kv-messages.ts';
 import { INNER_CLIENT } from '#etcd/server/state/outbox.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
-import { spoiltWatch } from '#etcd/server/kv/planted-faults.ts';
+import { corruptWatchResponse } from '#etcd/server/kv/planted-faults.ts';
 import { fragmentLimit, fragmentsOf } from '#etcd/server/watch/fragments.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
@@ -62,7 +62,7 @@ export function watchMessage(server: ServerState, call: OpenCall, body: Bytes): 
       if (stream.cancel(id) !== undefined) return;
       client.progress.delete(id);
       client.fragments.delete(id);
-      cancelled(server, call, id, '', { revision: server.machine.kv.currentRevision });
+      sendCanceled(server, call, id, '', { revision: server.machine.kv.currentRevision });
       return;
     }
     case 'progressRequest':
@@ -90,7 +90,7 @@ function create(
       ? askedRevision + 1
       : askedRevision;
   const filters = isRuleDisabled(server.config, 'watch-no-filter') ? [] : r.filters;
-  const denied = refuseWatch(server, call, { key, rangeEnd: r.rangeEnd });
+  const denied = checkWatchPermission(server, call, { key, rangeEnd: r.rangeEnd });
   const refusal =
     denied ??
     (askedRevision < 0 && versionRules(server.config).refusesNegativeWatches
@@ -100,7 +100,7 @@ function create(
     refusal !== undefined
       ? {
           type: 'refused' as const,
-          message: denied === undefined ? refusal.message : statusText(refusal),
+          message: denied === undefined ? refusal.message : formatGrpcStatus(refusal),
         }
       : stream.watch({
           key,
@@ -161,7 +161,7 @@ function progressNow(server: ServerState, call: OpenCall): void {
   respondTo(server, call, { watchId: -1n, header: headerOf(server, BigInt(revision)) }, event);
 }
 
-function cancelled(
+function sendCanceled(
   server: ServerState,
   call: OpenCall,
   watch: number,
@@ -222,7 +222,7 @@ function deliver(
   { watchId, events, revision, compactRevision }: WatchResponse,
 ): void {
   if (compactRevision !== 0) {
-    cancelled(server, call, watchId, 'compacted', { revision: 0, compactRevision });
+    sendCanceled(server, call, watchId, 'compacted', { revision: 0, compactRevision });
     return;
   }
   if (client.progress.has(watchId)) client.progress.set(watchId, false);
@@ -241,7 +241,7 @@ function deliver(
   );
   const header = { ...headerOf(server, 0n), revision: BigInt(revision) };
   const whole = { watchId: BigInt(watchId), events: events.map(toEventMessage), header };
-  const told = server.config.broken.length === 0 ? [whole] : spoiltWatch(server, whole);
+  const told = server.config.broken.length === 0 ? [whole] : corruptWatchResponse(server, whole);
   const pieces = client.fragments.has(watchId)
     ? told.flatMap((one) => fragmentsOf(one, fragmentLimit(server)))
     : told;

@@ -37,7 +37,7 @@ export const addressOf = (server: PreviewServer): string => server.resolvedUrls?
  * Schema of the harness's response to `load`. The harness is test code, so its types are not
  * available here.
  */
-const Answer = v.variant('type', [
+const HarnessResponse = v.variant('type', [
   v.object({ type: v.literal('ok'), answer: v.looseObject({ perSecond: v.number() }) }),
   v.object({ type: v.literal('failed'), message: v.string() }),
 ]);
@@ -70,7 +70,7 @@ export async function openHarness(): Promise<Harness> {
   return {
     load: async (workers, load) => {
       const request = JSON.stringify({ type: 'load', workers, options: { nodes: 3, ...load } });
-      const answer = v.parse(Answer, await page.evaluate(`window.harness(${request})`));
+      const answer = v.parse(HarnessResponse, await page.evaluate(`window.harness(${request})`));
       if (answer.type === 'failed') throw new Error(answer.message);
       return answer.answer.perSecond;
     },

@@ -13,4 +13,4 @@ export const CHROMIUM_FLAGS = [
 ];
 
 /** Rasterizes whole tiles on a single thread so that screenshots are deterministic. */
-export const SAME_PICTURES = ['--disable-partial-raster', '--num-raster-threads=1'];
+export const DETERMINISTIC_RASTER_FLAGS = ['--disable-partial-raster', '--num-raster-threads=1'];

@@ -67,8 +67,8 @@ export class HeapUsage {
     const parts: HeapPart[] = [];
     for (const { type, url, targetId } of ours) {
       for (let i = 0; i < COLLECTIONS; i++)
-        await this.#ask(targetId, 'HeapProfiler.collectGarbage');
-      const usage = v.parse(Usage, await this.#ask(targetId, 'Runtime.getHeapUsage'));
+        await this.#sendCommand(targetId, 'HeapProfiler.collectGarbage');
+      const usage = v.parse(Usage, await this.#sendCommand(targetId, 'Runtime.getHeapUsage'));
       const name =
         type === 'page' ? 'page' : (url.split('/').at(-1) ?? url).replace(/-[^-]*\.js$/, '');
       parts.push({
@@ -81,7 +81,7 @@ export class HeapUsage {
     return parts;
   }
 
-  async #ask(targetId: string, method: string): Promise<unknown> {
+  async #sendCommand(targetId: string, method: string): Promise<unknown> {
     const known =
       this.#sessions.get(targetId) ??
       (await this.#session.send('Target.attachToTarget', { targetId, flatten: false })).sessionId;

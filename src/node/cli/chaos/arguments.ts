@@ -3,7 +3,7 @@
 import { parseMicros } from '#terminal/text/duration.ts';
 import { FAULT_MIXES } from '#analysis/chaos/fault-plans/mix.ts';
 import { BROKEN_RULES, type BrokenRule } from '#base/broken-rule.ts';
-import { PROFILE_CHOICE, profileOf, type EtcdVersion } from '#base/etcd-version.ts';
+import { PROFILE_CHOICES_TEXT, profileOf, type EtcdVersion } from '#base/etcd-version.ts';
 
 /** Error for a rule that no cluster run can violate, so the search is not started. */
 const NO_WHOLE_CLUSTER =
@@ -84,7 +84,7 @@ export function readArguments(args: readonly string[]): ChaosArguments | string 
   if (mix !== undefined && FAULT_MIXES[mix] === undefined)
     return `--mix: one of ${Object.keys(FAULT_MIXES).join(', ')}`;
   const profile = profileOf(flags.get('profile'));
-  if (flags.has('profile') && profile === undefined) return `--profile: ${PROFILE_CHOICE}`;
+  if (flags.has('profile') && profile === undefined) return `--profile: ${PROFILE_CHOICES_TEXT}`;
   const name = flags.get('break');
   const broken = BROKEN_RULES.find((known) => known === name);
   if (name !== undefined && broken === undefined)

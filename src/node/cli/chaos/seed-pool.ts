@@ -30,14 +30,14 @@ export async function runSeeds(
   const entry = fileURLToPath(new URL(`./seed-worker${extname(import.meta.url)}`, import.meta.url));
   const children = Array.from({ length: jobs }, () => fork(entry, { serialization: 'advanced' }));
   try {
-    await deal(children, args, report);
+    await distributeSeeds(children, args, report);
   } finally {
     for (const child of children) child.kill();
   }
 }
 
 /** Sends each process a seed, and another whenever it reports a result. */
-function deal(
+function distributeSeeds(
   children: readonly ChildProcess[],
   args: ChaosArguments,
   report: (seed: SeedReport) => boolean,

@@ -9,7 +9,7 @@ import { FAULT_MIXES } from '#analysis/chaos/fault-plans/mix.ts';
 import { firstLine, scenarioLines, scenarioText } from '#analysis/chaos/scenario-lines.ts';
 import { mixOfSeed, seedPlan } from '#analysis/chaos/seed-plan.ts';
 import { shrink } from '#analysis/chaos/shrink.ts';
-import { violationText } from '#analysis/checker/report/violation.ts';
+import { formatViolation } from '#analysis/checker/report/violation.ts';
 import type { ChaosArguments } from '#node/cli/chaos/arguments.ts';
 import type { RunSpec } from '#sim/run/spec.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
@@ -76,12 +76,12 @@ export function runSeed(args: ChaosArguments, seed: number): SeedReport {
         );
   return {
     seed,
-    violations: result.violations.map(violationText),
+    violations: result.violations.map(formatViolation),
     scenario:
       short === undefined
         ? undefined
-        : `${short.text}# ${violationText(short.violation).replaceAll('\n', '\n# ')}`,
-    run: args.folder === undefined ? undefined : runText(spec, endedAt),
+        : `${short.text}# ${formatViolation(short.violation).replaceAll('\n', '\n# ')}`,
+    run: args.folder === undefined ? undefined : formatRunScenario(spec, endedAt),
     isCalm: plan.mix.disruption,
     acknowledged,
     changes,
@@ -93,7 +93,7 @@ export function runSeed(args: ChaosArguments, seed: number): SeedReport {
   };
 }
 
-function runText(spec: RunSpec, endedAt: number): string | undefined {
+function formatRunScenario(spec: RunSpec, endedAt: number): string | undefined {
   const lines = scenarioLines(spec);
   return lines === undefined
     ? undefined

@@ -5,25 +5,25 @@
 
 import { eventLine } from '#analysis/incident/event-line.ts';
 import type { Incident } from '#analysis/incident/incident.ts';
-import { timeText } from '#analysis/incident/log/time.ts';
-import { doubtsOf, electionText } from '#analysis/incident/messages/doubts.ts';
+import { formatLogTime } from '#analysis/incident/log/time.ts';
+import { formatUncertainties, formatElection } from '#analysis/incident/messages/doubts.ts';
 import type { englishIncident } from '#analysis/incident/messages/en.ts';
 
-type Words = typeof englishIncident;
+type IncidentMessages = typeof englishIncident;
 
-interface Told {
+interface Explanation {
   readonly at: number;
   readonly lines: readonly string[];
 }
 
-function successions({ successions: all }: Incident, words: Words): readonly Told[] {
+function successions({ successions: all }: Incident, words: IncidentMessages): readonly Explanation[] {
   return all.map(({ at, leader, term, cause, isSuggested }) => {
     const advice = words.advice(cause.type);
     const why = `${isSuggested ? words.likely : ''}${words.cause(cause)}`;
     return {
       at,
       lines: [
-        `${timeText(at)} ${words.succession(leader, term)}`,
+        `${formatLogTime(at)} ${words.succession(leader, term)}`,
         `  ${why}`,
         ...(advice === undefined ? [] : [`  ${words.advised}${advice}`]),
       ],
@@ -31,17 +31,17 @@ function successions({ successions: all }: Incident, words: Words): readonly Tol
   });
 }
 
-const lostElections = ({ elections }: Incident, words: Words): readonly Told[] =>
+const lostElections = ({ elections }: Incident, words: IncidentMessages): readonly Explanation[] =>
   elections
     .filter(({ outcome }) => outcome !== 'won')
     .map((election) => ({
       at: election.from,
-      lines: [`${timeText(election.from)} ${electionText(election, words)}`],
+      lines: [`${formatLogTime(election.from)} ${formatElection(election, words)}`],
     }));
 
-export function explain(incident: Incident, words: Words): readonly string[] {
+export function explain(incident: Incident, words: IncidentMessages): readonly string[] {
   const all = [...successions(incident, words), ...lostElections(incident, words)].toSorted(
     (a, b) => a.at - b.at,
   );
-  return [...all.flatMap(({ lines }) => lines), ...doubtsOf(incident, words, eventLine)];
+  return [...all.flatMap(({ lines }) => lines), ...formatUncertainties(incident, words, eventLine)];
 }

@@ -4,7 +4,7 @@
  */
 
 import { plainLogs, type Recording } from '#node/cli/incident/recorded.ts';
-import type { GivenLog } from '#analysis/incident/log/read-logs.ts';
+import type { LogFile } from '#analysis/incident/log/read-logs.ts';
 import { utf8 } from '#base/bytes.ts';
 
 interface TimedLine {
@@ -34,7 +34,7 @@ function linesOf({ logs }: Recording): readonly (readonly TimedLine[])[] {
 /** Writes one file per member. */
 const files =
   (write: (line: TimedLine) => string) =>
-  (recording: Recording): readonly GivenLog[] =>
+  (recording: Recording): readonly LogFile[] =>
     linesOf(recording).map((lines) => ({
       name: `${lines[0]?.member ?? ''}.log`,
       bytes: utf8(lines.map((line) => `${write(line)}\n`).join('')),
@@ -43,7 +43,7 @@ const files =
 /** Writes all members' lines to one file, sorted by time. */
 const together =
   (write: (line: TimedLine) => string) =>
-  (recording: Recording): readonly GivenLog[] => {
+  (recording: Recording): readonly LogFile[] => {
     const lines = linesOf(recording).flat().toSorted((a, b) => (a.time < b.time ? -1 : a.time > b.time ? 1 : 0)); // prettier-ignore
     return [{ name: 'all.log', bytes: utf8(lines.map((line) => `${write(line)}\n`).join('')) }];
   };
@@ -70,9 +70,9 @@ const withSortedFields = (text: string): string =>
     [...text.matchAll(/"([^"]+)":/g)].map(([, name = '']) => name).toSorted(),
   );
 
-export type Form = readonly [name: string, form: (recording: Recording) => readonly GivenLog[]];
+export type LogFormatVariant = readonly [name: string, form: (recording: Recording) => readonly LogFile[]];
 
-export const FORMS: readonly Form[] = [
+export const LOG_FORMAT_VARIANTS: readonly LogFormatVariant[] = [
   ['from journalctl -o json', files((line) => JSON.stringify(journalEntry(line)))],
   [
     'from journalctl -o json, as bytes',

@@ -2,9 +2,9 @@
 import { describe, expect, it } from 'vitest';
 
 import { explain } from '#node/cli/incident/explain.ts';
-import { playableScenario, playedFailure } from '#node/cli/incident/scenario.ts';
+import { reproducibleScenario, findScenarioFailure } from '#node/cli/incident/scenario.ts';
 import { plainLogs, recordings } from '#node/cli/incident/recorded.ts';
-import { tellAll } from '#analysis/incident/testing/tell-all.ts';
+import { analyzeAll } from '#analysis/incident/testing/tell-all.ts';
 import { utf8 } from '#base/bytes.ts';
 import { chineseIncident } from '#analysis/incident/messages/zh.ts';
 import { englishIncident } from '#analysis/incident/messages/en.ts';
@@ -26,19 +26,19 @@ const LOG =
   line(21, 'a1 is starting a new election at term 7') +
   line(21, 'a1 became leader at term 8');
 
-const incident = tellAll([{ name: 'db-1.log', bytes: utf8(LOG) }]);
+const incident = analyzeAll([{ name: 'db-1.log', bytes: utf8(LOG) }]);
 
 describe('an incident', () => {
   it('is reproduced in the simulator with renamed members and terms starting at 2', () => {
-    const scenario = playableScenario(incident, englishIncident.notes);
+    const scenario = reproducibleScenario(incident, englishIncident.notes);
     const text =
       scenario.type === 'ok' ? scenario.text : englishIncident.noScenario(scenario.reason);
     expect(text).toContain('# etcd-1 is ');
     expect(text).toContain('add 5 to get the terms in the logs');
     expect(text).toMatch(/play kill etcd-\d\n/);
-    expect(playedFailure(text)).toBe(undefined);
+    expect(findScenarioFailure(text)).toBe(undefined);
     // The scenario's expectations are enforced, so a different leader fails.
-    expect(playedFailure(text.replace(/leader = etcd-\d/, 'leader = etcd-9'))).not.toBe(undefined);
+    expect(findScenarioFailure(text.replace(/leader = etcd-\d/, 'leader = etcd-9'))).not.toBe(undefined);
   });
 
   it('is explained in both languages', () => {
@@ -55,7 +55,7 @@ describe('a recorded incident', () => {
   it.each(recordings.map((recording) => [recording.name, recording] as const))(
     'produces the same leaders in the simulator: %s',
     (_name, recording) => {
-      const scenario = playableScenario(tellAll(plainLogs(recording)), englishIncident.notes);
+      const scenario = reproducibleScenario(analyzeAll(plainLogs(recording)), englishIncident.notes);
       const text =
         scenario.type === 'ok' ? scenario.text : englishIncident.noScenario(scenario.reason);
       const leaders = [...text.matchAll(/"leader = (\S+) and term = (\d+) on/g)].map(

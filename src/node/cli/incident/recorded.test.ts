@@ -7,19 +7,19 @@ import { describe, expect, it } from 'vitest';
 
 import { eventLine } from '#analysis/incident/event-line.ts';
 import type { Incident } from '#analysis/incident/incident.ts';
-import type { GivenLog } from '#analysis/incident/log/read-logs.ts';
-import { FORMS } from '#node/cli/incident/forms.ts';
+import type { LogFile } from '#analysis/incident/log/read-logs.ts';
+import { LOG_FORMAT_VARIANTS } from '#node/cli/incident/forms.ts';
 import { pastedLog, plainLogs, recordings, type Recording } from '#node/cli/incident/recorded.ts';
-import { tellAll } from '#analysis/incident/testing/tell-all.ts';
+import { analyzeAll } from '#analysis/incident/testing/tell-all.ts';
 import { utf8 } from '#base/bytes.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
 
-const told = new Map<Recording, Incident>();
+const baselineCache = new Map<Recording, Incident>();
 
 /** Analyzes the unmodified logs, as the baseline for every other format. */
-function toldPlainly(recording: Recording): Incident {
-  const incident = told.get(recording) ?? tellAll(plainLogs(recording));
-  told.set(recording, incident);
+function baselineIncident(recording: Recording): Incident {
+  const incident = baselineCache.get(recording) ?? analyzeAll(plainLogs(recording));
+  baselineCache.set(recording, incident);
   return incident;
 }
 
@@ -30,12 +30,12 @@ const leadersOf = ({ events }: Incident): readonly string[] =>
  * Returns all events except leader changes, which are only seen once the leader serves clients.
  * Formatted for comparison with the recording.
  */
-const doneTo = ({ events }: Incident): readonly string[] =>
+const inferredEvents = ({ events }: Incident): readonly string[] =>
   events.flatMap(({ what, member, alarm, state }) =>
     what === 'leader' ? [] : [[what, member, alarm, state].filter(Boolean).join(' ')],
   );
 
-const trulyDone = ({ events }: Recording): readonly string[] =>
+const recordedEvents = ({ events }: Recording): readonly string[] =>
   events.flatMap(({ what, member, alarm, state }) =>
     what === 'leader' || what === 'disk-ok'
       ? []
@@ -46,8 +46,8 @@ const trulyDone = ({ events }: Recording): readonly string[] =>
  * Time tolerances in ms. A partitioned member can take up to ten seconds to reconnect after the
  * network heals.
  */
-const CLOSE = 1500;
-const HEARD_AGAIN = 12_000;
+const TOLERANCE_MILLIS = 1500;
+const HEAL_TOLERANCE_MILLIS = 12_000;
 
 const linesOf = (incident: Incident): readonly string[] => incident.events.map(eventLine);
 
@@ -69,7 +69,7 @@ function byTime({ logs }: Recording): string {
 const each = (
   { logs }: Recording,
   change: (text: string, member: string) => string,
-): readonly GivenLog[] =>
+): readonly LogFile[] =>
   logs.map(({ member, text }) => ({ name: `${member}.log`, bytes: utf8(change(text, member)) }));
 
 const prefixed = (text: string, prefix: (line: string) => string): string =>
@@ -79,7 +79,7 @@ const prefixed = (text: string, prefix: (line: string) => string): string =>
     .map((line) => `${prefix(line)}${line}\n`)
     .join('');
 
-const CHANGED: readonly (readonly [string, (recording: Recording) => readonly GivenLog[]])[] = [
+const CHANGED: readonly (readonly [string, (recording: Recording) => readonly LogFile[]])[] = [
   [
     'with line ends of Windows',
     (recording) => each(recording, (text) => text.replaceAll('\n', '\r\n')),
@@ -129,17 +129,17 @@ describe('real incident logs', () => {
   it.each(recordings.map((recording) => [recording.name, recording] as const))(
     'yield the recorded events: %s',
     (_name, recording) => {
-      const incident = toldPlainly(recording);
+      const incident = baselineIncident(recording);
       expect(leadersOf(incident)).toEqual(
         recording.events.flatMap(({ what, term, member }) =>
           what === 'leader' ? [`${term} ${member}`] : [],
         ),
       );
-      expect(doneTo(incident).toSorted()).toEqual(trulyDone(recording).toSorted());
+      expect(inferredEvents(incident).toSorted()).toEqual(recordedEvents(recording).toSorted());
       for (const { t, what, member, term } of recording.events.filter(
         (event) => event.what !== 'disk-ok',
       )) {
-        const limit = what === 'heal' ? HEARD_AGAIN : CLOSE;
+        const limit = what === 'heal' ? HEAL_TOLERANCE_MILLIS : TOLERANCE_MILLIS;
         const isTold = incident.events.some(
           (event) =>
             event.what === (what === 'restart' ? 'start' : what) &&
@@ -152,10 +152,10 @@ describe('real incident logs', () => {
     },
   );
 
-  it.each([...CHANGED, ...FORMS])('yield the same events %s', (_name, form) => {
+  it.each([...CHANGED, ...LOG_FORMAT_VARIANTS])('yield the same events %s', (_name, form) => {
     for (const recording of recordings)
-      expect(linesOf(tellAll(form(recording))), recording.name).toEqual(
-        linesOf(toldPlainly(recording)),
+      expect(linesOf(analyzeAll(form(recording))), recording.name).toEqual(
+        linesOf(baselineIncident(recording)),
       );
   });
 
@@ -173,17 +173,17 @@ describe('real incident logs', () => {
     'cut-first-and-last-line.log journalctl-etcd-1.log',
     'journalctl-pager-cut.log journalctl-etcd-1.log',
   ])('yield the leaders and the kill from pasted text: %s', (names) => {
-    const incident = tellAll(names.split(' ').map(pastedLog));
+    const incident = analyzeAll(names.split(' ').map(pastedLog));
     expect(leadersOf(incident)).toEqual(['2 etcd-2', '3 etcd-1']);
-    expect(doneTo(incident).filter((done) => !done.startsWith('start'))).toEqual(['kill etcd-2']);
+    expect(inferredEvents(incident).filter((done) => !done.startsWith('start'))).toEqual(['kill etcd-2']);
   });
 
   it('yield the same events when timestamped lines are merged into one file', () => {
     for (const recording of JSON_RECORDINGS) {
-      const mixed = tellAll([{ name: 'all.log', bytes: utf8(byTime(recording)) }]);
-      const plain = toldPlainly(recording);
+      const mixed = analyzeAll([{ name: 'all.log', bytes: utf8(byTime(recording)) }]);
+      const plain = baselineIncident(recording);
       expect(leadersOf(mixed), recording.name).toEqual(leadersOf(plain));
-      expect(doneTo(mixed).toSorted(), recording.name).toEqual(doneTo(plain).toSorted());
+      expect(inferredEvents(mixed).toSorted(), recording.name).toEqual(inferredEvents(plain).toSorted());
     }
   });
 
@@ -207,10 +207,10 @@ describe('real incident logs', () => {
       )
         continue;
       // Without its startup lines, a member may be identified only by its ID.
-      const named = leadersOf(tellAll(late)).map((leader) =>
+      const named = leadersOf(analyzeAll(late)).map((leader) =>
         recording.members.reduce((text, { id, name }) => text.replace(id, name), leader),
       );
-      expect(named, recording.name).toEqual(leadersOf(toldPlainly(recording)));
+      expect(named, recording.name).toEqual(leadersOf(baselineIncident(recording)));
     }
   });
 
@@ -226,10 +226,10 @@ describe('real incident logs', () => {
                 `"ts":"${new Date(Date.parse(time) + 3_600_000).toISOString()}"`,
             ),
       );
-      const incident = tellAll(shifted);
-      expect(leadersOf(incident), recording.name).toEqual(leadersOf(toldPlainly(recording)));
-      expect(doneTo(incident).toSorted(), recording.name).toEqual(
-        doneTo(toldPlainly(recording)).toSorted(),
+      const incident = analyzeAll(shifted);
+      expect(leadersOf(incident), recording.name).toEqual(leadersOf(baselineIncident(recording)));
+      expect(inferredEvents(incident).toSorted(), recording.name).toEqual(
+        inferredEvents(baselineIncident(recording)).toSorted(),
       );
       const clock = incident.clocks.find(({ member }) => member === wrong);
       expect(Math.abs((clock?.shift ?? 0) + 3_600_000), recording.name).toBeLessThanOrEqual(

@@ -5,13 +5,13 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 
-import type { GivenLog } from '#analysis/incident/log/read-logs.ts';
+import type { LogFile } from '#analysis/incident/log/read-logs.ts';
 import { utf8 } from '#base/bytes.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
 
 const FOLDER = new URL('../../../../testdata/real-logs/', import.meta.url);
 
-export interface TrueEvent {
+export interface GroundTruthEvent {
   readonly t: string;
   readonly what: string;
   readonly member: string;
@@ -24,7 +24,7 @@ export interface Recording {
   readonly name: string;
   readonly version: string;
   readonly members: readonly { readonly name: string; readonly id: string }[];
-  readonly events: readonly TrueEvent[];
+  readonly events: readonly GroundTruthEvent[];
   readonly logs: readonly { readonly member: string; readonly text: string }[];
 }
 
@@ -55,11 +55,11 @@ export const recordings: readonly Recording[] = nonEmpty(
   'recorded incidents',
 ).map(readRecording);
 
-export const plainLogs = ({ logs }: Pick<Recording, 'logs'>): readonly GivenLog[] =>
+export const plainLogs = ({ logs }: Pick<Recording, 'logs'>): readonly LogFile[] =>
   logs.map(({ member, text }) => ({ name: `${member}.log`, bytes: utf8(text) }));
 
 /** Loads one pasted form of the logs of a leader kill. */
-export const pastedLog = (name: string): GivenLog => ({
+export const pastedLog = (name: string): LogFile => ({
   name,
   bytes: new Uint8Array(readFileSync(new URL(`21-pasted-forms/${name}`, FOLDER))),
 });

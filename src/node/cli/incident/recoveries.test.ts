@@ -7,26 +7,26 @@ import { gunzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
 
 import { plainLogs, type Recording } from '#node/cli/incident/recorded.ts';
-import { playedFailure } from '#node/cli/incident/scenario.ts';
+import { findScenarioFailure } from '#node/cli/incident/scenario.ts';
 import type { Incident } from '#analysis/incident/incident.ts';
-import { playedPart, resumed } from '#analysis/incident/parts.ts';
+import { reproduciblePart, resumed } from '#analysis/incident/parts.ts';
 import { SEEDS, writeScenario } from '#analysis/incident/scenario.ts';
-import { tellAll } from '#analysis/incident/testing/tell-all.ts';
+import { analyzeAll } from '#analysis/incident/testing/tell-all.ts';
 import { englishIncident } from '#analysis/incident/messages/en.ts';
 
-function tell(name: string): Incident {
+function loadIncident(name: string): Incident {
   const text = gunzipSync(
     readFileSync(
       new URL(`../../../../testdata/incidents/recoveries/${name}.json.gz`, import.meta.url),
     ),
   ).toString();
   // The fixture has this shape.
-  return tellAll(plainLogs(JSON.parse(text) as Pick<Recording, 'logs'>));
+  return analyzeAll(plainLogs(JSON.parse(text) as Pick<Recording, 'logs'>));
 }
 
 function failureOf(incident: Incident): string | undefined {
   const written = writeScenario(incident, SEEDS, englishIncident.notes);
-  return written.type === 'ok' ? playedFailure(written.text) : written.reason.type;
+  return written.type === 'ok' ? findScenarioFailure(written.text) : written.reason.type;
 }
 
 const leadersOf = ({ events }: Incident): string =>
@@ -34,7 +34,7 @@ const leadersOf = ({ events }: Incident): string =>
     .flatMap(({ what, member, term }) => (what === 'leader' ? `${member} ${term}` : []))
     .join(', ');
 
-const replaced = tell('replaced-3.4');
+const replaced = loadIncident('replaced-3.4');
 const lifeOf = (name: string): string =>
   replaced.events
     .flatMap(({ what, member }) => (member === name && what !== 'leader' ? what : []))
@@ -64,15 +64,15 @@ it('replays a part from its initial members, leader and faults', () => {
 });
 
 it('detects a forced new cluster and replays it with the re-added members', () => {
-  const grown = tell('grown-3.4');
+  const grown = loadIncident('grown-3.4');
   expect(grown.successions.map(({ cause }) => cause.type)).toEqual(['first', 'forced']);
   expect(failureOf(grown)).toBeUndefined();
 });
 
 it('treats terms repeated after a restore as a separate part with its own leaders and no clock shift', () => {
-  const restored = tell('restored');
+  const restored = loadIncident('restored');
   expect(leadersOf(restored)).toBe('etcd-1 2, etcd-1 3, etcd-2 4, etcd-2 5, etcd-3 2, etcd-1 3');
   expect(restored.clocks.map(({ shift }) => shift)).toEqual([0, 0, 0]);
-  expect(leadersOf(playedPart(restored, 1))).toBe('etcd-3 2, etcd-1 3');
-  expect(failureOf(playedPart(restored, 1))).toBeUndefined();
+  expect(leadersOf(reproduciblePart(restored, 1))).toBe('etcd-3 2, etcd-1 3');
+  expect(failureOf(reproduciblePart(restored, 1))).toBeUndefined();
 });

@@ -18,7 +18,7 @@ import { playScenarioSync } from '#sim/scenario/driver.ts';
 const silent = (): void => undefined;
 
 /** Runs a scenario and returns its first failed expectation, if any. */
-export function playedFailure(text: string): string | undefined {
+export function findScenarioFailure(text: string): string | undefined {
   const { failure } = playScenarioSync(
     {
       text,
@@ -34,12 +34,12 @@ export function playedFailure(text: string): string | undefined {
     : `line ${failure.line}: ${failure.text}: ${failure.message}`;
 }
 
-export function playableScenario(incident: Incident, notes: ScenarioNotes): WrittenScenario {
+export function reproducibleScenario(incident: Incident, notes: ScenarioNotes): WrittenScenario {
   let failure = '';
   for (let seed = 1; seed <= SEEDS; seed++) {
     const written = writeScenario(incident, seed, notes);
     if (written.type === 'error') return written;
-    const failed = playedFailure(written.text);
+    const failed = findScenarioFailure(written.text);
     if (failed === undefined) return written;
     failure = failed;
   }

@@ -7,10 +7,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 
-import { plainLogs, type Recording, type TrueEvent } from '#node/cli/incident/recorded.ts';
-import { playableScenario } from '#node/cli/incident/scenario.ts';
-import { partBegins, partOf, playedPart } from '#analysis/incident/parts.ts';
-import { tellAll } from '#analysis/incident/testing/tell-all.ts';
+import { plainLogs, type Recording, type GroundTruthEvent } from '#node/cli/incident/recorded.ts';
+import { reproducibleScenario } from '#node/cli/incident/scenario.ts';
+import { partStartTimes, partOf, reproduciblePart } from '#analysis/incident/parts.ts';
+import { analyzeAll } from '#analysis/incident/testing/tell-all.ts';
 import { englishIncident } from '#analysis/incident/messages/en.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
 
@@ -20,7 +20,7 @@ const FOLDER = new URL('../../../../testdata/incidents/faults/', import.meta.url
 const read = (file: string): Recording =>
   JSON.parse(gunzipSync(readFileSync(new URL(file, FOLDER))).toString()) as Recording;
 
-const textOf = ({ what, member, term }: Omit<TrueEvent, 't'>): string =>
+const textOf = ({ what, member, term }: Omit<GroundTruthEvent, 't'>): string =>
   `${what === 'restart' ? 'start' : what} ${member} ${term ?? ''}`.trim();
 
 /** Events that appear in no log, such as a frozen follower. */
@@ -31,7 +31,7 @@ const UNSEEN: Readonly<Record<string, readonly string[]>> = {
 describe.each(nonEmpty(readdirSync(FOLDER), 'recordings').map(read))(
   'the logs of $name',
   (recording) => {
-    const incident = tellAll(plainLogs(recording));
+    const incident = analyzeAll(plainLogs(recording));
     const done = recording.events
       .map(textOf)
       .filter((text) => UNSEEN[recording.name]?.includes(text) !== true);
@@ -42,7 +42,7 @@ describe.each(nonEmpty(readdirSync(FOLDER), 'recordings').map(read))(
     });
 
     it('produce the same leaders in the simulator', () => {
-      const scenario = playableScenario(incident, englishIncident.notes);
+      const scenario = reproducibleScenario(incident, englishIncident.notes);
       const text =
         scenario.type === 'ok' ? scenario.text : englishIncident.noScenario(scenario.reason);
       const leaders = [
@@ -60,7 +60,7 @@ it("does not infer a partition from a leadership transfer in a single member's l
   expect.hasAssertions();
   for (const log of plainLogs(read('rolling-restart.json.gz')))
     expect(
-      tellAll([log]).events.filter(
+      analyzeAll([log]).events.filter(
         ({ what, member }) => what === 'cut' && /^etcd-[123]$/.test(member),
       ),
       log.name,
@@ -79,13 +79,13 @@ it('reports an hour of faults in full and splits it into replayable parts', () =
     member,
     text: Array.from({ length: 20 }, (_, round) => later(text, round)).join(''),
   }));
-  const incident = tellAll(plainLogs({ ...recording, logs }));
+  const incident = analyzeAll(plainLogs({ ...recording, logs }));
   // All three members are killed between rounds.
   expect(incident.events).toHaveLength(20 * recording.events.length + 19 * 3);
-  const parts = partBegins(incident).map((_, part) => partOf(incident, part));
+  const parts = partStartTimes(incident).map((_, part) => partOf(incident, part));
   expect(parts).toHaveLength(3);
   expect(parts.flatMap(({ events }) => events)).toEqual(incident.events);
-  expect(playableScenario(playedPart(incident, 2), englishIncident.notes)).toMatchObject({
+  expect(reproducibleScenario(reproduciblePart(incident, 2), englishIncident.notes)).toMatchObject({
     type: 'ok',
   });
 });
@@ -96,9 +96,9 @@ it('replays a member replaced under the same name', () => {
     member,
     text: text.replaceAll('etcd-4', 'etcd-2'),
   }));
-  const incident = tellAll(plainLogs({ ...recording, logs }));
+  const incident = analyzeAll(plainLogs({ ...recording, logs }));
   expect(incident.initial).toHaveLength(3);
-  const scenario = playableScenario(incident, englishIncident.notes);
+  const scenario = reproducibleScenario(incident, englishIncident.notes);
   expect(
     scenario.type === 'ok' ? scenario.text : englishIncident.noScenario(scenario.reason),
   ).toContain('play start etcd-2');

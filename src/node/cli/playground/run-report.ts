@@ -5,12 +5,12 @@ import { writeFileSync } from 'node:fs';
 import { parseScenarioLine } from '#terminal/scenario-line.ts';
 import { FILE_BYTES_MAX } from '#base/files/problem.ts';
 import type { HeadlessArguments } from '#node/server/arguments.ts';
-import type { HeadlessEnd } from '#node/server/headless.ts';
+import type { HeadlessResult } from '#node/server/headless.ts';
 import { COMMANDS_MAX } from '#sim/run/spec.ts';
 import { whyUnreadable } from '#sim/run/scenario-limits.ts';
 import { STEPS_MAX } from '#sim/scenario/load.ts';
 import type { ScenarioProgress } from '#sim/scenario/progress.ts';
-import { runScript } from '#sim/simulator/script.ts';
+import { formatRunAsScenario } from '#sim/simulator/script.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
 function isExpectation(line: string): boolean {
@@ -53,7 +53,7 @@ function reportUnfinished(
  * written.
  */
 function saveRun(file: string, sim: Simulator): boolean {
-  const script = sim.isRecorded ? runScript(sim) : undefined;
+  const script = sim.isRecorded ? formatRunAsScenario(sim) : undefined;
   const problem =
     script === undefined
       ? `the run was too long to be recorded (the limits are ${COMMANDS_MAX} commands and ${FILE_BYTES_MAX / 1024 / 1024} MiB)`
@@ -71,7 +71,7 @@ function saveRun(file: string, sim: Simulator): boolean {
 export function reportRun(
   { file, save }: HeadlessArguments,
   text: string,
-  { failure, unfinished, violations, sim, instants }: HeadlessEnd,
+  { failure, unfinished, violations, sim, instants }: HeadlessResult,
   print: (text: string) => void,
 ): boolean {
   if (failure !== undefined)

@@ -10,9 +10,9 @@ import type { SiteArguments } from '#node/server/arguments.ts';
 import type { AttachQuery } from '#protocol/remote.ts';
 import { readEndpoints } from '#runtime/remote/endpoints.ts';
 import { readAccess } from '#node/server/attach/access.ts';
-import { AttachedAnswers } from '#node/server/attach/page-answers.ts';
-import type { RealClusterReader } from '#runtime/remote/real-cluster.ts';
-import { readerFrom } from '#node/server/attach/gateway.ts';
+import { RemoteClusterHandler } from '#node/server/attach/page-answers.ts';
+import type { RemoteClusterReader } from '#runtime/remote/real-cluster.ts';
+import { createRemoteReader } from '#node/server/attach/gateway.ts';
 import { freeClientPort } from '#node/server/ports/free-ports.ts';
 import { serveSite, type OpenPageFiles, type ServedSite } from '#node/server/page/site.ts';
 import { PageConnection } from '#node/server/page/page-connection.ts';
@@ -30,11 +30,11 @@ export interface PageSource {
 
 const EXIT_DELAY_MILLIS = 500;
 const LOCAL = /^http:\/\/(?:127\.0\.0\.1|localhost|\[::1\]):/;
-const EVERYWHERE = new Set(['0.0.0.0', '::']);
+const WILDCARD_HOSTS = new Set(['0.0.0.0', '::']);
 
 /** Returns the URLs of the page, starting with the one for the local machine. */
 function addressesOf(host: string, port: number, loopback: string): readonly string[] {
-  const names = EVERYWHERE.has(host)
+  const names = WILDCARD_HOSTS.has(host)
     ? [
         '127.0.0.1',
         ...Object.values(networkInterfaces()).flatMap((each = []) =>
@@ -100,9 +100,9 @@ function queryOf(
  * Creates a reader for a remote cluster.
  * @throws Error if a certificate or key is invalid
  */
-function readerFor(query: AttachQuery, mayWrite: boolean): RealClusterReader {
+function readerFor(query: AttachQuery, mayWrite: boolean): RemoteClusterReader {
   const user = query.user === '' ? undefined : { name: query.user, password: query.password };
-  return readerFrom(readEndpoints(query.endpoints, query), readAccess(query), user, mayWrite);
+  return createRemoteReader(readEndpoints(query.endpoints, query), readAccess(query), user, mayWrite);
 }
 
 /** Returns the startup message that describes how to use the page. */
@@ -135,8 +135,8 @@ export async function runSite(
     wantedClientPort === 0 ? await freeClientPort(HOST_PORTS_MAX) : wantedClientPort;
   const events = { opened: printPorts, failed: printPortFailure, refused: printRefusedPorts };
   const connection = new PageConnection(events, clientPort ?? DEFAULT_HOST_PORT);
-  const readerOf = (query: AttachQuery): RealClusterReader => readerFor(query, given.write);
-  const attached = new AttachedAnswers({ secret: connection.secret, readerOf });
+  const readerOf = (query: AttachQuery): RemoteClusterReader => readerFor(query, given.write);
+  const attached = new RemoteClusterHandler({ secret: connection.secret, readerOf });
   let secret: string | undefined;
   try {
     secret =

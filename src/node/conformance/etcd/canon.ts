@@ -4,10 +4,10 @@
  */
 
 import { scanJson, type JsonNode } from '#etcd/api/json/scan.ts';
-import type { Flag } from '#node/conformance/etcd/transcript.ts';
+import type { SortFlag } from '#node/conformance/etcd/transcript.ts';
 
 /** Applies a step's sort flags to one of its output streams. */
-export function canonical(output: string, flags: ReadonlySet<Flag>): string {
+export function normalizeOutput(output: string, flags: ReadonlySet<SortFlag>): string {
   let text = output.replaceAll('\r', '');
   if (flags.has('sortlines')) text = sortLines(text);
   if (flags.has('sortmembers')) text = sortMembers(text);
@@ -17,21 +17,21 @@ export function canonical(output: string, flags: ReadonlySet<Flag>): string {
       .split('\n')
       .map((line) => line.split(' ').sort().join(' '))
       .join('\n');
-  if (flags.has('sortnodes')) text = overJson(text, sortNodes);
+  if (flags.has('sortnodes')) text = transformJson(text, sortNodes);
   return text;
 }
 
-const BLANK_BEHIND = /("(?:[^"\\]|\\\\.)*")|([,:]) +(?=["{\\[0-9tfn-])/g;
+const SPACE_AFTER_SEPARATOR = /("(?:[^"\\]|\\\\.)*")|([,:]) +(?=["{\\[0-9tfn-])/g;
 
 /**
  * Removes spaces after JSON separators, as the recorder does, because only some builds of the newer
  * gateway emit them. Applies to lines that consist of one JSON object, including those with escaped
  * quotes.
  */
-export const withoutBlanks = (text: string): string =>
+export const stripJsonSpaces = (text: string): string =>
   text.replace(/^\{".*\}[ \t]*$/gm, (line) =>
     line.replace(
-      BLANK_BEHIND,
+      SPACE_AFTER_SEPARATOR,
       (_, quoted?: string, separator?: string) => quoted ?? separator ?? '',
     ),
   );
@@ -60,7 +60,7 @@ function sortMembers(text: string): string {
     .map((i) => lines[i] ?? '')
     .sort((a, b) => (withoutId(a) < withoutId(b) ? -1 : 1));
   for (const [k, i] of rows.entries()) lines[i] = sorted[k] ?? '';
-  return overJson(lines.join('\n'), (node) => {
+  return transformJson(lines.join('\n'), (node) => {
     if (node.type !== 'object') return node;
     const entries = node.entries.map(([key, value]) => {
       if (key !== 'members' || value.type !== 'array') return [key, value] as const;
@@ -110,7 +110,7 @@ const sortLeaseKeys = (text: string): string =>
     .replace(/(?:^"Key" : .*\n){2,}/gm, (rows) => sortLines(rows));
 
 /** Transforms the first JSON object in a text, preserving number literals exactly. */
-function overJson(text: string, change: (node: JsonNode) => JsonNode): string {
+function transformJson(text: string, change: (node: JsonNode) => JsonNode): string {
   const match = /\{".*\}/s.exec(text);
   if (match === null) return text;
   const scanned = scanJson(match[0]);

@@ -4,25 +4,25 @@
  */
 
 import { isRecord } from '#base/serializable.ts';
-import { Lab, labOptions } from '#node/conformance/etcd/lab.ts';
+import { ReplayCluster, replayOptions } from '#node/conformance/etcd/lab.ts';
 import { countFiles, filesUnder } from '#node/conformance/etcd/run.ts';
 import type { ConformanceCount } from '#node/conformance/raft/run.ts';
 
 /** Allowed difference between the actual and the recorded remaining TTL, in seconds. */
 const TTL_SLACK = 5n;
 /** Header fields that the recordings omit. */
-const LEFT_OUT: ReadonlySet<string> = new Set(['cluster_id', 'member_id', 'raft_term']);
+const OMITTED_HEADER_FIELDS: ReadonlySet<string> = new Set(['cluster_id', 'member_id', 'raft_term']);
 const PROBLEMS_SHOWN_MAX = 5;
 const STATUS_MARK = '\n#status ';
 
-interface Recorded {
+interface RecordedRequest {
   readonly path: string;
   readonly req: unknown;
   readonly status: number;
   readonly resp: unknown;
 }
 
-function parseRecorded(line: string): Recorded {
+function parseRecorded(line: string): RecordedRequest {
   const value: unknown = JSON.parse(line);
   if (!isRecord(value) || typeof value['path'] !== 'string' || typeof value['status'] !== 'number')
     throw new Error(`no recorded request: ${line}`);
@@ -46,7 +46,7 @@ export function difference(expected: unknown, actual: unknown, where = ''): stri
   if (isRecord(expected) && isRecord(actual)) {
     const names = new Set([...Object.keys(expected), ...Object.keys(actual)]);
     for (const name of names) {
-      if (where.endsWith('.header') && LEFT_OUT.has(name)) continue;
+      if (where.endsWith('.header') && OMITTED_HEADER_FIELDS.has(name)) continue;
       const found = difference(expected[name], actual[name], `${where}.${name}`);
       if (found !== undefined) return found;
     }
@@ -74,21 +74,21 @@ const gatewayOf = (text: string, version: string): string =>
 
 function replay(text: string, path: string): readonly string[] {
   const version = versionOf(path);
-  const options = labOptions({
+  const options = replayOptions({
     cluster: 'single',
     version,
     gateway: gatewayOf(text, version),
     args: [],
   });
   if (typeof options === 'string') return [options];
-  const lab = new Lab(options);
+  const lab = new ReplayCluster(options);
   const problems: string[] = [];
   try {
     lab.begin(undefined);
     for (const [i, line] of text.split('\n').entries()) {
       if (line === '') continue;
       const recorded = parseRecorded(line);
-      const found = ask(lab, recorded);
+      const found = replayRequest(lab, recorded);
       if (found !== undefined) problems.push(`line ${i + 1}: ${recorded.path}: ${found}`);
       if (problems.length >= PROBLEMS_SHOWN_MAX) return problems;
     }
@@ -100,7 +100,7 @@ function replay(text: string, path: string): readonly string[] {
   return problems;
 }
 
-function ask(lab: Lab, { path, req, status, resp }: Recorded): string | undefined {
+function replayRequest(lab: ReplayCluster, { path, req, status, resp }: RecordedRequest): string | undefined {
   const url = `http://127.0.0.1:2379${path}`;
   const { stdout } = lab.run([
     'curl',

@@ -1,23 +1,23 @@
 /**
- * Exposes a {@link Lab} on real client ports. Virtual time advances only while calls are served or
+ * Exposes a {@link ReplayCluster} on real client ports. Virtual time advances only while calls are served or
  * when the recording requires it, so remaining TTLs do not depend on process startup time.
  */
 
-import type { Lab } from '#node/conformance/etcd/lab.ts';
+import type { ReplayCluster } from '#node/conformance/etcd/lab.ts';
 import type { Backend } from '#node/server/connection.ts';
 import { MemberPorts } from '#node/server/ports/member-ports.ts';
 import { ExternalClients } from '#sim/external-clients/clients.ts';
-import { placesOf } from '#sim/external-clients/places.ts';
+import { memberPortsOf } from '#sim/external-clients/places.ts';
 
 /** Virtual time to advance after each input, long enough to commit a write and respond. */
 const SERVE_MICROS = 15_000;
 const TICK_MILLIS = 20;
 /** Speedup factor while a client is only waiting. */
-const HURRY = 50;
+const FAST_FORWARD_FACTOR = 50;
 
-/** Client ports that stay open until {@link LabPorts.close}. Mutable. */
-export class LabPorts {
-  readonly #lab: Lab;
+/** Client ports that stay open until {@link ReplayPorts.close}. Mutable. */
+export class ReplayPorts {
+  readonly #lab: ReplayCluster;
   readonly #clients = new ExternalClients();
   readonly #ports: MemberPorts;
   #failure: Error | undefined;
@@ -27,7 +27,7 @@ export class LabPorts {
   /** Number of connections that have sent data. */
   connections = 0;
 
-  constructor(lab: Lab) {
+  constructor(lab: ReplayCluster) {
     this.#lab = lab;
     lab.sim.hear(this.#clients.listener);
     this.#ports = new MemberPorts(this.#backend(), (_port, error) => (this.#failure = error));
@@ -38,7 +38,7 @@ export class LabPorts {
    * @throws Error if a port is in use
    */
   async update(): Promise<void> {
-    this.#ports.update(placesOf(this.#lab.sim));
+    this.#ports.update(memberPortsOf(this.#lab.sim));
     await this.#ports.opened();
     if (this.#failure !== undefined) throw this.#failure;
   }
@@ -59,7 +59,7 @@ export class LabPorts {
     const earlier = new Set(openCalls());
     const timer = setInterval(() => {
       for (
-        let ticks = mayHurry ? HURRY : 1;
+        let ticks = mayHurry ? FAST_FORWARD_FACTOR : 1;
         ticks > 0 && openCalls().some((call) => !earlier.has(call));
         ticks--
       )

@@ -30,7 +30,7 @@ const READY_MICROS_MAX = 20 * MICROS_PER_SECOND;
 const MILLI = 1000;
 
 /** Decodes UTF-8, escaping invalid bytes as `\xNN` like the recorder. */
-export function textOf(chunks: readonly Uint8Array[]): string {
+export function decodeOutput(chunks: readonly Uint8Array[]): string {
   const bytes = Buffer.concat(chunks);
   const text = bytes.toString('utf8');
   if (!text.includes('\ufffd')) return text;
@@ -65,7 +65,7 @@ export interface RecordedCluster {
 /**
  * Returns the run options for a recorded cluster, or an error message if a setting is not modeled.
  */
-export function labOptions({
+export function replayOptions({
   cluster,
   version,
   gateway,
@@ -97,7 +97,7 @@ export function labOptions({
 }
 
 /** Simulated cluster for one recorded file. Mutable. */
-export class Lab {
+export class ReplayCluster {
   readonly #host = createEtcdHost();
   readonly #sim: Simulator;
   readonly #streams = new Map<string, Streams>();
@@ -114,7 +114,7 @@ export class Lab {
         },
       },
     });
-    this.#instant();
+    this.#step();
   }
 
   get sim(): Simulator {
@@ -126,7 +126,7 @@ export class Lab {
     this.#host.dispose();
   }
 
-  #instant(): void {
+  #step(): void {
     const { work } = this.#sim.collect();
     this.#sim.complete(work.map((one) => performWork(this.#host, one)));
   }
@@ -143,7 +143,7 @@ export class Lab {
         this.#sim.advanceTo(simTime(end));
         return condition();
       }
-      this.#instant();
+      this.#step();
     }
     return true;
   }
@@ -157,7 +157,7 @@ export class Lab {
   #submit(command: SimCommand): void {
     const result = this.#sim.submit(command);
     if (result.type === 'error') throw new Error(result.message);
-    this.#instant();
+    this.#step();
   }
 
   /**
@@ -293,7 +293,7 @@ export class Lab {
         : code === 143
           ? 'signal TERM'
           : `${code}`;
-    return { stdout: textOf(streams.stdout), stderr: textOf(streams.stderr), code: words };
+    return { stdout: decodeOutput(streams.stdout), stderr: decodeOutput(streams.stderr), code: words };
   }
 
   /**

@@ -1,6 +1,6 @@
 /** Matching and binding of transcript placeholders, `{{type[:lo-hi][ NAME]}}`. */
 
-import { patternText } from '#base/text/pattern-text.ts';
+import { escapeRegExp } from '#base/text/pattern-text.ts';
 
 /**
  * Bound values by name. Numbers are bigints so that hexadecimal and decimal forms compare equal.
@@ -49,7 +49,7 @@ export function substitute(text: string, bindings: Bindings): string {
   });
 }
 
-interface Hole {
+interface Placeholder {
   readonly type: string;
   readonly low: bigint | undefined;
   readonly high: bigint | undefined;
@@ -61,16 +61,16 @@ interface Hole {
  * undefined.
  */
 export function mismatch(expected: string, actual: string, bindings: Bindings): string | undefined {
-  const holes: Hole[] = [];
+  const holes: Placeholder[] = [];
   let pattern = '';
   let at = 0;
   for (const m of expected.matchAll(PLACEHOLDER)) {
-    pattern += patternText(expected.slice(at, m.index));
+    pattern += escapeRegExp(expected.slice(at, m.index));
     at = m.index + m[0].length;
     const [, type = '', low, high, name] = m;
     const bound = name === undefined ? undefined : bindings.get(name);
     if (bound !== undefined) {
-      pattern += (type === 'hexid' ? '0*' : '') + patternText(show(type, bound));
+      pattern += (type === 'hexid' ? '0*' : '') + escapeRegExp(show(type, bound));
       continue;
     }
     const inner = PATTERNS[type];
@@ -83,7 +83,7 @@ export function mismatch(expected: string, actual: string, bindings: Bindings): 
       high: high === undefined ? undefined : BigInt(high),
     });
   }
-  const match = new RegExp(`^${pattern}${patternText(expected.slice(at))}$`).exec(actual);
+  const match = new RegExp(`^${pattern}${escapeRegExp(expected.slice(at))}$`).exec(actual);
   if (match === null) return 'the text differs';
   const fresh: Bindings = new Map();
   for (const [i, { type, low, high, name }] of holes.entries()) {

@@ -7,20 +7,20 @@
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-import { Lab, labOptions, type ProcessOutput } from '#node/conformance/etcd/lab.ts';
-import { LabPorts } from '#node/conformance/etcd/lab-ports.ts';
+import { ReplayCluster, replayOptions, type ProcessOutput } from '#node/conformance/etcd/lab.ts';
+import { ReplayPorts } from '#node/conformance/etcd/lab-ports.ts';
 import { substitute, type Bindings } from '#node/conformance/etcd/placeholders.ts';
 import {
   isBusy,
   Processes,
   type Invocation,
-  type Running,
+  type RunningProcess,
 } from '#node/conformance/etcd/processes.ts';
-import { differences, filesUnder, headOf } from '#node/conformance/etcd/run.ts';
+import { differences, filesUnder, stepLabel } from '#node/conformance/etcd/run.ts';
 import {
   parseTranscript,
-  type Expected,
-  type Step,
+  type ExpectedOutput,
+  type TranscriptStep,
   type Transcript,
 } from '#node/conformance/etcd/transcript.ts';
 import type { ConformanceCount } from '#node/conformance/raft/run.ts';
@@ -33,7 +33,7 @@ import { ETCDCTL_RELEASES } from '#node/server/testing/etcd-releases.ts';
  * Skipped steps and the reason for each. None of them modifies the cluster. Also listed in
  * `docs/headless.md`.
  */
-const LEFT_OUT: readonly (readonly [RegExp, string])[] = [
+const SKIPPED_STEPS: readonly (readonly [RegExp, string])[] = [
   [/^curl [^']*:2[345]80\//, 'peer ports are not open'],
   [
     /(?:^curl [^']*|--endpoints=\S*):(?!2[345]79)\d|--endpoints=""/,
@@ -45,7 +45,7 @@ const LEFT_OUT: readonly (readonly [RegExp, string])[] = [
 const SETTLE_MILLIS = 600;
 const SIGNAL_MILLIS = 400;
 /** Time allowed for a background command to send its first request or print a response. */
-const PATIENCE_MILLIS = 10_000;
+const IDLE_TIMEOUT_MILLIS = 10_000;
 /** Replaces the clients' default timeouts of a few seconds, which a busy machine can exceed. */
 const TIMEOUT_SECONDS = 60;
 /** Timeout for a curl command that is expected to print its output and then time out. */
@@ -53,7 +53,7 @@ const CURL_SECONDS = 5;
 const POLL_MILLIS = 20;
 const MEMBERS_MAX = 3;
 
-const USUAL_PORT = 2379;
+const DEFAULT_PORT = 2379;
 const PORT_STEP = 100;
 const ADDRESS = /\b(127\.0\.0\.1|localhost):(\d{4})\b/g;
 
@@ -61,7 +61,7 @@ const ADDRESS = /\b(127\.0\.0\.1|localhost):(\d{4})\b/g;
  * Maps between the default client ports and the ones in use. Both have the same number of digits,
  * so table widths are unaffected.
  */
-class OtherPorts {
+class PortMapping {
   readonly first: number;
 
   constructor(first: number) {
@@ -69,11 +69,11 @@ class OtherPorts {
   }
 
   toHere(text: string): string {
-    return this.#moved(text, USUAL_PORT, this.first);
+    return this.#moved(text, DEFAULT_PORT, this.first);
   }
 
   toUsual(text: string): string {
-    return this.#moved(text, this.first, USUAL_PORT);
+    return this.#moved(text, this.first, DEFAULT_PORT);
   }
 
   #moved(text: string, from: number, to: number): string {
@@ -87,11 +87,11 @@ class OtherPorts {
 }
 
 /** Returns whether the recorded client timed out. Exit code 28 is curl's timeout. */
-const timesOut = ({ stderr, code }: Expected): boolean =>
+const timesOut = ({ stderr, code }: ExpectedOutput): boolean =>
   stderr.includes('deadline exceeded') || code === '28';
 
 /** Returns the command with timeouts long enough for a heavily loaded machine. */
-function patient(given: Invocation, isTimeoutWanted: boolean): Invocation {
+function withLongTimeouts(given: Invocation, isTimeoutWanted: boolean): Invocation {
   const { program, args, env } = given;
   if (program === 'curl') {
     const seconds = isTimeoutWanted ? CURL_SECONDS : TIMEOUT_SECONDS;
@@ -114,19 +114,19 @@ function patient(given: Invocation, isTimeoutWanted: boolean): Invocation {
  * Waits until the condition holds or the program has been idle for too long. In the latter case,
  * the comparison that follows reports the missing output.
  */
-async function waitFor({ child }: Running, holds: () => boolean): Promise<void> {
+async function waitFor({ child }: RunningProcess, holds: () => boolean): Promise<void> {
   for (
     let waited = 0;
-    waited < PATIENCE_MILLIS && !holds();
+    waited < IDLE_TIMEOUT_MILLIS && !holds();
     waited += isBusy(child) ? 0 : POLL_MILLIS
   )
     await sleep(POLL_MILLIS);
 }
 
 interface Setup {
-  readonly lab: Lab;
-  readonly served: LabPorts;
-  readonly ports: OtherPorts;
+  readonly lab: ReplayCluster;
+  readonly served: ReplayPorts;
+  readonly ports: PortMapping;
   readonly etcdctl: string;
   /** Whether the recorder stripped the newer gateway's spaces. */
   readonly isCompact: boolean;
@@ -137,7 +137,7 @@ class PortSession {
   readonly #setup: Setup;
   readonly #processes = new Processes();
   readonly #bindings: Bindings = new Map();
-  readonly #background = new Map<string, Running>();
+  readonly #background = new Map<string, RunningProcess>();
 
   constructor(setup: Setup) {
     this.#setup = setup;
@@ -167,7 +167,7 @@ class PortSession {
   }
 
   #compare(
-    step: Extract<Step, Expected>,
+    step: Extract<TranscriptStep, ExpectedOutput>,
     { stdout, stderr, code }: ProcessOutput,
     bindings = this.#bindings,
   ): readonly string[] {
@@ -180,11 +180,11 @@ class PortSession {
     );
   }
 
-  async step(step: Step): Promise<readonly string[]> {
+  async step(step: TranscriptStep): Promise<readonly string[]> {
     const { lab, served } = this.#setup;
     switch (step.type) {
       case 'command': {
-        const invocation = patient(
+        const invocation = withLongTimeouts(
           this.#invocation(step.command, step.stdin ?? ''),
           timesOut(step),
         );
@@ -224,13 +224,13 @@ class PortSession {
     name,
     command,
     stdin,
-  }: Extract<Step, { type: 'background' }>): Promise<void> {
+  }: Extract<TranscriptStep, { type: 'background' }>): Promise<void> {
     const { lab, served } = this.#setup;
     const before = served.connections;
     const invocation = this.#invocation(command, stdin);
     // curl sends a single request and has no timeout unless the recording sets one.
     const isCurl = invocation.program === 'curl';
-    const running = this.#processes.start(isCurl ? invocation : patient(invocation, false));
+    const running = this.#processes.start(isCurl ? invocation : withLongTimeouts(invocation, false));
     this.#background.set(name, running);
     await waitFor(
       running,
@@ -264,7 +264,7 @@ class PortSession {
   /**
    * Waits until a background command has stopped sending and is not merely waiting for CPU time.
    */
-  async #untilQuiet({ child }: Running): Promise<void> {
+  async #untilQuiet({ child }: RunningProcess): Promise<void> {
     const { served } = this.#setup;
     for (let quiet = 0; quiet < SETTLE_MILLIS;) {
       const before = served.inputs;
@@ -283,15 +283,15 @@ async function replay(
   { steps, leader, ...recorded }: Transcript,
   note: (line: string) => void,
 ): Promise<readonly string[]> {
-  const options = labOptions(recorded);
+  const options = replayOptions(recorded);
   if (typeof options === 'string') return [options];
   const etcdctl = ETCDCTL_RELEASES.find(
     ({ version, isMissing }) => version === recorded.version && !isMissing,
   )?.program;
   if (etcdctl === undefined) return [`etcdctl ${recorded.version} is not on this machine`];
-  const ports = new OtherPorts(await freeClientPort(MEMBERS_MAX, SHORT_PORTS));
-  const lab = new Lab({ ...options, clientPort: ports.first });
-  const served = new LabPorts(lab);
+  const ports = new PortMapping(await freeClientPort(MEMBERS_MAX, SHORT_PORTS));
+  const lab = new ReplayCluster({ ...options, clientPort: ports.first });
+  const served = new ReplayPorts(lab);
   const session = new PortSession({
     lab,
     served,
@@ -304,8 +304,8 @@ async function replay(
     lab.begin(leader);
     await served.update();
     for (const step of steps) {
-      const place = `line ${step.line}: ${headOf(step)}`;
-      const [, reason] = LEFT_OUT.find(([pattern]) => pattern.test(headOf(step))) ?? [];
+      const place = `line ${step.line}: ${stepLabel(step)}`;
+      const [, reason] = SKIPPED_STEPS.find(([pattern]) => pattern.test(stepLabel(step))) ?? [];
       if (reason !== undefined) {
         note(`${place}: ${reason}`);
         continue;

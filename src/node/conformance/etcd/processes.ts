@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 
-import { textOf, type ProcessOutput } from '#node/conformance/etcd/lab.ts';
+import { decodeOutput, type ProcessOutput } from '#node/conformance/etcd/lab.ts';
 
 /** Guards against hung commands. */
 const COMMAND_MILLIS_MAX = 180_000;
@@ -25,7 +25,7 @@ export interface Invocation {
   readonly stdin: string;
 }
 
-export interface Running {
+export interface RunningProcess {
   readonly child: ChildProcess;
   readonly printed: () => Omit<ProcessOutput, 'code'>;
   readonly outcome: Promise<ProcessOutput>;
@@ -36,14 +36,14 @@ const quoted = (word: string): string => `'${word.replaceAll("'", String.raw`'\'
 function readCommand(stream: Readable): Promise<{ readonly text: string; readonly code: string }> {
   return new Promise((resolve, reject) => {
     let all = Buffer.alloc(0);
-    const closed = (): void => reject(new Error(`it did not end, and printed: ${textOf([all])}`));
+    const closed = (): void => reject(new Error(`it did not end, and printed: ${decodeOutput([all])}`));
     const read = (data: Buffer): void => {
       all = Buffer.concat([all, data]);
       const at = all.length - END.length - CODE_DIGITS;
       if (at < 0 || !all.includes(END, at)) return;
       stream.off('data', read).off('close', closed);
       resolve({
-        text: textOf([all.subarray(0, at)]),
+        text: decodeOutput([all.subarray(0, at)]),
         code: String(Number(all.toString('latin1', at + END.length))),
       });
     };
@@ -109,7 +109,7 @@ export class Processes {
   }
 
   /** Starts a program in the background and leaves its stdin open. */
-  start({ program, args, env, stdin }: Invocation): Running {
+  start({ program, args, env, stdin }: Invocation): RunningProcess {
     const child = spawn(program, args, {
       cwd: this.#folder,
       env: { ...ENVIRONMENT, ...env },
@@ -122,7 +122,7 @@ export class Processes {
     child.stderr.on('data', (data: Buffer) => stderr.push(data));
     child.stdin.on('error', () => undefined); // The process exited without reading its input.
     child.stdin.write(stdin);
-    const printed = () => ({ stdout: textOf(stdout), stderr: textOf(stderr) });
+    const printed = () => ({ stdout: decodeOutput(stdout), stderr: decodeOutput(stderr) });
     const outcome = new Promise<ProcessOutput>((resolve, reject) => {
       child.on('error', reject);
       child.on('close', (code, signal) =>

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { canonical } from '#node/conformance/etcd/canon.ts';
+import { normalizeOutput } from '#node/conformance/etcd/canon.ts';
 import { difference } from '#node/conformance/etcd/gateway.ts';
 import { mismatch, substitute, type Bindings } from '#node/conformance/etcd/placeholders.ts';
 import { replayTranscript } from '#node/conformance/etcd/run.ts';
@@ -66,11 +66,11 @@ describe('output normalization', () => {
   it('sorts output without losing the precision of large integers', () => {
     const text =
       '{"members":[{"ID":10276657743932975437,"peerURLs":["b"]},{"ID":2,"peerURLs":["a"]}]}';
-    expect(canonical(text, new Set(['sortmembers']))).toBe(
+    expect(normalizeOutput(text, new Set(['sortmembers']))).toBe(
       '{"members":[{"ID":2,"peerURLs":["a"]},{"ID":10276657743932975437,"peerURLs":["b"]}]}',
     );
-    expect(canonical('b\na\n', new Set(['sortlines']))).toBe('a\nb\n');
-    expect(canonical('attached keys([b a])', new Set(['sortkeys']))).toBe('attached keys([a b])');
+    expect(normalizeOutput('b\na\n', new Set(['sortlines']))).toBe('a\nb\n');
+    expect(normalizeOutput('attached keys([b a])', new Set(['sortkeys']))).toBe('attached keys([a b])');
   });
 
   it('compares gateway responses field by field', () => {

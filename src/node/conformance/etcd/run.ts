@@ -2,14 +2,14 @@
 
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { canonical, withoutBlanks, withoutClientLog } from '#node/conformance/etcd/canon.ts';
-import { Lab, labOptions, type ProcessOutput } from '#node/conformance/etcd/lab.ts';
+import { normalizeOutput, stripJsonSpaces, withoutClientLog } from '#node/conformance/etcd/canon.ts';
+import { ReplayCluster, replayOptions, type ProcessOutput } from '#node/conformance/etcd/lab.ts';
 import { mismatch, substitute, type Bindings } from '#node/conformance/etcd/placeholders.ts';
 import {
   parseTranscript,
-  type Expected,
-  type Flag,
-  type Step,
+  type ExpectedOutput,
+  type SortFlag,
+  type TranscriptStep,
 } from '#node/conformance/etcd/transcript.ts';
 import { diffLines } from '#node/conformance/raft/diff.ts';
 import type { ConformanceCount } from '#node/conformance/raft/run.ts';
@@ -45,12 +45,12 @@ const messageOf = (error: unknown): string =>
  * @returns the differences as lines to print, or an empty array if it passes
  */
 export function replayTranscript(text: string): readonly string[] {
-  let lab: Lab | undefined;
+  let lab: ReplayCluster | undefined;
   try {
     const transcript = parseTranscript(text);
-    const options = labOptions(transcript);
+    const options = replayOptions(transcript);
     if (typeof options === 'string') return [options];
-    lab = new Lab(options);
+    lab = new ReplayCluster(options);
     lab.begin(transcript.leader);
     return new Replay(lab, transcript.gateway === '2').play(transcript.steps);
   } catch (error) {
@@ -61,18 +61,18 @@ export function replayTranscript(text: string): readonly string[] {
 }
 
 class Replay {
-  readonly #lab: Lab;
+  readonly #lab: ReplayCluster;
   readonly #isCompact: boolean;
   readonly #bindings: Bindings = new Map();
   readonly #background = new Map<string, string>();
 
   /** @param isCompact whether the recorder stripped the newer gateway's spaces */
-  constructor(lab: Lab, isCompact: boolean) {
+  constructor(lab: ReplayCluster, isCompact: boolean) {
     this.#lab = lab;
     this.#isCompact = isCompact;
   }
 
-  play(steps: readonly Step[]): readonly string[] {
+  play(steps: readonly TranscriptStep[]): readonly string[] {
     const problems: string[] = [];
     let failed = 0;
     let checked = 0;
@@ -81,12 +81,12 @@ class Replay {
       if (step.type !== 'sleep' && step.type !== 'op' && step.type !== 'background') checked += 1;
       if (found.length === 0) continue;
       failed += 1;
-      if (failed <= STEPS_SHOWN_MAX) problems.push(`line ${step.line}: ${headOf(step)}`, ...found);
+      if (failed <= STEPS_SHOWN_MAX) problems.push(`line ${step.line}: ${stepLabel(step)}`, ...found);
     }
     return failed === 0 ? [] : [...problems, `${failed} of ${checked} steps differ`];
   }
 
-  #attempt(step: Step): readonly string[] {
+  #attempt(step: TranscriptStep): readonly string[] {
     try {
       return this.#step(step);
     } catch (error) {
@@ -94,7 +94,7 @@ class Replay {
     }
   }
 
-  #step(step: Step): readonly string[] {
+  #step(step: TranscriptStep): readonly string[] {
     const lab = this.#lab;
     switch (step.type) {
       case 'command': {
@@ -131,7 +131,7 @@ class Replay {
   }
 
   #compare(
-    expected: Expected & { readonly flags: ReadonlySet<Flag> },
+    expected: ExpectedOutput & { readonly flags: ReadonlySet<SortFlag> },
     actual: ProcessOutput,
   ): readonly string[] {
     return differences(expected, actual, this.#bindings, this.#isCompact);
@@ -149,14 +149,14 @@ class Replay {
  * @param isCompact whether the recorder stripped the newer gateway's spaces
  */
 export function differences(
-  expected: Expected & { readonly flags: ReadonlySet<Flag> },
+  expected: ExpectedOutput & { readonly flags: ReadonlySet<SortFlag> },
   actual: ProcessOutput,
   bindings: Bindings,
   isCompact: boolean,
 ): readonly string[] {
   const shown = (text: string): string => {
     const plain = text.replaceAll('\r', '');
-    return canonical(isCompact ? withoutBlanks(plain) : plain, expected.flags);
+    return normalizeOutput(isCompact ? stripJsonSpaces(plain) : plain, expected.flags);
   };
   const streams = [
     ['stdout', expected.stdout, shown(actual.stdout)],
@@ -174,7 +174,7 @@ export function differences(
 }
 
 /** Returns a short label for a step. */
-export const headOf = (step: Step): string =>
+export const stepLabel = (step: TranscriptStep): string =>
   'command' in step ? step.command : 'name' in step ? step.name : step.type;
 
 /**

@@ -4,7 +4,7 @@
  */
 
 /** Recorded output and exit status of a command. */
-export interface Expected {
+export interface ExpectedOutput {
   readonly stdout: string;
   readonly stderr: string;
   /** For example, `0` or `signal INT`. Undefined if the transcript omits it. */
@@ -12,18 +12,18 @@ export interface Expected {
 }
 
 /** Sorting to apply to the actual output before comparing it. */
-export type Flag = 'sortlines' | 'sortnodes' | 'sortmembers' | 'sortkeys' | 'sortlist';
+export type SortFlag = 'sortlines' | 'sortnodes' | 'sortmembers' | 'sortkeys' | 'sortlist';
 
 interface Place {
   /** 1-based number of the step's first line. */
   readonly line: number;
 }
 
-interface Checked extends Place, Expected {
-  readonly flags: ReadonlySet<Flag>;
+interface Checked extends Place, ExpectedOutput {
+  readonly flags: ReadonlySet<SortFlag>;
 }
 
-export type Step =
+export type TranscriptStep =
   | (Checked & {
       readonly type: 'command';
       readonly command: string;
@@ -51,13 +51,13 @@ export interface Transcript {
   readonly gateway: string;
   readonly args: readonly string[];
   readonly leader: string | undefined;
-  readonly steps: readonly Step[];
+  readonly steps: readonly TranscriptStep[];
 }
 
 /** Error thrown for a malformed transcript. */
 export class TranscriptError extends Error {}
 
-const FLAGS: ReadonlySet<string> = new Set<Flag>([
+const FLAGS: ReadonlySet<string> = new Set<SortFlag>([
   'sortlines',
   'sortnodes',
   'sortmembers',
@@ -69,7 +69,7 @@ const FLAGS: ReadonlySet<string> = new Set<Flag>([
 interface Draft {
   readonly line: number;
   readonly head: string;
-  readonly flags: ReadonlySet<Flag>;
+  readonly flags: ReadonlySet<SortFlag>;
   stdin: string | undefined;
   stdout: string;
   stderr: string;
@@ -90,13 +90,13 @@ export function parseTranscript(text: string): Transcript {
     leader: undefined,
   };
   const drafts: Draft[] = [];
-  let flags = new Set<Flag>();
+  let flags = new Set<SortFlag>();
   for (const [i, line] of text.split('\n').entries()) {
     const kind = line[0];
     if (kind === undefined || kind === '#') continue;
     if (kind === '@') {
       const [word = '', ...rest] = line.slice(1).trim().split(/\s+/);
-      if (FLAGS.has(word)) flags.add(word as Flag); // Checked against `FLAGS`.
+      if (FLAGS.has(word)) flags.add(word as SortFlag); // Checked against `FLAGS`.
       else if (word === 'cluster') header.cluster = rest[0] ?? '';
       else if (word === 'etcd') header.version = rest[0] ?? '';
       else if (word === 'gateway') header.gateway = rest[0] ?? '';
@@ -147,7 +147,7 @@ function inputOf(line: string, text: string): string {
   return repeated === null ? text : (repeated[2] ?? '').repeat(Number(repeated[1]));
 }
 
-function toStep(d: Draft): Step {
+function toStep(d: Draft): TranscriptStep {
   const { line, head, flags, stdout, stderr, code } = d;
   const rest = head.slice(1).trim();
   const checked = { line, flags, stdout, stderr, code };

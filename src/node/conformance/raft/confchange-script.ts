@@ -5,7 +5,7 @@
 
 import { logIndex, type NodeId } from '#base/brand.ts';
 import {
-  confChangeErrorText,
+  formatConfChangeError,
   enterJoint,
   leaveJoint,
   simpleChange,
@@ -64,7 +64,7 @@ export function confChangeRunner(): (directive: Directive) => string {
       return 'this command takes no input';
     const outcome = change(config, directive, changes);
     if (outcome === undefined) throw new UnknownCommandError(directive);
-    if (!outcome.ok) return confChangeErrorText(outcome.error);
+    if (!outcome.ok) return formatConfChangeError(outcome.error);
     config = outcome.config;
     for (const id of progress.keys()) if (!isTracked(config, id)) progress.delete(id);
     for (const id of outcome.fresh) progress.set(id, newProgress(logIndex(Math.max(at, 1)), true));

@@ -14,8 +14,8 @@ import {
   describeRole,
 } from '#etcd/raft/text/describe.ts';
 import { NO_LIMIT } from '#etcd/raft/log/entry.ts';
-import { raftErrorText, type StepResult } from '#etcd/raft/error.ts';
-import { storageErrorText } from '#etcd/raft/log/memory-storage.ts';
+import { formatRaftError, type StepResult } from '#etcd/raft/error.ts';
+import { formatStorageError } from '#etcd/raft/log/memory-storage.ts';
 import { MESSAGE_TYPES, type Message } from '#etcd/raft/message.ts';
 import { addNodes } from '#node/conformance/raft/add-nodes.ts';
 import {
@@ -52,7 +52,7 @@ const numbersOf = (directive: Directive): number[] =>
 const firstNumber = (directive: Directive): number =>
   parseNumber(positionals(directive)[0], directive.command);
 const errorOf = (result: StepResult): DirectiveError =>
-  result === undefined ? undefined : raftErrorText(result);
+  result === undefined ? undefined : formatRaftError(result);
 
 const writeLog: Command = (env, directive) => {
   const { storage } = env.node(firstNumber(directive));
@@ -73,7 +73,7 @@ const compact: Command = (env, directive) => {
   if (id === undefined || index === undefined)
     throw new ScriptError('compact needs a node and an index');
   const error = env.node(id).storage.compact(logIndex(index));
-  return error === undefined ? writeLog(env, directive) : storageErrorText(error);
+  return error === undefined ? writeLog(env, directive) : formatStorageError(error);
 };
 
 const deliverMessages: Command = (env, directive) => {

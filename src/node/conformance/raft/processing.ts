@@ -7,7 +7,7 @@ import { isVoter } from '#etcd/raft/membership/configuration.ts';
 import { decodeConfChange } from '#etcd/raft/membership/conf-change-entry.ts';
 import { describeMessage, describeReady } from '#etcd/raft/text/describe.ts';
 import type { Entry } from '#etcd/raft/log/entry.ts';
-import { raftErrorText } from '#etcd/raft/error.ts';
+import { formatRaftError } from '#etcd/raft/error.ts';
 import { isStorageThread, type Message, type MessageType } from '#etcd/raft/message.ts';
 import { isEmptyHardState, type HardState, type Snapshot } from '#etcd/raft/state.ts';
 import type { Environment, ScriptNode } from '#node/conformance/raft/environment.ts';
@@ -127,7 +127,7 @@ export function deliver(
       env.write(`${recipient.isDropping ? 'dropped: ' : ''}${describeMessage(message)}\n`);
       if (recipient.isDropping) continue;
       const error = env.node(recipient.id).raw.step(message);
-      if (error !== undefined) env.write(`${raftErrorText(error)}\n`);
+      if (error !== undefined) env.write(`${formatRaftError(error)}\n`);
     }
   }
   return count;

@@ -15,7 +15,7 @@ import {
 
 export const QUORUM_COMMANDS: readonly string[] = ['committed', 'vote'];
 
-interface Halves {
+interface JointConfig {
   readonly incoming: readonly NodeId[];
   readonly outgoing: readonly NodeId[];
   /** IDs from both halves, in order of first appearance. */
@@ -27,7 +27,7 @@ function idsOf(directive: Directive, key: string): NodeId[] {
   return values.map((value) => nodeId(BigInt(parseNumber(value, `${directive.command} ${key}`))));
 }
 
-function halvesOf(directive: Directive): Halves {
+function jointConfigOf(directive: Directive): JointConfig {
   const incoming = idsOf(directive, 'cfg');
   const isZero = argumentOf(directive, 'cfgj')?.values[0] === 'zero';
   const outgoing = isZero ? [] : idsOf(directive, 'cfgj');
@@ -38,13 +38,13 @@ function halvesOf(directive: Directive): Halves {
   };
 }
 
-const mismatch = (halves: Halves, values: readonly number[]): string =>
+const mismatch = (halves: JointConfig, values: readonly number[]): string =>
   `error: mismatched input (explicit or _) for voters map[${sortedIds(halves.mentioned)
     .map((id) => `${id}:{}`)
     .join(' ')}]: [${values.join(' ')}]`;
 
 /** Renders each voter's acknowledged index as a bar. Higher indexes get longer bars. */
-function describeAcks(halves: Halves, acked: ReadonlyMap<NodeId, number>): string {
+function describeAcks(halves: JointConfig, acked: ReadonlyMap<NodeId, number>): string {
   const ids = sortedIds(halves.mentioned);
   const n = ids.length;
   if (n === 0) return '<empty majority quorum>';
@@ -68,7 +68,7 @@ function describeAcks(halves: Halves, acked: ReadonlyMap<NodeId, number>): strin
 }
 
 function runCommitted(directive: Directive): string {
-  const halves = halvesOf(directive);
+  const halves = jointConfigOf(directive);
   const words = argumentOf(directive, 'idx')?.values ?? [];
   const values = words.map((word) => (word === '_' ? undefined : parseNumber(word, 'idx')));
   if (values.includes(0)) throw new ScriptError('idx: 0 is not allowed');
@@ -90,7 +90,7 @@ function runCommitted(directive: Directive): string {
  * Returns the commit index. Also checks that it is unchanged when the halves are swapped or a
  * simple configuration is joined with itself.
  */
-function committedOf({ incoming, outgoing }: Halves, acked: ReadonlyMap<NodeId, number>): number {
+function committedOf({ incoming, outgoing }: JointConfig, acked: ReadonlyMap<NodeId, number>): number {
   const lookup = (id: NodeId): number | undefined => acked.get(id);
   const index = jointCommitted(incoming, outgoing, lookup);
   const others = [jointCommitted(outgoing, incoming, lookup)];
@@ -107,7 +107,7 @@ const RESULT_TEXTS: Readonly<Record<VoteResult, string>> = {
 };
 
 function runVote(directive: Directive): string {
-  const halves = halvesOf(directive);
+  const halves = jointConfigOf(directive);
   const words = argumentOf(directive, 'votes')?.values ?? [];
   if (words.some((word) => !['y', 'n', '_'].includes(word)))
     throw new ScriptError(`votes: ${words.join(',')}`);

@@ -63,7 +63,7 @@ export function runScript(text: string): readonly string[] {
 }
 
 /** Outcome of a directive. */
-interface Result {
+interface DirectiveResult {
   readonly text: string;
   /** Error message to print along with the diff. */
   readonly error?: string;
@@ -71,7 +71,7 @@ interface Result {
   readonly isBroken: boolean;
 }
 
-function attempt(run: (directive: Directive) => string, directive: Directive): Result {
+function attempt(run: (directive: Directive) => string, directive: Directive): DirectiveResult {
   try {
     return { text: run(directive), isBroken: false };
   } catch (error) {

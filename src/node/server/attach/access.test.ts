@@ -3,10 +3,10 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
 import { readArguments } from '#node/server/arguments.ts';
 import { readData } from '#runtime/remote/read-data.ts';
-import type { RealClusterReader } from '#runtime/remote/real-cluster.ts';
+import type { RemoteClusterReader } from '#runtime/remote/real-cluster.ts';
 import { runLine } from '#runtime/remote/run-line.ts';
 import { readAccess } from '#node/server/attach/access.ts';
-import { readerFrom } from '#node/server/attach/gateway.ts';
+import { createRemoteReader } from '#node/server/attach/gateway.ts';
 import { makeCertificates, OPENSSL } from '#node/server/testing/certificates.ts';
 import { ETCD_RELEASES } from '#node/server/testing/etcd-releases.ts';
 import { startEtcd } from '#node/server/testing/real-etcd.ts';
@@ -19,7 +19,7 @@ afterEach(async () => {
 });
 
 /** Waits for the member to become leader and returns its ID. */
-async function leader(reader: RealClusterReader): Promise<string> {
+async function leader(reader: RemoteClusterReader): Promise<string> {
   for (;;) {
     const { members } = await reader.look();
     if ((members[0]?.status?.leader ?? '') !== '') return members[0]?.id ?? '';
@@ -130,9 +130,9 @@ for (const release of ETCD_RELEASES)
     it('is readable with credentials, even if authentication is enabled later', async () => {
       const etcd = await startEtcd(1, [], release.program);
       ends.push(etcd.stop);
-      const reader = readerFrom(etcd.endpoints, {}, { name: 'root', password: 'p' });
+      const reader = createRemoteReader(etcd.endpoints, {}, { name: 'root', password: 'p' });
       const member = await leader(reader);
-      const keys = (from: RealClusterReader) =>
+      const keys = (from: RemoteClusterReader) =>
         readData(from, { type: 'range', member, key: ALL, rangeEnd: ALL, revision: 0, limit: 10 });
       expect((await keys(reader)).error).toBeUndefined();
       for (const [path, body] of [
@@ -148,7 +148,7 @@ for (const release of ETCD_RELEASES)
       expect((await keys(reader)).error).toBeUndefined();
       expect((await reader.look()).members[0]?.name).toBe('real-1');
 
-      const wrong = readerFrom(etcd.endpoints, {}, { name: 'root', password: 'x' });
+      const wrong = createRemoteReader(etcd.endpoints, {}, { name: 'root', password: 'x' });
       expect((await wrong.look()).endpoints[0]?.trouble).toEqual({
         kind: 'said',
         detail: 'etcdserver: authentication failed, invalid user ID or password',
@@ -175,7 +175,7 @@ for (const release of ETCD_RELEASES)
       );
       ends.push(etcd.stop);
       const [ca, cert, key] = [files.ca, files.cert, files.key].map((file) => readFileSync(file));
-      const reader = readerFrom(etcd.endpoints, { ca, cert, key });
+      const reader = createRemoteReader(etcd.endpoints, { ca, cert, key });
       const member = await leader(reader);
       const found = await readData(reader, {
         type: 'range',
@@ -186,14 +186,14 @@ for (const release of ETCD_RELEASES)
         limit: 10,
       });
       expect(found).toMatchObject({ error: undefined, revision: 1 });
-      const writer = readerFrom(etcd.endpoints, { ca, cert, key }, undefined, true);
+      const writer = createRemoteReader(etcd.endpoints, { ca, cert, key }, undefined, true);
       const line = `etcdctl --endpoints=${etcd.endpoints[0]?.replace('https://', '')} put a b`;
       expect(await runLine(writer, { type: 'line', line, agreed: true })).toMatchObject({
         code: 0,
         printed: [{ text: 'OK\n' }],
       });
       const trouble = async (urls: readonly string[], access: object) =>
-        (await readerFrom(urls, access).look()).endpoints[0]?.trouble?.kind;
+        (await createRemoteReader(urls, access).look()).endpoints[0]?.trouble?.kind;
       expect(await trouble(etcd.endpoints, {})).toBe('not-trusted');
       expect(await trouble(etcd.endpoints, { ca })).toBe('wants-certificate');
       const byName = etcd.endpoints.map((url) => url.replace('127.0.0.1', 'localhost'));

@@ -6,17 +6,17 @@ import { fromUtf8, utf8 } from '#base/bytes.ts';
 import {
   ATTACH_PATH,
   ATTACHED_PATH,
-  readWithBytes,
-  textWithBytes,
-  type AttachAnswer,
-  type RealCluster,
+  parseWithBytes,
+  stringifyWithBytes,
+  type AttachResponse,
+  type RemoteClusterView,
 } from '#protocol/remote.ts';
 import { readEndpoints } from '#runtime/remote/endpoints.ts';
 import { readArguments } from '#node/server/arguments.ts';
-import { AttachedAnswers } from '#node/server/attach/page-answers.ts';
+import { RemoteClusterHandler } from '#node/server/attach/page-answers.ts';
 import { readData } from '#runtime/remote/read-data.ts';
-import type { RealClusterReader } from '#runtime/remote/real-cluster.ts';
-import { readerFrom } from '#node/server/attach/gateway.ts';
+import type { RemoteClusterReader } from '#runtime/remote/real-cluster.ts';
+import { createRemoteReader } from '#node/server/attach/gateway.ts';
 import { ETCD_RELEASES } from '#node/server/testing/etcd-releases.ts';
 import { startEtcd } from '#node/server/testing/real-etcd.ts';
 import { skipIfMissing } from '#base/testing/skip.ts';
@@ -41,9 +41,9 @@ const post = async (url: string, body: unknown): Promise<unknown> =>
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
 
 async function lookUntil(
-  reader: RealClusterReader,
-  holds: (cluster: RealCluster) => boolean,
-): Promise<RealCluster> {
+  reader: RemoteClusterReader,
+  holds: (cluster: RemoteClusterView) => boolean,
+): Promise<RemoteClusterView> {
   for (;;) {
     const cluster = await reader.look();
     if (holds(cluster)) return cluster;
@@ -105,7 +105,7 @@ describe('endpoints', () => {
       `https://127.0.0.1:${rudePort}`,
       page.replace('http', 'https'),
     ];
-    const { endpoints, members, id } = await readerFrom(urls).look();
+    const { endpoints, members, id } = await createRemoteReader(urls).look();
     await new Promise((resolve) => rude.close(resolve));
     expect(endpoints.map(({ trouble }) => trouble?.kind)).toEqual([
       'not-etcd',
@@ -117,7 +117,7 @@ describe('endpoints', () => {
       'has-no-tls',
     ]);
     expect([members, id]).toEqual([[], '']);
-    const gone = await readerFrom([`http://127.0.0.1:${rudePort}`]).look();
+    const gone = await createRemoteReader([`http://127.0.0.1:${rudePort}`]).look();
     expect(gone.endpoints[0]?.trouble?.kind).toBe('refused');
   });
 });
@@ -133,8 +133,8 @@ describe('remote cluster API', () => {
   };
 
   it('responds only to same-origin requests with the correct secret', async () => {
-    const answers = new AttachedAnswers();
-    const secret = answers.add(readerFrom([]));
+    const answers = new RemoteClusterHandler();
+    const secret = answers.add(createRemoteReader([]));
     const site = await serve((request, response) => {
       if (!answers.answer(request, response)) response.writeHead(404).end('no');
     });
@@ -162,9 +162,9 @@ describe('remote cluster API', () => {
   });
 
   it("lets a page with the printed URL's secret attach a cluster", async () => {
-    const answers = new AttachedAnswers({
+    const answers = new RemoteClusterHandler({
       secret: 'known',
-      readerOf: ({ endpoints }) => readerFrom(readEndpoints(endpoints)),
+      readerOf: ({ endpoints }) => createRemoteReader(readEndpoints(endpoints)),
     });
     const site = await serve((request, response) => {
       if (!answers.answer(request, response)) response.writeHead(404).end('no');
@@ -183,17 +183,17 @@ describe('remote cluster API', () => {
     expect(await attach('known', {})).toEqual([400, 'not understood\n']);
     const refused = JSON.parse(
       (await attach('known', { ...query, endpoints: 'ftp://a' }))[1],
-    ) as AttachAnswer;
+    ) as AttachResponse;
     expect(refused).toMatchObject({ type: 'error', problem: 'address' });
     const unencrypted = JSON.parse(
       (await attach('known', { ...query, ca: 'a certificate' }))[1],
-    ) as AttachAnswer;
+    ) as AttachResponse;
     expect(unencrypted).toMatchObject({
       type: 'error',
       problem: 'address',
       detail: expect.stringContaining('is unencrypted'),
     });
-    const given = JSON.parse((await attach('known', query))[1]) as AttachAnswer;
+    const given = JSON.parse((await attach('known', query))[1]) as AttachResponse;
     if (given.type !== 'ok') throw new Error(given.problem);
     const [status, text] = await ask(`${site}${ATTACHED_PATH}?secret=${given.secret}`, {
       origin: site,
@@ -205,7 +205,7 @@ describe('remote cluster API', () => {
 
   it('round-trips binary data', () => {
     const data = { a: [Uint8Array.of(0, 255)], b: 'c' };
-    expect(readWithBytes(textWithBytes(data))).toEqual(data);
+    expect(parseWithBytes(stringifyWithBytes(data))).toEqual(data);
   });
 });
 
@@ -217,8 +217,8 @@ for (const release of ETCD_RELEASES)
       const etcd = await startEtcd(3, [], release.program);
       ends.push(etcd.stop);
       const [one = '', two = '', three = ''] = etcd.endpoints;
-      const reader = readerFrom([one, two]);
-      const led = ({ members }: RealCluster): boolean =>
+      const reader = createRemoteReader([one, two]);
+      const led = ({ members }: RemoteClusterView): boolean =>
         members.filter(({ status }) => (status?.leader ?? '') !== '').length === 2;
       await lookUntil(reader, led);
       await post(`${one}/v3/kv/put`, { key: base64('a'), value: base64('b') });
@@ -241,7 +241,7 @@ for (const release of ETCD_RELEASES)
         endpoints: [],
         clientUrls: [three],
       });
-      const indexes = (cluster: RealCluster) => cluster.members.map(({ status }) => status?.index);
+      const indexes = (cluster: RemoteClusterView) => cluster.members.map(({ status }) => status?.index);
       const before = indexes(await reader.look());
       for (let i = 0; i < 5; i++) await reader.look();
       expect(indexes(await reader.look())).toEqual(before);
@@ -263,7 +263,7 @@ for (const release of ETCD_RELEASES)
       const etcd = await startEtcd(1, [], release.program);
       ends.push(etcd.stop);
       const [url = ''] = etcd.endpoints;
-      const reader = readerFrom([url]);
+      const reader = createRemoteReader([url]);
       const { members } = await lookUntil(
         reader,
         (cluster) => (cluster.members[0]?.status?.leader ?? '') !== '',
@@ -357,7 +357,7 @@ for (const release of ETCD_RELEASES)
       const etcd = await startEtcd(1, ['--quota-backend-bytes=100000'], release.program);
       ends.push(etcd.stop);
       const [url = ''] = etcd.endpoints;
-      const reader = readerFrom([url]);
+      const reader = createRemoteReader([url]);
       await lookUntil(reader, (cluster) => (cluster.members[0]?.status?.leader ?? '') !== '');
       // The database only grows when it is flushed, which happens after a delay, so fast writes
       // alone do not fill it.

@@ -9,7 +9,7 @@ import { anyBytes, anyKey } from '#base/testing/any-bytes.ts';
 import { skipIfMissing } from '#base/testing/skip.ts';
 import { base64 } from '#base/text/base64.ts';
 import { runLine } from '#runtime/remote/run-line.ts';
-import { readerFrom } from '#node/server/attach/gateway.ts';
+import { createRemoteReader } from '#node/server/attach/gateway.ts';
 import { ETCD_RELEASES, ETCDCTL_RELEASES } from '#node/server/testing/etcd-releases.ts';
 import { startEtcd } from '#node/server/testing/real-etcd.ts';
 import { deleteLine, putLine } from '#protocol/data/key-commands.ts';
@@ -82,7 +82,7 @@ for (const release of ETCD_RELEASES)
 
     it('are put and deleted exactly by the page', async () => {
       const endpoint = await start();
-      const reader = readerFrom([endpoint], {}, undefined, true);
+      const reader = createRemoteReader([endpoint], {}, undefined, true);
       const run = async (line: string): Promise<void> => {
         expect(await runLine(reader, { type: 'line', line, agreed: false })).toMatchObject({
           changes: true,

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
 import { utf8, type Bytes } from '#base/bytes.ts';
 import { copyKeys } from '#runtime/remote/copy.ts';
-import { readerFrom } from '#node/server/attach/gateway.ts';
+import { createRemoteReader } from '#node/server/attach/gateway.ts';
 import { ETCD_RELEASES } from '#node/server/testing/etcd-releases.ts';
 import { startEtcd } from '#node/server/testing/real-etcd.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
@@ -21,7 +21,7 @@ for (const release of ETCD_RELEASES)
     it('creates a scenario that puts the same keys and reports when the size limit is reached', async () => {
       const etcd = await startEtcd(1, [], release.program);
       ends.push(etcd.stop);
-      const reader = readerFrom(etcd.endpoints);
+      const reader = createRemoteReader(etcd.endpoints);
       let member = '';
       while (member === '')
         member =

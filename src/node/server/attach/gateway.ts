@@ -1,8 +1,8 @@
 /** Connects Node to a real cluster. */
 
 import { gatewayMethod } from '#etcd/api/json/gateway.ts';
-import type { AskGateway } from '#runtime/remote/gateway.ts';
-import { RealClusterReader } from '#runtime/remote/real-cluster.ts';
+import type { GatewayTransport } from '#runtime/remote/gateway.ts';
+import { RemoteClusterReader } from '#runtime/remote/real-cluster.ts';
 import type { User } from '#runtime/remote/session.ts';
 import { commonNameOf, type Access } from '#node/server/attach/access.ts';
 import { askOverHttp } from '#node/server/attach/http.ts';
@@ -12,7 +12,7 @@ import { askOverHttp } from '#node/server/attach/http.ts';
  * delivered over gRPC is sent to the JSON gateway instead. That works behind an HTTP-only proxy,
  * and otherwise yields a precise error code.
  */
-export function gatewayAsker(access: Access = {}): AskGateway {
+export function createNodeGatewayClient(access: Access = {}): GatewayTransport {
   return async (question) => {
     const method = gatewayMethod(question.path);
     if (method === undefined) return askOverHttp(question, access);
@@ -26,10 +26,10 @@ export function gatewayAsker(access: Access = {}): AskGateway {
  * Creates a reader that sends its requests from this process.
  * @param mayWrite allows requests that modify the cluster
  */
-export const readerFrom = (
+export const createRemoteReader = (
   urls: readonly string[],
   access?: Access,
   user?: User,
   mayWrite?: boolean,
-): RealClusterReader =>
-  new RealClusterReader(urls, gatewayAsker(access), user, mayWrite, commonNameOf(access));
+): RemoteClusterReader =>
+  new RemoteClusterReader(urls, createNodeGatewayClient(access), user, mayWrite, commonNameOf(access));

@@ -7,12 +7,12 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 
 import { KVService } from '#etcd/api/rpc.ts';
 import { skipIfMissing } from '#base/testing/skip.ts';
-import type { RealCluster } from '#protocol/remote.ts';
-import { ANSWER_BYTES_MAX } from '#runtime/remote/gateway.ts';
+import type { RemoteClusterView } from '#protocol/remote.ts';
+import { RESPONSE_BYTES_MAX } from '#runtime/remote/gateway.ts';
 import { readData } from '#runtime/remote/read-data.ts';
-import { RealClusterReader } from '#runtime/remote/real-cluster.ts';
+import { RemoteClusterReader } from '#runtime/remote/real-cluster.ts';
 import { runLine } from '#runtime/remote/run-line.ts';
-import { gatewayAsker, readerFrom } from '#node/server/attach/gateway.ts';
+import { createNodeGatewayClient, createRemoteReader } from '#node/server/attach/gateway.ts';
 import { askOverHttp } from '#node/server/attach/http.ts';
 import { makeCertificates, OPENSSL } from '#node/server/testing/certificates.ts';
 import { ETCD_RELEASES } from '#node/server/testing/etcd-releases.ts';
@@ -33,9 +33,9 @@ async function listen(server: Server): Promise<string> {
 }
 
 async function lookUntil(
-  reader: RealClusterReader,
-  holds: (cluster: RealCluster) => boolean,
-): Promise<RealCluster> {
+  reader: RemoteClusterReader,
+  holds: (cluster: RemoteClusterView) => boolean,
+): Promise<RemoteClusterView> {
   for (;;) {
     const cluster = await reader.look();
     if (holds(cluster)) return cluster;
@@ -43,12 +43,12 @@ async function lookUntil(
   }
 }
 
-const hasLeader = ({ members }: RealCluster): boolean =>
+const hasLeader = ({ members }: RemoteClusterView): boolean =>
   members.some(({ status }) => (status?.leader ?? '') !== '');
-const firstMember = async (reader: RealClusterReader): Promise<string> =>
+const firstMember = async (reader: RemoteClusterReader): Promise<string> =>
   (await lookUntil(reader, hasLeader)).members[0]?.id ?? '';
 
-async function etcdctl(reader: RealClusterReader, url: string, words: string): Promise<string> {
+async function etcdctl(reader: RemoteClusterReader, url: string, words: string): Promise<string> {
   const { printed } = await runLine(reader, {
     type: 'line',
     line: `etcdctl --endpoints=${new URL(url).host} ${words}`,
@@ -57,7 +57,7 @@ async function etcdctl(reader: RealClusterReader, url: string, words: string): P
   return printed.map(({ text }) => text).join('');
 }
 
-async function enableAuth(reader: RealClusterReader, url: string): Promise<void> {
+async function enableAuth(reader: RemoteClusterReader, url: string): Promise<void> {
   for (const words of ['user add root:p', 'role add root', 'user grant-role root root'])
     await etcdctl(reader, url, words);
   expect(await etcdctl(reader, url, 'auth enable')).toBe('Authentication Enabled\n');
@@ -69,7 +69,7 @@ it.each(['http', 'https'])('closes its socket when an %s handshake times out', a
   const closed = new Promise((resolve) =>
     server.on('connection', (socket: Socket) => socket.resume().on('close', resolve)),
   );
-  expect(await gatewayAsker()({ ...PUT, url, millis: 2500 })).toMatchObject({ kind: 'silent' });
+  expect(await createNodeGatewayClient()({ ...PUT, url, millis: 2500 })).toMatchObject({ kind: 'silent' });
   await closed;
 });
 
@@ -78,7 +78,7 @@ it('does not resend a write when the connection drops', async () => {
   const server = createHttp2Server()
     .on('connection', () => connections++)
     .on('stream', (stream) => stream.session?.destroy());
-  expect(await gatewayAsker()({ ...PUT, url: `http://${await listen(server)}` })).toMatchObject({
+  expect(await createNodeGatewayClient()({ ...PUT, url: `http://${await listen(server)}` })).toMatchObject({
     kind: 'failed',
   });
   expect(connections).toBe(1);
@@ -105,10 +105,10 @@ it('receives more than the default 4 MiB, and reports a response above its own l
     response.end(Buffer.concat([prefix, message]));
   });
   const url = `http://${await listen(server)}`;
-  const answer = await gatewayAsker()({ ...PUT, url });
+  const answer = await createNodeGatewayClient()({ ...PUT, url });
   expect(answer.type === 'ok' && answer.text.length).toBeGreaterThan(message.length);
-  announced = ANSWER_BYTES_MAX + 1;
-  expect(await gatewayAsker()({ ...PUT, url })).toMatchObject({ kind: 'too-large' });
+  announced = RESPONSE_BYTES_MAX + 1;
+  expect(await createNodeGatewayClient()({ ...PUT, url })).toMatchObject({ kind: 'too-large' });
 });
 
 for (const release of ETCD_RELEASES)
@@ -123,7 +123,7 @@ for (const release of ETCD_RELEASES)
       const etcd = await startEtcd(1, ['--enable-grpc-gateway=false'], release.program);
       cleanups.push(etcd.stop);
       const [url = ''] = etcd.endpoints;
-      const reader = readerFrom([url], {}, undefined, true);
+      const reader = createRemoteReader([url], {}, undefined, true);
       const member = await firstMember(reader);
       expect(await etcdctl(reader, url, 'put a 1')).toBe('OK\n');
       expect(await readData(reader, { type: 'changes', member, ...ALL, before: 0 })).toMatchObject({
@@ -157,7 +157,7 @@ for (const release of ETCD_RELEASES)
         cert: readFileSync(files.cert),
         key: readFileSync(files.key),
       };
-      const reader = readerFrom([url], access, undefined, true);
+      const reader = createRemoteReader([url], access, undefined, true);
       const member = await firstMember(reader);
       await enableAuth(reader, url);
       expect(await etcdctl(reader, url, 'put a 1')).toBe('OK\n');
@@ -170,7 +170,7 @@ for (const release of ETCD_RELEASES)
       });
       expect(await readData(reader, { type: 'watchers' })).toMatchObject({ counts: [{ member }] });
 
-      const overHttp = new RealClusterReader([url], (question) => askOverHttp(question, access));
+      const overHttp = new RemoteClusterReader([url], (question) => askOverHttp(question, access));
       expect((await overHttp.look()).endpoints[0]?.trouble?.kind).toBe('common-name');
     });
 
@@ -179,7 +179,7 @@ for (const release of ETCD_RELEASES)
       cleanups.push(etcd.stop);
       const [url = ''] = etcd.endpoints;
       const user = { name: 'root', password: 'p' };
-      const signedIn = readerFrom([url], {}, user, true);
+      const signedIn = createRemoteReader([url], {}, user, true);
       const member = await firstMember(signedIn);
       await enableAuth(signedIn, url);
       expect(await etcdctl(signedIn, url, 'put a 1')).toBe('OK\n');
@@ -191,7 +191,7 @@ for (const release of ETCD_RELEASES)
         await readData(signedIn, { type: 'range', member, ...ALL, revision: 0 }),
       ).toMatchObject({ error: undefined, count: 1 });
 
-      expect(await readerFrom(etcd.endpoints, {}, user).look()).toMatchObject({
+      expect(await createRemoteReader(etcd.endpoints, {}, user).look()).toMatchObject({
         isSignInBlocked: true,
         members: [
           { name: 'real-1', status: { leader: '', quota: 2_147_483_648 } },

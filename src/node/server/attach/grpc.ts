@@ -12,12 +12,12 @@ import { streamResultLine } from '#etcd/api/json/gateway.ts';
 import type { Method } from '#etcd/api/rpc.ts';
 import { addressOf } from '#runtime/remote/endpoints.ts';
 import {
-  ANSWER_BYTES_MAX,
+  RESPONSE_BYTES_MAX,
   ResponseBuffer,
   timedOut,
   TOO_LARGE,
-  type GatewayAnswer,
-  type GatewayQuestion,
+  type GatewayResult,
+  type GatewayRequestOptions,
 } from '#runtime/remote/gateway.ts';
 import type { Access } from '#node/server/attach/access.ts';
 import { ClosableCredentials } from '#node/server/attach/grpc-credentials.ts';
@@ -30,7 +30,7 @@ const CHANNEL_OPTIONS = {
   'grpc.enable_retries': 0,
   'grpc.use_local_subchannel_pool': 1,
   'grpc.enable_channelz': 0,
-  'grpc.max_receive_message_length': ANSWER_BYTES_MAX,
+  'grpc.max_receive_message_length': RESPONSE_BYTES_MAX,
   'grpc-node.flow_control_window': 4 * 1024 * 1024,
 };
 
@@ -55,9 +55,9 @@ const TRANSPORT_CODES: ReadonlySet<number> = new Set([
  */
 export async function askOverGrpc(
   method: Method,
-  question: GatewayQuestion,
+  question: GatewayRequestOptions,
   access: Access,
-): Promise<GatewayAnswer | undefined> {
+): Promise<GatewayResult | undefined> {
   const request = messageFromJson(method.requestType, JSON.stringify(question.body));
   if (request.type === 'error')
     return { type: 'trouble', kind: 'failed', detail: request.message, code: Code.InvalidArgument };
@@ -101,9 +101,9 @@ function call(
   client: Client,
   method: Method,
   request: unknown,
-  { token, millis, until }: GatewayQuestion,
+  { token, millis, until }: GatewayRequestOptions,
   deadline: number,
-): Promise<GatewayAnswer | undefined> {
+): Promise<GatewayResult | undefined> {
   const stream = client.makeBidiStreamRequest(
     method.path,
     (message) => Buffer.from(method.request.encode(message).finish()),
@@ -141,7 +141,7 @@ function troubleOf(
   { code, details: detail }: CallStatus,
   speaksGrpc: boolean,
   millis: number,
-): GatewayAnswer | undefined {
+): GatewayResult | undefined {
   if (detail.startsWith('etcdserver:')) return { type: 'trouble', kind: 'said', detail, code };
   if (code === Code.DeadlineExceeded) return timedOut(millis);
   // grpc-js has no separate code for its own size limit.

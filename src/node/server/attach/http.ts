@@ -10,8 +10,8 @@ import type { RemoteFailure } from '#protocol/remote.ts';
 import {
   ResponseBuffer,
   timedOut,
-  type GatewayAnswer,
-  type GatewayQuestion,
+  type GatewayResult,
+  type GatewayRequestOptions,
 } from '#runtime/remote/gateway.ts';
 import type { Access } from '#node/server/attach/access.ts';
 
@@ -48,9 +48,9 @@ function kindOf(code: string, message: string, phase: Phase, { cert }: Access): 
 const isTimeout = ({ name }: Error): boolean => name === 'AbortError' || name === 'TimeoutError';
 
 export function askOverHttp(
-  { url, path, body, token, millis, until }: GatewayQuestion,
+  { url, path, body, token, millis, until }: GatewayRequestOptions,
   access: Access,
-): Promise<GatewayAnswer> {
+): Promise<GatewayResult> {
   const isSecure = url.startsWith('https:');
   let phase: Phase = isSecure ? 'handshake' : 'plain';
   return new Promise((resolve) => {

@@ -5,17 +5,17 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { fromUtf8, toHex, utf8, type Bytes } from '#base/bytes.ts';
 import { skipIfMissing } from '#base/testing/skip.ts';
 import { copyKeys } from '#runtime/remote/copy.ts';
-import { readData, type RealQuery } from '#runtime/remote/read-data.ts';
-import { RealClusterReader } from '#runtime/remote/real-cluster.ts';
+import { readData, type RemoteDataQuery } from '#runtime/remote/read-data.ts';
+import { RemoteClusterReader } from '#runtime/remote/real-cluster.ts';
 import { runLine } from '#runtime/remote/run-line.ts';
 import type { User } from '#runtime/remote/session.ts';
-import { readerFrom } from '#node/server/attach/gateway.ts';
+import { createRemoteReader } from '#node/server/attach/gateway.ts';
 import { askOverHttp } from '#node/server/attach/http.ts';
 import { makeCertificates, OPENSSL } from '#node/server/testing/certificates.ts';
 import { ETCD_RELEASES } from '#node/server/testing/etcd-releases.ts';
 import { addRestrictedUser, post, putKeys } from '#node/server/testing/fill-etcd.ts';
 import { startEtcd } from '#node/server/testing/real-etcd.ts';
-import type { AnswerTo, RangeQuery } from '#protocol/data/data.ts';
+import type { ResponseFor, RangeQuery } from '#protocol/data/data.ts';
 import { newScan, readPage, scanBatch } from '#protocol/data/key-pages.ts';
 
 const ALL = { key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0) };
@@ -29,7 +29,7 @@ afterEach(async () => {
   for (const end of ends.splice(0).toReversed()) await end();
 });
 
-async function memberOf(reader: RealClusterReader): Promise<string> {
+async function memberOf(reader: RemoteClusterReader): Promise<string> {
   for (;;) {
     const member = (await reader.look()).members.find(
       ({ status }) => (status?.leader ?? '') !== '',
@@ -40,7 +40,7 @@ async function memberOf(reader: RealClusterReader): Promise<string> {
 
 /** Attaches to a member and records the requests, with the size of each response. */
 async function attach(url: string, user?: User) {
-  const reader = readerFrom([url], {}, user);
+  const reader = createRemoteReader([url], {}, user);
   const member = await memberOf(reader);
   const sent: { readonly path: string; readonly body: unknown; readonly text: string }[] = [];
   const send = reader.ask.bind(reader);
@@ -49,7 +49,7 @@ async function attach(url: string, user?: User) {
     sent.push({ path, body, text: answer.type === 'ok' ? answer.text : '' });
     return answer;
   };
-  const ask = <Q extends RealQuery>(query: Q) => readData(reader, query) as Promise<AnswerTo<Q>>;
+  const ask = <Q extends RemoteDataQuery>(query: Q) => readData(reader, query) as Promise<ResponseFor<Q>>;
   const range: RangeQuery = { type: 'range', member, ...ALL, revision: 0, limit: 500 };
   const takeBytes = (): number => sent.splice(0).reduce((sum, { text }) => sum + text.length, 0);
   return { reader, member, sent, ask, range, takeBytes };
@@ -63,7 +63,7 @@ for (const release of ETCD_RELEASES)
       const etcd = await startEtcd(1, ['--bcrypt-cost=4'], release.program);
       ends.push(etcd.stop);
       [url = ''] = etcd.endpoints;
-      await memberOf(readerFrom([url]));
+      await memberOf(createRemoteReader([url]));
     });
 
     it('lists keys without their values, and copies little more than fits', async () => {
@@ -178,7 +178,7 @@ for (const release of ETCD_RELEASES)
       const etcd = await startEtcd(1, flags, release.program);
       ends.push(etcd.stop);
       const access = { ca: readFileSync(ca), cert: readFileSync(cert), key: readFileSync(key) };
-      const reader = readerFrom(etcd.endpoints, access, undefined, true);
+      const reader = createRemoteReader(etcd.endpoints, access, undefined, true);
       const member = await memberOf(reader);
       const users = ['root', 'app'].flatMap((name) => [
         `user add ${name}:p`,
@@ -209,7 +209,7 @@ for (const release of ETCD_RELEASES)
 
     it('reports no changes for a quiet range over the JSON gateway', async () => {
       await putKeys(url, ['a']);
-      const reader = new RealClusterReader([url], (question) => askOverHttp(question, {}));
+      const reader = new RemoteClusterReader([url], (question) => askOverHttp(question, {}));
       const query = {
         type: 'changes',
         member: await memberOf(reader),

@@ -12,17 +12,17 @@ import type { Bytes } from '#base/bytes.ts';
 import {
   ATTACH_PATH,
   ATTACHED_PATH,
-  readWithBytes,
-  textWithBytes,
-  type AttachAnswer,
+  parseWithBytes,
+  stringifyWithBytes,
+  type AttachResponse,
   type AttachQuery,
 } from '#protocol/remote.ts';
 import { readEndpoints } from '#runtime/remote/endpoints.ts';
-import { answerAbout, type Question } from '#runtime/remote/answer.ts';
-import type { RealClusterReader } from '#runtime/remote/real-cluster.ts';
-import { refusalOf } from '#node/server/page/access.ts';
+import { handleRemoteQuery, type RemotePageQuery } from '#runtime/remote/answer.ts';
+import type { RemoteClusterReader } from '#runtime/remote/real-cluster.ts';
+import { checkPageAccess } from '#node/server/page/access.ts';
 
-const QUESTION_BYTES_MAX = 1024 * 1024;
+const REQUEST_BYTES_MAX = 1024 * 1024;
 /** The oldest attached cluster is dropped when this limit is exceeded. */
 const CLUSTERS_MAX = 16;
 
@@ -34,7 +34,7 @@ const asked = {
   rangeEnd: bytes,
   limit: count,
 };
-const question = v.variant('type', [
+const querySchema = v.variant('type', [
   v.object({ type: v.literal('look') }),
   v.object({ type: v.literal('copy'), member: asked.member, prefix: bytes }),
   v.object({
@@ -53,9 +53,9 @@ const question = v.variant('type', [
   v.object({ type: v.literal('auth'), member: asked.member, offset: v.optional(count) }),
   v.object({ type: v.literal('watchers') }),
   v.object({ type: v.literal('line'), line: v.string(), agreed: v.boolean() }),
-]) satisfies v.GenericSchema<unknown, Question>;
+]) satisfies v.GenericSchema<unknown, RemotePageQuery>;
 
-const attachQuestion = v.object({
+const attachQuerySchema = v.object({
   endpoints: v.string(),
   user: v.string(),
   password: v.string(),
@@ -66,7 +66,7 @@ const attachQuestion = v.object({
 
 function read<T extends v.GenericSchema>(schema: T, text: string): v.InferOutput<T> | undefined {
   try {
-    const found = v.safeParse(schema, readWithBytes(text));
+    const found = v.safeParse(schema, parseWithBytes(text));
     return found.success ? found.output : undefined;
   } catch {
     return undefined;
@@ -80,7 +80,7 @@ async function bodyOf(request: IncomingMessage): Promise<string | undefined> {
   // A request stream without an encoding yields buffers.
   for await (const part of request as AsyncIterable<Buffer>) {
     size += part.length;
-    if (size > QUESTION_BYTES_MAX) return undefined;
+    if (size > REQUEST_BYTES_MAX) return undefined;
     parts.push(part);
   }
   return Buffer.concat(parts).toString();
@@ -90,12 +90,12 @@ interface AttachOptions {
   /** Secret from the printed URL, required to attach a cluster. */
   readonly secret: string;
   /** @throws Error if a certificate or key is invalid */
-  readonly readerOf: (query: AttachQuery) => RealClusterReader;
+  readonly readerOf: (query: AttachQuery) => RemoteClusterReader;
 }
 
 /** Handles requests from pages and keeps track of the attached clusters. Mutable. */
-export class AttachedAnswers {
-  readonly #readers = new Map<string, RealClusterReader>();
+export class RemoteClusterHandler {
+  readonly #readers = new Map<string, RemoteClusterReader>();
   readonly #attaching: AttachOptions | undefined;
 
   /** @param attaching if undefined, pages cannot attach clusters */
@@ -104,7 +104,7 @@ export class AttachedAnswers {
   }
 
   /** Registers a cluster and returns the secret that grants access to it. */
-  add(reader: RealClusterReader): string {
+  add(reader: RemoteClusterReader): string {
     const secret = randomBytes(16).toString('hex');
     this.#readers.set(secret, reader);
     const [oldest] = this.#readers.keys();
@@ -128,7 +128,7 @@ export class AttachedAnswers {
   async #answer(request: IncomingMessage, response: ServerResponse, path: string): Promise<void> {
     const secrets =
       path === ATTACH_PATH ? [this.#attaching?.secret ?? ''] : Array.from(this.#readers.keys());
-    const refusals = secrets.map((secret) => refusalOf(request, secret, path));
+    const refusals = secrets.map((secret) => checkPageAccess(request, secret, path));
     const at = refusals.indexOf(undefined);
     if (at === -1) {
       const { status, message } = refusals[0] ?? { status: '403', message: 'no cluster is shown' };
@@ -150,17 +150,17 @@ export class AttachedAnswers {
     }
     response
       .writeHead(200, { 'content-type': 'application/json', 'cache-control': 'no-store' })
-      .end(textWithBytes(await found));
+      .end(stringifyWithBytes(await found));
   }
 
   #ask(secret: string, text: string): Promise<unknown> | undefined {
-    const query = read(question, text);
+    const query = read(querySchema, text);
     const reader = this.#readers.get(secret);
-    return query === undefined || reader === undefined ? undefined : answerAbout(reader, query);
+    return query === undefined || reader === undefined ? undefined : handleRemoteQuery(reader, query);
   }
 
-  #attach(text: string): AttachAnswer | undefined {
-    const query = read(attachQuestion, text);
+  #attach(text: string): AttachResponse | undefined {
+    const query = read(attachQuerySchema, text);
     if (query === undefined || this.#attaching === undefined) return undefined;
     const detailOf = (error: unknown): string =>
       error instanceof Error ? error.message : String(error);

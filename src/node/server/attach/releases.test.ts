@@ -9,7 +9,7 @@ import { fromUtf8 } from '#base/bytes.ts';
 import { PROFILES } from '#base/etcd-version.ts';
 import { readData } from '#runtime/remote/read-data.ts';
 import { runLine } from '#runtime/remote/run-line.ts';
-import { readerFrom } from '#node/server/attach/gateway.ts';
+import { createRemoteReader } from '#node/server/attach/gateway.ts';
 import { testCluster } from '#node/server/testing/test-cluster.ts';
 
 const ALL = Uint8Array.of(0);
@@ -23,7 +23,7 @@ describe.each(PROFILES)('simulated etcd %s as a remote cluster', (profile) => {
     const cluster = await testCluster('', { nodes: 1, profile });
     ends.push(() => cluster.stop());
     const [url = ''] = cluster.endpoints;
-    const reader = readerFrom([url], {}, undefined, true);
+    const reader = createRemoteReader([url], {}, undefined, true);
     let member = '';
     while (member === '')
       member =

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
 import { fromUtf8 } from '#base/bytes.ts';
 import { readData } from '#runtime/remote/read-data.ts';
-import { readerFrom } from '#node/server/attach/gateway.ts';
+import { createRemoteReader } from '#node/server/attach/gateway.ts';
 import { ETCD_RELEASES } from '#node/server/testing/etcd-releases.ts';
 import { startEtcd } from '#node/server/testing/real-etcd.ts';
 import type { DataQuery } from '#protocol/data/data.ts';
@@ -25,7 +25,7 @@ for (const release of ETCD_RELEASES)
       const [url = ''] = etcd.endpoints;
       const post = (path: string, body: unknown): Promise<Response> =>
         fetch(`${url}/v3/${path}`, { method: 'POST', body: JSON.stringify(body) });
-      const reader = readerFrom([url]);
+      const reader = createRemoteReader([url]);
       let member = '';
       while (member === '')
         member =
@@ -80,7 +80,7 @@ for (const release of ETCD_RELEASES)
       const [url = ''] = etcd.endpoints;
       const post = (path: string, body: unknown): Promise<Response> =>
         fetch(`${url}/v3/kv/${path}`, { method: 'POST', body: JSON.stringify(body) });
-      const reader = readerFrom([url]);
+      const reader = createRemoteReader([url]);
       let member = '';
       while (member === '')
         member =

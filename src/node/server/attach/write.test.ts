@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
 import { GATEWAY_ROUTES } from '#etcd/api/json/gateway.ts';
 import { readArguments } from '#node/server/arguments.ts';
-import { readerFrom } from '#node/server/attach/gateway.ts';
+import { createRemoteReader } from '#node/server/attach/gateway.ts';
 import { runLine } from '#runtime/remote/run-line.ts';
 import { ETCD_RELEASES } from '#node/server/testing/etcd-releases.ts';
 import { startEtcd } from '#node/server/testing/real-etcd.ts';
@@ -39,9 +39,9 @@ describe('--write', () => {
     // The server listens on TCP.
     const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
     const askAll = async (mayWrite: boolean): Promise<readonly string[]> => {
-      const reader = readerFrom([url], {}, undefined, mayWrite);
+      const reader = createRemoteReader([url], {}, undefined, mayWrite);
       for (const path of [...GATEWAY_ROUTES.keys(), '/kv/unknown'])
-        await reader.askAt(url, `/v3${path}`, {});
+        await reader.requestAt(url, `/v3${path}`, {});
       return heard.splice(0).map((path) => path.replace('/v3', ''));
     };
     const reading = await askAll(false);
@@ -64,7 +64,7 @@ describe('--write', () => {
     expect(await askAll(true)).toHaveLength(GATEWAY_ROUTES.size + 1);
 
     // Marking a command as confirmed does not bypass the restriction.
-    const reader = readerFrom([url]);
+    const reader = createRemoteReader([url]);
     const put = `etcdctl --endpoints=${url.slice(7)} put a b`;
     const answer = await runLine(reader, { type: 'line', line: put, agreed: true });
     expect(answer).toMatchObject({
@@ -88,7 +88,7 @@ describe('--write', () => {
   ])(
     'rejects anything but a supported etcdctl command for the attached cluster: %s',
     async (line, message) => {
-      const answer = await runLine(readerFrom(['http://127.0.0.1:1'], {}, undefined, true), {
+      const answer = await runLine(createRemoteReader(['http://127.0.0.1:1'], {}, undefined, true), {
         type: 'line',
         line,
         agreed: true,
@@ -109,7 +109,7 @@ for (const release of ETCD_RELEASES)
     it('runs writes only once confirmed and prints the same output as etcdctl', async () => {
       const etcd = await startEtcd(3, ['--strict-reconfig-check=false'], release.program);
       ends.push(etcd.stop);
-      const reader = readerFrom(etcd.endpoints, {}, undefined, true);
+      const reader = createRemoteReader(etcd.endpoints, {}, undefined, true);
       let leader = '';
       while (leader === '') {
         const { members } = await reader.look();

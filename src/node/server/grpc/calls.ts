@@ -13,7 +13,7 @@ import { FrameReader, frameMessage } from '#node/server/grpc/frames.ts';
 import {
   contentTypeOf,
   headerText,
-  refuseHeaders,
+  validateGrpcHeaders,
   timeoutMillis,
 } from '#node/server/grpc/headers.ts';
 
@@ -24,7 +24,7 @@ const TIMER_MILLIS_MAX = 2 ** 31 - 1;
 const GZIP = 'gzip';
 
 /** Percent-encodes a status message for `grpc-message`. */
-export const statusText = (message: string): string =>
+export const encodeStatusMessage = (message: string): string =>
   Array.from(Buffer.from(message), (byte) =>
     byte >= 0x20 && byte < 0x7f && byte !== 0x25
       ? String.fromCharCode(byte)
@@ -55,11 +55,11 @@ export class GrpcCall {
     this.#method = headerText(headers, ':path');
     this.#isUnary = (methodByPath(this.#method)?.kind ?? 'unary') !== 'bidi';
     stream.on('close', () => this.#close());
-    this.#begin();
+    this.#start();
   }
 
-  #begin(): void {
-    const refusal = refuseHeaders(this.#headers);
+  #start(): void {
+    const refusal = validateGrpcHeaders(this.#headers);
     if (refusal !== undefined) return this.#end(refusal.code, refusal.message, refusal.status);
     const timeout = headerText(this.#headers, 'grpc-timeout');
     const millis = timeout === '' ? undefined : timeoutMillis(timeout);
@@ -189,7 +189,7 @@ export class GrpcCall {
     this.#call?.cancel();
     this.#call = undefined;
     if (this.#stream.destroyed) return;
-    const status = { 'grpc-status': code, 'grpc-message': statusText(message) };
+    const status = { 'grpc-status': code, 'grpc-message': encodeStatusMessage(message) };
     // Reset the stream if the client has not half-closed it.
     const closeStream = (): void =>
       void setImmediate(() => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { rewriteAuthority, withShortAuthority } from '#node/server/grpc/authority.ts';
-import { statusText } from '#node/server/grpc/calls.ts';
+import { encodeStatusMessage } from '#node/server/grpc/calls.ts';
 import { FrameFilter, FrameType } from '#node/server/grpc/frame-filter.ts';
 import { FrameReader, frameMessage } from '#node/server/grpc/frames.ts';
 import { timeoutMillis } from '#node/server/grpc/headers.ts';
@@ -102,6 +102,6 @@ describe('gRPC', () => {
   });
 
   it('encodes a status message as printable ASCII', () => {
-    expect(statusText('100% of "é"\n')).toBe('100%25 of "%C3%A9"%0A');
+    expect(encodeStatusMessage('100% of "é"\n')).toBe('100%25 of "%C3%A9"%0A');
   });
 });

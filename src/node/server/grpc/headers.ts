@@ -22,7 +22,7 @@ export function timeoutMillis(text: string): number | undefined {
 }
 
 /** Returns the error message for a value that {@link timeoutMillis} rejects. */
-function timeoutProblem(text: string): string {
+function timeoutErrorMessage(text: string): string {
   const found =
     text.length < 2
       ? 'timeout string is too short'
@@ -37,7 +37,7 @@ export const headerText = (headers: IncomingHttpHeaders, name: string): string =
   return typeof value === 'string' ? value : (value?.[0] ?? '');
 };
 
-export interface HeaderRefusal {
+export interface HeaderError {
   /** HTTP status code. */
   readonly status: number;
   readonly code: Code;
@@ -53,7 +53,7 @@ export const contentTypeOf = (headers: IncomingHttpHeaders): string => {
 };
 
 /** Returns why the headers are invalid, or undefined if they are valid. */
-export function refuseHeaders(headers: IncomingHttpHeaders): HeaderRefusal | undefined {
+export function validateGrpcHeaders(headers: IncomingHttpHeaders): HeaderError | undefined {
   const type = headerText(headers, 'content-type');
   if (!CONTENT_TYPE.test(type))
     return {
@@ -68,5 +68,5 @@ export function refuseHeaders(headers: IncomingHttpHeaders): HeaderRefusal | und
   }
   const timeout = headerText(headers, 'grpc-timeout');
   if (timeout === '' || timeoutMillis(timeout) !== undefined) return undefined;
-  return { status: 400, code: Code.Internal, message: timeoutProblem(timeout) };
+  return { status: 400, code: Code.Internal, message: timeoutErrorMessage(timeout) };
 }

@@ -11,7 +11,7 @@ const CLIENTS_PATH = '/clients';
 const LOCAL_HOSTS = ['127.0.0.1', 'localhost', '[::1]'];
 
 /** Returns why a request for `path` is rejected, or undefined if it is allowed. */
-export function refusalOf(
+export function checkPageAccess(
   { url = '', headers }: Pick<IncomingMessage, 'url' | 'headers'>,
   secret: string,
   path = CLIENTS_PATH,

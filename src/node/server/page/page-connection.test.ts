@@ -10,7 +10,7 @@ import { Page } from '#runtime/testing/test-page.ts';
 import { EMPTY_BYTES, fromUtf8, utf8 } from '#base/bytes.ts';
 import { freeClientPort } from '#node/server/ports/free-ports.ts';
 import { serveSite } from '#node/server/page/site.ts';
-import { refusalOf } from '#node/server/page/access.ts';
+import { checkPageAccess } from '#node/server/page/access.ts';
 import { PageConnection } from '#node/server/page/page-connection.ts';
 import { GrpcClient } from '#node/server/testing/grpc-client.ts';
 import { textFromTab } from '#sim/external-clients/wire.ts';
@@ -208,7 +208,7 @@ describe('cluster in a tab', () => {
       'there is nothing here',
     ],
   ])('explains why a page is rejected: %j %s', (headers, url, message) => {
-    const refusal = refusalOf({ headers, url }, SECRET);
+    const refusal = checkPageAccess({ headers, url }, SECRET);
     if (message === undefined) expect(refusal).toBeUndefined();
     else expect(refusal?.message).toContain(message);
   });

@@ -13,9 +13,9 @@ import { hostPortsFrom } from '#base/text/host-ports.ts';
 import type { MemberAddress, MemberPlace } from '#sim/external-clients/places.ts';
 import { readFromTab, textToTab, type FromTab, type ToTab } from '#sim/external-clients/wire.ts';
 import type { ExternalListener } from '#sim/external-clients/clients.ts';
-import { externalLine } from '#sim/external-clients/input.ts';
+import { encodeExternalInput } from '#sim/external-clients/input.ts';
 import type { Backend } from '#node/server/connection.ts';
-import { refusalOf } from '#node/server/page/access.ts';
+import { checkPageAccess } from '#node/server/page/access.ts';
 import { withHostAddresses } from '#node/server/ports/host-addresses.ts';
 import { MemberPorts } from '#node/server/ports/member-ports.ts';
 
@@ -61,7 +61,7 @@ export class PageConnection {
 
   /** Accepts a page's WebSocket, or responds with the reason for rejecting it. */
   upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void {
-    const refusal = refusalOf(request, this.secret);
+    const refusal = checkPageAccess(request, this.secret);
     if (refusal === undefined) {
       this.#server.handleUpgrade(request, socket, head, (tab) => this.#accept(tab));
       return;
@@ -151,7 +151,7 @@ export class PageConnection {
         this.#listeners.set(connection, listener);
         this.#send({ do: 'connect', connection, ...about });
         return {
-          send: (input) => this.#send({ do: 'say', connection, line: externalLine(input) }),
+          send: (input) => this.#send({ do: 'say', connection, line: encodeExternalInput(input) }),
           close: () => {
             if (this.#listeners.delete(connection)) this.#send({ do: 'close', connection });
           },

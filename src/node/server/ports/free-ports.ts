@@ -6,7 +6,7 @@ const HOST = '127.0.0.1';
 const TRIES = 50;
 const STEP = 100;
 /** Stays below the ephemeral port range. */
-const USUAL = { lowest: 20_000, count: 11_000 };
+const DEFAULT_RANGE = { lowest: 20_000, count: 11_000 };
 /** Four-digit ports, like etcd's defaults. */
 export const SHORT_PORTS = { lowest: 3000, count: 6000 };
 
@@ -28,7 +28,7 @@ const close = (server: Server): Promise<void> =>
   new Promise((resolve) => server.close(() => resolve()));
 
 /** Returns the first of `members` free ports spaced 100 apart. */
-export async function freeClientPort(members: number, { lowest, count } = USUAL): Promise<number> {
+export async function freeClientPort(members: number, { lowest, count } = DEFAULT_RANGE): Promise<number> {
   for (let i = 0; i < TRIES; i++) {
     const first = lowest + Math.floor(Math.random() * count);
     const ports = Array.from({ length: members }, (_, member) => first + member * STEP);

@@ -21,7 +21,7 @@ export interface RealEtcd {
   readonly stop: () => Promise<void>;
 }
 
-const ended = (child: ChildProcess): Promise<void> =>
+const killProcess = (child: ChildProcess): Promise<void> =>
   new Promise((resolve) => {
     if (child.exitCode !== null || child.signalCode !== null) resolve();
     else child.once('exit', () => resolve());
@@ -64,10 +64,10 @@ export async function startEtcd(
     endpoints: places.map(client),
     kill: async (at) => {
       const child = children[at];
-      if (child !== undefined) await ended(child);
+      if (child !== undefined) await killProcess(child);
     },
     stop: async () => {
-      await Promise.all(children.map(ended));
+      await Promise.all(children.map(killProcess));
       rmSync(folder, { recursive: true });
     },
   };

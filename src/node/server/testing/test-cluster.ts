@@ -1,7 +1,7 @@
 /** Headless test cluster on free local ports. */
 
 import { freeClientPort } from '#node/server/ports/free-ports.ts';
-import { HeadlessCluster, type HeadlessEnd } from '#node/server/headless.ts';
+import { HeadlessCluster, type HeadlessResult } from '#node/server/headless.ts';
 import type { RunOptionsInput } from '#terminal/sim-command.ts';
 
 export interface TestCluster {
@@ -9,7 +9,7 @@ export interface TestCluster {
   /** Returns the terminal output so far. */
   readonly printed: () => string;
   /** Stops the cluster and closes all its ports. */
-  stop(): Promise<HeadlessEnd>;
+  stop(): Promise<HeadlessResult>;
 }
 
 /**

@@ -3,7 +3,7 @@
  */
 
 import { proxy, releaseProxy, wrap } from 'comlink';
-import type { DecidedAnswer, ReplayedRun } from '#protocol/explain/decided.ts';
+import type { DecisionPointResult, ReplayedRun } from '#protocol/explain/decided.ts';
 import type { Replayer } from '#runtime/browser/simulation-thread.ts';
 import { startEngine } from '#runtime/browser/start-engine.ts';
 
@@ -11,7 +11,7 @@ import { startEngine } from '#runtime/browser/start-engine.ts';
 export function findDecision(
   run: ReplayedRun,
   onProgress: (part: number) => void,
-): { readonly answer: Promise<DecidedAnswer>; readonly end: () => void } {
+): { readonly answer: Promise<DecisionPointResult>; readonly end: () => void } {
   const { connect, lost, close } = startEngine();
   const failure = lost.then((reason) => Promise.reject(new Error(reason)));
   const replayer = wrap<Replayer>(connect());

@@ -3,27 +3,27 @@
  * meanwhile.
  */
 
-import { problemText } from '#base/files/problem.ts';
+import { formatFileReadError } from '#base/files/problem.ts';
 import { readText } from '#base/files/text.ts';
 import { checkHistoryFile } from '#analysis/jepsen/judge.ts';
-import { shownHistory } from '#analysis/jepsen/shown-history.ts';
-import { typedValue } from '#analysis/jepsen/value.ts';
-import type { HistoryAnswer, HistoryOptions } from '#protocol/explain/client-history.ts';
+import { toDisplayHistory } from '#analysis/jepsen/shown-history.ts';
+import { parseTypedValue } from '#analysis/jepsen/value.ts';
+import type { HistoryCheckResult, HistoryOptions } from '#protocol/explain/client-history.ts';
 
-export interface HistoryQuestion extends HistoryOptions {
+export interface HistoryCheckRequest extends HistoryOptions {
   readonly file: Uint8Array;
 }
 
-function answer({ file, model, initial }: HistoryQuestion): HistoryAnswer {
+function answer({ file, model, initial }: HistoryCheckRequest): HistoryCheckResult {
   const text = readText(file);
   return text.type === 'error'
-    ? { type: 'error', line: 0, message: problemText(text.problem) }
-    : shownHistory(
+    ? { type: 'error', line: 0, message: formatFileReadError(text.problem) }
+    : toDisplayHistory(
         checkHistoryFile(text.text, {
           model,
-          initial: initial === undefined ? undefined : [typedValue(initial)],
+          initial: initial === undefined ? undefined : [parseTypedValue(initial)],
         }),
       );
 }
 
-onmessage = ({ data }: MessageEvent<HistoryQuestion>) => postMessage(answer(data));
+onmessage = ({ data }: MessageEvent<HistoryCheckRequest>) => postMessage(answer(data));

@@ -4,23 +4,23 @@
  */
 
 import { isGzip } from '#base/files/is-gzip.ts';
-import { answerLogs, type IncidentAnswer } from '#analysis/incident/answer.ts';
-import type { GivenLog } from '#analysis/incident/log/read-logs.ts';
+import { analyzeImportedLogs, type IncidentReportResult } from '#analysis/incident/answer.ts';
+import type { LogFile } from '#analysis/incident/log/read-logs.ts';
 
-export type IncidentNews =
+export type IncidentWorkerMessage =
   /** Fraction of the files read, from 0 to 1. */
   | { readonly type: 'progress'; readonly part: number }
-  | { readonly type: 'answer'; readonly answer: IncidentAnswer };
+  | { readonly type: 'answer'; readonly answer: IncidentReportResult };
 
 /** Minimum interval between progress messages, in milliseconds. */
-const OFTEN = 80;
+const PROGRESS_INTERVAL_MILLIS = 80;
 /** Approximate compression ratio of an etcd log. */
-const UNPACKED = 12;
+const COMPRESSION_RATIO = 12;
 
-const tell = (news: IncidentNews): void => postMessage(news);
+const post = (news: IncidentWorkerMessage): void => postMessage(news);
 
-async function read(files: readonly File[]): Promise<IncidentAnswer> {
-  const logs: GivenLog[] = [];
+async function read(files: readonly File[]): Promise<IncidentReportResult> {
+  const logs: LogFile[] = [];
   for (const file of files) {
     const bytes = await file.arrayBuffer().then(
       (buffer) => new Uint8Array(buffer),
@@ -29,27 +29,27 @@ async function read(files: readonly File[]): Promise<IncidentAnswer> {
     if (bytes === undefined) throw new Error(`${file.name}: the browser cannot read it`);
     logs.push({ name: file.name, bytes });
   }
-  const sizes = logs.map(({ bytes }) => bytes.length * (isGzip(bytes) ? UNPACKED : 1));
+  const sizes = logs.map(({ bytes }) => bytes.length * (isGzip(bytes) ? COMPRESSION_RATIO : 1));
   const all = sizes.reduce((sum, size) => sum + size, 0);
   const year = new Date(
     Math.max(...files.map(({ lastModified }) => lastModified)),
   ).getUTCFullYear();
-  const steps = answerLogs(logs, year);
+  const steps = analyzeImportedLogs(logs, year);
   let [told, most] = [0, 0];
   for (let step = steps.next(); ; step = steps.next()) {
     if (step.done === true) return step.value;
     const { file, characters } = step.value;
     const before = sizes.slice(0, file).reduce((sum, size) => sum + size, 0);
     most = Math.max(most, (before + Math.min(characters, sizes[file] ?? 0)) / all);
-    if (performance.now() - told < OFTEN) continue;
+    if (performance.now() - told < PROGRESS_INTERVAL_MILLIS) continue;
     told = performance.now();
-    tell({ type: 'progress', part: most });
+    post({ type: 'progress', part: most });
   }
 }
 
 onmessage = ({ data }: MessageEvent<readonly File[]>) => {
   void read(data).then(
-    (answer) => tell({ type: 'answer', answer }),
+    (answer) => post({ type: 'answer', answer }),
     // Rethrow in a new task, so that the page receives it as an ordinary worker error.
     (error: unknown) =>
       setTimeout(() => {

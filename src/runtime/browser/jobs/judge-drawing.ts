@@ -1,15 +1,15 @@
 /** Page-side client that checks a state sketch's reachability in a separate, cancelable worker. */
 
 import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
-import type { Answer } from '#analysis/reachability/check.ts';
+import type { ReachabilityResult } from '#analysis/reachability/check.ts';
 
-export function judgeDrawing(drawing: StateSketch): {
-  readonly answer: Promise<Answer>;
+export function checkSketch(drawing: StateSketch): {
+  readonly answer: Promise<ReachabilityResult>;
   readonly end: () => void;
 } {
   const worker = new Worker(new URL('./possible-worker.ts', import.meta.url), { type: 'module' });
-  const answer = new Promise<Answer>((resolve, reject) => {
-    worker.onmessage = ({ data }: MessageEvent<Answer>) => {
+  const answer = new Promise<ReachabilityResult>((resolve, reject) => {
+    worker.onmessage = ({ data }: MessageEvent<ReachabilityResult>) => {
       worker.terminate();
       resolve(data);
     };

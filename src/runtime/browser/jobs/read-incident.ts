@@ -1,16 +1,16 @@
 /** Page-side client that parses logs in a separate, cancelable worker. */
 
-import type { IncidentAnswer } from '#analysis/incident/answer.ts';
-import type { IncidentNews } from '#runtime/browser/jobs/incident-worker.ts';
+import type { IncidentReportResult } from '#analysis/incident/answer.ts';
+import type { IncidentWorkerMessage } from '#runtime/browser/jobs/incident-worker.ts';
 
 /** @param onProgress receives the fraction of the files read, from 0 to 1 */
 export function readIncident(
   files: readonly File[],
   onProgress: (part: number) => void,
-): { readonly answer: Promise<IncidentAnswer>; readonly end: () => void } {
+): { readonly answer: Promise<IncidentReportResult>; readonly end: () => void } {
   const worker = new Worker(new URL('./incident-worker.ts', import.meta.url), { type: 'module' });
-  const answer = new Promise<IncidentAnswer>((resolve, reject) => {
-    worker.onmessage = ({ data }: MessageEvent<IncidentNews>) => {
+  const answer = new Promise<IncidentReportResult>((resolve, reject) => {
+    worker.onmessage = ({ data }: MessageEvent<IncidentWorkerMessage>) => {
       if (data.type === 'progress') return onProgress(data.part);
       worker.terminate();
       resolve(data.answer);

@@ -1,19 +1,19 @@
 /** Page-side client that reads a snapshot file in a separate, cancelable worker. */
 
-import type { SnapshotAnswer } from '#protocol/data/snapshot.ts';
-import type { SnapshotQuestion } from '#runtime/browser/jobs/snapshot-worker.ts';
+import type { SnapshotImportResult } from '#protocol/data/snapshot.ts';
+import type { SnapshotReadRequest } from '#runtime/browser/jobs/snapshot-worker.ts';
 
 export function readSnapshot(
   file: File,
   prefix: string,
-): { readonly answer: Promise<SnapshotAnswer>; readonly end: () => void } {
+): { readonly answer: Promise<SnapshotImportResult>; readonly end: () => void } {
   const worker = new Worker(new URL('./snapshot-worker.ts', import.meta.url), { type: 'module' });
-  const answer = new Promise<SnapshotAnswer>((resolve) => {
-    const done = (found: SnapshotAnswer): void => {
+  const answer = new Promise<SnapshotImportResult>((resolve) => {
+    const done = (found: SnapshotImportResult): void => {
       worker.terminate();
       resolve(found);
     };
-    worker.onmessage = ({ data }: MessageEvent<SnapshotAnswer>) => done(data);
+    worker.onmessage = ({ data }: MessageEvent<SnapshotImportResult>) => done(data);
     // The worker most likely ran out of memory.
     worker.onerror = ({ message }) =>
       done({
@@ -22,7 +22,7 @@ export function readSnapshot(
         detail: message || 'the snapshot reader could not be loaded',
       });
   });
-  const question: SnapshotQuestion = { file, prefix };
+  const question: SnapshotReadRequest = { file, prefix };
   worker.postMessage(question);
   return { answer, end: () => worker.terminate() };
 }

@@ -8,18 +8,18 @@ import { readRealSnapshot } from '#runtime/share/real-snapshot.ts';
 import { concatBytes, utf8, type Bytes } from '#base/bytes.ts';
 import {
   SNAPSHOT_BYTES_MAX,
-  type SnapshotAnswer,
-  type SnapshotProblem,
+  type SnapshotImportResult,
+  type SnapshotErrorKind,
 } from '#protocol/data/snapshot.ts';
 
-export interface SnapshotQuestion {
+export interface SnapshotReadRequest {
   readonly file: File;
   /** Key prefix to copy, or empty for all keys. */
   readonly prefix: string;
 }
 
 /** Reads a file's contents, decompressing them if gzipped. */
-async function contentOf(file: File): Promise<Bytes | SnapshotProblem> {
+async function contentOf(file: File): Promise<Bytes | SnapshotErrorKind> {
   if (file.size > SNAPSHOT_BYTES_MAX) return 'too-large';
   const mark = new Uint8Array(await file.slice(0, 2).arrayBuffer());
   if (!isGzip(mark)) return new Uint8Array(await file.arrayBuffer());
@@ -42,12 +42,12 @@ async function contentOf(file: File): Promise<Bytes | SnapshotProblem> {
   return concatBytes(parts);
 }
 
-async function answer({ file, prefix }: SnapshotQuestion): Promise<SnapshotAnswer> {
-  const content = await contentOf(file).catch((): SnapshotProblem => 'unreadable');
+async function answer({ file, prefix }: SnapshotReadRequest): Promise<SnapshotImportResult> {
+  const content = await contentOf(file).catch((): SnapshotErrorKind => 'unreadable');
   return typeof content === 'string'
     ? { type: 'error', problem: content, detail: '' }
     : readRealSnapshot(content, utf8(prefix));
 }
 
-onmessage = ({ data }: MessageEvent<SnapshotQuestion>) =>
+onmessage = ({ data }: MessageEvent<SnapshotReadRequest>) =>
   void answer(data).then((found) => postMessage(found));

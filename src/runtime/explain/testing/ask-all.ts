@@ -2,11 +2,11 @@
 
 import type { Prng } from '#base/prng.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
-import { answers } from '#runtime/explain/explain.ts';
+import { explainQueries } from '#runtime/explain/explain.ts';
 import type { ExplainContext } from '#runtime/explain/context.ts';
-import { holds } from '#runtime/explain/testing/claims.ts';
+import { isFactTrue } from '#runtime/explain/testing/claims.ts';
 import { Moment } from '#runtime/explain/testing/moment.ts';
-import { pageLies } from '#runtime/explain/testing/page-claims.ts';
+import { falsePageClaims } from '#runtime/explain/testing/page-claims.ts';
 import { isForgotten, isTrueQuestion, selectionsAt } from '#runtime/explain/testing/questions.ts';
 import type { Witness } from '#runtime/explain/testing/witness.ts';
 import type { RandomRun } from '#runtime/explain/testing/random-run.ts';
@@ -25,7 +25,7 @@ const count = (counts: Map<string, number>, kind: string): void =>
   void counts.set(kind, (counts.get(kind) ?? 0) + 1);
 
 /** Sampling settings for querying a run. */
-export interface Questioning {
+export interface QuerySampling {
   /** Number of times to query live, spread across the run. */
   readonly present: number;
   /** Number of past times to query after the run has ended. */
@@ -45,10 +45,10 @@ export interface Questioning {
 const PAST_MICROS = 1_000_000;
 
 /** Returns the false claims found at random times in a run. */
-export async function liesIn(
+export async function findFalseClaims(
   run: RandomRun,
   random: Prng,
-  how: Questioning,
+  how: QuerySampling,
   tally: Tally,
 ): Promise<readonly string[]> {
   const { lab, endsAt } = run;
@@ -57,7 +57,7 @@ export async function liesIn(
   const found: string[] = [];
   for (const at of instants(how.present, 0, endsAt)) {
     await lab.pass(at - lab.run.playhead);
-    found.push(...(await liesAt(lab.inquiry, run, random, how, tally)));
+    found.push(...(await falseClaimsAt(lab.inquiry, run, random, how, tally)));
     tally.present++;
   }
   await lab.pass(endsAt - lab.run.playhead);
@@ -65,7 +65,7 @@ export async function liesIn(
     const context = await lab.lookingBack(at);
     if (context === undefined) continue;
     found.push(
-      ...(await liesAt(context, run, random, how, tally)).map((lie) => `looking back: ${lie}`),
+      ...(await falseClaimsAt(context, run, random, how, tally)).map((lie) => `looking back: ${lie}`),
     );
     tally.past++;
   }
@@ -76,11 +76,11 @@ export async function liesIn(
  * Returns the false claims at one time.
  * @param context the run's present, or a past time being viewed
  */
-async function liesAt(
+async function falseClaimsAt(
   context: ExplainContext,
   { lab, witness, verdicts }: RandomRun,
   random: Prng,
-  how: Questioning,
+  how: QuerySampling,
   tally: Tally,
 ): Promise<readonly string[]> {
   const found: string[] = [];
@@ -90,17 +90,17 @@ async function liesAt(
     );
   const isSo = (reason: WhyReason): boolean | Promise<boolean> => {
     const { fact, event, of } = reason;
-    if (of === undefined) return holds(fact, momentOf(context.now, event));
+    if (of === undefined) return isFactTrue(fact, momentOf(context.now, event));
     // Cache verdicts about earlier times. They recur often and may require a replay.
     const claim = JSON.stringify(reason);
-    const verdict = verdicts.get(claim) ?? holds(fact, momentOf(of, event));
+    const verdict = verdicts.get(claim) ?? isFactTrue(fact, momentOf(of, event));
     verdicts.set(claim, verdict);
     return verdict;
   };
   const forgetful: ExplainContext = { ...context, earlier: () => Promise.resolve(undefined) };
   const selections = [...(await selectionsAt(context, lab.items, witness, random, how.share))];
   for (const selection of selections) {
-    const { question, reasons, chain } = await answers.why(
+    const { question, reasons, chain } = await explainQueries.why(
       random.nextFloat() < how.replayed ? context : forgetful,
       selection,
     );
@@ -124,15 +124,15 @@ async function liesAt(
           ? { type: 'message', id: chosen.event }
           : { type: 'event', id: chosen.event, at: chosen.at },
       );
-    if (selection?.type === 'request') found.push(...lifeLies(context, selection.id, witness));
+    if (selection?.type === 'request') found.push(...falseLifecycleStages(context, selection.id, witness));
   }
   // LiveRunFixture always passes a LiveRun.
-  return [...found, ...pageLies(context.run as LiveRun, momentOf(context.now))];
+  return [...found, ...falsePageClaims(context.run as LiveRun, momentOf(context.now))];
 }
 
 /** Returns the lifecycle stages that do not start at their event or that end in the future. */
-function lifeLies(context: ExplainContext, id: number, witness: Witness): readonly string[] {
-  const stages = answers.life(context, id)?.stages ?? [];
+function falseLifecycleStages(context: ExplainContext, id: number, witness: Witness): readonly string[] {
+  const stages = explainQueries.life(context, id)?.stages ?? [];
   return stages
     .filter(({ event, from, to = context.now, lost }) => {
       const isLost = witness.effectsOf(event).some((told) => told.event.type === 'message-lost');

@@ -1,15 +1,15 @@
 /** A check for each kind of reason. A missing kind is a compile error. */
 
-import type { Claims, Kind } from '#runtime/explain/testing/claim.ts';
+import type { Claims, FactKind } from '#runtime/explain/testing/claim.ts';
 import { ELECTION_CLAIMS } from '#runtime/explain/testing/election-claims.ts';
-import { holdsOfFeed } from '#runtime/explain/testing/feed-claims.ts';
+import { isFeedItemTrue } from '#runtime/explain/testing/feed-claims.ts';
 import { LOG_CLAIMS } from '#runtime/explain/testing/log-claims.ts';
 import type { Moment } from '#runtime/explain/testing/moment.ts';
 import { NETWORK_CLAIMS, REQUEST_CLAIMS } from '#runtime/explain/testing/request-claims.ts';
 import type { WhyFact } from '#protocol/explain/why.ts';
 
-const CLAIMS: Claims<Kind> = {
-  happened: ({ item }, moment) => holdsOfFeed(item, moment),
+const CLAIMS: Claims<FactKind> = {
+  happened: ({ item }, moment) => isFeedItemTrue(item, moment),
   ...ELECTION_CLAIMS,
   ...LOG_CLAIMS,
   ...NETWORK_CLAIMS,
@@ -19,7 +19,7 @@ const CLAIMS: Claims<Kind> = {
 export const REASON_KINDS: readonly string[] = Object.keys(CLAIMS);
 
 /** Returns whether a fact is true. */
-export function holds(fact: WhyFact, moment: Moment): boolean | Promise<boolean> {
+export function isFactTrue(fact: WhyFact, moment: Moment): boolean | Promise<boolean> {
   // The check matches the fact's type.
   const check = CLAIMS[fact.type] as (fact: WhyFact, moment: Moment) => boolean | Promise<boolean>;
   return check(fact, moment);

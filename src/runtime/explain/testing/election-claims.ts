@@ -1,14 +1,14 @@
 /** Verifies election-related reasons against the run. */
 
-import { simMemberOf, upTo, type Still } from '#runtime/explain/testing/witness.ts';
+import { simMemberOf, upTo, type WitnessSnapshot } from '#runtime/explain/testing/witness.ts';
 import type { Claims } from '#runtime/explain/testing/claim.ts';
-import type { Journey, Moment } from '#runtime/explain/testing/moment.ts';
+import type { RecordedDelivery, Moment } from '#runtime/explain/testing/moment.ts';
 import type { LogPosition, SilenceReason } from '#protocol/explain/why.ts';
 
 const majority = (of: number): number => Math.floor(of / 2) + 1;
 const isOlder = (a: LogPosition, b: LogPosition): boolean =>
   a.term < b.term || (a.term === b.term && a.index < b.index);
-const votersBy = (still: Still, member: string): number =>
+const votersBy = (still: WitnessSnapshot, member: string): number =>
   simMemberOf(still, member)?.status?.voters.length ?? 0;
 
 /** Returns whether the stated reason explains why one member's messages do not reach another. */
@@ -17,7 +17,7 @@ export function isSilent(m: Moment, member: string, to: string, reason: SilenceR
     case 'dead':
     case 'crashed':
     case 'frozen':
-      return m.wasSlot(member, ({ life }) => life === reason);
+      return m.memberWas(member, ({ life }) => life === reason);
     case 'cut':
       return m.isCut(member, to);
     case 'lost':
@@ -33,7 +33,7 @@ export function isSilent(m: Moment, member: string, to: string, reason: SilenceR
       );
     }
     case 'not-leading':
-      return m.wasSlot(member, ({ status }) => status?.role !== 'leader');
+      return m.memberWas(member, ({ status }) => status?.role !== 'leader');
     case 'unknown':
       return true;
   }
@@ -140,7 +140,7 @@ export const ELECTION_CLAIMS: Claims<
       (told) => told.actor === actor,
     );
     const since = Math.max(0, ...began.map(({ at }) => at));
-    const during = ({ sent }: Journey): boolean => sent.at >= since;
+    const during = ({ sent }: RecordedDelivery): boolean => sent.at >= since;
     const asked = m.journeys(candidate, voter, ['MsgVote', 'MsgPreVote']).findLast(during);
     const answered = m
       .journeys(voter, candidate, ['MsgVoteResp', 'MsgPreVoteResp'])
@@ -194,7 +194,7 @@ export const ELECTION_CLAIMS: Claims<
       (appended?.at === m.at &&
         appended.event.last === own.index &&
         appended.event.term === own.term) ||
-      m.wasSlot(
+      m.memberWas(
         voter,
         ({ status }) => status?.lastIndex === own.index && status.lastTerm === own.term,
       );
@@ -204,10 +204,10 @@ export const ELECTION_CLAIMS: Claims<
     return isOwn && asked && behind === isOlder(theirs, own);
   },
   'in-lease': ({ voter, leader, micros }, m) => {
-    if (leader === voter) return m.wasSlot(voter, ({ status }) => status?.role === 'leader');
+    if (leader === voter) return m.memberWas(voter, ({ status }) => status?.role === 'leader');
     if (
       leader !== undefined &&
-      !m.wasSlot(voter, ({ status }) => status !== undefined && m.idName(status.lead) === leader)
+      !m.memberWas(voter, ({ status }) => status !== undefined && m.idName(status.lead) === leader)
     )
       return false;
     if (micros === undefined) return true;
@@ -274,7 +274,7 @@ export const ELECTION_CLAIMS: Claims<
   'split-vote': ({ term, candidates }, m) =>
     candidates.length > 1 &&
     candidates.every((name) =>
-      m.wasSlot(
+      m.memberWas(
         name,
         ({ life, status }) => life === 'up' && status?.role === 'candidate' && status.term === term,
       ),
@@ -309,7 +309,7 @@ function clockOf(m: Moment, member: string, at: number): number {
  * Returns when each voter's election timer will fire unless it is reset: its next tick plus its
  * remaining ticks.
  */
-function timersOf(still: Still): readonly { readonly name: string; readonly fires: number }[] {
+function timersOf(still: WitnessSnapshot): readonly { readonly name: string; readonly fires: number }[] {
   return still.slots.flatMap(({ name, life, status, clock, config }) => {
     if (
       life !== 'up' ||

@@ -4,25 +4,25 @@
  */
 
 import type { Moment } from '#runtime/explain/testing/moment.ts';
-import type { Told } from '#runtime/explain/testing/witness.ts';
+import type { RecordedEvent } from '#runtime/explain/testing/witness.ts';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 
 type Kind = FeedEvent['type'];
 type Check<K extends Kind> = (
   fact: Extract<FeedEvent, { readonly type: K }>,
-  told: Told,
+  told: RecordedEvent,
   m: Moment,
   item: FeedItem,
 ) => boolean;
 
 /** Creates a check that only verifies the event type. */
-const came =
-  (type: Told['event']['type']) =>
-  (_fact: FeedEvent, { event }: Told): boolean =>
+const hasEventType =
+  (type: RecordedEvent['event']['type']) =>
+  (_fact: FeedEvent, { event }: RecordedEvent): boolean =>
     event.type === type;
 
 /** Returns whether a member satisfied a condition around the time of an event. */
-const wasThen = (m: Moment, told: Told, holds: Parameters<Moment['wasSlot']>[1]): boolean =>
+const wasThen = (m: Moment, told: RecordedEvent, holds: Parameters<Moment['memberWas']>[1]): boolean =>
   m.witness.stills(told.at).some((still) => {
     const slot = still.slots.find(({ actor }) => actor === told.actor);
     return slot !== undefined && holds(slot, still);
@@ -38,7 +38,7 @@ const FEED: { readonly [K in Kind]: Check<K> } = {
       (told.event.lead === 0n ? undefined : m.idName(told.event.lead)) === lead
     );
   },
-  'became-pre-candidate': came('became-pre-candidate'),
+  'became-pre-candidate': hasEventType('became-pre-candidate'),
   'became-candidate': (_fact, { event }, _m, item) =>
     event.type === 'became-candidate' && event.term === item.term,
   'became-leader': ({ votes, voters }, told, m, item) =>
@@ -124,7 +124,7 @@ const FEED: { readonly [K in Kind]: Check<K> } = {
     told.event.index === index &&
     wasThen(m, told, ({ status }) => holders.length * 2 > (status?.voters.length ?? 0)),
   applied: ({ index }, { event }) => event.type === 'applied' && event.index === index,
-  saved: came('save-completed'),
+  saved: hasEventType('save-completed'),
   forwarded: ({ to }, { event }, m) =>
     event.type === 'request-proposed' && event.forwarded && m.idName(event.to) === to,
   request: ({ client }, { event }, m) =>
@@ -134,48 +134,48 @@ const FEED: { readonly [K in Kind]: Check<K> } = {
     m.name(event.client) === client &&
     ok === (event.code === 0) &&
     error === event.message,
-  'watch-created': came('watch-created'),
-  'watch-fired': came('watch-delivered'),
+  'watch-created': hasEventType('watch-created'),
+  'watch-fired': hasEventType('watch-delivered'),
   'watch-cancelled': ({ reason }, { event }) =>
     event.type === 'watch-cancelled' && event.reason === reason,
   'snapshot-sent': ({ to, index }, { event }, m) =>
     event.type === 'snapshot-sent' && m.idName(event.peer) === to && event.index === index,
-  'snapshot-applied': came('snapshot-applied'),
-  'log-compacted': came('log-compacted'),
-  recovered: came('recovered'),
-  started: came('member-started'),
+  'snapshot-applied': hasEventType('snapshot-applied'),
+  'log-compacted': hasEventType('log-compacted'),
+  recovered: hasEventType('recovered'),
+  started: hasEventType('member-started'),
   killed: ({ powerLoss }, { event }) =>
     event.type === 'member-killed' && event.powerLoss === powerLoss,
-  frozen: came('member-frozen'),
-  thawed: came('member-thawed'),
-  wiped: came('member-wiped'),
-  crashed: came('member-crashed'),
-  stopped: came('member-stopped'),
-  'crash-armed': came('crash-point-armed'),
-  'crash-point': came('crash-point-reached'),
-  'disk-changed': came('disk-changed'),
-  'clock-changed': came('clock-changed'),
-  'timer-set': came('timer-set'),
-  'client-changed': came('client-changed'),
-  retried: came('call-retried'),
+  frozen: hasEventType('member-frozen'),
+  thawed: hasEventType('member-thawed'),
+  wiped: hasEventType('member-wiped'),
+  crashed: hasEventType('member-crashed'),
+  stopped: hasEventType('member-stopped'),
+  'crash-armed': hasEventType('crash-point-armed'),
+  'crash-point': hasEventType('crash-point-reached'),
+  'disk-changed': hasEventType('disk-changed'),
+  'clock-changed': hasEventType('clock-changed'),
+  'timer-set': hasEventType('timer-set'),
+  'client-changed': hasEventType('client-changed'),
+  retried: hasEventType('call-retried'),
   partitioned: ({ sides }, { event }) =>
     event.type === 'network-partitioned' &&
     sides.map((side) => side.join(',')).join(' / ') === event.sides,
-  healed: came('network-healed'),
-  'link-changed': came('link-changed'),
+  healed: hasEventType('network-healed'),
+  'link-changed': hasEventType('link-changed'),
   'message-lost': ({ from, to, reason }, { event }, m) =>
     event.type === 'message-lost' &&
     m.name(event.from) === from &&
     m.name(event.to) === to &&
     (event.reason === reason || reason === 'dropped'),
-  command: came('command'),
-  'ticks-lost': came('save-completed'),
+  command: hasEventType('command'),
+  'ticks-lost': hasEventType('save-completed'),
   // Generated by the page, with no trace event.
   violated: () => true,
 };
 
 /** Returns whether a feed item matches an event that occurred by the moment's time. */
-export function holdsOfFeed(item: FeedItem, moment: Moment): boolean {
+export function isFeedItemTrue(item: FeedItem, moment: Moment): boolean {
   const told = moment.witness.get(item.id);
   if (told === undefined) return item.fact.type === 'violated';
   const check = FEED[item.fact.type] as Check<Kind>; // The check matches the fact's type.

@@ -3,7 +3,7 @@
 import type { Claims } from '#runtime/explain/testing/claim.ts';
 import { isSilent } from '#runtime/explain/testing/election-claims.ts';
 import type { Moment } from '#runtime/explain/testing/moment.ts';
-import type { Told } from '#runtime/explain/testing/witness.ts';
+import type { RecordedEvent } from '#runtime/explain/testing/witness.ts';
 import type { WhyFact } from '#protocol/explain/why.ts';
 
 const majority = (of: number): number => Math.floor(of / 2) + 1;
@@ -25,7 +25,7 @@ function isLost(m: Moment, { voter, leader, index }: Missing, missed: boolean): 
  * Returns whether a completed save fsynced this index. Raft learns of the fsync late if its term
  * changed meanwhile.
  */
-function isFlushOf({ witness }: Moment, completed: Told, index: number): boolean {
+function isFlushOf({ witness }: Moment, completed: RecordedEvent, index: number): boolean {
   const submitted = witness.get(witness.get(completed.cause)?.cause ?? 0)?.event;
   return (
     submitted?.type === 'save-submitted' &&
@@ -68,7 +68,7 @@ const MISSING: {
       (way) => way.findLast((sent) => m.endOf(sent) === undefined) !== undefined,
     ),
   saving: (m, { voter, index }) =>
-    m.wasSlot(
+    m.memberWas(
       voter,
       ({ status }) => status !== undefined && status.saving !== 0 && status.lastIndex >= index,
     ),
@@ -121,7 +121,7 @@ export const LOG_CLAIMS: Claims<
     return fell !== undefined && Math.abs(fell.at - end) <= 1000;
   },
   claims: ({ member, hears, term }, m) =>
-    m.wasSlot(member, ({ status, life }, still) => {
+    m.memberWas(member, ({ status, life }, still) => {
       const others = still.slots.filter(
         ({ name, status: other }) =>
           name !== member && other !== undefined && status?.voters.includes(other.id),
@@ -142,7 +142,7 @@ export const LOG_CLAIMS: Claims<
     holders.every((name) => hadDurable(m, name, index)),
   'missing-ack': async (fact, m) => {
     const { leader, voter, match, index } = fact;
-    if (!m.wasSlot(leader, ({ status, life }) => life === 'up' && status?.role === 'leader'))
+    if (!m.memberWas(leader, ({ status, life }) => life === 'up' && status?.role === 'leader'))
       return false;
     const known =
       leader === voter
@@ -172,7 +172,7 @@ export const LOG_CLAIMS: Claims<
     if (theirTerm === ownTerm || ((await m.termAt(leader, index)) ?? compacted) !== theirTerm)
       return false;
     return (
-      theirTerm !== undefined || m.wasSlot(leader, ({ status }) => (status?.lastIndex ?? 0) < index)
+      theirTerm !== undefined || m.memberWas(leader, ({ status }) => (status?.lastIndex ?? 0) < index)
     );
   },
   'not-told': ({ member, leader, commit }, m) =>
@@ -183,7 +183,7 @@ export const LOG_CLAIMS: Claims<
       return theirs?.commit === commit && (own?.commit ?? 0) < commit;
     }),
   'not-applied': ({ member, index, applied }, m) =>
-    applied < index && m.wasSlot(member, ({ status }) => (status?.applied ?? 0) === applied),
+    applied < index && m.memberWas(member, ({ status }) => (status?.applied ?? 0) === applied),
   'log-mismatch': ({ follower, leader, index, leaderTerm, ownTerm }, m) => {
     const { told } = m;
     if (
@@ -272,7 +272,7 @@ export const LOG_CLAIMS: Claims<
 };
 
 const leads = (m: Moment, leader: string, term: number): boolean =>
-  m.wasSlot(
+  m.memberWas(
     leader,
     ({ life, status }) => life === 'up' && status?.role === 'leader' && status.term === term,
   );

@@ -1,7 +1,7 @@
 /** The point in time that a claim describes: the events up to then and the state at that time. */
 
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
-import type { LogAnswer, RaftAnswer } from '#etcd/server/contract/inspection.ts';
+import type { LogInspection, RaftInspection } from '#etcd/server/contract/inspection.ts';
 import type { Serializable } from '#base/serializable.ts';
 import type { RaftEventType } from '#etcd/raft/event.ts';
 import type { TraceKind } from '#etcd/trace/event.ts';
@@ -10,27 +10,27 @@ import {
   nameOfId,
   simMemberOf,
   upTo,
-  type CoreTold,
+  type RecordedRaftEvent,
   type SimMemberSnapshot,
-  type Still,
-  type Told,
-  type TraceTold,
+  type WitnessSnapshot,
+  type RecordedEvent,
+  type RecordedTraceEvent,
   type Witness,
 } from '#runtime/explain/testing/witness.ts';
 
 /** Queries a member's state at a given time. */
-export type Ask = (at: number, actor: number, question: InspectQuery) => Promise<Serializable>;
+export type QueryMemberAt = (at: number, actor: number, question: InspectQuery) => Promise<Serializable>;
 
 export class Moment {
   readonly at: number;
   readonly witness: Witness;
   /** State snapshots. If a step ran at this time, includes the state both before and after it. */
-  readonly stills: readonly Still[];
+  readonly stills: readonly WitnessSnapshot[];
   /** The event that the reason refers to. */
-  readonly told: Told | undefined;
-  readonly #ask: Ask;
+  readonly told: RecordedEvent | undefined;
+  readonly #ask: QueryMemberAt;
 
-  constructor(witness: Witness, at: number, told: Told | undefined, ask: Ask) {
+  constructor(witness: Witness, at: number, told: RecordedEvent | undefined, ask: QueryMemberAt) {
     this.witness = witness;
     this.at = at;
     this.told = told;
@@ -39,12 +39,12 @@ export class Moment {
   }
 
   /** Returns whether a condition held at this time. */
-  was(holds: (still: Still) => boolean): boolean {
+  was(holds: (still: WitnessSnapshot) => boolean): boolean {
     return this.stills.some(holds);
   }
 
   /** Returns whether a member satisfied a condition at this time. */
-  wasSlot(name: string, holds: (slot: SimMemberSnapshot, still: Still) => boolean): boolean {
+  memberWas(name: string, holds: (slot: SimMemberSnapshot, still: WitnessSnapshot) => boolean): boolean {
     return this.was((still) => {
       const slot = simMemberOf(still, name);
       return slot !== undefined && holds(slot, still);
@@ -67,11 +67,11 @@ export class Moment {
   }
 
   /** Returns the events of a type up to and including this time. */
-  trace<K extends TraceKind>(type: K): readonly TraceTold<K>[] {
+  trace<K extends TraceKind>(type: K): readonly RecordedTraceEvent<K>[] {
     return upTo(this.witness.trace(type), this.at);
   }
 
-  core<K extends RaftEventType>(type: K): readonly CoreTold<K>[] {
+  core<K extends RaftEventType>(type: K): readonly RecordedRaftEvent<K>[] {
     return upTo(this.witness.core(type), this.at);
   }
 
@@ -80,15 +80,15 @@ export class Moment {
   }
 
   /** Returns whether two members were running and connected in both directions. */
-  inTouch(still: Still, a: string, b: string): boolean {
+  inTouch(still: WitnessSnapshot, a: string, b: string): boolean {
     const [one, other] = [simMemberOf(still, a), simMemberOf(still, b)];
     if (one?.life !== 'up' || other?.life !== 'up') return false;
     return !isCut(still, one.actor, other.actor) && !isCut(still, other.actor, one.actor);
   }
 
   /** Returns the leader messages delivered to a member, in order. */
-  heard(member: string): readonly TraceTold<'message-delivered'>[] {
-    return upTo(this.witness.heardBy(this.actor(member)), this.at);
+  heard(member: string): readonly RecordedTraceEvent<'message-delivered'>[] {
+    return upTo(this.witness.leaderMessagesTo(this.actor(member)), this.at);
   }
 
   /** Returns the messages sent from one member to another, in order. */
@@ -96,7 +96,7 @@ export class Moment {
     from: string,
     to: string,
     messages: readonly string[],
-  ): readonly TraceTold<'message-sent'>[] {
+  ): readonly RecordedTraceEvent<'message-sent'>[] {
     const sender = this.actor(from);
     const ids: readonly bigint[] = this.stills.flatMap(
       (still) => simMemberOf(still, to)?.status?.id ?? [],
@@ -111,12 +111,12 @@ export class Moment {
   }
 
   /** Like `sent`, but includes each message's delivery or loss so far. */
-  journeys(from: string, to: string, messages: readonly string[]): readonly Journey[] {
+  journeys(from: string, to: string, messages: readonly string[]): readonly RecordedDelivery[] {
     return this.sent(from, to, messages).map((sent) => ({ sent, end: this.endOf(sent) }));
   }
 
   /** Returns a message's delivery or loss. For a duplicated message, returns its first delivery. */
-  endOf(sent: Told): Told | undefined {
+  endOf(sent: RecordedEvent): RecordedEvent | undefined {
     const ends = this.witness
       .effectsOf(sent.id)
       .filter(
@@ -130,21 +130,21 @@ export class Moment {
     return this.#ask(this.at, this.actor(name), question);
   }
 
-  async raft(name: string): Promise<RaftAnswer | undefined> {
+  async raft(name: string): Promise<RaftInspection | undefined> {
     // A `raft` inspection returns this type.
-    return (await this.ask(name, { type: 'raft' })) as unknown as RaftAnswer | undefined;
+    return (await this.ask(name, { type: 'raft' })) as unknown as RaftInspection | undefined;
   }
 
   /** Returns the term of an entry in a member's log, or undefined if it is absent. */
   async termAt(name: string, index: number): Promise<number | undefined> {
     const log = (await this.ask(name, { type: 'log', from: index, to: index })) as unknown as
-      | LogAnswer
+      | LogInspection
       | undefined; // A `log` inspection returns this type.
     return log?.cells.find((cell) => cell.index === index)?.term;
   }
 }
 
-export interface Journey {
-  readonly sent: TraceTold<'message-sent'>;
-  readonly end: Told | undefined;
+export interface RecordedDelivery {
+  readonly sent: RecordedTraceEvent<'message-sent'>;
+  readonly end: RecordedEvent | undefined;
 }

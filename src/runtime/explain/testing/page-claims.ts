@@ -3,9 +3,9 @@
 import { buildFrame } from '#runtime/frame/build.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import type { Moment } from '#runtime/explain/testing/moment.ts';
-import { isCut, type SimMemberSnapshot, type Still } from '#runtime/explain/testing/witness.ts';
+import { isCut, type SimMemberSnapshot, type WitnessSnapshot } from '#runtime/explain/testing/witness.ts';
 import type { TimelineItem } from '#protocol/feed.ts';
-import type { Headline, Remedy } from '#protocol/frame.ts';
+import type { Headline, QuorumRemedy } from '#protocol/frame.ts';
 
 const leads = ({ life, status }: SimMemberSnapshot, term: number): boolean =>
   (life === 'up' || life === 'frozen') && status?.role === 'leader' && status.term === term;
@@ -28,7 +28,7 @@ function isTrueBand(
 }
 
 /** Returns whether any member could reach a quorum, in both directions, if `running` were up. */
-function canMeet(still: Still, running: readonly SimMemberSnapshot[]): boolean {
+function canFormQuorum(still: WitnessSnapshot, running: readonly SimMemberSnapshot[]): boolean {
   const opens = (a: SimMemberSnapshot, b: SimMemberSnapshot): boolean =>
     a === b || (!isCut(still, a.actor, b.actor) && !isCut(still, b.actor, a.actor));
   return running.some((slot) => {
@@ -42,16 +42,16 @@ function canMeet(still: Still, running: readonly SimMemberSnapshot[]): boolean {
 }
 
 /** Returns whether some way of restoring quorum requires this remedy. */
-function helps(remedy: Remedy, still: Still): boolean {
-  const healed: Still = { ...still, sides: [], cut: new Set() };
+function helps(remedy: QuorumRemedy, still: WitnessSnapshot): boolean {
+  const healed: WitnessSnapshot = { ...still, sides: [], cut: new Set() };
   const up = still.slots.filter(({ life }) => life === 'up');
   const groups = still.slots
     .filter(({ life }) => life !== 'up')
     .reduce((all, slot) => [...all, ...all.map((group) => [...group, slot])], [up]);
   return groups.some((group) => {
-    if (remedy.type === 'heal') return canMeet(healed, group) && !canMeet(still, group);
+    if (remedy.type === 'heal') return canFormQuorum(healed, group) && !canFormQuorum(still, group);
     const without = group.filter(({ name, life }) => name !== remedy.member || life !== 'frozen');
-    return canMeet(still, group) && !canMeet(still, without);
+    return canFormQuorum(still, group) && !canFormQuorum(still, without);
   });
 }
 
@@ -83,11 +83,11 @@ function isTrueHeadline(headline: Headline, m: Moment): boolean {
         );
         // A member that has not loaded its configuration cannot be counted.
         const isKnown = up.every(({ status }) => (status?.voters.length ?? 0) > 0);
-        const isTold = quorumPossible ? !isKnown || canMeet(still, up) : !canMeet(still, up);
+        const isTold = quorumPossible ? !isKnown || canFormQuorum(still, up) : !canFormQuorum(still, up);
         return (
           asks &&
           isTold &&
-          (rescue.length === 0 || canMeet(still, saved)) &&
+          (rescue.length === 0 || canFormQuorum(still, saved)) &&
           (remedy === undefined || helps(remedy, still))
         );
       }
@@ -111,7 +111,7 @@ export function headlineIn(run: LiveRun): Headline {
 }
 
 /** Returns the false claims in the current timeline and headline. */
-export function pageLies(run: LiveRun, m: Moment): readonly string[] {
+export function falsePageClaims(run: LiveRun, m: Moment): readonly string[] {
   const headline = headlineIn(run);
   const bands = run.tape.items.filter((item) => item.type === 'term');
   return [

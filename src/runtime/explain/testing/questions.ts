@@ -4,10 +4,10 @@
 
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import type {
-  KeysAnswer,
-  LeasesAnswer,
-  LogAnswer,
-  WatchersAnswer,
+  KeysInspection,
+  LeasesInspection,
+  LogInspection,
+  WatchersInspection,
 } from '#etcd/server/contract/inspection.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import type { Prng } from '#base/prng.ts';
@@ -19,7 +19,7 @@ import {
   isCut,
   simMemberOf,
   upTo,
-  type Told,
+  type RecordedEvent,
   type Witness,
 } from '#runtime/explain/testing/witness.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
@@ -70,7 +70,7 @@ export async function selectionsAt(
     list: readonly T[],
     count: number,
   ): readonly T[] => some(list, count, countUpTo(list, now));
-  const eventOf = ({ id, at }: Pick<Told, 'id' | 'at'>): Selection => ({ type: 'event', id, at });
+  const eventOf = ({ id, at }: Pick<RecordedEvent, 'id' | 'at'>): Selection => ({ type: 'event', id, at });
   const links = some(slots, 3).flatMap(({ name: from }) =>
     draw(random, slots, 1).flatMap(({ name: to }): readonly Selection[] =>
       from === to ? [] : [{ type: 'link', from, to }],
@@ -121,16 +121,16 @@ async function storedIn(
   const ask = async <T>(question: InspectQuery): Promise<T | undefined> =>
     (await shown.ask(actor, question)) as unknown as T | undefined;
   const all = new Uint8Array([0]);
-  const log = await ask<LogAnswer>({ type: 'log', from: Math.max(1, last - 30), to: last });
-  const keys = await ask<KeysAnswer>({
+  const log = await ask<LogInspection>({ type: 'log', from: Math.max(1, last - 30), to: last });
+  const keys = await ask<KeysInspection>({
     type: 'keys',
     key: all,
     rangeEnd: all,
     revision: 0,
     limit: 20,
   });
-  const leases = await ask<LeasesAnswer>({ type: 'leases' });
-  const watchers = await ask<WatchersAnswer>({ type: 'watchers' });
+  const leases = await ask<LeasesInspection>({ type: 'leases' });
+  const watchers = await ask<WatchersInspection>({ type: 'watchers' });
   return [
     ...draw(random, log?.cells ?? [], 3).map(({ index, term }): Selection => ({
       type: 'entry',
@@ -189,13 +189,13 @@ export function isTrueQuestion(question: WhyQuestion, m: Moment): boolean {
         still.slots.every(({ life, status }) => life !== 'up' || status?.role !== 'leader'),
       );
     case 'leads':
-      return m.wasSlot(
+      return m.memberWas(
         question.leader,
         ({ life, status }) =>
           life === 'up' && status?.role === 'leader' && status.term === question.term,
       );
     case 'member':
-      return m.wasSlot(question.member, (slot, still) => {
+      return m.memberWas(question.member, (slot, still) => {
         const { life, status } = slot;
         const { state } = question;
         if (state === 'dead' || state === 'crashed' || state === 'frozen') return life === state;
@@ -217,7 +217,7 @@ export function isTrueQuestion(question: WhyQuestion, m: Moment): boolean {
       });
     case 'entry': {
       const { member, index, state } = question;
-      return m.wasSlot(
+      return m.memberWas(
         member,
         ({ status }) => (status?.commit ?? 0) >= index === (state === 'committed'),
       );

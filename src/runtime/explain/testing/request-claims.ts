@@ -1,20 +1,20 @@
 /** Verifies reasons about requests, watches, keys and the network against the run. */
 
-import type { KeysAnswer, LeasesAnswer } from '#etcd/server/contract/inspection.ts';
+import type { KeysInspection, LeasesInspection } from '#etcd/server/contract/inspection.ts';
 import { fromUtf8, utf8 } from '#base/bytes.ts';
 import type { Claims } from '#runtime/explain/testing/claim.ts';
 import { isSilent } from '#runtime/explain/testing/election-claims.ts';
 import type { Moment } from '#runtime/explain/testing/moment.ts';
-import { simMemberOf, type Told } from '#runtime/explain/testing/witness.ts';
+import { simMemberOf, type RecordedEvent } from '#runtime/explain/testing/witness.ts';
 
 const majority = (of: number): number => Math.floor(of / 2) + 1;
 const sorted = (names: readonly string[]): string => [...names].sort().join();
 
 const applied = (m: Moment, member: string, index: number, count: number): boolean =>
-  count < index && m.wasSlot(member, ({ status }) => (status?.applied ?? 0) === count);
+  count < index && m.memberWas(member, ({ status }) => (status?.applied ?? 0) === count);
 
 /** Returns whether the event's process received a signal at the same time. */
-const wasSignalled = (m: Moment, { actor, at }: Told): boolean =>
+const wasSignalled = (m: Moment, { actor, at }: RecordedEvent): boolean =>
   m.trace('process-signalled').some((told) => told.actor === actor && told.at === at);
 
 export const REQUEST_CLAIMS: Claims<
@@ -40,7 +40,7 @@ export const REQUEST_CLAIMS: Claims<
   'endpoint-silent': ({ member, reason }, m) => isSilent(m, member, '', reason),
   'held-by-network': ({ client, member }, m) => m.isCut(client, member) || m.isCut(member, client),
   'waits-for-leader': ({ member }, m) =>
-    m.wasSlot(member, ({ life, status }) => life === 'up' && status?.lead === 0n),
+    m.memberWas(member, ({ life, status }) => life === 'up' && status?.lead === 0n),
   'not-serving': async ({ member, waitsFor, held }, m) => {
     const raft = await m.raft(member);
     return (
@@ -64,7 +64,7 @@ export const REQUEST_CLAIMS: Claims<
     return sent.some(({ end }) => (end?.event.type === 'message-delivered') === arrived);
   },
   'waits-for-read-index': ({ member, leader }, m) =>
-    m.wasSlot(
+    m.memberWas(
       member,
       ({ life, status }) =>
         life === 'up' &&
@@ -110,7 +110,7 @@ export const REQUEST_CLAIMS: Claims<
   'watch-from': ({ revision }, m) =>
     m.told?.event.type === 'watch-created' && m.told.event.startRevision === revision,
   compacted: ({ member, revision }, m) =>
-    m.wasSlot(member, ({ status }) => status?.compactRevision === revision),
+    m.memberWas(member, ({ status }) => status?.compactRevision === revision),
   'closed-by-client': ({ client }, m) =>
     (m.told?.event.type === 'watch-cancelled' && m.told.event.client === m.actor(client)) ||
     (m.told?.event.type === 'call-cancelled' && m.told.actor === m.actor(client)),
@@ -126,7 +126,7 @@ export const REQUEST_CLAIMS: Claims<
     } as const;
     // A `keys` inspection returns this type.
     const [found] =
-      ((await m.ask(member, question)) as unknown as KeysAnswer | undefined)?.keys ?? [];
+      ((await m.ask(member, question)) as unknown as KeysInspection | undefined)?.keys ?? [];
     if (found === undefined) return value === undefined;
     return (
       fromUtf8(found.value) === value && found.modRevision === revision && found.version === version
@@ -134,13 +134,13 @@ export const REQUEST_CLAIMS: Claims<
   },
   'lease-state': async ({ lease, member, keys }, m) => {
     // A `leases` inspection returns this type.
-    const answer = (await m.ask(member, { type: 'leases' })) as unknown as LeasesAnswer | undefined;
+    const answer = (await m.ask(member, { type: 'leases' })) as unknown as LeasesInspection | undefined;
     const found = answer?.leases.find(({ id }) => id.toString(16) === lease);
     return found !== undefined && sorted(found.keys.map((key) => fromUtf8(key))) === sorted(keys);
   },
   'lease-gone': async ({ lease, member }, m) => {
     // A `leases` inspection returns this type.
-    const answer = (await m.ask(member, { type: 'leases' })) as unknown as LeasesAnswer | undefined;
+    const answer = (await m.ask(member, { type: 'leases' })) as unknown as LeasesInspection | undefined;
     return answer?.leases.every(({ id }) => id.toString(16) !== lease) === true;
   },
 };
@@ -185,7 +185,7 @@ export const NETWORK_CLAIMS: Claims<
   alive: ({ up, down, needed, of }, m) =>
     needed === majority(of) &&
     up.length + down.length === of &&
-    up.every((name) => m.wasSlot(name, ({ life }) => life === 'up')) &&
+    up.every((name) => m.memberWas(name, ({ life }) => life === 'up')) &&
     down.every((name) => m.was((still) => simMemberOf(still, name)?.life !== 'up')) &&
     m.was((still) => still.slots.some(({ status }) => status?.voters.length === of)),
   // No member can reach a quorum of running voters.
@@ -209,7 +209,7 @@ export const NETWORK_CLAIMS: Claims<
   'minority-side': ({ member, side, needed, of }, m) =>
     needed === majority(of) &&
     side.length < needed &&
-    m.wasSlot(member, (slot, still) => {
+    m.memberWas(member, (slot, still) => {
       const voters = still.slots.filter(
         ({ status, life }) =>
           life === 'up' && status !== undefined && slot.status?.voters.includes(status.id),
@@ -234,13 +234,13 @@ export const NETWORK_CLAIMS: Claims<
   'by-chance': ({ from, to }, m) =>
     m.was(({ lossy }) => lossy.has(`${m.actor(from)}>${m.actor(to)}`)),
   'dropped-by-visitor': (_fact, m) => m.told?.event.type === 'command',
-  'inbox-full': ({ member }, m) => m.wasSlot(member, ({ life }) => life === 'frozen'),
+  'inbox-full': ({ member }, m) => m.memberWas(member, ({ life }) => life === 'frozen'),
   crash: ({ member, reason }, m) =>
-    m.wasSlot(member, ({ crash }) => crash === reason) ||
+    m.memberWas(member, ({ crash }) => crash === reason) ||
     (m.told?.event.type === 'member-crashed' && m.told.event.reason === reason),
   // It has an intact disk and is still a member.
   'restart-helps': ({ member }, m) =>
-    m.wasSlot(
+    m.memberWas(
       member,
       ({ disk, begun, ended }) =>
         begun.length > 0 && !disk.isCorrupt && !disk.full && !disk.failFsync && ended !== 'removed',

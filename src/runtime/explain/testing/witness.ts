@@ -22,7 +22,7 @@ import {
  * A recorded event. `E` is a trace event (from the simulator, a member or a client) or a Raft
  * event.
  */
-export interface Told<E = TraceEvent | RaftEvent> {
+export interface RecordedEvent<E = TraceEvent | RaftEvent> {
   readonly id: number;
   readonly cause: number;
   readonly at: number;
@@ -30,8 +30,8 @@ export interface Told<E = TraceEvent | RaftEvent> {
   readonly place: number;
   readonly event: E;
 }
-export type TraceTold<K extends TraceKind> = Told<Extract<TraceEvent, { readonly type: K }>>;
-export type CoreTold<K extends RaftEventType> = Told<Extract<RaftEvent, { readonly type: K }>>;
+export type RecordedTraceEvent<K extends TraceKind> = RecordedEvent<Extract<TraceEvent, { readonly type: K }>>;
+export type RecordedRaftEvent<K extends RaftEventType> = RecordedEvent<Extract<RaftEvent, { readonly type: K }>>;
 
 /** A member's state after a step. */
 export type SimMemberSnapshot = Readonly<
@@ -42,7 +42,7 @@ export type SimMemberSnapshot = Readonly<
 };
 
 /** The cluster's state after a step. */
-export interface Still {
+export interface WitnessSnapshot {
   readonly at: number;
   readonly slots: readonly SimMemberSnapshot[];
   readonly sides: readonly (readonly number[])[];
@@ -57,14 +57,14 @@ const FROM_LEADER: ReadonlySet<string> = new Set(['MsgApp', 'MsgHeartbeat', 'Msg
 
 /** Mutable; must be notified after each step. */
 export class Witness {
-  readonly #byId = new Map<number, Told>();
-  readonly #trace = new Map<string, Told[]>();
-  readonly #core = new Map<string, Told[]>();
-  readonly #effects = new Map<number, Told[]>();
-  readonly #sent = new Map<string, Told[]>();
-  readonly #ended = new Map<string, Told[]>();
-  readonly #heard = new Map<number, Told[]>();
-  readonly #stills: Still[] = [];
+  readonly #byId = new Map<number, RecordedEvent>();
+  readonly #trace = new Map<string, RecordedEvent[]>();
+  readonly #core = new Map<string, RecordedEvent[]>();
+  readonly #effects = new Map<number, RecordedEvent[]>();
+  readonly #sent = new Map<string, RecordedEvent[]>();
+  readonly #ended = new Map<string, RecordedEvent[]>();
+  readonly #heard = new Map<number, RecordedEvent[]>();
+  readonly #stills: WitnessSnapshot[] = [];
   readonly #names = new Map<number, string>();
   #places = 0;
   #now = 0;
@@ -84,7 +84,7 @@ export class Witness {
         place: this.#places++,
       };
       const raft = event.type === 'raft' ? decodeEvent(event.event) : undefined;
-      const told: Told = { ...base, event: raft ?? event };
+      const told: RecordedEvent = { ...base, event: raft ?? event };
       this.#byId.set(told.id, told);
       push(raft === undefined ? this.#trace : this.#core, told.event.type, told);
       push(this.#effects, told.cause, told);
@@ -92,7 +92,7 @@ export class Witness {
     });
   }
 
-  #noteMessage(told: Told): void {
+  #noteMessage(told: RecordedEvent): void {
     const { actor, event } = told;
     if (event.type === 'message-sent') push(this.#sent, `${actor}/${event.message}`, told);
     if (event.type === 'message-delivered' || event.type === 'message-lost')
@@ -139,11 +139,11 @@ export class Witness {
     });
   }
 
-  get(id: number): Told | undefined {
+  get(id: number): RecordedEvent | undefined {
     return this.#byId.get(id);
   }
 
-  effectsOf(id: number): readonly Told[] {
+  effectsOf(id: number): readonly RecordedEvent[] {
     return this.#effects.get(id) ?? [];
   }
 
@@ -157,38 +157,38 @@ export class Witness {
   }
 
   /** Returns all events of a type, in order. */
-  trace<K extends TraceKind>(type: K): readonly TraceTold<K>[] {
+  trace<K extends TraceKind>(type: K): readonly RecordedTraceEvent<K>[] {
     // Events are grouped by type when recorded.
-    return (this.#trace.get(type) ?? []) as unknown as readonly TraceTold<K>[];
+    return (this.#trace.get(type) ?? []) as unknown as readonly RecordedTraceEvent<K>[];
   }
 
-  core<K extends RaftEventType>(type: K): readonly CoreTold<K>[] {
+  core<K extends RaftEventType>(type: K): readonly RecordedRaftEvent<K>[] {
     // Events are grouped by type when recorded.
-    return (this.#core.get(type) ?? []) as unknown as readonly CoreTold<K>[];
+    return (this.#core.get(type) ?? []) as unknown as readonly RecordedRaftEvent<K>[];
   }
 
   /** Returns the messages of one type that an actor sent, in order. */
-  sentBy(actor: number, message: string): readonly TraceTold<'message-sent'>[] {
+  sentBy(actor: number, message: string): readonly RecordedTraceEvent<'message-sent'>[] {
     // Only `message-sent` events are stored here.
     return (this.#sent.get(`${actor}/${message}`) ??
-      []) as unknown as readonly TraceTold<'message-sent'>[];
+      []) as unknown as readonly RecordedTraceEvent<'message-sent'>[];
   }
 
   /** Returns the deliveries and losses from one actor to another, in order. */
-  endedOn(from: number, to: number): readonly TraceTold<'message-delivered' | 'message-lost'>[] {
-    return (this.#ended.get(`${from}>${to}`) ?? []) as unknown as readonly TraceTold<
+  endedOn(from: number, to: number): readonly RecordedTraceEvent<'message-delivered' | 'message-lost'>[] {
+    return (this.#ended.get(`${from}>${to}`) ?? []) as unknown as readonly RecordedTraceEvent<
       'message-delivered' | 'message-lost'
     >[]; // Only deliveries and losses are stored here.
   }
 
   /** Returns the leader messages delivered to an actor, in order. */
-  heardBy(actor: number): readonly TraceTold<'message-delivered'>[] {
+  leaderMessagesTo(actor: number): readonly RecordedTraceEvent<'message-delivered'>[] {
     // Only deliveries are stored here.
-    return (this.#heard.get(actor) ?? []) as unknown as readonly TraceTold<'message-delivered'>[];
+    return (this.#heard.get(actor) ?? []) as unknown as readonly RecordedTraceEvent<'message-delivered'>[];
   }
 
   /** Returns the state at a time. If a step ran at that time, also returns the state before it. */
-  stills(at: number): readonly Still[] {
+  stills(at: number): readonly WitnessSnapshot[] {
     const last = countUpTo(this.#stills, at) - 1;
     const [before, after] = [this.#stills[last - 1], this.#stills[last]];
     return after === undefined
@@ -204,7 +204,7 @@ export class Witness {
   }
 }
 
-function push<K>(lists: Map<K, Told[]>, key: K, told: Told): void {
+function push<K>(lists: Map<K, RecordedEvent[]>, key: K, told: RecordedEvent): void {
   const list = lists.get(key);
   if (list === undefined) lists.set(key, [told]);
   else list.push(told);
@@ -227,14 +227,14 @@ export const upTo = <T extends { readonly at: number }>(
 ): readonly T[] => list.slice(0, countUpTo(list, at));
 
 /** Returns whether traffic from one actor to another is blocked. */
-export function isCut({ cut, sides }: Still, from: number, to: number): boolean {
+export function isCut({ cut, sides }: WitnessSnapshot, from: number, to: number): boolean {
   if (cut.has(`${from}>${to}`)) return true;
   const side = (actor: number): number => sides.findIndex((each) => each.includes(actor));
   return side(from) !== side(to) && ![side(from), side(to)].includes(-1);
 }
 
 export const isMember = (actor: number): boolean => actor > 0 && !isClient(actor);
-export const simMemberOf = (still: Still, name: string): SimMemberSnapshot | undefined =>
+export const simMemberOf = (still: WitnessSnapshot, name: string): SimMemberSnapshot | undefined =>
   still.slots.find((slot) => slot.name === name);
-export const nameOfId = (still: Still, id: NodeId | bigint): string | undefined =>
+export const nameOfId = (still: WitnessSnapshot, id: NodeId | bigint): string | undefined =>
   still.slots.find(({ status }) => status?.id === id)?.name;

@@ -8,7 +8,7 @@ import type { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import { replayTo, type Replay } from '#runtime/time-travel/replay/replica.ts';
 
 /** Mutable. One per run. */
-export class AskedInstant {
+export class CachedReplay {
   #last: { readonly past: CheckpointCache; readonly run: LiveRun } | undefined;
 
   /** @param at time in virtual µs, not before the checkpoint cache's floor */

@@ -1,7 +1,7 @@
 /** After a reload, checkpoints are rebuilt in the background without delaying seeks. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { Session } from '#runtime/controller/session.ts';
-import { PAST_APART_MAX } from '#runtime/time-travel/checkpoint-cache.ts';
+import { CHECKPOINT_GAP_SOFT_MAX } from '#runtime/time-travel/checkpoint-cache.ts';
 import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
 
 const SECOND = 1_000_000;
@@ -31,7 +31,7 @@ beforeAll(async () => {
   await session.withRun(async (run) => {
     run.catchUp();
     await run.terminals.execute('main', 'play traffic start --rate 20');
-    run.keepCommands();
+    run.saveCommands();
   });
   session.playback.pace = { type: 'fastest' };
   expect(await tab.passUntil(() => (session.run?.played ?? 0) >= 40 * SECOND, 600 * SECOND)).toBe(
@@ -57,14 +57,14 @@ describe('checkpoint backfill after a reload', () => {
     expect(session.travel.past.times).toHaveLength(1);
     expect(Math.max(...gapsOf(session))).toBeGreaterThan(30 * SECOND);
     expect(
-      await tab.passUntil(() => Math.max(...gapsOf(session)) <= PAST_APART_MAX, 600 * SECOND),
+      await tab.passUntil(() => Math.max(...gapsOf(session)) <= CHECKPOINT_GAP_SOFT_MAX, 600 * SECOND),
     ).toBe(true);
     // The initial replay continues to the stored checkpoint, and its last interval is verified
     // against it.
     const { run, travel } = session;
     if (run === undefined) throw new Error('no run');
     const [before = 0] = travel.past.times.slice(-2);
-    await session.turn(() => travel.look(run, before + 1000, travel.beginLook()));
+    await session.turn(() => travel.look(run, before + 1000, travel.startSeek()));
     await tab.passUntil(() => false, 2 * SECOND);
     expect(told).toEqual(['restored']);
   });
@@ -75,11 +75,11 @@ describe('checkpoint backfill after a reload', () => {
     if (run === undefined) throw new Error('no run');
     expect(await tab.passUntil(() => travel.past.times.length > 4, 600 * SECOND)).toBe(true);
     const before = [...travel.past.times];
-    expect(Math.max(...gapsOf(session))).toBeGreaterThan(PAST_APART_MAX);
-    await session.turn(() => travel.look(run, 2 * SECOND, travel.beginLook()));
+    expect(Math.max(...gapsOf(session))).toBeGreaterThan(CHECKPOINT_GAP_SOFT_MAX);
+    await session.turn(() => travel.look(run, 2 * SECOND, travel.startSeek()));
     expect(travel.looking?.playhead).toBe(2 * SECOND);
     expect(
-      await tab.passUntil(() => Math.max(...gapsOf(session)) <= PAST_APART_MAX, 600 * SECOND),
+      await tab.passUntil(() => Math.max(...gapsOf(session)) <= CHECKPOINT_GAP_SOFT_MAX, 600 * SECOND),
     ).toBe(true);
     expect(travel.past.times).toEqual(expect.arrayContaining(before));
     expect(travel.looking?.playhead).toBe(2 * SECOND);
@@ -89,10 +89,10 @@ describe('checkpoint backfill after a reload', () => {
     const { session, tab } = await reopened();
     const { run, travel } = session;
     if (run === undefined) throw new Error('no run');
-    await session.turn(() => travel.look(run, 2 * SECOND, travel.beginLook()));
+    await session.turn(() => travel.look(run, 2 * SECOND, travel.startSeek()));
     await session.withRun(async (present) => {
       await present.terminals.execute('main', 'play kill etcd-1');
-      present.keepCommands();
+      present.saveCommands();
     });
     const branch = session.run;
     if (branch === undefined) throw new Error('no run');

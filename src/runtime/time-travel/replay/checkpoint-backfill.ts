@@ -4,7 +4,7 @@
  * that checkpoint are replayed incrementally while idle.
  */
 
-import { PAST_APART_MAX, type CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
+import { CHECKPOINT_GAP_SOFT_MAX, type CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import { replayTo, type Replay } from '#runtime/time-travel/replay/replica.ts';
 
 /** Throttled, because the live run may be playing in this thread too. */
@@ -16,7 +16,7 @@ const SPEED = { turnMicros: 8_000, restMillis: 16 };
 const TURNS_MAX = 7_500;
 
 /** Mutable. One per replaying thread. */
-export class PastFiller {
+export class CheckpointBackfill {
   #past: CheckpointCache | undefined;
   /** End of the range to fill, in virtual µs. Undefined until the first `fill`. */
   #until: number | undefined;
@@ -89,6 +89,6 @@ export class PastFiller {
   /** Returns the end of the first gap that is too long to replay on demand, in virtual µs. */
   #nextGap(past: CheckpointCache, until: number): number | undefined {
     const times = [past.floor, ...past.times.filter((at) => at > past.floor && at < until), until];
-    return times.find((at, i) => at > this.#reached && at - (times[i - 1] ?? at) > PAST_APART_MAX);
+    return times.find((at, i) => at > this.#reached && at - (times[i - 1] ?? at) > CHECKPOINT_GAP_SOFT_MAX);
   }
 }

@@ -7,7 +7,7 @@ import { HeadlessRun } from '#runtime/time-travel/replay/headless-run.ts';
 import type { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import type { ReplayEnvironment } from '#runtime/time-travel/replay/replica.ts';
 import { traceLine } from '#runtime/time-travel/replay/trace-text.ts';
-import type { KeysAnswer, LogAnswer } from '#etcd/server/contract/inspection.ts';
+import type { KeysInspection, LogInspection } from '#etcd/server/contract/inspection.ts';
 import { equalBytes, fromUtf8, toHex, type Bytes } from '#base/bytes.ts';
 import { encodePlain, type Serializable } from '#base/serializable.ts';
 import { isRunning } from '#sim/state/sim-state.ts';
@@ -40,7 +40,7 @@ export async function compareBranches(
   isStale: () => boolean,
 ): Promise<BranchComparison | undefined> {
   const at = Math.min(a.head, b.head);
-  const parts = partingOf(a.commands, b.commands);
+  const parts = firstDivergingTime(a.commands, b.commands);
   const common = Math.min(at, parts - 1);
   const start = Math.max(
     -1,
@@ -57,7 +57,7 @@ export async function compareBranches(
 }
 
 /** Returns the time of the first command that differs, in virtual µs. */
-function partingOf(a: readonly TimedCommand[], b: readonly TimedCommand[]): number {
+function firstDivergingTime(a: readonly TimedCommand[], b: readonly TimedCommand[]): number {
   const isSame = (i: number): boolean =>
     equalBytes(
       encodePlain(a[i] as unknown as Serializable),
@@ -175,26 +175,26 @@ function stateOf(run: HeadlessRun, actor: number): ComparedMember | undefined {
 }
 
 /** Ordered values by name. Empty for a member that is not running. */
-type Named = ReadonlyMap<string, string>;
+type ValuesByName = ReadonlyMap<string, string>;
 
-function entriesOf(run: HeadlessRun, actor: number): Named {
+function entriesOf(run: HeadlessRun, actor: number): ValuesByName {
   const answer = run.ask(actor, {
     type: 'log',
     from: 0,
     to: Number.MAX_SAFE_INTEGER,
-  }) as unknown as LogAnswer | undefined; // The result type of a `log` query (see inspect.ts).
+  }) as unknown as LogInspection | undefined; // The result type of a `log` query (see inspect.ts).
   return new Map(
     answer?.cells.map((cell) => [`${cell.index}`, `term ${cell.term}: ${entryText(cell)}`]),
   );
 }
 
-const entryText = ({ kind, label }: Pick<LogAnswer['cells'][number], 'kind' | 'label'>): string =>
+const entryText = ({ kind, label }: Pick<LogInspection['cells'][number], 'kind' | 'label'>): string =>
   label === '' ? kind : label;
 
-function keysOf(run: HeadlessRun, actor: number): Named {
+function keysOf(run: HeadlessRun, actor: number): ValuesByName {
   const all = { key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0), revision: 0, limit: KEYS_MAX };
   // The result type of a `keys` query (see inspect.ts).
-  const answer = run.ask(actor, { type: 'keys', ...all }) as unknown as KeysAnswer | undefined;
+  const answer = run.ask(actor, { type: 'keys', ...all }) as unknown as KeysInspection | undefined;
   return new Map(
     answer?.keys.map(({ key, value, modRevision, version, lease }) => {
       const leased = lease === 0n ? '' : `, lease ${BigInt.asUintN(64, lease).toString(16)}`;
@@ -212,7 +212,7 @@ function textOf(bytes: Bytes): string {
   return text.includes('\ufffd') ? toHex(bytes) : text;
 }
 
-function differences(a: Named, b: Named): readonly Difference[] {
+function differences(a: ValuesByName, b: ValuesByName): readonly Difference[] {
   const names = [...new Set([...a.keys(), ...b.keys()])];
   const isNumbers = names.every((name) => /^\d+$/.test(name));
   names.sort((x, y) => (isNumbers ? Number(x) - Number(y) : x < y ? -1 : x > y ? 1 : 0));

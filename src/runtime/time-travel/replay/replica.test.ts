@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { ChunkPool } from '#runtime/time-travel/chunk-pool.ts';
 import { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
-import { proveGap, replayTo, type Replay } from '#runtime/time-travel/replay/replica.ts';
+import { verifyInterval, replayTo, type Replay } from '#runtime/time-travel/replay/replica.ts';
 import { TraceMarks } from '#runtime/time-travel/trace-marks.ts';
 import { ETCD_KIND } from '#sim/hosts/etcd-members.ts';
 import { SHELL } from '#runtime/terminal/shell.ts';
@@ -63,13 +63,13 @@ describe('a replay', () => {
   it('reports no mismatch for the original run', async () => {
     const { replay, past, told } = await played();
     expect(past.times.length).toBeGreaterThanOrEqual(2);
-    const gap = past.takeUnproved(past.times[0] ?? 0);
+    const gap = past.takeUnverified(past.times[0] ?? 0);
     expect(gap).toEqual({ from: past.times[0], to: past.times[1] });
-    if (gap !== undefined) await proveGap(gap, replay);
+    if (gap !== undefined) await verifyInterval(gap, replay);
     await replayTo(13 * SECOND, replay);
     await replayTo(7 * SECOND, replay);
     expect(told).toEqual([]);
-    expect(past.takeUnproved(past.times[0] ?? 0)).toBeUndefined();
+    expect(past.takeUnverified(past.times[0] ?? 0)).toBeUndefined();
   });
 
   it('reports a hash mismatch at a trace mark', async () => {
@@ -82,8 +82,8 @@ describe('a replay', () => {
 
   it('reports members whose state differs from the next checkpoint', async () => {
     const { replay, past, told } = await played();
-    const gap = past.takeUnproved(past.times.findLast((time) => time < 10 * SECOND) ?? 0);
-    if (gap !== undefined) await proveGap(gap, other(replay));
+    const gap = past.takeUnverified(past.times.findLast((time) => time < 10 * SECOND) ?? 0);
+    if (gap !== undefined) await verifyInterval(gap, other(replay));
     expect(told.filter((detail) => detail.endsWith('is not what was recorded of it'))).toHaveLength(
       3,
     );

@@ -4,11 +4,11 @@
  */
 
 import type { Environment } from '#runtime/workers/environment.ts';
-import { LiveRun, type Resumed } from '#runtime/run/live-run.ts';
+import { LiveRun, type ResumedRunState } from '#runtime/run/live-run.ts';
 import { WorkerMemberHost } from '#runtime/workers/members.ts';
 import { CheckpointSpacing } from '#runtime/time-travel/checkpoint-spacing.ts';
 import type { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
-import { viewOf } from '#runtime/run/reopen.ts';
+import { parseCheckpointView } from '#runtime/run/reopen.ts';
 import type { StoredCheckpoint } from '#runtime/run/stored-run.ts';
 import { simTime } from '#base/brand.ts';
 import { equalBytes } from '#base/bytes.ts';
@@ -26,7 +26,7 @@ export interface ReplaySpeed {
 }
 
 /** Speed of a replay that the user is waiting for. */
-const AWAITED: ReplaySpeed = { turnMicros: 40_000, restMillis: 0 };
+const FOREGROUND_SPEED: ReplaySpeed = { turnMicros: 40_000, restMillis: 0 };
 
 /** Interval at which a replay drains the feed, in virtual µs. */
 const FEED_MICROS = 3_000_000;
@@ -46,7 +46,7 @@ async function replicaAt(
   base: StoredCheckpoint | undefined,
 ): Promise<LiveRun> {
   const host = new WorkerMemberHost({ ...environment, spawn: undefined });
-  const resumed: Resumed | undefined =
+  const resumed: ResumedRunState | undefined =
     base === undefined
       ? undefined
       : {
@@ -55,7 +55,7 @@ async function replicaAt(
           now: base.at,
           paused: true,
           trace: [],
-          ...viewOf(base.view),
+          ...parseCheckpointView(base.view),
         };
   const nothing = (): void => undefined;
   const run = new LiveRun({
@@ -100,7 +100,7 @@ export interface Replay {
  * Verifies a replay against the original run. Replays from the checkpoint at `from` to the next one
  * at `to` (virtual µs) and compares each member's state digest with the recorded one.
  */
-export async function proveGap(
+export async function verifyInterval(
   { from, to }: { readonly from: number; readonly to: number },
   replay: Replay,
 ): Promise<void> {
@@ -109,7 +109,7 @@ export async function proveGap(
   const base = from < 0 ? undefined : past.nearest(from);
   // One of the checkpoints has been evicted.
   if (recorded?.at !== to || (from >= 0 && base?.at !== from)) return;
-  const replayed = await playOn(await replicaAt(environment, spec, base), to, replay);
+  const replayed = await advanceReplica(await replicaAt(environment, spec, base), to, replay);
   if (replayed === undefined) return;
   const kept = await replicaAt(environment, spec, recorded);
   for (const { actor } of recorded.checkpoint.members) {
@@ -133,7 +133,7 @@ export async function replayTo(at: number, replay: Replay): Promise<LiveRun | un
   const start = Math.min(at, replay.startBy ?? at);
   const base = past.times.findLast((time) => time <= start) ?? -1;
   const goesOn = known !== undefined && known.playhead <= at && known.played >= base;
-  return playOn(
+  return advanceReplica(
     goesOn ? known : await replicaAt(environment, spec, past.nearest(start)),
     at,
     replay,
@@ -144,10 +144,10 @@ export async function replayTo(at: number, replay: Replay): Promise<LiveRun | un
  * Advances a replica up to and including `at`, verifying trace marks along the way. Returns
  * undefined if the request became stale.
  */
-async function playOn(
+async function advanceReplica(
   run: LiveRun,
   at: number,
-  { environment, past, isStale, onDiffers, pace = AWAITED }: Replay,
+  { environment, past, isStale, onDiffers, pace = FOREGROUND_SPEED }: Replay,
 ): Promise<LiveRun | undefined> {
   const spacing = new CheckpointSpacing(environment.now, run, past);
   let turn = environment.now();

@@ -1,6 +1,6 @@
 /** Formats a trace event for display, with its actor, kind and fields. */
 
-import { simCommandLine } from '#terminal/sim-command-line.ts';
+import { formatSimCommand } from '#terminal/sim-command-line.ts';
 import type { SimCommand } from '#terminal/sim-command.ts';
 import { eventActor, NO_EVENT } from '#base/brand.ts';
 import { fromUtf8, toHex, type Bytes } from '#base/bytes.ts';
@@ -27,7 +27,7 @@ export function traceLine(record: Bytes, nameOf: (actor: number) => string): Tra
   if (type === 'command' && 'command' in fields && fields.command instanceof Uint8Array) {
     // Encoded by the simulator.
     const command = decodePlain(fields.command) as unknown as SimCommand;
-    return { ...own, kind: type, fields: [['line', simCommandLine(command) ?? command.type]] };
+    return { ...own, kind: type, fields: [['line', formatSimCommand(command) ?? command.type]] };
   }
   const more: readonly (readonly [string, string])[] =
     cause === NO_EVENT ? [] : [['because of', nameOfEvent(cause, nameOf)]];

@@ -5,7 +5,7 @@
  * the trace doubles, because member state has grown too.
  */
 
-import type { Playing } from '#runtime/time-travel/checkpoint-spacing.ts';
+import type { RunProgress } from '#runtime/time-travel/checkpoint-spacing.ts';
 import type { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 
 /** Number of intervals replayed from the start of a run. */
@@ -39,7 +39,7 @@ export class WarmUp {
    * Called as the run advances.
    * @returns the start of the interval to replay now (-1 for the start of the run), if any
    */
-  next({ played, sim: { traceBytes } }: Playing, past: CheckpointCache): number | undefined {
+  next({ played, sim: { traceBytes } }: RunProgress, past: CheckpointCache): number | undefined {
     const at = past.times.at(-1);
     if (at === undefined) return undefined;
     if (this.#first < FIRST && past.times.length > this.#first)

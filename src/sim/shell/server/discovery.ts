@@ -6,7 +6,7 @@
 import { HOME, resolvePath } from '#terminal/file-request.ts';
 import { lookUpService, ZONE_FILE, ZONE_HINT } from '#terminal/dns-zone.ts';
 import type { LaunchFlags, LaunchMember } from '#terminal/launch.ts';
-import { JOIN, type DiscoveryWord } from '#terminal/discovery-program.ts';
+import { JOIN_SUBCOMMAND, type DiscoveryOutput } from '#terminal/discovery-program.ts';
 import type { Discovery, Registry } from '#terminal/etcd-flags/discovery-flags.ts';
 import type { ServerLine } from '#terminal/etcd-flags/start.ts';
 import { formatId, memberIdOf } from '#etcd/server/contract/ids.ts';
@@ -19,16 +19,16 @@ import type { Files } from '#sim/state/files.ts';
  * The outcome of discovery. `lines` is the process log, and `notes` holds the playground's own
  * messages.
  */
-export type Search =
+export type DiscoveryOutcome =
   | { readonly type: 'found'; readonly lines: readonly ServerLine[]; readonly flags: LaunchFlags }
   | { readonly type: 'failed'; readonly lines: readonly ServerLine[]; readonly notes: string };
 
 /** Returns the command line of the program that queries the discovery registry. */
-export function joinWords(flags: LaunchFlags, { token, endpoints }: Registry): readonly string[] {
+export function discoveryCommandLine(flags: LaunchFlags, { token, endpoints }: Registry): readonly string[] {
   const peerUrls = flags.peerUrls ?? [];
   return [
     'etcd',
-    JOIN,
+    JOIN_SUBCOMMAND,
     token,
     formatId(memberIdOf(peerUrls, token)),
     peerUrls.map((peer) => `${flags.name}=${peer}`).join(','),
@@ -47,7 +47,7 @@ function clusterOf(text: string): readonly LaunchMember[] {
 }
 
 /** Returns `flags` with the initial cluster and token obtained from the registry. */
-export const joined = (flags: LaunchFlags, token: string, cluster: string): LaunchFlags => ({
+export const withDiscoveredCluster = (flags: LaunchFlags, token: string, cluster: string): LaunchFlags => ({
   ...flags,
   initialCluster: clusterOf(cluster),
   initialClusterToken: token,
@@ -68,7 +68,7 @@ export function joinFailure(
   flags: LaunchFlags,
   { token: name, endpoints, fallback }: Registry,
   reason: string,
-): Search {
+): DiscoveryOutcome {
   const error = `failed to join discovery cluster (${reason})`;
   if (reason === 'discovery: cluster is full' && fallback === 'proxy')
     return {
@@ -110,9 +110,9 @@ export function joinFailure(
 }
 
 /** Parses one line of the discovery program's output. */
-export const wordOf = (text: string): DiscoveryWord | undefined => {
+export const parseDiscoveryLine = (text: string): DiscoveryOutput | undefined => {
   try {
-    return JSON.parse(text) as DiscoveryWord; // The program writes only this type.
+    return JSON.parse(text) as DiscoveryOutput; // The program writes only this type.
   } catch {
     return undefined; // A program that failed to start prints plain text.
   }
@@ -149,11 +149,11 @@ function records(
 }
 
 /** Discovers the cluster from DNS SRV records. */
-export function searchRecords(
+export function discoverFromSrv(
   flags: LaunchFlags,
   { domain, service }: Extract<Discovery, { readonly type: 'srv' }>,
   files: Files,
-): Search {
+): DiscoveryOutcome {
   const file = files.do({ type: 'read', path: resolvePath(ZONE_FILE, HOME) });
   const zone = file.type === 'data' ? fromUtf8(file.data) : '';
   const suffix = service === '' ? '' : `-${service}`;
@@ -181,7 +181,7 @@ export function searchRecords(
   }
   const error = errors.join('; ');
   if (error !== '') lines.push(line('warn', 'failed to resolve during SRV discovery', { error }));
-  const refuse = (why: string): Search => {
+  const refuse = (why: string): DiscoveryOutcome => {
     const fields = { error: `error setting up initial cluster: ${why}` };
     const ends = [
       line('warn', 'failed to start etcd', fields),

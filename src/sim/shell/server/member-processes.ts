@@ -1,6 +1,6 @@
 /** Member processes as listed by `ps`. */
 
-import { launchWords } from '#terminal/launch-line.ts';
+import { launchArgv } from '#terminal/launch-line.ts';
 import type { MemberProcess } from '#terminal/shell/host.ts';
 import { isRunning, type SimState } from '#sim/state/sim-state.ts';
 
@@ -11,5 +11,5 @@ export const memberProcesses = (core: SimState): readonly MemberProcess[] =>
   core.slots.filter(isRunning).map(({ name, startedAs, config }) => ({
     pid: String(FIRST_PID + startedAs),
     name,
-    command: launchWords(config).join(' '),
+    command: launchArgv(config).join(' '),
   }));

@@ -7,7 +7,7 @@ import type { ServerLine } from '#terminal/etcd-flags/start.ts';
 import { addressOf } from '#terminal/etcd-flags/tolerated.ts';
 import type { ServerCommand } from '#terminal/shell/host.ts';
 import type { MemberConfig } from '#etcd/server/contract/step.ts';
-import { isFrom, type EtcdVersion } from '#base/etcd-version.ts';
+import { isAtLeastVersion, type EtcdVersion } from '#base/etcd-version.ts';
 
 const DEFAULT_NAME =
   "it isn't recommended to use default name, please set a value for --name. Note that etcd might run into issue when multiple members have the same default name";
@@ -24,15 +24,15 @@ export const runningLine = (args: readonly string[]): ServerLine =>
   line('info', 'Running: ', { args: ['etcd', ...args] });
 
 /** @param isKnown Whether the data directory already contains a member. */
-export function greeting(
+export function preStartLogLines(
   { args, start: { given = [] } }: ServerCommand,
   { name, dataDir = `${name}.etcd` }: LaunchFlags,
   profile: EtcdVersion,
   isKnown: boolean,
 ): readonly ServerLine[] {
   const running = runningLine(args);
-  if (!isFrom(profile, '3.5')) return [running];
-  const isNewer = isFrom(profile, '3.6');
+  if (!isAtLeastVersion(profile, '3.5')) return [running];
+  const isNewer = isAtLeastVersion(profile, '3.6');
   // etcd validates its flags twice and warns both times.
   const warnings = given.includes('listen-client-http-urls') ? [] : [line('warn', SINGLE_PORT)];
   if (isNewer && name === 'default') warnings.push(line('warn', DEFAULT_NAME, { name }));
@@ -48,15 +48,15 @@ export function greeting(
   return [...lines, ...warnings];
 }
 
-export function clientPortsClosed({
+export function clientPortsClosedLines({
   profile,
   listenClientUrls,
 }: MemberConfig): readonly ServerLine[] {
-  if (!isFrom(profile, '3.5')) return [];
+  if (!isAtLeastVersion(profile, '3.5')) return [];
   return listenClientUrls.flatMap((url) => {
     const closed = `accept tcp ${addressOf(url)}: use of closed network connection`;
     const kind = url.startsWith('https:') ? 'secure' : 'insecure';
-    const errors = isFrom(profile, '3.6') ? ['http: Server closed', closed] : [];
+    const errors = isAtLeastVersion(profile, '3.6') ? ['http: Server closed', closed] : [];
     return [
       ...['stopping', 'stopped'].map((verb) =>
         line('warn', `${verb} ${kind} grpc server due to error`, { error: closed }),
@@ -68,9 +68,9 @@ export function clientPortsClosed({
   });
 }
 
-export function memberStopped({ profile, listenPeerUrls }: MemberConfig): readonly ServerLine[] {
-  if (!isFrom(profile, '3.5')) return [];
-  const monitors = isFrom(profile, '3.6') ? ['cluster', 'storage'] : [];
+export function memberStoppedLines({ profile, listenPeerUrls }: MemberConfig): readonly ServerLine[] {
+  if (!isAtLeastVersion(profile, '3.5')) return [];
+  const monitors = isAtLeastVersion(profile, '3.6') ? ['cluster', 'storage'] : [];
   return [
     ...monitors.map((what) =>
       line('info', `server has stopped; stopping ${what} version's monitor`),

@@ -7,7 +7,7 @@ import * as v from 'valibot';
 
 import type { ServerCommand } from '#terminal/shell/host.ts';
 import type { LaunchFlags } from '#terminal/launch.ts';
-import { conflictText, type ServerProblem } from '#terminal/etcd-flags/failure.ts';
+import { formatEnvConflict, type ServerStartError } from '#terminal/etcd-flags/failure.ts';
 import type { Discovery, Registry } from '#terminal/etcd-flags/discovery-flags.ts';
 import type { LogStyle, ServerLine } from '#terminal/etcd-flags/start.ts';
 import type { Pipe } from '#terminal/shell/pipe.ts';
@@ -17,28 +17,28 @@ import type { Serializable } from '#base/serializable.ts';
 import { NO_NODE } from '#base/brand.ts';
 import { concatBytes, utf8, type Bytes } from '#base/bytes.ts';
 import { newestRelease } from '#sim/state/releases.ts';
-import { portProblem } from '#sim/simulator/launch.ts';
+import { findPortError } from '#sim/simulator/launch.ts';
 import { checkCommand } from '#sim/simulator/apply-command.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
 import { launchFlagsSchema } from '#sim/run/launch-schema.ts';
 import { dataDirectory, filesOf } from '#sim/files/member-files.ts';
-import { isBegun, type SimMember } from '#sim/state/sim-member.ts';
+import { isDataDirInitialized, type SimMember } from '#sim/state/sim-member.ts';
 import {
-  joined,
+  withDiscoveredCluster,
   joinFailure,
-  joinWords,
-  searchRecords,
-  wordOf,
-  type Search,
+  discoveryCommandLine,
+  discoverFromSrv,
+  parseDiscoveryLine,
+  type DiscoveryOutcome,
 } from '#sim/shell/server/discovery.ts';
-import { logText, serverLine, type LogForm } from '#sim/shell/server/server-log.ts';
+import { formatMemberLog, formatServerLine, type LogFormatOptions } from '#sim/shell/server/server-log.ts';
 import { isRunning } from '#sim/state/sim-state.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import { defaultClusterError, toleratedNote } from '#terminal/etcd-flags/tolerated.ts';
 import {
-  clientPortsClosed,
-  greeting,
-  memberStopped,
+  clientPortsClosedLines,
+  preStartLogLines,
+  memberStoppedLines,
   runningLine,
 } from '#sim/shell/server/process-lines.ts';
 
@@ -48,7 +48,7 @@ const SIGNAL_NAMES = { INT: 'interrupt', TERM: 'terminated', KILL: 'killed' } as
 const SIGNAL_CODES = { INT: 130, TERM: 143, KILL: 137 } as const;
 
 /** A member started by this shell. */
-interface Attached {
+interface AttachedMember {
   readonly incarnation: number;
   /** Trace blocks that have not been printed yet. */
   blocks: Bytes[];
@@ -60,14 +60,14 @@ interface Attached {
 
 type Write = (sink: Sink, data: Bytes) => Task<void, JobWait>;
 /** Runs a simulated program concurrently with this task and returns a pipe with its output. */
-type RunBeside = (argv: readonly string[], group: TaskGroup) => Pipe;
+type RunConcurrently = (argv: readonly string[], group: TaskGroup) => Pipe;
 
 /** Mutable; owned by a shell session. */
 export class ServerJobs {
   readonly #sim: () => Simulator;
   readonly #write: Write;
-  readonly #beside: RunBeside;
-  readonly #attached = new Map<number, Attached>();
+  readonly #beside: RunConcurrently;
+  readonly #attached = new Map<number, AttachedMember>();
   /** Log style of each command, keyed by its streams. */
   readonly #styles = new WeakMap<Streams, LogStyle>();
   /**
@@ -77,7 +77,7 @@ export class ServerJobs {
   #starting = 0;
   #early: { readonly actor: number; readonly trace: Bytes }[] = [];
 
-  constructor(sim: () => Simulator, write: Write, beside: RunBeside) {
+  constructor(sim: () => Simulator, write: Write, beside: RunConcurrently) {
     this.#sim = sim;
     this.#write = write;
     this.#beside = beside;
@@ -87,7 +87,7 @@ export class ServerJobs {
   trace(actor: number, trace: Bytes): void {
     if (trace.length === 0) return;
     const attached = this.#attached.get(actor);
-    if (attached !== undefined) keep(attached, trace);
+    if (attached !== undefined) bufferBlock(attached, trace);
     else if (this.#starting > 0) this.#early.push({ actor, trace });
   }
 
@@ -111,10 +111,10 @@ export class ServerJobs {
     const isKnown = this.#isKnown(given);
     const tolerated =
       isKnown || outcome.discovery !== undefined ? undefined : defaultClusterError(given);
-    if (tolerated !== undefined) yield* this.#say(streams, `# ${toleratedNote(tolerated)}`);
+    if (tolerated !== undefined) yield* this.#writeStderr(streams, `# ${toleratedNote(tolerated)}`);
     yield* this.#log(
       streams,
-      ...greeting(command, given, newestRelease(this.#sim().core), isKnown),
+      ...preStartLogLines(command, given, newestRelease(this.#sim().core), isKnown),
     );
     const flags =
       outcome.discovery === undefined
@@ -124,14 +124,14 @@ export class ServerJobs {
     const shape = v.safeParse(launchFlagsSchema, flags);
     if (!shape.success) {
       const [issue] = shape.issues;
-      yield* this.#say(streams, `etcd: --${flagOf(issue)}: ${issue.message}\n`);
+      yield* this.#writeStderr(streams, `etcd: --${flagOf(issue)}: ${issue.message}\n`);
       return 1;
     }
-    const unreadable = portProblem(this.#sim().core, flags);
+    const unreadable = findPortError(this.#sim().core, flags);
     if (unreadable !== undefined) return yield* this.#refusePort(streams, unreadable);
-    const begun = yield* this.#begin(flags);
+    const begun = yield* this.#launch(flags);
     if (typeof begun === 'string') return yield* this.#refuseStart(streams, flags, begun);
-    return yield* this.#stay(begun, streams, group);
+    return yield* this.#followLog(begun, streams, group);
   }
 
   /** Discovers the other members. Returns an exit code on failure. */
@@ -151,12 +151,12 @@ export class ServerJobs {
     }
     const search =
       discovery.type === 'srv'
-        ? searchRecords(flags, discovery, this.#sim().core.files)
+        ? discoverFromSrv(flags, discovery, this.#sim().core.files)
         : yield* this.#join(streams, flags, discovery, group);
     if (typeof search === 'number') return search;
     for (const line of search.lines) yield* this.#log(streams, line);
     if (search.type === 'found') return search.flags;
-    yield* this.#say(streams, search.notes);
+    yield* this.#writeStderr(streams, search.notes);
     return 1;
   }
 
@@ -168,14 +168,14 @@ export class ServerJobs {
     flags: LaunchFlags,
     discovery: Registry,
     group: TaskGroup,
-  ): Task<Search | number, JobWait> {
-    const said = this.#beside(joinWords(flags, discovery), group);
+  ): Task<DiscoveryOutcome | number, JobWait> {
+    const said = this.#beside(discoveryCommandLine(flags, discovery), group);
     for (let text = yield* readLine(said); text !== undefined; text = yield* readLine(said)) {
-      const word = wordOf(text.text);
+      const word = parseDiscoveryLine(text.text);
       if (word?.type === 'line') yield* this.#log(streams, word.line);
       if (word?.type === 'failed') return joinFailure(flags, discovery, word.message);
       if (word?.type === 'cluster')
-        return { type: 'found', lines: [], flags: joined(flags, discovery.token, word.text) };
+        return { type: 'found', lines: [], flags: withDiscoveredCluster(flags, discovery.token, word.text) };
     }
     return group.interrupted ?? SIGNAL_CODES.KILL;
   }
@@ -184,13 +184,13 @@ export class ServerJobs {
     const { slots, files } = this.#sim().core;
     const directory = dataDirectory(dataDir);
     return (
-      slots.some((slot) => slot.directories.includes(directory) && isBegun(slot)) ||
+      slots.some((slot) => slot.directories.includes(directory) && isDataDirInitialized(slot)) ||
       filesOf(files, directory) !== undefined
     );
   }
 
   /** Launches the member in the simulator. Returns an error message on failure. */
-  *#begin(flags: LaunchFlags): Task<SimMember | string, JobWait> {
+  *#launch(flags: LaunchFlags): Task<SimMember | string, JobWait> {
     const { core } = this.#sim();
     const directory = dataDirectory(flags.dataDir ?? `${flags.name}.etcd`);
     const before = core.starts;
@@ -205,14 +205,14 @@ export class ServerJobs {
       );
       if (slot === undefined || slot.startedAs <= before)
         return checkCommand(core, command) ?? 'it was not started';
-      const attached: Attached = {
+      const attached: AttachedMember = {
         incarnation: slot.incarnation,
         blocks: [],
         bytes: 0,
         signal: undefined,
         isTold: false,
       };
-      for (const { actor, trace } of this.#early) if (actor === slot.actor) keep(attached, trace);
+      for (const { actor, trace } of this.#early) if (actor === slot.actor) bufferBlock(attached, trace);
       this.#attached.set(slot.actor, attached);
       return slot;
     } finally {
@@ -222,7 +222,7 @@ export class ServerJobs {
   }
 
   /** Prints a member's log until its process exits. */
-  *#stay(slot: SimMember, streams: Streams, group: TaskGroup): Task<number, JobWait> {
+  *#followLog(slot: SimMember, streams: Streams, group: TaskGroup): Task<number, JobWait> {
     const attached = this.#attached.get(slot.actor);
     if (attached === undefined) return 1;
     const process = `etcd ${slot.name} ${slot.incarnation}`;
@@ -247,10 +247,10 @@ export class ServerJobs {
         if (!isReady())
           yield { type: 'host', wait: { type: 'process', process, isReady, endless: true } };
         isDone = isOver(); // Checked before printing, so that the final lines are not lost.
-        if (isAsked()) yield* this.#tellEnd(slot, attached, streams);
+        if (isAsked()) yield* this.#logShutdown(slot, attached, streams);
         yield* this.#writeLog(streams, this.#takeLog(slot, attached, streams));
       }
-      return yield* this.#farewell(slot, attached, streams, group);
+      return yield* this.#logExit(slot, attached, streams, group);
     } finally {
       group.processes.delete(process);
       if (this.#attached.get(slot.actor) === attached) this.#attached.delete(slot.actor);
@@ -258,7 +258,7 @@ export class ServerJobs {
   }
 
   /** Logs the shutdown messages that follow a signal. */
-  *#tellEnd(slot: SimMember, attached: Attached, streams: Streams): Task<void, JobWait> {
+  *#logShutdown(slot: SimMember, attached: AttachedMember, streams: Streams): Task<void, JobWait> {
     attached.isTold = true;
     const signal = SIGNAL_NAMES[attached.signal ?? 'TERM'];
     yield* this.#log(streams, {
@@ -269,22 +269,22 @@ export class ServerJobs {
     yield* this.#log(streams, {
       level: 'info',
       message: 'closing etcd server',
-      fields: whoIs(slot.config),
+      fields: memberLogFields(slot.config),
     });
-    yield* this.#log(streams, ...clientPortsClosed(slot.config));
+    yield* this.#log(streams, ...clientPortsClosedLines(slot.config));
   }
 
   /** Returns log options that use the member's own clock. */
-  #formOf({ clock, config }: SimMember): LogForm {
+  #formOf({ clock, config }: SimMember): LogFormatOptions {
     const { epochMillis } = this.#sim().options;
     return { profile: config.profile, epochMillis: epochMillis + Math.floor(clock.offset / 1000) };
   }
 
-  #takeLog(slot: SimMember, attached: Attached, streams: Streams): string {
+  #takeLog(slot: SimMember, attached: AttachedMember, streams: Streams): string {
     const block = concatBytes(attached.blocks);
     attached.blocks = [];
     attached.bytes = 0;
-    return logText(
+    return formatMemberLog(
       { ...this.#formOf(slot), ...this.#styles.get(streams) },
       block,
       slot.status?.id ?? NO_NODE,
@@ -295,9 +295,9 @@ export class ServerJobs {
    * Logs the final lines and returns the exit code. An external kill counts as SIGKILL, a removed
    * member exits with 0, and a crashed one with 1.
    */
-  *#farewell(
+  *#logExit(
     slot: SimMember,
-    { signal }: Attached,
+    { signal }: AttachedMember,
     streams: Streams,
     group: TaskGroup,
   ): Task<number, JobWait> {
@@ -306,10 +306,10 @@ export class ServerJobs {
       return slot.life === 'crashed' ? 1 : SIGNAL_CODES.KILL;
     }
     if (signal !== 'KILL')
-      yield* this.#log(streams, ...memberStopped(slot.config), {
+      yield* this.#log(streams, ...memberStoppedLines(slot.config), {
         level: 'info',
         message: 'closed etcd server',
-        fields: whoIs(slot.config),
+        fields: memberLogFields(slot.config),
       });
     return group.interrupted ?? SIGNAL_CODES[signal];
   }
@@ -317,7 +317,7 @@ export class ServerJobs {
   *#refuseStart(streams: Streams, flags: LaunchFlags, message: string): Task<number, JobWait> {
     const taken = /^(listen tcp .*address already in use) \((.+) listens there\)$/s.exec(message);
     if (taken !== null) {
-      const fields = whoIs(flags);
+      const fields = memberLogFields(flags);
       const urls = { 'listen-peer-urls': flags.listenPeerUrls ?? [] };
       yield* this.#log(streams, {
         level: 'info',
@@ -333,7 +333,7 @@ export class ServerJobs {
       taken?.[1] ?? message,
     );
     if (taken !== null)
-      yield* this.#say(
+      yield* this.#writeStderr(
         streams,
         `# ${taken[2] ?? ''} has that address here: \`play kill all\` frees the ports of all members, other --listen-… flags give this one its own\n`,
       );
@@ -341,9 +341,9 @@ export class ServerJobs {
   }
 
   /** Reports that a listener's certificates are unusable. */
-  *#refusePort(
+  *#portTlsError(
     streams: Streams,
-    { kind, message }: NonNullable<ReturnType<typeof portProblem>>,
+    { kind, message }: NonNullable<ReturnType<typeof findPortError>>,
   ): Task<number, JobWait> {
     const fields = { error: message };
     const line = kind === 'peer' ? 'creating peer listener failed' : 'registerGateway failed';
@@ -351,21 +351,21 @@ export class ServerJobs {
     if (kind === 'peer') yield* this.#refuse(streams, 'fatal', message);
     else yield* this.#log(streams, { level: 'fatal', message: 'listener failed', fields });
     if (message.startsWith('open '))
-      yield* this.#say(streams, '# `play certs` makes an authority and certificates\n');
+      yield* this.#writeStderr(streams, '# `play certs` makes an authority and certificates\n');
     return 1;
   }
 
-  *#refuse(streams: Streams, kind: ServerProblem['kind'], error: string): Task<number, JobWait> {
+  *#refuse(streams: Streams, kind: ServerStartError['kind'], error: string): Task<number, JobWait> {
     const fields = { error };
     const is34 = newestRelease(this.#sim().core) === '3.4.23';
     if (kind === 'conflict')
       yield* this.#log(
         streams,
         is34
-          ? { level: 'fatal', message: conflictText(error), fields: {} }
+          ? { level: 'fatal', message: formatEnvConflict(error), fields: {} }
           : {
               level: 'fatal',
-              message: `${conflictText()})`,
+              message: `${formatEnvConflict()})`,
               fields: { 'environment-variable': error },
             },
       );
@@ -391,7 +391,7 @@ export class ServerJobs {
   #log(streams: Streams, ...lines: readonly ServerLine[]): Task<void, JobWait> {
     const sim = this.#sim();
     const form = { ...sim.options, ...this.#styles.get(streams) };
-    return this.#writeLog(streams, lines.map((line) => serverLine(form, sim.now, line)).join(''));
+    return this.#writeLog(streams, lines.map((line) => formatServerLine(form, sim.now, line)).join(''));
   }
 
   /** Writes to every `--log-outputs` target. Falls back to stderr if a file is not writable. */
@@ -414,27 +414,27 @@ export class ServerJobs {
       const style = this.#styles.get(streams);
       const others = style?.outputs?.filter((output) => output !== path) ?? [];
       this.#styles.set(streams, { ...style, outputs: [...new Set([...others, 'stderr'])] });
-      yield* this.#say(
+      yield* this.#writeStderr(
         streams,
         `# ${toleratedNote(`open ${error.message}`)}${others.includes('stderr') ? '' : text}`,
       );
     }
   }
 
-  *#say(streams: Streams, text: string): Task<void, JobWait> {
+  *#writeStderr(streams: Streams, text: string): Task<void, JobWait> {
     if (text !== '') yield* this.#write(streams.stderr, utf8(text));
   }
 }
 
 /** Buffers a trace block, dropping the oldest blocks when the buffer is full. */
-function keep(attached: Attached, block: Bytes): void {
+function bufferBlock(attached: AttachedMember, block: Bytes): void {
   attached.blocks.push(block.slice());
   attached.bytes += block.length;
   while (attached.bytes > LOG_BYTES_MAX && attached.blocks.length > 1)
     attached.bytes -= attached.blocks.shift()?.length ?? 0;
 }
 
-const whoIs = (
+const memberLogFields = (
   member: Pick<LaunchFlags, 'name' | 'dataDir' | 'peerUrls' | 'clientUrls'>,
 ): Readonly<Record<string, Serializable>> => ({
   name: member.name,

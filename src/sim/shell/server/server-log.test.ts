@@ -6,7 +6,7 @@ import { advanceTo } from '#sim/hosts/player.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
 import { newRunSpec, type TimedCommand } from '#sim/run/spec.ts';
-import { logText } from '#sim/shell/server/server-log.ts';
+import { formatMemberLog } from '#sim/shell/server/server-log.ts';
 import { REFERENCE_3_4, REFERENCE_3_5 } from '#sim/testing/reference-log.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 
@@ -48,7 +48,7 @@ function kindsOf(
     spec,
     programs: PROGRAMS,
     sink: {
-      block: (bytes: Uint8Array) => (text += logText(form, bytes, 0x47a42fb96a975854n as never)),
+      block: (bytes: Uint8Array) => (text += formatMemberLog(form, bytes, 0x47a42fb96a975854n as never)),
     }, // The member ID is irrelevant here.
   });
   advanceTo(sim, createEtcdHost(), simTime(seconds * 1_000_000));
@@ -110,7 +110,7 @@ const DIFFERENT: ReadonlyMap<string, string> = new Map([
   ],
 ]);
 
-function holdAgainst(reference: readonly string[], ours: ReadonlySet<string>): void {
+function expectMatchesReference(reference: readonly string[], ours: ReadonlySet<string>): void {
   expect(reference.filter((kind) => !ours.has(kind) && !isAbsent(kind))).toEqual([]);
   // Any message that real etcd also logs must have the same level, logger and fields.
   const known = new Set(reference.map(messageOf));
@@ -155,7 +155,7 @@ it('3.5 members match etcd 3.5.16 in log level, logger, message and fields', () 
     ],
     22,
   );
-  holdAgainst(REFERENCE_3_5, new Set([...leaderless, ...members]));
+  expectMatchesReference(REFERENCE_3_5, new Set([...leaderless, ...members]));
 });
 
 it('3.4 members match the log lines of etcd 3.4.23', () => {
@@ -172,5 +172,5 @@ it('3.4 members match the log lines of etcd 3.4.23', () => {
     ],
     12,
   );
-  holdAgainst(REFERENCE_3_4, ours);
+  expectMatchesReference(REFERENCE_3_4, ours);
 });

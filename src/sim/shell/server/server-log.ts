@@ -12,7 +12,7 @@ import { LOG_LEVELS } from '#etcd/server/contract/log-lines.ts';
 import type { NodeId } from '#base/brand.ts';
 import { toHex, type Bytes } from '#base/bytes.ts';
 import { civilDate } from '#base/calendar.ts';
-import { isFrom } from '#base/etcd-version.ts';
+import { isAtLeastVersion } from '#base/etcd-version.ts';
 import { decodePlain, isPlainRecord, type Serializable } from '#base/serializable.ts';
 import { decodeEvent } from '#etcd/raft/codec/event-codec.ts';
 import type { RaftEvent } from '#etcd/raft/event.ts';
@@ -23,7 +23,7 @@ import type { RunOptions } from '#sim/run/options.ts';
 /**
  * Log formatting options. The profile selects the format, and the epoch determines the timestamps.
  */
-export type LogForm = Pick<RunOptions, 'profile' | 'epochMillis'> & LogStyle;
+export type LogFormatOptions = Pick<RunOptions, 'profile' | 'epochMillis'> & LogStyle;
 
 interface Entry {
   readonly level: string;
@@ -37,8 +37,8 @@ interface Entry {
  * Formats a line that does not come from a member's trace.
  * @param at Virtual time in µs.
  */
-export const serverLine = (
-  form: LogForm,
+export const formatServerLine = (
+  form: LogFormatOptions,
   at: number,
   { level, message, fields }: ServerLine,
 ): string => lineOf(form, at, { level, logger: '', message, fields });
@@ -47,9 +47,9 @@ export const serverLine = (
  * Formats the log lines in a block of a member's trace. Returns `''` if there are none.
  * @param id The member's ID, used in Raft lines.
  */
-export function logText(form: LogForm, block: Bytes, id: NodeId): string {
+export function formatMemberLog(form: LogFormatOptions, block: Bytes, id: NodeId): string {
   let text = '';
-  const isOld = !isFrom(form.profile, '3.6');
+  const isOld = !isAtLeastVersion(form.profile, '3.6');
   let isOwnVote = false;
   for (const event of decodeTrace(block)) {
     if (event.type === 'log') {
@@ -108,7 +108,7 @@ const decimalVoters = (text: string): string =>
 const SEVERITIES = ['debug', 'info', 'warn', 'error', 'panic', 'fatal'];
 
 function lineOf(
-  { profile, epochMillis, level: least = 'info', format }: LogForm,
+  { profile, epochMillis, level: least = 'info', format }: LogFormatOptions,
   at: number,
   entry: Entry,
 ): string {

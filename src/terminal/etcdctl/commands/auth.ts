@@ -15,7 +15,7 @@ import { ERRORS } from '#etcd/api/errors.ts';
 import { AuthService } from '#etcd/api/rpc.ts';
 import { textOfBytes } from '#base/bytes.ts';
 import {
-  exactly,
+  requireArgCount,
   group,
   leaf,
   printDone,
@@ -28,19 +28,19 @@ import {
   outputFormat,
   printHeader,
   printMessage,
-  printRest,
+  printProtobufOrFail,
 } from '#terminal/etcdctl/output/display.ts';
 import { printRole, roleCommand } from '#terminal/etcdctl/commands/role.ts';
 import { readHidden } from '#terminal/etcdctl/connection/hidden-input.ts';
 import {
   call,
-  errorText,
+  formatCallError,
   exit,
   Exit,
   fail,
   flagBool,
   flagString,
-  must,
+  mustCall,
   type IoResult,
   type IoRequest,
   type Script,
@@ -48,36 +48,36 @@ import {
 } from '#terminal/etcdctl/script.ts';
 
 function* authEnable(ctx: ScriptContext): Script {
-  exactly(ctx, 0, 'auth enable command does not accept any arguments');
+  requireArgCount(ctx, 0, 'auth enable command does not accept any arguments');
   yield* connect(ctx);
   let result = yield* call(AuthService.AuthEnable, {});
   if (!result.ok && result.error.message === ERRORS.RootRoleNotExist.message) {
     // etcdctl creates the root role and grants it to the root user, but fails if the role already
     // exists.
-    yield* must(AuthService.RoleAdd, AuthRoleAddRequest.create({ name: 'root' }));
-    yield* must(
+    yield* mustCall(AuthService.RoleAdd, AuthRoleAddRequest.create({ name: 'root' }));
+    yield* mustCall(
       AuthService.UserGrantRole,
       AuthUserGrantRoleRequest.create({ user: 'root', role: 'root' }),
     );
     result = yield* call(AuthService.AuthEnable, {});
   }
-  if (!result.ok) return fail(Exit.Error, errorText(result.error));
+  if (!result.ok) return fail(Exit.Error, formatCallError(result.error));
   ctx.stdout('Authentication Enabled\n');
   return exit();
 }
 
 function* authDisable(ctx: ScriptContext): Script {
-  exactly(ctx, 0, 'auth disable command does not accept any arguments');
+  requireArgCount(ctx, 0, 'auth disable command does not accept any arguments');
   yield* connect(ctx);
-  yield* must(AuthService.AuthDisable, {});
+  yield* mustCall(AuthService.AuthDisable, {});
   ctx.stdout('Authentication Disabled\n');
   return exit();
 }
 
 function* authStatus(ctx: ScriptContext): Script {
-  exactly(ctx, 0, 'auth status command does not accept any arguments');
+  requireArgCount(ctx, 0, 'auth status command does not accept any arguments');
   yield* connect(ctx);
-  const r = yield* must(AuthService.AuthStatus, {});
+  const r = yield* mustCall(AuthService.AuthStatus, {});
   const format = outputFormat(ctx);
   if (format === 'json') printMessage(ctx, 'etcdserverpb.AuthStatusResponse', r);
   else if (format === 'fields') {
@@ -86,7 +86,7 @@ function* authStatus(ctx: ScriptContext): Script {
     field(ctx, 'AuthRevision', r.authRevision);
   } else if (format === 'simple')
     ctx.stdout(`Authentication Status: ${r.enabled}\nAuthRevision: ${r.authRevision}\n`);
-  else printRest(ctx, format, 'etcdserverpb.AuthStatusResponse', r);
+  else printProtobufOrFail(ctx, format, 'etcdserverpb.AuthStatusResponse', r);
   return exit();
 }
 
@@ -103,7 +103,7 @@ function* readPassword(ctx: ScriptContext, name: string): Generator<IoRequest, s
 }
 
 function* userAdd(ctx: ScriptContext): Script {
-  const [argument = ''] = exactly(ctx, 1, 'user add command requires user name as its argument');
+  const [argument = ''] = requireArgCount(ctx, 1, 'user add command requires user name as its argument');
   const given = flagString(ctx, 'new-user-password');
   const colon = argument.indexOf(':');
   const noPassword = flagBool(ctx, 'no-password');
@@ -118,7 +118,7 @@ function* userAdd(ctx: ScriptContext): Script {
     }
   }
   yield* connect(ctx);
-  const r = yield* must(
+  const r = yield* mustCall(
     AuthService.UserAdd,
     AuthUserAddRequest.create({ name, password, options: { noPassword } }),
   );
@@ -127,51 +127,51 @@ function* userAdd(ctx: ScriptContext): Script {
 }
 
 function* userDelete(ctx: ScriptContext): Script {
-  const [name = ''] = exactly(ctx, 1, 'user delete command requires user name as its argument');
+  const [name = ''] = requireArgCount(ctx, 1, 'user delete command requires user name as its argument');
   yield* connect(ctx);
   printDone(
     ctx,
     'AuthUserDeleteResponse',
-    yield* must(AuthService.UserDelete, AuthUserDeleteRequest.create({ name })),
+    yield* mustCall(AuthService.UserDelete, AuthUserDeleteRequest.create({ name })),
     `User ${name} deleted`,
   );
   return exit();
 }
 
 function* userGet(ctx: ScriptContext): Script {
-  const [name = ''] = exactly(ctx, 1, 'user get command requires user name as its argument');
+  const [name = ''] = requireArgCount(ctx, 1, 'user get command requires user name as its argument');
   yield* connect(ctx);
-  const r = yield* must(AuthService.UserGet, AuthUserGetRequest.create({ name }));
+  const r = yield* mustCall(AuthService.UserGet, AuthUserGetRequest.create({ name }));
   const format = outputFormat(ctx);
   if (flagBool(ctx, 'detail')) {
     ctx.stdout(`User: ${name}\n`);
     for (const role of r.roles) {
       ctx.stdout('\n');
-      printRole(ctx, role, yield* must(AuthService.RoleGet, AuthRoleGetRequest.create({ role })));
+      printRole(ctx, role, yield* mustCall(AuthService.RoleGet, AuthRoleGetRequest.create({ role })));
     }
   } else if (format === 'simple')
     ctx.stdout(`User: ${name}\nRoles:${r.roles.map((role) => ` ${role}`).join('')}\n`);
   else if (format === 'json') printMessage(ctx, 'etcdserverpb.AuthUserGetResponse', r);
-  else printRest(ctx, format, 'etcdserverpb.AuthUserGetResponse', r);
+  else printProtobufOrFail(ctx, format, 'etcdserverpb.AuthUserGetResponse', r);
   return exit();
 }
 
 function* userList(ctx: ScriptContext): Script {
-  exactly(ctx, 0, 'user list command requires no arguments');
+  requireArgCount(ctx, 0, 'user list command requires no arguments');
   yield* connect(ctx);
-  const r = yield* must(AuthService.UserList, AuthUserListRequest.create());
+  const r = yield* mustCall(AuthService.UserList, AuthUserListRequest.create());
   printNames(ctx, 'AuthUserListResponse', r, r.users);
   return exit();
 }
 
 function* userPasswd(ctx: ScriptContext): Script {
-  const [name = ''] = exactly(ctx, 1, 'user passwd command requires user name as its argument');
+  const [name = ''] = requireArgCount(ctx, 1, 'user passwd command requires user name as its argument');
   const password = yield* readPassword(ctx, name);
   yield* connect(ctx);
   printDone(
     ctx,
     'AuthUserChangePasswordResponse',
-    yield* must(
+    yield* mustCall(
       AuthService.UserChangePassword,
       AuthUserChangePasswordRequest.create({ name, password }),
     ),
@@ -181,7 +181,7 @@ function* userPasswd(ctx: ScriptContext): Script {
 }
 
 function* userGrantRole(ctx: ScriptContext): Script {
-  const [user = '', role = ''] = exactly(
+  const [user = '', role = ''] = requireArgCount(
     ctx,
     2,
     'user grant command requires user name and role name as its argument',
@@ -190,14 +190,14 @@ function* userGrantRole(ctx: ScriptContext): Script {
   printDone(
     ctx,
     'AuthUserGrantRoleResponse',
-    yield* must(AuthService.UserGrantRole, AuthUserGrantRoleRequest.create({ user, role })),
+    yield* mustCall(AuthService.UserGrantRole, AuthUserGrantRoleRequest.create({ user, role })),
     `Role ${role} is granted to user ${user}`,
   );
   return exit();
 }
 
 function* userRevokeRole(ctx: ScriptContext): Script {
-  const [name = '', role = ''] = exactly(
+  const [name = '', role = ''] = requireArgCount(
     ctx,
     2,
     'user revoke-role requires user name and role name as its argument',
@@ -206,7 +206,7 @@ function* userRevokeRole(ctx: ScriptContext): Script {
   printDone(
     ctx,
     'AuthUserRevokeRoleResponse',
-    yield* must(AuthService.UserRevokeRole, AuthUserRevokeRoleRequest.create({ name, role })),
+    yield* mustCall(AuthService.UserRevokeRole, AuthUserRevokeRoleRequest.create({ name, role })),
     `Role ${role} is revoked from user ${name}`,
   );
   return exit();

@@ -11,12 +11,12 @@ import { prefixEnd } from '#terminal/etcdctl/kv-ops.ts';
 import { endBar, showBar } from '#terminal/etcdctl/output/progress-bar.ts';
 import {
   enterPhase,
-  errorText,
+  formatCallError,
   exit,
   Exit,
   fail,
   flagString,
-  must,
+  mustCall,
   type IoResult,
   type IoRequest,
   type Script,
@@ -46,7 +46,7 @@ const METRICS_REQUEST = 1;
 const MEBIBYTE = 1024 * 1024;
 
 /** Write progress, as plain data. */
-type Writing = {
+type DatascaleState = {
   readonly sent: number;
   readonly done: number;
   readonly ticks: number;
@@ -94,7 +94,7 @@ export function* datascale(ctx: ScriptContext): Script {
   yield* connect(ctx);
   const prefix = flagString(ctx, 'prefix');
   const key = utf8(prefix);
-  const found = yield* must(
+  const found = yield* mustCall(
     KVService.Range,
     RangeRequest.create({ key, rangeEnd: prefixEnd(key), limit: 1n, keysOnly: true }),
   );
@@ -116,7 +116,7 @@ export function* datascale(ctx: ScriptContext): Script {
 }
 
 /** Sends puts so that each client has one in flight. */
-function sendDue(ctx: ScriptContext, data: Writing): Writing {
+function sendDue(ctx: ScriptContext, data: DatascaleState): DatascaleState {
   const { keys, clients } = scaleOf(ctx);
   let { sent } = data;
   while (sent < keys && sent - data.done < clients) {
@@ -132,7 +132,7 @@ function sendDue(ctx: ScriptContext, data: Writing): Writing {
 }
 
 export function* datascaleRun(ctx: ScriptContext, plain: Serializable): Script {
-  const data = plain as Writing; // Only `datascale` and this phase enter it.
+  const data = plain as DatascaleState; // Only `datascale` and this phase enter it.
   const { keys } = scaleOf(ctx);
   const event = yield { type: 'next', lines: false };
   if (event.type === 'signal') return exit(event.signal === 'INT' ? 130 : 143);
@@ -144,7 +144,7 @@ export function* datascaleRun(ctx: ScriptContext, plain: Serializable): Script {
   }
   if (event.type === 'called') {
     const { error } = event.answer;
-    const text = error === undefined ? '' : errorText(error);
+    const text = error === undefined ? '' : formatCallError(error);
     const errors =
       text === '' ? data.errors : { ...data.errors, [text]: (data.errors[text] ?? 0) + 1 };
     next = sendDue(ctx, { ...data, done: data.done + 1, errors });

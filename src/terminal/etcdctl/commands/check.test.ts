@@ -5,12 +5,12 @@ import { DeleteRangeResponse, PutResponse, RangeResponse } from '#etcd/api/gen/r
 import { KVService } from '#etcd/api/rpc.ts';
 import { etcdctl } from '#terminal/etcdctl-program.ts';
 import { arrowLine, barLine } from '#terminal/etcdctl/output/progress-bar.ts';
-import { ok, ScriptedRun, type Answer, type Handler } from '#terminal/testing/scripted-server.ts';
+import { ok, ScriptedRun, type ScriptedResponse, type Handler } from '#terminal/testing/scripted-server.ts';
 
 const header = { clusterId: 1n, memberId: 2n, revision: 5n, raftTerm: 2n };
 /** Fakes a cluster with an empty prefix that responds to puts with `put`. */
 const cluster =
-  (put: () => Answer): Handler =>
+  (put: () => ScriptedResponse): Handler =>
   (_, method) => {
     if (method === KVService.Range.path)
       return ok(KVService.Range, RangeResponse.create({ header }));
@@ -18,7 +18,7 @@ const cluster =
       return ok(KVService.DeleteRange, DeleteRangeResponse.create({ header, deleted: 1n }));
     return method === KVService.Put.path ? put() : { type: 'silence' };
   };
-const answered = (): Answer => ok(KVService.Put, PutResponse.create({ header }));
+const answered = (): ScriptedResponse => ok(KVService.Put, PutResponse.create({ header }));
 const run = (line: string, handler: Handler = cluster(answered)): ScriptedRun =>
   new ScriptedRun(etcdctl, ['etcdctl', ...line.split(' ')], handler, {
     profile: '3.4.23',

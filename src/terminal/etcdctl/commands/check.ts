@@ -19,13 +19,13 @@ import { prefixEnd } from '#terminal/etcdctl/kv-ops.ts';
 import { endBar, showBar } from '#terminal/etcdctl/output/progress-bar.ts';
 import {
   enterPhase,
-  errorText,
+  formatCallError,
   exit,
   Exit,
   fail,
   flagBool,
   flagString,
-  must,
+  mustCall,
   type IoResult,
   type IoRequest,
   type PhaseResult,
@@ -64,7 +64,7 @@ const SLOWEST_SECONDS_MAX = 0.5;
 const STDDEV_SECONDS_MAX = 0.1;
 
 /** Measurements so far, as plain data. Times are in seconds. */
-type Measure = {
+type PerfStats = {
   readonly tick: number;
   readonly sent: number;
   readonly inFlight: number;
@@ -95,7 +95,7 @@ export function* perf(ctx: ScriptContext): Script {
   yield* connect(ctx);
   const prefix = flagString(ctx, 'prefix');
   const key = utf8(prefix);
-  const found = yield* must(
+  const found = yield* mustCall(
     KVService.Range,
     RangeRequest.create({ key, rangeEnd: prefixEnd(key), limit: 1n, keysOnly: true }),
   );
@@ -115,7 +115,7 @@ export function* perf(ctx: ScriptContext): Script {
     squares: 0,
     slowest: 0,
     errors: {},
-  } satisfies Measure);
+  } satisfies PerfStats);
 }
 
 /** Encodes the nth put, which has a unique key. */
@@ -125,7 +125,7 @@ const putOf = (prefix: string, n: number): Uint8Array =>
   ).finish();
 
 /** Sends the puts that are due, with at most one in flight per client. */
-function sendDue(ctx: ScriptContext, m: Measure): Measure {
+function sendDue(ctx: ScriptContext, m: PerfStats): PerfStats {
   const { limit, clients } = loadOf(ctx);
   if (m.tick >= SECONDS * TICKS_PER_SECOND) return m;
   const due = Math.min(
@@ -137,10 +137,10 @@ function sendDue(ctx: ScriptContext, m: Measure): Measure {
   return due <= 0 ? m : { ...m, sent: m.sent + due, inFlight: m.inFlight + due };
 }
 
-function tookOne(m: Measure, event: Extract<IoResult, { readonly type: 'called' }>): Measure {
+function recordResult(m: PerfStats, event: Extract<IoResult, { readonly type: 'called' }>): PerfStats {
   const { error, tookMicros } = event.answer;
   if (error !== undefined) {
-    const text = errorText(error);
+    const text = formatCallError(error);
     return {
       ...m,
       inFlight: m.inFlight - 1,
@@ -159,11 +159,11 @@ function tookOne(m: Measure, event: Extract<IoResult, { readonly type: 'called' 
 }
 
 export function* perfRun(ctx: ScriptContext, data: Serializable): Script {
-  const before = data as Measure; // Only `perf` and this phase enter it.
+  const before = data as PerfStats; // Only `perf` and this phase enter it.
   const event = yield { type: 'next', lines: false };
   if (event.type === 'signal') return exit(event.signal === 'INT' ? 130 : 143);
   let m = before;
-  if (event.type === 'called') m = tookOne(before, event);
+  if (event.type === 'called') m = recordResult(before, event);
   if (event.type === 'timer') {
     m = { ...before, tick: before.tick + 1 };
     if (m.tick < SECONDS * TICKS_PER_SECOND) ctx.timer(TICK_TIMER, 1e6 / TICKS_PER_SECOND);
@@ -179,25 +179,25 @@ export function* perfRun(ctx: ScriptContext, data: Serializable): Script {
 /** Deletes the written keys, then compacts and defragments if requested. */
 export function* cleanUp(ctx: ScriptContext): Generator<IoRequest, void, IoResult> {
   const key = utf8(flagString(ctx, 'prefix'));
-  const deleted = yield* must(
+  const deleted = yield* mustCall(
     KVService.DeleteRange,
     DeleteRangeRequest.create({ key, rangeEnd: prefixEnd(key) }),
   );
   const revision = deleted.header?.revision ?? 0n;
   if (flagBool(ctx, 'auto-compact')) {
     ctx.stdout(`Compacting with revision ${revision}\n`);
-    yield* must(KVService.Compact, CompactionRequest.create({ revision, physical: true }));
+    yield* mustCall(KVService.Compact, CompactionRequest.create({ revision, physical: true }));
     ctx.stdout(`Compacted with revision ${revision}\n`);
   }
   if (!flagBool(ctx, 'auto-defrag')) return;
   for (const endpoint of ctx.endpoints) {
     ctx.stdout(`Defragmenting ${goQuote(endpoint)}\n`);
-    yield* must(MaintenanceService.Defragment, DefragmentRequest.create(), endpoint);
+    yield* mustCall(MaintenanceService.Defragment, DefragmentRequest.create(), endpoint);
     ctx.stdout(`Defragmented ${goQuote(endpoint)}\n`);
   }
 }
 
-function verdict(ctx: ScriptContext, m: Measure): PhaseResult {
+function verdict(ctx: ScriptContext, m: PerfStats): PhaseResult {
   const rate = m.done / SECONDS;
   const mean = m.done === 0 ? 0 : m.sum / m.done;
   const stddev = m.done === 0 ? 0 : Math.sqrt(Math.max(0, m.squares / m.done - mean * mean));

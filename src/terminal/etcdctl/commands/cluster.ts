@@ -13,21 +13,21 @@ import {
 } from '#etcd/api/gen/rpc.ts';
 import { ClusterService, MaintenanceService } from '#etcd/api/rpc.ts';
 import { goQuote } from '#base/text/go-quote.ts';
-import { isFrom } from '#base/etcd-version.ts';
+import { isAtLeastVersion } from '#base/etcd-version.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
-import { connect, loginAgain } from '#terminal/etcdctl/connection/connect.ts';
+import { connect, reauthenticate } from '#terminal/etcdctl/connection/connect.ts';
 import {
   field,
   outputFormat,
   printHeader,
   printJson,
   printMessage,
-  printRest,
+  printProtobufOrFail,
   idField,
 } from '#terminal/etcdctl/output/display.ts';
 import { parseGoInt, type FlagSpec } from '#terminal/etcdctl/flags.ts';
 import { hexId, jsonObject, type Json } from '#terminal/etcdctl/output/go-text.ts';
-import { urlProblem } from '#base/text/member-urls.ts';
+import { findUrlError } from '#base/text/member-urls.ts';
 import {
   exit,
   Exit,
@@ -35,7 +35,7 @@ import {
   flagBool,
   flagList,
   flagString,
-  must,
+  mustCall,
   type Script,
   type ScriptContext,
 } from '#terminal/etcdctl/script.ts';
@@ -53,13 +53,13 @@ const memberRow = (m: Member): readonly string[] => [
 ];
 
 function* list(ctx: ScriptContext): Script {
-  const consistency = isFrom(ctx.start.profile, '3.6') ? flagString(ctx, 'consistency') : 'l';
+  const consistency = isAtLeastVersion(ctx.start.profile, '3.6') ? flagString(ctx, 'consistency') : 'l';
   // etcdctl mistakenly reports the default of get's flag here.
   if (consistency !== 'l' && consistency !== 's')
     fail(Exit.BadFeature, 'unknown consistency flag "l"');
   yield* connect(ctx);
   const linearizable = ctx.start.profile !== '3.4.23' && consistency === 'l';
-  const r = yield* must(ClusterService.MemberList, MemberListRequest.create({ linearizable }));
+  const r = yield* mustCall(ClusterService.MemberList, MemberListRequest.create({ linearizable }));
   const format = outputFormat(ctx);
   if (format === 'simple') for (const m of r.members) ctx.stdout(`${memberRow(m).join(', ')}\n`);
   else if (format === 'table') ctx.stdout(table(HEADER, r.members.map(memberRow)));
@@ -76,7 +76,7 @@ function* list(ctx: ScriptContext): Script {
       field(ctx, 'IsLearner', m.isLearner);
       ctx.stdout('\n');
     }
-  } else printRest(ctx, format, 'etcdserverpb.MemberListResponse', r);
+  } else printProtobufOrFail(ctx, format, 'etcdserverpb.MemberListResponse', r);
   return exit();
 }
 
@@ -85,7 +85,7 @@ function* list(ctx: ScriptContext): Script {
  * if empty. 3.5 spells the last one `clientURLS`.
  */
 function hexMembersJson(ctx: ScriptContext, { header, members }: MemberListResponse): Json {
-  const urls = isFrom(ctx.start.profile, '3.6') ? 'clientURLs' : 'clientURLS';
+  const urls = isAtLeastVersion(ctx.start.profile, '3.6') ? 'clientURLs' : 'clientURLS';
   const orNull = (list: readonly string[]): Json => (list.length === 0 ? null : list);
   return jsonObject(
     [
@@ -114,12 +114,12 @@ const printChange = (ctx: ScriptContext, type: string, message: object, simple: 
   const format = outputFormat(ctx);
   if (format === 'simple') ctx.stdout(simple);
   else if (format === 'json' || format === 'fields') printMessage(ctx, type, message);
-  else printRest(ctx, format, type, message);
+  else printProtobufOrFail(ctx, format, type, message);
 };
 
 /** Validates URLs as etcd does and returns them sorted. */
 function checkUrls(urls: readonly string[]): readonly string[] {
-  const problem = urlProblem(urls);
+  const problem = findUrlError(urls);
   return problem === undefined ? urls.toSorted() : fail(Exit.Error, problem);
 }
 
@@ -149,7 +149,7 @@ function* add(ctx: ScriptContext): Script {
   if (urls.length === 0) return fail(Exit.BadArgs, 'member peer urls not provided');
   const peerURLs = checkUrls(urls);
   yield* connect(ctx);
-  const r = yield* must(
+  const r = yield* mustCall(
     ClusterService.MemberAdd,
     MemberAddRequest.create({ peerURLs, isLearner: flagBool(ctx, 'learner') }),
   );
@@ -160,7 +160,7 @@ function* add(ctx: ScriptContext): Script {
     return exit();
   }
   const how =
-    flagBool(ctx, 'learner') && isFrom(ctx.start.profile, '3.6') ? 'added as learner' : 'added';
+    flagBool(ctx, 'learner') && isAtLeastVersion(ctx.start.profile, '3.6') ? 'added as learner' : 'added';
   ctx.stdout(`Member ${padId(added)} ${how} to cluster ${padId(r.header?.clusterId ?? 0n)}\n`);
   const cluster = r.members.flatMap((m) =>
     m.peerURLs.map((u) => `${m.ID === added ? name : m.name}=${u}`),
@@ -174,7 +174,7 @@ function* add(ctx: ScriptContext): Script {
 function* remove(ctx: ScriptContext): Script {
   const ID = memberId(ctx);
   yield* connect(ctx);
-  const r = yield* must(ClusterService.MemberRemove, MemberRemoveRequest.create({ ID }));
+  const r = yield* mustCall(ClusterService.MemberRemove, MemberRemoveRequest.create({ ID }));
   printChange(
     ctx,
     'etcdserverpb.MemberRemoveResponse',
@@ -190,7 +190,7 @@ function* update(ctx: ScriptContext): Script {
   if (urls.length === 0) return fail(Exit.BadArgs, 'member peer urls not provided');
   yield* connect(ctx);
   checkUrls(urls);
-  const r = yield* must(
+  const r = yield* mustCall(
     ClusterService.MemberUpdate,
     MemberUpdateRequest.create({ ID, peerURLs: urls }),
   );
@@ -206,7 +206,7 @@ function* update(ctx: ScriptContext): Script {
 function* promote(ctx: ScriptContext): Script {
   const ID = memberId(ctx);
   yield* connect(ctx);
-  const r = yield* must(ClusterService.MemberPromote, MemberPromoteRequest.create({ ID }));
+  const r = yield* mustCall(ClusterService.MemberPromote, MemberPromoteRequest.create({ ID }));
   printChange(
     ctx,
     'etcdserverpb.MemberPromoteResponse',
@@ -224,12 +224,12 @@ function* moveLeader(ctx: ScriptContext): Script {
   if (target.type === 'error') return fail(Exit.BadArgs, target.message);
   yield* connect(ctx);
   for (const endpoint of ctx.endpoints) {
-    yield* loginAgain(ctx, endpoint);
-    yield* loginAgain(ctx, endpoint);
-    const status = yield* must(MaintenanceService.Status, StatusRequest.create(), endpoint);
+    yield* reauthenticate(ctx, endpoint);
+    yield* reauthenticate(ctx, endpoint);
+    const status = yield* mustCall(MaintenanceService.Status, StatusRequest.create(), endpoint);
     const leader = status.header?.memberId ?? 0n;
     if (leader !== status.leader) continue;
-    const r = yield* must(
+    const r = yield* mustCall(
       MaintenanceService.MoveLeader,
       MoveLeaderRequest.create({ targetID: target.value }),
       endpoint,
@@ -238,7 +238,7 @@ function* moveLeader(ctx: ScriptContext): Script {
     if (format === 'simple')
       ctx.stdout(`Leadership transferred from ${hexId(leader)} to ${hexId(target.value)}\n`);
     else if (format === 'json') printMessage(ctx, 'etcdserverpb.MoveLeaderResponse', r);
-    else printRest(ctx, format, 'etcdserverpb.MoveLeaderResponse', r);
+    else printProtobufOrFail(ctx, format, 'etcdserverpb.MoveLeaderResponse', r);
     return exit();
   }
   return fail(Exit.BadArgs, `no leader endpoint given at [${ctx.endpoints.join(' ')}]`);
@@ -278,7 +278,7 @@ export const memberCommand = (profile: string): Command => ({
       name: 'list',
       use: '',
       short: 'Lists the members',
-      flags: isFrom(profile, '3.6') ? [CONSISTENCY] : [],
+      flags: isAtLeastVersion(profile, '3.6') ? [CONSISTENCY] : [],
       run: list,
     },
     {

@@ -12,13 +12,13 @@ import {
   notSupported,
   outputFormat,
   printMessage,
-  printRest,
+  printProtobufOrFail,
 } from '#terminal/etcdctl/output/display.ts';
 import {
   exit,
   Exit,
   fail,
-  must,
+  mustCall,
   type Script,
   type ScriptContext,
 } from '#terminal/etcdctl/script.ts';
@@ -30,7 +30,7 @@ function print(ctx: ScriptContext, response: DowngradeResponse, what: string): v
   if (format === 'simple')
     ctx.stdout(`Downgrade ${what} success, cluster version ${response.version}\n`);
   else if (format === 'json') printMessage(ctx, TYPE, response);
-  else if (format === 'protobuf') printRest(ctx, format, TYPE, response);
+  else if (format === 'protobuf') printProtobufOrFail(ctx, format, TYPE, response);
   else notSupported(format);
 }
 
@@ -47,7 +47,7 @@ const withTarget = (action: DowngradeRequest_DowngradeAction, what: string) =>
     yield* connect(ctx);
     print(
       ctx,
-      yield* must(MaintenanceService.Downgrade, DowngradeRequest.create({ action, version })),
+      yield* mustCall(MaintenanceService.Downgrade, DowngradeRequest.create({ action, version })),
       what,
     );
     return exit();
@@ -56,7 +56,7 @@ const withTarget = (action: DowngradeRequest_DowngradeAction, what: string) =>
 function* cancel(ctx: ScriptContext): Script {
   yield* connect(ctx);
   const request = DowngradeRequest.create({ action: DowngradeRequest_DowngradeAction.CANCEL });
-  print(ctx, yield* must(MaintenanceService.Downgrade, request), 'cancel');
+  print(ctx, yield* mustCall(MaintenanceService.Downgrade, request), 'cancel');
   return exit();
 }
 

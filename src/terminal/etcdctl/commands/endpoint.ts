@@ -15,9 +15,9 @@ import { ClusterService, KVService, MaintenanceService } from '#etcd/api/rpc.ts'
 import { utf8 } from '#base/bytes.ts';
 import { formatDuration } from '#base/text/go-duration.ts';
 import { goQuote } from '#base/text/go-quote.ts';
-import { isFrom } from '#base/etcd-version.ts';
+import { isAtLeastVersion } from '#base/etcd-version.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
-import { connect, loginAgain, loginAtEach, prepare } from '#terminal/etcdctl/connection/connect.ts';
+import { connect, reauthenticate, loginAtEach, prepare } from '#terminal/etcdctl/connection/connect.ts';
 import {
   field,
   notSupported,
@@ -28,8 +28,8 @@ import {
 import { hexId, humanSize, jsonObject, messageJson } from '#terminal/etcdctl/output/go-text.ts';
 import {
   call,
-  decodeAnswer,
-  errorText,
+  decodeCallResult,
+  formatCallError,
   exit,
   Exit,
   fail,
@@ -43,7 +43,7 @@ import {
 import { table } from '#terminal/etcdctl/output/table.ts';
 
 /** Returns the given endpoints, or all members' client URLs with --cluster. */
-export function* targets(ctx: ScriptContext): Generator<IoRequest, readonly string[], IoResult> {
+export function* targetEndpoints(ctx: ScriptContext): Generator<IoRequest, readonly string[], IoResult> {
   if (!flagBool(ctx, 'cluster')) return ctx.endpoints;
   const result = yield* call(
     ClusterService.MemberList,
@@ -52,7 +52,7 @@ export function* targets(ctx: ScriptContext): Generator<IoRequest, readonly stri
   if (!result.ok)
     return fail(
       Exit.Error,
-      `failed to fetch endpoints from etcd cluster member list: ${errorText(result.error)}`,
+      `failed to fetch endpoints from etcd cluster member list: ${formatCallError(result.error)}`,
     );
   return result.value.members.flatMap((m) => m.clientURLs);
 }
@@ -66,9 +66,9 @@ interface Health {
 
 function* health(ctx: ScriptContext): Script {
   // 3.6 requires authentication to list members.
-  const logsInFirst = flagBool(ctx, 'cluster') && isFrom(ctx.start.profile, '3.6');
+  const logsInFirst = flagBool(ctx, 'cluster') && isAtLeastVersion(ctx.start.profile, '3.6');
   yield* logsInFirst ? connect(ctx, Exit.Error) : prepare(ctx);
-  const all = yield* targets(ctx);
+  const all = yield* targetEndpoints(ctx);
   const refused = logsInFirst ? new Map<string, string>() : yield* loginAtEach(ctx, all);
   const endpoints = all.filter((endpoint) => !refused.has(endpoint));
   const probe = RangeRequest.encode(RangeRequest.create({ key: utf8('health') })).finish();
@@ -84,7 +84,7 @@ function* health(ctx: ScriptContext): Script {
     error,
   }));
   for (const a of answers) {
-    const result = decodeAnswer(KVService.Range, a);
+    const result = decodeCallResult(KVService.Range, a);
     // A permission error still went through consensus.
     const answered = result.ok || result.error.message === 'etcdserver: permission denied';
     const alarms =
@@ -93,7 +93,7 @@ function* health(ctx: ScriptContext): Script {
       endpoint: a.endpoint,
       healthy: answered && alarms === '',
       took: formatDuration(a.tookMicros * 1000),
-      error: result.ok || answered ? alarms : errorText(result.error),
+      error: result.ok || answered ? alarms : formatCallError(result.error),
     });
   }
   printHealth(ctx, results);
@@ -165,8 +165,8 @@ function printHealth(ctx: ScriptContext, results: readonly Health[]): void {
 }
 
 /** Clears the fields of a newer server that an older client does not know. */
-const asKnown = (ctx: ScriptContext, status: StatusResponse): StatusResponse =>
-  isFrom(ctx.start.profile, '3.6')
+const withoutNewerFields = (ctx: ScriptContext, status: StatusResponse): StatusResponse =>
+  isAtLeastVersion(ctx.start.profile, '3.6')
     ? status
     : { ...status, storageVersion: '', dbSizeQuota: 0n, downgradeInfo: undefined };
 
@@ -179,13 +179,13 @@ function* status(ctx: ScriptContext): Script {
   yield* connect(ctx);
   const found: EndpointStatus[] = [];
   let failed = false;
-  for (const endpoint of yield* targets(ctx)) {
-    yield* loginAgain(ctx, endpoint);
+  for (const endpoint of yield* targetEndpoints(ctx)) {
+    yield* reauthenticate(ctx, endpoint);
     const result = yield* call(MaintenanceService.Status, StatusRequest.create(), endpoint);
-    if (result.ok) found.push({ endpoint, status: asKnown(ctx, result.value) });
+    if (result.ok) found.push({ endpoint, status: withoutNewerFields(ctx, result.value) });
     else {
       failed = true;
-      ctx.stderr(`Failed to get the status of endpoint ${endpoint} (${errorText(result.error)})\n`);
+      ctx.stderr(`Failed to get the status of endpoint ${endpoint} (${formatCallError(result.error)})\n`);
     }
   }
   printStatus(ctx, found);
@@ -258,7 +258,7 @@ const statusRow = ({ endpoint, status: s }: EndpointStatus): readonly string[] =
 
 function printStatus(ctx: ScriptContext, found: readonly EndpointStatus[]): void {
   const format = outputFormat(ctx);
-  const isNewer = isFrom(ctx.start.profile, '3.6');
+  const isNewer = isAtLeastVersion(ctx.start.profile, '3.6');
   const row = isNewer ? newerStatusRow : statusRow;
   if (format === 'simple') for (const s of found) ctx.stdout(`${row(s).join(', ')}\n`);
   else if (format === 'table')
@@ -300,8 +300,8 @@ function* hashkv(ctx: ScriptContext): Script {
   yield* connect(ctx);
   const found: { readonly endpoint: string; readonly hash: HashKVResponse }[] = [];
   let failure = '';
-  for (const endpoint of yield* targets(ctx)) {
-    yield* loginAgain(ctx, endpoint);
+  for (const endpoint of yield* targetEndpoints(ctx)) {
+    yield* reauthenticate(ctx, endpoint);
     const result = yield* call(
       MaintenanceService.HashKV,
       HashKVRequest.create({ revision: flagInt(ctx, 'rev') }),
@@ -309,12 +309,12 @@ function* hashkv(ctx: ScriptContext): Script {
     );
     if (result.ok) found.push({ endpoint, hash: result.value });
     else {
-      failure = errorText(result.error);
+      failure = formatCallError(result.error);
       ctx.stderr(`Failed to get the hash of endpoint ${endpoint} (${failure})\n`);
     }
   }
   const format = outputFormat(ctx);
-  const isNewer = isFrom(ctx.start.profile, '3.6');
+  const isNewer = isAtLeastVersion(ctx.start.profile, '3.6');
   const row = ({ endpoint, hash: h }: (typeof found)[number]): readonly string[] => [
     endpoint,
     String(h.hash),
@@ -347,7 +347,7 @@ function* hashkv(ctx: ScriptContext): Script {
 }
 
 /** The flag for commands that use {@link targets}. */
-export const CLUSTER = {
+export const CLUSTER_FLAG = {
   name: 'cluster',
   type: 'bool',
   fallback: 'false',
@@ -364,21 +364,21 @@ export const endpointCommand: Command = {
       name: 'hashkv',
       use: '',
       short: 'Prints a hash of the key-value history',
-      flags: [CLUSTER, { name: 'rev', type: 'int64', fallback: '0', usage: 'up to this revision' }],
+      flags: [CLUSTER_FLAG, { name: 'rev', type: 'int64', fallback: '0', usage: 'up to this revision' }],
       run: hashkv,
     },
     {
       name: 'health',
       use: '',
       short: 'Checks whether a member can commit',
-      flags: [CLUSTER],
+      flags: [CLUSTER_FLAG],
       run: health,
     },
     {
       name: 'status',
       use: '',
       short: 'Prints what members say of themselves',
-      flags: [CLUSTER],
+      flags: [CLUSTER_FLAG],
       run: status,
     },
   ],

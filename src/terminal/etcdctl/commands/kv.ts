@@ -1,7 +1,7 @@
 /** The etcdctl put, get, del and compaction commands. */
 
 import type { Bytes } from '#base/bytes.ts';
-import { isFrom, type EtcdVersion } from '#base/etcd-version.ts';
+import { isAtLeastVersion, type EtcdVersion } from '#base/etcd-version.ts';
 import { CompactionRequest } from '#etcd/api/gen/rpc.ts';
 import { KVService } from '#etcd/api/rpc.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
@@ -18,13 +18,13 @@ import {
   putRequest,
 } from '#terminal/etcdctl/kv-ops.ts';
 import { printDelete, printPut, printRange } from '#terminal/etcdctl/output/kv-print.ts';
-import { warnOfRange } from '#terminal/etcdctl/range-warning.ts';
+import { warnAboutRangeDelete } from '#terminal/etcdctl/range-warning.ts';
 import {
   exit,
   Exit,
   fail,
   flagBool,
-  must,
+  mustCall,
   type Script,
   type ScriptContext,
 } from '#terminal/etcdctl/script.ts';
@@ -37,14 +37,14 @@ function* put(ctx: ScriptContext): Script {
   }
   const request = putRequest(ctx.args, ctx.flags, input);
   yield* connect(ctx);
-  printPut(ctx, yield* must(KVService.Put, request));
+  printPut(ctx, yield* mustCall(KVService.Put, request));
   return exit();
 }
 
 function* get(ctx: ScriptContext): Script {
   const request = getRequest(ctx.args, ctx.flags);
   yield* connect(ctx);
-  const response = yield* must(KVService.Range, request);
+  const response = yield* mustCall(KVService.Range, request);
   const format = outputFormat(ctx);
   if (flagBool(ctx, 'count-only') && format !== 'fields')
     fail(Exit.BadArgs, '--count-only is only for `--write-out=fields`');
@@ -57,9 +57,9 @@ function* get(ctx: ScriptContext): Script {
 
 function* del(ctx: ScriptContext): Script {
   const request = delRequest(ctx.args, ctx.flags);
-  yield* warnOfRange(ctx, ctx.args, ctx.flags);
+  yield* warnAboutRangeDelete(ctx, ctx.args, ctx.flags);
   yield* connect(ctx);
-  printDelete(ctx, yield* must(KVService.DeleteRange, request));
+  printDelete(ctx, yield* mustCall(KVService.DeleteRange, request));
   return exit();
 }
 
@@ -70,7 +70,7 @@ function* compaction(ctx: ScriptContext): Script {
   const revision = parseGoInt(text, 10, 'int64');
   if (revision.type === 'error') return fail(Exit.Error, revision.message);
   yield* connect(ctx);
-  yield* must(
+  yield* mustCall(
     KVService.Compact,
     CompactionRequest.create({ revision: revision.value, physical: flagBool(ctx, 'physical') }),
   );
@@ -97,7 +97,7 @@ export const kvCommands = (profile: EtcdVersion): readonly Command[] => [
     name: 'del',
     use: '<key> [range_end]',
     short: 'Deletes a key or a range of keys',
-    flags: isFrom(profile, '3.5') ? [...DEL_FLAGS, DEL_RANGE_FLAG] : DEL_FLAGS,
+    flags: isAtLeastVersion(profile, '3.5') ? [...DEL_FLAGS, DEL_RANGE_FLAG] : DEL_FLAGS,
     run: del,
   },
   {

@@ -14,7 +14,7 @@ import {
 import { base64 } from '#base/text/base64.ts';
 import { LeaseService } from '#etcd/api/rpc.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
-import { connect, loginAgain } from '#terminal/etcdctl/connection/connect.ts';
+import { connect, reauthenticate } from '#terminal/etcdctl/connection/connect.ts';
 import {
   field,
   headerEntries,
@@ -24,7 +24,7 @@ import {
   printHeader,
   printJson,
   printMessage,
-  printRest,
+  printProtobufOrFail,
   leaseField,
 } from '#terminal/etcdctl/output/display.ts';
 import { parseGoInt } from '#terminal/etcdctl/flags.ts';
@@ -32,7 +32,7 @@ import { jsonObject, leaseHex } from '#terminal/etcdctl/output/go-text.ts';
 import {
   enterPhase,
   call,
-  errorText,
+  formatCallError,
   exit,
   Exit,
   fail,
@@ -70,7 +70,7 @@ function* grant(ctx: ScriptContext): Script {
   if (ttl.type === 'error') return fail(Exit.BadArgs, `bad TTL (${ttl.message})`);
   yield* connect(ctx);
   const result = yield* call(LeaseService.LeaseGrant, LeaseGrantRequest.create({ TTL: ttl.value }));
-  if (!result.ok) return fail(Exit.Error, `failed to grant lease (${errorText(result.error)})`);
+  if (!result.ok) return fail(Exit.Error, `failed to grant lease (${formatCallError(result.error)})`);
   const r = result.value;
   const format = outputFormat(ctx);
   if (format === 'simple') ctx.stdout(`lease ${leaseHex(r.ID)} granted with TTL(${r.TTL}s)\n`);
@@ -91,12 +91,12 @@ function* revoke(ctx: ScriptContext): Script {
   const id = leaseArgument(ctx, 'lease revoke command needs 1 argument');
   yield* connect(ctx);
   const result = yield* call(LeaseService.LeaseRevoke, LeaseRevokeRequest.create({ ID: id }));
-  if (!result.ok) return fail(Exit.Error, `failed to revoke lease (${errorText(result.error)})`);
+  if (!result.ok) return fail(Exit.Error, `failed to revoke lease (${formatCallError(result.error)})`);
   const format = outputFormat(ctx);
   if (format === 'simple') ctx.stdout(`lease ${leaseHex(id)} revoked\n`);
   else if (format === 'json') printMessage(ctx, 'etcdserverpb.LeaseRevokeResponse', result.value);
   else if (format === 'fields') printHeader(ctx, result.value.header);
-  else printRest(ctx, format, 'etcdserverpb.LeaseRevokeResponse', result.value);
+  else printProtobufOrFail(ctx, format, 'etcdserverpb.LeaseRevokeResponse', result.value);
   return exit();
 }
 
@@ -108,7 +108,7 @@ function* timetolive(ctx: ScriptContext): Script {
     LeaseService.LeaseTimeToLive,
     LeaseTimeToLiveRequest.create({ ID: id, keys }),
   );
-  if (!result.ok) return fail(Exit.BadConnection, errorText(result.error));
+  if (!result.ok) return fail(Exit.BadConnection, formatCallError(result.error));
   const r = result.value;
   const format = outputFormat(ctx);
   if (format === 'simple') {
@@ -142,7 +142,7 @@ function* timetolive(ctx: ScriptContext): Script {
 function* list(ctx: ScriptContext): Script {
   yield* connect(ctx);
   const result = yield* call(LeaseService.LeaseLeases, LeaseLeasesRequest.create());
-  if (!result.ok) return fail(Exit.BadConnection, errorText(result.error));
+  if (!result.ok) return fail(Exit.BadConnection, formatCallError(result.error));
   const r = result.value;
   const format = outputFormat(ctx);
   if (format === 'simple') {
@@ -169,13 +169,13 @@ const RENEW_TIMER = 1;
 const REOPEN_MICROS = 500_000;
 const REOPEN_TIMER = 2;
 /** Interval at which the client checks for leases to renew. */
-const LOOK_SECONDS = 0.5;
+const RENEW_POLL_SECONDS = 0.5;
 
 function* keepAlive(ctx: ScriptContext): Script {
   const id = leaseArgument(ctx, 'lease keep-alive command needs lease ID as argument');
   yield* connect(ctx);
   const renew = LeaseKeepAliveRequest.encode({ ID: id }).finish();
-  yield* loginAgain(ctx);
+  yield* reauthenticate(ctx);
   ctx.open(STREAM, LeaseService.LeaseKeepAlive.path, renew);
   // Lease 0 encodes as an empty message, which `open` does not send.
   if (renew.length === 0) ctx.send(STREAM, renew);
@@ -213,7 +213,7 @@ function* keepAliveWait(ctx: ScriptContext, data: Serializable): Script {
   printKeepAlive(ctx, r);
   if (once) return exit();
   // Every half second, the client renews leases that have used a third of their TTL.
-  ctx.timer(RENEW_TIMER, Math.ceil(Number(r.TTL) / 3 / LOOK_SECONDS) * LOOK_SECONDS * 1_000_000);
+  ctx.timer(RENEW_TIMER, Math.ceil(Number(r.TTL) / 3 / RENEW_POLL_SECONDS) * RENEW_POLL_SECONDS * 1_000_000);
   return again;
 }
 

@@ -11,7 +11,7 @@ import {
 import { KVService, WatchService } from '#etcd/api/rpc.ts';
 import { childError } from '#terminal/etcdctl/connection/child-end.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
-import { loginAgain } from '#terminal/etcdctl/connection/connect.ts';
+import { reauthenticate } from '#terminal/etcdctl/connection/connect.ts';
 import { printRange } from '#terminal/etcdctl/output/kv-print.ts';
 import { prefixEnd } from '#terminal/etcdctl/kv-ops.ts';
 import {
@@ -21,7 +21,7 @@ import {
   fail,
   flagBool,
   flagInt,
-  must,
+  mustCall,
   type PhaseResult,
   type Script,
   type ScriptContext,
@@ -32,7 +32,7 @@ import {
   firstUnder,
   isOldest,
   makeClaim,
-  mustLookAgain,
+  needsRecheck,
   onSessionEvent,
   openSession,
   sessionExpired,
@@ -65,7 +65,7 @@ function* elect(ctx: ScriptContext): Script {
   if (proposal !== undefined && listen) fail(Exit.BadArgs, 'proposal given but -l is set');
   const lease = yield* openSession(ctx, ELECT_TTL);
   if (listen) {
-    yield* loginAgain(ctx); // Authenticates the watch stream.
+    yield* reauthenticate(ctx); // Authenticates the watch stream.
     return enterPhase('elect observe', {
       prefix: bytesOfText(`${name}/`),
       seen: 0n,
@@ -91,14 +91,14 @@ function* queue(ctx: ScriptContext, data: Serializable): Script {
     return fail(Exit.Error, 'context canceled');
   }
   if (onSessionEvent(ctx, claim.lease, event)) return sessionExpired('');
-  if (!mustLookAgain(event)) return enterPhase('lock queue', claim);
+  if (!needsRecheck(event)) return enterPhase('lock queue', claim);
   ctx.close(WATCH_STREAM);
   return enterPhase('lock wait', claim);
 }
 
 function* acquired(ctx: ScriptContext, data: Serializable): Script {
   const claim = claimOf(data);
-  const r: RangeResponse = yield* must(KVService.Range, RangeRequest.create({ key: claim.key }));
+  const r: RangeResponse = yield* mustCall(KVService.Range, RangeRequest.create({ key: claim.key }));
   // An election candidate does not notice yet that its proposal is gone.
   if (r.kvs.length === 0 && !('listen' in ctx.flags)) fail(Exit.Error, 'lock lost on init');
   const [, ...command] = ctx.args;
@@ -161,7 +161,7 @@ type Observation = {
  */
 function* observe(ctx: ScriptContext, data: Serializable): Script {
   const o = data as Observation; // Only `elect` and the observation phases enter it.
-  const r: RangeResponse = yield* must(KVService.Range, firstUnder(o.prefix));
+  const r: RangeResponse = yield* mustCall(KVService.Range, firstUnder(o.prefix));
   const [leader] = r.kvs;
   const again = (seen: bigint): PhaseResult =>
     enterPhase('elect events', { ...o, seen, watching: true });

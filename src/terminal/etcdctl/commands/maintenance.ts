@@ -1,6 +1,6 @@
 /** The etcdctl alarm and defrag commands. */
 
-import { isFrom } from '#base/etcd-version.ts';
+import { isAtLeastVersion } from '#base/etcd-version.ts';
 import {
   AlarmRequest,
   AlarmRequest_AlarmAction,
@@ -11,25 +11,25 @@ import {
 import { MaintenanceService } from '#etcd/api/rpc.ts';
 import { formatDuration } from '#base/text/go-duration.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
-import { connect, loginAgain } from '#terminal/etcdctl/connection/connect.ts';
+import { connect, reauthenticate } from '#terminal/etcdctl/connection/connect.ts';
 import { DATA_DIR, defragDirectory } from '#terminal/etcdctl/defrag-directory.ts';
 import {
   field,
   outputFormat,
   printHeader,
   printMessage,
-  printRest,
+  printProtobufOrFail,
   idField,
 } from '#terminal/etcdctl/output/display.ts';
-import { CLUSTER, targets } from '#terminal/etcdctl/commands/endpoint.ts';
+import { CLUSTER_FLAG, targetEndpoints } from '#terminal/etcdctl/commands/endpoint.ts';
 import {
   call,
-  errorText,
+  formatCallError,
   exit,
   Exit,
   fail,
   flagString,
-  must,
+  mustCall,
   type Script,
   type ScriptContext,
 } from '#terminal/etcdctl/script.ts';
@@ -53,7 +53,7 @@ function printAlarms(ctx: ScriptContext, r: AlarmResponse): void {
       field(ctx, 'AlarmType', ALARM_NAMES.get(a.alarm) ?? '');
       ctx.stdout('\n');
     }
-  } else printRest(ctx, format, 'etcdserverpb.AlarmResponse', r);
+  } else printProtobufOrFail(ctx, format, 'etcdserverpb.AlarmResponse', r);
 }
 
 function* alarmList(ctx: ScriptContext): Script {
@@ -61,7 +61,7 @@ function* alarmList(ctx: ScriptContext): Script {
   yield* connect(ctx);
   printAlarms(
     ctx,
-    yield* must(
+    yield* mustCall(
       MaintenanceService.Alarm,
       AlarmRequest.create({ action: AlarmRequest_AlarmAction.GET, alarm: AlarmType.NONE }),
     ),
@@ -72,10 +72,10 @@ function* alarmList(ctx: ScriptContext): Script {
 function* alarmDisarm(ctx: ScriptContext): Script {
   if (ctx.args.length > 0) fail(Exit.BadArgs, 'alarm disarm command accepts no arguments');
   yield* connect(ctx);
-  const raised = yield* must(MaintenanceService.Alarm, AlarmRequest.create());
+  const raised = yield* mustCall(MaintenanceService.Alarm, AlarmRequest.create());
   const lifted: AlarmResponse['alarms'][number][] = [];
   for (const alarm of raised.alarms) {
-    const { alarms } = yield* must(
+    const { alarms } = yield* mustCall(
       MaintenanceService.Alarm,
       AlarmRequest.create({
         action: AlarmRequest_AlarmAction.DEACTIVATE,
@@ -94,17 +94,17 @@ function* defrag(ctx: ScriptContext): Script {
   if (flagString(ctx, 'data-dir') !== '') return yield* defragDirectory(ctx);
   yield* connect(ctx);
   let failures = 0;
-  for (const endpoint of yield* targets(ctx)) {
-    yield* loginAgain(ctx, endpoint);
+  for (const endpoint of yield* targetEndpoints(ctx)) {
+    yield* reauthenticate(ctx, endpoint);
     const result = yield* call(MaintenanceService.Defragment, DefragmentRequest.create(), endpoint);
-    const took = isFrom(ctx.start.profile, '3.6')
+    const took = isAtLeastVersion(ctx.start.profile, '3.6')
       ? `. took ${formatDuration(result.tookMicros * 1000)}`
       : '';
     if (result.ok) ctx.stdout(`Finished defragmenting etcd member[${endpoint}]${took}\n`);
     else {
       failures++;
       ctx.stderr(
-        `Failed to defragment etcd member[${endpoint}]${took === '' ? '' : `${took}.`} (${errorText(result.error)})\n`,
+        `Failed to defragment etcd member[${endpoint}]${took === '' ? '' : `${took}.`} (${formatCallError(result.error)})\n`,
       );
     }
   }
@@ -127,6 +127,6 @@ export const defragCommand = (newest: boolean): Command => ({
   name: 'defrag',
   use: '',
   short: 'Gives unused space of the backend file back',
-  flags: newest ? [CLUSTER] : [CLUSTER, DATA_DIR],
+  flags: newest ? [CLUSTER_FLAG] : [CLUSTER_FLAG, DATA_DIR],
   run: defrag,
 });

@@ -22,11 +22,11 @@ import type { FlagSpec } from '#terminal/etcdctl/flags.ts';
 import { readHidden } from '#terminal/etcdctl/connection/hidden-input.ts';
 import { prefixEnd } from '#terminal/etcdctl/kv-ops.ts';
 import type { LoginContext } from '#terminal/etcdctl/connection/run-state.ts';
-import { readOffer } from '#terminal/etcdctl/connection/secure.ts';
+import { loadClientTlsConfig } from '#terminal/etcdctl/connection/secure.ts';
 import {
   enterPhase,
-  decodeAnswer,
-  errorText,
+  decodeCallResult,
+  formatCallError,
   exit,
   Exit,
   fail,
@@ -40,7 +40,7 @@ import {
 } from '#terminal/etcdctl/script.ts';
 import { bytesOfText, concatBytes, type Bytes } from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
-import { isFrom } from '#base/etcd-version.ts';
+import { isAtLeastVersion } from '#base/etcd-version.ts';
 
 const COUNT_TIMER = 1;
 const COUNT_MICROS = 30_000_000;
@@ -63,7 +63,7 @@ type Mirror = {
 /**
  * Progress of the initial copy: the keys left to write (from `at`) and the start of the next read.
  */
-type Copying = Mirror & {
+type CopyState = Mirror & {
   readonly kvs: readonly KeyValue[];
   readonly at: number;
   readonly next: Bytes;
@@ -80,7 +80,7 @@ function renamed(ctx: ScriptContext, key: Bytes): Bytes {
 }
 
 /** Makes a call without a deadline, printing the count periodically while it waits. */
-function* patient<Request, Response>(
+function* callWithoutDeadline<Request, Response>(
   ctx: ScriptContext,
   { total }: Pick<Mirror, 'total'>,
   method: Method<Request, Response>,
@@ -92,8 +92,8 @@ function* patient<Request, Response>(
     const answer = yield { type: 'called', lane: 1 };
     if (answer.type === 'timer') printCount(ctx, total);
     if (answer.type !== 'called') continue;
-    const result = decodeAnswer(method, answer.answer);
-    return result.ok ? result.value : fail(Exit.Error, errorText(result.error));
+    const result = decodeCallResult(method, answer.answer);
+    return result.ok ? result.value : fail(Exit.Error, formatCallError(result.error));
   }
 }
 
@@ -116,11 +116,11 @@ function* login(ctx: LoginContext): Generator<IoRequest, string, IoResult> {
   const answer = yield { type: 'called', lane: 1 };
   if (answer.type !== 'called')
     return fail(Exit.Error, `internal: ${answer.type} instead of the end of a call`);
-  const result = decodeAnswer(AuthService.Authenticate, answer.answer);
+  const result = decodeCallResult(AuthService.Authenticate, answer.answer);
   if (result.ok) return result.value.token;
   return result.error.message === ERRORS.AuthNotEnabled.message
     ? ''
-    : fail(Exit.BadConnection, errorText(result.error));
+    : fail(Exit.BadConnection, formatCallError(result.error));
 }
 
 function* makeMirror(ctx: ScriptContext): Script {
@@ -133,7 +133,7 @@ function* makeMirror(ctx: ScriptContext): Script {
     key: 'dest-key',
     insecure: 'dest-insecure-transport',
   };
-  const offer = yield* readOffer(ctx, names);
+  const offer = yield* loadClientTlsConfig(ctx, names);
   ctx.setDestination({ endpoint: destination, token: '', offer });
   ctx.setDestination({ endpoint: destination, token: yield* login(ctx), offer });
   yield* connect(ctx);
@@ -148,7 +148,7 @@ function* makeMirror(ctx: ScriptContext): Script {
     watchFrom(ctx, { total: 0, revision: from - 1n });
     return enterPhase('make-mirror follow', { total: 0, revision: from - 1n } satisfies Mirror);
   }
-  const { header } = yield* patient(
+  const { header } = yield* callWithoutDeadline(
     ctx,
     { total: 0 },
     KVService.Range,
@@ -162,18 +162,18 @@ function* makeMirror(ctx: ScriptContext): Script {
     at: 0,
     next: first,
     more: true,
-  } satisfies Copying);
+  } satisfies CopyState);
 }
 
 const isLogin = (ctx: ScriptContext): ctx is LoginContext => 'setDestination' in ctx;
 
 /** Copies one key, or reads the next batch. */
 function* copy(ctx: ScriptContext, plain: Serializable): Script {
-  const data = plain as unknown as Copying; // Only this file enters the phase.
+  const data = plain as unknown as CopyState; // Only this file enters the phase.
   const { kvs, at, next: key, revision, more, total } = data;
   const kv = kvs[at];
   if (kv !== undefined) {
-    yield* patient(
+    yield* callWithoutDeadline(
       ctx,
       data,
       KVService.Put,
@@ -193,7 +193,7 @@ function* copy(ctx: ScriptContext, plain: Serializable): Script {
   }
   const prefix = prefixOf(ctx);
   const rangeEnd = prefix.length === 0 ? FROM_FIRST : prefixEnd(prefix);
-  const answer = yield* patient(
+  const answer = yield* callWithoutDeadline(
     ctx,
     data,
     KVService.Range,
@@ -264,7 +264,7 @@ function* follow(ctx: ScriptContext, plain: Serializable): Script {
     for (let i = 0; i < success.length; i += most) {
       const part = success.slice(i, i + most);
       total += part.length;
-      yield* patient(
+      yield* callWithoutDeadline(
         ctx,
         { total },
         KVService.Txn,
@@ -347,8 +347,8 @@ export const makeMirrorCommand = (profile: string): Command => ({
   short: 'Copies keys to another cluster, and keeps the copy up to date',
   flags: [
     ...FLAGS,
-    ...(isFrom(profile, '3.5') ? LOGIN_FLAGS : []),
-    ...(isFrom(profile, '3.6') ? SPEED_FLAGS : []),
+    ...(isAtLeastVersion(profile, '3.5') ? LOGIN_FLAGS : []),
+    ...(isAtLeastVersion(profile, '3.6') ? SPEED_FLAGS : []),
   ].toSorted(byName),
   run: makeMirror,
   phases: { 'make-mirror copy': copy, 'make-mirror follow': follow },

@@ -8,7 +8,7 @@ import type { Serializable } from '#base/serializable.ts';
 import { releaseOf, type EtcdVersion } from '#base/etcd-version.ts';
 
 /** A program's command tree for each release. */
-export type Releases = Readonly<Record<EtcdVersion, Command>>;
+export type CommandTreesByRelease = Readonly<Record<EtcdVersion, Command>>;
 
 const api = (profile: string): string => releaseOf(profile).api;
 
@@ -16,7 +16,7 @@ const api = (profile: string): string => releaseOf(profile).api;
  * Explains how to get the missing feature.
  * @param move The equivalent command in this release, if any.
  */
-const way = (other: EtcdVersion, profile: string, move: string | undefined): string =>
+const availabilityHint = (other: EtcdVersion, profile: string, move: string | undefined): string =>
   move === undefined
     ? `is of etcd ${api(other)}, and this cluster runs ${api(profile)}: \`play new --profile ${other}\` makes one that has it\n`
     : `is of etcd ${api(other)}; in ${api(profile)} it is \`${move}\`\n`;
@@ -26,8 +26,8 @@ const way = (other: EtcdVersion, profile: string, move: string | undefined): str
  * @param moved Replacements for moved commands, keyed by command path.
  * @returns '' if this release has the command or no release does.
  */
-export function noteOnCommand(
-  releases: Releases,
+export function missingCommandNote(
+  releases: CommandTreesByRelease,
   profile: EtcdVersion,
   words: readonly string[],
   moved: Readonly<Record<string, string>> = {},
@@ -39,7 +39,7 @@ export function noteOnCommand(
     const other = otherWith(releases, (root) => commandAt(root, part) !== undefined);
     return other === undefined
       ? ''
-      : `note: \`${releases[profile].name} ${part.join(' ')}\` ${way(other, profile, moved[part.join(' ')])}`;
+      : `note: \`${releases[profile].name} ${part.join(' ')}\` ${availabilityHint(other, profile, moved[part.join(' ')])}`;
   }
   return '';
 }
@@ -48,8 +48,8 @@ export function noteOnCommand(
  * Returns a note about a flag that the command has in a different release.
  * @param name The flag name without dashes.
  */
-export function noteOnFlag(
-  releases: Releases,
+export function missingFlagNote(
+  releases: CommandTreesByRelease,
   profile: EtcdVersion,
   path: readonly string[],
   name: string,
@@ -60,15 +60,15 @@ export function noteOnFlag(
   );
   return other === undefined
     ? ''
-    : `note: \`--${name}\` of \`${path.join(' ')}\` ${way(other, profile, undefined)}`;
+    : `note: \`--${name}\` of \`${path.join(' ')}\` ${availabilityHint(other, profile, undefined)}`;
 }
 
 /** Finds a release that satisfies `has`, preferring the default release. */
-const otherWith = (releases: Releases, has: (root: Command) => boolean): EtcdVersion | undefined =>
+const otherWith = (releases: CommandTreesByRelease, has: (root: Command) => boolean): EtcdVersion | undefined =>
   (['3.5', '3.6', '3.4.23'] as const).find((profile) => has(releases[profile]));
 
 /** Returns the release that a running command was started with. */
-export function startedAs(state: Serializable): string {
+export function profileOfState(state: Serializable): string {
   const start =
     typeof state === 'object' && state !== null && 'start' in state ? state.start : undefined;
   return typeof start === 'object' &&

@@ -4,7 +4,7 @@ import { checkCommand } from '#terminal/etcdctl/commands/check-command.ts';
 import { completionCommand } from '#terminal/etcdctl/commands/completion.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
 import { makeMirrorCommand } from '#terminal/etcdctl/commands/make-mirror.ts';
-import { isFrom } from '#base/etcd-version.ts';
+import { isAtLeastVersion } from '#base/etcd-version.ts';
 import { Exit, fail, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
 
 function* migrate(ctx: ScriptContext): Script {
@@ -15,7 +15,7 @@ function* migrate(ctx: ScriptContext): Script {
 
 export const otherCommands = (profile: string): readonly Command[] => [
   makeMirrorCommand(profile),
-  ...(isFrom(profile, '3.5')
+  ...(isAtLeastVersion(profile, '3.5')
     ? []
     : [
         {

@@ -14,7 +14,7 @@ import {
 import { AuthService } from '#etcd/api/rpc.ts';
 import { bytesOfText, equalBytes, textOfBytes, type Bytes } from '#base/bytes.ts';
 import {
-  exactly,
+  requireArgCount,
   group,
   leaf,
   printDone,
@@ -27,55 +27,55 @@ import {
   outputFormat,
   printHeader,
   printMessage,
-  printRest,
+  printProtobufOrFail,
 } from '#terminal/etcdctl/output/display.ts';
 import { keyRange, prefixEnd } from '#terminal/etcdctl/kv-ops.ts';
 import {
   exit,
   Exit,
   fail,
-  must,
+  mustCall,
   type Script,
   type ScriptContext,
 } from '#terminal/etcdctl/script.ts';
-import { isFrom } from '#base/etcd-version.ts';
+import { isAtLeastVersion } from '#base/etcd-version.ts';
 
 function* roleAdd(ctx: ScriptContext): Script {
-  const [name = ''] = exactly(ctx, 1, 'role add command requires role name as its argument');
+  const [name = ''] = requireArgCount(ctx, 1, 'role add command requires role name as its argument');
   yield* connect(ctx);
   printDone(
     ctx,
     'AuthRoleAddResponse',
-    yield* must(AuthService.RoleAdd, AuthRoleAddRequest.create({ name })),
+    yield* mustCall(AuthService.RoleAdd, AuthRoleAddRequest.create({ name })),
     `Role ${name} created`,
   );
   return exit();
 }
 
 function* roleDelete(ctx: ScriptContext): Script {
-  const [role = ''] = exactly(ctx, 1, 'role delete command requires role name as its argument');
+  const [role = ''] = requireArgCount(ctx, 1, 'role delete command requires role name as its argument');
   yield* connect(ctx);
   printDone(
     ctx,
     'AuthRoleDeleteResponse',
-    yield* must(AuthService.RoleDelete, AuthRoleDeleteRequest.create({ role })),
+    yield* mustCall(AuthService.RoleDelete, AuthRoleDeleteRequest.create({ role })),
     `Role ${role} deleted`,
   );
   return exit();
 }
 
 function* roleList(ctx: ScriptContext): Script {
-  exactly(ctx, 0, 'role list command requires no arguments');
+  requireArgCount(ctx, 0, 'role list command requires no arguments');
   yield* connect(ctx);
-  const r = yield* must(AuthService.RoleList, AuthRoleListRequest.create());
+  const r = yield* mustCall(AuthService.RoleList, AuthRoleListRequest.create());
   printNames(ctx, 'AuthRoleListResponse', r, r.roles);
   return exit();
 }
 
 function* roleGet(ctx: ScriptContext): Script {
-  const [role = ''] = exactly(ctx, 1, 'role get command requires role name as its argument');
+  const [role = ''] = requireArgCount(ctx, 1, 'role get command requires role name as its argument');
   yield* connect(ctx);
-  printRole(ctx, role, yield* must(AuthService.RoleGet, AuthRoleGetRequest.create({ role })));
+  printRole(ctx, role, yield* mustCall(AuthService.RoleGet, AuthRoleGetRequest.create({ role })));
   return exit();
 }
 
@@ -112,7 +112,7 @@ export function printRole(ctx: ScriptContext, role: string, r: AuthRoleGetRespon
   if (format === 'json') printMessage(ctx, 'etcdserverpb.AuthRoleGetResponse', r);
   else if (format === 'simple') {
     const perm =
-      role === 'root' && r.perm.length === 0 && isFrom(ctx.start.profile, '3.6')
+      role === 'root' && r.perm.length === 0 && isAtLeastVersion(ctx.start.profile, '3.6')
         ? [EVERYTHING]
         : r.perm;
     const lines = (type: Permission['permType']): string =>
@@ -130,7 +130,7 @@ export function printRole(ctx: ScriptContext, role: string, r: AuthRoleGetRespon
       field(ctx, 'Key', goQuoteBytes(p.key));
       field(ctx, 'RangeEnd', goQuoteBytes(p.rangeEnd));
     }
-  } else printRest(ctx, format, 'etcdserverpb.AuthRoleGetResponse', r);
+  } else printProtobufOrFail(ctx, format, 'etcdserverpb.AuthRoleGetResponse', r);
 }
 
 const FROM_KEY = { 'from-key': true };
@@ -172,7 +172,7 @@ function* roleGrant(ctx: ScriptContext): Script {
   printDone(
     ctx,
     'AuthRoleGrantPermissionResponse',
-    yield* must(
+    yield* mustCall(
       AuthService.RoleGrantPermission,
       AuthRoleGrantPermissionRequest.create({ name, perm }),
     ),
@@ -190,7 +190,7 @@ function* roleRevoke(ctx: ScriptContext): Script {
     );
   const { key, rangeEnd } = permissionRange(ctx, range);
   yield* connect(ctx);
-  const r = yield* must(
+  const r = yield* mustCall(
     AuthService.RoleRevokePermission,
     AuthRoleRevokePermissionRequest.create({ role, key, rangeEnd }),
   );

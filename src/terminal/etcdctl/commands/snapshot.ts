@@ -1,15 +1,15 @@
 /** The `etcdctl snapshot` commands, which work with a member's backend as a local file. */
 
 import type { Serializable } from '#base/serializable.ts';
-import { isFrom, type EtcdVersion } from '#base/etcd-version.ts';
+import { isAtLeastVersion, type EtcdVersion } from '#base/etcd-version.ts';
 import { SnapshotRequest, SnapshotResponse } from '#etcd/api/gen/rpc.ts';
 import { MaintenanceService } from '#etcd/api/rpc.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
-import { connect, loginAgain } from '#terminal/etcdctl/connection/connect.ts';
-import { file } from '#terminal/etcdctl/file-ask.ts';
+import { connect, reauthenticate } from '#terminal/etcdctl/connection/connect.ts';
+import { requestFile } from '#terminal/etcdctl/file-ask.ts';
 import {
   enterPhase,
-  errorText,
+  formatCallError,
   exit,
   Exit,
   fail,
@@ -33,7 +33,7 @@ function* save(ctx: ScriptContext): Script {
   if (path === undefined || ctx.args.length !== 1)
     return fail(
       Exit.BadArgs,
-      `snapshot save expects one argument${isFrom(ctx.start.profile, '3.6') ? ' <filename>' : ''}`,
+      `snapshot save expects one argument${isAtLeastVersion(ctx.start.profile, '3.6') ? ' <filename>' : ''}`,
     );
   yield* connect(ctx, Exit.Interrupted);
   if (ctx.endpoints.length !== 1)
@@ -42,10 +42,10 @@ function* save(ctx: ScriptContext): Script {
       `snapshot must be requested to one selected node, not multiple [${ctx.endpoints.join(' ')}]`,
     );
   const part = `${path}.part`;
-  const made = yield* file({ type: 'write', path: part, data: new Uint8Array(0), append: false });
+  const made = yield* requestFile({ type: 'write', path: part, data: new Uint8Array(0), append: false });
   if (made.type === 'error')
     fail(Exit.Interrupted, `could not open ${part} (open ${part}: ${made.message})`);
-  yield* loginAgain(ctx);
+  yield* reauthenticate(ctx);
   logFetching(ctx, part);
   ctx.open(
     STREAM,
@@ -60,7 +60,7 @@ function* save(ctx: ScriptContext): Script {
 
 /** Removes the .part file and fails. */
 function* abandon(path: string, message: string): Script {
-  yield* file({ type: 'remove', path: `${path}.part`, recursive: false });
+  yield* requestFile({ type: 'remove', path: `${path}.part`, recursive: false });
   return fail(Exit.Interrupted, message);
 }
 
@@ -73,27 +73,27 @@ function* savePieces(ctx: ScriptContext, told: Serializable): Script {
   const part = `${path}.part`;
   const event = yield { type: 'next', lines: false };
   if (event.type === 'signal') {
-    yield* file({ type: 'remove', path: part, recursive: false });
+    yield* requestFile({ type: 'remove', path: part, recursive: false });
     return exit(event.signal === 'INT' ? 130 : 143);
   }
   if (event.type === 'timer') return yield* abandon(path, 'context deadline exceeded');
   if (event.type === 'stream') {
     ctx.cancelTimer(DIAL_TIMER);
     const { blob, version } = SnapshotResponse.decode(event.body);
-    const written = yield* file({ type: 'write', path: part, data: blob, append: true });
+    const written = yield* requestFile({ type: 'write', path: part, data: blob, append: true });
     if (written.type === 'error') return yield* abandon(path, `write ${part}: ${written.message}`);
     return enterPhase('snapshot save pieces', version === '' ? null : version);
   }
   if (event.type !== 'stream-end') return enterPhase('snapshot save pieces', told);
-  if (event.error !== undefined) return yield* abandon(path, errorText(event.error));
-  const renamed = yield* file({ type: 'rename', path: part, to: path });
+  if (event.error !== undefined) return yield* abandon(path, formatCallError(event.error));
+  const renamed = yield* requestFile({ type: 'rename', path: part, to: path });
   if (renamed.type === 'error')
     return yield* abandon(
       path,
       `could not rename ${part} to ${path} (rename ${part} ${path}: ${renamed.message})`,
     );
   if (logsSteps(ctx.start)) {
-    const saved = yield* file({ type: 'list', path });
+    const saved = yield* requestFile({ type: 'list', path });
     logSaved(
       ctx,
       path,
@@ -102,7 +102,7 @@ function* savePieces(ctx: ScriptContext, told: Serializable): Script {
     );
   }
   ctx.stdout(`Snapshot saved at ${path}\n`);
-  if (typeof told === 'string' && isFrom(ctx.start.profile, '3.6'))
+  if (typeof told === 'string' && isAtLeastVersion(ctx.start.profile, '3.6'))
     ctx.stdout(`Server version ${told}\n`);
   return exit();
 }
@@ -138,7 +138,7 @@ export const snapshotCommand = (profile: EtcdVersion): Command => ({
   short: 'Saves and looks at snapshots of a member',
   flags: [],
   children: [
-    ...(isFrom(profile, '3.6') ? [] : fileCommands(isFrom(profile, '3.5'))),
+    ...(isAtLeastVersion(profile, '3.6') ? [] : fileCommands(isAtLeastVersion(profile, '3.5'))),
     {
       name: 'save',
       use: '<filename>',

@@ -14,7 +14,7 @@ import {
   Exit,
   fail,
   flagBool,
-  must,
+  mustCall,
   type IoResult,
   type IoRequest,
   type Script,
@@ -58,7 +58,7 @@ function* txn(ctx: ScriptContext): Script {
     parseOperation,
   );
   yield* connect(ctx);
-  printTxn(ctx, yield* must(KVService.Txn, { compare, success, failure } satisfies TxnRequest));
+  printTxn(ctx, yield* mustCall(KVService.Txn, { compare, success, failure } satisfies TxnRequest));
   return exit();
 }
 

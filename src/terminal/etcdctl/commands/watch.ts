@@ -11,7 +11,7 @@ import { Code, ERRORS, type ApiError } from '#etcd/api/errors.ts';
 import { goQuote } from '#base/text/go-quote.ts';
 import { childError } from '#terminal/etcdctl/connection/child-end.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
-import { connect, loginAgain } from '#terminal/etcdctl/connection/connect.ts';
+import { connect, reauthenticate } from '#terminal/etcdctl/connection/connect.ts';
 import { eventName } from '#terminal/etcdctl/output/display.ts';
 import { parseFlags, type FlagSpec } from '#terminal/etcdctl/flags.ts';
 import { lineWords } from '#terminal/etcdctl/go-scan.ts';
@@ -19,7 +19,7 @@ import { goQuoteBytes } from '#base/text/go-quote.ts';
 import { keyRange, type Flags } from '#terminal/etcdctl/kv-ops.ts';
 import {
   enterPhase,
-  errorText,
+  formatCallError,
   exit,
   Exit,
   fail,
@@ -149,7 +149,7 @@ function* watch(ctx: ScriptContext): Script {
   if (hasTwoEnds(args, ctx.flags)) fail(Exit.BadArgs, TWO_ENDS);
   const watcher = makeWatcher(args, ctx.flags, exec);
   yield* connect(ctx);
-  yield* loginAgain(ctx);
+  yield* reauthenticate(ctx);
   ctx.open(STREAM, WatchService.Watch.path, createRequest(watcher));
   return enterPhase('watch events', {
     watchers: [watcher],
@@ -197,7 +197,7 @@ function onStreamEnd(
   const lost =
     error === undefined ||
     (error.code === Code.Unavailable && error.message !== ERRORS.NoLeader.message);
-  if (!lost) return canceled(ctx, errorText(error));
+  if (!lost) return canceled(ctx, formatCallError(error));
   ctx.timer(REOPEN_TIMER, REOPEN_MICROS);
   return again(data);
 }

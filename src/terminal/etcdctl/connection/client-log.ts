@@ -7,7 +7,7 @@ import { codeName, type ApiError } from '#etcd/api/errors.ts';
 import { calendar } from '#terminal/text/dates.ts';
 import type { UnaryCall } from '#terminal/etcdctl/connection/client.ts';
 import type { ProgramStart } from '#terminal/program.ts';
-import { isFrom } from '#base/etcd-version.ts';
+import { isAtLeastVersion } from '#base/etcd-version.ts';
 
 const LEVELS: ReadonlySet<string> = new Set(['debug', 'info', 'warn']);
 
@@ -15,7 +15,7 @@ const LEVELS: ReadonlySet<string> = new Set(['debug', 'info', 'warn']);
  * Formats a timestamp like zap.
  * @param now Virtual time in µs.
  */
-export function stampOf({ epochMillis }: Pick<ProgramStart, 'epochMillis'>, now: number): string {
+export function formatZapTimestamp({ epochMillis }: Pick<ProgramStart, 'epochMillis'>, now: number): string {
   const c = calendar(epochMillis + now / 1000);
   const two = (n: number): string => String(n).padStart(2, '0');
   return `${c.year}-${two(c.month)}-${two(c.day)}T${c.hour}:${c.minute}:${c.second}.${String(now % 1_000_000).padStart(6, '0')}Z`;
@@ -37,11 +37,11 @@ export function failureLine(
   const isWanted = !isOld && LEVELS.has((start.env['ETCD_CLIENT_DEBUG'] ?? '').toLowerCase());
   const isUnconnected = call.failure !== undefined && codeName(error.code) === 'DeadlineExceeded';
   if (!isWanted && !isUnconnected) return '';
-  const isNewest = isFrom(start.profile, '3.6');
+  const isNewest = isAtLeastVersion(start.profile, '3.6');
   const host = (call.endpoints[0] ?? '').replace(/^[a-z]+:\/\//, '');
   return `${JSON.stringify({
     level: 'warn',
-    ts: stampOf(start, now),
+    ts: formatZapTimestamp(start, now),
     ...(isOld ? {} : { logger: phase === 'endpoint health' ? 'client' : 'etcd-client' }),
     caller: isOld
       ? 'clientv3/retry_interceptor.go:62'
@@ -58,7 +58,7 @@ export function failureLine(
 
 /** Returns whether a command's individual steps are logged too. */
 export const logsSteps = ({ profile, env }: ProgramStart): boolean =>
-  isFrom(profile, '3.5') && /^(?:debug|info)$/i.test(env['ETCD_CLIENT_DEBUG'] ?? '');
+  isAtLeastVersion(profile, '3.5') && /^(?:debug|info)$/i.test(env['ETCD_CLIENT_DEBUG'] ?? '');
 
 /** The running command and its start parameters. */
 interface Command {
@@ -85,5 +85,5 @@ function reasonOf(call: UnaryCall, error: ApiError, address: string, profile: st
     (address.startsWith('https://')
       ? 'transport: authentication handshake failed: EOF'
       : `transport: Error while dialing: dial tcp ${address.replace('localhost', '127.0.0.1')}: connect: connection refused`);
-  return `latest balancer error: ${isFrom(profile, '3.6') ? '' : 'last connection error: '}connection error: desc = "${why}"`;
+  return `latest balancer error: ${isAtLeastVersion(profile, '3.6') ? '' : 'last connection error: '}connection error: desc = "${why}"`;
 }

@@ -7,7 +7,7 @@
  * never retried, because their effect is unknown.
  */
 
-import type { CallManner } from '#terminal/etcdctl/script.ts';
+import type { UnaryCallOptions } from '#terminal/etcdctl/script.ts';
 import { Code, errorFromStatus, ERRORS, type ApiError } from '#etcd/api/errors.ts';
 import {
   AuthService,
@@ -44,7 +44,7 @@ export interface UnaryCall {
   readonly retries?: number;
   /** The reason a connection to a listening member failed. */
   readonly failure?: ConnectionFailure;
-  readonly manner?: CallManner;
+  readonly manner?: UnaryCallOptions;
 }
 
 /** The next action for a call. */
@@ -66,7 +66,7 @@ const RETRY_MICROS = 25_000;
 /** Maximum number of attempts per call. */
 const ATTEMPTS_MAX = 100;
 
-const REPEATABLE: ReadonlySet<string> = new Set([
+const RETRYABLE_METHODS: ReadonlySet<string> = new Set([
   KVService.Range.path,
   LeaseService.LeaseTimeToLive.path,
   LeaseService.LeaseLeases.path,
@@ -98,7 +98,7 @@ const next = (call: UnaryCall): UnaryCall => ({
 
 function failed(call: UnaryCall, error: ApiError): CallStep {
   const retries = (call.retries ?? 0) + 1;
-  if (error.code === Code.Unavailable && REPEATABLE.has(call.method) && retries < ATTEMPTS_MAX)
+  if (error.code === Code.Unavailable && RETRYABLE_METHODS.has(call.method) && retries < ATTEMPTS_MAX)
     return { type: 'pause', call: { ...next(call), retries }, afterMicros: RETRY_MICROS };
   return { type: 'done', call, body: EMPTY_BYTES, error };
 }

@@ -8,10 +8,10 @@ import { AuthService } from '#etcd/api/rpc.ts';
 import { outputFormat } from '#terminal/etcdctl/output/display.ts';
 import { readHidden } from '#terminal/etcdctl/connection/hidden-input.ts';
 import type { LoginContext } from '#terminal/etcdctl/connection/run-state.ts';
-import { readOffer } from '#terminal/etcdctl/connection/secure.ts';
-import { stampOf } from '#terminal/etcdctl/connection/client-log.ts';
-import { isFrom } from '#base/etcd-version.ts';
-import { refuseShadowed } from '#terminal/etcdctl/connection/shadowed.ts';
+import { loadClientTlsConfig } from '#terminal/etcdctl/connection/secure.ts';
+import { formatZapTimestamp } from '#terminal/etcdctl/connection/client-log.ts';
+import { isAtLeastVersion } from '#base/etcd-version.ts';
+import { rejectShadowedEnv } from '#terminal/etcdctl/connection/shadowed.ts';
 import { lookUpService, ZONE_FILE, ZONE_HINT } from '#terminal/dns-zone.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import { formatDuration } from '#base/text/go-duration.ts';
@@ -19,8 +19,8 @@ import { isList, variableOf, type FlagValue } from '#terminal/etcdctl/flags.ts';
 import { goQuote } from '#base/text/go-quote.ts';
 import {
   call,
-  decodeAnswer,
-  errorText,
+  decodeCallResult,
+  formatCallError,
   Exit,
   fail,
   flagBool,
@@ -40,8 +40,8 @@ const canLogin = (ctx: ScriptContext): ctx is LoginContext => 'setToken' in ctx;
  */
 function warnOfVariables(ctx: ScriptContext): void {
   const { start } = ctx;
-  if (!isFrom(start.profile, '3.5')) return;
-  const isNewer = isFrom(start.profile, '3.6');
+  if (!isAtLeastVersion(start.profile, '3.5')) return;
+  const isNewer = isAtLeastVersion(start.profile, '3.6');
   const known = [
     ...GLOBAL_NAMES,
     'watch-key',
@@ -55,7 +55,7 @@ function warnOfVariables(ctx: ScriptContext): void {
       msg: 'unrecognized environment variable',
       'environment-variable': `${name}=${value}`,
     };
-    ctx.stderr(`${JSON.stringify({ level: 'warn', ts: stampOf(start, start.now), ...fields })}\n`);
+    ctx.stderr(`${JSON.stringify({ level: 'warn', ts: formatZapTimestamp(start, start.now), ...fields })}\n`);
   }
 }
 
@@ -94,7 +94,7 @@ function* discovered(
  * Prints the global flags as environment variables for `--debug`. gRPC's additional logging is
  * omitted.
  */
-function tellSettings(ctx: ScriptContext): void {
+function printSettings(ctx: ScriptContext): void {
   const shown = (value: FlagValue | undefined): string =>
     isList(value)
       ? `[${value.join(',')}]`
@@ -128,9 +128,9 @@ const GLOBAL_NAMES = [
 
 /** Runs the checks that every command makes before dialing. */
 export function* prepare(ctx: ScriptContext): Generator<IoRequest, void, IoResult> {
-  refuseShadowed(ctx);
+  rejectShadowedEnv(ctx);
   warnOfVariables(ctx);
-  if (flagBool(ctx, 'debug')) tellSettings(ctx);
+  if (flagBool(ctx, 'debug')) printSettings(ctx);
   outputFormat(ctx);
   const domain = flagString(ctx, 'discovery-srv');
   if (domain !== '' && canLogin(ctx)) {
@@ -138,7 +138,7 @@ export function* prepare(ctx: ScriptContext): Generator<IoRequest, void, IoResul
     if (found.length > 0) ctx.setFound(found);
   }
   if (ctx.endpoints.length === 0) fail(Exit.BadConnection, 'etcdclient: no available endpoints');
-  if (canLogin(ctx)) ctx.setOffer(yield* readOffer(ctx));
+  if (canLogin(ctx)) ctx.setOffer(yield* loadClientTlsConfig(ctx));
 }
 
 /**
@@ -170,7 +170,7 @@ function takeToken(ctx: ScriptContext, result: Result<AuthenticateResponse>): st
   if (result.ok && canLogin(ctx)) ctx.setToken(result.value.token);
   return result.ok || result.error.message === 'etcdserver: authentication is not enabled'
     ? undefined
-    : errorText(result.error);
+    : formatCallError(result.error);
 }
 
 /**
@@ -208,7 +208,7 @@ export function* loginAtEach(
   const answers = answer.type === 'calls' ? answer.answers : [];
   return new Map(
     answers.flatMap((each) => {
-      const problem = takeToken(ctx, decodeAnswer(AuthService.Authenticate, each));
+      const problem = takeToken(ctx, decodeCallResult(AuthService.Authenticate, each));
       return problem === undefined ? [] : [[each.endpoint, problem] as const];
     }),
   );
@@ -218,7 +218,7 @@ export function* loginAtEach(
  * Authenticates again, as the client does since 3.5 for each stream and each directly dialed
  * member. Every authentication adds a Raft log entry.
  */
-export function* loginAgain(
+export function* reauthenticate(
   ctx: ScriptContext,
   endpoint?: string,
 ): Generator<IoRequest, void, IoResult> {

@@ -4,7 +4,7 @@ import { textOfBytes } from '#base/bytes.ts';
 import type { IoResult, IoRequest, ScriptContext } from '#terminal/etcdctl/script.ts';
 
 /** Prints the side effects of hidden input: a newline and, without a terminal, stty's errors. */
-function leaveTraces(ctx: ScriptContext): void {
+function printSttyOutput(ctx: ScriptContext): void {
   if (ctx.start.columns === 0)
     ctx.stderr("stty: 'standard input': Inappropriate ioctl for device\n".repeat(2));
   ctx.stdout('\n');
@@ -17,6 +17,6 @@ export function* readHidden(
 ): Generator<IoRequest, string, IoResult> {
   ctx.stdout(prompt);
   const line = yield { type: 'line' };
-  leaveTraces(ctx);
+  printSttyOutput(ctx);
   return line.type === 'line' ? textOfBytes(line.data) : '';
 }

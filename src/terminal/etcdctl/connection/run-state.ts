@@ -2,16 +2,16 @@
 
 import type { Bytes } from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
-import type { FileAnswer } from '#terminal/file-request.ts';
+import type { FileResponse } from '#terminal/file-request.ts';
 import type { ProgramEffect } from '#terminal/program.ts';
 import type { UnaryCall } from '#terminal/etcdctl/connection/client.ts';
-import type { Offer } from '#terminal/etcdctl/connection/secure.ts';
+import type { ClientTlsConfig } from '#terminal/etcdctl/connection/secure.ts';
 import type { HttpCall, HttpRequest } from '#terminal/etcdctl/connection/http-call.ts';
 import type {
   IoResult,
   IoRequest,
-  CallAnswer,
-  CallManner,
+  UnaryCallResult,
+  UnaryCallOptions,
   CommandLine,
   ScriptContext,
 } from '#terminal/etcdctl/script.ts';
@@ -20,7 +20,7 @@ import type {
 export interface Destination {
   readonly endpoint: string;
   readonly token: string;
-  readonly offer: Offer | 'waived' | undefined;
+  readonly offer: ClientTlsConfig | 'waived' | undefined;
 }
 
 /**
@@ -48,7 +48,7 @@ export interface RunnerState extends CommandLine {
   inputEnded: boolean;
   token: string;
   /** TLS settings from the certificate flags. Undefined if no flag enables TLS. */
-  offer?: Offer | 'waived' | undefined;
+  offer?: ClientTlsConfig | 'waived' | undefined;
   /** Endpoints from `--discovery-srv`, which replace the given ones. */
   found?: readonly string[];
   /** The destination cluster of make-mirror. */
@@ -58,11 +58,11 @@ export interface RunnerState extends CommandLine {
   nextCall: number;
   calls: readonly UnaryCall[];
   /** Responses collected so far for a `calls` request. */
-  gathered: readonly CallAnswer[];
+  gathered: readonly UnaryCallResult[];
   streams: readonly Stream[];
   requests: readonly HttpCall[];
   /** The result of a `file` request. */
-  fileAnswer: FileAnswer | undefined;
+  fileAnswer: FileResponse | undefined;
 }
 
 /** An operation that a script performed since it was last resumed. */
@@ -83,12 +83,12 @@ export type Operation =
       readonly lane: number;
       readonly method: string;
       readonly body: Bytes;
-      readonly manner: CallManner | undefined;
+      readonly manner: UnaryCallOptions | undefined;
     }
   | { readonly type: 'destination'; readonly destination: Destination }
   | { readonly type: 'token'; readonly token: string }
   | { readonly type: 'found'; readonly endpoints: readonly string[] }
-  | { readonly type: 'offer'; readonly offer: Offer | 'waived' | undefined };
+  | { readonly type: 'offer'; readonly offer: ClientTlsConfig | 'waived' | undefined };
 
 /** The parameters for starting a command. */
 export interface Launch extends CommandLine {
@@ -98,7 +98,7 @@ export interface Launch extends CommandLine {
 /** A script context that can also store connection settings and an auth token. */
 export interface LoginContext extends ScriptContext {
   setToken(token: string): void;
-  setOffer(offer: Offer | 'waived' | undefined): void;
+  setOffer(offer: ClientTlsConfig | 'waived' | undefined): void;
   setFound(endpoints: readonly string[]): void;
   setDestination(destination: Destination): void;
 }

@@ -3,7 +3,7 @@
  * clientv3's rules.
  */
 
-import { readAuthorities, readPair, type Loaded } from '#base/tls/files.ts';
+import { readAuthorities, readKeyPair, type TlsLoadResult } from '#base/tls/files.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import {
   Exit,
@@ -18,7 +18,7 @@ import {
 import type { Connection } from '#terminal/program.ts';
 
 /** TLS settings from the certificate flags, as plain data. */
-export type Offer = Exclude<Connection, 'plain'>;
+export type ClientTlsConfig = Exclude<Connection, 'plain'>;
 
 /** Names of the TLS flags. make-mirror uses different ones for the destination. */
 interface Names {
@@ -44,7 +44,7 @@ function* read(
   return isNeeded ? fail(Exit.BadArgs, `open ${path}: ${reason}`) : undefined;
 }
 
-const must = <T>(loaded: Loaded<T>): T =>
+const must = <T>(loaded: TlsLoadResult<T>): T =>
   loaded.type === 'ok' ? loaded.value : fail(Exit.BadArgs, loaded.message);
 
 /** Prints a note that the certificate flags are ignored. */
@@ -61,10 +61,10 @@ function waive(ctx: ScriptContext, names: readonly string[]): 'waived' {
  * Loads the files named by the TLS flags. Returns undefined if no flag enables TLS. If no member
  * uses TLS, missing files are ignored so that commands copied from runbooks still work.
  */
-export function* readOffer(
+export function* loadClientTlsConfig(
   ctx: ScriptContext,
   names: Names = OWN,
-): Generator<IoRequest, Offer | 'waived' | undefined, IoResult> {
+): Generator<IoRequest, ClientTlsConfig | 'waived' | undefined, IoResult> {
   const isNeeded = ctx.start.hasTls === true;
   const isTrusting = flagBool(ctx, 'insecure-skip-tls-verify');
   const given = [names.cacert, names.cert, names.key].filter(
@@ -89,12 +89,12 @@ export function* readOffer(
   }
   if (isHalf) return fail(Exit.BadArgs, half);
   const certificate =
-    cert === '' ? undefined : must(readPair(texts.get(cert) ?? '', texts.get(key) ?? ''));
+    cert === '' ? undefined : must(readKeyPair(texts.get(cert) ?? '', texts.get(key) ?? ''));
   const authorities = cacert === '' ? [] : must(readAuthorities(texts.get(cacert) ?? ''));
   return { library: libraryOf(ctx), authorities, certificate, isTrusting };
 }
 
-const libraryOf = ({ start }: CommandLine): Offer['library'] =>
+const libraryOf = ({ start }: CommandLine): ClientTlsConfig['library'] =>
   start.profile === '3.4.23' ? 'go-1.19' : 'go';
 
 /**
@@ -103,7 +103,7 @@ const libraryOf = ({ start }: CommandLine): Offer['library'] =>
  */
 export function dial(
   command: CommandLine,
-  offer: Offer | 'waived' | undefined,
+  offer: ClientTlsConfig | 'waived' | undefined,
   endpoint: string,
 ): { readonly endpoint: string; readonly connection?: Connection } {
   const address = endpoint.replace(/^[a-z]+:\/\//, '').replace(/(?<!\/)\/+$/, '');
@@ -111,11 +111,11 @@ export function dial(
   const isSecure =
     endpoint.startsWith('https://') || (offer !== undefined && !endpoint.startsWith('http://'));
   if (!isSecure) return { endpoint: address, connection: 'plain' };
-  const nobody: Offer = {
+  const defaultTls: ClientTlsConfig = {
     library: libraryOf(command),
     authorities: [],
     certificate: undefined,
     isTrusting: false,
   };
-  return { endpoint: `https://${address}`, connection: offer ?? nobody };
+  return { endpoint: `https://${address}`, connection: offer ?? defaultTls };
 }

@@ -23,12 +23,12 @@ import {
   type RequestOp,
 } from '#etcd/api/gen/rpc.ts';
 import { KVService, LeaseService, WatchService } from '#etcd/api/rpc.ts';
-import { connect, loginAgain } from '#terminal/etcdctl/connection/connect.ts';
+import { connect, reauthenticate } from '#terminal/etcdctl/connection/connect.ts';
 import { prefixEnd } from '#terminal/etcdctl/kv-ops.ts';
 import {
   Exit,
   fail,
-  must,
+  mustCall,
   type IoResult,
   type IoRequest,
   type ScriptContext,
@@ -61,8 +61,8 @@ export function* openSession(
   isShort = false,
 ): Generator<IoRequest, bigint, IoResult> {
   yield* connect(ctx);
-  const grant = yield* must(LeaseService.LeaseGrant, LeaseGrantRequest.create({ TTL: ttlSeconds }));
-  if (!isShort) yield* loginAgain(ctx);
+  const grant = yield* mustCall(LeaseService.LeaseGrant, LeaseGrantRequest.create({ TTL: ttlSeconds }));
+  if (!isShort) yield* reauthenticate(ctx);
   ctx.open(KEEP_ALIVE_STREAM, LeaseService.LeaseKeepAlive.path, renewal(grant.ID));
   return grant.ID;
 }
@@ -125,7 +125,7 @@ export function* makeClaim(
     target: Compare_CompareTarget.CREATE,
     targetUnion: { type: 'createRevision', value: 0n },
   });
-  const r = yield* must(
+  const r = yield* mustCall(
     KVService.Txn,
     TxnRequest.create({ compare: [absent], success: [put, owner], failure: [get, owner] }),
   );
@@ -142,7 +142,7 @@ export function* isOldest(
   ctx: ScriptContext,
   claim: Claim,
 ): Generator<IoRequest, boolean, IoResult> {
-  const r = yield* must(KVService.Range, lastBefore(claim));
+  const r = yield* mustCall(KVService.Range, lastBefore(claim));
   const [before] = r.kvs;
   if (before === undefined) return true;
   const value = WatchCreateRequest.create({
@@ -161,7 +161,7 @@ export function* isOldest(
  * Returns whether the watched key was deleted or the watch ended, so that the claims must be
  * checked again.
  */
-export function mustLookAgain(event: IoResult): boolean {
+export function needsRecheck(event: IoResult): boolean {
   if (event.type === 'stream-end') return event.stream === WATCH_STREAM;
   if (event.type !== 'stream' || event.stream !== WATCH_STREAM) return false;
   const r = WatchResponse.decode(event.body);
@@ -170,7 +170,7 @@ export function mustLookAgain(event: IoResult): boolean {
 
 /** Releases the claim. */
 export function* dropClaim(claim: Claim): Generator<IoRequest, void, IoResult> {
-  yield* must(KVService.DeleteRange, DeleteRangeRequest.create({ key: claim.key }));
+  yield* mustCall(KVService.DeleteRange, DeleteRangeRequest.create({ key: claim.key }));
 }
 
 export const sessionExpired = (what: string): never => fail(Exit.Error, `${what}session expired`);

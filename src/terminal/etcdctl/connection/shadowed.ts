@@ -4,27 +4,27 @@
  */
 
 import { variableOf } from '#terminal/etcdctl/flags.ts';
-import { stampOf } from '#terminal/etcdctl/connection/client-log.ts';
+import { formatZapTimestamp } from '#terminal/etcdctl/connection/client-log.ts';
 import { Exit, stop, type ScriptContext } from '#terminal/etcdctl/script.ts';
-import { conflictText } from '#terminal/etcd-flags/failure.ts';
+import { formatEnvConflict } from '#terminal/etcd-flags/failure.ts';
 import { formatDate } from '#terminal/text/dates.ts';
 
 /** Exits the command if both a flag and its variable are set. */
-export function refuseShadowed({ start, changed, phase, args, flags }: ScriptContext): void {
+export function rejectShadowedEnv({ start, changed, phase, args, flags }: ScriptContext): void {
   const variable = changed.map(variableOf).find((name) => Object.hasOwn(start.env, name));
   if (variable === undefined) return;
   if (start.profile === '3.4.23') {
     const time = formatDate(start.epochMillis + start.now / 1000, 0, '%F %T');
     const micros = String(start.now % 1_000_000).padStart(6, '0');
-    stop(Exit.Error, `${time}.${micros} C | pkg/flags: ${conflictText(variable)}\n`);
+    stop(Exit.Error, `${time}.${micros} C | pkg/flags: ${formatEnvConflict(variable)}\n`);
   }
   const isOnce = phase === 'lease keep-alive' && flags['once'] === true;
   const isInteractive = phase === 'watch' && flags['interactive'] === true && args.length === 0;
   const line = {
     level: 'fatal',
-    ts: stampOf(start, start.now),
+    ts: formatZapTimestamp(start, start.now),
     caller: 'flags/flag.go:85',
-    msg: `${conflictText()})`,
+    msg: `${formatEnvConflict()})`,
     'environment-variable': variable,
     stacktrace: stackOf(isOnce ? 'lease keep-alive --once' : isInteractive ? 'watch -i' : phase),
   };
@@ -35,7 +35,7 @@ export function refuseShadowed({ start, changed, phase, args, flags }: ScriptCon
  * The function and source line where each etcdctl 3.5.16 command connects, as shown in the stack
  * trace of a fatal log line.
  */
-const PLACES: Readonly<Record<string, string>> = {
+const CALL_SITES: Readonly<Record<string, string>> = {
   get: 'getCommandFunc get_command.go:64',
   put: 'putCommandFunc put_command.go:72',
   del: 'delCommandFunc del_command.go:52',
@@ -81,7 +81,7 @@ const PLACES: Readonly<Record<string, string>> = {
 };
 
 /** Call sites of commands that don't connect through `mustClientFromCmd`. */
-const OTHER_PLACES: Readonly<Record<string, string>> = {
+const OTHER_CALL_SITES: Readonly<Record<string, string>> = {
   'endpoint health': 'epHealthCommandFunc ep_command.go:96',
   'move-leader':
     'clientConfigFromCmd global.go:129, transferLeadershipCommandFunc move_leader_command.go:46',
@@ -93,10 +93,10 @@ const OTHER_PLACES: Readonly<Record<string, string>> = {
 
 /** Builds the stack trace that Go's logger prints, from the check up to `main`. */
 function stackOf(command: string): string {
-  const other = OTHER_PLACES[command];
+  const other = OTHER_CALL_SITES[command];
   const own =
     other ??
-    `clientConfigFromCmd global.go:129, mustClientFromCmd global.go:175, ${PLACES[command] ?? ''}`;
+    `clientConfigFromCmd global.go:129, mustClientFromCmd global.go:175, ${CALL_SITES[command] ?? ''}`;
   const frame = (text: string, name: string, folder: string): string => {
     const [method = '', place = ''] = text.split(' ');
     return `${name}.${method}\n\t${folder}/${place}`;

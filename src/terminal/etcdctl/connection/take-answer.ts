@@ -5,7 +5,7 @@ import type { RunnerState } from '#terminal/etcdctl/connection/run-state.ts';
 import type { IoResult, IoRequest } from '#terminal/etcdctl/script.ts';
 
 /** Removes and returns the result of an I/O request, or undefined if it is not ready. */
-export function takeAnswer(s: RunnerState, ask: IoRequest): IoResult | undefined {
+export function takeIoResult(s: RunnerState, ask: IoRequest): IoResult | undefined {
   switch (ask.type) {
     case 'call': {
       const [answer] = s.gathered;

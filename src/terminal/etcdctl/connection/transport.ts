@@ -20,7 +20,7 @@ import { failureLine } from '#terminal/etcdctl/connection/client-log.ts';
 import { dial } from '#terminal/etcdctl/connection/secure.ts';
 import type { HttpOutcome, HttpRequest } from '#terminal/etcdctl/connection/http-call.ts';
 import type { Operation, RunnerState, Stream } from '#terminal/etcdctl/connection/run-state.ts';
-import type { IoResult, IoRequest, CallManner } from '#terminal/etcdctl/script.ts';
+import type { IoResult, IoRequest, UnaryCallOptions } from '#terminal/etcdctl/script.ts';
 
 /**
  * Timer number ranges. Script timers come first, followed by one timer per stream, two per HTTP
@@ -115,7 +115,7 @@ export class Transport {
     body: Bytes,
     endpoints: readonly string[],
     index: number,
-    manner?: CallManner,
+    manner?: UnaryCallOptions,
   ): void {
     const s = this.#state;
     const id = s.nextCall++;
@@ -134,11 +134,11 @@ export class Transport {
     };
     s.calls = [...s.calls, call];
     const limit = limitOf(s, 'max-request-bytes') ?? SEND_BYTES_MAX;
-    if (body.length > limit) return this.#carryOut(tooLarge(call, 'request', body.length, limit));
-    if (s.timeoutMicros <= 0 && manner?.patient !== true) return this.#carryOut(onDeadline(call));
+    if (body.length > limit) return this.#applyStep(tooLarge(call, 'request', body.length, limit));
+    if (s.timeoutMicros <= 0 && manner?.patient !== true) return this.#applyStep(onDeadline(call));
     if (manner?.patient !== true)
       this.#emit({ type: 'timer', timer: CALL_TIMERS + 2 * id, afterMicros: s.timeoutMicros });
-    this.#carryOut({ type: 'attempt', call });
+    this.#applyStep({ type: 'attempt', call });
   }
 
   /** Returns the credentials for the cluster that a call goes to. */
@@ -147,7 +147,7 @@ export class Transport {
     return manner?.side === 'destination' && destination !== undefined ? destination : this.#state;
   }
 
-  #carryOut(step: CallStep): void {
+  #applyStep(step: CallStep): void {
     const s = this.#state;
     const { id } = step.call;
     let { call } = step;
@@ -172,7 +172,7 @@ export class Transport {
     }
     const limit = limitOf(s, 'max-recv-bytes') ?? Infinity;
     if (step.body.length > limit)
-      return this.#carryOut(tooLarge(call, 'answer', step.body.length, limit));
+      return this.#applyStep(tooLarge(call, 'answer', step.body.length, limit));
     s.calls = s.calls.filter((c) => c.id !== id);
     this.#emit({ type: 'cancel-timer', timer: CALL_TIMERS + 2 * id });
     if (call.attempt === 0) this.#emit({ type: 'cancel-timer', timer: CALL_TIMERS + 2 * id + 1 });
@@ -200,9 +200,9 @@ export class Transport {
     if (timer >= CALL_TIMERS) {
       const call = s.calls.find((c) => c.id === Math.floor((timer - CALL_TIMERS) / 2));
       if (call === undefined) return;
-      if (timer % 2 === 1) return this.#carryOut({ type: 'attempt', call });
+      if (timer % 2 === 1) return this.#applyStep({ type: 'attempt', call });
       if (call.attempt !== 0) this.#emit({ type: 'cancel', call: call.attempt });
-      return this.#carryOut(onDeadline(call));
+      return this.#applyStep(onDeadline(call));
     }
     if (timer < STREAM_TIMERS) return this.#enqueue({ type: 'timer', timer });
     if (timer >= HTTP_TIMERS) {
@@ -217,7 +217,7 @@ export class Transport {
   onCall(number: number, event: CallEvent): void {
     const s = this.#state;
     const call = s.calls.find((c) => c.attempt === number);
-    if (call !== undefined) return this.#carryOut(onCallEvent(call, event));
+    if (call !== undefined) return this.#applyStep(onCallEvent(call, event));
     if (s.requests.some((r) => r.call === number)) return this.#onHttp(number, event);
     const stream = s.streams.find((x) => x.call === number);
     if (stream === undefined) return;

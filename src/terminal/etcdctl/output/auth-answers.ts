@@ -7,7 +7,7 @@ import {
   outputFormat,
   printHeader,
   printMessage,
-  printRest,
+  printProtobufOrFail,
 } from '#terminal/etcdctl/output/display.ts';
 import { Exit, fail, type ScriptContext } from '#terminal/etcdctl/script.ts';
 
@@ -25,7 +25,7 @@ export function printDone(
   if (format === 'simple') ctx.stdout(`${sentence}\n`);
   else if (format === 'json') printMessage(ctx, `etcdserverpb.${type}`, r);
   else if (format === 'fields') printHeader(ctx, r.header);
-  else printRest(ctx, format, `etcdserverpb.${type}`, r);
+  else printProtobufOrFail(ctx, format, `etcdserverpb.${type}`, r);
 }
 
 export function printNames(
@@ -40,11 +40,11 @@ export function printNames(
   else if (format === 'fields' && type === 'AuthRoleListResponse') {
     printHeader(ctx, r.header);
     ctx.stdout(`"Roles" :${names.map((n) => ` ${goQuote(n)}`).join('')}\n`);
-  } else printRest(ctx, format, `etcdserverpb.${type}`, r);
+  } else printProtobufOrFail(ctx, format, `etcdserverpb.${type}`, r);
 }
 
 /** Returns the arguments, or fails with `text` unless there are exactly `count`. */
-export function exactly(ctx: ScriptContext, count: number, text: string): readonly string[] {
+export function requireArgCount(ctx: ScriptContext, count: number, text: string): readonly string[] {
   if (ctx.args.length !== count) fail(Exit.BadArgs, text);
   return ctx.args;
 }

@@ -15,7 +15,7 @@ import {
   leaseHex,
 } from '#terminal/etcdctl/output/go-text.ts';
 import { Exit, fail, flagBool, flagString, type ScriptContext } from '#terminal/etcdctl/script.ts';
-import { isFrom } from '#base/etcd-version.ts';
+import { isAtLeastVersion } from '#base/etcd-version.ts';
 
 export type Format = 'simple' | 'json' | 'fields' | 'table' | 'protobuf';
 
@@ -47,7 +47,7 @@ const RESPONSES: ReadonlyMap<string, MessageCodec<unknown>> = new Map(
  * the command for any other format.
  * @param type Full name of the response message, such as `etcdserverpb.PutResponse`.
  */
-export function printRest(
+export function printProtobufOrFail(
   ctx: ScriptContext,
   format: Format,
   type: string,
@@ -84,7 +84,7 @@ export const field = (
 ): void => ctx.stdout(`"${name}" : ${value}\n`);
 
 const hasHexFields = (ctx: ScriptContext): boolean =>
-  flagBool(ctx, 'hex') && isFrom(ctx.start.profile, '3.6');
+  flagBool(ctx, 'hex') && isAtLeastVersion(ctx.start.profile, '3.6');
 
 /** Prints a member or cluster ID. Since 3.6, `--hex` applies to these and to lease IDs. */
 export const idField = (ctx: ScriptContext, name: string, id: bigint): void =>
@@ -96,7 +96,7 @@ export function printHeader(ctx: ScriptContext, h: ResponseHeader | undefined): 
   idField(ctx, 'ClusterID', h?.clusterId ?? 0n);
   idField(ctx, 'MemberID', h?.memberId ?? 0n);
   const revision = h?.revision ?? 0n;
-  if (revision !== 0n || !isFrom(ctx.start.profile, '3.6')) field(ctx, 'Revision', revision);
+  if (revision !== 0n || !isAtLeastVersion(ctx.start.profile, '3.6')) field(ctx, 'Revision', revision);
   field(ctx, 'RaftTerm', h?.raftTerm ?? 0n);
 }
 

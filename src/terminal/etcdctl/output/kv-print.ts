@@ -14,7 +14,7 @@ import {
   printKv,
   printKvFields,
   printMessage,
-  printRest,
+  printProtobufOrFail,
 } from '#terminal/etcdctl/output/display.ts';
 import type { ScriptContext } from '#terminal/etcdctl/script.ts';
 
@@ -25,7 +25,7 @@ export function printPut(ctx: ScriptContext, r: PutResponse): void {
     ctx.stdout('OK\n');
     if (r.prevKv !== undefined) printKv(ctx, r.prevKv);
   } else if (format === 'fields') putFields(ctx, r);
-  else printRest(ctx, format, 'etcdserverpb.PutResponse', r);
+  else printProtobufOrFail(ctx, format, 'etcdserverpb.PutResponse', r);
 }
 
 function putFields(ctx: ScriptContext, r: PutResponse): void {
@@ -38,7 +38,7 @@ export function printRange(ctx: ScriptContext, r: RangeResponse, valueOnly = fal
   if (format === 'json') return printMessage(ctx, 'etcdserverpb.RangeResponse', r);
   if (format === 'simple') for (const kv of r.kvs) printKv(ctx, kv, valueOnly);
   else if (format === 'fields') rangeFields(ctx, r);
-  else printRest(ctx, format, 'etcdserverpb.RangeResponse', r);
+  else printProtobufOrFail(ctx, format, 'etcdserverpb.RangeResponse', r);
 }
 
 function rangeFields(ctx: ScriptContext, r: RangeResponse): void {
@@ -55,7 +55,7 @@ export function printDelete(ctx: ScriptContext, r: DeleteRangeResponse): void {
     ctx.stdout(`${r.deleted}\n`);
     for (const kv of r.prevKvs) printKv(ctx, kv);
   } else if (format === 'fields') deleteFields(ctx, r);
-  else printRest(ctx, format, 'etcdserverpb.DeleteRangeResponse', r);
+  else printProtobufOrFail(ctx, format, 'etcdserverpb.DeleteRangeResponse', r);
 }
 
 function deleteFields(ctx: ScriptContext, r: DeleteRangeResponse): void {
@@ -77,7 +77,7 @@ export function printTxn(ctx: ScriptContext, r: TxnResponse): void {
     printHeader(ctx, r.header);
     field(ctx, 'Succeeded', r.succeeded);
     for (const op of r.responses) printOp(ctx, op);
-  } else printRest(ctx, format, 'etcdserverpb.TxnResponse', r);
+  } else printProtobufOrFail(ctx, format, 'etcdserverpb.TxnResponse', r);
 }
 
 function printOp(ctx: ScriptContext, op: ResponseOp): void {

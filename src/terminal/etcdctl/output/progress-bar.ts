@@ -4,7 +4,7 @@
  */
 
 import type { ScriptContext } from '#terminal/etcdctl/script.ts';
-import { isFrom } from '#base/etcd-version.ts';
+import { isAtLeastVersion } from '#base/etcd-version.ts';
 
 /**
  * Draws the bar.
@@ -12,7 +12,7 @@ import { isFrom } from '#base/etcd-version.ts';
  */
 export function showBar(ctx: ScriptContext, done: number, total: number, passed?: number): void {
   const { profile, columns } = ctx.start;
-  if (isFrom(profile, '3.6')) ctx.stderr(arrowLine(done, total, passed ?? done, columns));
+  if (isAtLeastVersion(profile, '3.6')) ctx.stderr(arrowLine(done, total, passed ?? done, columns));
   else
     ctx.stdout(
       passed === undefined
@@ -22,7 +22,7 @@ export function showBar(ctx: ScriptContext, done: number, total: number, passed?
 }
 
 export function endBar(ctx: ScriptContext): void {
-  if (!isFrom(ctx.start.profile, '3.6')) ctx.stdout('\n');
+  if (!isAtLeastVersion(ctx.start.profile, '3.6')) ctx.stdout('\n');
   else if (ctx.start.columns > 0) ctx.stderr('\n');
 }
 

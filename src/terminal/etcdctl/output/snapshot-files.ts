@@ -4,14 +4,14 @@
  */
 
 import type { LaunchMember } from '#terminal/launch.ts';
-import { isFrom } from '#base/etcd-version.ts';
+import { isAtLeastVersion } from '#base/etcd-version.ts';
 import { field, notSupported, outputFormat, printJson } from '#terminal/etcdctl/output/display.ts';
-import type { RestoreAnswer } from '#terminal/restore-request.ts';
-import { file } from '#terminal/etcdctl/file-ask.ts';
+import type { RestoreResponse } from '#terminal/restore-request.ts';
+import { requestFile } from '#terminal/etcdctl/file-ask.ts';
 import { logLine } from '#terminal/etcdctl/output/console-log.ts';
 import type { FlagSpec } from '#terminal/etcdctl/flags.ts';
 import { hexId, humanSize, jsonObject } from '#terminal/etcdctl/output/go-text.ts';
-import { urlProblem } from '#base/text/member-urls.ts';
+import { findUrlError } from '#base/text/member-urls.ts';
 import {
   exit,
   Exit,
@@ -31,7 +31,7 @@ export function* status(ctx: ScriptContext): Script {
     return fail(Exit.BadArgs, 'snapshot status requires exactly one argument');
   const format = outputFormat(ctx);
   if (format === 'protobuf') notSupported(format);
-  const s = yield* file({ type: 'snapshot-status', path });
+  const s = yield* requestFile({ type: 'snapshot-status', path });
   if (s.type === 'error')
     return fail(
       Exit.Error,
@@ -42,7 +42,7 @@ export function* status(ctx: ScriptContext): Script {
           : `open ${path}: ${s.message}`,
     );
   if (s.type !== 'snapshot') return fail(Exit.Error, `open ${path}: is a directory`);
-  const isNewer = isFrom(ctx.start.profile, '3.6');
+  const isNewer = isAtLeastVersion(ctx.start.profile, '3.6');
   const version = s.version ?? '';
   const row = [
     hexId(BigInt(s.hash)),
@@ -87,7 +87,7 @@ export function* hashFile(ctx: ScriptContext): Script {
     return fail(Exit.BadArgs, 'hashkv requires exactly one argument');
   const format = outputFormat(ctx);
   if (format === 'protobuf') notSupported(format);
-  const s = yield* file({ type: 'snapshot-status', path, at: Number(flagInt(ctx, 'rev')) });
+  const s = yield* requestFile({ type: 'snapshot-status', path, at: Number(flagInt(ctx, 'rev')) });
   if (s.type !== 'snapshot')
     return fail(
       Exit.Error,
@@ -195,7 +195,7 @@ function parseCluster(text: string): readonly LaunchMember[] {
 }
 
 function checked(urls: readonly string[]): readonly string[] {
-  const problem = urlProblem(urls);
+  const problem = findUrlError(urls);
   return problem === undefined ? urls.toSorted() : fail(Exit.Error, problem);
 }
 
@@ -215,7 +215,7 @@ export function* restore(ctx: ScriptContext): Script {
   if (flagString(ctx, 'wal-dir') !== '')
     fail(Exit.Error, 'the log lies in the data directory here: leave --wal-dir out');
   const dataDir = flagString(ctx, 'data-dir') === '' ? `${name}.etcd` : flagString(ctx, 'data-dir');
-  const answer = yield* file({
+  const answer = yield* requestFile({
     type: 'restore',
     snapshot,
     dataDir,
@@ -230,14 +230,14 @@ export function* restore(ctx: ScriptContext): Script {
   if (answer.type !== 'restored' && answer.type !== 'refused')
     return fail(Exit.Error, answer.type === 'error' ? answer.message : answer.type);
   if (ctx.start.argv[0] === 'etcdutl' || ctx.start.profile !== '3.4.23')
-    tellOfRestore(ctx, answer, { snapshot, dataDir, bump: Number(bump) });
+    logRestore(ctx, answer, { snapshot, dataDir, bump: Number(bump) });
   return answer.type === 'refused' ? fail(Exit.Error, answer.message) : exit();
 }
 
 /** Logs the restore steps that were reached. */
-function tellOfRestore(
+function logRestore(
   ctx: ScriptContext,
-  answer: RestoreAnswer,
+  answer: RestoreResponse,
   {
     snapshot,
     dataDir,

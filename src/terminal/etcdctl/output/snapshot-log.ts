@@ -3,15 +3,15 @@
  * command's start time.
  */
 
-import { logsSteps, stampOf } from '#terminal/etcdctl/connection/client-log.ts';
+import { logsSteps, formatZapTimestamp } from '#terminal/etcdctl/connection/client-log.ts';
 import { humanSize } from '#terminal/etcdctl/output/go-text.ts';
 import type { ScriptContext } from '#terminal/etcdctl/script.ts';
-import { isFrom } from '#base/etcd-version.ts';
+import { isAtLeastVersion } from '#base/etcd-version.ts';
 
 function log(ctx: ScriptContext, fields: Readonly<Record<string, string | undefined>>): void {
   if (logsSteps(ctx.start))
     ctx.stderr(
-      `${JSON.stringify({ level: 'info', ts: stampOf(ctx.start, ctx.start.now), ...fields })}\n`,
+      `${JSON.stringify({ level: 'info', ts: formatZapTimestamp(ctx.start, ctx.start.now), ...fields })}\n`,
     );
 }
 
@@ -30,7 +30,7 @@ export function logFetching(ctx: ScriptContext, path: string): void {
 }
 
 export function logSaved(ctx: ScriptContext, path: string, bytes: number, version: string): void {
-  const last = isFrom(ctx.start.profile, '3.6')
+  const last = isAtLeastVersion(ctx.start.profile, '3.6')
     ? { took: '0s', 'etcd-version': version }
     : { took: 'now' };
   log(ctx, {

@@ -9,7 +9,7 @@ import {
   printJson,
   printKv,
   printKvFields,
-  printRest,
+  printProtobufOrFail,
 } from '#terminal/etcdctl/output/display.ts';
 import { jsonObject, messageJson } from '#terminal/etcdctl/output/go-text.ts';
 import type { ScriptContext } from '#terminal/etcdctl/script.ts';
@@ -41,7 +41,7 @@ export function printWatch(ctx: ScriptContext, r: WatchResponse): void {
       if (e.kv !== undefined) printKvFields(ctx, '', e.kv);
     }
   } else
-    printRest(ctx, format, 'etcdserverpb.WatchResponse', {
+    printProtobufOrFail(ctx, format, 'etcdserverpb.WatchResponse', {
       ...r,
       watchId: 0n,
       cancelReason: '',

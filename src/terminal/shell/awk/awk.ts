@@ -4,7 +4,7 @@ import { AwkMachine } from '#terminal/shell/awk/machine.ts';
 import { AwkMemory, type AwkArray } from '#terminal/shell/awk/memory.ts';
 import { parseAwk } from '#terminal/shell/awk/parse.ts';
 import { AwkStreams } from '#terminal/shell/awk/streams.ts';
-import { awkTokens, trouble, unescape } from '#terminal/shell/awk/tokens.ts';
+import { awkTokens, awkError, unescape } from '#terminal/shell/awk/tokens.ts';
 import { fromExternal } from '#terminal/shell/awk/values.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
 import type { ExecContext } from '#terminal/shell/exec-context.ts';
@@ -27,7 +27,7 @@ export function* awk<W>(
   if (lists !== undefined && lists.missing > 0) return 2;
   const [program, ...operands] =
     lists === undefined ? rest : [(yield* readLines(lists.inputs)).join('\n'), ...rest];
-  if (program === undefined) throw trouble('usage: awk [-F sep] PROGRAM [FILE]...');
+  if (program === undefined) throw awkError('usage: awk [-F sep] PROGRAM [FILE]...');
   const names = [
     ...awkTokens(program).flatMap(({ type, text }) => (type === 'name' ? text : [])),
     ...all('v'),
@@ -44,7 +44,7 @@ export function* awk<W>(
   memory.globals.set('ENVIRON', arrayOf(loginEnvironment(frame.state)));
   memory.globals.set('ARGV', arrayOf(['awk', ...operands])).set('ARGC', operands.length + 1);
   for (const word of all('v'))
-    if (!memory.define(word)) throw trouble(`improper assignment: -v ${word}`);
+    if (!memory.define(word)) throw awkError(`improper assignment: -v ${word}`);
   const { host } = frame.state.shared;
   const seconds = (): number => Math.floor(host.epochMillis() / 1000 + host.now() / 1e6);
   const streams = new AwkStreams(frame, memory, operands);

@@ -10,7 +10,7 @@ const numeric =
 
 type Plain = (a: AwkValue, b: AwkValue, c: AwkValue) => AwkValue;
 
-export const PLAIN_FUNCTIONS: Readonly<Record<string, Plain>> = {
+export const PURE_FUNCTIONS: Readonly<Record<string, Plain>> = {
   toupper: (a) => textOf(a).toUpperCase(),
   tolower: (a) => textOf(a).toLowerCase(),
   index: (a, b) => textOf(a).indexOf(textOf(b)) + 1,
@@ -36,7 +36,7 @@ export const PLAIN_FUNCTIONS: Readonly<Record<string, Plain>> = {
  * Implements `sub` and `gsub`, returning the new text and the replacement count. `&` in the
  * replacement is the matched text.
  */
-export function substituted(
+export function awkSubstitute(
   source: string,
   by: string,
   text: string,
@@ -58,7 +58,7 @@ export function substituted(
  * Implements gawk's `gensub`, where `\1` refers to a group.
  * @param how `g`, or the number of the match to replace.
  */
-export function generallySubstituted(
+export function gensub(
   source: string,
   by: string,
   how: string,

@@ -1,24 +1,24 @@
 /** The awk interpreter. */
 
 import {
-  generallySubstituted,
-  PLAIN_FUNCTIONS,
-  substituted,
+  gensub,
+  PURE_FUNCTIONS,
+  awkSubstitute,
 } from '#terminal/shell/awk/functions.ts';
 import type { AwkArray, AwkMemory } from '#terminal/shell/awk/memory.ts';
 import type {
   AwkExpression,
-  AwkPlace,
+  AwkLvalue,
   AwkProgram,
   AwkRule,
   AwkStatement,
 } from '#terminal/shell/awk/parse.ts';
 import type { AwkStreams } from '#terminal/shell/awk/streams.ts';
-import { trouble } from '#terminal/shell/awk/tokens.ts';
+import { awkError } from '#terminal/shell/awk/tokens.ts';
 import {
   calculate,
   compare,
-  formatted,
+  awkSprintf,
   fromExternal,
   isTrue,
   numberOf,
@@ -31,7 +31,7 @@ import type { Task } from '#terminal/shell/task.ts';
 import { formatDate } from '#terminal/text/dates.ts';
 
 /** Control flow that exits a loop, a function or the rules for the current record. */
-type Leave =
+type ControlFlow =
   | { readonly type: 'next' | 'break' | 'continue' }
   | { readonly type: 'return'; readonly value: AwkValue }
   | undefined;
@@ -115,10 +115,10 @@ export class AwkMachine<W> {
   }
 
   #spend(): void {
-    if (++this.#steps > STEPS_MAX) throw trouble(`more than ${STEPS_MAX} rounds and calls`);
+    if (++this.#steps > STEPS_MAX) throw awkError(`more than ${STEPS_MAX} rounds and calls`);
   }
 
-  *#run(statement: AwkStatement): Task<Leave, W> {
+  *#run(statement: AwkStatement): Task<ControlFlow, W> {
     switch (statement.type) {
       case 'block':
         for (const inner of statement.body) {
@@ -170,7 +170,7 @@ export class AwkMachine<W> {
     body,
     update,
     first,
-  }: Extract<AwkStatement, { readonly type: 'while' }>): Task<Leave, W> {
+  }: Extract<AwkStatement, { readonly type: 'while' }>): Task<ControlFlow, W> {
     for (let isFirst = first; isFirst || isTrue(yield* this.#value(test)); isFirst = false) {
       this.#spend();
       const leave = yield* this.#run(body);
@@ -193,7 +193,7 @@ export class AwkMachine<W> {
         : values.map((value) => this.#memory.text(value, 'OFMT'));
     const text =
       type === 'printf'
-        ? formatted(values)
+        ? awkSprintf(values)
         : words.join(textOf(this.#memory.plain('OFS'))) + textOf(this.#memory.plain('ORS'));
     yield* this.#streams.write(
       to?.kind ?? '>',
@@ -233,7 +233,7 @@ export class AwkMachine<W> {
       }
       case 'field': {
         const at = Math.trunc(numberOf(yield* this.#value(node.at)));
-        if (at < 0) throw trouble(`there is no field ${at}`);
+        if (at < 0) throw awkError(`there is no field ${at}`);
         return at === 0 ? fromExternal(this.#memory.line) : (this.#memory.fields[at - 1] ?? '');
       }
       case 'not':
@@ -249,7 +249,7 @@ export class AwkMachine<W> {
       case 'assign': {
         const operator = node.operator.slice(0, -1);
         const given = yield* this.#value(node.value);
-        const to = yield* this.#settled(node.to);
+        const to = yield* this.#resolveLvalue(node.to);
         return yield* this.#assign(
           to,
           operator === ''
@@ -258,7 +258,7 @@ export class AwkMachine<W> {
         );
       }
       case 'step': {
-        const to = yield* this.#settled(node.to);
+        const to = yield* this.#resolveLvalue(node.to);
         const before = numberOf(yield* this.#value(to));
         yield* this.#assign(to, before + node.by);
         return node.before ? before + node.by : before;
@@ -281,13 +281,13 @@ export class AwkMachine<W> {
   }
 
   /** Resolves the index up front, so that `a[i++] += 1` evaluates it only once. */
-  *#settled(to: AwkPlace): Task<AwkPlace, W> {
+  *#resolveLvalue(to: AwkLvalue): Task<AwkLvalue, W> {
     return to.type === 'item'
       ? { ...to, index: [{ type: 'string', value: yield* this.#key(to.index) }] }
       : to;
   }
 
-  *#assign(to: AwkPlace, value: AwkValue): Task<AwkValue, W> {
+  *#assign(to: AwkLvalue, value: AwkValue): Task<AwkValue, W> {
     if (to.type === 'item') this.#memory.array(to.name).set(yield* this.#key(to.index), value);
     else if (to.type === 'variable') {
       this.#memory.plain(to.name);
@@ -340,7 +340,7 @@ export class AwkMachine<W> {
 
   *#call(name: string, args: readonly AwkExpression[]): Task<AwkValue, W> {
     const own = this.#program.functions.get(name);
-    if (own !== undefined) return yield* this.#callOwn(own, args);
+    if (own !== undefined) return yield* this.#callUserFunction(own, args);
     const [first, second, third] = args;
     switch (name) {
       case 'length':
@@ -353,7 +353,7 @@ export class AwkMachine<W> {
           first === undefined ? this.#memory.line : textOf(yield* this.#value(first)),
         ).length;
       case 'split': {
-        if (second?.type !== 'variable') throw trouble('split needs an array');
+        if (second?.type !== 'variable') throw awkError('split needs an array');
         const text = textOf(yield* this.#value(first));
         const separator =
           third === undefined ? textOf(this.#memory.plain('FS')) : yield* this.#source(third);
@@ -370,7 +370,7 @@ export class AwkMachine<W> {
       case 'sub':
       case 'gsub': {
         const place: AwkExpression = third ?? { type: 'field', at: { type: 'number', value: 0 } };
-        const { text, count } = substituted(
+        const { text, count } = awkSubstitute(
           yield* this.#source(first),
           textOf(yield* this.#value(second)),
           textOf(yield* this.#value(place)),
@@ -401,13 +401,13 @@ export class AwkMachine<W> {
         const [by, how, text = this.#memory.line] = (yield* this.#values(args.slice(1))).map(
           textOf,
         );
-        return generallySubstituted(yield* this.#source(first), by ?? '', how ?? '', text);
+        return gensub(yield* this.#source(first), by ?? '', how ?? '', text);
       }
       case 'systime':
         return this.#seconds();
       case 'strftime': {
         const seconds = numberOf((yield* this.#value(second)) ?? this.#seconds());
-        if (!(Math.abs(seconds) < SECONDS_MAX)) throw trouble(`${seconds} is no time`);
+        if (!(Math.abs(seconds) < SECONDS_MAX)) throw awkError(`${seconds} is no time`);
         return formatDate(
           seconds * 1000,
           0,
@@ -415,7 +415,7 @@ export class AwkMachine<W> {
         );
       }
       case 'sprintf':
-        return formatted(yield* this.#values(args));
+        return awkSprintf(yield* this.#values(args));
       case 'system':
         return yield* this.#streams.system(textOf(yield* this.#value(first)));
       case 'close':
@@ -429,8 +429,8 @@ export class AwkMachine<W> {
         this.#random = (this.#random * 1_103_515_245 + 12_345) % 2_147_483_648;
         return this.#random / 2_147_483_648;
       default: {
-        const plain = Object.hasOwn(PLAIN_FUNCTIONS, name) ? PLAIN_FUNCTIONS[name] : undefined;
-        if (plain === undefined) throw trouble(`${name}() is not supported here`);
+        const plain = Object.hasOwn(PURE_FUNCTIONS, name) ? PURE_FUNCTIONS[name] : undefined;
+        if (plain === undefined) throw awkError(`${name}() is not supported here`);
         return plain(
           yield* this.#value(first),
           yield* this.#value(second),
@@ -440,12 +440,12 @@ export class AwkMachine<W> {
     }
   }
 
-  *#callOwn(
+  *#callUserFunction(
     { parameters, body }: NonNullable<ReturnType<AwkProgram['functions']['get']>>,
     args: readonly AwkExpression[],
   ): Task<AwkValue, W> {
     this.#spend();
-    if (++this.#depth > DEPTH_MAX) throw trouble(`more than ${DEPTH_MAX} calls within each other`);
+    if (++this.#depth > DEPTH_MAX) throw awkError(`more than ${DEPTH_MAX} calls within each other`);
     const locals = new Map<string, AwkValue | AwkArray>();
     for (const [i, name] of parameters.entries()) {
       const arg = args[i];

@@ -1,8 +1,8 @@
 /** The variables of an awk program, including the current record and its fields. */
 
-import { trouble, unescape } from '#terminal/shell/awk/tokens.ts';
+import { awkError, unescape } from '#terminal/shell/awk/tokens.ts';
 import {
-  formatted,
+  awkSprintf,
   fromExternal,
   split,
   textOf,
@@ -35,7 +35,7 @@ export class AwkMemory {
   }
 
   resize(count: number): void {
-    if (count < 0 || count > FIELDS_MAX) throw trouble(`a line has at most ${FIELDS_MAX} fields`);
+    if (count < 0 || count > FIELDS_MAX) throw awkError(`a line has at most ${FIELDS_MAX} fields`);
     while (this.fields.length < count) this.fields.push('');
     this.fields.length = count;
     this.globals.set('NF', count);
@@ -48,7 +48,7 @@ export class AwkMemory {
 
   plain(name: string): AwkValue {
     const value = this.scope(name).get(name);
-    if (value instanceof Map) throw trouble(`${name} is an array, and not a value`);
+    if (value instanceof Map) throw awkError(`${name} is an array, and not a value`);
     return value;
   }
 
@@ -56,7 +56,7 @@ export class AwkMemory {
     const scope = this.scope(name);
     const known = scope.get(name);
     if (known instanceof Map) return known;
-    if (known !== undefined) throw trouble(`${name} is a value, and not an array`);
+    if (known !== undefined) throw awkError(`${name} is a value, and not an array`);
     const made: AwkArray = new Map();
     scope.set(name, made);
     return made;
@@ -75,6 +75,6 @@ export class AwkMemory {
   text(value: AwkValue, variable = 'CONVFMT'): string {
     const form =
       typeof value === 'number' && !Number.isInteger(value) ? this.plain(variable) : undefined;
-    return form === undefined ? textOf(value) : formatted([form, value]);
+    return form === undefined ? textOf(value) : awkSprintf([form, value]);
   }
 }

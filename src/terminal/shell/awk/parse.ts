@@ -1,15 +1,15 @@
 /** Parser for POSIX awk. */
 
-import { awkTokens, KEYWORDS, trouble, type AwkToken } from '#terminal/shell/awk/tokens.ts';
+import { awkTokens, KEYWORDS, awkError, type AwkToken } from '#terminal/shell/awk/tokens.ts';
 
 /** An assignment target. */
-export type AwkPlace =
+export type AwkLvalue =
   | { readonly type: 'variable'; readonly name: string }
   | { readonly type: 'item'; readonly name: string; readonly index: readonly AwkExpression[] }
   | { readonly type: 'field'; readonly at: AwkExpression };
 
 export type AwkExpression =
-  | AwkPlace
+  | AwkLvalue
   | { readonly type: 'number'; readonly value: number }
   | { readonly type: 'string'; readonly value: string }
   | { readonly type: 'match'; readonly source: string }
@@ -22,12 +22,12 @@ export type AwkExpression =
   | { readonly type: 'not' | 'minus' | 'plus'; readonly of: AwkExpression }
   | {
       readonly type: 'assign';
-      readonly to: AwkPlace;
+      readonly to: AwkLvalue;
       readonly operator: string;
       readonly value: AwkExpression;
     }
   /** `i++` and `--i`. */
-  | { readonly type: 'step'; readonly to: AwkPlace; readonly by: 1 | -1; readonly before: boolean }
+  | { readonly type: 'step'; readonly to: AwkLvalue; readonly by: 1 | -1; readonly before: boolean }
   | {
       readonly type: 'choice';
       readonly test: AwkExpression;
@@ -37,7 +37,7 @@ export type AwkExpression =
   | { readonly type: 'in'; readonly index: readonly AwkExpression[]; readonly name: string }
   | {
       readonly type: 'getline';
-      readonly into: AwkPlace | undefined;
+      readonly into: AwkLvalue | undefined;
       readonly from?: { readonly kind: '<' | '|'; readonly name: AwkExpression };
     }
   | { readonly type: 'call'; readonly name: string; readonly args: readonly AwkExpression[] };
@@ -150,7 +150,7 @@ class Parser {
 
   #expect(text: string): void {
     if (!this.#take(text))
-      throw trouble(`syntax error near ${this.#token?.text ?? 'the end'}, expected ${text}`);
+      throw awkError(`syntax error near ${this.#token?.text ?? 'the end'}, expected ${text}`);
   }
 
   #lines(): void {
@@ -162,7 +162,7 @@ class Parser {
   }
 
   #deeper<T>(read: () => T): T {
-    if (++this.#depth > DEPTH_MAX) throw trouble('nested too deeply');
+    if (++this.#depth > DEPTH_MAX) throw awkError('nested too deeply');
     try {
       return read();
     } finally {
@@ -195,7 +195,7 @@ class Parser {
   #name(): string {
     const token = this.#tokens[this.#at++];
     if (token === undefined || (token.type !== 'name' && token.type !== 'call'))
-      throw trouble(`syntax error near ${token?.text ?? 'the end'}`);
+      throw awkError(`syntax error near ${token?.text ?? 'the end'}`);
     return token.text;
   }
 
@@ -222,7 +222,7 @@ class Parser {
       if (this.#take('{')) {
         const body: AwkStatement[] = [];
         for (this.#ends(); !this.#take('}'); this.#ends()) {
-          if (this.#token === undefined) throw trouble('syntax error, } is missing');
+          if (this.#token === undefined) throw awkError('syntax error, } is missing');
           body.push(this.#statement());
         }
         return { type: 'block', body };
@@ -361,7 +361,7 @@ class Parser {
       if (this.#token?.type !== 'operator' || !ASSIGNING.has(operator)) return left;
       this.#at++;
       this.#lines();
-      return { type: 'assign', to: placeOf(left), operator, value: this.#expression() };
+      return { type: 'assign', to: toLvalue(left), operator, value: this.#expression() };
     });
   }
 
@@ -376,7 +376,7 @@ class Parser {
           this.#expect('getline');
           return { type: 'getline', into: this.#readInto(), from: { kind: '|', name: left } };
         }
-        if (token === undefined || !this.#beginsValue(token)) return left;
+        if (token === undefined || !this.#startsValue(token)) return left;
         left = { type: 'binary', operator: ' ', left, right: this.#level(level + 1) };
         continue;
       }
@@ -393,7 +393,7 @@ class Parser {
   }
 
   /** Returns whether the token starts a concatenated operand. A sign here is a binary operator. */
-  #beginsValue(token: AwkToken): boolean {
+  #startsValue(token: AwkToken): boolean {
     if (token.type === 'operator') return ['$', '(', '++', '--'].includes(token.text);
     return token.type !== 'name' || !KEYWORDS.has(token.text);
   }
@@ -414,7 +414,7 @@ class Parser {
       ['--', -1],
     ] as const)
       if (this.#take(operator))
-        return { type: 'step', to: placeOf(this.#stepped()), by, before: true };
+        return { type: 'step', to: toLvalue(this.#stepped()), by, before: true };
     const value = this.#primary();
     if (value.type !== 'variable' && value.type !== 'item' && value.type !== 'field') return value;
     for (const [operator, by] of [
@@ -427,7 +427,7 @@ class Parser {
 
   #primary(): AwkExpression {
     const token = this.#tokens[this.#at++];
-    if (token === undefined) throw trouble('syntax error, the program ends too early');
+    if (token === undefined) throw awkError('syntax error, the program ends too early');
     switch (token.type) {
       case 'number':
         return { type: 'number', value: Number(token.text) };
@@ -445,7 +445,7 @@ class Parser {
             ? { type: 'getline', into, from: { kind: '<', name: this.#primary() } }
             : { type: 'getline', into };
         }
-        if (KEYWORDS.has(token.text)) throw trouble(`syntax error near ${token.text}`);
+        if (KEYWORDS.has(token.text)) throw awkError(`syntax error near ${token.text}`);
         if (token.text === 'length') return { type: 'call', name: 'length', args: [] };
         return this.#take('[')
           ? { type: 'item', name: token.text, index: this.#list(']') }
@@ -457,14 +457,14 @@ class Parser {
             at: this.#is('++') || this.#is('--') ? this.#stepped() : this.#signed(),
           };
         if (token.text === '(') return this.#group();
-        throw trouble(
+        throw awkError(
           `syntax error near ${token.text === '\n' ? 'the end of a line' : token.text}`,
         );
     }
   }
 
-  #readInto(): AwkPlace | undefined {
-    return this.#token?.type === 'name' || this.#is('$') ? placeOf(this.#primary()) : undefined;
+  #readInto(): AwkLvalue | undefined {
+    return this.#token?.type === 'name' || this.#is('$') ? toLvalue(this.#primary()) : undefined;
   }
 
   /** Parses the operand of `$`. `$i++` increments the field, and `$-1` is an invalid field. */
@@ -482,7 +482,7 @@ class Parser {
   }
 }
 
-function placeOf(value: AwkExpression): AwkPlace {
+function toLvalue(value: AwkExpression): AwkLvalue {
   if (value.type === 'variable' || value.type === 'item' || value.type === 'field') return value;
-  throw trouble('only a variable, an item of an array or a field can be assigned to');
+  throw awkError('only a variable, an item of an array or a field can be assigned to');
 }

@@ -5,10 +5,10 @@
 
 import type { AwkMemory } from '#terminal/shell/awk/memory.ts';
 import type { AwkTarget } from '#terminal/shell/awk/parse.ts';
-import { trouble } from '#terminal/shell/awk/tokens.ts';
+import { awkError } from '#terminal/shell/awk/tokens.ts';
 import { numberOf, split, textOf } from '#terminal/shell/awk/values.ts';
 import { print, type ExecContext } from '#terminal/shell/exec-context.ts';
-import { spend } from '#terminal/shell/loop.ts';
+import { chargeIteration } from '#terminal/shell/loop.ts';
 import { Pipe } from '#terminal/shell/pipe.ts';
 import { openSink } from '#terminal/shell/redirect.ts';
 import { readAll, readLine, type Sink, type Streams } from '#terminal/shell/streams.ts';
@@ -109,7 +109,7 @@ export class AwkStreams<W> {
     const code = yield* this.system(name, {
       stdout: { type: 'direct', terminal: false, write: (data) => pipe.write(data) },
     });
-    if (pipe.overflowed) throw trouble(`${name} printed too much`);
+    if (pipe.overflowed) throw awkError(`${name} printed too much`);
     pipe.end();
     return { records: new Records(pipe), code };
   }
@@ -120,7 +120,7 @@ export class AwkStreams<W> {
 
   *system(command: string, streams: Partial<Streams> = {}): Task<number, W> {
     yield* this.flush();
-    yield* spend(this.#frame);
+    yield* chargeIteration(this.#frame);
     return yield* this.#frame.command(['sh', '-c', command], this.#with(streams));
   }
 

@@ -10,7 +10,7 @@ export interface AwkToken {
   readonly text: string;
 }
 
-export const trouble = (message: string): CommandError => new CommandError(`awk: ${message}`, 2);
+export const awkError = (message: string): CommandError => new CommandError(`awk: ${message}`, 2);
 
 const TOKEN =
   /(\d+\.?\d*(?:[eE][+-]?\d+)?|\.\d+(?:[eE][+-]?\d+)?)|([A-Za-z_]\w*)(\(?)|(&&|\|\||==|!=|<=|>=|>>|\+\+|--|\*\*=?|[-+*/%^]=|!~|[-+*/%^<>=!~$(){}[\],;?:|])/y;
@@ -52,7 +52,7 @@ export function awkTokens(text: string): readonly AwkToken[] {
     } else {
       TOKEN.lastIndex = at;
       const match = TOKEN.exec(text);
-      if (match === null) throw trouble(`syntax error at ${text.slice(at, at + 10)}`);
+      if (match === null) throw awkError(`syntax error at ${text.slice(at, at + 10)}`);
       const [, number, name, bracket, operator = ''] = match;
       if (number !== undefined) out.push({ type: 'number', text: number });
       else if (name === undefined)
@@ -77,7 +77,7 @@ function closing(text: string, start: number, quote: string): number {
     else if (quote === '/' && ch === ']') isInSet = false;
     else if (ch === quote && !isInSet) return at;
   }
-  throw trouble(quote === '"' ? 'unterminated string' : 'unterminated regular expression');
+  throw awkError(quote === '"' ? 'unterminated string' : 'unterminated regular expression');
 }
 
 const ESCAPES: Readonly<Record<string, string>> = {

@@ -2,7 +2,7 @@
 
 import { CommandError } from '#terminal/shell/command-error.ts';
 import { regexOf } from '#terminal/shell/regex/regex.ts';
-import { format, general } from '#terminal/shell/tools/format.ts';
+import { format, formatGeneral } from '#terminal/shell/tools/format.ts';
 import { textOfBytes } from '#base/bytes.ts';
 
 /** An input string that looks like a number. It compares as a number but prints unchanged. */
@@ -26,7 +26,7 @@ export function numberOf(value: AwkValue): number {
 }
 
 export function textOf(value: AwkValue): string {
-  if (typeof value === 'number') return Number.isInteger(value) ? String(value) : general(value, 6);
+  if (typeof value === 'number') return Number.isInteger(value) ? String(value) : formatGeneral(value, 6);
   return typeof value === 'object' ? value.text : (value ?? '');
 }
 
@@ -60,7 +60,7 @@ export function calculate(operator: string, a: number, b: number): number {
 }
 
 /** Implements `printf` and `sprintf`. Integer conversions truncate fractional values. */
-export function formatted(values: readonly AwkValue[]): string {
+export function awkSprintf(values: readonly AwkValue[]): string {
   const [first, ...rest] = values;
   const text = textOf(first);
   const kinds = Array.from(text.matchAll(/%[-+ '0#]*(?!0)([*\d.]*)l*([a-zA-Z%])/g))

@@ -4,7 +4,7 @@ import { CommandError } from '#terminal/shell/command-error.ts';
 import { resolvePath, HOME } from '#terminal/file-request.ts';
 import { alias, unalias } from '#terminal/shell/commands/aliases.ts';
 import {
-  idle,
+  noopCommand,
   readOptions,
   splitAssignments,
   unsupported,
@@ -13,26 +13,26 @@ import { read } from '#terminal/shell/commands/read.ts';
 import { SHELL_HELP } from '#terminal/shell/commands/shell-help.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { print } from '#terminal/shell/exec-context.ts';
-import { afterProblem } from '#terminal/shell/problem.ts';
+import { reportCommandError } from '#terminal/shell/problem.ts';
 import { filesMatching } from '#terminal/shell/words/expand.ts';
-import { numberIn, unsetItem } from '#terminal/shell/words/numbers.ts';
+import { evaluateNumber, unsetItem } from '#terminal/shell/words/numbers.ts';
 import { BreakLoop, ExitShell, ReturnFunction } from '#terminal/shell/leave.ts';
 import {
   environment,
   loginEnvironment,
-  meant,
-  namesWith,
+  resolveNameref,
+  variableNamesWithPrefix,
   setVariable,
   variable,
 } from '#terminal/shell/state.ts';
-import { exportNames } from '#terminal/shell/commands/declare.ts';
+import { declareVariables } from '#terminal/shell/commands/declare.ts';
 import { getopts, mapfile } from '#terminal/shell/commands/script-builtins.ts';
 import { setOptions, shopt, ulimit, umask } from '#terminal/shell/commands/set-options.ts';
 import { specialFile } from '#terminal/shell/special-files.ts';
 import { readAll } from '#terminal/shell/streams.ts';
 import { trap } from '#terminal/shell/commands/traps.ts';
 import { testWords } from '#terminal/shell/words/test-expression.ts';
-import { sentence } from '#terminal/shell/words/file-words.ts';
+import { capitalizeError } from '#terminal/shell/words/file-words.ts';
 import { textOfBytes } from '#base/bytes.ts';
 
 const cd: ShellCommand = function* (frame, args, name) {
@@ -42,7 +42,7 @@ const cd: ShellCommand = function* (frame, args, name) {
   const path = resolvePath(target, state.cwd);
   const answer = yield* state.shared.host.file({ type: 'list', path });
   if (answer.type === 'error')
-    throw new CommandError(`${name}: ${word}: ${sentence(answer.message)}`);
+    throw new CommandError(`${name}: ${word}: ${capitalizeError(answer.message)}`);
   if (answer.type === 'names' && !answer.folder)
     throw new CommandError(`${name}: ${word}: Not a directory`);
   setVariable(state, 'OLDPWD', state.cwd);
@@ -52,7 +52,7 @@ const cd: ShellCommand = function* (frame, args, name) {
 };
 
 /** `pushd DIR`, `popd` and `dirs`. */
-const folderStack: ShellCommand = function* (frame, args, name) {
+const directoryStack: ShellCommand = function* (frame, args, name) {
   const { state } = frame;
   const { cwd, folders } = state;
   const [word] = readOptions(name, args, '').rest;
@@ -92,7 +92,7 @@ const printenv: ShellCommand = function* (frame, given) {
 const compgen: ShellCommand = function* (frame, args) {
   const { flags, all, rest } = readOptions('compgen', args, 'veG:W:');
   const names = [
-    ...(flags.has('v') ? namesWith(frame.state, '') : []),
+    ...(flags.has('v') ? variableNamesWithPrefix(frame.state, '') : []),
     ...(flags.has('e') ? Object.keys(environment(frame.state, {})).sort() : []),
     ...(flags.has('G') ? yield* filesMatching(frame, flags.get('G') ?? '') : []),
     ...all('W').flatMap((words) => words.match(/\S+/g) ?? []),
@@ -111,7 +111,7 @@ const unset: ShellCommand = function* (frame, args) {
   const { state } = frame;
   const { flags, rest } = readOptions('unset', args, '+fvn');
   for (const given of rest) {
-    const name = flags.has('n') ? given : meant(state, given);
+    const name = flags.has('n') ? given : resolveNameref(state, given);
     const [, array, index] = /^([A-Za-z_]\w*)\[(.+)\]$/s.exec(name) ?? [];
     if (array !== undefined && index !== undefined) {
       unsetItem(frame, array, index);
@@ -130,18 +130,18 @@ const unset: ShellCommand = function* (frame, args) {
 const letNumbers: ShellCommand = function* (frame, args) {
   if (args.length === 0) throw new CommandError('let: expression expected');
   let last = 0;
-  for (const arg of args) last = numberIn(frame, arg);
+  for (const arg of args) last = evaluateNumber(frame, arg);
   return last !== 0 ? 0 : 1;
 };
 
-function numberGiven(name: string, [word]: readonly string[], fallback: number): number {
+function numericArgument(name: string, [word]: readonly string[], fallback: number): number {
   if (word !== undefined && !/^\s*[-+]?\d+\s*$/.test(word))
     throw new CommandError(`${name}: ${word}: numeric argument required`, 2);
   return Number(word ?? fallback);
 }
 
 const leaveLoop: ShellCommand = ({ state }, args, name) => {
-  const levels = Math.min(state.loops, Math.max(1, numberGiven(name, args, 1)));
+  const levels = Math.min(state.loops, Math.max(1, numericArgument(name, args, 1)));
   if (levels === 0) throw new CommandError(`${name}: only meaningful in a loop`, 0);
   throw new BreakLoop(levels, name === 'continue');
 };
@@ -150,9 +150,9 @@ const leaveLoop: ShellCommand = ({ state }, args, name) => {
 const leave: ShellCommand = function* (frame, args, name) {
   let code: number;
   try {
-    code = numberGiven(name, args, frame.state.status) & 255;
+    code = numericArgument(name, args, frame.state.status) & 255;
   } catch (error) {
-    code = yield* afterProblem(error, frame);
+    code = yield* reportCommandError(error, frame);
   }
   throw name === 'return' ? new ReturnFunction(code) : new ExitShell(code);
 };
@@ -173,7 +173,7 @@ const source: ShellCommand = function* (frame, args, name) {
     // There is no startup file to reload.
     if (/(^|\/)(\.?(bashrc|profile|bash_profile|zshrc))$/.test(file)) return 0;
     throw new CommandError(
-      `${file}: ${answer.type === 'error' ? sentence(answer.message) : 'cannot be read'}`,
+      `${file}: ${answer.type === 'error' ? capitalizeError(answer.message) : 'cannot be read'}`,
     );
   }
   const before = frame.state.args;
@@ -205,7 +205,7 @@ const history: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions('history', args, 'cawrn');
   if (flags.has('c')) lines.length = 0;
   if (flags.size > 0) return 0;
-  const from = Math.max(0, lines.length - numberGiven('history', rest, lines.length));
+  const from = Math.max(0, lines.length - numericArgument('history', rest, lines.length));
   yield* print(
     frame,
     lines
@@ -251,16 +251,16 @@ const nothing: ShellCommand = function* () {
 export const BUILTINS: Readonly<Record<string, ShellCommand>> = {
   cd,
   pwd,
-  pushd: folderStack,
-  popd: folderStack,
-  dirs: folderStack,
+  pushd: directoryStack,
+  popd: directoryStack,
+  dirs: directoryStack,
   printenv,
   compgen,
-  export: exportNames,
-  readonly: exportNames,
-  declare: exportNames,
-  typeset: exportNames,
-  local: exportNames,
+  export: declareVariables,
+  readonly: declareVariables,
+  declare: declareVariables,
+  typeset: declareVariables,
+  local: declareVariables,
   unset,
   let: letNumbers,
   set: setOptions,
@@ -283,7 +283,7 @@ export const BUILTINS: Readonly<Record<string, ShellCommand>> = {
   exit: leave,
   logout: leave,
   shift: function* (frame, args) {
-    const count = numberGiven('shift', args, 1);
+    const count = numericArgument('shift', args, 1);
     if (count < 0 || count > frame.state.args.length) return 1;
     frame.state.args = frame.state.args.slice(count);
     return 0;
@@ -300,6 +300,6 @@ export const BUILTINS: Readonly<Record<string, ShellCommand>> = {
   readarray: mapfile,
   alias,
   unalias,
-  enable: idle(''),
+  enable: noopCommand(''),
   ...Object.fromEntries(['complete', 'compopt', 'bind'].map((name) => [name, nothing])),
 };

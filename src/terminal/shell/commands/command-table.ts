@@ -2,7 +2,7 @@
 
 import { BUILTINS } from '#terminal/shell/commands/builtins.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
-import { EXPLAINED } from '#terminal/shell/commands/explained.ts';
+import { STUB_COMMANDS } from '#terminal/shell/commands/explained.ts';
 import { PROCESS_COMMANDS } from '#terminal/shell/commands/process-commands.ts';
 import { JOB_COMMANDS } from '#terminal/shell/commands/job-commands.ts';
 import { awk } from '#terminal/shell/awk/awk.ts';
@@ -59,7 +59,7 @@ export const TOOLS: Readonly<Record<string, ShellCommand>> = {
   ...WRAPPERS,
   ...CONTAINER_COMMANDS,
   ...PROCESS_COMMANDS,
-  ...EXPLAINED,
+  ...STUB_COMMANDS,
   grep,
   egrep: (frame, args, name) => grep(frame, ['-E', ...args], name),
   fgrep: (frame, args, name) => grep(frame, ['-F', ...args], name),

@@ -52,7 +52,7 @@ const isDetach = (word: string): boolean => word === '--detach' || /^-[it]*d[it]
  * Returns a container name for scripts that look up the etcd container, or undefined for a
  * human-readable listing.
  */
-function found(verb: string, after: readonly string[]): string | undefined {
+function lookUpContainer(verb: string, after: readonly string[]): string | undefined {
   if (verb === 'ps' || verb === 'container')
     return after.some((word) => /^-\w*q/.test(word) || word === '--quiet') ? 'etcd' : undefined;
   const at = after.findIndex((word) => word === '-o' || word === '--output');
@@ -109,7 +109,7 @@ const containers: ShellCommand = function* (frame, words, name) {
       return yield* detached(frame, after.slice(0, at), argv);
     if (at >= 0) return yield* frame.command(argv, frame);
   }
-  const container = found(verb, after);
+  const container = lookUpContainer(verb, after);
   if (container === undefined)
     yield* printError(
       frame,

@@ -9,15 +9,15 @@ import { print, type ExecContext } from '#terminal/shell/exec-context.ts';
 import {
   exportedFunction,
   makeLocal,
-  meant,
-  namesWith,
-  ownArray,
+  resolveNameref,
+  variableNamesWithPrefix,
+  writableArray,
   setVariable,
   variable,
   type ShellState,
 } from '#terminal/shell/state.ts';
-import { DECLARING_LOCALLY } from '#terminal/shell/words/assign.ts';
-import { integerIn } from '#terminal/shell/words/numbers.ts';
+import { LOCAL_DECLARATION_COMMANDS } from '#terminal/shell/words/assign.ts';
+import { evaluateInteger } from '#terminal/shell/words/numbers.ts';
 import { quoteWord } from '#base/text/shell-quote.ts';
 
 export const NAME = /^[A-Za-z_][A-Za-z0-9_]*$/;
@@ -44,7 +44,7 @@ function declarationOf<W>(
  * Implements `export`, `readonly`, `declare` and `local` for names and values. Bash's other
  * features are not supported.
  */
-export const exportNames: ShellCommand = function* (frame, args, name) {
+export const declareVariables: ShellCommand = function* (frame, args, name) {
   const { state } = frame;
   const { flags, rest: words } = readOptions(name, args, 'aAfFginprxlut');
   if ((name === 'export' || flags.has('x')) && flags.has('f')) {
@@ -60,8 +60,8 @@ export const exportNames: ShellCommand = function* (frame, args, name) {
     }
     return 0;
   }
-  if ((flags.has('p') || flags.has('f')) && DECLARING_LOCALLY.has(name)) {
-    const every = flags.has('f') ? [...state.functions.keys()].sort() : namesWith(state, '');
+  if ((flags.has('p') || flags.has('f')) && LOCAL_DECLARATION_COMMANDS.has(name)) {
+    const every = flags.has('f') ? [...state.functions.keys()].sort() : variableNamesWithPrefix(state, '');
     const texts = (words.length > 0 ? words : every).flatMap(
       (word) => declarationOf(state, word, flags.has('f')) ?? [],
     );
@@ -100,10 +100,10 @@ function declareOne<W>(
   const { state } = frame;
   const [key = '', value] = word.split(/=(.*)/s);
   if (!NAME.test(key)) throw new CommandError(`${name}: ${word}: not a valid identifier`);
-  if (DECLARING_LOCALLY.has(name) && !flags.has('g')) makeLocal(state, key);
-  if (flags.has('n') && DECLARING_LOCALLY.has(name)) {
+  if (LOCAL_DECLARATION_COMMANDS.has(name) && !flags.has('g')) makeLocal(state, key);
+  if (flags.has('n') && LOCAL_DECLARATION_COMMANDS.has(name)) {
     state.variables.set(key, {
-      value: meant(state, value ?? variable(state, key) ?? ''),
+      value: resolveNameref(state, value ?? variable(state, key) ?? ''),
       exported: false,
       isReference: true,
     });
@@ -116,9 +116,9 @@ function declareOne<W>(
   if (!state.arrays.has(key))
     state.variables.set(key, { value: undefined, ...old, exported, isInteger, letters });
   if (value !== undefined)
-    setVariable(state, key, isInteger ? String(integerIn(frame, value)) : value);
+    setVariable(state, key, isInteger ? String(evaluateInteger(frame, value)) : value);
   if (name !== 'readonly' && !flags.has('r')) return;
   const made = state.variables.get(key);
   if (made !== undefined) state.variables.set(key, { ...made, fixed: true });
-  else if (state.arrays.get(key)?.fixed === false) ownArray(state, key).fixed = true;
+  else if (state.arrays.get(key)?.fixed === false) writableArray(state, key).fixed = true;
 }

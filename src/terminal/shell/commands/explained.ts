@@ -6,14 +6,14 @@
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { printError } from '#terminal/shell/exec-context.ts';
 
-export const THERE = 'etcd, etcdctl and etcdutl are here already';
+export const ALREADY_INSTALLED = 'etcd, etcdctl and etcdutl are here already';
 
 /**
  * Command names, the message (after `NAME: `) and the exit code, which is 0 if a script can safely
  * continue.
  */
 const SENTENCES: readonly (readonly [string, string, 0 | 1])[] = [
-  ['unzip zip', `nothing to unpack: ${THERE}`, 0],
+  ['unzip zip', `nothing to unpack: ${ALREADY_INSTALLED}`, 0],
   ['mkfifo', 'there are no named pipes here: use `|`, `<( )` or a file', 1],
   ['xz bzip2 zstd', 'files are compressed with gzip here', 1],
   [
@@ -23,7 +23,7 @@ const SENTENCES: readonly (readonly [string, string, 0 | 1])[] = [
   ],
   [
     'yum dnf apt apt-get apk brew choco pacman zypper snap pip pip3 npm',
-    `nothing to install: ${THERE}`,
+    `nothing to install: ${ALREADY_INSTALLED}`,
     0,
   ],
   [
@@ -94,7 +94,7 @@ const explain = (sentence: string, code: number): ShellCommand =>
     return code;
   };
 
-export const EXPLAINED: Readonly<Record<string, ShellCommand>> = Object.fromEntries(
+export const STUB_COMMANDS: Readonly<Record<string, ShellCommand>> = Object.fromEntries(
   SENTENCES.flatMap(([names, sentence, code]) =>
     names.split(' ').map((name) => [name, explain(sentence, code)] as const),
   ),

@@ -11,7 +11,7 @@ import {
   signalScript,
 } from '#terminal/shell/commands/traps.ts';
 import { printError, print } from '#terminal/shell/exec-context.ts';
-import { jobLine, type Job } from '#terminal/shell/jobs.ts';
+import { formatJob, type Job } from '#terminal/shell/jobs.ts';
 import { Interrupted } from '#terminal/shell/task.ts';
 import { SHELL_PID } from '#terminal/shell/state.ts';
 
@@ -29,7 +29,7 @@ const jobs: ShellCommand = function* (frame, args) {
         (rest.length === 0 || rest.some((name) => all.find(name) === job)),
     );
   for (const job of list) {
-    const line = jobLine(job, job === all.list().at(-1));
+    const line = formatJob(job, job === all.list().at(-1));
     yield* print(
       frame,
       flags.has('p') ? `${job.pid}\n` : flags.has('l') ? line.replace('  ', `  ${job.pid} `) : line,
@@ -81,7 +81,7 @@ const wait: ShellCommand = function* (frame, args) {
         all.forget(first);
         return first.task.code;
       }
-      yield* frame.state.shared.host.sleep(JOB_LOOKS_MICROS);
+      yield* frame.state.shared.host.sleep(JOB_POLL_MICROS);
     }
     return 127;
   }
@@ -99,7 +99,7 @@ const wait: ShellCommand = function* (frame, args) {
 };
 
 /** Polling interval of `wait -n`. */
-const JOB_LOOKS_MICROS = 10_000;
+const JOB_POLL_MICROS = 10_000;
 
 /** Returns the `play` command equivalent to sending a signal to a member. */
 function playWords(signal: string, member: string): readonly string[] {

@@ -41,7 +41,7 @@ export function readOptions(
     ];
     const list = known.join(' ').replaceAll(':', '') || 'none';
     if (option === '--help' || option === '--version')
-      return new OwnHelp(`${tool} of etcd playground; options: ${list}\n`, 0);
+      return new HelpRequested(`${tool} of etcd playground; options: ${list}\n`, 0);
     return unsupported(tool, `option ${option}`, `there are ${list}`);
   };
   let at = 0;
@@ -84,7 +84,7 @@ export function readOptions(
 }
 
 /** Ends a command on `--help` or `--version`, which scripts use to check that it exists. */
-export class OwnHelp extends CommandError {}
+export class HelpRequested extends CommandError {}
 
 const needsValue = (form: string): boolean => /\w:$/.test(form);
 
@@ -93,7 +93,7 @@ export const unsupported = (tool: string, what: string, instead: string): Comman
   new CommandError(`${tool}: ${what} is not supported here: ${instead}`, 2);
 
 /** Creates a no-op command that only validates its options. */
-export const idle = (letters: string, long = ''): ShellCommand =>
+export const noopCommand = (letters: string, long = ''): ShellCommand =>
   /* eslint-disable-next-line require-yield -- it waits for nothing */
   function* (_frame, args, name) {
     readOptions(name, args, letters, long);

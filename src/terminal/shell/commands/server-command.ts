@@ -1,17 +1,17 @@
 /** The `etcd` command, which runs a member in the foreground or, with `&`, in the background. */
 
 import { resolvePath } from '#terminal/file-request.ts';
-import { ServerProblem } from '#terminal/etcd-flags/failure.ts';
+import { ServerStartError } from '#terminal/etcd-flags/failure.ts';
 import { flagList, USAGE } from '#terminal/etcd-flags/help.ts';
 import {
   loadingLine,
-  prepare,
+  prepareServerStart,
   startFromFile,
   type Preparation,
   type ServerStart,
 } from '#terminal/etcd-flags/start.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
-import { sentence } from '#terminal/shell/words/file-words.ts';
+import { capitalizeError } from '#terminal/shell/words/file-words.ts';
 import { printError, print, type ExecContext } from '#terminal/shell/exec-context.ts';
 import { environment } from '#terminal/shell/state.ts';
 import { Interrupted, type Task } from '#terminal/shell/task.ts';
@@ -30,8 +30,8 @@ export const etcdCommand: ShellCommand = function* (frame, args) {
   }
   const { state } = frame;
   const profile = state.shared.host.profile();
-  const prepared = orProblem([], () =>
-    prepare(args, environment(state, {}), { cwd: state.cwd, profile }),
+  const prepared = catchServerError([], () =>
+    prepareServerStart(args, environment(state, {}), { cwd: state.cwd, profile }),
   );
   switch (prepared.type) {
     case 'help':
@@ -50,12 +50,12 @@ export const etcdCommand: ShellCommand = function* (frame, args) {
   }
 };
 
-/** Runs `step`, converting a `ServerProblem` into a failed start. */
-function orProblem(lines: ServerStart['lines'], step: () => Preparation): Preparation {
+/** Runs `step`, converting a `ServerStartError` into a failed start. */
+function catchServerError(lines: ServerStart['lines'], step: () => Preparation): Preparation {
   try {
     return step();
   } catch (error) {
-    if (!(error instanceof ServerProblem)) throw error;
+    if (!(error instanceof ServerStartError)) throw error;
     return {
       type: 'ready',
       start: { lines, notes: [], outcome: { type: 'problem', problem: error } },
@@ -70,11 +70,11 @@ function* fromFile<W>(frame: ExecContext<W>, path: string): Task<ServerStart, W>
     path: resolvePath(path, state.cwd),
   });
   const lines = [loadingLine(path)];
-  const done = orProblem(lines, () => {
+  const done = catchServerError(lines, () => {
     if (answer.type !== 'data') {
       const reason =
-        answer.type === 'error' ? sentence(answer.message).toLowerCase() : 'cannot be read';
-      throw new ServerProblem('verify', `open ${path}: ${reason}`);
+        answer.type === 'error' ? capitalizeError(answer.message).toLowerCase() : 'cannot be read';
+      throw new ServerStartError('verify', `open ${path}: ${reason}`);
     }
     return {
       type: 'ready',

@@ -88,7 +88,7 @@ export const setOptions: ShellCommand = function* (frame, args) {
 const settingLine = (name: string, isOn: boolean): string =>
   `${name.padEnd(15)}\t${isOn ? 'on' : 'off'}\n`;
 
-const SHOPT_DONE = [
+const SHOPT_SUPPORTED = [
   'dotglob',
   'extglob',
   'failglob',
@@ -103,7 +103,7 @@ const SHOPT_DONE = [
 const SHOPT_HARMLESS =
   /^(?:expand_aliases|hist\w+|\w+hist|check\w+|\w+spell|\w*comp(?!at)\w*|autocd|huponexit|direxpand|force_fignore|mailwarn|promptvars)$/;
 /** Options that bash enables by default. */
-const SHOPT_USUAL = /^(?:extquote|globasciiranges|globskipdots|interactive_comments|sourcepath)$/;
+const SHOPT_DEFAULTS = /^(?:extquote|globasciiranges|globskipdots|interactive_comments|sourcepath)$/;
 /** Options that affect only rare cases. Setting one prints a notice, and the script continues. */
 const SHOPT_RARE =
   /^(?:compat\d\d|localvar_\w+|assoc_expand_once|cdable_vars|execfail|extdebug|gnu_errfmt|shift_verbose|varredir_close|xpg_echo)$/;
@@ -119,7 +119,7 @@ export const shopt: ShellCommand = function* (frame, args) {
       'set',
     );
   const isOn = (name: string): boolean => options.has(NAMES[name] ?? name);
-  for (const name of rest.length > 0 ? rest : SHOPT_DONE) {
+  for (const name of rest.length > 0 ? rest : SHOPT_SUPPORTED) {
     const restoring = flags.has('o')
       ? `set ${isOn(name) ? '-' : '+'}o`
       : `shopt -${isOn(name) ? 's' : 'u'}`;
@@ -135,11 +135,11 @@ export const shopt: ShellCommand = function* (frame, args) {
     else if (name === 'patsub_replacement')
       options[flags.has('u') ? 'add' : 'delete'](PLAIN_AMPERSAND);
     else if (flags.has('u')) options.delete(name);
-    else if (SHOPT_DONE.includes(name) || SHOPT_HARMLESS.test(name) || SHOPT_USUAL.test(name))
+    else if (SHOPT_SUPPORTED.includes(name) || SHOPT_HARMLESS.test(name) || SHOPT_DEFAULTS.test(name))
       options.add(name);
     else if (SHOPT_RARE.test(name))
       yield* printError(frame, `shopt: ${name} changes nothing here\n`);
-    else throw unsupported('shopt', name, `there are ${SHOPT_DONE.join(' ')}`);
+    else throw unsupported('shopt', name, `there are ${SHOPT_SUPPORTED.join(' ')}`);
   }
   return changes || rest.every(isOn) ? 0 : 1;
 };

@@ -5,7 +5,7 @@ import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
 import { print, type ExecContext } from '#terminal/shell/exec-context.ts';
 import { ExitShell } from '#terminal/shell/leave.ts';
-import { endFed } from '#terminal/shell/redirect.ts';
+import { closeOutputSubstitutions } from '#terminal/shell/redirect.ts';
 import { Interrupted, type Task } from '#terminal/shell/task.ts';
 import { quoteWord } from '#base/text/shell-quote.ts';
 
@@ -66,7 +66,7 @@ export function signalScript<W>({ state }: ExecContext<W>, name: string): boolea
 }
 
 /** Handles signals that a script sent to itself. Called between commands. */
-export function* takeSignals<W>(frame: ExecContext<W>): Task<void, W> {
+export function* handlePendingSignals<W>(frame: ExecContext<W>): Task<void, W> {
   const { script, traps } = frame.state;
   if (script?.state !== frame.state) return;
   for (const name of script.pending) {
@@ -148,7 +148,7 @@ export function* runScript<W>(frame: ExecContext<W>, text: string, title: string
   state.script = script;
   try {
     const code = yield* withTraps(frame, () => frame.script(text, frame, title));
-    yield* endLasting(frame);
+    yield* closeExecRedirects(frame);
     return code;
   } catch (error) {
     if (!(error instanceof Interrupted && script.hasEnded)) throw error;
@@ -160,6 +160,6 @@ export function* runScript<W>(frame: ExecContext<W>, text: string, title: string
 }
 
 /** Ends the process substitutions started by `exec > >(…)` when the script exits. */
-function* endLasting<W>(frame: ExecContext<W>): Task<void, W> {
-  for (const streams of frame.state.lasting.values()) yield* endFed(streams, frame);
+function* closeExecRedirects<W>(frame: ExecContext<W>): Task<void, W> {
+  for (const streams of frame.state.lasting.values()) yield* closeOutputSubstitutions(streams, frame);
 }

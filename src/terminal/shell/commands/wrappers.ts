@@ -6,17 +6,17 @@ import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, splitAssignments } from '#terminal/shell/commands/options.ts';
 import { SET_LETTERS, setOptions } from '#terminal/shell/commands/set-options.ts';
 import { printError, type ExecContext, print } from '#terminal/shell/exec-context.ts';
-import { empty, openFile } from '#terminal/shell/redirect.ts';
-import { guarded } from '#terminal/shell/problem.ts';
+import { createOrTruncate, openFile } from '#terminal/shell/redirect.ts';
+import { runGuarded } from '#terminal/shell/problem.ts';
 import { Pipe } from '#terminal/shell/pipe.ts';
 import { childShell, environment, fork, variable } from '#terminal/shell/state.ts';
 import { readAll } from '#terminal/shell/streams.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { deliveredAs, runScript, signalCode, signalName } from '#terminal/shell/commands/traps.ts';
-import { sentence } from '#terminal/shell/words/file-words.ts';
+import { capitalizeError } from '#terminal/shell/words/file-words.ts';
 import { ExitShell } from '#terminal/shell/leave.ts';
 import { parse } from 'unbash';
-import { spanMicros } from '#terminal/shell/tools/span.ts';
+import { parseIntervalMicros } from '#terminal/shell/tools/span.ts';
 import { EMPTY_BYTES, textOfBytes } from '#base/bytes.ts';
 import { quoteWords } from '#base/text/shell-quote.ts';
 
@@ -78,7 +78,7 @@ const nohup: ShellCommand = function* (frame, given) {
   if (stdout.type !== 'direct' || !stdout.terminal) return yield* frame.command(args, frame);
   yield* printError(frame, "nohup: ignoring input and appending output to 'nohup.out'\n");
   const opened = yield* openFile('nohup.out', true, frame);
-  yield* empty(opened, frame);
+  yield* createOrTruncate(opened, frame);
   const file = { type: 'file', file: opened } as const;
   const both = stderr.type === 'direct' && stderr.terminal ? file : stderr;
   return yield* frame.command(args, {
@@ -88,7 +88,7 @@ const nohup: ShellCommand = function* (frame, given) {
 };
 
 /** Creates a wrapper that simply runs its command. Priorities and buffering are not simulated. */
-const passing = (letters: string, long = ''): ShellCommand =>
+const passThrough = (letters: string, long = ''): ShellCommand =>
   function* (frame, args, name) {
     const { rest } = readOptions(name, args, `+${letters}`, long);
     return rest.length === 0 ? 0 : yield* frame.command(rest, frame);
@@ -115,15 +115,15 @@ function* timeout<W>(frame: ExecContext<W>, args: readonly string[]): Task<numbe
   );
   const [span = '', ...argv] = rest;
   const sent = signalName(flags.get('s') ?? 'TERM', 'timeout');
-  const grace = spanMicros(flags.get('k') ?? '');
-  const micros = spanMicros(span);
+  const grace = parseIntervalMicros(flags.get('k') ?? '');
+  const micros = parseIntervalMicros(span);
   if (micros === undefined || argv.length === 0)
     throw new CommandError(`timeout: invalid time interval '${span}'`, 125);
   const { shared, group } = frame.state;
   const own = shared.scheduler.newGroup('timeout');
   const state = fork(frame.state, own);
   const task = shared.scheduler.spawn(
-    guarded({ ...frame, state }, (f) => frame.command(['command', ...argv], f)),
+    runGuarded({ ...frame, state }, (f) => frame.command(['command', ...argv], f)),
     own,
   );
   let isLate = false;
@@ -164,7 +164,7 @@ const watch: ShellCommand = function* (frame, args) {
     '+n:dtcpbxe',
     'interval=n differences=d no-title=t color=c precise=p exec=x errexit=e',
   );
-  const every = spanMicros(flags.get('n') ?? '2');
+  const every = parseIntervalMicros(flags.get('n') ?? '2');
   if (words.length === 0 || every === undefined || every <= 0)
     throw new CommandError('watch: usage: watch [-n SECONDS] COMMAND', 1);
   for (let round = 0; round < WATCH_ROUNDS_MAX; round++) {
@@ -182,7 +182,7 @@ const watch: ShellCommand = function* (frame, args) {
   return 0;
 };
 
-const LOCK_LOOKS_MICROS = 100_000;
+const LOCK_POLL_MICROS = 100_000;
 
 /**
  * Implements `flock FILE COMMAND…` and `flock N`, which locks a file descriptor until it is closed.
@@ -216,9 +216,9 @@ const flock: ShellCommand = function* (frame, args) {
       : Infinity;
   while (locks.has(file.path) && locks.get(file.path) !== file) {
     if (host.now() >= until) return Number(flags.get('E') ?? '1');
-    yield* host.sleep(LOCK_LOOKS_MICROS);
+    yield* host.sleep(LOCK_POLL_MICROS);
   }
-  yield* empty(file, frame);
+  yield* createOrTruncate(file, frame);
   locks.set(file.path, file);
   if (isNumber) return 0;
   try {
@@ -273,7 +273,7 @@ function* sh<W>(frame: ExecContext<W>, args: readonly string[], name: string): T
     });
     if (answer.type !== 'data')
       throw new CommandError(
-        `${name}: ${first}: ${answer.type === 'error' ? sentence(answer.message) : 'cannot be read'}`,
+        `${name}: ${first}: ${answer.type === 'error' ? capitalizeError(answer.message) : 'cannot be read'}`,
         127,
       );
     return yield* run(textOfBytes(answer.data), first, rest.slice(1));
@@ -296,10 +296,10 @@ export const WRAPPERS: Readonly<Record<string, ShellCommand>> = {
   bash: sh,
   dash: sh,
   zsh: sh,
-  nice: passing('n:0123456789', 'adjustment=n'),
-  ionice: passing('tc:n:p:', 'ignore=t class=c classdata=n'),
-  builtin: passing(''),
+  nice: passThrough('n:0123456789', 'adjustment=n'),
+  ionice: passThrough('tc:n:p:', 'ignore=t class=c classdata=n'),
+  builtin: passThrough(''),
   exec,
-  stdbuf: passing('i:o:e:', 'input=i output=o error=e'),
+  stdbuf: passThrough('i:o:e:', 'input=i output=o error=e'),
   setsid,
 };

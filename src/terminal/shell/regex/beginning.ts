@@ -3,7 +3,7 @@
  * text much faster than ours. It has no loops, so the work per position is bounded.
  */
 
-import type { Step } from '#terminal/shell/regex/compile.ts';
+import type { RegexStep } from '#terminal/shell/regex/compile.ts';
 
 const LENGTH_MAX = 16;
 /** Limits on the initial alternatives and on how many more later forks may add. */
@@ -11,17 +11,17 @@ const FIRST_WAYS_MAX = 1000;
 const MORE_WAYS_MAX = 16;
 const OPTIONAL_MAX = 500;
 
-interface Way {
+interface Prefix {
   readonly source: string;
-  readonly step: Step;
+  readonly step: RegexStep;
 }
 
 /**
  * Extends a prefix by one character or anchor. Returns it unchanged if the continuations cannot be
  * determined.
  */
-function longer(way: Way, anyCase: boolean): readonly Way[] {
-  const ways: Way[] = [];
+function extendPrefix(way: Prefix, anyCase: boolean): readonly Prefix[] {
+  const ways: Prefix[] = [];
   const steps = new Set([way.step]);
   for (const step of steps) {
     if (steps.size > 2 * FIRST_WAYS_MAX) return [way];
@@ -38,7 +38,7 @@ function longer(way: Way, anyCase: boolean): readonly Way[] {
  * Recognizes a leading bounded run, as in `.{0,40}word`, a common way to show context in a long
  * line.
  */
-function optionalRun(first: Step, anyCase: boolean): Way | undefined {
+function optionalRun(first: RegexStep, anyCase: boolean): Prefix | undefined {
   if (
     first.type !== 'fork' ||
     first.next.type !== 'character' ||
@@ -46,7 +46,7 @@ function optionalRun(first: Step, anyCase: boolean): Way | undefined {
   )
     return undefined;
   const { test } = first.next;
-  let step: Step = first;
+  let step: RegexStep = first;
   for (let count = 1; count <= OPTIONAL_MAX; count++) {
     if (
       step.type !== 'fork' ||
@@ -61,12 +61,12 @@ function optionalRun(first: Step, anyCase: boolean): Way | undefined {
   return undefined;
 }
 
-export function beginningOf(first: Step, anyCase: boolean): RegExp {
+export function buildPrefixRegex(first: RegexStep, anyCase: boolean): RegExp {
   const run = optionalRun(first, anyCase);
-  let ways = run === undefined ? longer({ source: '', step: first }, anyCase) : [run];
+  let ways = run === undefined ? extendPrefix({ source: '', step: first }, anyCase) : [run];
   const most = ways.length + MORE_WAYS_MAX;
   for (let length = 1; length < LENGTH_MAX; length++) {
-    const next = ways.flatMap((way) => longer(way, anyCase));
+    const next = ways.flatMap((way) => extendPrefix(way, anyCase));
     if (next.length > most) break;
     ways = next;
   }

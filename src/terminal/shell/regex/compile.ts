@@ -17,33 +17,33 @@ import {
  */
 export type Dialect = 'posix' | 'awk' | 'perl';
 
-export type Step =
+export type RegexStep =
   | { readonly type: 'end' }
-  | { readonly type: 'character' | 'anchor'; readonly test: RegExp; readonly next: Step }
+  | { readonly type: 'character' | 'anchor'; readonly test: RegExp; readonly next: RegexStep }
   /** `next` is tried first. For loops, the links are patched after creation. */
-  | { readonly type: 'fork'; readonly id: number; next: Step; other: Step }
+  | { readonly type: 'fork'; readonly id: number; next: RegexStep; other: RegexStep }
   /** Group N spans marks 2N and 2N + 1. `again` is a backreference. */
-  | { readonly type: 'mark'; readonly slot: number; readonly next: Step }
+  | { readonly type: 'mark'; readonly slot: number; readonly next: RegexStep }
   | {
       readonly type: 'again';
       readonly slot: number;
       readonly anyCase: boolean;
-      readonly next: Step;
+      readonly next: RegexStep;
     }
   | {
       readonly type: 'look';
-      readonly inner: Step;
+      readonly inner: RegexStep;
       readonly backwards: boolean;
       readonly wanted: boolean;
-      readonly next: Step;
+      readonly next: RegexStep;
     }
   /** `(?~…)`, used for the shell's `!(…)`. Matches any text that `inner` does not match in full. */
-  | { readonly type: 'except'; readonly inner: Step; readonly next: Step };
+  | { readonly type: 'except'; readonly inner: RegexStep; readonly next: RegexStep };
 
 /** A subexpression, which builds its steps in front of `next`. */
-type Part = (next: Step, backwards: boolean) => Step;
+type Part = (next: RegexStep, backwards: boolean) => RegexStep;
 
-const END: Step = { type: 'end' };
+const END: RegexStep = { type: 'end' };
 const PARTS_MAX = 200_000;
 const DEPTH_MAX = 100;
 const REPETITION = /[*+?]|\{(?:\d+|\d*,\d*)\}/y;
@@ -68,8 +68,8 @@ const inRow =
   (next, backwards) =>
     (backwards ? parts : parts.toReversed()).reduce((after, part) => part(after, backwards), next);
 
-export class Compiled {
-  readonly first: Step;
+export class CompiledRegex {
+  readonly first: RegexStep;
   /** Group names, with the whole match at index 0. */
   readonly names: (string | undefined)[] = [undefined];
   forks = 0;
@@ -98,7 +98,7 @@ export class Compiled {
     return text;
   }
 
-  #fork(next: Step, other: Step): Extract<Step, { readonly type: 'fork' }> {
+  #fork(next: RegexStep, other: RegexStep): Extract<RegexStep, { readonly type: 'fork' }> {
     return { type: 'fork', id: this.forks++, next, other };
   }
 

@@ -4,8 +4,8 @@
  */
 
 import { CommandError } from '#terminal/shell/command-error.ts';
-import { beginningOf } from '#terminal/shell/regex/beginning.ts';
-import { Compiled, type Dialect } from '#terminal/shell/regex/compile.ts';
+import { buildPrefixRegex } from '#terminal/shell/regex/beginning.ts';
+import { CompiledRegex, type Dialect } from '#terminal/shell/regex/compile.ts';
 import { Search, widthAt, type Marks } from '#terminal/shell/regex/search.ts';
 import { POSIX_SET } from '#terminal/shell/regex/sets.ts';
 
@@ -20,16 +20,16 @@ export interface Match extends Span {
 }
 
 export class Regex {
-  readonly #compiled: Compiled;
+  readonly #compiled: CompiledRegex;
   readonly #isPerl: boolean;
   readonly #backwards: boolean;
   readonly #anyCase: boolean;
-  #beginning: RegExp | undefined;
+  #prefix: RegExp | undefined;
 
   constructor(source: string, dialect: Dialect, flags: string) {
     this.#isPerl = dialect === 'perl';
     this.#backwards = flags.includes('<');
-    this.#compiled = new Compiled(source, dialect, flags, this.#backwards);
+    this.#compiled = new CompiledRegex(source, dialect, flags, this.#backwards);
     this.#anyCase = flags.includes('i') || source.startsWith('(?i)');
   }
 
@@ -98,15 +98,15 @@ export class Regex {
 
   #marks(text: string, from: number, takesFirst: boolean, work = { done: 0 }): Marks | undefined {
     const search = new Search(this.#compiled, text, from, false, work);
-    this.#beginning ??= beginningOf(this.#compiled.first, this.#anyCase);
+    this.#prefix ??= buildPrefixRegex(this.#compiled.first, this.#anyCase);
     let best: Marks | undefined;
     const accept = (end: number, marks: Marks): boolean => {
       if (end > (best?.[1] ?? -1)) best = marks.with(1, end);
       return takesFirst || end === text.length;
     };
     for (let at = from; ; at += widthAt(text, at)) {
-      this.#beginning.lastIndex = at;
-      at = this.#beginning.exec(text)?.index ?? -1;
+      this.#prefix.lastIndex = at;
+      at = this.#prefix.exec(text)?.index ?? -1;
       if (at < 0) return undefined;
       search.skipTo(at);
       search.follow(this.#compiled.first, at, [at, at], accept);
@@ -119,8 +119,8 @@ const spanOf = (text: string, at: number | undefined, end: number | undefined): 
   at === undefined ? undefined : { at, text: text.slice(at, end) };
 
 /** Cache that avoids recompiling inside loops. Cleared when full. */
-const KNOWN = new Map<string, Regex>();
-const KNOWN_MAX = 64;
+const CACHE = new Map<string, Regex>();
+const CACHE_MAX = 64;
 
 /**
  * Compiles a regex, or returns undefined if it is invalid.
@@ -128,13 +128,13 @@ const KNOWN_MAX = 64;
  */
 export function tryRegex(source: string, dialect: Dialect, flags = ''): Regex | undefined {
   const key = `${dialect} ${flags} ${source}`;
-  if (KNOWN.size >= KNOWN_MAX) KNOWN.clear();
+  if (CACHE.size >= CACHE_MAX) CACHE.clear();
   try {
-    if (!KNOWN.has(key)) KNOWN.set(key, new Regex(source, dialect, flags));
+    if (!CACHE.has(key)) CACHE.set(key, new Regex(source, dialect, flags));
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
   }
-  return KNOWN.get(key);
+  return CACHE.get(key);
 }
 
 /** @throws CommandError */
@@ -154,7 +154,7 @@ const BASIC_TOKEN = new RegExp(`${POSIX_SET.source}|\\\\?[^]`, 'g');
  * Converts a basic regex (grep, or sed without -E), where `\(` groups and `(` is literal, to an
  * extended one.
  */
-export function extendedOf(basic: string): string {
+export function basicToExtended(basic: string): string {
   const tokens = basic.match(BASIC_TOKEN) ?? [];
   const isFirst = (i: number): boolean => i === 0 || /^\\[(|]/.test(tokens[i - 1] ?? '');
   const isItself = (token: string, i: number): boolean =>

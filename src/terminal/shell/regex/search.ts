@@ -5,7 +5,7 @@
  */
 
 import { CommandError } from '#terminal/shell/command-error.ts';
-import type { Compiled, Step } from '#terminal/shell/regex/compile.ts';
+import type { CompiledRegex, RegexStep } from '#terminal/shell/regex/compile.ts';
 
 const WORK_MAX = 40_000_000;
 /**
@@ -30,7 +30,7 @@ export const widthAt = (text: string, at: number): number =>
  * next.
  */
 export class Search {
-  readonly #compiled: Compiled;
+  readonly #compiled: CompiledRegex;
   readonly #text: string;
   #origin: number;
   readonly #backwards: boolean;
@@ -42,7 +42,7 @@ export class Search {
   #lastPlaces: number[] = [];
 
   constructor(
-    compiled: Compiled,
+    compiled: CompiledRegex,
     text: string,
     origin: number,
     backwards: boolean,
@@ -101,8 +101,8 @@ export class Search {
   }
 
   /** Matches a backreference and returns its end position, or undefined if it does not match. */
-  #afterAgain(
-    { slot, anyCase }: Extract<Step, { readonly type: 'again' }>,
+  #matchBackreference(
+    { slot, anyCase }: Extract<RegexStep, { readonly type: 'again' }>,
     at: number,
     marks: Marks,
   ): number | undefined {
@@ -117,7 +117,7 @@ export class Search {
   }
 
   /** Returns every end position of a match from the origin. */
-  ends(first: Step): ReadonlySet<number> {
+  ends(first: RegexStep): ReadonlySet<number> {
     const ends = new Set<number>();
     this.follow(first, this.#origin, [], (end) => {
       ends.add(end);
@@ -130,7 +130,7 @@ export class Search {
    * @returns The marks of the accepted match.
    * @throws CommandError
    */
-  follow(first: Step, from: number, given: Marks, accept: Accept): Marks | undefined {
+  follow(first: RegexStep, from: number, given: Marks, accept: Accept): Marks | undefined {
     const text = this.#text;
     const ways = [{ step: first, at: from, marks: given }];
     for (let way = ways.pop(); way !== undefined; way = ways.pop()) {
@@ -153,7 +153,7 @@ export class Search {
           changed[step.slot] = at;
           marks = changed;
         } else if (step.type === 'again') {
-          const end = this.#afterAgain(step, at, marks);
+          const end = this.#matchBackreference(step, at, marks);
           if (end === undefined) break;
           at = end;
         } else if (step.type === 'look') {

@@ -3,7 +3,7 @@
  * installed.
  */
 
-import { THERE } from '#terminal/shell/commands/explained.ts';
+import { ALREADY_INSTALLED } from '#terminal/shell/commands/explained.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
 import { isExcluded } from '#terminal/shell/words/pattern.ts';
 import { formatDate } from '#terminal/text/dates.ts';
@@ -13,15 +13,15 @@ import { CommandError } from '#terminal/shell/command-error.ts';
 import { resolvePath } from '#terminal/file-request.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { printError, type ExecContext, print } from '#terminal/shell/exec-context.ts';
-import { sentence } from '#terminal/shell/words/file-words.ts';
+import { capitalizeError } from '#terminal/shell/words/file-words.ts';
 import { readAll } from '#terminal/shell/streams.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { unpack } from '#base/files/unpack.ts';
 import { bytesOfText, concatBytes, EMPTY_BYTES, textOfBytes, type Bytes } from '#base/bytes.ts';
-import { exists, writeWhole } from '#terminal/shell/tools/whole-file.ts';
-import { ask, changedAt, setTime } from '#terminal/shell/tools/file-tools.ts';
+import { exists, overwriteFile } from '#terminal/shell/tools/whole-file.ts';
+import { requestFile, changedAt, setTime } from '#terminal/shell/tools/file-tools.ts';
 
-const NOTHING_TO_UNPACK = `nothing to unpack: ${THERE}`;
+const NOTHING_TO_UNPACK = `nothing to unpack: ${ALREADY_INSTALLED}`;
 const BLOCK = 512;
 const UNPACKED_BYTES_MAX = 256 << 20;
 
@@ -59,12 +59,12 @@ const gzip: ShellCommand = function* (frame, args, tool) {
   let code = 0;
   for (const name of rest) {
     const path = resolvePath(name, frame.state.cwd);
-    const answer = yield* ask(frame, { type: 'read', path });
+    const answer = yield* requestFile(frame, { type: 'read', path });
     if (answer.type !== 'data') {
       const why = isUnpacking
         ? NOTHING_TO_UNPACK
         : answer.type === 'error'
-          ? `${name}: ${sentence(answer.message)}`
+          ? `${name}: ${capitalizeError(answer.message)}`
           : `${name} is a directory -- ignored`;
       yield* printError(frame, `${tool}: ${why}\n`);
       if (!isUnpacking || flags.has('t')) code = 1;
@@ -81,15 +81,15 @@ const gzip: ShellCommand = function* (frame, args, tool) {
     const made = isUnpacking ? path.slice(0, -3) : `${path}.gz`;
     if (!flags.has('f') && (yield* exists(frame, made)))
       throw new CommandError(`${tool}: ${made} already exists; not overwritten`, 2);
-    yield* writeWhole(frame, tool, made, data);
+    yield* overwriteFile(frame, tool, made, data);
     if (flags.has('v')) yield* printError(frame, `${name}: -- created ${made}\n`);
     yield* setTime(frame, made, yield* changedAt(frame, path));
-    if (!flags.has('k')) yield* ask(frame, { type: 'remove', path, recursive: false });
+    if (!flags.has('k')) yield* requestFile(frame, { type: 'remove', path, recursive: false });
   }
   return code;
 };
 
-interface Member {
+interface ArchiveEntry {
   readonly name: string;
   readonly isFolder: boolean;
   readonly data: Bytes;
@@ -102,7 +102,7 @@ const headerChecksum = (header: Bytes): number =>
   header.reduce((sum, byte, i) => sum + (i >= 148 && i < 156 ? 0x20 : byte), 0);
 
 /** Encodes one archive entry in POSIX ustar format. */
-function memberBytes({ name, isFolder, data }: Member, seconds: number): Bytes {
+function memberBytes({ name, isFolder, data }: ArchiveEntry, seconds: number): Bytes {
   const full = isFolder && !name.endsWith('/') ? `${name}/` : name;
   const cut = full.length > 100 ? full.indexOf('/', full.length - 101) : -1;
   const header = new Uint8Array(BLOCK);
@@ -123,9 +123,9 @@ function memberBytes({ name, isFolder, data }: Member, seconds: number): Bytes {
 const notAnArchive = (): CommandError =>
   new CommandError('tar: This does not look like a tar archive', 2);
 
-function membersOf(archive: Bytes): readonly Member[] {
+function membersOf(archive: Bytes): readonly ArchiveEntry[] {
   if (archive.length % BLOCK !== 0) throw notAnArchive();
-  const members: Member[] = [];
+  const members: ArchiveEntry[] = [];
   const text = (at: number, from: number, length: number): string =>
     textOfBytes(archive.subarray(at + from, at + from + length)).replace(/\0.*/s, '');
   for (let at = 0; at + BLOCK <= archive.length && archive[at] !== 0;) {
@@ -159,11 +159,11 @@ function* gather<W>(
   folder: string,
   name: string,
   keepsRoot: boolean,
-): Task<readonly Member[], W> {
+): Task<readonly ArchiveEntry[], W> {
   const path = resolvePath(name, folder);
-  const answer = yield* ask(frame, { type: 'list', path });
+  const answer = yield* requestFile(frame, { type: 'list', path });
   if (answer.type !== 'names') {
-    const why = answer.type === 'error' ? sentence(answer.message) : 'cannot be read';
+    const why = answer.type === 'error' ? capitalizeError(answer.message) : 'cannot be read';
     throw new CommandError(
       `tar: ${name}: Cannot stat: ${why}\ntar: Exiting with failure status due to previous errors`,
       2,
@@ -171,10 +171,10 @@ function* gather<W>(
   }
   const shown = name.replace(/^\/+/, keepsRoot ? '/' : '').replace(/(?<=^\/|[^/])\/+$/, '');
   if (!answer.folder) {
-    const read = yield* ask(frame, { type: 'read', path });
+    const read = yield* requestFile(frame, { type: 'read', path });
     return read.type === 'data' ? [{ name: shown, isFolder: false, data: read.data }] : [];
   }
-  const members: Member[] = [{ name: `${shown}/`, isFolder: true, data: EMPTY_BYTES }];
+  const members: ArchiveEntry[] = [{ name: `${shown}/`, isFolder: true, data: EMPTY_BYTES }];
   for (const entry of answer.entries)
     members.push(
       ...(yield* gather(
@@ -187,7 +187,7 @@ function* gather<W>(
   return members;
 }
 
-const longLine = ({ name, isFolder, data, seconds = 0 }: Member): string =>
+const longLine = ({ name, isFolder, data, seconds = 0 }: ArchiveEntry): string =>
   `${isFolder ? 'drwxr-xr-x' : '-rw-r--r--'} you/you ${String(data.length).padStart(11)} ${formatDate(seconds * 1000, 0, '%F %R')} ${name}\n`;
 
 const LONG =
@@ -212,7 +212,7 @@ const tar: ShellCommand = function* (frame, args) {
   const file = flags.get('f') ?? '-';
   const isPlain = file === '-';
   const path = resolvePath(file, frame.state.cwd);
-  const list = (members: readonly Member[]): string =>
+  const list = (members: readonly ArchiveEntry[]): string =>
     members.map(({ name }) => `${name}\n`).join('');
   if (flags.has('c')) {
     if (rest.length === 0)
@@ -221,7 +221,7 @@ const tar: ShellCommand = function* (frame, args) {
       throw unsupported('tar', 'packing with -j or -J', 'use -z');
     if (each('C').length > 1)
       throw unsupported('tar', 'a second -C', 'copy the files into one folder');
-    const members: Member[] = [];
+    const members: ArchiveEntry[] = [];
     for (const name of rest)
       members.push(
         ...(yield* gather(frame, folder, name, flags.has('P'))).filter(
@@ -237,10 +237,10 @@ const tar: ShellCommand = function* (frame, args) {
     const data = flags.has('z') ? packed(archive) : archive;
     if (flags.has('v')) yield* (isPlain ? printError : print)(frame, list(members));
     if (isPlain) yield* print(frame, data);
-    else yield* writeWhole(frame, 'tar', path, data);
+    else yield* overwriteFile(frame, 'tar', path, data);
     if (flags.has('remove-files'))
       for (const { name } of members.toReversed())
-        yield* ask(frame, {
+        yield* requestFile(frame, {
           type: 'remove',
           path: resolvePath(name, rest[0]?.startsWith('/') === true ? '/' : folder),
           recursive: false,
@@ -251,7 +251,7 @@ const tar: ShellCommand = function* (frame, args) {
     throw new CommandError("tar: You must specify one of the '-ctx' options", 2);
   const answer = isPlain
     ? ({ type: 'data', data: yield* readAll(frame.streams.stdin) } as const)
-    : yield* ask(frame, { type: 'read', path });
+    : yield* requestFile(frame, { type: 'read', path });
   if (answer.type !== 'data') {
     // Tutorials extract archives that were never downloaded here, but listing one to verify a
     // backup must fail if it is missing.
@@ -289,12 +289,12 @@ const tar: ShellCommand = function* (frame, args) {
     const target = resolvePath(flags.has('P') ? place : `./${place}`, folder);
     if (flags.has('k') && !isFolder && (yield* exists(frame, target)))
       throw new CommandError(`tar: ${place}: Cannot open: File exists`, 2);
-    yield* ask(frame, {
+    yield* requestFile(frame, {
       type: 'mkdir',
       path: isFolder ? target : resolvePath('..', target),
       parents: true,
     });
-    if (!isFolder) yield* writeWhole(frame, 'tar', target, data);
+    if (!isFolder) yield* overwriteFile(frame, 'tar', target, data);
   }
   return 0;
 };

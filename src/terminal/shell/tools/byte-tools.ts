@@ -2,7 +2,7 @@
 
 import { CommandError } from '#terminal/shell/command-error.ts';
 import { readOptions } from '#terminal/shell/commands/options.ts';
-import { spend } from '#terminal/shell/loop.ts';
+import { chargeIteration } from '#terminal/shell/loop.ts';
 import { base64, fromBase64 } from '#base/text/base64.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { print } from '#terminal/shell/exec-context.ts';
@@ -65,7 +65,7 @@ const yes: ShellCommand = function* (frame, args) {
   const line = `${rest.length === 0 ? 'y' : rest.join(' ')}\n`;
   for (;;) {
     yield* print(frame, line.repeat(SEQUENCE_PIECE));
-    yield* spend(frame);
+    yield* chargeIteration(frame);
   }
 };
 

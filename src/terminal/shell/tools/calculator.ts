@@ -4,7 +4,7 @@ import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions } from '#terminal/shell/commands/options.ts';
 import { printError, print } from '#terminal/shell/exec-context.ts';
-import { extendedOf, regexOf } from '#terminal/shell/regex/regex.ts';
+import { basicToExtended, regexOf } from '#terminal/shell/regex/regex.ts';
 import { readAll } from '#terminal/shell/streams.ts';
 import { openInputs } from '#terminal/shell/tools/inputs.ts';
 import { textOfBytes } from '#base/bytes.ts';
@@ -20,7 +20,7 @@ const SCALE_MAX = 1000;
 const POWER_MAX = 10_000;
 const DEPTH_MAX = 100;
 
-class BcProblem extends Error {}
+class BcError extends Error {}
 
 const scaled = ({ units, scale }: Decimal, to: number): bigint =>
   to >= scale ? units * 10n ** BigInt(to - scale) : units / 10n ** BigInt(scale - to);
@@ -68,12 +68,12 @@ class Bc {
         continue;
       }
       if (/^(if|while|for|define|print|read)$/.test(token))
-        throw new BcProblem(`${token} is not supported here`);
+        throw new BcError(`${token} is not supported here`);
       const isSilent =
         /^[a-z_]/.test(token) && /^[-+*/%^]?=$/.test(this.#tokens[this.#at + 1] ?? '');
       const value = this.#value();
       const next = this.#tokens[this.#at];
-      if (next !== undefined && next !== '\n' && next !== ';') throw new BcProblem('syntax error');
+      if (next !== undefined && next !== '\n' && next !== ';') throw new BcError('syntax error');
       if (!isSilent) yield `${this.#text(value)}\n`;
     }
   }
@@ -90,7 +90,7 @@ class Bc {
   }
 
   #value(): Decimal {
-    if (++this.#depth > DEPTH_MAX) throw new BcProblem('nested too deeply');
+    if (++this.#depth > DEPTH_MAX) throw new BcError('nested too deeply');
     try {
       const [name = '', operator = ''] = this.#tokens.slice(this.#at, this.#at + 2);
       if (!/^[a-z_]/.test(name) || !/^[-+*/%^]?=$/.test(operator)) return this.#compared();
@@ -105,7 +105,7 @@ class Bc {
               given,
             );
       if (name === 'scale' && (whole(value) < 0 || whole(value) > SCALE_MAX))
-        throw new BcProblem(`scale goes to ${SCALE_MAX} here`);
+        throw new BcError(`scale goes to ${SCALE_MAX} here`);
       this.#variables.set(name, value);
       return value;
     } finally {
@@ -184,14 +184,14 @@ class Bc {
         };
       }
       case '/':
-        if (b.units === 0n) throw new BcProblem('Divide by zero');
+        if (b.units === 0n) throw new BcError('Divide by zero');
         return { units: scaled(a, setting + b.scale) / b.units, scale: setting };
       case '%':
         return this.#combined('-', a, this.#exact(this.#combined('/', a, b), b));
       default: {
         const times = whole(b);
         if (Math.abs(times) * String(a.units).length > POWER_MAX)
-          throw new BcProblem('this power is too large here');
+          throw new BcError('this power is too large here');
         if (times < 0)
           return this.#combined(
             '/',
@@ -220,18 +220,18 @@ class Bc {
     }
     if (token === '(') {
       const value = this.#value();
-      if (!this.#take(')')) throw new BcProblem('syntax error');
+      if (!this.#take(')')) throw new BcError('syntax error');
       return value;
     }
     if (/^[0-9A-F.]/.test(token)) return this.#literal(token);
-    if (!/^[a-z_]/.test(token)) throw new BcProblem('syntax error');
+    if (!/^[a-z_]/.test(token)) throw new BcError('syntax error');
     if (!this.#take('(')) return this.#variables.get(token) ?? { units: 0n, scale: 0 };
     const argument = this.#value();
-    if (!this.#take(')')) throw new BcProblem('syntax error');
+    if (!this.#take(')')) throw new BcError('syntax error');
     if (token === 'length')
       return { units: BigInt(String(argument.units).replace('-', '').length), scale: 0 };
     if (token !== 'sqrt' || argument.units < 0n)
-      throw new BcProblem(`${token}() is not supported here`);
+      throw new BcError(`${token}() is not supported here`);
     const scale = Math.max(this.#number('scale'), argument.scale);
     return { units: rootOf(scaled(argument, 2 * scale)), scale };
   }
@@ -268,7 +268,7 @@ const bc: ShellCommand = function* (frame, args) {
     try {
       for (const line of machine.lines()) yield* print(frame, line);
     } catch (error) {
-      if (!(error instanceof BcProblem)) throw error;
+      if (!(error instanceof BcError)) throw error;
       yield* printError(frame, `(standard_in) 1: ${error.message}\n`);
     }
   }
@@ -283,7 +283,7 @@ const LEVELS: readonly (readonly string[])[] = [
   ['*', '/', '%'],
   [':'],
 ];
-const wrong = (text: string): CommandError => new CommandError(`expr: ${text}`, 2);
+const exprError = (text: string): CommandError => new CommandError(`expr: ${text}`, 2);
 const isWhole = (text: string): boolean => /^-?\d+$/.test(text);
 
 /** Evaluator for `expr`, where each operator and operand is a separate argument. */
@@ -296,10 +296,10 @@ class Expr {
   }
 
   result(): string {
-    if (this.#words.length === 0) throw wrong('missing operand');
+    if (this.#words.length === 0) throw exprError('missing operand');
     const value = this.#level(0);
     if (this.#at < this.#words.length)
-      throw wrong(`syntax error: unexpected argument '${this.#words[this.#at] ?? ''}'`);
+      throw exprError(`syntax error: unexpected argument '${this.#words[this.#at] ?? ''}'`);
     return value;
   }
 
@@ -321,11 +321,11 @@ class Expr {
   #primary(): string {
     const word = this.#words[this.#at++];
     if (word === undefined)
-      throw wrong(`syntax error: missing argument after '${this.#words.at(-1) ?? ''}'`);
+      throw exprError(`syntax error: missing argument after '${this.#words.at(-1) ?? ''}'`);
     const next = this.#words[this.#at];
     if (word === '(') {
       const value = this.#level(0);
-      if (this.#words[this.#at++] !== ')') throw wrong("syntax error: expecting ')'");
+      if (this.#words[this.#at++] !== ')') throw exprError("syntax error: expecting ')'");
       return value;
     }
     if (next === undefined || LEVELS.flat().includes(next)) return word;
@@ -352,13 +352,13 @@ function combined(operator: string, a: string, b: string): string {
   if (operator === '|') return isNull(a) ? (isNull(b) ? '0' : b) : a;
   if (operator === '&') return isNull(a) || isNull(b) ? '0' : a;
   if (operator === ':') {
-    const found = regexOf(`^(?:${extendedOf(b)})`).find(a);
+    const found = regexOf(`^(?:${basicToExtended(b)})`).find(a);
     return b.includes('\\(') ? (found?.groups[1]?.text ?? '') : String(found?.text.length ?? 0);
   }
   if (/^[-+*/%]$/.test(operator)) {
-    if (!isWhole(a) || !isWhole(b)) throw wrong('non-integer argument');
+    if (!isWhole(a) || !isWhole(b)) throw exprError('non-integer argument');
     const [x, y] = [BigInt(a), BigInt(b)];
-    if (y === 0n && (operator === '/' || operator === '%')) throw wrong('division by zero');
+    if (y === 0n && (operator === '/' || operator === '%')) throw exprError('division by zero');
     return String(
       operator === '+'
         ? x + y

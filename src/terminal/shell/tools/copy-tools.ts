@@ -10,7 +10,7 @@ import { openSink } from '#terminal/shell/redirect.ts';
 import { readSome, type Sink } from '#terminal/shell/streams.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { openInputs, readLines } from '#terminal/shell/tools/inputs.ts';
-import { writeWhole } from '#terminal/shell/tools/whole-file.ts';
+import { overwriteFile } from '#terminal/shell/tools/whole-file.ts';
 import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 
 const UNITS: Readonly<Record<string, number>> = {
@@ -66,7 +66,7 @@ function* writeAt<W>(
   const whole = new Uint8Array(Math.max(old.length, at + data.length));
   whole.set(old);
   whole.set(data, at);
-  yield* writeWhole(frame, 'dd', name, whole);
+  yield* overwriteFile(frame, 'dd', name, whole);
 }
 
 const dd: ShellCommand = function* (frame, args) {

@@ -4,8 +4,8 @@ import type { FolderEntry } from '#terminal/file-request.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
 import { print } from '#terminal/shell/exec-context.ts';
-import { walk, walkIfThere } from '#terminal/shell/tools/file-tools.ts';
-import { scaled, sizeOf } from '#terminal/shell/tools/size-tools.ts';
+import { walk, tryWalk } from '#terminal/shell/tools/file-tools.ts';
+import { formatHumanSize, parseSizeArgument } from '#terminal/shell/tools/size-tools.ts';
 import { isExcluded } from '#terminal/shell/words/pattern.ts';
 
 const BLOCK_BYTES = 4096;
@@ -15,18 +15,18 @@ const BLOCK_BYTES = 4096;
  */
 const DISK_BYTES = 100 * 1024 ** 3;
 
-const roomOf = (all: readonly { readonly entry: FolderEntry }[], block: number): number =>
+const diskUsage = (all: readonly { readonly entry: FolderEntry }[], block: number): number =>
   all.reduce(
     (sum, { entry }) => sum + (entry.folder ? BLOCK_BYTES : Math.ceil(entry.bytes / block) * block),
     0,
   );
 
 function sizeText(bytes: number, flags: ReadonlyMap<string, string>): string {
-  if (flags.has('h')) return scaled(bytes, 'iec');
+  if (flags.has('h')) return formatHumanSize(bytes, 'iec');
   const unit = flags.get('B') ?? (flags.has('b') ? '1' : flags.has('m') ? '1M' : '1K');
   return /^\d/.test(unit)
-    ? String(Math.ceil(bytes / sizeOf(unit)))
-    : `${Math.ceil(bytes / sizeOf(`1${unit}`))}${unit}`;
+    ? String(Math.ceil(bytes / parseSizeArgument(unit)))
+    : `${Math.ceil(bytes / parseSizeArgument(`1${unit}`))}${unit}`;
 }
 
 const du: ShellCommand = function* (frame, args) {
@@ -45,14 +45,14 @@ const du: ShellCommand = function* (frame, args) {
   const deepest = flags.has('s') ? 0 : Number(flags.get('d') ?? Infinity);
   let [total, code] = [0, 0];
   for (const root of rest.length === 0 ? ['.'] : rest) {
-    const found = yield* walkIfThere(frame, root, true);
+    const found = yield* tryWalk(frame, root, true);
     if (found.length === 0) code = 1;
     const all = found.filter((file) => !isExcluded(file, each('exclude')));
-    total += roomOf(all, block);
+    total += diskUsage(all, block);
     for (const { name, entry, depth } of all) {
       if (depth > deepest || !(entry.folder || depth === 0 || flags.has('a'))) continue;
       const within = all.filter((other) => depth === 0 || `${other.name}/`.startsWith(`${name}/`));
-      yield* print(frame, `${sizeText(roomOf(within, block), flags)}\t${name}\n`);
+      yield* print(frame, `${sizeText(diskUsage(within, block), flags)}\t${name}\n`);
     }
   }
   if (flags.has('c')) yield* print(frame, `${sizeText(total, flags)}\ttotal\n`);
@@ -61,7 +61,7 @@ const du: ShellCommand = function* (frame, args) {
 
 const df: ShellCommand = function* (frame, args) {
   const { flags } = readOptions('df', args, 'hkmPlB:', 'output  block-size=B');
-  const used = roomOf(yield* walk(frame, '/'), BLOCK_BYTES);
+  const used = diskUsage(yield* walk(frame, '/'), BLOCK_BYTES);
   const columns = new Map([
     ['source', ['Filesystem', '/dev/sda1']],
     ['size', ['Size', sizeText(DISK_BYTES, flags)]],

@@ -4,22 +4,22 @@ import { CommandError } from '#terminal/shell/command-error.ts';
 import {
   fileFailure,
   resolvePath,
-  type FileAnswer,
+  type FileResponse,
   type FileErrorCode,
   type FolderEntry,
   type PlainFileRequest,
 } from '#terminal/file-request.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, type Options } from '#terminal/shell/commands/options.ts';
-import { afterProblem } from '#terminal/shell/problem.ts';
+import { reportCommandError } from '#terminal/shell/problem.ts';
 import { environment } from '#terminal/shell/state.ts';
 import { readLine } from '#terminal/shell/streams.ts';
 import { exists } from '#terminal/shell/tools/whole-file.ts';
-import { sentence } from '#terminal/shell/words/file-words.ts';
+import { capitalizeError } from '#terminal/shell/words/file-words.ts';
 import { printError, type ExecContext, print } from '#terminal/shell/exec-context.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { EMPTY_BYTES } from '#base/bytes.ts';
-import { dateOf } from '#terminal/text/date-words.ts';
+import { parseDateString } from '#terminal/text/date-words.ts';
 
 /**
  * Resolves a path. An empty name stays empty, so that `rm -rf "$unset"` does not target the current
@@ -28,7 +28,7 @@ import { dateOf } from '#terminal/text/date-words.ts';
 export const fullPath = <W>(frame: ExecContext<W>, name: string): string =>
   name === '' ? '' : resolvePath(name, frame.state.cwd);
 
-export function* ask<W>(frame: ExecContext<W>, request: PlainFileRequest): Task<FileAnswer, W> {
+export function* requestFile<W>(frame: ExecContext<W>, request: PlainFileRequest): Task<FileResponse, W> {
   if (request.path === '' || (request.type === 'rename' && request.to === ''))
     return fileFailure('ENOENT');
   return yield* frame.state.shared.host.file(request);
@@ -44,26 +44,26 @@ function* each<W>(
 ): Task<number, W> {
   let code = 0;
   for (const name of names) {
-    const answer = yield* ask(frame, act(fullPath(frame, name)));
+    const answer = yield* requestFile(frame, act(fullPath(frame, name)));
     if (answer.type !== 'error' || answer.code === forgiven) continue;
     code = 1;
-    yield* printError(frame, `${words(name)}: ${sentence(answer.message)}\n`);
+    yield* printError(frame, `${words(name)}: ${capitalizeError(answer.message)}\n`);
   }
   return code;
 }
 
-function* agrees<W>(frame: ExecContext<W>, question: string): Task<boolean, W> {
+function* promptYesNo<W>(frame: ExecContext<W>, question: string): Task<boolean, W> {
   yield* printError(frame, `${question}? `);
   return /^y/i.test((yield* readLine(frame.streams.stdin))?.text ?? '');
 }
 
 /** Prompts for confirmation if `-i` is given without `-f`. */
-export function* isAllowed<W>(
+export function* confirmIfInteractive<W>(
   frame: ExecContext<W>,
   flags: Options['flags'],
   question: string,
 ): Task<boolean, W> {
-  return !flags.has('i') || flags.has('f') || (yield* agrees(frame, question));
+  return !flags.has('i') || flags.has('f') || (yield* promptYesNo(frame, question));
 }
 
 const ASKING = new Map([
@@ -86,17 +86,17 @@ const rm: ShellCommand = function* (frame, args) {
     flags.has('I') &&
     !flags.has('f') &&
     (recursive || rest.length > 3) &&
-    !(yield* agrees(frame, `rm: remove ${rest.join(' ')}`))
+    !(yield* promptYesNo(frame, `rm: remove ${rest.join(' ')}`))
   )
     return 0;
   let code = 0;
   for (const name of rest) {
     const path = fullPath(frame, name);
-    const there = yield* ask(frame, { type: 'list', path });
+    const there = yield* requestFile(frame, { type: 'list', path });
     if (there.type === 'names' && there.folder && !recursive && !flags.has('d')) {
       code = 1;
       yield* printError(frame, `rm: cannot remove '${name}': Is a directory\n`);
-    } else if (there.type !== 'names' || (yield* isAllowed(frame, flags, `rm: remove '${name}'`))) {
+    } else if (there.type !== 'names' || (yield* confirmIfInteractive(frame, flags, `rm: remove '${name}'`))) {
       const told = flags.has('v') && there.type === 'names' ? yield* walk(frame, name, true) : [];
       const failed = yield* each(
         frame,
@@ -138,7 +138,7 @@ const mkdir: ShellCommand = function* (frame, args) {
     'parents=p verbose=v mode=m context=Z',
   );
   if (rest.length === 0) throw new CommandError('mkdir: missing operand');
-  if (flags.has('v')) return yield* makeAloud(frame, rest, flags.has('p'));
+  if (flags.has('v')) return yield* mkdirVerbose(frame, rest, flags.has('p'));
   return yield* each(
     frame,
     rest,
@@ -148,7 +148,7 @@ const mkdir: ShellCommand = function* (frame, args) {
 };
 
 /** Implements `mkdir -v`, which prints each directory it creates. */
-function* makeAloud<W>(
+function* mkdirVerbose<W>(
   frame: ExecContext<W>,
   names: readonly string[],
   parents: boolean,
@@ -167,9 +167,9 @@ function* makeAloud<W>(
 export function* entryOf<W>(frame: ExecContext<W>, name: string): Task<FolderEntry | undefined, W> {
   if (frame.state.shared.isOfFirstRelease === true) return undefined;
   const path = fullPath(frame, name);
-  const above = yield* ask(frame, { type: 'list', path: resolvePath('..', path) });
+  const above = yield* requestFile(frame, { type: 'list', path: resolvePath('..', path) });
   return above.type === 'names'
-    ? above.entries.find((entry) => entry.name === lastName(path))
+    ? above.entries.find((entry) => entry.name === baseName(path))
     : undefined;
 }
 
@@ -177,9 +177,9 @@ export function* entryOf<W>(frame: ExecContext<W>, name: string): Task<FolderEnt
  * Parses a date string into virtual microseconds.
  * @throws CommandError
  */
-export function timeOf<W>(frame: ExecContext<W>, tool: string, text: string): number {
+export function parseFileTime<W>(frame: ExecContext<W>, tool: string, text: string): number {
   const { host } = frame.state.shared;
-  const millis = dateOf(text, host.epochMillis() + Math.floor(host.now() / 1000));
+  const millis = parseDateString(text, host.epochMillis() + Math.floor(host.now() / 1000));
   if (millis === undefined)
     throw new CommandError(
       `${tool}: invalid date '${text}' (write '2024-01-31 12:00' or '7 days ago')`,
@@ -221,7 +221,7 @@ const touch: ShellCommand = function* (frame, args) {
   const isOfAccess = (flags.has('a') || /^[au]/.test(flags.get('time') ?? '')) && !flags.has('m');
   const at =
     text !== undefined
-      ? timeOf(frame, 'touch', text)
+      ? parseFileTime(frame, 'touch', text)
       : other === undefined
         ? undefined
         : yield* changedAt(frame, other);
@@ -243,10 +243,10 @@ const touch: ShellCommand = function* (frame, args) {
   return code;
 };
 
-export const lastName = (name: string): string =>
+export const baseName = (name: string): string =>
   name.replace(/(?<!\/)\/+$/, '').replace(/^.*\//s, '');
 
-export interface Walked {
+export interface WalkEntry {
   readonly name: string;
   readonly entry: FolderEntry;
   readonly depth: number;
@@ -262,11 +262,11 @@ export function* walk<W>(
   name: string,
   insideFirst = false,
   depth = 0,
-): Task<readonly Walked[], W> {
-  const answer = yield* ask(frame, { type: 'list', path: fullPath(frame, name) });
+): Task<readonly WalkEntry[], W> {
+  const answer = yield* requestFile(frame, { type: 'list', path: fullPath(frame, name) });
   if (answer.type !== 'names')
     throw new CommandError(
-      `'${name}': ${answer.type === 'error' ? sentence(answer.message) : 'cannot be read'}`,
+      `'${name}': ${answer.type === 'error' ? capitalizeError(answer.message) : 'cannot be read'}`,
     );
   const own = answer.folder
     ? { ...(yield* entryOf(frame, name)), bytes: 0 }
@@ -276,9 +276,9 @@ export function* walk<W>(
     name,
     depth,
     isEmpty,
-    entry: { ...own, name: lastName(name), folder: answer.folder },
+    entry: { ...own, name: baseName(name), folder: answer.folder },
   };
-  const inside: Walked[] = [];
+  const inside: WalkEntry[] = [];
   if (answer.folder)
     for (const entry of answer.entries)
       inside.push(
@@ -288,15 +288,15 @@ export function* walk<W>(
 }
 
 /** Like `walk`, but prints an error and returns an empty list if the path does not exist. */
-export function* walkIfThere<W>(
+export function* tryWalk<W>(
   frame: ExecContext<W>,
   name: string,
   insideFirst = false,
-): Task<readonly Walked[], W> {
+): Task<readonly WalkEntry[], W> {
   try {
     return yield* walk(frame, name, insideFirst);
   } catch (error) {
-    yield* afterProblem(error, frame);
+    yield* reportCommandError(error, frame);
     return [];
   }
 }
@@ -316,10 +316,10 @@ const mktemp: ShellCommand = function* (frame, args) {
       (flags.get('suffix') ?? '');
     const shown = folder === undefined ? name : `${folder}/${name}`;
     const path = fullPath(frame, shown);
-    if ((yield* ask(frame, { type: 'list', path })).type !== 'error') continue;
+    if ((yield* requestFile(frame, { type: 'list', path })).type !== 'error') continue;
     const made = flags.has('u')
       ? undefined
-      : yield* ask(
+      : yield* requestFile(
           frame,
           flags.has('d')
             ? { type: 'mkdir', path, parents: false }
@@ -327,7 +327,7 @@ const mktemp: ShellCommand = function* (frame, args) {
         );
     if (made?.type === 'error')
       throw new CommandError(
-        `mktemp: failed to create file via template '${template}': ${sentence(made.message)}`,
+        `mktemp: failed to create file via template '${template}': ${capitalizeError(made.message)}`,
       );
     yield* print(frame, `${shown}\n`);
     return 0;

@@ -7,16 +7,16 @@ import { CommandError } from '#terminal/shell/command-error.ts';
 import { resolvePath } from '#terminal/file-request.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { printError, print, type ExecContext } from '#terminal/shell/exec-context.ts';
-import { extendedOf, regexOf } from '#terminal/shell/regex/regex.ts';
-import { sentence } from '#terminal/shell/words/file-words.ts';
+import { basicToExtended, regexOf } from '#terminal/shell/regex/regex.ts';
+import { capitalizeError } from '#terminal/shell/words/file-words.ts';
 import { matchesPattern } from '#terminal/shell/words/pattern.ts';
 import type { Task } from '#terminal/shell/task.ts';
-import { changedAt, timeOf, walkIfThere, type Walked } from '#terminal/shell/tools/file-tools.ts';
+import { changedAt, parseFileTime, tryWalk, type WalkEntry } from '#terminal/shell/tools/file-tools.ts';
 import { unescape } from '#terminal/shell/tools/format.ts';
 import { textOfBytes } from '#base/bytes.ts';
 import { formatDate } from '#terminal/text/dates.ts';
 
-type Test = (found: Walked) => boolean;
+type Test = (found: WalkEntry) => boolean;
 
 const SIZES: Readonly<Record<string, number>> = {
   c: 1,
@@ -186,7 +186,7 @@ class Reader {
         ? text.replace(/\[[^\]]+\]?|\\?./g, (item) => EMACS[item] ?? item)
         : text;
     const regex = regexOf(
-      `^(?:${/extended|egrep|awk/.test(this.#regexType) ? text : extendedOf(basic)})$`,
+      `^(?:${/extended|egrep|awk/.test(this.#regexType) ? text : basicToExtended(basic)})$`,
       'posix',
       flags,
     );
@@ -204,7 +204,7 @@ class Reader {
   }
 }
 
-function printed(form: string, { name, entry }: Walked, epochMillis: number): string {
+function printed(form: string, { name, entry }: WalkEntry, epochMillis: number): string {
   const seconds = `${(epochMillis / 1000 + (entry.changedAt ?? 0) / 1e6).toFixed(6)}0000`;
   const values: Readonly<Record<string, string>> = {
     '%p': name,
@@ -224,10 +224,10 @@ function printed(form: string, { name, entry }: Walked, epochMillis: number): st
   });
 }
 
-function* holdsFor<W>(
+function* evaluateExpression<W>(
   frame: ExecContext<W>,
   expression: Expression,
-  found: Walked,
+  found: WalkEntry,
   outcome: { code: number },
 ): Task<boolean, W> {
   const { host } = frame.state.shared;
@@ -237,14 +237,14 @@ function* holdsFor<W>(
     case '-newer':
       return (found.entry.changedAt ?? 0) > (yield* changedAt(frame, expression.than));
     case '-newermt':
-      return (found.entry.changedAt ?? 0) > timeOf(frame, 'find', expression.than);
+      return (found.entry.changedAt ?? 0) > parseFileTime(frame, 'find', expression.than);
     case 'not':
-      return !(yield* holdsFor(frame, expression.of, found, outcome));
+      return !(yield* evaluateExpression(frame, expression.of, found, outcome));
     case 'and':
     case 'or': {
       const stopsAt = expression.type === 'or';
       for (const part of expression.parts)
-        if ((yield* holdsFor(frame, part, found, outcome)) === stopsAt) return stopsAt;
+        if ((yield* evaluateExpression(frame, part, found, outcome)) === stopsAt) return stopsAt;
       return !stopsAt;
     }
     case 'print':
@@ -260,7 +260,7 @@ function* holdsFor<W>(
       if (answer.type !== 'error') return true;
       yield* printError(
         frame,
-        `find: cannot delete '${found.name}': ${sentence(answer.message)}\n`,
+        `find: cannot delete '${found.name}': ${capitalizeError(answer.message)}\n`,
       );
       outcome.code = 1;
       return false;
@@ -282,7 +282,7 @@ export const find: ShellCommand = function* (frame, args) {
   const expression = reader.whole();
   const outcome = { code: 0 };
   for (const root of roots.length === 0 ? ['.'] : roots) {
-    const all = yield* walkIfThere(
+    const all = yield* tryWalk(
       frame,
       root,
       args.includes('-delete') || args.includes('-depth'),
@@ -294,7 +294,7 @@ export const find: ShellCommand = function* (frame, args) {
         !reader.pruned.some((name) => found.name.startsWith(`${name}/`)) &&
         reader.limits.every((test) => test(found))
       )
-        yield* holdsFor(frame, expression, found, outcome);
+        yield* evaluateExpression(frame, expression, found, outcome);
   }
   for (const { argv, names } of reader.batches) {
     const words = argv.flatMap((word) => (word === '{}' ? names : [word]));

@@ -45,7 +45,7 @@ const keepingBackslashes = (text: string): string =>
   text.replace(/\\./g, (pair) => (/["'1-7]/.test(pair) ? `\\${pair}` : pair));
 
 /** Returns the output of `echo`, supporting `-n`, `-e` and `-E`. */
-export function echoText(args: readonly string[]): Bytes {
+export function formatEcho(args: readonly string[]): Bytes {
   const end = args.findIndex((a) => !/^-[neE]+$/.test(a));
   const flags = args.slice(0, end < 0 ? args.length : end).join('');
   const text = args.slice(end < 0 ? args.length : end).join(' ');
@@ -127,7 +127,7 @@ function fixed(value: number, digits: number): string {
 }
 
 /** Implements `%g`: the shorter of the two notations, without trailing zeros. */
-export function general(value: number, digits: number): string {
+export function formatGeneral(value: number, digits: number): string {
   const exponent =
     value === 0
       ? 0
@@ -177,7 +177,7 @@ function convert(kind: string, arg: string, precision: string | undefined): Byte
     case 'e':
       return bytesOfText(scientific(Number(arg), Number(precision ?? '6')));
     case 'g':
-      return bytesOfText(general(Number(arg), Math.max(1, Number(precision ?? '6'))));
+      return bytesOfText(formatGeneral(Number(arg), Math.max(1, Number(precision ?? '6'))));
     default:
       throw new CommandError(`printf: '${kind}': invalid format character`);
   }

@@ -4,7 +4,7 @@
 
 import { resolvePath } from '#terminal/file-request.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
-import { THERE } from '#terminal/shell/commands/explained.ts';
+import { ALREADY_INSTALLED } from '#terminal/shell/commands/explained.ts';
 import { readOptions } from '#terminal/shell/commands/options.ts';
 import { printError } from '#terminal/shell/exec-context.ts';
 
@@ -33,7 +33,7 @@ const place: ShellCommand = function* (frame, args, tool) {
   if (found.type !== 'names' || found.folder) {
     yield* printError(
       frame,
-      `${tool}: nothing to link or install: ${THERE}, by name and by any path\n`,
+      `${tool}: nothing to link or install: ${ALREADY_INSTALLED}, by name and by any path\n`,
     );
     return 0;
   }

@@ -5,15 +5,15 @@ import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
 import { printError, print, type ExecContext } from '#terminal/shell/exec-context.ts';
 import type { Task } from '#terminal/shell/task.ts';
-import { ask, entryOf, fullPath, walk } from '#terminal/shell/tools/file-tools.ts';
+import { requestFile, entryOf, fullPath, walk } from '#terminal/shell/tools/file-tools.ts';
 import { unescape } from '#terminal/shell/tools/format.ts';
-import { scaled } from '#terminal/shell/tools/size-tools.ts';
-import { sentence } from '#terminal/shell/words/file-words.ts';
+import { formatHumanSize } from '#terminal/shell/tools/size-tools.ts';
+import { capitalizeError } from '#terminal/shell/words/file-words.ts';
 import { calendar, formatDate } from '#terminal/text/dates.ts';
 import { textOfBytes } from '#base/bytes.ts';
 
 /** A directory occupies one block. */
-const roomOf = ({ folder, bytes }: FolderEntry): number => (folder ? 4096 : bytes);
+const diskUsage = ({ folder, bytes }: FolderEntry): number => (folder ? 4096 : bytes);
 
 const ls: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions(
@@ -26,7 +26,7 @@ const ls: ShellCommand = function* (frame, args) {
     const sorted = flags.has('t')
       ? entries.toSorted((a, b) => (b.changedAt ?? 0) - (a.changedAt ?? 0))
       : flags.has('S')
-        ? entries.toSorted((a, b) => roomOf(b) - roomOf(a))
+        ? entries.toSorted((a, b) => diskUsage(b) - diskUsage(a))
         : entries;
     return flags.has('r') ? sorted.toReversed() : sorted;
   };
@@ -45,9 +45,9 @@ const ls: ShellCommand = function* (frame, args) {
   const folders: { readonly name: string; readonly entries: readonly FolderEntry[] }[] = [];
   let code = 0;
   for (const name of rest.length === 0 ? ['.'] : rest.toSorted()) {
-    const answer = yield* ask(frame, { type: 'list', path: fullPath(frame, name) });
+    const answer = yield* requestFile(frame, { type: 'list', path: fullPath(frame, name) });
     if (answer.type !== 'names') {
-      const why = answer.type === 'error' ? sentence(answer.message) : 'cannot be read';
+      const why = answer.type === 'error' ? capitalizeError(answer.message) : 'cannot be read';
       yield* printError(frame, `ls: cannot access '${name}': ${why}\n`);
       code = 2;
     } else if (answer.folder && !flags.has('d'))
@@ -88,7 +88,7 @@ function longList<W>(
   isScaled: boolean,
 ): string {
   const size = ({ bytes }: FolderEntry): string =>
-    isScaled ? scaled(bytes, 'iec') : String(bytes);
+    isScaled ? formatHumanSize(bytes, 'iec') : String(bytes);
   const { host } = frame.state.shared;
   const date = (entry: FolderEntry): string => {
     const when = calendar(host.epochMillis() + Math.floor((entry.changedAt ?? 0) / 1000));

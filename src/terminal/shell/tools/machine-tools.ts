@@ -6,15 +6,15 @@ import { CommandError } from '#terminal/shell/command-error.ts';
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
-import { idle, readOptions, type Options } from '#terminal/shell/commands/options.ts';
+import { noopCommand, readOptions, type Options } from '#terminal/shell/commands/options.ts';
 import { isListening } from '#terminal/shell/special-files.ts';
 import { printError, print } from '#terminal/shell/exec-context.ts';
 import { readAll, readLine } from '#terminal/shell/streams.ts';
 import { exists } from '#terminal/shell/tools/whole-file.ts';
 import { formatDate } from '#terminal/text/dates.ts';
 import { openInputs, readLines } from '#terminal/shell/tools/inputs.ts';
-import { spanMicros } from '#terminal/shell/tools/span.ts';
-import { dateOf } from '#terminal/text/date-words.ts';
+import { parseIntervalMicros } from '#terminal/shell/tools/span.ts';
+import { parseDateString } from '#terminal/text/date-words.ts';
 import { toHex, type Bytes } from '#base/bytes.ts';
 import { walk } from '#terminal/shell/tools/file-tools.ts';
 import { variable } from '#terminal/shell/state.ts';
@@ -25,7 +25,7 @@ const sleep: ShellCommand = function* (frame, args) {
   for (const arg of args) {
     if (arg === 'infinity') total += 365 * 86_400_000_000;
     else {
-      const micros = spanMicros(arg);
+      const micros = parseIntervalMicros(arg);
       if (micros === undefined) throw new CommandError(`sleep: invalid time interval '${arg}'`);
       total += micros;
     }
@@ -71,7 +71,7 @@ const date: ShellCommand = function* (frame, args) {
   const micros =
     file === undefined ? host.now() : ((yield* walk(frame, file))[0]?.entry.changedAt ?? 0);
   const present = host.epochMillis() + Math.floor(micros / 1000);
-  const millis = wanted === undefined ? present : dateOf(wanted, present);
+  const millis = wanted === undefined ? present : parseDateString(wanted, present);
   if (millis === undefined) throw new CommandError(`date: invalid date '${wanted ?? ''}'`);
   yield* print(
     frame,
@@ -116,7 +116,7 @@ const sum = (hash: (data: Bytes) => Bytes): ShellCommand =>
   };
 
 /** Creates a command that prints one line of system information. */
-const says = (text: (flags: Options['flags']) => string, letters = '', long = ''): ShellCommand =>
+const infoCommand = (text: (flags: Options['flags']) => string, letters = '', long = ''): ShellCommand =>
   function* (frame, args, name) {
     yield* print(frame, `${text(readOptions(name, args, letters, long).flags)}\n`);
     return 0;
@@ -217,12 +217,12 @@ export const MACHINE_TOOLS: Readonly<Record<string, ShellCommand>> = {
   md5sum: sum(md5),
   basename,
   dirname,
-  uname: says(
+  uname: infoCommand(
     systemText,
     'asnrvmpio',
     'nodename=n kernel-version=v processor=p hardware-platform=i operating-system=o all=a machine=m kernel-name=s kernel-release=r',
   ),
-  hostname: says(
+  hostname: infoCommand(
     (flags) => (flags.has('i') || flags.has('I') ? '127.0.0.1' : SYSTEM.n),
     'iIsfA',
     'short=s fqdn=f long=f all-fqdns=A ip-address=i all-ip-addresses=I',
@@ -230,7 +230,7 @@ export const MACHINE_TOOLS: Readonly<Record<string, ShellCommand>> = {
   logger,
   tput,
   stty: (frame, args, name) =>
-    idle('g')(
+    noopCommand('g')(
       frame,
       args.filter(
         (arg) =>
@@ -239,23 +239,23 @@ export const MACHINE_TOOLS: Readonly<Record<string, ShellCommand>> = {
       name,
     ),
   // The only user has full privileges, so report UID 0 to scripts that check for root.
-  id: says(
+  id: infoCommand(
     (flags) => (flags.has('n') ? 'you' : flags.size > 0 ? '0' : 'uid=0(you) gid=0(you)'),
     'ugGnr',
     'user=u group=g groups=G real=r name=n',
   ),
-  whoami: says(() => 'you'),
+  whoami: infoCommand(() => 'you'),
   tty: function* (frame, args) {
     if (!readOptions('tty', args, 's').flags.has('s'))
       yield* print(frame, frame.streams.typed ? '/dev/pts/0\n' : 'not a tty\n');
     return frame.streams.typed ? 0 : 1;
   },
-  nproc: says(() => '1', '', 'all ignore:'),
+  nproc: infoCommand(() => '1', '', 'all ignore:'),
   clear: function* (frame, args) {
     readOptions('clear', args, 'xT:');
     if (frame.streams.stdout.type === 'direct' && frame.streams.stdout.terminal)
       yield* print(frame, CLEAR);
     return 0;
   },
-  sync: idle('df', 'data=d file-system=f'),
+  sync: noopCommand('df', 'data=d file-system=f'),
 };

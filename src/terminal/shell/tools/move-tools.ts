@@ -1,22 +1,22 @@
 /** `cp` and `mv`. */
 
-import type { FileAnswer } from '#terminal/file-request.ts';
+import type { FileResponse } from '#terminal/file-request.ts';
 import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, type Options } from '#terminal/shell/commands/options.ts';
 import { printError, print, type ExecContext } from '#terminal/shell/exec-context.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import {
-  ask,
+  requestFile,
   changedAt,
   entryOf,
   fullPath,
-  isAllowed,
-  lastName,
+  confirmIfInteractive,
+  baseName,
   setTime,
 } from '#terminal/shell/tools/file-tools.ts';
 import { exists } from '#terminal/shell/tools/whole-file.ts';
-import { sentence } from '#terminal/shell/words/file-words.ts';
+import { capitalizeError } from '#terminal/shell/words/file-words.ts';
 import { EMPTY_BYTES } from '#base/bytes.ts';
 
 type Outcome = 'done' | 'kept' | 'failed';
@@ -31,8 +31,8 @@ const LONG =
  * `b` itself.
  */
 function* target<W>(frame: ExecContext<W>, name: string, to: string): Task<string, W> {
-  const there = yield* ask(frame, { type: 'list', path: fullPath(frame, to) });
-  return there.type === 'names' && there.folder ? `${to.replace(/\/$/, '')}/${lastName(name)}` : to;
+  const there = yield* requestFile(frame, { type: 'list', path: fullPath(frame, to) });
+  return there.type === 'names' && there.folder ? `${to.replace(/\/$/, '')}/${baseName(name)}` : to;
 }
 
 function* operands<W>(
@@ -55,7 +55,7 @@ function* operands<W>(
   if (rest.length < 2)
     throw new CommandError(`${tool}: missing destination file operand after '${to}'`);
   if (rest.length > 2) {
-    const there = yield* ask(frame, { type: 'list', path: fullPath(frame, to) });
+    const there = yield* requestFile(frame, { type: 'list', path: fullPath(frame, to) });
     if (there.type !== 'names' || !there.folder)
       throw new CommandError(`${tool}: target '${to}' is not a directory`);
   }
@@ -66,7 +66,7 @@ function* operands<W>(
  * Returns whether the destination may be written. `-n`, `-i` and `-u` can keep an existing file,
  * and `-b` backs it up.
  */
-function* makesWay<W>(
+function* prepareDestination<W>(
   frame: ExecContext<W>,
   flags: Options['flags'],
   name: string,
@@ -82,9 +82,9 @@ function* makesWay<W>(
     (flags.has('u') && (there.changedAt ?? 0) >= (yield* changedAt(frame, name)))
   )
     return false;
-  if (!(yield* isAllowed(frame, flags, `overwrite '${path}'`))) return false;
+  if (!(yield* confirmIfInteractive(frame, flags, `overwrite '${path}'`))) return false;
   if (keepsCopy)
-    yield* ask(frame, { type: 'rename', path, to: yield* backupPath(frame, flags, path) });
+    yield* requestFile(frame, { type: 'rename', path, to: yield* backupPath(frame, flags, path) });
   return true;
 }
 
@@ -111,28 +111,28 @@ function* copy<W>(
   to: string,
 ): Task<Outcome, W> {
   const [from, path] = [fullPath(frame, name), fullPath(frame, to)];
-  const there = yield* ask(frame, { type: 'list', path: from });
+  const there = yield* requestFile(frame, { type: 'list', path: from });
   if (there.type === 'names' && there.folder) {
     if (!['r', 'R', 'a'].some((letter) => flags.has(letter)))
       return yield* failed(frame, `cp: -r not specified; omitting directory '${name}'`);
     if (path.startsWith(`${from}/`))
       return yield* failed(frame, `cp: cannot copy a directory, '${name}', into itself`);
-    const made = yield* ask(frame, { type: 'mkdir', path, parents: false });
+    const made = yield* requestFile(frame, { type: 'mkdir', path, parents: false });
     if (made.type === 'error' && (made.code === 'ENOENT' || made.code === 'ENOTDIR'))
-      return yield* failed(frame, `cp: cannot create directory '${to}': ${sentence(made.message)}`);
+      return yield* failed(frame, `cp: cannot create directory '${to}': ${capitalizeError(made.message)}`);
     const outcomes: Outcome[] = [];
     for (const entry of there.entries)
       outcomes.push(yield* copy(frame, flags, `${name}/${entry.name}`, `${to}/${entry.name}`));
     if (outcomes.includes('failed')) return 'failed';
   } else {
-    if (!(yield* makesWay(frame, flags, name, path))) return 'kept';
-    const read: FileAnswer =
+    if (!(yield* prepareDestination(frame, flags, name, path))) return 'kept';
+    const read: FileResponse =
       from === '/dev/null'
         ? { type: 'data', data: EMPTY_BYTES }
-        : yield* ask(frame, { type: 'read', path: from });
+        : yield* requestFile(frame, { type: 'read', path: from });
     const done =
       read.type === 'data'
-        ? yield* ask(frame, { type: 'write', path, data: read.data, append: false })
+        ? yield* requestFile(frame, { type: 'write', path, data: read.data, append: false })
         : read;
     const what =
       read.type === 'data'
@@ -141,7 +141,7 @@ function* copy<W>(
           ? `open '${name}' for reading`
           : `stat '${name}'`;
     if (done.type === 'error')
-      return yield* failed(frame, `cp: cannot ${what}: ${sentence(done.message)}`);
+      return yield* failed(frame, `cp: cannot ${what}: ${capitalizeError(done.message)}`);
   }
   if (flags.has('p') || flags.has('a'))
     yield* setTime(frame, to, (yield* entryOf(frame, name))?.changedAt ?? 0);
@@ -154,8 +154,8 @@ function* move<W>(
   name: string,
   to: string,
 ): Task<Outcome, W> {
-  if (!(yield* makesWay(frame, flags, name, fullPath(frame, to)))) return 'kept';
-  const answer = yield* ask(frame, {
+  if (!(yield* prepareDestination(frame, flags, name, fullPath(frame, to)))) return 'kept';
+  const answer = yield* requestFile(frame, {
     type: 'rename',
     path: fullPath(frame, name),
     to: fullPath(frame, to),
@@ -164,7 +164,7 @@ function* move<W>(
   const isMissing = answer.code === 'ENOENT' && (yield* entryOf(frame, name)) === undefined;
   return yield* failed(
     frame,
-    `mv: cannot ${isMissing ? `stat '${name}'` : `move '${name}' to '${to}'`}: ${sentence(answer.message)}`,
+    `mv: cannot ${isMissing ? `stat '${name}'` : `move '${name}' to '${to}'`}: ${capitalizeError(answer.message)}`,
   );
 }
 

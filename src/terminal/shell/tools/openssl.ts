@@ -16,17 +16,17 @@ import { openDevice } from '#terminal/shell/words/chance.ts';
 import { base64 } from '#base/text/base64.ts';
 import { fromUtf8, toHex, utf8 } from '#base/bytes.ts';
 import {
-  certificateIn,
-  certificateText,
+  decodeCertificateBlock,
+  encodeCertificatePem,
   isCertificateBlock,
   pemBlocks,
   type Certificate,
-  type Name,
+  type DistinguishedName,
 } from '#base/tls/certificate.ts';
 import { readAuthorities } from '#base/tls/files.ts';
-import { openSslProblem, type CertificateProblem } from '#base/tls/verify.ts';
+import { verifyLikeOpenSsl, type CertificateError } from '#base/tls/verify.ts';
 
-const nameText = ({ common, organization }: Name): string =>
+const nameText = ({ common, organization }: DistinguishedName): string =>
   [
     ...(organization === '' ? [] : [`O = ${organization}`]),
     ...(common === '' ? [] : [`CN = ${common}`]),
@@ -68,7 +68,7 @@ const FIELDS: Readonly<Record<string, (c: Certificate) => string>> = {
   enddate: (c) => `notAfter=${dateText(c.notAfter)}\n`,
   dates: (c) => `notBefore=${dateText(c.notBefore)}\nnotAfter=${dateText(c.notAfter)}\n`,
   serial: (c) => `serial=${c.serial.toUpperCase()}\n`,
-  fingerprint: (c) => `SHA1 Fingerprint=${pairs(toHex(sha1(utf8(certificateText(c)))))}\n`,
+  fingerprint: (c) => `SHA1 Fingerprint=${pairs(toHex(sha1(utf8(encodeCertificatePem(c)))))}\n`,
   text: whole,
 };
 
@@ -83,7 +83,7 @@ function* load<W>(frame: ExecContext<W>, path: string | undefined): Task<string 
 
 const firstIn = (text: string): Certificate | undefined => {
   const block = pemBlocks(text).find(isCertificateBlock);
-  return block === undefined ? undefined : certificateIn(block);
+  return block === undefined ? undefined : decodeCertificateBlock(block);
 };
 
 const nowOf = <W>({ state: { shared } }: ExecContext<W>): number =>
@@ -133,11 +133,11 @@ function* x509<W>(frame: ExecContext<W>, args: readonly string[]): Task<number, 
     yield* print(frame, `Certificate will ${ends ? '' : 'not '}expire\n`);
     return ends ? 1 : 0;
   }
-  if (isWhole) yield* print(frame, certificateText(certificate));
+  if (isWhole) yield* print(frame, encodeCertificatePem(certificate));
   return 0;
 }
 
-const ERRORS: Readonly<Partial<Record<CertificateProblem['type'], string>>> = {
+const ERRORS: Readonly<Partial<Record<CertificateError['type'], string>>> = {
   expired: 'error 10 at 0 depth lookup: certificate has expired',
   early: 'error 9 at 0 depth lookup: certificate is not yet valid',
   'unknown-authority': 'error 20 at 0 depth lookup: unable to get local issuer certificate',
@@ -168,7 +168,7 @@ function* verify<W>(frame: ExecContext<W>, args: readonly string[]): Task<number
       continue;
     }
     const known = authorities.type === 'ok' ? authorities.value : [];
-    const problem = openSslProblem(certificate, {
+    const problem = verifyLikeOpenSsl(certificate, {
       authorities: known,
       now: nowOf(frame),
       host: undefined,

@@ -7,7 +7,7 @@ import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
 import { print } from '#terminal/shell/exec-context.ts';
 import { readAll } from '#terminal/shell/streams.ts';
 import { openInputs, readLines } from '#terminal/shell/tools/inputs.ts';
-import { writeWhole } from '#terminal/shell/tools/whole-file.ts';
+import { overwriteFile } from '#terminal/shell/tools/whole-file.ts';
 import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 
 const UNITS: Readonly<Record<string, number>> = {
@@ -22,7 +22,7 @@ const UNITS: Readonly<Record<string, number>> = {
  * Parses a size such as `10`, `-1` or `4K`.
  * @throws CommandError
  */
-export function sizeOf(text: string): number {
+export function parseSizeArgument(text: string): number {
   const match = /^([+-]?\d+)([kKMGb]?)$/.exec(text);
   if (match === null) throw new CommandError(`invalid number: '${text}'`);
   return Number(match[1]) * (UNITS[match[2] ?? ''] ?? 1);
@@ -31,7 +31,7 @@ export function sizeOf(text: string): number {
 const POWERS = ['', 'K', 'M', 'G', 'T', 'P', 'E'];
 
 /** Formats a human-readable size, rounded up, with one decimal place below 10. */
-export function scaled(value: number, scale: string, decimals?: number): string {
+export function formatHumanSize(value: number, scale: string, decimals?: number): string {
   const base = scale === 'si' ? 1000 : 1024;
   const power = POWERS.findIndex((_, i) => Math.ceil(value / base ** i) < base);
   if (power <= 0) return String(Math.ceil(value));
@@ -60,7 +60,7 @@ const numfmt: ShellCommand = function* (frame, args) {
       (from === 'iec' || binary !== undefined ? 1024 : 1000) ** POWERS.indexOf(unit);
     yield* print(
       frame,
-      `${to === undefined ? Math.ceil(value) : scaled(value, to, decimals === undefined ? undefined : Number(decimals))}${flags.get('suffix') ?? ''}${after}\n`,
+      `${to === undefined ? Math.ceil(value) : formatHumanSize(value, to, decimals === undefined ? undefined : Number(decimals))}${flags.get('suffix') ?? ''}${after}\n`,
     );
   }
   return 0;
@@ -81,12 +81,12 @@ const truncate: ShellCommand = function* (frame, args) {
     });
     if (answer.type !== 'data' && flags.has('c')) continue;
     const old = answer.type === 'data' ? answer.data : EMPTY_BYTES;
-    const length = Math.max(0, sizeOf(size) + (/^[+-]/.test(size) ? old.length : 0));
+    const length = Math.max(0, parseSizeArgument(size) + (/^[+-]/.test(size) ? old.length : 0));
     if (length > FILE_BYTES_MAX)
       throw new CommandError(`truncate: ${name}: No space left on device`);
     const data = new Uint8Array(length);
     data.set(old.subarray(0, length));
-    yield* writeWhole(frame, 'truncate', name, data);
+    yield* overwriteFile(frame, 'truncate', name, data);
   }
   return 0;
 };
@@ -102,7 +102,7 @@ function endOfLines(data: Bytes, from: number, count: number): number {
 
 const split: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions('split', args, 'l:b:d', 'lines=l bytes=b numeric-suffixes=d');
-  const size = sizeOf(flags.get('b') ?? flags.get('l') ?? '1000');
+  const size = parseSizeArgument(flags.get('b') ?? flags.get('l') ?? '1000');
   if (size < 1) throw new CommandError(`split: invalid number: '${size}'`);
   const signs = flags.has('d') ? '0123456789' : 'abcdefghijklmnopqrstuvwxyz';
   const [input] = (yield* openInputs(frame, 'split', rest.slice(0, 1))).inputs;
@@ -112,7 +112,7 @@ const split: ShellCommand = function* (frame, args) {
     if (n >= signs.length ** 2) throw new CommandError('split: output file suffixes exhausted');
     const end = flags.has('b') ? at + size : endOfLines(data, at, size);
     const suffix = signs.charAt(Math.floor(n / signs.length)) + signs.charAt(n % signs.length);
-    yield* writeWhole(frame, 'split', `${rest[1] ?? 'x'}${suffix}`, data.slice(at, end));
+    yield* overwriteFile(frame, 'split', `${rest[1] ?? 'x'}${suffix}`, data.slice(at, end));
     at = end;
   }
   return 0;

@@ -1,7 +1,7 @@
 /** Implements `wget` for member URLs, as used in images without curl. */
 
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
-import { THERE } from '#terminal/shell/commands/explained.ts';
+import { ALREADY_INSTALLED } from '#terminal/shell/commands/explained.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
 import { printError } from '#terminal/shell/exec-context.ts';
 
@@ -29,7 +29,7 @@ export const wget: ShellCommand = function* (frame, args) {
   if (!args.some((word) => /^(?:https?:\/\/)?[^/]+:\d+(?:\/|$)/.test(word))) {
     yield* printError(
       frame,
-      `wget: nothing is fetched from the network: ${THERE}; curl and http talk to the members\n`,
+      `wget: nothing is fetched from the network: ${ALREADY_INSTALLED}; curl and http talk to the members\n`,
     );
     return 0;
   }

@@ -4,11 +4,11 @@ import { resolvePath } from '#terminal/file-request.ts';
 import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ExecContext } from '#terminal/shell/exec-context.ts';
 import type { Task } from '#terminal/shell/task.ts';
-import { sentence } from '#terminal/shell/words/file-words.ts';
+import { capitalizeError } from '#terminal/shell/words/file-words.ts';
 import type { Bytes } from '#base/bytes.ts';
 
 /** @throws CommandError */
-export function* writeWhole<W>(
+export function* overwriteFile<W>(
   { state }: ExecContext<W>,
   tool: string,
   name: string,
@@ -21,7 +21,7 @@ export function* writeWhole<W>(
     append: false,
   });
   if (answer.type === 'error')
-    throw new CommandError(`${tool}: ${name}: ${sentence(answer.message)}`);
+    throw new CommandError(`${tool}: ${name}: ${capitalizeError(answer.message)}`);
 }
 
 export function* exists<W>({ state }: ExecContext<W>, name: string): Task<boolean, W> {

@@ -2,7 +2,7 @@
 
 import type { ArithmeticExpression } from 'unbash';
 
-export class ArithmeticProblem extends Error {
+export class ArithmeticError extends Error {
   override readonly name = 'ArithmeticProblem';
 }
 
@@ -18,13 +18,13 @@ export interface NumberVariables {
 
 const DEPTH_MAX = 200;
 
-/** @throws ArithmeticProblem */
+/** @throws ArithmeticError */
 export function evaluate(
   node: ArithmeticExpression,
   variables: NumberVariables,
   depth = 0,
 ): bigint {
-  if (depth > DEPTH_MAX) throw new ArithmeticProblem('expression nested too deeply');
+  if (depth > DEPTH_MAX) throw new ArithmeticError('expression nested too deeply');
   const of = (inner: ArithmeticExpression): bigint => evaluate(inner, variables, depth + 1);
   switch (node.type) {
     case 'ArithmeticWord':
@@ -46,11 +46,11 @@ export function evaluate(
 }
 
 /** Formats an expression as text, substituting its expanded words. */
-export function writtenOut(
+export function formatArithmetic(
   node: ArithmeticExpression,
   words: ReadonlyMap<ArithmeticExpression, string>,
 ): string {
-  const of = (inner: ArithmeticExpression): string => writtenOut(inner, words);
+  const of = (inner: ArithmeticExpression): string => formatArithmetic(inner, words);
   switch (node.type) {
     case 'ArithmeticWord':
     case 'ArithmeticCommandExpansion':
@@ -74,7 +74,7 @@ function inBase(digits: string, base: number): bigint {
   let value = 0n;
   for (const ch of digits) {
     const digit = Number.parseInt(ch, base);
-    if (Number.isNaN(digit)) throw new ArithmeticProblem(`${digits}: value too great for base`);
+    if (Number.isNaN(digit)) throw new ArithmeticError(`${digits}: value too great for base`);
     value = wrapped(value * BigInt(base) + BigInt(digit));
   }
   return value;
@@ -82,7 +82,7 @@ function inBase(digits: string, base: number): bigint {
 
 /** Uses exponentiation by squaring, wrapping each step to 64 bits. */
 function power(base: bigint, exponent: bigint): bigint {
-  if (exponent < 0n) throw new ArithmeticProblem('exponent less than 0');
+  if (exponent < 0n) throw new ArithmeticError('exponent less than 0');
   return exponent === 0n
     ? 1n
     : wrapped(power(wrapped(base * base), exponent / 2n) * (exponent % 2n === 1n ? base : 1n));
@@ -98,7 +98,7 @@ function numberOf(text: string, variables: NumberVariables, hops: number): bigin
   if (digits !== undefined) return inBase(digits, Number(base));
   const [, name, index] = PLACE.exec(trimmed) ?? [];
   if (name === undefined && hops > 0) return variables.worked(trimmed);
-  if (name === undefined || hops > 10) throw new ArithmeticProblem(`${trimmed}: no number`);
+  if (name === undefined || hops > 10) throw new ArithmeticError(`${trimmed}: no number`);
   return numberOf(variables.get(name, index) ?? '', variables, hops + 1);
 }
 
@@ -108,7 +108,7 @@ const PLACE = /^([A-Za-z_]\w*)(?:\[(.+)\])?$/s;
 function assignTo(node: ArithmeticExpression, value: bigint, variables: NumberVariables): void {
   const text = node.type === 'ArithmeticWord' ? (variables.word(node) ?? node.value) : '';
   const [, name, index] = PLACE.exec(text.trim()) ?? [];
-  if (name === undefined) throw new ArithmeticProblem('only a variable can be assigned to');
+  if (name === undefined) throw new ArithmeticError('only a variable can be assigned to');
   variables.set(name, index, String(wrapped(value)));
 }
 
@@ -136,7 +136,7 @@ function unary(
       return node.prefix ? after : before;
     }
     default:
-      throw new ArithmeticProblem(`${node.operator} is not supported`);
+      throw new ArithmeticError(`${node.operator} is not supported`);
   }
 }
 
@@ -173,7 +173,7 @@ function combine(operator: string, a: bigint, b: bigint): bigint {
       return a * b;
     case '/':
     case '%':
-      if (b === 0n) throw new ArithmeticProblem('division by 0');
+      if (b === 0n) throw new ArithmeticError('division by 0');
       return operator === '/' ? a / b : a % b;
     case '**':
       return power(a, b);
@@ -202,6 +202,6 @@ function combine(operator: string, a: bigint, b: bigint): bigint {
     case '>>':
       return a >> (b & 63n);
     default:
-      throw new ArithmeticProblem(`${operator} is not supported`);
+      throw new ArithmeticError(`${operator} is not supported`);
   }
 }

@@ -1,17 +1,17 @@
 /** Assignments (`a=b`, `a+=b`, `a=(x [7]=y)` and `a[i]=x`) and declaration commands. */
 
 import { mergeRawBytes } from '#base/text/byte-escapes.ts';
-import { CommandError, EndingProblem } from '#terminal/shell/command-error.ts';
+import { CommandError, FatalShellError } from '#terminal/shell/command-error.ts';
 import { parse, type ArrayValue, type Assignment, type Command, type Word } from 'unbash';
 import { readOptions } from '#terminal/shell/commands/options.ts';
 import { ShellArray } from '#terminal/shell/words/arrays.ts';
 import { expandOne, expandWords, itemKey } from '#terminal/shell/words/expand.ts';
-import { integerIn, keyIn } from '#terminal/shell/words/numbers.ts';
+import { evaluateInteger, resolveSubscript } from '#terminal/shell/words/numbers.ts';
 import type { ExecContext } from '#terminal/shell/exec-context.ts';
 import {
   arrayNamed,
   makeLocal,
-  ownArray,
+  writableArray,
   putArray,
   setVariable,
   variable,
@@ -19,7 +19,7 @@ import {
 import type { Task } from '#terminal/shell/task.ts';
 
 /** Commands whose arguments are assignments. */
-export const DECLARING: ReadonlySet<string> = new Set([
+export const DECLARATION_COMMANDS: ReadonlySet<string> = new Set([
   'declare',
   'typeset',
   'local',
@@ -28,7 +28,7 @@ export const DECLARING: ReadonlySet<string> = new Set([
 ]);
 
 /** Declaration commands that create function-local variables. */
-export const DECLARING_LOCALLY: ReadonlySet<string> = new Set(['declare', 'typeset', 'local']);
+export const LOCAL_DECLARATION_COMMANDS: ReadonlySet<string> = new Set(['declare', 'typeset', 'local']);
 
 /** Expands an assigned value, including a tilde after a colon, as in `PATH=$PATH:~/bin`. */
 function expandAssigned<W>(frame: ExecContext<W>, word: Word): Task<string, W> {
@@ -50,7 +50,7 @@ function expandAssigned<W>(frame: ExecContext<W>, word: Word): Task<string, W> {
 }
 
 /** Expands the value of a scalar assignment. */
-export function* assignedText<W>(part: Assignment, frame: ExecContext<W>): Task<string, W> {
+export function* expandAssignmentValue<W>(part: Assignment, frame: ExecContext<W>): Task<string, W> {
   if (part.value.type !== 'Word')
     throw new CommandError(`${part.text}: an array is not handed to a command`);
   if (part.index !== undefined)
@@ -75,12 +75,12 @@ export function* assign<W>(part: Assignment, frame: ExecContext<W>, named = fals
   } else if (index === undefined) {
     const text = yield* expandAssigned(frame, value);
     if (state.variables.get(name)?.fixed === true && !state.isFile)
-      throw new EndingProblem(`${name}: readonly variable`);
+      throw new FatalShellError(`${name}: readonly variable`);
     if (state.variables.get(name)?.isInteger === true)
       setVariable(
         state,
         name,
-        String(integerIn(frame, text) + (append ? integerIn(frame, name) : 0n)),
+        String(evaluateInteger(frame, text) + (append ? evaluateInteger(frame, name) : 0n)),
       );
     else
       setVariable(state, name, append ? mergeRawBytes((variable(state, name) ?? '') + text) : text);
@@ -97,11 +97,11 @@ function* assignItem<W>(
   const { state } = frame;
   const key = yield* itemKey(frame, name, index);
   const text = yield* expandOne(frame, value);
-  const array = ownArray(state, name);
+  const array = writableArray(state, name);
   const old = append ? (array.items.get(key) ?? '') : '';
   array.set(
     key,
-    array.isInteger ? String(integerIn(frame, old) + integerIn(frame, text)) : old + text,
+    array.isInteger ? String(evaluateInteger(frame, old) + evaluateInteger(frame, text)) : old + text,
   );
 }
 
@@ -135,12 +135,12 @@ function* assignArray<W>(
       texts: [yield* expandOne(inner, placed.value)],
     });
   }
-  const array = append ? ownArray(frame.state, name, named) : new ShellArray(named);
+  const array = append ? writableArray(frame.state, name, named) : new ShellArray(named);
   array.isInteger = arrayNamed(frame.state, name)?.isInteger === true;
   for (const { index, texts: given } of elements) {
-    const texts = array.isInteger ? given.map((text) => String(integerIn(frame, text))) : given;
+    const texts = array.isInteger ? given.map((text) => String(evaluateInteger(frame, text))) : given;
     if (index === undefined) array.append(texts);
-    else array.set(keyIn(frame, name, index, array), texts[0] ?? '');
+    else array.set(resolveSubscript(frame, name, index, array), texts[0] ?? '');
   }
   putArray(frame.state, name, array);
 }
@@ -178,13 +178,13 @@ export function* declareArrays<W>(
   const has = (letter: string): boolean => flags.some((flag) => flag.includes(letter));
   const named = has('A');
   const isArray = named || has('a');
-  const isLocal = DECLARING_LOCALLY.has(command.name?.text ?? '') && !has('g');
+  const isLocal = LOCAL_DECLARATION_COMMANDS.has(command.name?.text ?? '') && !has('g');
   const declare = function* (name: string, part?: Assignment): Task<void, W> {
     if (isLocal) makeLocal(frame.state, name);
     if (isArray) declareArray(frame, name, named);
-    if (has('i')) ownArray(frame.state, name).isInteger = true;
+    if (has('i')) writableArray(frame.state, name).isInteger = true;
     if (part !== undefined) yield* assign(part, frame, named);
-    if (has('r') || command.name?.text === 'readonly') ownArray(frame.state, name).fixed = true;
+    if (has('r') || command.name?.text === 'readonly') writableArray(frame.state, name).fixed = true;
   };
   const left: Command['args'][number][] = [];
   let isDone = false;

@@ -8,13 +8,13 @@ import { Pipe } from '#terminal/shell/pipe.ts';
 import type { ShellState } from '#terminal/shell/state.ts';
 import type { Bytes } from '#base/bytes.ts';
 
-export function drawing<W>({ drawn, shared }: ShellState<W>): Prng {
+export function createShellPrng<W>({ drawn, shared }: ShellState<W>): Prng {
   drawn.count++;
   return createPrng(shared.host.now() * 1000 + (drawn.count % 1000), 'shell');
 }
 
 /** Returns `$RANDOM`, from 0 to 32767. */
-export const randomNumber = <W>(state: ShellState<W>): number => drawing(state).nextBelow(32_768);
+export const randomNumber = <W>(state: ShellState<W>): number => createShellPrng(state).nextBelow(32_768);
 
 const DEVICES = new Set(['/dev/zero', '/dev/urandom', '/dev/random']);
 export const isDevice = (path: string): boolean => DEVICES.has(path);
@@ -60,4 +60,4 @@ export class DevicePipe extends Pipe {
 }
 
 export const openDevice = <W>(path: string, state: ShellState<W>): Pipe =>
-  new DevicePipe(path === '/dev/zero' ? undefined : drawing(state));
+  new DevicePipe(path === '/dev/zero' ? undefined : createShellPrng(state));

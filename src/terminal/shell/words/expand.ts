@@ -3,14 +3,14 @@
  * splitting and pathnames.
  */
 
-import { CommandError, EndingProblem } from '#terminal/shell/command-error.ts';
+import { CommandError, FatalShellError } from '#terminal/shell/command-error.ts';
 import type { ArithmeticExpression, ParameterExpansionPart, Word, WordPart } from 'unbash';
 import { HOME, resolvePath } from '#terminal/file-request.ts';
-import { writtenOut } from '#terminal/shell/words/arithmetic.ts';
+import { formatArithmetic } from '#terminal/shell/words/arithmetic.ts';
 import { expandBraces } from '#terminal/shell/words/braces.ts';
 import { randomNumber } from '#terminal/shell/words/chance.ts';
 import type { ExecContext } from '#terminal/shell/exec-context.ts';
-import { evaluated, integerIn, keyIn, numberIn } from '#terminal/shell/words/numbers.ts';
+import { evaluateArithmetic, evaluateInteger, resolveSubscript, evaluateNumber } from '#terminal/shell/words/numbers.ts';
 import { applyOperation } from '#terminal/shell/words/parameter.ts';
 import {
   isPattern,
@@ -22,9 +22,9 @@ import {
 } from '#terminal/shell/words/pattern.ts';
 import {
   arrayNamed,
-  endingCode,
+  unsetVariableExitCode,
   variable,
-  namesWith,
+  variableNamesWithPrefix,
   type ShellState,
   SHELL_PID,
 } from '#terminal/shell/state.ts';
@@ -208,7 +208,7 @@ function* addPart<W>(
       if (
         only?.type === 'ParameterExpansion' &&
         isAllItems(only) &&
-        takenWord(frame, only) !== undefined
+        selectedOperand(frame, only) !== undefined
       )
         return yield* addPart(frame, only, fields, 'quoted');
       if (only?.type === 'ParameterExpansion' && (isAllItems(only) || isChangedArguments(only)))
@@ -228,10 +228,10 @@ function* addPart<W>(
       return fields.add(part.text); // anything that expandBraces left is literal
     case 'SimpleExpansion':
       if (isAllArguments(part)) return putEach(frame.state.args);
-      return put(specialValue(frame, part.text.slice(1)));
+      return put(lookUpParameter(frame, part.text.slice(1)));
     case 'ParameterExpansion': {
       // In `${user:+--user "$user"}`, the inner quotes control splitting.
-      const word = !quoted || isAllItems(part) ? takenWord(frame, part) : undefined;
+      const word = !quoted || isAllItems(part) ? selectedOperand(frame, part) : undefined;
       if (word !== undefined) {
         if (word.parts === undefined) put(withHome(frame, word, 'whole'));
         for (const inner of word.parts ?? []) {
@@ -274,7 +274,7 @@ function* addGlob<W>(
 }
 
 /** Returns the word of `${a:+word}` or `${a:-word}` if the expansion selects it. */
-function takenWord<W>(
+function selectedOperand<W>(
   { state }: ExecContext<W>,
   { parameter, prefix, index, operation }: ParameterExpansionPart,
 ): Word | undefined {
@@ -347,7 +347,7 @@ function* itemsOf<W>(
   frame: ExecContext<W>,
   { parameter, prefix, operation }: ParameterExpansionPart,
 ): Task<readonly string[], W> {
-  if (operation?.type === 'Names') return namesWith(frame.state, parameter);
+  if (operation?.type === 'Names') return variableNamesWithPrefix(frame.state, parameter);
   const isArguments = parameter === '@' || parameter === '*';
   const array = isArguments ? undefined : arrayNamed(frame.state, parameter);
   if (prefix === '!') return Array.from(array?.items.keys() ?? []);
@@ -358,11 +358,11 @@ function* itemsOf<W>(
     : Array.from(array?.items.values() ?? []);
   if (operation === undefined) return items;
   if (operation.type === 'Slice') {
-    const from = numberIn(frame, yield* expandOne(frame, operation.offset));
+    const from = evaluateNumber(frame, yield* expandOne(frame, operation.offset));
     const length =
       operation.length === undefined
         ? Infinity
-        : numberIn(frame, yield* expandOne(frame, operation.length));
+        : evaluateNumber(frame, yield* expandOne(frame, operation.length));
     const index = from < 0 ? Number(array?.keyOf(from) ?? items.length + from) : from;
     if (index < 0) return [];
     const begin =
@@ -383,7 +383,7 @@ function* itemsOf<W>(
 }
 
 /** Returns the value of a parameter such as `$name`, `$1` or `$?`. */
-export function specialValue<W>(frame: ExecContext<W>, name: string): string {
+export function lookUpParameter<W>(frame: ExecContext<W>, name: string): string {
   const { state } = frame;
   switch (name) {
     case '?':
@@ -405,20 +405,20 @@ export function specialValue<W>(frame: ExecContext<W>, name: string): string {
     default: {
       const value = valueOf(state, name);
       if (value === undefined && state.options.has('u'))
-        throw new EndingProblem(`${name}: unbound variable`, endingCode(state));
+        throw new FatalShellError(`${name}: unbound variable`, unsetVariableExitCode(state));
       return value ?? '';
     }
   }
 }
 
 function* parameterValue<W>(frame: ExecContext<W>, part: ParameterExpansionPart): Task<string, W> {
-  if (part.operation?.type === 'Names') return namesWith(frame.state, part.parameter).join(' ');
+  if (part.operation?.type === 'Names') return variableNamesWithPrefix(frame.state, part.parameter).join(' ');
   if (part.index !== undefined) return yield* itemValue(frame, part, part.index);
-  const name = part.prefix === '!' ? specialValue(frame, part.parameter) : part.parameter;
+  const name = part.prefix === '!' ? lookUpParameter(frame, part.parameter) : part.parameter;
   const { operation } = part;
   const unset =
     operation?.type === 'Default' && /^\w+$/.test(name) && valueOf(frame.state, name) === undefined;
-  const value = unset ? '' : specialValue(frame, name);
+  const value = unset ? '' : lookUpParameter(frame, name);
   if (part.prefix === '#')
     return String(
       name === '@' || name === '*' ? frame.state.args.length : Array.from(value).length,
@@ -447,9 +447,9 @@ function* itemValue<W>(
   if (prefix === '#') return String(Array.from(item ?? '').length);
   if (operation === undefined) {
     if (item === undefined && frame.state.options.has('u'))
-      throw new EndingProblem(
+      throw new FatalShellError(
         `${parameter}[${index.text}]: unbound variable`,
-        endingCode(frame.state),
+        unsetVariableExitCode(frame.state),
       );
     return item ?? '';
   }
@@ -461,7 +461,7 @@ function* itemValue<W>(
 
 /** Resolves a subscript: arithmetically for an indexed array, and as a string otherwise. */
 export function* itemKey<W>(frame: ExecContext<W>, name: string, index: Word): Task<string, W> {
-  return keyIn(frame, name, yield* expandOne(frame, index), arrayNamed(frame.state, name));
+  return resolveSubscript(frame, name, yield* expandOne(frame, index), arrayNamed(frame.state, name));
 }
 
 /** Evaluates `$((…))` or `((…))` after expanding its words. */
@@ -476,8 +476,8 @@ export function* arithmetic<W>(
     /[-+*/%<>=&|^!~?(]/.test(text.trim().replace(/^[-+](?=\d)|^([^[]*)\[.*\]$/s, '$1')),
   );
   return hasOperators
-    ? integerIn(frame, writtenOut(expression, words))
-    : evaluated(frame, expression, words);
+    ? evaluateInteger(frame, formatArithmetic(expression, words))
+    : evaluateArithmetic(frame, expression, words);
 }
 
 function* gatherWords<W>(
@@ -489,7 +489,7 @@ function* gatherWords<W>(
     case 'ArithmeticWord': {
       if (node.parts === undefined) {
         const [, name] = /^\$(\w+|[#?!$@*-])$/.exec(node.value) ?? [];
-        if (name !== undefined) words.set(node, specialValue(frame, name));
+        if (name !== undefined) words.set(node, lookUpParameter(frame, name));
         return;
       }
       const fields = new Fields();

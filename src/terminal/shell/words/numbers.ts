@@ -1,22 +1,22 @@
 /** Arithmetic on already expanded text: `let`, array subscripts and the result of `$((…))`. */
 
-import { CommandError, EndingProblem } from '#terminal/shell/command-error.ts';
+import { CommandError, FatalShellError } from '#terminal/shell/command-error.ts';
 import { parse, type ArithmeticExpression } from 'unbash';
-import { ArithmeticProblem, evaluate } from '#terminal/shell/words/arithmetic.ts';
+import { ArithmeticError, evaluate } from '#terminal/shell/words/arithmetic.ts';
 import { randomNumber } from '#terminal/shell/words/chance.ts';
 import type { ShellArray } from '#terminal/shell/words/arrays.ts';
 import type { ExecContext } from '#terminal/shell/exec-context.ts';
-import { arrayNamed, ownArray, setVariable, variable, endingCode } from '#terminal/shell/state.ts';
+import { arrayNamed, writableArray, setVariable, variable, unsetVariableExitCode } from '#terminal/shell/state.ts';
 
 /** Evaluates an already expanded expression, such as an argument of `let`. */
-export const numberIn = <W>(frame: ExecContext<W>, text: string): number =>
-  Number(integerIn(frame, text));
+export const evaluateNumber = <W>(frame: ExecContext<W>, text: string): number =>
+  Number(evaluateInteger(frame, text));
 
 /** Maximum nesting of subscripts and variables whose values are expressions. */
 const NESTING_MAX = 5;
 
 /** Like `numberIn`, but with full 64-bit precision. */
-export function integerIn<W>(frame: ExecContext<W>, text: string, nesting = 0): bigint {
+export function evaluateInteger<W>(frame: ExecContext<W>, text: string, nesting = 0): bigint {
   if (nesting > NESTING_MAX) throw new CommandError(`${text}: expression recursion level exceeded`);
   if (/^\s*[1-9]\d{0,15}\s*$/.test(text)) return BigInt(text);
   const { commands, errors = [] } = parse(`((${text}))`);
@@ -29,10 +29,10 @@ export function integerIn<W>(frame: ExecContext<W>, text: string, nesting = 0): 
     command.expression === undefined
   )
     throw new CommandError(`${text}: syntax error in expression`);
-  return evaluated(frame, command.expression, new Map(), nesting);
+  return evaluateArithmetic(frame, command.expression, new Map(), nesting);
 }
 
-export function evaluated<W>(
+export function evaluateArithmetic<W>(
   frame: ExecContext<W>,
   expression: ArithmeticExpression,
   words: ReadonlyMap<ArithmeticExpression, string>,
@@ -45,22 +45,22 @@ export function evaluated<W>(
         if (index === undefined) {
           const value = name === 'RANDOM' ? String(randomNumber(state)) : variable(state, name);
           if (value === undefined && state.options.has('u'))
-            throw new EndingProblem(`${name}: unbound variable`, endingCode(state));
+            throw new FatalShellError(`${name}: unbound variable`, unsetVariableExitCode(state));
           return value;
         }
         const array = arrayNamed(state, name);
-        return array?.items.get(keyIn(frame, name, index, array, nesting + 1));
+        return array?.items.get(resolveSubscript(frame, name, index, array, nesting + 1));
       },
       set: (name, index, value) => {
         if (index === undefined) return setVariable(state, name, value);
-        const array = ownArray(state, name);
-        array.set(keyIn(frame, name, index, array, nesting + 1), value);
+        const array = writableArray(state, name);
+        array.set(resolveSubscript(frame, name, index, array, nesting + 1), value);
       },
-      worked: (text) => integerIn(frame, text, nesting + 1),
+      worked: (text) => evaluateInteger(frame, text, nesting + 1),
       word: (node) => words.get(node),
     });
   } catch (error) {
-    if (error instanceof ArithmeticProblem) throw new CommandError(error.message);
+    if (error instanceof ArithmeticError) throw new CommandError(error.message);
     throw error;
   }
 }
@@ -69,7 +69,7 @@ export function evaluated<W>(
  * Resolves an already expanded subscript: arithmetically for an indexed array, and as a string
  * otherwise.
  */
-export function keyIn<W>(
+export function resolveSubscript<W>(
   frame: ExecContext<W>,
   name: string,
   index: string,
@@ -77,7 +77,7 @@ export function keyIn<W>(
   nesting = 0,
 ): string {
   if (array?.named === true) return index;
-  const number = Number(integerIn(frame, index, nesting));
+  const number = Number(evaluateInteger(frame, index, nesting));
   const key = array === undefined ? (number < 0 ? undefined : String(number)) : array.keyOf(number);
   if (key === undefined) throw new CommandError(`${name}[${index}]: bad array subscript`);
   return key;
@@ -87,13 +87,13 @@ export function keyIn<W>(
 export function assignTo<W>(frame: ExecContext<W>, place: string, value: string): void {
   const [, name, index = ''] = /^(\w+)\[(.+)\]$/s.exec(place) ?? [];
   if (name === undefined) return setVariable(frame.state, place, value);
-  const array = ownArray(frame.state, name);
-  array.set(keyIn(frame, name, index, array), value);
+  const array = writableArray(frame.state, name);
+  array.set(resolveSubscript(frame, name, index, array), value);
 }
 
 /** Implements `unset 'a[1]'`. */
 export function unsetItem<W>(frame: ExecContext<W>, name: string, index: string): void {
   if (arrayNamed(frame.state, name) === undefined) return;
-  const array = ownArray(frame.state, name);
-  array.delete(keyIn(frame, name, index, array));
+  const array = writableArray(frame.state, name);
+  array.delete(resolveSubscript(frame, name, index, array));
 }

@@ -1,6 +1,6 @@
 /** Parameter expansion (`${name…}`): defaults, lengths, substrings and replacements. */
 
-import { CommandError, EndingProblem } from '#terminal/shell/command-error.ts';
+import { CommandError, FatalShellError } from '#terminal/shell/command-error.ts';
 import type { ParameterOperation, Word } from 'unbash';
 import type { ExecContext } from '#terminal/shell/exec-context.ts';
 import {
@@ -10,9 +10,9 @@ import {
   textOf,
   type PatternPiece,
 } from '#terminal/shell/words/pattern.ts';
-import { endingCode, setVariable } from '#terminal/shell/state.ts';
+import { unsetVariableExitCode, setVariable } from '#terminal/shell/state.ts';
 import type { Task } from '#terminal/shell/task.ts';
-import { numberIn } from '#terminal/shell/words/numbers.ts';
+import { evaluateNumber } from '#terminal/shell/words/numbers.ts';
 
 /** Internal option set by `shopt -u patsub_replacement`. */
 export const PLAIN_AMPERSAND = 'plain ampersand';
@@ -48,11 +48,11 @@ export function* applyOperation<W>(
         patternFlags(options),
       );
     case 'Slice': {
-      const from = numberIn(frame, textOf(yield* expand(operation.offset)));
+      const from = evaluateNumber(frame, textOf(yield* expand(operation.offset)));
       const length =
         operation.length === undefined
           ? undefined
-          : numberIn(frame, textOf(yield* expand(operation.length)));
+          : evaluateNumber(frame, textOf(yield* expand(operation.length)));
       const characters = Array.from(text);
       const begin = from < 0 ? characters.length + from : from;
       if (begin < 0) return '';
@@ -87,9 +87,9 @@ function* orDefault<W>(
   if (!isMissing) return value ?? '';
   const other = textOf(yield* expand(operation.operand));
   if (kind === '?')
-    throw new EndingProblem(
+    throw new FatalShellError(
       `${name}: ${other === '' ? 'parameter null or not set' : other}`,
-      endingCode(frame.state),
+      unsetVariableExitCode(frame.state),
     );
   if (kind === '=') setVariable(frame.state, name, other);
   return other;

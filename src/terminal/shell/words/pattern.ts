@@ -6,7 +6,7 @@
 import { mergeRawBytes } from '#base/text/byte-escapes.ts';
 import { regexOf, tryRegex, type Regex } from '#terminal/shell/regex/regex.ts';
 import { ESCAPING_SET } from '#terminal/shell/regex/sets.ts';
-import { patternText } from '#base/text/pattern-text.ts';
+import { escapeRegExp } from '#base/text/pattern-text.ts';
 
 /** Part of a pattern, either literal or unquoted. */
 export interface PatternPiece {
@@ -31,7 +31,7 @@ export const patternOf = (pieces: readonly PatternPiece[]): string =>
 function sourceOf(pattern: string, isExtended: boolean): string {
   const open: string[] = [];
   const plain = (token: string): string =>
-    token === '*' ? '.*' : token === '?' ? '.' : patternText(token.replace(/^\\(?!$)/, ''));
+    token === '*' ? '.*' : token === '?' ? '.' : escapeRegExp(token.replace(/^\\(?!$)/, ''));
   return pattern.replace(TOKEN, (token) => {
     if (/^\[./s.test(token)) return token.replace(/^\[!/, '[^').replace(/\\(\w)|(\\.)/g, '$1$2');
     if (/^[^\\]\(/.test(token)) {
@@ -50,7 +50,7 @@ function sourceOf(pattern: string, isExtended: boolean): string {
  */
 export const patternRegex = (pattern: string, flags: string): Regex =>
   tryRegex(sourceOf(pattern, flags.includes('x')), 'awk', flags) ??
-  regexOf(patternText(pattern), 'awk', flags);
+  regexOf(escapeRegExp(pattern), 'awk', flags);
 
 /**
  * Derives pattern flags from the shell options.

@@ -11,8 +11,8 @@ import { matchesPattern, patternFlags } from '#terminal/shell/words/pattern.ts';
 import { ShellArray } from '#terminal/shell/words/arrays.ts';
 import { arrayNamed, putArray, variable, type ShellState } from '#terminal/shell/state.ts';
 import type { Task } from '#terminal/shell/task.ts';
-import { numberIn } from '#terminal/shell/words/numbers.ts';
-import { patternText } from '#base/text/pattern-text.ts';
+import { evaluateNumber } from '#terminal/shell/words/numbers.ts';
+import { escapeRegExp } from '#base/text/pattern-text.ts';
 
 /**
  * Evaluates `[[ … ]]`.
@@ -40,7 +40,7 @@ export function* testExpression<W>(frame: ExecContext<W>, node: TestExpression):
         return yield* compareFiles(frame, left, node.operator, right);
       // Unlike `[`, both sides are arithmetic: an empty string is 0, and a name is its value.
       const worked = (text: string): string =>
-        /^\s*-?[1-9]\d*\s*$/.test(text) ? text : String(numberIn(frame, text));
+        /^\s*-?[1-9]\d*\s*$/.test(text) ? text : String(evaluateNumber(frame, text));
       if (node.operator.startsWith('-')) return compare(worked(left), node.operator, worked(right));
       if (node.operator !== '=~') return compare(left, node.operator, right);
       const found = regexOf(right, 'posix', patternFlags(frame.state.options)).find(left);
@@ -75,7 +75,7 @@ function* expressionOf<W>(frame: ExecContext<W>, word: Word): Task<string, W> {
   let source = '';
   for (const part of word.parts) {
     const text = part.type === 'Literal' ? unquoted(part.text) : yield* expandParts(frame, [part]);
-    source += part.type.endsWith('Quoted') ? patternText(text) : text;
+    source += part.type.endsWith('Quoted') ? escapeRegExp(text) : text;
   }
   return word.text.includes('[') ? withPlainSets(source) : source;
 }

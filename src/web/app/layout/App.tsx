@@ -9,10 +9,10 @@ import { LogCard } from '#web/features/log/LogCard.tsx';
 import { LiveAnnouncer } from '#web/app/layout/LiveAnnouncer.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { Splitter } from '#web/shared/components/Splitter.tsx';
-import { DropPlace } from '#web/features/share/OpenFile.tsx';
+import { FileDropZone } from '#web/features/share/OpenFile.tsx';
 import { ClusterViewCard } from '#web/features/cluster/ClusterViewCard.tsx';
 import { TimelineCard } from '#web/features/timeline/TimelineCard.tsx';
-import { WordCard } from '#web/shared/glossary/WordCard.tsx';
+import { GlossaryTooltip } from '#web/shared/glossary/WordCard.tsx';
 import { useKeyboard } from '#web/shared/commands/use-keyboard.ts';
 import { useSteadyPress } from '#web/shared/hooks/use-steady-press.ts';
 import { NARROW } from '#web/shared/hooks/use-media.ts';
@@ -61,10 +61,10 @@ const IncidentDialog = lazy(async () => ({
   default: (await import('#web/features/analysis/incident/IncidentDialog.tsx')).IncidentDialog,
 }));
 const PossibleDialog = lazy(async () => ({
-  default: (await import('#web/features/analysis/reachability/PossibleDialog.tsx')).PossibleDialog,
+  default: (await import('#web/features/analysis/reachability/PossibleDialog.tsx')).ReachabilityDialog,
 }));
 const DefectsDialog = lazy(async () => ({
-  default: (await import('#web/features/course/DefectsDialog.tsx')).DefectsDialog,
+  default: (await import('#web/features/course/DefectsDialog.tsx')).KnownIssuesDialog,
 }));
 const ShareDialog = lazy(async () => ({
   default: (await import('#web/features/share/ShareDialog.tsx')).ShareDialog,
@@ -89,7 +89,7 @@ const NewClusterDialog = lazy(async () => ({
  * Placeholder while the terminal loads. Swallows typed characters so that they do not trigger page
  * shortcuts.
  */
-function KeysWait(): JSX.Element {
+function TerminalPlaceholder(): JSX.Element {
   useEffect(() => {
     const swallow = (event: KeyboardEvent): void => {
       if (event.key.length === 1 && !event.ctrlKey && !event.metaKey && !event.altKey)
@@ -116,7 +116,7 @@ function Lesson(): JSX.Element | undefined {
  * Shows the takeover panel while the user controls a member. Lessons show it inside their own panel
  * instead.
  */
-function Taken(): JSX.Element | undefined {
+function Takeover(): JSX.Element | undefined {
   const isTaken = useAppState(
     (state) => state.takeover !== undefined && state.lesson === undefined,
   );
@@ -161,7 +161,7 @@ function Side(): JSX.Element {
         measure={() => ref.current?.clientWidth ?? 0}
       />
       <Lesson />
-      <Taken />
+      <Takeover />
       <Suspense fallback={<div className="card" />}>
         {details && (
           <ErrorBoundary className="card">
@@ -179,7 +179,7 @@ function Side(): JSX.Element {
           />
         )}
         {terminal && (
-          <LazyPart className="card" fallback={<KeysWait />}>
+          <LazyPart className="card" fallback={<TerminalPlaceholder />}>
             <Terminal />
           </LazyPart>
         )}
@@ -200,7 +200,7 @@ function LazyRequestBar(): JSX.Element {
  * The timeline. In presentation and embed modes, the request form replaces it so that the cluster
  * view keeps its space.
  */
-function Foot(): JSX.Element {
+function Footer(): JSX.Element {
   return useAppState((state) => state.preferences.request && state.mode !== 'page') ? (
     <LazyRequestBar />
   ) : (
@@ -209,7 +209,7 @@ function Foot(): JSX.Element {
 }
 
 /** The log and the request form, below the cluster view. */
-function Below(): JSX.Element | undefined {
+function BottomPanels(): JSX.Element | undefined {
   const words = useMessages();
   const log = useAppState((state) => isPanelOpen(state, 'log'));
   const request = useAppState((state) => state.preferences.request && state.mode === 'page');
@@ -320,7 +320,7 @@ export function App(): JSX.Element {
         <Header />
       </ErrorBoundary>
       <ErrorBoundary wrap={asNotice}>
-        <DropPlace />
+        <FileDropZone />
         <LiveAnnouncer />
       </ErrorBoundary>
       <main className={side ? 'work work-with-side' : 'work'}>
@@ -328,7 +328,7 @@ export function App(): JSX.Element {
           <ErrorBoundary className="card failed-cluster-view">
             <ClusterViewCard />
           </ErrorBoundary>
-          <Below />
+          <BottomPanels />
         </div>
         {side && <Side />}
       </main>
@@ -336,11 +336,11 @@ export function App(): JSX.Element {
         <HintRow />
       </ErrorBoundary>
       <ErrorBoundary className="failed-timeline">
-        <Foot />
+        <Footer />
       </ErrorBoundary>
       <Overlays />
       <ErrorBoundary wrap={asNotice}>
-        <WordCard />
+        <GlossaryTooltip />
       </ErrorBoundary>
     </div>
   );

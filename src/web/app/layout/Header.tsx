@@ -1,12 +1,12 @@
 /** The page header: app name, run summary, headline and page-level controls. */
 
 import type { JSX } from 'react';
-import { phraseText, type RichText } from '#web/i18n/rich-text.ts';
-import { situationOf } from '#web/i18n/cluster-summary.ts';
+import { toPlainText, type RichText } from '#web/i18n/rich-text.ts';
+import { summarizeCluster } from '#web/i18n/cluster-summary.ts';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { RichTextView } from '#web/shared/glossary/RichTextView.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { useFittingType } from '#web/shared/hooks/use-fitting-type.ts';
+import { useShrinkToFit } from '#web/shared/hooks/use-fitting-type.ts';
 
 function Headline(): JSX.Element {
   const words = useMessages();
@@ -21,7 +21,7 @@ function Headline(): JSX.Element {
     safety === undefined
   )
     return <p className="headline">{words.loading}</p>;
-  const situation = situationOf({ headline, members, partition, safety });
+  const situation = summarizeCluster({ headline, members, partition, safety });
   return <Sentence phrase={words.headline(situation)} violated={situation.broken !== undefined} />;
 }
 
@@ -32,8 +32,8 @@ function Sentence({
   readonly phrase: RichText;
   readonly violated: boolean;
 }): JSX.Element {
-  const text = phraseText(phrase);
-  const ref = useFittingType(text, 'headline-long');
+  const text = toPlainText(phrase);
+  const ref = useShrinkToFit(text, 'headline-long');
   return (
     <p
       ref={ref}

@@ -11,19 +11,19 @@ import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { COMMANDS, PAGE_COMMANDS } from '#web/shared/commands/page-commands.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { Legend } from '#web/features/cluster/Legend.tsx';
-import { PLAIN_MEMBER } from '#protocol/plain-member.ts';
+import { DEFAULT_MEMBER_VIEW } from '#protocol/plain-member.ts';
 import { GlossaryList } from '#web/shared/glossary/GlossaryList.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 type SampleName = 'leader' | 'follower' | 'candidate' | 'frozen' | 'dead' | 'stale';
 
 const SAMPLES: readonly (readonly [SampleName, MemberView])[] = [
-  ['leader', { ...PLAIN_MEMBER, role: 'leader' }],
-  ['follower', { ...PLAIN_MEMBER, timer: { startedAt: 0, firesAt: 100, ticks: 10 } }],
+  ['leader', { ...DEFAULT_MEMBER_VIEW, role: 'leader' }],
+  ['follower', { ...DEFAULT_MEMBER_VIEW, timer: { startedAt: 0, firesAt: 100, ticks: 10 } }],
   [
     'candidate',
     {
-      ...PLAIN_MEMBER,
+      ...DEFAULT_MEMBER_VIEW,
       role: 'candidate',
       term: 3,
       votes: [
@@ -33,9 +33,9 @@ const SAMPLES: readonly (readonly [SampleName, MemberView])[] = [
       ],
     },
   ],
-  ['stale', { ...PLAIN_MEMBER, role: 'leader', leadsWithoutQuorum: true, term: 1 }],
-  ['frozen', { ...PLAIN_MEMBER, life: 'frozen' }],
-  ['dead', { ...PLAIN_MEMBER, life: 'dead' }],
+  ['stale', { ...DEFAULT_MEMBER_VIEW, role: 'leader', leadsWithoutQuorum: true, term: 1 }],
+  ['frozen', { ...DEFAULT_MEMBER_VIEW, life: 'frozen' }],
+  ['dead', { ...DEFAULT_MEMBER_VIEW, life: 'dead' }],
 ];
 
 function Samples(): JSX.Element {

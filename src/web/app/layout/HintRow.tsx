@@ -10,7 +10,7 @@ import {
   useMessages,
 } from '#web/shared/hooks/playground-context.ts';
 import { useNotice } from '#web/app/layout/Notices.tsx';
-import { Explained } from '#web/shared/glossary/Explained.tsx';
+import { GlossaryText } from '#web/shared/glossary/Explained.tsx';
 import {
   bringClusterViewIntoView,
   isPanelOpen,
@@ -32,14 +32,14 @@ function useHintAction(): (hint: Hint) => void {
         actions.request({ method: 'put', key: 'foo', value: 'bar' }, who);
         break;
       case 'kill-leader':
-        actions.toMember('kill', who);
+        actions.clickMemberAction('kill', who);
         break;
       case 'restart':
       case 'no-quorum':
-        actions.toMember('restart', who);
+        actions.clickMemberAction('restart', who);
         break;
       case 'thaw':
-        actions.toMember('thaw', who);
+        actions.clickMemberAction('thaw', who);
         break;
       case 'cut':
         actions.chooseSides();
@@ -109,7 +109,7 @@ function HintText(): JSX.Element {
   return (
     <p className="told hint">
       <span>
-        <Explained text={text.text(hint.who, hint.others)} />
+        <GlossaryText text={text.text(hint.who, hint.others)} />
       </span>
       {text.action !== undefined && (
         // Keyed by hint so that focus does not stay on a button whose meaning has changed.

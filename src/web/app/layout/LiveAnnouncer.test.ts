@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { FeedItem } from '#protocol/feed.ts';
 import { english } from '#web/i18n/en/messages.ts';
-import { narration, unheard } from '#web/app/layout/LiveAnnouncer.tsx';
+import { narration, unannouncedEvents } from '#web/app/layout/LiveAnnouncer.tsx';
 
 const item = (seq: number, fact: FeedItem['fact']): FeedItem => ({
   seq,
@@ -18,23 +18,23 @@ const feed = [1, 2, 3].map((seq) => item(seq, { type: 'healed' }));
 
 describe('LiveAnnouncer', () => {
   it('announces each event once', () => {
-    expect(seqs(unheard(feed, { generation: 1, seq: 3 }, { generation: 1, seq: 1 }))).toEqual([
+    expect(seqs(unannouncedEvents(feed, { generation: 1, seq: 3 }, { generation: 1, seq: 1 }))).toEqual([
       2, 3,
     ]);
-    expect(unheard(feed, { generation: 1, seq: 3 }, { generation: 1, seq: 3 })).toEqual([]);
+    expect(unannouncedEvents(feed, { generation: 1, seq: 3 }, { generation: 1, seq: 3 })).toEqual([]);
   });
 
   it('announces a new run from the start, although its sequence numbers reset', () => {
-    expect(seqs(unheard(feed, { generation: 2, seq: 3 }, { generation: 1, seq: 120 }))).toEqual([
+    expect(seqs(unannouncedEvents(feed, { generation: 2, seq: 3 }, { generation: 1, seq: 120 }))).toEqual([
       1, 2, 3,
     ]);
-    expect(seqs(unheard(feed, { generation: 2, seq: 3 }, { generation: 1, seq: 2 }))).toEqual([
+    expect(seqs(unannouncedEvents(feed, { generation: 2, seq: 3 }, { generation: 1, seq: 2 }))).toEqual([
       1, 2, 3,
     ]);
   });
 
   it('announces earlier events again after a rewind', () => {
-    expect(seqs(unheard(feed, { generation: 1, seq: 3 }, { generation: 1, seq: 50 }))).toEqual([
+    expect(seqs(unannouncedEvents(feed, { generation: 1, seq: 3 }, { generation: 1, seq: 50 }))).toEqual([
       1, 2, 3,
     ]);
   });

@@ -11,7 +11,7 @@ const PAUSE = 4_000;
 /** Maximum sentences per announcement. The newest are kept. */
 const SENTENCES_MAX = 4;
 
-const WORTH_HEARING: ReadonlySet<FeedEvent['type']> = new Set<FeedEvent['type']>([
+const ANNOUNCED_EVENTS: ReadonlySet<FeedEvent['type']> = new Set<FeedEvent['type']>([
   'became-candidate',
   'became-leader',
   'stepped-down',
@@ -33,7 +33,7 @@ const WORTH_HEARING: ReadonlySet<FeedEvent['type']> = new Set<FeedEvent['type']>
 
 /** Builds an announcement of a few sentences at most, including only the latest commit. */
 export function narration(items: readonly FeedItem[], words: LocaleMessages): string {
-  const worth = items.filter(({ fact }) => WORTH_HEARING.has(fact.type));
+  const worth = items.filter(({ fact }) => ANNOUNCED_EVENTS.has(fact.type));
   const lastCommit = worth.findLast(({ fact }) => fact.type === 'committed');
   const sentences = worth
     .filter((item) => item.fact.type !== 'committed' || item === lastCommit)
@@ -47,7 +47,7 @@ export function narration(items: readonly FeedItem[], words: LocaleMessages): st
 }
 
 /** The last announced event and its run. */
-export interface Heard {
+export interface AnnouncementCursor {
   readonly generation: number;
   readonly seq: number;
 }
@@ -56,10 +56,10 @@ export interface Heard {
  * Returns the events not yet announced. A new run or a rewind resets the sequence numbers, so the
  * whole feed counts as new.
  */
-export function unheard(
+export function unannouncedEvents(
   feed: readonly FeedItem[],
-  { generation, seq }: Heard,
-  heard: Heard,
+  { generation, seq }: AnnouncementCursor,
+  heard: AnnouncementCursor,
 ): readonly FeedItem[] {
   return generation !== heard.generation || seq < heard.seq
     ? feed
@@ -69,13 +69,13 @@ export function unheard(
 export function LiveAnnouncer(): JSX.Element {
   const words = useMessages();
   const { playground } = usePage();
-  const heard = useRef<Heard>({ generation: -1, seq: -1 });
+  const heard = useRef<AnnouncementCursor>({ generation: -1, seq: -1 });
   const [text, setText] = useState('');
   useEffect(() => {
     const timer = window.setInterval(() => {
       const { feed, frame } = playground.store.getState();
       const now = { generation: frame?.run.generation ?? -1, seq: feed.at(-1)?.seq ?? -1 };
-      const next = narration(unheard(feed, now, heard.current), words);
+      const next = narration(unannouncedEvents(feed, now, heard.current), words);
       heard.current = now;
       if (next !== '') setText(next);
     }, PAUSE);

@@ -4,8 +4,8 @@
  */
 
 import { useEffect, useRef, useState, type SubmitEvent, type JSX } from 'react';
-import { DEFAULT_PROFILE, isFrom, profileOf, type EtcdVersion } from '#base/etcd-version.ts';
-import { newLine, type NewClusterInput } from '#web/store/command-lines.ts';
+import { DEFAULT_PROFILE, isAtLeastVersion, profileOf, type EtcdVersion } from '#base/etcd-version.ts';
+import { newClusterLine, type NewClusterInput } from '#web/store/command-lines.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
@@ -15,7 +15,7 @@ const SIZES = [1, 3, 5, 7] as const;
 const CHOICE: readonly EtcdVersion[] = ['3.5', '3.6', '3.4.23'];
 
 /** Advanced settings, initialized to etcd's defaults. */
-interface More {
+interface AdvancedOptions {
   readonly profile: EtcdVersion;
   readonly preVote: boolean;
   readonly checkQuorum: boolean;
@@ -26,8 +26,8 @@ interface More {
 }
 
 /** PreVote is on by default since 3.5. */
-const preVoteOf = (profile: EtcdVersion): boolean => isFrom(profile, '3.5');
-const DEFAULTS: More = {
+const preVoteOf = (profile: EtcdVersion): boolean => isAtLeastVersion(profile, '3.5');
+const DEFAULTS: AdvancedOptions = {
   profile: '3.5',
   preVote: true,
   checkQuorum: true,
@@ -37,7 +37,7 @@ const DEFAULTS: More = {
   latency: '',
 };
 
-function inputOf(nodes: number, seed: string, more: More): NewClusterInput {
+function inputOf(nodes: number, seed: string, more: AdvancedOptions): NewClusterInput {
   const { profile } = more;
   return {
     nodes,
@@ -55,8 +55,8 @@ function inputOf(nodes: number, seed: string, more: More): NewClusterInput {
 }
 
 interface MoreProps {
-  readonly more: More;
-  readonly change: (part: Partial<More>) => void;
+  readonly more: AdvancedOptions;
+  readonly change: (part: Partial<AdvancedOptions>) => void;
   /**
    * Whether the dialog was opened to change the release. If so, that field is shown and focused.
    */
@@ -90,7 +90,7 @@ function MoreSettings({ more, change, forRelease }: MoreProps): JSX.Element {
               change({
                 profile,
                 preVote: preVoteOf(profile),
-                ...(isFrom(profile, '3.6') ? { enableV2: false } : {}),
+                ...(isAtLeastVersion(profile, '3.6') ? { enableV2: false } : {}),
               });
             }}
           >
@@ -121,7 +121,7 @@ function MoreSettings({ more, change, forRelease }: MoreProps): JSX.Element {
         </label>
       </div>
       {checks
-        .filter(([name]) => name !== 'enableV2' || !isFrom(more.profile, '3.6'))
+        .filter(([name]) => name !== 'enableV2' || !isAtLeastVersion(more.profile, '3.6'))
         .map(([name, text]) => (
           <label key={name} className="check">
             <input
@@ -189,7 +189,7 @@ export function NewClusterDialog(): JSX.Element {
         <p className="new-cluster-line">
           <span className="prompt">$</span>{' '}
           <code>
-            <CommandLine line={newLine(input)} />
+            <CommandLine line={newClusterLine(input)} />
           </code>
         </p>
         <button type="submit" className="button button-strong">

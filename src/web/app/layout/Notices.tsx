@@ -33,7 +33,7 @@ function CopyReport({ report }: { readonly report: string }): JSX.Element {
 /** How long the "restored" notice is shown before the hint returns. */
 const READ_MILLIS = 20_000;
 
-const isGrave = ({ notice: { type } }: NoticeState): boolean =>
+const isSevere = ({ notice: { type } }: NoticeState): boolean =>
   type === 'stored-run-broken' || type === 'engine-failed' || type === 'bad-link';
 
 function NoticeBar({ entry }: { readonly entry: NoticeState }): JSX.Element {
@@ -47,7 +47,7 @@ function NoticeBar({ entry }: { readonly entry: NoticeState }): JSX.Element {
       window.clearTimeout(timer);
     };
   }, [notice, id, dismissNotice]);
-  const grave = isGrave(entry);
+  const grave = isSevere(entry);
   return (
     <div
       className={grave ? 'told notice notice-grave' : 'told notice'}
@@ -229,7 +229,7 @@ export function useNotice(): JSX.Element | undefined {
       </div>
     );
   if (slow) return <SlowStart />;
-  const grave = notices.findLast(isGrave);
+  const grave = notices.findLast(isSevere);
   if (grave === undefined && badParameter !== undefined)
     return <BadParameterBar {...badParameter} />;
   if (grave === undefined && updateReady) return <UpdateBar />;

@@ -1,6 +1,6 @@
 /** A recovery hint must name all the members that are needed, and none that cannot help. */
 import { describe, expect, it } from 'vitest';
-import type { Frame, MemberView, Remedy } from '#protocol/frame.ts';
+import type { Frame, MemberView, QuorumRemedy } from '#protocol/frame.ts';
 import { english } from '#web/i18n/en/messages.ts';
 import type { Milestone } from '#web/store/milestones.ts';
 import { chooseHint as choose, type Hint } from '#web/app/layout/hint-choice.ts';
@@ -16,14 +16,14 @@ const chooseHint = (
   seen: readonly Milestone[],
   more = {},
 ): Hint => choose({ playing: true, waiting: false, ...frame, ...more }, seen);
-const noLeader = (rescue: readonly string[], remedy?: Remedy): Frame['headline'] => ({
+const noLeader = (rescue: readonly string[], remedy?: QuorumRemedy): Frame['headline'] => ({
   type: 'no-leader',
   electing: [],
   quorumPossible: false,
   rescue,
   ...(remedy && { remedy }),
 });
-const HEAL: Remedy = { type: 'heal' };
+const HEAL: QuorumRemedy = { type: 'heal' };
 
 it('suggests restarting all members needed for a quorum, or healing the network', () => {
   const members = [

@@ -14,7 +14,7 @@ export interface Hint {
 
 const hint = (id: HintId, who = '', others: readonly string[] = []): Hint => ({ id, who, others });
 
-interface Seen extends Pick<Frame, 'members' | 'partition' | 'headline' | 'playing'> {
+interface HintContext extends Pick<Frame, 'members' | 'partition' | 'headline' | 'playing'> {
   /** Whether a request from the form is still pending. */
   readonly waiting: boolean;
 }
@@ -23,7 +23,7 @@ interface Seen extends Pick<Frame, 'members' | 'partition' | 'headline' | 'playi
  * Returns the first running member on the smallest side, if that side has neither a quorum nor the
  * leader.
  */
-function minority({ members, partition, headline }: Seen): string | undefined {
+function minority({ members, partition, headline }: HintContext): string | undefined {
   const smallest = [...partition].sort((a, b) => a.length - b.length)[0] ?? [];
   if (
     headline.type !== 'leader' ||
@@ -37,7 +37,7 @@ function minority({ members, partition, headline }: Seen): string | undefined {
 }
 
 /** Returns the hint for restoring quorum, or undefined if a quorum is possible. */
-function towardsQuorum({ headline }: Seen): Hint | undefined {
+function towardsQuorum({ headline }: HintContext): Hint | undefined {
   if (headline.type !== 'no-leader' || headline.quorumPossible) return undefined;
   const [first, ...others] = headline.rescue;
   if (first !== undefined) return hint('no-quorum', first, others);
@@ -48,7 +48,7 @@ function towardsQuorum({ headline }: Seen): Hint | undefined {
 }
 
 /** @param seen Milestones that the user has already reached. */
-export function chooseHint(frame: Seen, seen: readonly Milestone[]): Hint {
+export function chooseHint(frame: HintContext, seen: readonly Milestone[]): Hint {
   const { headline, members } = frame;
   const first = (life: string): string | undefined =>
     members.find((member) => member.life === life)?.name;

@@ -10,7 +10,7 @@ import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 type Method = RequestInput['method'];
 const METHODS: readonly Method[] = ['put', 'get', 'del', 'watch'];
 
-function Answer({ request }: { readonly request: RequestState }): JSX.Element {
+function RequestResult({ request }: { readonly request: RequestState }): JSX.Element {
   const words = useMessages();
   const { stopRequest } = useActions();
   const { output, input } = request;
@@ -168,7 +168,7 @@ export function RequestBar(): JSX.Element {
       <ul className="answers" aria-label={words.request.answers} aria-live="polite">
         {requests.length === 0 && <li className="quiet">{words.request.empty}</li>}
         {requests.toReversed().map((request) => (
-          <Answer key={request.id} request={request} />
+          <RequestResult key={request.id} request={request} />
         ))}
       </ul>
     </section>

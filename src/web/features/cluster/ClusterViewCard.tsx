@@ -8,14 +8,14 @@ import { Legend } from '#web/features/cluster/Legend.tsx';
 import { MemberCard } from '#web/features/member/MemberCard.tsx';
 import {
   fittingScale,
-  leastClusterViewHeight,
+  minClusterViewHeight,
   type RingLayout,
 } from '#web/features/cluster/drawing/ring-layout.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { boxInWindow } from '#web/shared/hooks/pointer-place.ts';
 import { ClusterView, useClusterViewScene } from '#web/features/cluster/ClusterView.tsx';
 import { useIsToolbarHidden } from '#web/features/cluster/use-is-toolbar-hidden.ts';
-import { WhatHappened } from '#web/features/cluster/WhatHappened.tsx';
+import { EventCaption } from '#web/features/cluster/WhatHappened.tsx';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 
 const SpaceTime = lazy(async () => ({
@@ -163,7 +163,7 @@ export function ClusterViewCard(): JSX.Element {
   // Partition sides can only be chosen on the ring.
   const view = choosing === undefined ? wanted : 'ring';
   const minHeight = Math.max(
-    leastClusterViewHeight(count, size.width, { bare }),
+    minClusterViewHeight(count, size.width, { bare }),
     view === 'time' ? SPACE_TIME_HEIGHT : 0,
   );
   return (
@@ -172,7 +172,7 @@ export function ClusterViewCard(): JSX.Element {
       aria-label={words.stage.title}
     >
       {/* A bare view reserves no space for a toolbar. */}
-      {bare && choosing !== undefined ? <ChoosingBar chosen={choosing} /> : <WhatHappened />}
+      {bare && choosing !== undefined ? <ChoosingBar chosen={choosing} /> : <EventCaption />}
       <div className="cluster-view-place" style={most === undefined ? { minHeight } : {}} ref={ref}>
         <div className="cluster-view-area" style={{ zoom }}>
           {scene === undefined && <p className="cluster-view-empty">{words.loading}</p>}

@@ -8,7 +8,7 @@ import type { ClientShape } from '#web/features/cluster/drawing/client-place.ts'
 import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import { useMenu } from '#web/shared/menu/use-menu.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { usePointing } from '#web/shared/hooks/use-pointing.ts';
+import { useHoverHighlight } from '#web/shared/hooks/use-pointing.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
 
 /** Truncates an activity label to fit. */
@@ -25,7 +25,7 @@ const Client = memo(function Client({ shape }: { readonly shape: ClientShape }):
   const selected = useAppState(
     (state) => state.selected?.type === 'client' && state.selected.name === client.name,
   );
-  const pointing = usePointing({ type: 'client', name: client.name });
+  const pointing = useHoverHighlight({ type: 'client', name: client.name });
   const menu = useMenu({ type: 'client', name: client.name });
   const name = clientName(client.name, words);
   const choose = (): void => {

@@ -10,7 +10,7 @@ import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-vie
 import { pulledLatency } from '#web/features/cluster/drawing/stroke.ts';
 import { useMenu } from '#web/shared/menu/use-menu.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { usePointing } from '#web/shared/hooks/use-pointing.ts';
+import { useHoverHighlight } from '#web/shared/hooks/use-pointing.ts';
 import { pointOn } from '#web/shared/hooks/pointer-place.ts';
 
 /** Drags shorter than this many pixels count as clicks. */
@@ -60,7 +60,7 @@ const LinkHit = memo(function LinkHit({
   readonly words: LocaleMessages;
 }): JSX.Element {
   const { openMenu, say } = useActions();
-  const pointing = usePointing({ type: 'link', from: link.from, to: link.to });
+  const pointing = useHoverHighlight({ type: 'link', from: link.from, to: link.to });
   const selected = useAppState(
     (state) => isLink(state.selected, link) || isLink(state.pointed, link),
   );

@@ -6,7 +6,7 @@ import { memo, type JSX, type KeyboardEvent } from 'react';
 import { selectedMember } from '#protocol/selection.ts';
 import { MemberDrawing } from '#web/features/cluster/drawing/MemberDrawing.tsx';
 import {
-  keptOnClusterView,
+  truncateToView,
   LABEL_LINE,
   CLUSTER_VIEW_TYPE,
 } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
@@ -15,8 +15,8 @@ import type { MemberShape } from '#web/features/cluster/drawing/cluster-view-sha
 import { useNow } from '#web/shared/hooks/use-now.ts';
 import { useMenu } from '#web/shared/menu/use-menu.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { usePointing } from '#web/shared/hooks/use-pointing.ts';
-import { faultText, memberLabel, memberLines } from '#web/features/member/member-status.ts';
+import { useHoverHighlight } from '#web/shared/hooks/use-pointing.ts';
+import { formatMemberFaults, memberLabel, memberLines } from '#web/features/member/member-status.ts';
 
 interface MemberButtonProps {
   readonly shape: MemberShape;
@@ -41,12 +41,12 @@ const MemberButton = memo(function MemberButton({
   const words = useMessages();
   const { member, place, label, radius } = shape;
   const { pick, cut } = useActions();
-  const pointing = usePointing({ type: 'member', name: member.name });
+  const pointing = useHoverHighlight({ type: 'member', name: member.name });
   const canCut = useAppState((state) => (state.choosing?.length ?? 0) > 0);
   const menu = useMenu({ type: 'member', name: member.name });
   const now = useNow(member.timer !== undefined);
   const status = onOtherSide ? [words.stage.sideB] : crowded ? [] : memberLines(member, words);
-  const faults = crowded ? '' : faultText(member, words);
+  const faults = crowded ? '' : formatMemberFaults(member, words);
   const onKeyDown = (event: KeyboardEvent): void => {
     if (menu.openByKey(event) || (event.key !== 'Enter' && event.key !== ' ')) return;
     event.preventDefault();
@@ -99,7 +99,7 @@ const MemberButton = memo(function MemberButton({
           y={label.y + (status.length + 1) * LABEL_LINE - 1}
           textAnchor={label.anchor}
         >
-          {keptOnClusterView(faults, label, faultType, width)}
+          {truncateToView(faults, label, faultType, width)}
         </text>
       )}
     </g>

@@ -1,7 +1,7 @@
 /** Messages in flight between members and clients. */
 
 import { useMemo, type JSX, type ReactNode } from 'react';
-import type { CrowdView, MessageView } from '#protocol/frame.ts';
+import type { MessageOverflowView, MessageView } from '#protocol/frame.ts';
 import {
   BundleDrawing,
   MessageDrawing,
@@ -18,10 +18,10 @@ import {
   useMessages,
 } from '#web/shared/hooks/playground-context.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
-import { usePointing } from '#web/shared/hooks/use-pointing.ts';
+import { useHoverHighlight } from '#web/shared/hooks/use-pointing.ts';
 
 const NO_MESSAGES: readonly MessageView[] = [];
-const NO_CROWD: readonly CrowdView[] = [];
+const NO_CROWD: readonly MessageOverflowView[] = [];
 
 /** Returns a function that gives each message's relation to the selected or hovered item. */
 function useEmphasis(): (id: number) => Emphasis {
@@ -42,7 +42,7 @@ function MessageHit({
   readonly children: ReactNode;
 }): JSX.Element {
   const { select, openMenu } = useActions();
-  const pointing = usePointing({ type: 'message', id });
+  const pointing = useHoverHighlight({ type: 'message', id });
   return (
     <g
       data-hit="message"

@@ -7,7 +7,7 @@ import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { boxInWindow } from '#web/shared/hooks/pointer-place.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
-import { faultText, memberStatus } from '#web/features/member/member-status.ts';
+import { formatMemberFaults, memberStatus } from '#web/features/member/member-status.ts';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 
 /** Maximum number of messages listed. */
@@ -62,7 +62,7 @@ function Members(): JSX.Element {
             <td>{memberStatus(member, words)}</td>
             <td className="mono">{member.term}</td>
             <td className="mono">{member.commit}</td>
-            <td>{faultText(member, words) || table.none}</td>
+            <td>{formatMemberFaults(member, words) || table.none}</td>
             <td>
               <ActionsOf target={{ type: 'member', name: member.name }} name={member.name} />
             </td>

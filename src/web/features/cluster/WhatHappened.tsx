@@ -8,23 +8,23 @@ import type { PlaygroundState } from '#web/store/state.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { formatTime } from '#web/i18n/measure.ts';
 import { usePage, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { useFittingType } from '#web/shared/hooks/use-fitting-type.ts';
-import { NOTHING_TOLD, tell, type Event } from '#web/features/cluster/newest-event.ts';
-import { Explained } from '#web/shared/glossary/Explained.tsx';
+import { useShrinkToFit } from '#web/shared/hooks/use-fitting-type.ts';
+import { EMPTY_CAPTION, updateCaption, type CaptionEvent } from '#web/features/cluster/newest-event.ts';
+import { GlossaryText } from '#web/shared/glossary/Explained.tsx';
 
 /** Wall-clock interval for rechecking events that were held back. */
-const AGAIN_MILLIS = 200;
+const POLL_MILLIS = 200;
 
 /** Returns the event to show in the caption. */
-function useNewestEvent(): Event | undefined {
+function useNewestEvent(): CaptionEvent | undefined {
   const { store } = usePage().playground;
-  const [event, setEvent] = useState<Event>();
+  const [event, setEvent] = useState<CaptionEvent>();
   useEffect(() => {
-    let telling = NOTHING_TOLD;
+    let telling = EMPTY_CAPTION;
     const look = ({ frame, feed }: PlaygroundState): void => {
       if (frame === undefined) return;
       const { now, playing, messages, run } = frame;
-      telling = tell(
+      telling = updateCaption(
         telling,
         { now, playing, messages, generation: run.generation, feed },
         performance.now(),
@@ -33,7 +33,7 @@ function useNewestEvent(): Event | undefined {
     };
     look(store.getState());
     const leave = store.subscribe(look);
-    const timer = window.setInterval(() => look(store.getState()), AGAIN_MILLIS);
+    const timer = window.setInterval(() => look(store.getState()), POLL_MILLIS);
     return () => {
       leave();
       window.clearInterval(timer);
@@ -42,22 +42,22 @@ function useNewestEvent(): Event | undefined {
   return event;
 }
 
-function sentence(event: Event, words: LocaleMessages): string {
+function sentence(event: CaptionEvent, words: LocaleMessages): string {
   return event.type === 'fact'
     ? words.told.fact(event.item)
     : words.told[event.type](event.message, words.kinds[event.message.kind]);
 }
 
-export function WhatHappened(): JSX.Element {
+export function EventCaption(): JSX.Element {
   const words = useMessages();
   const event = useNewestEvent();
   const text = event === undefined ? '' : sentence(event, words);
-  const ref = useFittingType(text, 'what-happened-long');
+  const ref = useShrinkToFit(text, 'what-happened-long');
   return (
     <p ref={ref} className="what-happened" aria-label={words.told.label}>
       {event !== undefined && (
         <>
-          <Explained text={text} />{' '}
+          <GlossaryText text={text} />{' '}
           <span className="what-happened-at">{formatTime(event.at)} s</span>
         </>
       )}

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import type { MessageView } from '#protocol/frame.ts';
-import { NOTHING_TOLD, tell, type Seen, type Telling } from '#web/features/cluster/newest-event.ts';
+import { EMPTY_CAPTION, updateCaption, type CaptionInput, type CaptionState } from '#web/features/cluster/newest-event.ts';
 
 const APPENDED: FeedEvent = { type: 'appended', index: 9, count: 1, label: 'put a 1' };
 const SAVED: FeedEvent = { type: 'saved', bytes: 40, lastIndex: 9 };
@@ -18,7 +18,7 @@ const item = (seq: number, fact: FeedEvent, at = seq): FeedItem => ({
   term: 2,
   fact,
 });
-const seen = (feed: readonly FeedItem[], rest: Partial<Seen> = {}): Seen => ({
+const seen = (feed: readonly FeedItem[], rest: Partial<CaptionInput> = {}): CaptionInput => ({
   generation: 1,
   feed,
   now: feed.at(-1)?.at ?? 0,
@@ -26,7 +26,7 @@ const seen = (feed: readonly FeedItem[], rest: Partial<Seen> = {}): Seen => ({
   messages: [],
   ...rest,
 });
-const told = ({ event }: Telling): string | undefined =>
+const told = ({ event }: CaptionState): string | undefined =>
   event?.type === 'fact' ? event.item.fact.type : event?.type;
 const heartbeat: MessageView = {
   id: 5,
@@ -43,37 +43,37 @@ const heartbeat: MessageView = {
 
 describe('latest event caption', () => {
   it('stays long enough to be read, then shows the most important new event', () => {
-    const first = tell(NOTHING_TOLD, seen([item(1, APPENDED)]), 0);
+    const first = updateCaption(EMPTY_CAPTION, seen([item(1, APPENDED)]), 0);
     const feed = [item(1, APPENDED), item(2, SAVED), item(3, APPLIED)];
-    const soon = tell(first, seen(feed), 100);
+    const soon = updateCaption(first, seen(feed), 100);
     expect(told(soon)).toBe('appended');
-    expect(told(tell(soon, seen(feed), 2_000))).toBe('saved');
+    expect(told(updateCaption(soon, seen(feed), 2_000))).toBe('saved');
   });
 
   it('does not change when nothing happens', () => {
-    const first = tell(NOTHING_TOLD, seen([item(1, APPENDED)]), 0);
-    const later = tell(first, seen([item(1, APPENDED)], { now: 900 }), 60_000);
+    const first = updateCaption(EMPTY_CAPTION, seen([item(1, APPENDED)]), 0);
+    const later = updateCaption(first, seen([item(1, APPENDED)], { now: 900 }), 60_000);
     expect(later.event).toBe(first.event);
   });
 
   it('updates immediately after a step with its most important event', () => {
-    const before = tell(NOTHING_TOLD, seen([item(1, SAVED)], { playing: false }), 0);
+    const before = updateCaption(EMPTY_CAPTION, seen([item(1, SAVED)], { playing: false }), 0);
     const feed = [item(1, SAVED), item(2, APPENDED), item(3, COMMITTED, 7), item(4, APPLIED, 7)];
-    expect(told(tell(before, seen(feed, { playing: false }), 1))).toBe('committed');
+    expect(told(updateCaption(before, seen(feed, { playing: false }), 1))).toBe('committed');
   });
 
   it('describes a message when the step did nothing else', () => {
     const feed = [item(1, SAVED)];
-    const before = tell(NOTHING_TOLD, seen(feed, { playing: false, now: 9 }), 0);
-    const sent = tell(before, seen(feed, { playing: false, now: 10, messages: [heartbeat] }), 1);
+    const before = updateCaption(EMPTY_CAPTION, seen(feed, { playing: false, now: 9 }), 0);
+    const sent = updateCaption(before, seen(feed, { playing: false, now: 10, messages: [heartbeat] }), 1);
     expect(told(sent)).toBe('sent');
-    expect(told(tell(sent, seen(feed, { playing: false, now: 20 }), 2))).toBe('arrived');
+    expect(told(updateCaption(sent, seen(feed, { playing: false, now: 20 }), 2))).toBe('arrived');
   });
 
   it('follows a rewind and resets for a new run', () => {
     const feed = [item(1, APPENDED), item(2, COMMITTED)];
-    const end = tell(NOTHING_TOLD, seen(feed), 0);
-    expect(told(tell(end, seen(feed.slice(0, 1), { playing: false }), 1))).toBe('appended');
-    expect(told(tell(end, seen([], { generation: 2 }), 1))).toBeUndefined();
+    const end = updateCaption(EMPTY_CAPTION, seen(feed), 0);
+    expect(told(updateCaption(end, seen(feed.slice(0, 1), { playing: false }), 1))).toBe('appended');
+    expect(told(updateCaption(end, seen([], { generation: 2 }), 1))).toBeUndefined();
   });
 });

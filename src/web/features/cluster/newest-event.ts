@@ -40,24 +40,24 @@ const WEIGHT: Partial<Readonly<Record<FeedEvent['type'], number>>> = {
 const weightOf = ({ fact }: FeedItem): number => WEIGHT[fact.type] ?? 2;
 
 /** The parts of the run that the caption depends on. */
-export interface Seen extends Pick<Frame, 'now' | 'playing' | 'messages'> {
+export interface CaptionInput extends Pick<Frame, 'now' | 'playing' | 'messages'> {
   readonly generation: number;
   readonly feed: readonly FeedItem[];
 }
 
-export type Event =
+export type CaptionEvent =
   | { readonly type: 'fact'; readonly at: number; readonly item: FeedItem }
   | { readonly type: 'arrived' | 'sent'; readonly at: number; readonly message: MessageView };
 
-export interface Telling {
-  readonly event: Event | undefined;
+export interface CaptionState {
+  readonly event: CaptionEvent | undefined;
   /** Wall-clock time in milliseconds. */
   readonly since: number;
   /** The state when the caption was chosen. Events after `seq` have not been shown. */
-  readonly seen: Pick<Seen, 'generation' | 'now' | 'messages'> & { readonly seq: number };
+  readonly seen: Pick<CaptionInput, 'generation' | 'now' | 'messages'> & { readonly seq: number };
 }
 
-export const NOTHING_TOLD: Telling = {
+export const EMPTY_CAPTION: CaptionState = {
   event: undefined,
   since: -Infinity,
   seen: { generation: -1, now: 0, messages: [], seq: 0 },
@@ -74,7 +74,7 @@ function mostImportant(items: readonly FeedItem[]): FeedItem | undefined {
 /**
  * Describes a message that was sent or delivered, which is all that a step does in an idle cluster.
  */
-function moved(before: readonly MessageView[], { now, messages }: Seen): Event | undefined {
+function moved(before: readonly MessageView[], { now, messages }: CaptionInput): CaptionEvent | undefined {
   const arrived = before.find(
     ({ id, arrivesAt, lost }) =>
       arrivesAt <= now && lost === undefined && messages.every((one) => one.id !== id),
@@ -90,7 +90,7 @@ function moved(before: readonly MessageView[], { now, messages }: Seen): Event |
  * Returns the next caption state.
  * @param wall Wall-clock time in milliseconds.
  */
-export function tell(telling: Telling, seen: Seen, wall: number): Telling {
+export function updateCaption(telling: CaptionState, seen: CaptionInput, wall: number): CaptionState {
   const { generation, feed, now, playing, messages } = seen;
   const last = feed.at(-1);
   const told = telling.seen;

@@ -4,9 +4,9 @@ import { useRef, type JSX } from 'react';
 import { progressToFile } from '#web/store/saved/progress-file.ts';
 import type { LessonSummary } from '#protocol/lesson.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
-import { numberOf } from '#web/features/course/Invitation.tsx';
-import { sayIn, Sentence } from '#web/features/course/Sentence.tsx';
-import { useHeads } from '#web/features/course/use-heads.ts';
+import { lessonNumber } from '#web/features/course/Invitation.tsx';
+import { localizeLessonText, Sentence } from '#web/features/course/Sentence.tsx';
+import { useLessonSummaries } from '#web/features/course/use-heads.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { FileInput } from '#web/shared/components/FileInput.tsx';
 import { saveFile } from '#web/shared/save-file.ts';
@@ -20,7 +20,7 @@ function Lesson({ head }: { readonly head: LessonSummary }): JSX.Element {
   const isBegun = progress !== undefined && progress.beat > 0;
   return (
     <li>
-      <span className="lesson-number">{head.isQuiz ? '?' : numberOf(head.name)}</span>
+      <span className="lesson-number">{head.isQuiz ? '?' : lessonNumber(head.name)}</span>
       <span>
         <Sentence text={head.title} />
       </span>
@@ -74,10 +74,10 @@ export function CourseDialog(): JSX.Element {
   const words = useMessages().lesson;
   const language = useAppState((state) => state.language);
   const { showSheets } = useActions();
-  const heads = useHeads();
+  const heads = useLessonSummaries();
   const loadFailed = useAppState((state) => state.loadFailed);
   const chapterOf = ({ chapter }: LessonSummary): string =>
-    chapter === undefined ? '' : sayIn(chapter, language)[1];
+    chapter === undefined ? '' : localizeLessonText(chapter, language)[1];
   const chapters = [...new Set(heads?.map(chapterOf))];
   return (
     <Dialog title={words.course} isTall>

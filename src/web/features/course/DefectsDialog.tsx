@@ -2,15 +2,15 @@
 
 import { useState, type JSX } from 'react';
 import type { LessonSummary } from '#protocol/lesson.ts';
-import { DEFECT_IDS } from '#protocol/defects.ts';
+import { KNOWN_ISSUE_IDS } from '#protocol/defects.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { Sentence } from '#web/features/course/Sentence.tsx';
-import { useHeads } from '#web/features/course/use-heads.ts';
+import { useLessonSummaries } from '#web/features/course/use-heads.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import '#web/features/course/lesson.css';
 import '#web/shared/styles/share.css';
 
-function Defect({
+function KnownIssueItem({
   head,
   onSaid,
 }: {
@@ -53,9 +53,9 @@ function Defect({
   );
 }
 
-export function DefectsDialog(): JSX.Element {
+export function KnownIssuesDialog(): JSX.Element {
   const words = useMessages().lesson;
-  const heads = useHeads(DEFECT_IDS);
+  const heads = useLessonSummaries(KNOWN_ISSUE_IDS);
   const [said, setSaid] = useState('');
   return (
     <Dialog title={words.defects.title} isTall>
@@ -65,7 +65,7 @@ export function DefectsDialog(): JSX.Element {
       </p>
       <ul className="scenarios">
         {heads?.map((head) => (
-          <Defect key={head.name} head={head} onSaid={setSaid} />
+          <KnownIssueItem key={head.name} head={head} onSaid={setSaid} />
         ))}
       </ul>
     </Dialog>

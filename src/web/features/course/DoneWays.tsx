@@ -8,7 +8,7 @@ import type { LessonView } from '#protocol/lesson.ts';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
-export function Loss({ lesson }: { readonly lesson: LessonView }): JSX.Element | undefined {
+export function DrillLoss({ lesson }: { readonly lesson: LessonView }): JSX.Element | undefined {
   const { lesson: words, names } = useMessages();
   const { openLesson } = useActions();
   const { lost, name, beat, phase } = lesson;
@@ -25,7 +25,7 @@ export function Loss({ lesson }: { readonly lesson: LessonView }): JSX.Element |
   );
 }
 
-function Way({
+function Solution({
   title,
   lines,
 }: {
@@ -48,14 +48,14 @@ function Way({
   );
 }
 
-export function DoneWays({ ways }: Pick<LessonView, 'ways'>): JSX.Element | undefined {
+export function DrillSolutions({ ways }: Pick<LessonView, 'ways'>): JSX.Element | undefined {
   const words = useMessages().lesson;
   if (ways === undefined) return undefined;
   const { own, known } = ways;
   return (
     <div className="lesson-ways">
-      <Way title={words.ownWay(own.length)} lines={own} />
-      <Way
+      <Solution title={words.ownWay(own.length)} lines={own} />
+      <Solution
         title={words.knownWay(Math.min(own.length, known.length))}
         lines={own.length < known.length ? own : known}
       />

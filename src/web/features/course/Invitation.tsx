@@ -45,10 +45,10 @@ export function LessonButton(): JSX.Element | undefined {
   if (last === undefined) return undefined;
   return (
     <button type="button" className="button" disabled={opening} onClick={() => openLesson(last)}>
-      {words.goOn(numberOf(last))}
+      {words.goOn(lessonNumber(last))}
     </button>
   );
 }
 
 /** Returns a lesson's number in the course, or its name if it has none. */
-export const numberOf = (name: string): string => `${Number.parseInt(name, 10) || name}`;
+export const lessonNumber = (name: string): string => `${Number.parseInt(name, 10) || name}`;

@@ -4,19 +4,19 @@
  */
 
 import type { JSX } from 'react';
-import type { AskedOutcome } from '#protocol/explain/decided.ts';
+import type { QueriedOutcome } from '#protocol/explain/decided.ts';
 import type { Frame } from '#protocol/frame.ts';
-import type { DecidedQuestion } from '#protocol/lesson.ts';
-import { AskDecided, DecidedPanel } from '#web/features/analysis/explain/Decided.tsx';
+import type { DecisionPointQuestion } from '#protocol/lesson.ts';
+import { DecisionPointButton, DecisionPointPanel } from '#web/features/analysis/explain/Decided.tsx';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
 
 interface Outcome {
-  readonly asked: AskedOutcome;
+  readonly asked: QueriedOutcome;
   /** Virtual time in microseconds. */
   readonly at: number;
 }
 
-function outcomeOf({ members, safety, now }: Frame, about: DecidedQuestion): Outcome | undefined {
+function outcomeOf({ members, safety, now }: Frame, about: DecisionPointQuestion): Outcome | undefined {
   if (about === 'leader') {
     const [leader] = members
       .filter(({ life, role }) => life === 'up' && role === 'leader')
@@ -30,14 +30,14 @@ function outcomeOf({ members, safety, now }: Frame, about: DecidedQuestion): Out
   return first && { asked: { type: 'guarantee', property: first.property }, at: first.at };
 }
 
-export function LessonDecided({ about }: { readonly about: DecidedQuestion }): JSX.Element {
+export function LessonDecisionPoint({ about }: { readonly about: DecisionPointQuestion }): JSX.Element {
   const frame = useAppState((state) => state.frame);
   const isAsked = useAppState((state) => state.decided !== undefined);
   const outcome = frame && outcomeOf(frame, about);
   return (
     <>
-      {outcome !== undefined && !isAsked && <AskDecided {...outcome} />}
-      <DecidedPanel isOfLesson />
+      {outcome !== undefined && !isAsked && <DecisionPointButton {...outcome} />}
+      <DecisionPointPanel isOfLesson />
     </>
   );
 }

@@ -4,17 +4,17 @@
  */
 
 import { lazy, useEffect, useRef, useState, type JSX } from 'react';
-import { isOfCourse, type LessonText, type LessonView } from '#protocol/lesson.ts';
-import { isDefect } from '#protocol/defects.ts';
+import { isCourseLesson, type LessonText, type LessonView } from '#protocol/lesson.ts';
+import { isKnownIssue } from '#protocol/defects.ts';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
 import { Answers } from '#web/features/course/Answers.tsx';
-import { DoneWays, Loss } from '#web/features/course/DoneWays.tsx';
+import { DrillSolutions, DrillLoss } from '#web/features/course/DoneWays.tsx';
 import { Poll } from '#web/features/course/Poll.tsx';
 import { QuizResult } from '#web/features/course/QuizResult.tsx';
 import { scrollToNew } from '#web/features/course/scroll-to-new.ts';
-import { sayIn, Sentence } from '#web/features/course/Sentence.tsx';
+import { localizeLessonText, Sentence } from '#web/features/course/Sentence.tsx';
 import { useNextLesson } from '#web/features/course/use-heads.ts';
-import { LessonDecided } from '#web/features/course/LessonDecided.tsx';
+import { LessonDecisionPoint } from '#web/features/course/LessonDecided.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import '#web/features/course/lesson.css';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
@@ -24,7 +24,7 @@ const Turn = lazy(async () => ({
 }));
 
 /** Shows the takeover controls if the lesson lets the user control a member. */
-function Taken(): JSX.Element | undefined {
+function Takeover(): JSX.Element | undefined {
   const takeover = useAppState((state) => state.takeover);
   return (
     takeover && (
@@ -109,7 +109,7 @@ function Source({ text }: { readonly text: LessonText }): JSX.Element {
 }
 
 /** Explains the outcome. */
-function Because({ lesson }: { readonly lesson: LessonView }): JSX.Element | undefined {
+function Explanation({ lesson }: { readonly lesson: LessonView }): JSX.Element | undefined {
   const words = useMessages().lesson;
   const ask = useMessages().controls.commands.possible;
   const { seek, drawText } = useActions();
@@ -143,13 +143,13 @@ function Because({ lesson }: { readonly lesson: LessonView }): JSX.Element | und
           {ask}
         </button>
       )}
-      {decided !== undefined && <LessonDecided about={decided} />}
+      {decided !== undefined && <LessonDecisionPoint about={decided} />}
     </div>
   );
 }
 
 /** Shows the responses that clients received in this lesson step. */
-function Answered({ heard }: Pick<LessonView, 'heard'>): JSX.Element | undefined {
+function ClientResponses({ heard }: Pick<LessonView, 'heard'>): JSX.Element | undefined {
   const words = useMessages().lesson;
   if (heard.length === 0) return undefined;
   return (
@@ -170,7 +170,7 @@ function Answered({ heard }: Pick<LessonView, 'heard'>): JSX.Element | undefined
 }
 
 /** Buttons to continue or leave the lesson. */
-function Ways({ lesson }: { readonly lesson: LessonView }): JSX.Element {
+function LessonFooter({ lesson }: { readonly lesson: LessonView }): JSX.Element {
   const words = useMessages().lesson;
   const { leaveLesson, nextStep, revealAnswer, show } = useActions();
   const waits = useAppState((state) => state.mode === 'room' && state.lesson?.phase === 'asking');
@@ -179,13 +179,13 @@ function Ways({ lesson }: { readonly lesson: LessonView }): JSX.Element {
   const { beat, beats, phase, name } = lesson;
   const isLast = beat + 1 === beats;
   const list =
-    name === '' || isOfCourse(name) ? 'course' : isDefect(name) ? 'defects' : 'scenarios';
+    name === '' || isCourseLesson(name) ? 'course' : isKnownIssue(name) ? 'defects' : 'scenarios';
   const next = useNextLesson(name, isLast);
   const on = !isLast
     ? words.next
     : next === undefined
       ? words.end
-      : words.nextLesson(sayIn(next.title, language)[1]);
+      : words.nextLesson(localizeLessonText(next.title, language)[1]);
   return (
     <footer>
       {isLast && (
@@ -251,17 +251,17 @@ export function LessonPanel({ lesson }: { readonly lesson: LessonView }): JSX.El
         ) : (
           <Answers lesson={lesson} />
         )}
-        <Taken />
+        <Takeover />
         <Cue lesson={lesson} />
         {phase === 'doing' && <Help key={beat} lesson={lesson} />}
-        <Loss lesson={lesson} />
-        <DoneWays ways={lesson.ways} />
-        <Because lesson={lesson} />
-        <Answered heard={lesson.heard} />
+        <DrillLoss lesson={lesson} />
+        <DrillSolutions ways={lesson.ways} />
+        <Explanation lesson={lesson} />
+        <ClientResponses heard={lesson.heard} />
         {lesson.asked.length > 0 && <QuizResult asked={lesson.asked} />}
         {lesson.isAnew && <p className="quiet">{words.isAnew}</p>}
       </div>
-      <Ways lesson={lesson} />
+      <LessonFooter lesson={lesson} />
     </section>
   );
 }

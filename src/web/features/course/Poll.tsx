@@ -11,7 +11,7 @@ import { useActions, useAppState, useMessages } from '#web/shared/hooks/playgrou
 const HANDS_MAX = 999;
 
 /** Moves focus to the next answer on Enter, and from the last one to the reveal button. */
-function goOn(event: KeyboardEvent<HTMLInputElement>): void {
+function focusNextOnEnter(event: KeyboardEvent<HTMLInputElement>): void {
   if (event.key !== 'Enter') return;
   const panel = event.currentTarget.closest('.lesson');
   const fields = [
@@ -55,7 +55,7 @@ export function Poll({ lesson }: { readonly lesson: LessonView }): JSX.Element {
                     Math.min(HANDS_MAX, Math.max(0, Math.round(Number(event.target.value)) || 0)),
                   )
                 }
-                onKeyDown={goOn}
+                onKeyDown={focusNextOnEnter}
               />
             </label>
           </li>

@@ -5,9 +5,9 @@
 
 import type { JSX } from 'react';
 import type { LessonView, QuizQuestion } from '#protocol/lesson.ts';
-import { numberOf } from '#web/features/course/Invitation.tsx';
+import { lessonNumber } from '#web/features/course/Invitation.tsx';
 import { Sentence } from '#web/features/course/Sentence.tsx';
-import { useHeads } from '#web/features/course/use-heads.ts';
+import { useLessonSummaries } from '#web/features/course/use-heads.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 export function QuizResult({ asked }: Pick<LessonView, 'asked'>): JSX.Element {
@@ -15,7 +15,7 @@ export function QuizResult({ asked }: Pick<LessonView, 'asked'>): JSX.Element {
   const { openLesson } = useActions();
   const answers = useAppState((state) => state.firstAnswers);
   const opening = useAppState((state) => state.lessonOpening !== undefined);
-  const heads = useHeads([...new Set(asked.flatMap(({ again }) => again))]);
+  const heads = useLessonSummaries([...new Set(asked.flatMap(({ again }) => again))]);
   const of = (right: boolean | undefined): readonly QuizQuestion[] =>
     asked.filter(({ beat }) => answers[beat] === right);
   const answered = asked.length - of(undefined).length;
@@ -47,7 +47,7 @@ export function QuizResult({ asked }: Pick<LessonView, 'asked'>): JSX.Element {
                           disabled={opening}
                           onClick={() => openLesson(head.name, 0)}
                         >
-                          {numberOf(head.name)} <Sentence text={head.title} />
+                          {lessonNumber(head.name)} <Sentence text={head.title} />
                         </button>
                       ))}
                 </li>

@@ -6,7 +6,7 @@ import type { LessonText } from '#protocol/lesson.ts';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
 
 /** Returns the language tag and text of the best available translation. */
-export function sayIn(text: LessonText, language: Language): readonly [tag: string, said: string] {
+export function localizeLessonText(text: LessonText, language: Language): readonly [tag: string, said: string] {
   const said = Object.entries(text);
   return said.find(([tag]) => tag.split('-')[0] === language) ?? said[0] ?? [language, ''];
 }
@@ -15,7 +15,7 @@ export function sayIn(text: LessonText, language: Language): readonly [tag: stri
 const NAME = /(etcd-\d+)/u;
 
 export function Sentence({ text }: { readonly text: LessonText }): JSX.Element {
-  const [tag, said] = sayIn(
+  const [tag, said] = localizeLessonText(
     text,
     useAppState((state) => state.language),
   );

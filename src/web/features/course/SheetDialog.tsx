@@ -6,10 +6,10 @@
 import { useEffect, useState, type JSX } from 'react';
 import type { LessonSheet, SheetStep } from '#protocol/lesson.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
-import { numberOf } from '#web/features/course/Invitation.tsx';
+import { lessonNumber } from '#web/features/course/Invitation.tsx';
 import { Sentence } from '#web/features/course/Sentence.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { QrPicture } from '#web/shared/components/QrCode.tsx';
+import { QrCodeSvg } from '#web/shared/components/QrCode.tsx';
 import '#web/features/course/sheet.css';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
@@ -67,7 +67,7 @@ function Sheet({ sheet }: { readonly sheet: LessonSheet }): JSX.Element {
       <header>
         <div>
           <h3>
-            {numberOf(name)} <Sentence text={title} />
+            {lessonNumber(name)} <Sentence text={title} />
           </h3>
           <p>{words.minutes(minutesOf(beats))}</p>
           {belief !== undefined && (
@@ -82,7 +82,7 @@ function Sheet({ sheet }: { readonly sheet: LessonSheet }): JSX.Element {
           )}
           <p className="mono">{link}</p>
         </div>
-        <QrPicture text={link} label={words.linkQr} />
+        <QrCodeSvg text={link} label={words.linkQr} />
       </header>
       <ol className="sheet-steps">
         {beats.map((beat, i) => (

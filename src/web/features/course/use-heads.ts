@@ -25,18 +25,18 @@ export function useNextLesson(name: string, isWanted: boolean): LessonSummary | 
 }
 
 /** Returns summaries of the named lessons, or of the whole course. Undefined while loading. */
-export function useHeads(names?: readonly string[]): readonly LessonSummary[] | undefined {
-  const { lessonHeads } = useActions();
+export function useLessonSummaries(names?: readonly string[]): readonly LessonSummary[] | undefined {
+  const { lessonSummaries } = useActions();
   const [heads, setHeads] = useState<readonly LessonSummary[]>();
   const wanted = names?.join();
   useEffect(() => {
     let here = true;
-    void lessonHeads(wanted?.split(',').filter((name) => name !== '')).then((found) => {
+    void lessonSummaries(wanted?.split(',').filter((name) => name !== '')).then((found) => {
       if (here) setHeads(found);
     });
     return () => {
       here = false;
     };
-  }, [lessonHeads, wanted]);
+  }, [lessonSummaries, wanted]);
   return heads;
 }

@@ -7,14 +7,14 @@ import { useState, type JSX, type SubmitEvent } from 'react';
 import { utf8 } from '#base/bytes.ts';
 import { shellWord } from '#protocol/data/byte-text.ts';
 import { TextField } from '#web/shared/components/TextField.tsx';
-import { useDataMessages, useLines } from '#web/features/data/parts/use-data.ts';
+import { useDataMessages, useViewCommands } from '#web/features/data/parts/use-data.ts';
 
 const isVoter = ({ submitter }: globalThis.SubmitEvent): boolean =>
   submitter instanceof HTMLButtonElement && submitter.value === 'voter';
 
 export function AddMember({ voters }: { readonly voters: number }): JSX.Element {
   const { members: words } = useDataMessages();
-  const { etcdctl, run } = useLines('members');
+  const { etcdctl, run } = useViewCommands('members');
   const [name, setName] = useState('');
   const [url, setUrl] = useState('http://');
   const line = (...flags: readonly string[]): string =>

@@ -1,12 +1,12 @@
 /** Details of one key: its value as text, JSON or hex, its metadata, and its actions. */
 
 import { useEffect, useRef, useState, type JSX } from 'react';
-import { hexDump, prettyJson, showBytes, textOf } from '#protocol/data/byte-text.ts';
+import { hexDump, prettyJson, showBytes, decodePrintable } from '#protocol/data/byte-text.ts';
 import type { StoredKey } from '#protocol/data/data.ts';
 import { deleteLine, watchLine } from '#protocol/data/key-commands.ts';
 import { KeyHistory } from '#web/features/data/KeyHistory.tsx';
 import { PutForm } from '#web/features/data/parts/PutForm.tsx';
-import { useDataMessages, useFlags, useLines } from '#web/features/data/parts/use-data.ts';
+import { useDataMessages, useFlags, useViewCommands } from '#web/features/data/parts/use-data.ts';
 import { useValue } from '#web/features/data/parts/use-keys.ts';
 import { useActions } from '#web/shared/hooks/playground-context.ts';
 import { DescriptionList } from '#web/shared/components/DescriptionList.tsx';
@@ -30,11 +30,11 @@ export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps)
   const words = useDataMessages();
   const { writes, shell } = useFlags();
   const { openInTerminal } = useActions();
-  const { etcdctl, run } = useLines('keys');
+  const { etcdctl, run } = useViewCommands('keys');
   const whole = useValue(stored, revision, true);
   const isLoaded = whole.isValueOmitted !== true;
   const isJson = prettyJson(whole.value) !== undefined;
-  const isText = textOf(whole.value) !== undefined;
+  const isText = decodePrintable(whole.value) !== undefined;
   const [chosen, setChosen] = useState<Format>();
   const [part, setPart] = useState<'value' | 'edit' | 'history'>('value');
   const format = chosen ?? (isJson ? 'json' : isText ? 'text' : 'hex');
@@ -112,7 +112,7 @@ export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps)
       {part === 'edit' && (
         <PutForm
           view="keys"
-          known={{ key: stored.key, value: textOf(whole.value) ?? '', lease: whole.lease }}
+          known={{ key: stored.key, value: decodePrintable(whole.value) ?? '', lease: whole.lease }}
           onDone={() => {
             setPart('value');
           }}

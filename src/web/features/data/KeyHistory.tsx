@@ -13,7 +13,7 @@ import {
   useDataMember,
   useDataMessages,
   useFlags,
-  useLines,
+  useViewCommands,
 } from '#web/features/data/parts/use-data.ts';
 import { ValueDiff } from '#web/features/data/parts/ValueDiff.tsx';
 
@@ -31,7 +31,7 @@ export function KeyHistory({
   const words = useDataMessages();
   const { writes } = useFlags();
   const member = useDataMember();
-  const { etcdctl, run } = useLines('keys');
+  const { etcdctl, run } = useViewCommands('keys');
   const cursors = useCursors<number>();
   const before = cursors.current ?? 0;
   const answer = useData(

@@ -8,7 +8,7 @@ import {
   type JSX,
   type KeyboardEvent,
 } from 'react';
-import { showLine, textOf } from '#protocol/data/byte-text.ts';
+import { showLine, decodePrintable } from '#protocol/data/byte-text.ts';
 import type { StoredKey } from '#protocol/data/data.ts';
 import type { KeyRow } from '#protocol/data/key-tree.ts';
 import { useDataMessages, useFlags } from '#web/features/data/parts/use-data.ts';
@@ -51,7 +51,7 @@ interface RowProps {
  * which a command cannot name as text.
  */
 const menuKey = (row: KeyRow | undefined, stored: StoredKey | undefined): string | undefined =>
-  row?.index === undefined || stored === undefined ? undefined : textOf(stored.key);
+  row?.index === undefined || stored === undefined ? undefined : decodePrintable(stored.key);
 
 /** The start of a key's value, on one line. */
 export function ValuePreview({

@@ -1,7 +1,7 @@
 /** Client-side load statistics: charts of the last minute, and totals. */
 
 import type { JSX } from 'react';
-import type { TrafficAnswer, TrafficBucket } from '#protocol/data/data.ts';
+import type { TrafficQueryResult, TrafficBucket } from '#protocol/data/data.ts';
 import { lineChart, stackChart } from '#web/features/data/drawing/series-chart.ts';
 import { LinesDrawing, StackDrawing } from '#web/features/data/drawing/SeriesDrawing.tsx';
 import { useDataMessages } from '#web/features/data/parts/use-data.ts';
@@ -19,7 +19,7 @@ const msText = (micros: number): string =>
   micros >= 100_000 ? String(Math.round(micros / 1000)) : (micros / 1000).toFixed(1);
 
 /** Live charts of throughput, latency and requests in flight. */
-export function LoadCharts({ traffic }: { readonly traffic: TrafficAnswer }): JSX.Element {
+export function LoadCharts({ traffic }: { readonly traffic: TrafficQueryResult }): JSX.Element {
   const words = useDataMessages();
   const [box, { width }] = useSize<HTMLDivElement>();
   const slots = SLOTS.find((fits) => traffic.buckets.length <= fits) ?? 120;
@@ -102,7 +102,7 @@ export function LoadCharts({ traffic }: { readonly traffic: TrafficAnswer }): JS
 }
 
 /** Totals by request type. */
-export function LoadTotals({ traffic }: { readonly traffic: TrafficAnswer }): JSX.Element {
+export function LoadTotals({ traffic }: { readonly traffic: TrafficQueryResult }): JSX.Element {
   const words = useDataMessages();
   const { total } = traffic;
   return (

@@ -6,7 +6,7 @@ import { useDataMessages } from '#web/features/data/parts/use-data.ts';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
-const EVERYBODY = 'all';
+const ALL_MEMBERS = 'all';
 
 /** Raw field values, as typed. */
 export interface LoadSettings {
@@ -25,7 +25,7 @@ export const LOAD_PRESETS: Readonly<Record<'gentle' | 'mixed' | 'heavy', LoadSet
     mix: 'put:50,get:50',
     keys: '20',
     size: '16',
-    through: EVERYBODY,
+    through: ALL_MEMBERS,
   },
   mixed: {
     clients: '4',
@@ -33,14 +33,14 @@ export const LOAD_PRESETS: Readonly<Record<'gentle' | 'mixed' | 'heavy', LoadSet
     mix: 'put:40,get:40,txn:10,list:5,del:5',
     keys: '100',
     size: '64',
-    through: EVERYBODY,
+    through: ALL_MEMBERS,
   },
-  heavy: { clients: '16', rate: '1000', mix: 'put', keys: '1000', size: '128', through: EVERYBODY },
+  heavy: { clients: '16', rate: '1000', mix: 'put', keys: '1000', size: '128', through: ALL_MEMBERS },
 };
 
 /** Returns the command that starts the load. */
 export const loadLine = ({ clients, rate, mix, keys, size, through }: LoadSettings): string =>
-  `play traffic start --clients ${clients} --rate ${rate} --mix ${mix} --keys ${keys} --size ${size}${through === EVERYBODY ? '' : ` --through ${through}`}`;
+  `play traffic start --clients ${clients} --rate ${rate} --mix ${mix} --keys ${keys} --size ${size}${through === ALL_MEMBERS ? '' : ` --through ${through}`}`;
 
 interface LoadFormProps {
   readonly settings: LoadSettings;
@@ -113,7 +113,7 @@ export function LoadForm({ settings, onChange, onSubmit }: LoadFormProps): JSX.E
           label={words.load.through}
           value={settings.through}
           choices={[
-            [EVERYBODY, words.load.everybody] as const,
+            [ALL_MEMBERS, words.load.everybody] as const,
             ...members.map(({ name }) => [name, name] as const),
           ]}
           onChange={(through) => {

@@ -6,10 +6,10 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
 import type { SimController } from '#protocol/controller.ts';
 import { DATA_VIEWS, viewsOf } from '#protocol/data/data-view.ts';
-import type { ClusterAnswer, ClusterRow, DataFlags } from '#protocol/data/data.ts';
+import type { ClusterQueryResult, ClusterRow, DataFlags } from '#protocol/data/data.ts';
 import { createPlayground } from '#web/store/playground.ts';
 import { DataViews } from '#web/features/data/DataViews.tsx';
-import { Wizard } from '#web/features/data/views/MembersView.tsx';
+import { AddMemberWizard } from '#web/features/data/views/MembersView.tsx';
 import { PlaygroundContext } from '#web/shared/hooks/playground-context.ts';
 
 const EVERYTHING: DataFlags = { faults: true, internals: true, writes: true, shell: true };
@@ -23,7 +23,7 @@ function render(flags: DataFlags, element: React.JSX.Element): string {
     prefersDark: false,
     judgeHistory: () => ({ answer: new Promise(() => undefined), end: () => undefined }),
     readSnapshot: () => ({ answer: new Promise(() => undefined), end: () => undefined }),
-    judgeDrawing: () => ({ answer: new Promise(() => undefined), end: () => undefined }),
+    checkSketch: () => ({ answer: new Promise(() => undefined), end: () => undefined }),
     findDecision: () => ({ answer: new Promise(() => undefined), end: () => undefined }),
     readIncident: () => ({ answer: new Promise(() => undefined), end: () => undefined }),
     lessons: { names: [], text: async () => undefined },
@@ -52,7 +52,7 @@ const row = (changed: Partial<ClusterRow>): ClusterRow => ({
   alarms: [],
   ...changed,
 });
-const cluster = (changed: Partial<ClusterRow>): ClusterAnswer => ({
+const cluster = (changed: Partial<ClusterRow>): ClusterQueryResult => ({
   type: 'cluster',
   at: 0,
   member: 'etcd-1',
@@ -87,13 +87,13 @@ describe('data views', () => {
 
   it('offers to start a member only if the source supports it', () => {
     const unstarted = cluster({ name: '' });
-    expect(render(EVERYTHING, <Wizard cluster={unstarted} />)).toMatch(/<button[^>]*>Start/);
-    expect(render(REAL_CLUSTER, <Wizard cluster={unstarted} />)).not.toContain('<button');
+    expect(render(EVERYTHING, <AddMemberWizard cluster={unstarted} />)).toMatch(/<button[^>]*>Start/);
+    expect(render(REAL_CLUSTER, <AddMemberWizard cluster={unstarted} />)).not.toContain('<button');
   });
 
   it('shows learner progress only with access to internals, but always offers promotion', () => {
-    expect(render(EVERYTHING, <Wizard cluster={cluster({})} />)).toContain('<progress');
-    const html = render(REAL_CLUSTER, <Wizard cluster={cluster({})} />);
+    expect(render(EVERYTHING, <AddMemberWizard cluster={cluster({})} />)).toContain('<progress');
+    const html = render(REAL_CLUSTER, <AddMemberWizard cluster={cluster({})} />);
     expect(html).not.toContain('<progress');
     expect(html).toMatch(/<button[^>]*>Promote/);
   });

@@ -17,11 +17,11 @@ import {
 } from 'react';
 import type { MemberView } from '#protocol/frame.ts';
 import {
-  FALLEN_MAX,
-  fallenCells,
-  type FallenCell,
+  REMOVED_CELLS_MAX,
+  findRemovedCells,
+  type RemovedCell,
 } from '#web/features/log/drawing/fallen-cells.ts';
-import { LogDrawing, type EntryPlace } from '#web/features/log/drawing/LogDrawing.tsx';
+import { LogDrawing, type LogEntryRef } from '#web/features/log/drawing/LogDrawing.tsx';
 import {
   LOG,
   logRange,
@@ -33,10 +33,10 @@ import {
 import { placeBelow } from '#web/shared/hooks/pointer-place.ts';
 import { isMenuKey } from '#web/shared/menu/use-menu.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { useSlowed } from '#web/features/log/use-slowed.ts';
+import { useThrottledMembers } from '#web/features/log/use-slowed.ts';
 import { useOlderCells } from '#web/features/log/use-older-cells.ts';
-import { Explained } from '#web/shared/glossary/Explained.tsx';
-import { useLater } from '#web/shared/hooks/use-later.ts';
+import { GlossaryText } from '#web/shared/glossary/Explained.tsx';
+import { useDeferredWhilePaused } from '#web/shared/hooks/use-later.ts';
 
 const Drawing = memo(LogDrawing);
 
@@ -50,22 +50,22 @@ const STEP = 4 * (LOG.cell + LOG.gap);
  * Tracks the cells removed since the previous scene until their animation ends.
  * @param looking Whether the past is shown, in which case missing entries were not removed.
  */
-function useFallen(
+function useRemovedCells(
   scene: LogScene,
   looking: boolean,
-): readonly [readonly FallenCell[], (key: string) => void] {
+): readonly [readonly RemovedCell[], (key: string) => void] {
   const [seen, setSeen] = useState({ scene, looking });
-  const [fallen, setFallen] = useState<readonly FallenCell[]>([]);
+  const [fallen, setFallen] = useState<readonly RemovedCell[]>([]);
   if (scene !== seen.scene) {
     setSeen({ scene, looking });
     const same = scene.columns[0]?.index === seen.scene.columns[0]?.index;
-    const fresh = looking || seen.looking || !same ? [] : fallenCells(seen.scene, scene);
+    const fresh = looking || seen.looking || !same ? [] : findRemovedCells(seen.scene, scene);
     if (fresh.length > 0)
       setFallen(
         [
           ...fallen.filter((each) => !fresh.some((other) => other.key === each.key)),
           ...fresh,
-        ].slice(-FALLEN_MAX),
+        ].slice(-REMOVED_CELLS_MAX),
       );
   }
   const forget = useCallback((key: string): void => {
@@ -75,7 +75,7 @@ function useFallen(
 }
 
 /** Returns the entry that a DOM element represents. */
-function entryOf(target: EventTarget | null): EntryPlace | undefined {
+function entryOf(target: EventTarget | null): LogEntryRef | undefined {
   const text =
     target instanceof Element
       ? target.closest('[data-entry]')?.getAttribute('data-entry')
@@ -90,9 +90,9 @@ function entryOf(target: EventTarget | null): EntryPlace | undefined {
  */
 function neighbour(
   scene: LogScene,
-  from: EntryPlace | undefined,
+  from: LogEntryRef | undefined,
   key: string,
-): EntryPlace | undefined {
+): LogEntryRef | undefined {
   const rows = scene.rows.filter((row) => row.cells.length > 0);
   const at = rows.findIndex((row) => row.member.name === from?.member);
   const step = key === 'ArrowDown' ? 1 : key === 'ArrowUp' ? -1 : 0;
@@ -109,7 +109,7 @@ function neighbour(
 }
 
 /** The scroll position, rounded to `STEP`, and the visible width. */
-interface Seen {
+interface Viewport {
   readonly left: number;
   readonly width: number;
 }
@@ -124,7 +124,7 @@ interface MatrixProps {
 const Matrix = memo(function Matrix({ members, leader }: MatrixProps): JSX.Element {
   const words = useMessages();
   const { select, explain, openMenu, point } = useActions();
-  const [seen, setSeen] = useState<Seen>({ left: 0, width: 0 });
+  const [seen, setSeen] = useState<Viewport>({ left: 0, width: 0 });
   const whole = useMemo(() => logRange(members, seen.width), [members, seen.width]);
   const range = useMemo(() => logWindow(whole, seen.left, seen.width + STEP, 1), [whole, seen]);
   const older = useOlderCells(members, range);
@@ -133,7 +133,7 @@ const Matrix = memo(function Matrix({ members, leader }: MatrixProps): JSX.Eleme
     [members, leader, range, older, seen.width],
   );
   const looking = useAppState((state) => state.frame?.looking ?? false);
-  const [fallen, forget] = useFallen(scene, looking);
+  const [fallen, forget] = useRemovedCells(scene, looking);
   const chosen = useAppState((state) =>
     state.selected?.type === 'entry' ? state.selected : undefined,
   );
@@ -199,7 +199,7 @@ const Matrix = memo(function Matrix({ members, leader }: MatrixProps): JSX.Eleme
     event.preventDefault();
     event.stopPropagation();
   };
-  const onEntry = (event: MouseEvent, act: (entry: EntryPlace) => void): void => {
+  const onEntry = (event: MouseEvent, act: (entry: LogEntryRef) => void): void => {
     const entry = entryOf(event.target);
     if (entry === undefined) return;
     event.preventDefault();
@@ -266,7 +266,7 @@ const PartDrawing = memo(function PartDrawing({
 
 export function LogCard(): JSX.Element {
   const words = useMessages();
-  const members = useSlowed(useLater(useAppState((state) => state.frame?.members) ?? NO_MEMBERS));
+  const members = useThrottledMembers(useDeferredWhilePaused(useAppState((state) => state.frame?.members) ?? NO_MEMBERS));
   const leader = useAppState((state) =>
     state.frame?.headline.type === 'leader' ? state.frame.headline.leader : undefined,
   );
@@ -281,11 +281,11 @@ export function LogCard(): JSX.Element {
       <header className="one-row">
         <h2>{words.log.title}</h2>
         <p className="quiet">
-          <Explained text={words.log.explained} />
+          <GlossaryText text={words.log.explained} />
         </p>
         {leader !== undefined && (
           <p className="quiet">
-            <Explained text={words.log.leaderKnows(leader)} />
+            <GlossaryText text={words.log.leaderKnows(leader)} />
           </p>
         )}
       </header>

@@ -6,11 +6,11 @@
 import { useEffect, useState } from 'react';
 import type { LogCell, MemberView } from '#protocol/frame.ts';
 import type { LogRange } from '#web/features/log/drawing/log-scene.ts';
-import { newestQuestion } from '#web/shared/hooks/newest-question.ts';
+import { latestQueryRunner } from '#web/shared/hooks/newest-question.ts';
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
 
 /** Minimum wall-clock interval between queries. */
-const ASK_MILLIS = 120;
+const QUERY_MILLIS = 120;
 /** Extra indexes fetched on each side, so that small scrolls need no query. */
 const AROUND = 60;
 
@@ -39,7 +39,7 @@ function isCovered(members: readonly MemberView[], { first }: LogRange): boolean
   });
 }
 
-interface Question {
+interface CellsQuery {
   readonly epoch: string;
   readonly seen: LogRange;
 }
@@ -55,7 +55,7 @@ export function useOlderCells(members: readonly MemberView[], seen: LogRange): C
     readonly cells: CellsByMember;
   }>();
   const [setQuestion] = useState(() =>
-    newestQuestion<Question>({
+    latestQueryRunner<CellsQuery>({
       ask: async ({ epoch, seen: { first, last } }) => {
         const {
           members: found,
@@ -71,7 +71,7 @@ export function useOlderCells(members: readonly MemberView[], seen: LogRange): C
       },
       isSame: (a, b) =>
         a.epoch === b.epoch && a.seen.first === b.seen.first && a.seen.last === b.seen.last,
-      restMillis: ASK_MILLIS,
+      restMillis: QUERY_MILLIS,
     }),
   );
   const epoch = `${generation}/${looking}/${epochOf(members)}`;

@@ -18,7 +18,7 @@ const newest = (members: readonly MemberView[]): number =>
  * Returns the members to render: immediately if the log grows slowly, and otherwise a few times per
  * second. The final state is always shown.
  */
-export function useSlowed(members: readonly MemberView[]): readonly MemberView[] {
+export function useThrottledMembers(members: readonly MemberView[]): readonly MemberView[] {
   const [shown, setShown] = useState(members);
   const latest = useRef(members);
   const fast = newest(members) - newest(shown) > FOLLOWED;

@@ -44,7 +44,7 @@ interface MemberActionsProps {
 /** Buttons for the actions available on a member. */
 export function MemberActions({ member, onDone }: MemberActionsProps): JSX.Element {
   const words = useMessages();
-  const { toMember } = useActions();
+  const { clickMemberAction } = useActions();
   const alone = useAppState((state) => state.frame?.members.length === 1);
   return (
     <div className="member-actions">
@@ -54,7 +54,7 @@ export function MemberActions({ member, onDone }: MemberActionsProps): JSX.Eleme
           type="button"
           className="button"
           onClick={() => {
-            toMember(verb, member.name);
+            clickMemberAction(verb, member.name);
             onDone?.();
           }}
         >

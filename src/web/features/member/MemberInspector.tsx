@@ -6,9 +6,9 @@
 import { useState, type JSX, type ReactNode } from 'react';
 import type { LogLevelName, MemberInspection } from '#protocol/explain/member-inspection.ts';
 import { formatTime } from '#web/i18n/measure.ts';
-import { bytesText } from '#web/i18n/en/cluster/inspect.ts';
+import { formatBinaryBytes } from '#web/i18n/en/cluster/inspect.ts';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { useAnswer } from '#web/shared/hooks/use-answer.ts';
+import { useLiveQuery } from '#web/shared/hooks/use-answer.ts';
 import { useInspectMessages } from '#web/shared/text/inspect-words.ts';
 import '#web/features/member/inspector.css';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
@@ -37,7 +37,7 @@ function Section({
 
 function useInspection(name: string): MemberInspection | undefined {
   const { explainer } = useActions();
-  return useAnswer(`inspect/${name}`, () => explainer.inspectMember(name));
+  return useLiveQuery(`inspect/${name}`, () => explainer.inspectMember(name));
 }
 
 function State({ name }: { readonly name: string }): JSX.Element {
@@ -91,7 +91,7 @@ function Disk({ name }: { readonly name: string }): JSX.Element {
               <th scope="row" className="mono">
                 {file.name}
               </th>
-              <td className="mono">{bytesText(file.bytes)}</td>
+              <td className="mono">{formatBinaryBytes(file.bytes)}</td>
             </tr>
           ))}
         </tbody>
@@ -107,7 +107,7 @@ function LogConsole({ name }: { readonly name: string }): JSX.Element {
   const { explainer, select, seek } = useActions();
   const [level, setLevel] = useState<LogLevelName>('info');
   const [text, setText] = useState('');
-  const lines = useAnswer(`log/${name}/${level}/${text}`, () =>
+  const lines = useLiveQuery(`log/${name}/${level}/${text}`, () =>
     explainer.memberLog({ member: name, level, text }),
   );
   return (
@@ -176,7 +176,7 @@ const FIRST_METRICS = [
 function Metrics({ name }: { readonly name: string }): JSX.Element {
   const words = useInspectMessages().member;
   const { explainer } = useActions();
-  const text = useAnswer(`metrics/${name}`, () => explainer.memberMetrics(name));
+  const text = useLiveQuery(`metrics/${name}`, () => explainer.memberMetrics(name));
   if (text === undefined || text === '') return <p className="empty">{words.notRunning}</p>;
   const lines = text.split('\n');
   const first = FIRST_METRICS.flatMap((metric) => {

@@ -1,5 +1,5 @@
 import type { LatencyView, MemberView } from '#protocol/frame.ts';
-import { durationText } from '#web/i18n/measure.ts';
+import { formatShortDuration } from '#web/i18n/measure.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 
 /** Returns a short status for a member, shown under its name and read by screen readers. */
@@ -18,11 +18,11 @@ export function memberLines(member: MemberView, words: LocaleMessages): readonly
 
 const latencyText = ({ minMicros, maxMicros }: LatencyView): string =>
   minMicros === maxMicros
-    ? durationText(minMicros)
-    : `${durationText(minMicros)}–${durationText(maxMicros)}`;
+    ? formatShortDuration(minMicros)
+    : `${formatShortDuration(minMicros)}–${formatShortDuration(maxMicros)}`;
 
 /** Formats a member's active faults, such as `disk 20 ms · clock ×2`. Empty if there are none. */
-export function faultText({ inForce }: MemberView, words: LocaleMessages): string {
+export function formatMemberFaults({ inForce }: MemberView, words: LocaleMessages): string {
   if (inForce === undefined) return '';
   const { faultOf } = words.stage;
   const { walLatency, backendLatency, full, failFsync, tear, corrupt, armed, clock } = inForce;
@@ -37,7 +37,7 @@ export function faultText({ inForce }: MemberView, words: LocaleMessages): strin
       ? []
       : [
           clock.rate === 1
-            ? `${faultOf.clock} ${durationText(clock.offsetMicros)}`
+            ? `${faultOf.clock} ${formatShortDuration(clock.offsetMicros)}`
             : `${faultOf.clock} ×${clock.rate}`,
         ]),
     ...(armed === undefined ? [] : [faultOf.armed(armed.point)]),
@@ -46,7 +46,7 @@ export function faultText({ inForce }: MemberView, words: LocaleMessages): strin
 
 /** Describes a member in one phrase. */
 export function memberLabel(member: MemberView, words: LocaleMessages): string {
-  const faults = faultText(member, words);
+  const faults = formatMemberFaults(member, words);
   const rest = faults === '' ? '' : `, ${faults}`;
   if (member.life === 'dead' || member.life === 'crashed')
     return words.stage.down(member.name, memberStatus(member, words)) + rest;

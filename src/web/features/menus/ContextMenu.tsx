@@ -80,7 +80,7 @@ function LineOf({ entry }: { readonly entry: MenuEntry | undefined }): JSX.Eleme
 }
 
 /** Restores focus when the menu closes, unless another element has taken it. */
-function useFocusBack(): void {
+function useRestoreFocus(): void {
   const before = useRef<Element | null>(null);
   // Effects run in order, so this runs before the first entry takes focus.
   useLayoutEffect(() => {
@@ -107,7 +107,7 @@ function Menu({ menu }: { readonly menu: MenuState }): JSX.Element | undefined {
   const [focused, setFocused] = useState<MenuEntry>();
   const content = frame === undefined ? undefined : menuContent(menu.target, frame, words);
   const gone = content === undefined;
-  useFocusBack();
+  useRestoreFocus();
   useEffect(() => {
     if (gone) closeMenu();
   }, [gone, closeMenu]);

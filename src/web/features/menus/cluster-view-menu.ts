@@ -5,9 +5,9 @@ import { PRESETS, presetLines } from '#web/store/presets.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { COMMANDS } from '#web/shared/commands/page-commands.ts';
 import {
-  command,
-  more,
-  say,
+  commandMenuItem,
+  submenuItem,
+  shellMenuItem,
   type MenuEntry,
   type MenuGroups,
 } from '#web/shared/menu/menu-entry.ts';
@@ -30,7 +30,7 @@ export function presetEntries(frame: Frame, words: LocaleMessages): readonly Men
       preset === 'split'
         ? words.controls.splitInto(sidesOf(first))
         : words.controls.presets[preset];
-    return [say(preset, text, lines.join('; '))];
+    return [shellMenuItem(preset, text, lines.join('; '))];
   });
 }
 
@@ -39,19 +39,19 @@ export function clusterViewGroups(frame: Frame, words: LocaleMessages): MenuGrou
   const several = frame.members.length > 1;
   return [
     [
-      command('request', words),
+      commandMenuItem('request', words),
       ...(several
         ? [
-            command('sides', words),
-            say('heal', words.controls.commands.heal, 'play heal', COMMANDS.heal.key),
-            say('align', entries.alignTimers, 'play timers align'),
-            say('spread', entries.spreadTimers, 'play timers spread'),
-            more('presets', entries.presets, { type: 'presets' }),
+            commandMenuItem('sides', words),
+            shellMenuItem('heal', words.controls.commands.heal, 'play heal', COMMANDS.heal.key),
+            shellMenuItem('align', entries.alignTimers, 'play timers align'),
+            shellMenuItem('spread', entries.spreadTimers, 'play timers spread'),
+            submenuItem('presets', entries.presets, { type: 'presets' }),
           ]
         : []),
     ],
     (['undo', 'bookmark', 'breakpoints', 'table', 'newCluster', 'share'] as const).map((id) =>
-      command(id, words),
+      commandMenuItem(id, words),
     ),
   ];
 }

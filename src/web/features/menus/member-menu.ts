@@ -8,9 +8,9 @@ import { MEMBER_VERBS } from '#web/shared/commands/member-verbs.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import {
   millis,
-  more,
-  say,
-  why,
+  submenuItem,
+  shellMenuItem,
+  whyMenuItem,
   type MenuEntry,
   type MenuGroups,
 } from '#web/shared/menu/menu-entry.ts';
@@ -22,7 +22,7 @@ export function memberGroups(view: MemberView, frame: Frame, words: LocaleMessag
   const alone = frame.members.length === 1;
   const verb = (id: MemberVerb): readonly MenuEntry[] =>
     MEMBER_VERBS[id].can(view, alone)
-      ? [say(id, entries[id], memberLine(id, name), MEMBER_VERBS[id].key)]
+      ? [shellMenuItem(id, entries[id], memberLine(id, name), MEMBER_VERBS[id].key)]
       : [];
   const parts = [
     'disk',
@@ -33,21 +33,21 @@ export function memberGroups(view: MemberView, frame: Frame, words: LocaleMessag
   return [
     [
       ...(view.incarnation === 0
-        ? [say('start', entries.start, `play start ${name}`)]
+        ? [shellMenuItem('start', entries.start, `play start ${name}`)]
         : verb('restart')),
       ...verb('wipe'),
       ...verb('kill'),
       ...(down
         ? []
-        : [say('power-loss', entries.powerLoss, `${memberLine('kill', name)} --power-loss`)]),
+        : [shellMenuItem('power-loss', entries.powerLoss, `${memberLine('kill', name)} --power-loss`)]),
       ...verb('freeze'),
       ...verb('thaw'),
       ...verb('timeout'),
       ...verb('isolate'),
     ],
-    parts.map((type) => more(type, entries[type], { type, member: name })),
+    parts.map((type) => submenuItem(type, entries[type], { type, member: name })),
     [
-      why({ type: 'member', name }, words),
+      whyMenuItem({ type: 'member', name }, words),
       ...(down || alone
         ? []
         : [
@@ -112,51 +112,51 @@ export function partGroups(
       return [
         [
           ...SLOW_DISKS.map((micros) =>
-            say(
+            shellMenuItem(
               `slow-${micros}`,
               entries.diskSlow(micros),
               `play disk ${name} --latency ${millis(micros)}`,
             ),
           ),
-          say('spiky', entries.diskSpiky, `play disk ${name} --latency spiky:1ms..2s`),
+          shellMenuItem('spiky', entries.diskSpiky, `play disk ${name} --latency spiky:1ms..2s`),
         ],
         [
-          say('full', entries.diskFull, `play disk ${name} --full`),
-          say('tear', entries.diskTear, `play disk ${name} --tear 7`),
-          say('corrupt', entries.diskCorrupt, `play disk ${name} --corrupt`),
-          say('fsync', entries.diskFsync, `play disk ${name} --fail-fsync`),
+          shellMenuItem('full', entries.diskFull, `play disk ${name} --full`),
+          shellMenuItem('tear', entries.diskTear, `play disk ${name} --tear 7`),
+          shellMenuItem('corrupt', entries.diskCorrupt, `play disk ${name} --corrupt`),
+          shellMenuItem('fsync', entries.diskFsync, `play disk ${name} --fail-fsync`),
         ],
         [
-          say(
+          shellMenuItem(
             'normal',
             entries.diskNormal(NORMAL_DISK_MICROS),
             `play disk ${name} --latency ${millis(NORMAL_DISK_MICROS)}`,
           ),
-          say('space', entries.diskSpace, `play disk ${name} --full=false`),
-          say('flushes', entries.diskFlushes, `play disk ${name} --fail-fsync=false`),
+          shellMenuItem('space', entries.diskSpace, `play disk ${name} --full=false`),
+          shellMenuItem('flushes', entries.diskFlushes, `play disk ${name} --fail-fsync=false`),
         ],
       ];
     case 'clock':
       return [
         RATES.map((rate) =>
-          say(`rate-${rate}`, entries.clockRate(rate), `play clock ${name} --rate ${rate}`),
+          shellMenuItem(`rate-${rate}`, entries.clockRate(rate), `play clock ${name} --rate ${rate}`),
         ),
         [
-          say('jump', entries.clockJump(5), `play clock ${name} --jump 5s`),
-          say('rate-1', entries.clockRate(1), `play clock ${name} --rate 1`),
+          shellMenuItem('jump', entries.clockJump(5), `play clock ${name} --jump 5s`),
+          shellMenuItem('rate-1', entries.clockRate(1), `play clock ${name} --rate 1`),
         ],
       ];
     case 'crash':
       return [
-        [say('assertion', entries.failAssertion, `play crash ${name}`)],
-        CRASH_POINTS.map((point) => say(point, point, `play kill ${name} --at ${point}`)),
+        [shellMenuItem('assertion', entries.failAssertion, `play crash ${name}`)],
+        CRASH_POINTS.map((point) => shellMenuItem(point, point, `play kill ${name} --at ${point}`)),
       ];
     case 'links':
       return [
         frame.members
           .filter((other) => other.name !== name)
           .map((other) =>
-            more(other.name, entries.linkTo(other.name), {
+            submenuItem(other.name, entries.linkTo(other.name), {
               type: 'link',
               from: name,
               to: other.name,

@@ -9,7 +9,7 @@ import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
 import { entryGroups, keyEntries } from '#web/features/menus/data-menu.ts';
 import { memberGroups, partGroups } from '#web/features/menus/member-menu.ts';
-import { why, type MenuGroups } from '#web/shared/menu/menu-entry.ts';
+import { whyMenuItem, type MenuGroups } from '#web/shared/menu/menu-entry.ts';
 import { clientGroups, linkGroups, messageGroups } from '#web/features/menus/network-menu.ts';
 import { presetEntries, clusterViewGroups } from '#web/features/menus/cluster-view-menu.ts';
 
@@ -60,7 +60,7 @@ export function menuContent(
     case 'message': {
       const message = frame.messages.find(({ id }) => id === target.id);
       if (message === undefined)
-        return { title: controls.menuOf.gone, groups: [[why(target, words)]], parent: undefined };
+        return { title: controls.menuOf.gone, groups: [[whyMenuItem(target, words)]], parent: undefined };
       const title = controls.menuOf.message(
         words.kinds[message.kind],
         clientName(message.from, words),
@@ -83,7 +83,7 @@ export function menuContent(
     case 'key':
       return {
         title: controls.menuOf.key(target.key),
-        groups: [keyEntries(target.key, undefined, words), [why(target, words)]],
+        groups: [keyEntries(target.key, undefined, words), [whyMenuItem(target, words)]],
         parent: undefined,
       };
     case 'presets':
@@ -99,6 +99,6 @@ export function menuContent(
         parent: undefined,
       };
     default:
-      return { title: controls.actions, groups: [[why(target, words)]], parent: undefined };
+      return { title: controls.actions, groups: [[whyMenuItem(target, words)]], parent: undefined };
   }
 }

@@ -5,11 +5,11 @@ import { linkLine } from '#web/store/command-lines.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
 import {
-  command,
+  commandMenuItem,
   millis,
-  more,
-  say,
-  why,
+  submenuItem,
+  shellMenuItem,
+  whyMenuItem,
   type LineEntry,
   type MenuEntry,
   type MenuGroups,
@@ -20,31 +20,31 @@ export function linkGroups(from: string, to: string, words: LocaleMessages): Men
   const [a, b] = [clientName(from, words), clientName(to, words)];
   return [
     [
-      say('cut', entries.cutBoth, linkLine(from, to, 'both', '--cut')),
-      say('cut-there', entries.cutOne(a, b), linkLine(from, to, 'one', '--cut')),
-      say('cut-back', entries.cutOne(b, a), linkLine(to, from, 'one', '--cut')),
-      say('join', entries.joinBoth, linkLine(from, to, 'both', '--cut=false')),
+      shellMenuItem('cut', entries.cutBoth, linkLine(from, to, 'both', '--cut')),
+      shellMenuItem('cut-there', entries.cutOne(a, b), linkLine(from, to, 'one', '--cut')),
+      shellMenuItem('cut-back', entries.cutOne(b, a), linkLine(to, from, 'one', '--cut')),
+      shellMenuItem('join', entries.joinBoth, linkLine(from, to, 'both', '--cut=false')),
     ],
     [
       ...[50_000, 300_000].map((micros) =>
-        say(
+        shellMenuItem(
           `latency-${micros}`,
           entries.latency(micros),
           linkLine(from, to, 'both', `--latency ${millis(micros)}`),
         ),
       ),
       ...[10, 50, 0].map((percent) =>
-        say(
+        shellMenuItem(
           `loss-${percent}`,
           entries.loss(percent),
           linkLine(from, to, 'both', `--loss ${percent}%`),
         ),
       ),
-      say('duplicate', entries.duplicate(10), linkLine(from, to, 'both', '--duplicate 10%')),
-      say('bandwidth', entries.bandwidth, linkLine(from, to, 'both', '--bandwidth 10KB')),
-      say('reorder', entries.reorder(10), linkLine(from, to, 'both', '--reorder 10%')),
+      shellMenuItem('duplicate', entries.duplicate(10), linkLine(from, to, 'both', '--duplicate 10%')),
+      shellMenuItem('bandwidth', entries.bandwidth, linkLine(from, to, 'both', '--bandwidth 10KB')),
+      shellMenuItem('reorder', entries.reorder(10), linkLine(from, to, 'both', '--reorder 10%')),
     ],
-    [why({ type: 'link', from, to }, words)],
+    [whyMenuItem({ type: 'link', from, to }, words)],
   ];
 }
 
@@ -60,11 +60,11 @@ export function messageFaults(
   const { entries } = words.controls;
   const line = (action: string): string => `play message ${id} --${action}`;
   return [
-    say('drop', entries.drop, line('drop')),
-    say('deliver', entries.deliver, line('deliver')),
-    say('double', entries.double, line('duplicate')),
-    say('delay-50', entries.delay(50_000), line('delay 50ms')),
-    say('delay-500', entries.delay(500_000), line('delay 500ms')),
+    shellMenuItem('drop', entries.drop, line('drop')),
+    shellMenuItem('deliver', entries.deliver, line('deliver')),
+    shellMenuItem('double', entries.double, line('duplicate')),
+    shellMenuItem('delay-50', entries.delay(50_000), line('delay 50ms')),
+    shellMenuItem('delay-500', entries.delay(500_000), line('delay 500ms')),
   ];
 }
 
@@ -72,8 +72,8 @@ export function messageGroups(message: MessageView, words: LocaleMessages): Menu
   return [
     messageFaults(message, words),
     [
-      why({ type: 'message', id: message.id }, words),
-      more(
+      whyMenuItem({ type: 'message', id: message.id }, words),
+      submenuItem(
         'link',
         words.controls.menuOf.link(clientName(message.from, words), clientName(message.to, words)),
         {
@@ -94,21 +94,21 @@ export function clientGroups(name: string, frame: Frame, words: LocaleMessages):
       ? []
       : [
           client.frozen
-            ? say('thaw', entries.thaw, `play thaw ${name}`)
-            : say('freeze', entries.freeze, `play freeze ${name}`),
-          say('kill', entries.kill, `play kill ${name}`),
+            ? shellMenuItem('thaw', entries.thaw, `play thaw ${name}`)
+            : shellMenuItem('freeze', entries.freeze, `play freeze ${name}`),
+          shellMenuItem('kill', entries.kill, `play kill ${name}`),
         ];
   const links =
     client === undefined
       ? []
       : frame.members.map((member) =>
-          more(member.name, entries.linkTo(member.name), {
+          submenuItem(member.name, entries.linkTo(member.name), {
             type: 'link',
             from: name,
             to: member.name,
           }),
         );
-  return [process, links, [command('request', words), why({ type: 'client', name }, words)]].filter(
+  return [process, links, [commandMenuItem('request', words), whyMenuItem({ type: 'client', name }, words)]].filter(
     (group) => group.length > 0,
   );
 }

@@ -3,7 +3,7 @@
  * commands.
  */
 
-import { patternText } from '#base/text/pattern-text.ts';
+import { escapeRegExp } from '#base/text/pattern-text.ts';
 import { linkLine } from '#web/store/command-lines.ts';
 import { STEP_CHOICES, type StepChoice } from '#web/store/saved/preferences.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
@@ -12,7 +12,7 @@ import { menuContent } from '#web/features/menus/menu-content.ts';
 import type { MenuEntry } from '#web/shared/menu/menu-entry.ts';
 import {
   COMMANDS,
-  isOffered,
+  isCommandAvailable,
   PAGE_COMMANDS,
   type PageCommand,
 } from '#web/shared/commands/page-commands.ts';
@@ -58,7 +58,7 @@ export function paletteItems(
   const { frame } = state;
   if (frame === undefined) return [];
   const { commands, palette } = words.controls;
-  const own = PAGE_COMMANDS.filter((id) => id !== 'palette' && isOffered(id, state)).map(
+  const own = PAGE_COMMANDS.filter((id) => id !== 'palette' && isCommandAvailable(id, state)).map(
     (command): PaletteItem => ({
       type: 'command',
       id: command,
@@ -122,7 +122,7 @@ export function findItems(
     if (!wanted.every((word) => text.includes(word))) return [];
     const starts = item.text.toLowerCase().startsWith(asked)
       ? 0
-      : new RegExp(`(^|[\\s:])${patternText(wanted[0] ?? '')}`).test(text)
+      : new RegExp(`(^|[\\s:])${escapeRegExp(wanted[0] ?? '')}`).test(text)
         ? 1
         : 2;
     return [{ item, rank: starts * 10_000 + at }];

@@ -4,8 +4,8 @@
  */
 
 import type { JSX } from 'react';
-import { chineseAttached } from '#web/i18n/zh-CN/page/attached.ts';
-import { englishAttached } from '#web/i18n/en/page/attached.ts';
+import { chineseRemote } from '#web/i18n/zh-CN/page/attached.ts';
+import { englishRemote } from '#web/i18n/en/page/attached.ts';
 import { AttachForm } from '#web/features/remote/AttachForm.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
@@ -16,7 +16,7 @@ const PAGE = './real.html';
 
 export function AttachDialog(): JSX.Element {
   const { attach: words } =
-    useAppState((state) => state.language) === 'zh' ? chineseAttached : englishAttached;
+    useAppState((state) => state.language) === 'zh' ? chineseRemote : englishRemote;
   const { attach } = useActions();
   return (
     <Dialog title={words.title}>

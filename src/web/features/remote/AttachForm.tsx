@@ -1,7 +1,7 @@
 /** Form for a remote cluster's endpoints and credentials. */
 
 import { useState, type JSX, type SubmitEvent } from 'react';
-import type { AttachAnswer, AttachQuery } from '#protocol/remote.ts';
+import type { AttachResponse, AttachQuery } from '#protocol/remote.ts';
 import type { RemoteMessages } from '#web/i18n/en/page/attached.ts';
 import { TextField } from '#web/shared/components/TextField.tsx';
 import '#web/features/remote/attached.css';
@@ -18,7 +18,7 @@ const EMPTY_QUERY: AttachQuery = {
 
 interface AttachFormProps {
   /** Opens the cluster's page, or returns the error. */
-  readonly attach: (query: AttachQuery) => Promise<AttachAnswer>;
+  readonly attach: (query: AttachQuery) => Promise<AttachResponse>;
   /** Whether to offer certificate files; a browser that connects directly uses its own. */
   readonly hasFiles: boolean;
   readonly words: RemoteMessages['attach'];
@@ -26,7 +26,7 @@ interface AttachFormProps {
 
 export function AttachForm({ attach, hasFiles, words }: AttachFormProps): JSX.Element {
   const [query, setQuery] = useState(EMPTY_QUERY);
-  const [answer, setAnswer] = useState<AttachAnswer>();
+  const [answer, setAnswer] = useState<AttachResponse>();
   const set = (part: Partial<AttachQuery>): void => setQuery((before) => ({ ...before, ...part }));
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();

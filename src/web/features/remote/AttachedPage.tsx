@@ -1,24 +1,24 @@
 /** Remote cluster page: member ring, member status, sample history and data views. */
 
 import { useEffect, useMemo, useRef, useState, type JSX } from 'react';
-import type { RealCluster } from '#protocol/remote.ts';
+import type { RemoteClusterView } from '#protocol/remote.ts';
 import type { DataSource } from '#protocol/data/data.ts';
-import { chineseAttached } from '#web/i18n/zh-CN/page/attached.ts';
-import { englishAttached } from '#web/i18n/en/page/attached.ts';
-import { ConfirmLine, type PendingConfirmations } from '#web/features/remote/ConfirmLine.tsx';
+import { chineseRemote } from '#web/i18n/zh-CN/page/attached.ts';
+import { englishRemote } from '#web/i18n/en/page/attached.ts';
+import { ConfirmCommand, type PendingConfirmations } from '#web/features/remote/ConfirmLine.tsx';
 import { CopyForm, type CopyActions } from '#web/features/remote/CopyForm.tsx';
 import { PageTools } from '#web/features/remote/PageTools.tsx';
 import { leaderOf } from '#web/features/remote/real-frame.ts';
-import { RealMembers, Troubles, Warnings } from '#web/features/remote/RealMembers.tsx';
-import { RealRing } from '#web/features/remote/RealRing.tsx';
+import { RemoteMembers, EndpointErrors, Warnings } from '#web/features/remote/RealMembers.tsx';
+import { RemoteRing } from '#web/features/remote/RealRing.tsx';
 import {
-  EMPTY_TIMELINE,
-  withEarlier,
+  EMPTY_SAMPLE_HISTORY,
+  withEarlierSamples,
   withSample,
   type SampleStore,
   type SampleHistory,
 } from '#web/features/remote/sample-history.ts';
-import { SeenTimeline } from '#web/features/remote/SeenTimeline.tsx';
+import { SampleTimeline } from '#web/features/remote/SeenTimeline.tsx';
 import { DataViews } from '#web/features/data/DataViews.tsx';
 import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
 import {
@@ -33,14 +33,14 @@ import '#web/features/remote/attached.css';
 /** Delay between a response and the next poll. */
 const POLL_MILLIS = 2000;
 
-interface Seen {
+interface PollState {
   readonly tape: SampleHistory;
   readonly isServerDown: boolean;
 }
 
 /** Polls the cluster while the page is visible, and immediately after each command. */
-function useCluster(look: () => Promise<RealCluster>, kept: SampleStore): Seen {
-  const [seen, setSeen] = useState<Seen>({ tape: EMPTY_TIMELINE, isServerDown: false });
+function useCluster(look: () => Promise<RemoteClusterView>, kept: SampleStore): PollState {
+  const [seen, setSeen] = useState<PollState>({ tape: EMPTY_SAMPLE_HISTORY, isServerDown: false });
   const isBegun = useRef(false);
   const ended = useAppState(
     ({ data }) => data.runs.filter(({ output }) => !output.busy).at(-1)?.id,
@@ -65,7 +65,7 @@ function useCluster(look: () => Promise<RealCluster>, kept: SampleStore): Seen {
             void kept
               .earlier(cluster)
               .then((earlier) =>
-                setSeen((now) => ({ ...now, tape: withEarlier(now.tape, earlier) })),
+                setSeen((now) => ({ ...now, tape: withEarlierSamples(now.tape, earlier) })),
               );
           isBegun.current = true;
           void kept.keep(sample);
@@ -85,10 +85,10 @@ function useCluster(look: () => Promise<RealCluster>, kept: SampleStore): Seen {
 }
 
 /** Renders the data views for the cluster's current state. */
-function RealData({
+function RemoteDataViews({
   sourceOf,
   mayWrite,
-}: Pick<AttachedPageProps, 'sourceOf'> & Pick<RealCluster, 'mayWrite'>): JSX.Element {
+}: Pick<RemoteClusterPageProps, 'sourceOf'> & Pick<RemoteClusterView, 'mayWrite'>): JSX.Element {
   const page = usePage();
   const context = useMemo(
     () => ({ ...page, playground: { ...page.playground, source: sourceOf(mayWrite) } }),
@@ -101,22 +101,22 @@ function RealData({
   );
 }
 
-export interface AttachedPageProps extends CopyActions {
+export interface RemoteClusterPageProps extends CopyActions {
   readonly kept: SampleStore;
   /** Fetches the cluster status and makes it available to the data views. */
-  readonly look: () => Promise<RealCluster>;
+  readonly look: () => Promise<RemoteClusterView>;
   readonly sourceOf: (mayWrite: boolean) => DataSource;
   readonly agreement: PendingConfirmations;
 }
 
-export function AttachedPage({
+export function RemoteClusterPage({
   look,
   kept,
   sourceOf,
   agreement,
   ...copying
-}: AttachedPageProps): JSX.Element {
-  const words = useAppState((state) => state.language) === 'zh' ? chineseAttached : englishAttached;
+}: RemoteClusterPageProps): JSX.Element {
+  const words = useAppState((state) => state.language) === 'zh' ? chineseRemote : englishRemote;
   const { name } = useMessages();
   const { tape, isServerDown } = useCluster(look, kept);
   const [at, setAt] = useState<number>();
@@ -153,23 +153,23 @@ export function AttachedPage({
           </p>
         )}
         {cluster !== undefined && <Warnings cluster={cluster} words={words} />}
-        {cluster !== undefined && <Troubles cluster={cluster} words={words} />}
+        {cluster !== undefined && <EndpointErrors cluster={cluster} words={words} />}
         <div className="attached-parts">
           <div className="attached-data">
             {cluster !== undefined && cluster.members.length > 0 && (
               <div className="card">
-                <RealRing cluster={cluster} words={words} />
-                <RealMembers cluster={cluster} words={words} />
+                <RemoteRing cluster={cluster} words={words} />
+                <RemoteMembers cluster={cluster} words={words} />
               </div>
             )}
-            <SeenTimeline tape={tape} shown={at} onShow={setAt} words={words.tape} />
+            <SampleTimeline tape={tape} shown={at} onShow={setAt} words={words.tape} />
           </div>
           {past !== undefined && <p className="card quiet">{words.past}</p>}
           {newest !== undefined && newest.members.length > 0 && (
             <div className="attached-data" hidden={past !== undefined}>
               <section className="card attached-views" aria-label={words.data}>
                 <ErrorBoundary>
-                  <RealData sourceOf={sourceOf} mayWrite={newest.mayWrite} />
+                  <RemoteDataViews sourceOf={sourceOf} mayWrite={newest.mayWrite} />
                 </ErrorBoundary>
               </section>
               <CopyForm {...copying} words={words} />
@@ -177,7 +177,7 @@ export function AttachedPage({
           )}
         </div>
       </main>
-      <ConfirmLine agreement={agreement} words={words.confirm} />
+      <ConfirmCommand agreement={agreement} words={words.confirm} />
     </div>
   );
 }

@@ -11,7 +11,7 @@ export interface PendingConfirmations {
   readonly answer: (agreed: boolean) => void;
 }
 
-export function ConfirmLine({
+export function ConfirmCommand({
   agreement,
   words,
 }: {
@@ -20,11 +20,11 @@ export function ConfirmLine({
 }): JSX.Element | null {
   const line = useSyncExternalStore(agreement.subscribe, agreement.line);
   return line === undefined ? null : (
-    <Question key={line} line={line} answer={agreement.answer} words={words} />
+    <ConfirmCommandDialog key={line} line={line} answer={agreement.answer} words={words} />
   );
 }
 
-function Question({
+function ConfirmCommandDialog({
   line,
   answer,
   words,

@@ -2,15 +2,15 @@
 
 import { useState, type JSX, type SubmitEvent } from 'react';
 import { utf8 } from '#base/bytes.ts';
-import type { CopyAnswer, CopyQuery } from '#protocol/remote.ts';
+import type { CopyResponse, CopyQuery } from '#protocol/remote.ts';
 import { COPY_BYTES_MAX, COPY_KEYS_MAX } from '#protocol/data/snapshot.ts';
 import type { RemoteMessages } from '#web/i18n/en/page/attached.ts';
-import { sizeText } from '#web/shared/text/size-text.ts';
+import { formatByteSize } from '#web/shared/text/size-text.ts';
 import { TextField } from '#web/shared/components/TextField.tsx';
 import { useDataMember } from '#web/features/data/parts/use-data.ts';
 
 export interface CopyActions {
-  readonly copy: (query: CopyQuery) => Promise<CopyAnswer>;
+  readonly copy: (query: CopyQuery) => Promise<CopyResponse>;
   /**
    * Navigates to a simulated cluster preloaded with the copy.
    * @returns whether the browser could store the copy
@@ -26,7 +26,7 @@ export function CopyForm({
   const member = useDataMember();
   const [prefix, setPrefix] = useState('');
   const [isBusy, setBusy] = useState(false);
-  const [answer, setAnswer] = useState<CopyAnswer>();
+  const [answer, setAnswer] = useState<CopyResponse>();
   const [failure, setFailure] = useState<string>();
   const open = (text: string): void => {
     if (!openCopy(text)) setFailure(words.copy.notKept);
@@ -49,7 +49,7 @@ export function CopyForm({
   return (
     <form className="card attached-copy" onSubmit={submit} aria-label={words.copy.title}>
       <h2>{words.copy.title}</h2>
-      <p className="quiet">{words.copy.explained(COPY_KEYS_MAX, sizeText(COPY_BYTES_MAX))}</p>
+      <p className="quiet">{words.copy.explained(COPY_KEYS_MAX, formatByteSize(COPY_BYTES_MAX))}</p>
       <div className="fields">
         <TextField label={words.copy.prefix} value={prefix} onChange={setPrefix} />
         <button

@@ -1,9 +1,9 @@
 /** The start page of `real.html`, where the browser connects to a cluster directly. */
 
 import type { JSX } from 'react';
-import type { AttachAnswer, AttachQuery } from '#protocol/remote.ts';
-import { chineseAttached } from '#web/i18n/zh-CN/page/attached.ts';
-import { englishAttached } from '#web/i18n/en/page/attached.ts';
+import type { AttachResponse, AttachQuery } from '#protocol/remote.ts';
+import { chineseRemote } from '#web/i18n/zh-CN/page/attached.ts';
+import { englishRemote } from '#web/i18n/en/page/attached.ts';
 import { AttachForm } from '#web/features/remote/AttachForm.tsx';
 import { PageTools } from '#web/features/remote/PageTools.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -13,12 +13,12 @@ import '#web/features/remote/attached.css';
 interface DirectPageProps {
   /** This page's origin, which etcd's `--cors` has to allow. */
   readonly origin: string;
-  readonly attach: (query: AttachQuery) => Promise<AttachAnswer>;
+  readonly attach: (query: AttachQuery) => Promise<AttachResponse>;
 }
 
 export function DirectPage({ origin, attach }: DirectPageProps): JSX.Element {
   const { attach: words } =
-    useAppState((state) => state.language) === 'zh' ? chineseAttached : englishAttached;
+    useAppState((state) => state.language) === 'zh' ? chineseRemote : englishRemote;
   const { name } = useMessages();
   return (
     <div className="attached">

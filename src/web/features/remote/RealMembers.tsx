@@ -1,18 +1,18 @@
 /** Member status table and list of failing endpoints. */
 
 import type { JSX } from 'react';
-import type { RealCluster, RealMember } from '#protocol/remote.ts';
+import type { RemoteClusterView, RemoteMemberView } from '#protocol/remote.ts';
 import type { RemoteMessages } from '#web/i18n/en/page/attached.ts';
-import { missingQuorum, nameIn, stateOf } from '#web/features/remote/real-frame.ts';
-import { sizeText } from '#web/shared/text/size-text.ts';
+import { missingQuorum, memberDisplayName, stateOf } from '#web/features/remote/real-frame.ts';
+import { formatByteSize } from '#web/shared/text/size-text.ts';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 
 interface Props {
-  readonly cluster: RealCluster;
+  readonly cluster: RemoteClusterView;
   readonly words: RemoteMessages;
 }
 
-function Row({ cluster, member, words }: Props & { readonly member: RealMember }): JSX.Element {
+function Row({ cluster, member, words }: Props & { readonly member: RemoteMemberView }): JSX.Element {
   const { status } = member;
   const state = stateOf(member);
   const facts =
@@ -24,16 +24,16 @@ function Row({ cluster, member, words }: Props & { readonly member: RealMember }
           status.applied,
           status.revision,
           words.size(
-            sizeText(status.dbSizeInUse),
-            sizeText(status.dbSize),
-            status.quota === undefined || status.quota <= 0 ? undefined : sizeText(status.quota),
+            formatByteSize(status.dbSizeInUse),
+            formatByteSize(status.dbSize),
+            status.quota === undefined || status.quota <= 0 ? undefined : formatByteSize(status.quota),
           ),
           status.version,
         ];
   return (
     <tr>
       <th scope="row">
-        {nameIn(cluster, member)}
+        {memberDisplayName(cluster, member)}
         {member.clientUrls.map((url) => (
           <small key={url} className="quiet">
             {url}
@@ -53,7 +53,7 @@ function Row({ cluster, member, words }: Props & { readonly member: RealMember }
   );
 }
 
-export function RealMembers({ cluster, words }: Props): JSX.Element {
+export function RemoteMembers({ cluster, words }: Props): JSX.Element {
   return (
     <div className="scroll real-table" role="region" tabIndex={0} aria-label={words.members}>
       <table className="table">
@@ -88,7 +88,7 @@ export function Warnings({ cluster, words }: Props): JSX.Element {
   );
 }
 
-export function Troubles({ cluster, words }: Props): JSX.Element | null {
+export function EndpointErrors({ cluster, words }: Props): JSX.Element | null {
   const silent = cluster.endpoints.flatMap(({ url, trouble }) =>
     trouble === undefined ? [] : [{ url, ...trouble }],
   );

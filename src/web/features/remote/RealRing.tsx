@@ -1,12 +1,12 @@
 /** Draws a remote cluster's members on a ring, with their roles and terms. */
 
 import type { JSX } from 'react';
-import type { RealCluster } from '#protocol/remote.ts';
+import type { RemoteClusterView } from '#protocol/remote.ts';
 import { MemberDrawing } from '#web/features/cluster/drawing/MemberDrawing.tsx';
 import { ringAngle, ringPoint } from '#web/features/cluster/drawing/ring-layout.ts';
 import { crownAbove } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 import type { RemoteMessages } from '#web/i18n/en/page/attached.ts';
-import { nameIn, realMemberView, stateOf } from '#web/features/remote/real-frame.ts';
+import { memberDisplayName, remoteMemberView, stateOf } from '#web/features/remote/real-frame.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 const HEIGHT = 410;
@@ -15,11 +15,11 @@ const MARGIN = 76;
 /** Largest cluster that is drawn with large circles. */
 const FEW = 5;
 
-export function RealRing({
+export function RemoteRing({
   cluster,
   words,
 }: {
-  readonly cluster: RealCluster;
+  readonly cluster: RemoteClusterView;
   readonly words: RemoteMessages;
 }): JSX.Element {
   const { stage } = useMessages();
@@ -49,7 +49,7 @@ export function RealRing({
           members.length === 1 ? ring.centre : ringPoint(ring, ringAngle(at, members.length), 1);
         const label = { x: 0, y: radius + 26, anchor: 'middle' as const };
         const shape = {
-          member: realMemberView(cluster, member),
+          member: remoteMemberView(cluster, member),
           place,
           radius,
           label,
@@ -59,7 +59,7 @@ export function RealRing({
           <g key={member.id} transform={`translate(${place.x} ${place.y})`}>
             <MemberDrawing shape={shape} termWord={stage.term} now={undefined} />
             <text className="member-name" y={label.y} textAnchor="middle">
-              {nameIn(cluster, member)}
+              {memberDisplayName(cluster, member)}
             </text>
             <text className="member-role" y={label.y + 18} textAnchor="middle">
               {words.states[stateOf(member)]}

@@ -30,7 +30,7 @@ function changeText(change: Change, words: RemoteMessages['tape']): string {
   }
 }
 
-interface SeenTimelineProps {
+interface SampleTimelineProps {
   readonly tape: SampleHistory;
   /** Timestamp of the displayed sample, or undefined to follow the latest. */
   readonly shown: number | undefined;
@@ -38,12 +38,12 @@ interface SeenTimelineProps {
   readonly words: RemoteMessages['tape'];
 }
 
-export function SeenTimeline({
+export function SampleTimeline({
   tape: { samples, changes },
   shown,
   onShow,
   words,
-}: SeenTimelineProps): JSX.Element | null {
+}: SampleTimelineProps): JSX.Element | null {
   const last = samples.length - 1;
   const found = shown === undefined ? -1 : samples.findIndex(({ at }) => at === shown);
   const index = found === -1 ? last : found;

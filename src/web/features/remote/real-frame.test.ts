@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { RealCluster } from '#protocol/remote.ts';
+import type { RemoteClusterView } from '#protocol/remote.ts';
 import { missingQuorum } from '#web/features/remote/real-frame.ts';
 
 const STATUS = {
@@ -18,7 +18,7 @@ const MEMBER = { name: '', clientUrls: [], peerUrls: [], endpoints: [], alarms: 
  * Three voters and a learner. Each entry is the leader that the member reports, or undefined if it
  * does not answer.
  */
-const clusterOf = (...leaders: readonly (string | undefined)[]): RealCluster => ({
+const clusterOf = (...leaders: readonly (string | undefined)[]): RemoteClusterView => ({
   id: '9',
   mayWrite: false,
   endpoints: [],

@@ -3,9 +3,9 @@
  * responding members. Fields that etcd does not report are left empty.
  */
 
-import type { RealCluster, RealMember } from '#protocol/remote.ts';
+import type { RemoteClusterView, RemoteMemberView } from '#protocol/remote.ts';
 import type { Frame, MemberView } from '#protocol/frame.ts';
-import { PLAIN_MEMBER } from '#protocol/plain-member.ts';
+import { DEFAULT_MEMBER_VIEW } from '#protocol/plain-member.ts';
 
 /** How far the clock may advance without a response. */
 const AHEAD_MICROS = 10_000_000;
@@ -26,7 +26,7 @@ export function stateOf({
   isLearner,
   endpoints,
   clientUrls,
-}: RealMember): MemberState {
+}: RemoteMemberView): MemberState {
   if (status !== undefined)
     return status.leader === ''
       ? 'leaderless'
@@ -42,7 +42,7 @@ export function stateOf({
 /**
  * Returns a member's display name. etcd allows duplicate names, so the ID is appended when needed.
  */
-export function nameIn({ members }: RealCluster, { id, name }: RealMember): string {
+export function memberDisplayName({ members }: RemoteClusterView, { id, name }: RemoteMemberView): string {
   if (name === '') return id;
   return members.filter((other) => other.name === name).length > 1 ? `${name} (${id})` : name;
 }
@@ -52,7 +52,7 @@ export function nameIn({ members }: RealCluster, { id, name }: RealMember): stri
  * that term yet.
  */
 export function leaderOf(
-  cluster: RealCluster,
+  cluster: RemoteClusterView,
 ): { readonly id: string; readonly name: string; readonly term: number } | undefined {
   const told = cluster.members.flatMap(({ status }) =>
     status === undefined || status.leader === '' ? [] : [status],
@@ -62,7 +62,7 @@ export function leaderOf(
   const member = cluster.members.find(({ id }) => id === newest.leader);
   return {
     id: newest.leader,
-    name: member === undefined ? newest.leader : nameIn(cluster, member),
+    name: member === undefined ? newest.leader : memberDisplayName(cluster, member),
     term: newest.term,
   };
 }
@@ -71,7 +71,7 @@ export function leaderOf(
  * Returns the vote counts if no leader is known and fewer voters respond than an election needs.
  */
 export function missingQuorum(
-  cluster: RealCluster,
+  cluster: RemoteClusterView,
 ): Readonly<Record<'answering' | 'voters' | 'quorum', number>> | undefined {
   const voters = cluster.members.filter(({ isLearner }) => !isLearner);
   const answering = voters.filter(({ status }) => status !== undefined).length;
@@ -81,12 +81,12 @@ export function missingQuorum(
     : undefined;
 }
 
-export function realMemberView(cluster: RealCluster, member: RealMember): MemberView {
+export function remoteMemberView(cluster: RemoteClusterView, member: RemoteMemberView): MemberView {
   const { status } = member;
   const state = stateOf(member);
   return {
-    ...PLAIN_MEMBER,
-    name: nameIn(cluster, member),
+    ...DEFAULT_MEMBER_VIEW,
+    name: memberDisplayName(cluster, member),
     id: member.id,
     clientUrl: member.endpoints[0] ?? '',
     life: status === undefined ? 'dead' : 'up',
@@ -102,11 +102,11 @@ export function realMemberView(cluster: RealCluster, member: RealMember): Member
 }
 
 /** @param now the page's clock, in µs */
-export function realFrame(cluster: RealCluster, now: number): Frame {
+export function remoteFrame(cluster: RemoteClusterView, now: number): Frame {
   const leader = leaderOf(cluster);
   const members = cluster.members
     .filter(({ status }) => status !== undefined)
-    .map((member) => realMemberView(cluster, member));
+    .map((member) => remoteMemberView(cluster, member));
   return {
     run: {
       engine: '',

@@ -1,23 +1,23 @@
 /** Data source backed by a remote cluster. */
 
-import type { RealCluster } from '#protocol/remote.ts';
+import type { RemoteClusterView } from '#protocol/remote.ts';
 import type {
-  AnswerTo,
+  ResponseFor,
   AuthQuery,
-  ClusterAnswer,
+  ClusterQueryResult,
   ClusterQuery,
-  DataAnswer,
+  DataResponse,
   DataQuery,
   DataSource,
 } from '#protocol/data/data.ts';
-import { leaderOf, nameIn, stateOf } from '#web/features/remote/real-frame.ts';
+import { leaderOf, memberDisplayName, stateOf } from '#web/features/remote/real-frame.ts';
 
 /** Queries the server, which runs the same build as the page. */
-type AskServer = (query: DataQuery) => Promise<DataAnswer>;
+type QueryServer = (query: DataQuery) => Promise<DataResponse>;
 
-const EMPTY_CLUSTER: RealCluster = { id: '', mayWrite: false, members: [], endpoints: [] };
+const EMPTY_CLUSTER: RemoteClusterView = { id: '', mayWrite: false, members: [], endpoints: [] };
 
-function clusterAnswer(cluster: RealCluster, { member }: ClusterQuery): ClusterAnswer {
+function clusterAnswer(cluster: RemoteClusterView, { member }: ClusterQuery): ClusterQueryResult {
   const leader = leaderOf(cluster);
   const voters = cluster.members.filter(({ isLearner }) => !isLearner).length;
   const versions = cluster.members.flatMap(({ status }) =>
@@ -34,7 +34,7 @@ function clusterAnswer(cluster: RealCluster, { member }: ClusterQuery): ClusterA
     leader: leader?.name ?? '',
     lastIndex: Math.max(0, ...cluster.members.map(({ status }) => status?.index ?? 0)),
     rows: cluster.members.map((one) => ({
-      name: stateOf(one) === 'unstarted' ? '' : nameIn(cluster, one),
+      name: stateOf(one) === 'unstarted' ? '' : memberDisplayName(cluster, one),
       id: one.id,
       peerUrls: one.peerUrls,
       // Send commands to the endpoints that the user provided.
@@ -62,20 +62,20 @@ function clusterAnswer(cluster: RealCluster, { member }: ClusterQuery): ClusterA
  * @param seen returns the latest cluster status
  * @param now the page's clock, in µs
  */
-export function realSource(
-  ask: AskServer,
+export function remoteDataSource(
+  ask: QueryServer,
   writes: boolean,
-  seen: () => RealCluster | undefined,
+  seen: () => RemoteClusterView | undefined,
   now: () => number,
 ): DataSource {
-  let users: { readonly id: string; readonly answer: Promise<DataAnswer> } | undefined;
+  let users: { readonly id: string; readonly answer: Promise<DataResponse> } | undefined;
   /** Each user query appends an entry to the cluster's log, so cache the response. */
-  const askUsers = (query: AuthQuery): Promise<DataAnswer> => {
+  const askUsers = (query: AuthQuery): Promise<DataResponse> => {
     const id = `${query.member} ${query.asked ?? ''} ${query.offset ?? 0}`;
     if (users?.id !== id) users = { id, answer: ask(query) };
     return users.answer;
   };
-  const find = async (query: DataQuery): Promise<DataAnswer> => {
+  const find = async (query: DataQuery): Promise<DataResponse> => {
     const cluster = seen() ?? EMPTY_CLUSTER;
     if (query.type === 'cluster') return clusterAnswer(cluster, query);
     if (query.type === 'auth') return askUsers(query);
@@ -91,15 +91,15 @@ export function realSource(
   };
   return {
     flags: { faults: false, internals: false, writes, shell: false },
-    ask: async <Q extends DataQuery>(query: Q): Promise<AnswerTo<Q>> => {
+    ask: async <Q extends DataQuery>(query: Q): Promise<ResponseFor<Q>> => {
       // Views identify members by name, but the server uses IDs.
       const cluster = seen() ?? EMPTY_CLUSTER;
       const member = 'member' in query ? query.member : '';
-      const id = cluster.members.find((one) => nameIn(cluster, one) === member)?.id ?? member;
+      const id = cluster.members.find((one) => memberDisplayName(cluster, one) === member)?.id ?? member;
       const asked =
         'member' in query && query.type !== 'cluster' ? { ...query, member: id } : query;
       // The response type matches the query type.
-      return { ...(await find(asked)), member } as AnswerTo<Q>;
+      return { ...(await find(asked)), member } as ResponseFor<Q>;
     },
   };
 }

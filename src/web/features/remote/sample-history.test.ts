@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 
-import type { RealCluster, RealMember, RealStatus } from '#protocol/remote.ts';
+import type { RemoteClusterView, RemoteMemberView, RemoteStatus } from '#protocol/remote.ts';
 import {
   changesBetween,
-  EMPTY_TIMELINE,
+  EMPTY_SAMPLE_HISTORY,
   SAMPLES_MAX,
-  withEarlier,
+  withEarlierSamples,
   withSample,
   type SampleHistory,
 } from '#web/features/remote/sample-history.ts';
 
-const status = (leader: string, term: number): RealStatus => ({
+const status = (leader: string, term: number): RemoteStatus => ({
   version: '3.5.16',
   term,
   leader,
@@ -23,9 +23,9 @@ const status = (leader: string, term: number): RealStatus => ({
 });
 const member = (
   id: string,
-  told: RealStatus | undefined,
+  told: RemoteStatus | undefined,
   alarms: readonly string[] = [],
-): RealMember => ({
+): RemoteMemberView => ({
   id,
   name: `m${id}`,
   isLearner: false,
@@ -35,7 +35,7 @@ const member = (
   endpoints: [`http://127.0.0.1:${id}`],
   alarms,
 });
-const cluster = (...members: readonly RealMember[]): RealCluster => ({
+const cluster = (...members: readonly RemoteMemberView[]): RemoteClusterView => ({
   id: 'c',
   mayWrite: false,
   members,
@@ -65,7 +65,7 @@ describe('remote cluster sample history', () => {
   });
 
   it('retains at most SAMPLES_MAX samples and their changes', () => {
-    let tape: SampleHistory = EMPTY_TIMELINE;
+    let tape: SampleHistory = EMPTY_SAMPLE_HISTORY;
     for (let at = 1; at <= SAMPLES_MAX + 5; at++)
       tape = withSample(tape, { at, cluster: cluster(member('1', status('1', at < 4 ? 2 : 3))) });
     expect([tape.samples.length, tape.samples[0]?.at, tape.changes]).toEqual([SAMPLES_MAX, 6, []]);
@@ -78,8 +78,8 @@ describe('remote cluster sample history', () => {
       at,
       cluster: { ...cluster(member('1', status('1', term))), id },
     });
-    const now = withSample(EMPTY_TIMELINE, seen(9, 'c', 4));
-    const tape = withEarlier(now, [
+    const now = withSample(EMPTY_SAMPLE_HISTORY, seen(9, 'c', 4));
+    const tape = withEarlierSamples(now, [
       seen(1, 'other', 1),
       seen(2, 'c', 2),
       seen(3, '', 3),
@@ -87,6 +87,6 @@ describe('remote cluster sample history', () => {
     ]);
     expect(tape.samples.map(({ at }) => at)).toEqual([2, 3, 9]);
     expect(tape.changes.map(({ at }) => at)).toEqual([3, 9]);
-    expect(withEarlier(now, [])).toEqual(now);
+    expect(withEarlierSamples(now, [])).toEqual(now);
   });
 });

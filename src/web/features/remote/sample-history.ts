@@ -3,13 +3,13 @@
  * samples. The state between samples is unknown.
  */
 
-import type { RealCluster, RealMember } from '#protocol/remote.ts';
-import { leaderOf, nameIn } from '#web/features/remote/real-frame.ts';
+import type { RemoteClusterView, RemoteMemberView } from '#protocol/remote.ts';
+import { leaderOf, memberDisplayName } from '#web/features/remote/real-frame.ts';
 
 export interface Sample {
   /** Unix milliseconds. */
   readonly at: number;
-  readonly cluster: RealCluster;
+  readonly cluster: RemoteClusterView;
 }
 
 export type Change =
@@ -22,7 +22,7 @@ export type Change =
   | { readonly type: 'version'; readonly member: string; readonly version: string };
 
 /** A change and the timestamp of the first sample that shows it. */
-export interface SeenChange {
+export interface ObservedChange {
   readonly at: number;
   readonly change: Change;
 }
@@ -30,22 +30,22 @@ export interface SeenChange {
 export interface SampleHistory {
   /** Oldest first. */
   readonly samples: readonly Sample[];
-  readonly changes: readonly SeenChange[];
+  readonly changes: readonly ObservedChange[];
 }
 
 /** Stores samples across reloads. */
 export interface SampleStore {
   /** Returns the samples stored for the same endpoints, oldest first. */
-  earlier(cluster: RealCluster): Promise<readonly Sample[]>;
+  earlier(cluster: RemoteClusterView): Promise<readonly Sample[]>;
   keep(sample: Sample): Promise<void>;
 }
 
-export const EMPTY_TIMELINE: SampleHistory = { samples: [], changes: [] };
+export const EMPTY_SAMPLE_HISTORY: SampleHistory = { samples: [], changes: [] };
 
 /** Three hours at one sample every two seconds. The oldest samples are dropped. */
 export const SAMPLES_MAX = 5400;
 
-function changesOf(before: RealMember, after: RealMember, member: string): readonly Change[] {
+function changesOf(before: RemoteMemberView, after: RemoteMemberView, member: string): readonly Change[] {
   const changes: Change[] = [];
   if (before.status !== undefined && after.status === undefined)
     changes.push({ type: 'silent', member });
@@ -68,7 +68,7 @@ function changesOf(before: RealMember, after: RealMember, member: string): reado
  * Returns the changes between two samples. Membership changes are not reported if either sample had
  * no responses.
  */
-export function changesBetween(before: RealCluster, after: RealCluster): readonly Change[] {
+export function changesBetween(before: RemoteClusterView, after: RemoteClusterView): readonly Change[] {
   const changes: Change[] = [];
   const [old, now] = [leaderOf(before), leaderOf(after)];
   if (now !== undefined && (old?.id !== now.id || old.term !== now.term))
@@ -77,20 +77,20 @@ export function changesBetween(before: RealCluster, after: RealCluster): readonl
   const areListed = before.members.length > 0 && after.members.length > 0;
   for (const member of after.members) {
     const earlier = before.members.find(({ id }) => id === member.id);
-    const name = nameIn(after, member);
+    const name = memberDisplayName(after, member);
     if (earlier !== undefined) changes.push(...changesOf(earlier, member, name));
     else if (areListed) changes.push({ type: 'joined', member: name });
   }
   for (const member of before.members) {
     if (after.members.some(({ id }) => id === member.id)) continue;
-    const name = nameIn(before, member);
+    const name = memberDisplayName(before, member);
     if (areListed) changes.push({ type: 'left', member: name });
     else if (member.status !== undefined) changes.push({ type: 'silent', member: name });
   }
   return changes;
 }
 
-const changesFrom = (before: Sample, { at, cluster }: Sample): readonly SeenChange[] =>
+const changesFrom = (before: Sample, { at, cluster }: Sample): readonly ObservedChange[] =>
   changesBetween(before.cluster, cluster).map((change) => ({ at, change }));
 
 export function withSample({ samples, changes }: SampleHistory, sample: Sample): SampleHistory {
@@ -110,7 +110,7 @@ export function withSample({ samples, changes }: SampleHistory, sample: Sample):
  * Prepends samples recorded before the page loaded, skipping those of a different cluster at the
  * same endpoints.
  */
-export function withEarlier({ samples }: SampleHistory, earlier: readonly Sample[]): SampleHistory {
+export function withEarlierSamples({ samples }: SampleHistory, earlier: readonly Sample[]): SampleHistory {
   const first = samples[0]?.at ?? Infinity;
   const all = [...earlier.filter(({ at }) => at < first), ...samples].slice(-SAMPLES_MAX);
   const id = all.findLast(({ cluster }) => cluster.id !== '')?.cluster.id;

@@ -1,7 +1,7 @@
 /** Shows whether an imported history is linearizable, and the operations behind the verdict. */
 
 import { useMemo, type JSX } from 'react';
-import { HISTORY_MODELS, type HistoryAnswer } from '#protocol/explain/client-history.ts';
+import { HISTORY_MODELS, type HistoryCheckResult } from '#protocol/explain/client-history.ts';
 import type { HistoryState } from '#web/store/state.ts';
 import { OperationsDrawing } from '#web/features/analysis/drawing/OperationsDrawing.tsx';
 import { operationsScene } from '#web/features/analysis/drawing/operations-scene.ts';
@@ -12,11 +12,11 @@ import '#web/features/member/inspector.css';
 import '#web/features/analysis/safety/safety.css';
 import '#web/shared/styles/share.css';
 
-type Judged = Extract<HistoryAnswer, { readonly type: 'judged' }>;
+type CheckedHistory = Extract<HistoryCheckResult, { readonly type: 'judged' }>;
 
 const noTime = (): string => '';
 
-function Operations({ judged }: { readonly judged: Judged }): JSX.Element {
+function Operations({ judged }: { readonly judged: CheckedHistory }): JSX.Element {
   const words = useMessages();
   const [ref, size] = useSize<HTMLDivElement>();
   const { operations, verdict, count, initial } = judged;
@@ -53,7 +53,7 @@ function Operations({ judged }: { readonly judged: Judged }): JSX.Element {
 
 export function HistoryDialog({ history }: { readonly history: HistoryState }): JSX.Element {
   const words = useMessages();
-  const { judgeAs } = useActions();
+  const { recheckHistory } = useActions();
   const { name, options, answer } = history;
   const { model, initial = '' } = options;
   return (
@@ -68,7 +68,7 @@ export function HistoryDialog({ history }: { readonly history: HistoryState }): 
         <select
           value={model ?? ''}
           onChange={({ target }) =>
-            judgeAs({ model: HISTORY_MODELS.find((each) => each === target.value) })
+            recheckHistory({ model: HISTORY_MODELS.find((each) => each === target.value) })
           }
         >
           <option value="">
@@ -91,7 +91,7 @@ export function HistoryDialog({ history }: { readonly history: HistoryState }): 
           value={initial}
           placeholder={words.history.initialHint}
           onChange={({ target }) =>
-            judgeAs({ initial: target.value === '' ? undefined : target.value })
+            recheckHistory({ initial: target.value === '' ? undefined : target.value })
           }
         />
       </label>

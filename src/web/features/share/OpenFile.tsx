@@ -21,7 +21,7 @@ const holdsFile = (event: DragEvent): boolean =>
   event.dataTransfer?.types.includes('Files') ?? false;
 
 /** Covers the page while a file is dragged over it. */
-export function DropPlace(): JSX.Element | undefined {
+export function FileDropZone(): JSX.Element | undefined {
   const words = useMessages();
   const { openFile } = useActions();
   const [over, setOver] = useState(false);

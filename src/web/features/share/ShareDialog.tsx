@@ -17,9 +17,9 @@ import { OpenFileButton } from '#web/features/share/OpenFile.tsx';
 import { SensitiveWarning } from '#web/features/share/SensitiveWarning.tsx';
 import { saveFile } from '#web/shared/save-file.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
-import { concerns } from '#web/features/space-time/drawing/flights-of-selection.ts';
-import { mermaidText } from '#web/features/share/drawing/mermaid-text.ts';
-import { shivizText } from '#web/features/share/drawing/shiviz-text.ts';
+import { selectionFilter } from '#web/features/space-time/drawing/flights-of-selection.ts';
+import { formatMermaid } from '#web/features/share/drawing/mermaid-text.ts';
+import { formatShiviz } from '#web/features/share/drawing/shiviz-text.ts';
 import { isLoadFailure } from '#web/store/load-failure.ts';
 import { sensitiveInRunFile } from '#web/store/run-file-content.ts';
 import type { SharedRun } from '#web/store/actions/action-context.ts';
@@ -27,12 +27,12 @@ import type { SpaceTimeData } from '#protocol/space-time.ts';
 import '#web/shared/styles/share.css';
 
 /** Virtual time covered by an exported diagram, ending at the displayed time, in µs. */
-const STRETCH = 30_000_000;
+const EXPORT_RANGE_MICROS = 30_000_000;
 /** Span of the diagram excluding idle periods, in µs. */
 const BUSY = 200_000;
 
 /** Status of the last action. */
-type Said =
+type ShareStatus =
   | { readonly type: 'none' | 'working' | 'copied' }
   | { readonly type: 'failed'; readonly reason: string };
 
@@ -124,10 +124,10 @@ function ToolsPart({
   const nameOf = (lane: string): string => clientName(lane, words);
   const selected = useAppState((state) => state.selected);
   const related = useAppState((state) => state.related);
-  const only = concerns(selected, related);
+  const only = selectionFilter(selected, related);
   const known = async (): Promise<{ readonly found: SpaceTimeData; readonly now: number }> => {
     const now = playground.store.getState().frame?.now ?? 0;
-    const found = await history({ from: Math.max(0, now - STRETCH), to: now, heartbeats: false });
+    const found = await history({ from: Math.max(0, now - EXPORT_RANGE_MICROS), to: now, heartbeats: false });
     if (found.members.length === 0) throw new Error(words.share.noHistory);
     return { found, now };
   };
@@ -150,13 +150,13 @@ function ToolsPart({
       async () => {
         const { found, now } = await known();
         copy(
-          mermaidText(found, { from: Math.max(0, now - STRETCH), to: now, only, words, nameOf }),
+          formatMermaid(found, { from: Math.max(0, now - EXPORT_RANGE_MICROS), to: now, only, words, nameOf }),
         );
       },
     ],
     [
       words.share.shiviz,
-      async () => saveFile('shiviz.log', shivizText((await known()).found, words)),
+      async () => saveFile('shiviz.log', formatShiviz((await known()).found, words)),
     ],
   ];
   return (
@@ -202,7 +202,7 @@ export function ShareDialog(): JSX.Element {
   const { copy: copyText, sharedRun, show, traceJson, setLoadFailed } = useActions();
   const generation = useAppState((state) => state.frame?.run.generation);
   const [shared, setShared] = useState<SharedRun>();
-  const [said, setSaid] = useState<Said>({ type: 'none' });
+  const [said, setSaid] = useState<ShareStatus>({ type: 'none' });
   const [playing, setPlaying] = useState(false);
   const act = (work: () => Promise<void>): void => {
     setSaid({ type: 'working' });

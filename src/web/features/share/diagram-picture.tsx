@@ -31,7 +31,7 @@ const LANE_HEIGHT = 84;
 const SCALE = 2;
 
 /** @param now the displayed time, in µs */
-export interface DiagramSetting {
+export interface DiagramExportOptions {
   readonly history: SpaceTimeData;
   readonly now: number;
   /** Time span to show, excluding idle periods, in µs. */
@@ -67,7 +67,7 @@ function standAlone(svg: SVGSVGElement): string {
 }
 
 /** Returns the diagram as SVG source, using the current theme's colors. */
-export function diagramSvg({ history, now, busy, words, nameOf }: DiagramSetting): string {
+export function diagramSvg({ history, now, busy, words, nameOf }: DiagramExportOptions): string {
   const lanes = history.members.length + history.clients.length;
   const scene = spaceTimeScene(history, {
     now,

@@ -19,7 +19,7 @@ import {
 } from '#web/features/space-time/drawing/space-time-scene.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
 import { useHistory } from '#web/features/space-time/use-history.ts';
-import { SPAN, useGestures, type ShownTime } from '#web/features/space-time/use-shown-time.ts';
+import { SPAN, useGestures, type VisibleWindow } from '#web/features/space-time/use-shown-time.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { pointOn } from '#web/shared/hooks/pointer-place.ts';
 import type { Size } from '#web/shared/hooks/use-size.ts';
@@ -81,7 +81,7 @@ export function SpaceTime({ size }: { readonly size: Size }): JSX.Element {
     state.selected?.type === 'message' ? state.selected.id : undefined,
   );
   const related = useAppState((state) => state.related);
-  const [shownTime, setLens] = useState<ShownTime>({ span: SPAN.first, endAt: undefined });
+  const [shownTime, setShownTime] = useState<VisibleWindow>({ span: SPAN.first, endAt: undefined });
   const [asked, setAsked] = useState<FlightFilter>({ only: undefined, group: 'all', text: '' });
   const known = useHistory(asked.group === 'heartbeat');
   const { width } = size;
@@ -116,7 +116,7 @@ export function SpaceTime({ size }: { readonly size: Size }): JSX.Element {
   const gestures = useGestures(
     { plot, length, end, instant: axis?.instant ?? (() => 0) },
     shownTime,
-    setLens,
+    setShownTime,
   );
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.ctrlKey || event.metaKey || event.altKey || event.target !== event.currentTarget)

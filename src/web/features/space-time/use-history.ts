@@ -3,7 +3,7 @@
 import { useEffect, useState } from 'react';
 import type { Frame } from '#protocol/frame.ts';
 import type { SpaceTimeData } from '#protocol/space-time.ts';
-import { newestQuestion } from '#web/shared/hooks/newest-question.ts';
+import { latestQueryRunner } from '#web/shared/hooks/newest-question.ts';
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
 
 /** How far back to fetch, in virtual µs. */
@@ -11,7 +11,7 @@ const REACH = 120_000_000;
 /** Wall-clock delay between queries, in ms. */
 const ASK_MILLIS = 120;
 
-interface Known {
+interface LoadedHistory {
   readonly history: SpaceTimeData;
   readonly now: number;
 }
@@ -20,12 +20,12 @@ interface Known {
  * Returns the history up to the displayed time.
  * @param heartbeats whether to include heartbeats
  */
-export function useHistory(heartbeats: boolean): Known | undefined {
+export function useHistory(heartbeats: boolean): LoadedHistory | undefined {
   const { history } = useActions();
   const frame = useAppState((state) => state.frame);
-  const [known, setKnown] = useState<Known>();
+  const [known, setKnown] = useState<LoadedHistory>();
   const [setQuestion] = useState(() =>
-    newestQuestion<{ readonly frame: Frame; readonly heartbeats: boolean }>({
+    latestQueryRunner<{ readonly frame: Frame; readonly heartbeats: boolean }>({
       ask: async (question) => {
         const { now } = question.frame;
         const found = await history({

@@ -5,7 +5,7 @@
 
 import { select as selectElement, zoom as zoomOf, zoomIdentity, type D3ZoomEvent } from 'd3';
 import { useEffect, useRef, useState } from 'react';
-import { tellPlace } from '#web/shared/hooks/pointer-place.ts';
+import { patchScreenCtm } from '#web/shared/hooks/pointer-place.ts';
 
 /** Minimum, initial and maximum visible axis time, in µs. */
 export const SPAN = { least: 1_000, first: 80_000, most: 20_000_000 } as const;
@@ -14,7 +14,7 @@ export const SPAN = { least: 1_000, first: 80_000, most: 20_000_000 } as const;
  * Visible window: its length in axis time, and the virtual time at its right edge (undefined to
  * follow the current time).
  */
-export interface ShownTime {
+export interface VisibleWindow {
   readonly span: number;
   readonly endAt: number | undefined;
 }
@@ -28,7 +28,7 @@ interface Gestures {
 }
 
 /** Axis measurements needed to handle gestures. */
-interface Ground {
+interface AxisMetrics {
   readonly plot: number;
   readonly length: number;
   readonly end: number;
@@ -50,13 +50,13 @@ function isGesture(event: Event): boolean {
  * D3's transform before each one.
  */
 export function useGestures(
-  ground: Ground,
-  shownTime: ShownTime,
-  setLens: (shownTime: ShownTime) => void,
+  ground: AxisMetrics,
+  shownTime: VisibleWindow,
+  setLens: (shownTime: VisibleWindow) => void,
 ): Gestures {
   const [svg, setSvg] = useState<SVGSVGElement | null>(null);
   const latest = useRef(ground);
-  const show = (on: Ground, span: number, end: number): void => {
+  const show = (on: AxisMetrics, span: number, end: number): void => {
     const wide = Math.min(SPAN.most, Math.max(SPAN.least, span));
     const follows = end >= on.length - wide * 0.002;
     setLens({
@@ -88,7 +88,7 @@ export function useGestures(
           (((plot - transform.x) / transform.k) * SPAN.first) / plot,
         );
       });
-    tellPlace(svg);
+    patchScreenCtm(svg);
     const element = selectElement(svg);
     element.call(behaviour).on('dblclick.zoom', null);
     return () => {

@@ -1,7 +1,7 @@
 /** Difficulty and player settings. A class can take turns on one screen. */
 
 import type { JSX } from 'react';
-import { GRADES, PLAYERS_MAX } from '#web/store/takeover-game.ts';
+import { TAKEOVER_DIFFICULTIES, PLAYERS_MAX } from '#web/store/takeover-game.ts';
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
 import { useTakeoverMessages } from '#web/features/takeover/takeover-words.ts';
 
@@ -38,7 +38,7 @@ export function Game(): JSX.Element {
   return (
     <div className="takeover-game">
       <div className="choice" role="group" aria-label={words.grade}>
-        {GRADES.map((each) => (
+        {TAKEOVER_DIFFICULTIES.map((each) => (
           <button
             key={each}
             type="button"

@@ -6,7 +6,7 @@
 import { useEffect, useRef, type JSX } from 'react';
 import { scrollToNew } from '#web/features/course/scroll-to-new.ts';
 import { useInspectMessages } from '#web/shared/text/inspect-words.ts';
-import { askedNow } from '#web/store/actions/takeover-actions.ts';
+import { pendingPrompt } from '#web/store/actions/takeover-actions.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { Choices } from '#web/features/takeover/Choices.tsx';
 import { Clock } from '#web/features/takeover/Clock.tsx';
@@ -16,7 +16,7 @@ import type { DecisionPrompt, TakeoverView, VerdictView } from '#protocol/takeov
 import '#web/features/course/lesson.css';
 import '#web/features/takeover/takeover.css';
 
-function Asked({
+function DecisionPromptView({
   asked,
   round,
 }: {
@@ -69,7 +69,7 @@ function Verdict({ last }: { readonly last: VerdictView }): JSX.Element {
 }
 
 /** Lists all guarantees violated so far, regardless of the cause. */
-function Broken(): JSX.Element | undefined {
+function ViolatedGuarantees(): JSX.Element | undefined {
   const { broken } = useTakeoverMessages();
   const listed = useMessages().names;
   const { property } = useInspectMessages().safety;
@@ -86,7 +86,7 @@ function Broken(): JSX.Element | undefined {
 }
 
 /** Offers a retry, because a lesson cannot be completed once a required guarantee is violated. */
-function Again(): JSX.Element | undefined {
+function RetryButton(): JSX.Element | undefined {
   const { again } = useMessages().lesson;
   const { openLesson } = useActions();
   const lesson = useAppState((state) => state.lesson);
@@ -99,7 +99,7 @@ function Again(): JSX.Element | undefined {
   );
 }
 
-function GoOn(): JSX.Element {
+function ContinueButton(): JSX.Element {
   const words = useTakeoverMessages();
   const { goOn } = useActions();
   return (
@@ -130,7 +130,7 @@ function Waiting({ member }: { readonly member: string }): JSX.Element | undefin
 export function Turn({ takeover }: { readonly takeover: TakeoverView }): JSX.Element {
   const { member, answers, last } = takeover;
   const { isTold, grade } = useAppState((state) => state.game);
-  const asked = useAppState(askedNow);
+  const asked = useAppState(pendingPrompt);
   const waits = takeover.asked !== undefined;
   const ref = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -140,10 +140,10 @@ export function Turn({ takeover }: { readonly takeover: TakeoverView }): JSX.Ele
     <div className="takeover-turn" aria-live="polite" ref={ref}>
       {/* Timed mode does not pause for feedback, so show it alongside the next question. */}
       {last !== undefined && (asked === undefined || grade === 'clock') && <Verdict last={last} />}
-      <Broken />
-      <Again />
-      {asked !== undefined && <Asked asked={asked} round={answers + 1} />}
-      {waits && isTold && <GoOn />}
+      <ViolatedGuarantees />
+      <RetryButton />
+      {asked !== undefined && <DecisionPromptView asked={asked} round={answers + 1} />}
+      {waits && isTold && <ContinueButton />}
       {asked === undefined && !(waits && isTold) && <Waiting member={member} />}
     </div>
   );

@@ -11,7 +11,7 @@ import type { MemberView } from '#protocol/frame.ts';
 
 const answers = ({ life }: MemberView): boolean => life === 'up';
 
-export function SilentMember({ name }: { readonly name: string }): JSX.Element | undefined {
+export function UnresponsiveMemberNotice({ name }: { readonly name: string }): JSX.Element | undefined {
   const words = useMessages().terminal;
   const { type } = useActions();
   const busy = useAppState((state) => screenOf(state.terminals, name).busy);

@@ -5,11 +5,11 @@ import type { TerminalBlock, TerminalLine } from '#web/store/terminal/terminal-h
 import { screenOf } from '#web/store/terminal/terminal-tabs.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { NARROW, PHONE, useMedia } from '#web/shared/hooks/use-media.ts';
-import { SilentMember } from '#web/features/terminal/SilentMember.tsx';
+import { UnresponsiveMemberNotice } from '#web/features/terminal/SilentMember.tsx';
 import { KeyBar } from '#web/features/terminal/KeyBar.tsx';
 import { PausedNotice } from '#web/features/terminal/PausedNotice.tsx';
 import { TerminalAnnouncer } from '#web/features/terminal/TerminalAnnouncer.tsx';
-import { useTyping, type Typing } from '#web/features/terminal/use-typing.ts';
+import { useLineEditor, type LineEditor } from '#web/features/terminal/use-typing.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
 function Line({
@@ -109,7 +109,7 @@ interface PromptLineInput {
   readonly name: string;
   readonly focused: boolean;
   readonly label: string;
-  readonly typing: Typing;
+  readonly typing: LineEditor;
   readonly input: RefObject<HTMLInputElement | null>;
 }
 
@@ -174,7 +174,7 @@ export function TerminalPane({
   const blocks = useAppState((state) => screenOf(state.terminals, name).blocks);
   const scroller = useFollow(blocks);
   const input = useRef<HTMLInputElement>(null);
-  const typing = useTyping(name, input);
+  const typing = useLineEditor(name, input);
   const narrow = useMedia(NARROW);
   const named = (text: string): string => (title === undefined ? text : `${text}, ${title}`);
   return (
@@ -193,7 +193,7 @@ export function TerminalPane({
         }}
       >
         <Scrollback blocks={blocks} label={named(words.terminal.output)} />
-        <SilentMember name={name} />
+        <UnresponsiveMemberNotice name={name} />
         <PausedNotice name={name} />
         <PromptLine
           name={name}

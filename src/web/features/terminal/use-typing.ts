@@ -1,7 +1,7 @@
 /** Terminal line editing: history, history search, completion and shell shortcuts. */
 
 import { useState, type ClipboardEvent, type KeyboardEvent, type RefObject } from 'react';
-import { searchTyped } from '#web/store/terminal/terminal-history.ts';
+import { searchInputHistory } from '#web/store/terminal/terminal-history.ts';
 import { screenOf } from '#web/store/terminal/terminal-tabs.ts';
 import { useActions, usePage, useAppState } from '#web/shared/hooks/playground-context.ts';
 
@@ -14,7 +14,7 @@ interface Search {
 /** A key on the touch key bar. */
 export type BarKey = 'tab' | 'interrupt' | 'up' | 'down' | 'left' | 'right';
 
-export interface Typing {
+export interface LineEditor {
   readonly value: string;
   /** Query of the active history search, if any. */
   readonly searching: string | undefined;
@@ -28,7 +28,7 @@ export interface Typing {
 }
 
 /** Returns the longest common prefix. */
-function commonStart(words: readonly string[]): string {
+function commonPrefix(words: readonly string[]): string {
   const [first = '', ...rest] = words;
   let length = first.length;
   for (const word of rest) while (!word.startsWith(first.slice(0, length))) length--;
@@ -47,7 +47,7 @@ function moveCaret(input: HTMLInputElement | null, by: number): void {
  * Manages line editing for one terminal.
  * @param input the terminal's input element
  */
-export function useTyping(terminal: string, input: RefObject<HTMLInputElement | null>): Typing {
+export function useLineEditor(terminal: string, input: RefObject<HTMLInputElement | null>): LineEditor {
   const { type, typeAll, endInput, interrupt, clearTerminal, complete, cleanPaste } = useActions();
   const { playground } = usePage();
   const busy = useAppState((state) => screenOf(state.terminals, terminal).busy);
@@ -69,7 +69,7 @@ export function useTyping(terminal: string, input: RefObject<HTMLInputElement | 
     set(next === 0 ? '' : (lines.at(-next) ?? ''));
   };
   const find = (text: string, skip: number): void => {
-    const found = searchTyped(typed(), text, skip);
+    const found = searchInputHistory(typed(), text, skip);
     if (found !== undefined || text === '') setSearch({ text, skip });
     else setSearch({ text, skip: Math.max(0, skip - 1) });
     if (found !== undefined) set(found);
@@ -85,7 +85,7 @@ export function useTyping(terminal: string, input: RefObject<HTMLInputElement | 
     const [only] = words;
     // Discard the completion if the user has typed in the meantime.
     if (only === undefined || input.current?.value !== value) return;
-    const start = words.length === 1 ? only : commonStart(words);
+    const start = words.length === 1 ? only : commonPrefix(words);
     const rest = value.slice(cursor);
     setText(
       value.slice(0, from) +

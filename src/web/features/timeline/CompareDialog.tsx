@@ -156,7 +156,7 @@ function MemberPart({
   );
 }
 
-function Found({
+function ComparisonResult({
   comparison,
   pair,
 }: {
@@ -232,7 +232,7 @@ export function CompareDialog({ branch }: { readonly branch: number }): JSX.Elem
         {comparison === 'working' && <p role="status">{words.compare.working}</p>}
         {comparison === 'gone' && <p role="status">{words.compare.gone}</p>}
         {typeof comparison === 'object' && chosen !== undefined && current !== undefined && (
-          <Found comparison={comparison} pair={[chosen, current]} />
+          <ComparisonResult comparison={comparison} pair={[chosen, current]} />
         )}
       </div>
     </Dialog>

@@ -34,7 +34,7 @@ function PresentLine(): JSX.Element {
 }
 
 /** Indicates when the past is displayed, and links to the present and to any other branches. */
-export function PastBar(): JSX.Element {
+export function TimelineStatusBar(): JSX.Element {
   const words = useMessages();
   const branches = useAppState((state) => state.branches.length);
   const bookmarks = useAppState((state) => state.bookmarks.length);

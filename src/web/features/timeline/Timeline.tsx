@@ -1,11 +1,11 @@
 /** Timeline scrubber. */
 
 import { useMemo, useRef, type JSX, type KeyboardEvent, type PointerEvent } from 'react';
-import { decidedScene } from '#web/features/timeline/drawing/decided-scene.ts';
+import { decisionPointScene } from '#web/features/timeline/drawing/decided-scene.ts';
 import { TIMELINE_ROWS, TimelineDrawing } from '#web/features/timeline/drawing/TimelineDrawing.tsx';
 import {
-  litInstants,
-  timelineInstantAt,
+  timelineHighlights,
+  timelineTimeAt,
   timelineScene,
 } from '#web/features/timeline/drawing/timeline-scene.ts';
 import { useNow } from '#web/shared/hooks/use-now.ts';
@@ -36,12 +36,12 @@ export function Timeline({ width }: { readonly width: number }): JSX.Element {
     [tape, now, width, head, since],
   );
   const instants = useAppState((state) => state.related.instants);
-  const lit = useMemo(() => litInstants(instants, head, now, width), [instants, now, width, head]);
+  const lit = useMemo(() => timelineHighlights(instants, head, now, width), [instants, now, width, head]);
   const answer = useAppState((state) => state.decided?.answer);
   const decided = useMemo(
     () =>
       answer?.type === 'decided'
-        ? decidedScene(answer, { head, now, width }, TIMELINE_ROWS)
+        ? decisionPointScene(answer, { head, now, width }, TIMELINE_ROWS)
         : undefined,
     [answer, head, now, width],
   );
@@ -50,7 +50,7 @@ export function Timeline({ width }: { readonly width: number }): JSX.Element {
   const seekAt = (event: PointerEvent<HTMLDivElement>): void => {
     const at = drag.current;
     if (at === undefined) return;
-    seek(timelineInstantAt(pointOn(event, event.currentTarget).x, at.head, at.now, width));
+    seek(timelineTimeAt(pointOn(event, event.currentTarget).x, at.head, at.now, width));
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;

@@ -4,7 +4,7 @@ import { useMemo, type JSX } from 'react';
 import { timelineStrip } from '#web/features/timeline/drawing/timeline-strip.ts';
 import { TimelineStripDrawing } from '#web/features/timeline/drawing/TimelineStripDrawing.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { PastBar } from '#web/features/timeline/PastBar.tsx';
+import { TimelineStatusBar } from '#web/features/timeline/PastBar.tsx';
 import { Timeline } from '#web/features/timeline/Timeline.tsx';
 import { PlaybackControls } from '#web/features/timeline/PlaybackControls.tsx';
 import { useSize } from '#web/shared/hooks/use-size.ts';
@@ -41,7 +41,7 @@ export function TimelineCard(): JSX.Element {
     <section className="card timeline-card" aria-label={words.transport.title}>
       <PlaybackControls />
       <div className="timeline-area">
-        <PastBar />
+        <TimelineStatusBar />
         <div ref={ref}>
           {size.width > 0 && (
             <>

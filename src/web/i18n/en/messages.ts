@@ -19,9 +19,9 @@ import { englishViews } from '#web/i18n/en/page/views.ts';
 import { englishControls } from '#web/i18n/en/page/controls.ts';
 import { englishGlossary } from '#web/i18n/en/learning/glossary.ts';
 import { englishHeadline } from '#web/i18n/en/page/headline.ts';
-import { englishTold } from '#web/i18n/en/cluster/event-captions.ts';
+import { englishEventCaptions } from '#web/i18n/en/cluster/event-captions.ts';
 import type { FactSentence } from '#web/i18n/fact-sentence.ts';
-import { durationText, formatTime } from '#web/i18n/measure.ts';
+import { formatShortDuration, formatTime } from '#web/i18n/measure.ts';
 import type { RichText } from '#web/i18n/rich-text.ts';
 import type { ClusterSummary } from '#web/i18n/cluster-summary.ts';
 
@@ -101,7 +101,7 @@ export const english = {
   /** Joins sentences for screen readers. */
   spoken: (sentences: readonly string[]): string =>
     sentences.map((sentence) => `${sentence}.`).join(' '),
-  told: englishTold,
+  told: englishEventCaptions,
   glossary: { title: 'Words', of: englishGlossary },
   hints: englishHints,
   controls: englishControls,
@@ -148,7 +148,7 @@ export const english = {
       `${count} messages from ${from} to ${to}`,
     clientLabel: (name: string, activity: string | undefined): string =>
       activity === undefined ? `${name}, a client` : `${name}, a client: ${activity}`,
-    timeout: (micros: number): string => `times out in ${durationText(micros)}`,
+    timeout: (micros: number): string => `times out in ${formatShortDuration(micros)}`,
     message: (kind: string, from: string, to: string): string => `${kind} from ${from} to ${to}`,
     cut: 'cut',
     sideB: 'other side',
@@ -255,7 +255,7 @@ export const english = {
       `Space-time diagram from ${formatTime(from)} s to ${formatTime(to)} s`,
     zoomIn: 'Zoom in',
     zoomOut: 'Zoom out',
-    quiet: (micros: number): string => durationText(micros),
+    quiet: (micros: number): string => formatShortDuration(micros),
     applied: (index: number): string => `applied up to ${index}`,
     /** Labels a lane span with its role and term. */
     stood: (role: string, term: string): string => `${role}, ${term}`,
@@ -361,7 +361,7 @@ export const english = {
     runs: 'Runs',
     timer: 'Election timer',
     timerText: (left: number, ticks: number): string =>
-      `${durationText(Math.max(0, left))} left of ${ticks} ticks`,
+      `${formatShortDuration(Math.max(0, left))} left of ${ticks} ticks`,
     none: '–',
     progress: 'What it knows of the others',
     peerName: 'Member',

@@ -4,7 +4,7 @@
 
 import { chineseFact, chineseList } from '#web/i18n/zh-CN/cluster/facts.ts';
 import { chineseGlossary } from '#web/i18n/zh-CN/learning/glossary.ts';
-import { chineseTold } from '#web/i18n/zh-CN/cluster/event-captions.ts';
+import { chineseEventCaptions } from '#web/i18n/zh-CN/cluster/event-captions.ts';
 import { chineseHints } from '#web/i18n/zh-CN/page/hints.ts';
 import { chineseViews } from '#web/i18n/zh-CN/page/views.ts';
 import { chineseControls } from '#web/i18n/zh-CN/page/controls.ts';
@@ -18,7 +18,7 @@ import { chineseHistory } from '#web/i18n/zh-CN/learning/history.ts';
 import { chineseShare } from '#web/i18n/zh-CN/page/share.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { chineseSpace } from '#web/i18n/fact-sentence.ts';
-import { durationText, formatTime } from '#web/i18n/measure.ts';
+import { formatShortDuration, formatTime } from '#web/i18n/measure.ts';
 
 /** 运行回来了，此前由引擎的另一版本执行。 */
 const OLDER = {
@@ -50,7 +50,7 @@ export const chinese: LocaleMessages = {
   clauses: (parts) => parts.join('，'),
   space: chineseSpace,
   spoken: (sentences) => sentences.map((sentence) => `${sentence}。`).join(''),
-  told: chineseTold,
+  told: chineseEventCaptions,
   glossary: { title: '词汇', of: chineseGlossary },
   hints: chineseHints,
   controls: chineseControls,
@@ -115,7 +115,7 @@ export const chinese: LocaleMessages = {
     bundle: (count, from, to) => `${count} 条消息，从 ${from} 到 ${to}`,
     clientLabel: (name, activity) =>
       activity === undefined ? `${name}，客户端` : `${name}，客户端：${activity}`,
-    timeout: (micros) => `${durationText(micros)} 后超时`,
+    timeout: (micros) => `${formatShortDuration(micros)} 后超时`,
     message: (kind, from, to) => `${kind}，从 ${from} 到 ${to}`,
     cut: '切断',
     sideB: '另一侧',
@@ -211,7 +211,7 @@ export const chinese: LocaleMessages = {
     label: (from, to) => `时空图，从 ${formatTime(from)} s 到 ${formatTime(to)} s`,
     zoomIn: '放大',
     zoomOut: '缩小',
-    quiet: (micros) => durationText(micros),
+    quiet: (micros) => formatShortDuration(micros),
     applied: (index) => `已应用到 ${index}`,
     stood: (role, term) => `${role}，${term}`,
     flight: (kind, from, to, sent, ended, label) =>
@@ -300,7 +300,7 @@ export const chinese: LocaleMessages = {
     peer: '成员间地址',
     runs: '启动次数',
     timer: '选举计时器',
-    timerText: (left, ticks) => `共 ${ticks} 个 tick，还剩 ${durationText(Math.max(0, left))}`,
+    timerText: (left, ticks) => `共 ${ticks} 个 tick，还剩 ${formatShortDuration(Math.max(0, left))}`,
     none: '–',
     progress: '它所知的其他成员',
     peerName: '成员',

@@ -3,7 +3,7 @@
 import type { MemberVerb } from '#web/store/actions/action-context.ts';
 import type { MemberView } from '#protocol/frame.ts';
 
-interface DeclaredVerb {
+interface MemberVerbDefinition {
   readonly key?: string;
   /** @param alone whether this is the cluster's only member */
   readonly can: (member: MemberView, alone: boolean) => boolean;
@@ -11,7 +11,7 @@ interface DeclaredVerb {
 
 const isDown = ({ life }: MemberView): boolean => life === 'dead' || life === 'crashed';
 
-export const MEMBER_VERBS: Readonly<Record<MemberVerb, DeclaredVerb>> = {
+export const MEMBER_VERBS: Readonly<Record<MemberVerb, MemberVerbDefinition>> = {
   restart: { key: 'r', can: isDown },
   wipe: { can: isDown },
   kill: { key: 'k', can: (member) => !isDown(member) },

@@ -13,13 +13,13 @@ import type { PlaybackSpeed } from '#protocol/frame.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { NARROW } from '#web/shared/hooks/use-media.ts';
 import { togglePanel, type Panel } from '#web/shared/commands/panels.ts';
-import { wordsOf } from '#web/shared/hooks/playground-context.ts';
+import { messagesFor } from '#web/shared/hooks/playground-context.ts';
 import { MEMBER_VERBS } from '#web/shared/commands/member-verbs.ts';
-import { placeOfMenu } from '#web/shared/hooks/pointer-place.ts';
+import { keyboardMenuPosition } from '#web/shared/hooks/pointer-place.ts';
 
 export type PageCommand = keyof LocaleMessages['controls']['commands'];
 
-interface Declared {
+interface CommandDefinition {
   /** Shortcut as displayed. */
   readonly key?: string | undefined;
   /** Returns whether the command is available. If omitted, it always is. */
@@ -43,25 +43,25 @@ function otherSpeed(pace: PlaybackSpeed | undefined, step: 1 | -1): PlaybackSpee
     : { type: 'fixed', rate: next };
 }
 
-const changeSpeed = (key: string, step: 1 | -1): Declared => ({
+const changeSpeed = (key: string, step: 1 | -1): CommandDefinition => ({
   key,
   run: ({ store, actions }) => actions.setSpeed(otherSpeed(store.getState().frame?.pace, step)),
 });
-const dialog = (name: NonNullable<PlaygroundState['dialog']>, key?: string): Declared => ({
+const dialog = (name: NonNullable<PlaygroundState['dialog']>, key?: string): CommandDefinition => ({
   key,
   run: ({ actions }) => actions.show(name),
 });
-const tab = (railTab: SidePanelTab): Declared => ({
+const tab = (railTab: SidePanelTab): CommandDefinition => ({
   run: ({ actions }) => actions.prefer({ rail: true, railTab }),
 });
-const panel = (name: Panel, key: string): Declared => ({
+const panel = (name: Panel, key: string): CommandDefinition => ({
   key,
   run: (playground) => togglePanel(playground, name),
 });
 const several = ({ frame }: PlaygroundState): boolean => (frame?.members.length ?? 0) > 1;
 
 /** Creates a command that acts on the selected member. */
-function toChosen(verb: MemberVerb, instead?: MemberVerb): Declared {
+function selectedMemberCommand(verb: MemberVerb, instead?: MemberVerb): CommandDefinition {
   /** Returns whichever of the two actions is available, and its target. */
   const possible = (state: PlaygroundState): readonly [MemberVerb, string] | undefined => {
     const member = state.frame?.members.find(({ name }) => name === selectedMember(state.selected));
@@ -77,7 +77,7 @@ function toChosen(verb: MemberVerb, instead?: MemberVerb): Declared {
       const state = store.getState();
       const found = possible(state);
       if (found === undefined) return;
-      actions.toMember(...found);
+      actions.clickMemberAction(...found);
       // Deselect the member, because its card would cover the result.
       if (state.mode !== 'page' && !state.preferences.rail) actions.select(undefined);
     },
@@ -85,7 +85,7 @@ function toChosen(verb: MemberVerb, instead?: MemberVerb): Declared {
 }
 
 /** All commands, in display order. */
-export const COMMANDS: Readonly<Record<PageCommand, Declared>> = {
+export const COMMANDS: Readonly<Record<PageCommand, CommandDefinition>> = {
   play: { key: 'Space', run: ({ actions }) => actions.playOrPause() },
   step: { key: '.', run: ({ actions }) => actions.step() },
   stepBack: { key: ',', run: ({ actions }) => actions.stepBack() },
@@ -101,7 +101,7 @@ export const COMMANDS: Readonly<Record<PageCommand, Declared>> = {
     key: 'b',
     run: ({ store, actions }) => {
       const { language, bookmarks } = store.getState();
-      actions.bookmark(wordsOf(language).controls.bookmark.name(bookmarks.length + 1));
+      actions.bookmark(messagesFor(language).controls.bookmark.name(bookmarks.length + 1));
     },
   },
   breakpoints: dialog('breakpoints', 'B'),
@@ -111,14 +111,14 @@ export const COMMANDS: Readonly<Record<PageCommand, Declared>> = {
   menu: {
     key: 'm',
     run: ({ store, actions }) => {
-      const { x, y } = placeOfMenu();
+      const { x, y } = keyboardMenuPosition();
       actions.openMenu(store.getState().selected ?? { type: 'stage' }, x, y);
     },
   },
-  kill: toChosen('kill'),
-  restart: toChosen('restart'),
-  freeze: toChosen('freeze', 'thaw'),
-  isolate: toChosen('isolate'),
+  kill: selectedMemberCommand('kill'),
+  restart: selectedMemberCommand('restart'),
+  freeze: selectedMemberCommand('freeze', 'thaw'),
+  isolate: selectedMemberCommand('isolate'),
   sides: { key: 'p', can: several, run: ({ actions }) => actions.chooseSides() },
   heal: { key: 'h', run: ({ actions }) => actions.heal() },
   request: {
@@ -183,7 +183,7 @@ export function commandOfKey(key: string): PageCommand | undefined {
 }
 
 /** Returns true if the command can be run from a menu, list or shortcut now. */
-export const isOffered = (id: PageCommand, state: PlaygroundState): boolean =>
+export const isCommandAvailable = (id: PageCommand, state: PlaygroundState): boolean =>
   COMMANDS[id].run !== undefined && (COMMANDS[id].can?.(state) ?? true);
 
 /**
@@ -191,7 +191,7 @@ export const isOffered = (id: PageCommand, state: PlaygroundState): boolean =>
  * @returns false if it is unavailable
  */
 export function runCommand(id: PageCommand, playground: Playground): boolean {
-  if (!isOffered(id, playground.store.getState())) return false;
+  if (!isCommandAvailable(id, playground.store.getState())) return false;
   COMMANDS[id].run?.(playground);
   return true;
 }

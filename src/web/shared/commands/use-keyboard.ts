@@ -4,8 +4,8 @@
  */
 
 import { useEffect } from 'react';
-import { asksFor } from '#web/store/actions/lesson-actions.ts';
-import { askedNow } from '#web/store/actions/takeover-actions.ts';
+import { expectedClickTarget } from '#web/store/actions/lesson-actions.ts';
+import { pendingPrompt } from '#web/store/actions/takeover-actions.ts';
 import { selectedMember } from '#protocol/selection.ts';
 import type { Playground } from '#web/store/playground.ts';
 import { commandOfKey, runCommand, type PageCommand } from '#web/shared/commands/page-commands.ts';
@@ -25,7 +25,7 @@ function isButton(target: EventTarget | null): boolean {
 }
 
 /** Returns true for elements that handle navigation keys themselves. */
-function movesItself(target: EventTarget | null): boolean {
+function handlesNavigationKeys(target: EventTarget | null): boolean {
   return (
     target instanceof Element &&
     target.closest(
@@ -53,7 +53,7 @@ function act(key: string, playground: Playground): boolean {
     if (key === 'Enter') actions.goOn();
     if (key === 'Enter' || (number > 0 && state.takeover.asked !== undefined)) return true;
   }
-  const asked = askedNow(state);
+  const asked = pendingPrompt(state);
   if (number > 0 && asked !== undefined) {
     const choice = asked.choices[number - 1];
     // If there is an index field, let the keystroke go into it.
@@ -75,7 +75,7 @@ function act(key: string, playground: Playground): boolean {
     // Unlike a click, a second press keeps the member selected, so `k` or `r` still applies to it.
     const isChosen =
       state.choosing === undefined &&
-      asksFor(state) === undefined &&
+      expectedClickTarget(state) === undefined &&
       selectedMember(state.selected) === member.name;
     if (!isChosen) actions.pick(member.name);
     return true;
@@ -129,7 +129,7 @@ export function useKeyboard(): void {
       }
       if (isTyping(event.target) || store.getState().dialog !== undefined) return;
       if ((event.key === ' ' || event.key === 'Enter') && isButton(event.target)) return;
-      if ((event.key === 'Home' || event.key === 'End') && movesItself(event.target)) return;
+      if ((event.key === 'Home' || event.key === 'End') && handlesNavigationKeys(event.target)) return;
       if (act(event.key, playground)) event.preventDefault();
     };
     window.addEventListener('keydown', onKeyDown);

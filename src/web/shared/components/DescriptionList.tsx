@@ -2,14 +2,14 @@
 
 import type { JSX, ReactNode } from 'react';
 
-interface FactsProps {
+interface DescriptionListProps {
   readonly facts: readonly (readonly [string, string])[];
   readonly tight?: boolean;
   /** Content rendered before the pairs. */
   readonly children?: ReactNode;
 }
 
-export function DescriptionList({ facts, tight = false, children }: FactsProps): JSX.Element {
+export function DescriptionList({ facts, tight = false, children }: DescriptionListProps): JSX.Element {
   return (
     <dl className={tight ? 'facts facts-tight' : 'facts'}>
       {children}

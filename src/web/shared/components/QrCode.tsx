@@ -17,7 +17,7 @@ interface QrCodeProps {
 }
 
 /** Renders only the QR code SVG. */
-export function QrPicture({ text, label }: Omit<QrCodeProps, 'onClose'>): JSX.Element {
+export function QrCodeSvg({ text, label }: Omit<QrCodeProps, 'onClose'>): JSX.Element {
   const { size, path } = useMemo(() => {
     const code = encode(text, { ecc: 'L', border: QUIET_ZONE });
     const squares = code.data.flatMap((row, y) =>
@@ -53,7 +53,7 @@ export function QrCode({ text, label, onClose }: QrCodeProps): JSX.Element {
       onClose={onClose}
       onClick={() => ref.current?.close()}
     >
-      <QrPicture text={text} label={label} />
+      <QrCodeSvg text={text} label={label} />
     </dialog>
   );
 }

@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
 
 /** Renders text without wrapping names such as `etcd-1` at the hyphen. */
-export function Unbroken({ text }: { readonly text: string }): JSX.Element {
+export function NonBreakingNames({ text }: { readonly text: string }): JSX.Element {
   return (
     <>
       {text.split(/([A-Za-z][\w.]{0,63}-\d+)/).map((piece, at) =>

@@ -25,7 +25,7 @@ export function towards(from: Point, to: Point, distance: number): Point {
 }
 
 /** Offsets `point` by `distance` to the right of the direction from `a` to `b`. */
-export function aside(point: Point, a: Point, b: Point, distance: number): Point {
+export function offsetRight(point: Point, a: Point, b: Point, distance: number): Point {
   const length = Math.hypot(b.x - a.x, b.y - a.y);
   if (length === 0) return point;
   return {

@@ -1,6 +1,6 @@
 import type { JSX } from 'react';
-import { Explained } from '#web/shared/glossary/Explained.tsx';
-import { Unbroken } from '#web/shared/components/Unbroken.tsx';
+import { GlossaryText } from '#web/shared/glossary/Explained.tsx';
+import { NonBreakingNames } from '#web/shared/components/Unbroken.tsx';
 import type { RichText } from '#web/i18n/rich-text.ts';
 
 /** Renders rich text with its emphasis. */
@@ -10,11 +10,11 @@ export function RichTextView({ phrase }: { readonly phrase: RichText }): JSX.Ele
       {phrase.map((part, at) =>
         part.strong ? (
           <strong key={at}>
-            <Unbroken text={part.text} />
+            <NonBreakingNames text={part.text} />
           </strong>
         ) : (
           <span key={at}>
-            <Explained text={part.text} />
+            <GlossaryText text={part.text} />
           </span>
         ),
       )}

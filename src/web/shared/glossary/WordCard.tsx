@@ -8,7 +8,7 @@ import { GLOSSARY_IDS, type GlossaryId } from '#web/i18n/glossary.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { boxInWindow } from '#web/shared/hooks/pointer-place.ts';
 
-interface Shown {
+interface TooltipState {
   readonly id: GlossaryId;
   readonly left: number;
   readonly top: number;
@@ -21,7 +21,7 @@ const WIDTH = 280;
 const ROOM = 130;
 const EDGE = 8;
 
-function wordAt(target: EventTarget | null): Shown | undefined {
+function wordAt(target: EventTarget | null): TooltipState | undefined {
   const element = target instanceof Element ? target.closest('[data-word]') : null;
   const id = GLOSSARY_IDS.find((each) => each === element?.getAttribute('data-word'));
   if (element === null || id === undefined) return undefined;
@@ -35,9 +35,9 @@ function wordAt(target: EventTarget | null): Shown | undefined {
   };
 }
 
-export function WordCard(): JSX.Element {
+export function GlossaryTooltip(): JSX.Element {
   const words = useMessages();
-  const [shown, setShown] = useState<Shown>();
+  const [shown, setShown] = useState<TooltipState>();
   const ref = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const look = (event: Event): void => setShown(wordAt(event.target));

@@ -3,7 +3,7 @@
  * afterward.
  */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { newestQuestion } from '#web/shared/hooks/newest-question.ts';
+import { latestQueryRunner } from '#web/shared/hooks/newest-question.ts';
 
 interface Question {
   readonly about: string;
@@ -16,7 +16,7 @@ function line(millis: number, failing: readonly number[] = []) {
   const asked: string[] = [];
   let under = 0;
   let most = 0;
-  const setQuestion = newestQuestion<Question>({
+  const setQuestion = latestQueryRunner<Question>({
     ask: async ({ about, at }) => {
       asked.push(`${about} ${at}`);
       most = Math.max(most, ++under);

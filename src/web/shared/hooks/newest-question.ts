@@ -5,7 +5,7 @@
  */
 
 /** Options for one kind of query. */
-export interface Asking<Q> {
+export interface LatestQueryOptions<Q> {
   /**
    * Runs a query and stores its result. A failure affects only this query, because engine failures
    * have their own banner.
@@ -20,7 +20,7 @@ export interface Asking<Q> {
 }
 
 /** Sets the latest query. Pass undefined to stop querying. */
-export type SetQuestion<Q> = (question: Q | undefined) => void;
+export type SetQuery<Q> = (question: Q | undefined) => void;
 
 /** Interval at which a delay checks for an urgent query, in ms. */
 const STEP_MILLIS = 40;
@@ -29,12 +29,12 @@ const STEP_MILLIS = 40;
  * Creates a query runner. Queries set while another is in flight wait for it, and only the latest
  * of them runs.
  */
-export function newestQuestion<Q>({
+export function latestQueryRunner<Q>({
   ask,
   isSame,
   restMillis,
   isUrgent = () => false,
-}: Asking<Q>): SetQuestion<Q> {
+}: LatestQueryOptions<Q>): SetQuery<Q> {
   let newest: Q | undefined;
   let busy = false;
   const rest = async (asked: Q): Promise<void> => {

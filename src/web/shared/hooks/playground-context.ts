@@ -36,10 +36,10 @@ export function useActions(): Actions {
 }
 
 /** Returns the message catalog for a language. */
-export function wordsOf(language: Language): LocaleMessages {
+export function messagesFor(language: Language): LocaleMessages {
   return language === 'zh' ? chinese : english;
 }
 
 export function useMessages(): LocaleMessages {
-  return wordsOf(useAppState((state) => state.language));
+  return messagesFor(useAppState((state) => state.language));
 }

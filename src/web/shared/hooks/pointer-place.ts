@@ -33,7 +33,7 @@ function boxesCountZoom(): boolean {
 }
 
 /** An element's bounds in window px. `zoom` is the number of window px per element px. */
-interface Placed {
+interface WindowBox {
   readonly left: number;
   readonly top: number;
   readonly right: number;
@@ -42,7 +42,7 @@ interface Placed {
 }
 
 /** Returns an element's bounds in pointer (client) coordinates. */
-export function boxInWindow(element: Element): Placed {
+export function boxInWindow(element: Element): WindowBox {
   const zoom = zoomOf(element);
   const { left, top, right, bottom } = element.getBoundingClientRect();
   const scale = boxesCountZoom() ? 1 : zoom;
@@ -67,7 +67,7 @@ export function pointOn(
 /**
  * Overrides `getScreenCTM` so that libraries compute the same pointer positions as {@link pointOn}.
  */
-export function tellPlace(drawing: SVGSVGElement): void {
+export function patchScreenCtm(drawing: SVGSVGElement): void {
   drawing.getScreenCTM = () => {
     const { left, top, zoom } = boxInWindow(drawing);
     // Use an SVGMatrix, because SVG points accept no other matrix type in Chromium and WebKit.
@@ -85,7 +85,7 @@ export function placeBelow(element: Element): { readonly x: number; readonly y: 
  * Returns the anchor for a keyboard-opened menu: the focused element in the cluster view, or else
  * the view's center.
  */
-export function placeOfMenu(): { readonly x: number; readonly y: number } {
+export function keyboardMenuPosition(): { readonly x: number; readonly y: number } {
   const stage = document.querySelector('.cluster-view-area');
   const focused = document.activeElement;
   if (focused !== null && stage?.contains(focused) === true) return placeBelow(focused);

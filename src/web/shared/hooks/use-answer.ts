@@ -6,18 +6,18 @@
 import { useEffect, useState } from 'react';
 import type { Frame } from '#protocol/frame.ts';
 import { keepUnchanged } from '#web/store/structural-share.ts';
-import { newestQuestion } from '#web/shared/hooks/newest-question.ts';
+import { latestQueryRunner } from '#web/shared/hooks/newest-question.ts';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
 
 /** Wall-clock delay between queries with the same key, in ms. */
 const AGAIN_MILLIS = 350;
 
-interface Answered<T> {
+interface KeyedResult<T> {
   readonly key: string;
   readonly answer: T;
 }
 
-interface Question<T> {
+interface LiveQuery<T> {
   readonly key: string;
   /** Frame at the time of the query. Commands produce a new frame even while paused. */
   readonly frame: Frame | undefined;
@@ -29,11 +29,11 @@ interface Question<T> {
  * @param ask runs the query. Its identity may change on every render.
  * @returns the latest result for this key, or undefined until there is one
  */
-export function useAnswer<T>(key: string | undefined, ask: () => Promise<T>): T | undefined {
+export function useLiveQuery<T>(key: string | undefined, ask: () => Promise<T>): T | undefined {
   const frame = useAppState((state) => state.frame);
-  const [known, setKnown] = useState<Answered<T>>();
+  const [known, setKnown] = useState<KeyedResult<T>>();
   const [setQuestion] = useState(() =>
-    newestQuestion<Question<T>>({
+    latestQueryRunner<LiveQuery<T>>({
       ask: async (question) => {
         const answer = await question.ask();
         setKnown((before) =>

@@ -9,7 +9,7 @@ const OVERHANG = 8;
  * @param smaller class that shrinks the text
  * @returns a ref for the element, which must have a limited height
  */
-export function useFittingType(
+export function useShrinkToFit(
   text: string,
   smaller: string,
 ): RefObject<HTMLParagraphElement | null> {

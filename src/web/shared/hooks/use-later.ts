@@ -10,7 +10,7 @@ import { useAppState } from '#web/shared/hooks/playground-context.ts';
  * replaces one that has not rendered yet. Playback is not deferred because a continuous stream of
  * frames would starve the deferred render.
  */
-export function useLater<T extends object>(value: T): T {
+export function useDeferredWhilePaused<T extends object>(value: T): T {
   const stands = useAppState((state) => state.frame?.playing !== true);
   const later = useDeferredValue(stands ? value : undefined);
   return stands ? (later ?? value) : value;

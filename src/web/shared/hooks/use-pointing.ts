@@ -4,12 +4,12 @@ import { useEffect, useRef } from 'react';
 import type { Selection } from '#protocol/selection.ts';
 import { useActions } from '#web/shared/hooks/playground-context.ts';
 
-export interface PointingHandlers {
+export interface HoverHandlers {
   readonly onPointerEnter: () => void;
   readonly onPointerLeave: () => void;
 }
 
-export function usePointing(selection: Selection | undefined): PointingHandlers {
+export function useHoverHighlight(selection: Selection | undefined): HoverHandlers {
   const { point } = useActions();
   const rests = useRef(false);
   // An element that unmounts under the pointer never fires `pointerleave`.

@@ -24,7 +24,7 @@ export type MenuEntry =
 export type MenuGroups = readonly (readonly MenuEntry[])[];
 
 /** Creates an item that runs a shell command. */
-export const say = (id: string, text: string, line: string, key?: string): LineEntry => ({
+export const shellMenuItem = (id: string, text: string, line: string, key?: string): LineEntry => ({
   id,
   text,
   line,
@@ -32,10 +32,10 @@ export const say = (id: string, text: string, line: string, key?: string): LineE
 });
 
 /** Creates an item that opens a submenu. */
-export const more = (id: string, text: string, menu: MenuTarget): MenuEntry => ({ id, text, menu });
+export const submenuItem = (id: string, text: string, menu: MenuTarget): MenuEntry => ({ id, text, menu });
 
 /** Creates an item that runs a page command. */
-export const command = (id: PageCommand, words: LocaleMessages): MenuEntry => ({
+export const commandMenuItem = (id: PageCommand, words: LocaleMessages): MenuEntry => ({
   id,
   text: words.controls.commands[id],
   key: COMMANDS[id].key,
@@ -43,7 +43,7 @@ export const command = (id: PageCommand, words: LocaleMessages): MenuEntry => ({
 });
 
 /** Creates the "Why?" item. */
-export const why = (selection: Selection, words: LocaleMessages): MenuEntry => ({
+export const whyMenuItem = (selection: Selection, words: LocaleMessages): MenuEntry => ({
   id: 'why',
   text: words.controls.entries.why,
   run: ({ actions }) => actions.explain(selection),

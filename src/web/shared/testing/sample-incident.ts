@@ -1,7 +1,7 @@
 /** Sample incident with a kill inferred from a single log, a slow disk and a long idle period. */
 
 import type { Incident } from '#analysis/incident/incident.ts';
-import { tellAll } from '#analysis/incident/testing/tell-all.ts';
+import { analyzeAll } from '#analysis/incident/testing/tell-all.ts';
 import { utf8 } from '#base/bytes.ts';
 
 const line = (time: string, message: string, fields: object = {}): string =>
@@ -13,7 +13,7 @@ const named = (name: string, id: string): object => ({
 });
 
 export const sampleIncident = (): Incident =>
-  tellAll([
+  analyzeAll([
     {
       name: 'db-1.log',
       bytes: utf8(

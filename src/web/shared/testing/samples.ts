@@ -1,11 +1,11 @@
 /** Sample members and messages for drawing tests and the gallery. */
 
-import { PLAIN_MEMBER } from '#protocol/plain-member.ts';
+import { DEFAULT_MEMBER_VIEW } from '#protocol/plain-member.ts';
 import type { MemberView, MessageView } from '#protocol/frame.ts';
 
 export function sampleMember(number: number, changed: Partial<MemberView> = {}): MemberView {
   return {
-    ...PLAIN_MEMBER,
+    ...DEFAULT_MEMBER_VIEW,
     name: `etcd-${number}`,
     id: `${number}`,
     number,

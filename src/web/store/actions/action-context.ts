@@ -1,14 +1,14 @@
 /** Dependencies of the store's actions. */
 
-import type { IncidentAnswer } from '#analysis/incident/answer.ts';
-import type { HistoryAnswer, HistoryOptions } from '#protocol/explain/client-history.ts';
+import type { IncidentReportResult } from '#analysis/incident/answer.ts';
+import type { HistoryCheckResult, HistoryOptions } from '#protocol/explain/client-history.ts';
 import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
-import type { Answer } from '#analysis/reachability/check.ts';
+import type { ReachabilityResult } from '#analysis/reachability/check.ts';
 import type { StoreApi } from 'zustand/vanilla';
-import type { AttachAnswer, AttachQuery } from '#protocol/remote.ts';
+import type { AttachResponse, AttachQuery } from '#protocol/remote.ts';
 import type { SimController } from '#protocol/controller.ts';
-import type { DecidedAnswer, ReplayedRun } from '#protocol/explain/decided.ts';
-import type { SnapshotAnswer } from '#protocol/data/snapshot.ts';
+import type { DecisionPointResult, ReplayedRun } from '#protocol/explain/decided.ts';
+import type { SnapshotImportResult } from '#protocol/data/snapshot.ts';
 import type { CallQueue } from '#web/store/call-queue.ts';
 import type { Preferences, PreferenceStorage } from '#web/store/saved/preferences.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
@@ -17,7 +17,7 @@ import type { VirtualClock } from '#web/store/virtual-clock.ts';
 /** Browser services used by the page, abstracted so that tests can run without a browser. */
 export interface Environment {
   /** Navigates to a remote cluster's page. Undefined if there is no server to proxy requests. */
-  readonly attach?: ((query: AttachQuery) => Promise<AttachAnswer>) | undefined;
+  readonly attach?: ((query: AttachQuery) => Promise<AttachResponse>) | undefined;
   /** The host port of the first member; undefined if no server opens client ports for this page. */
   readonly clientPort?: number | undefined;
   readonly controller: SimController;
@@ -28,7 +28,7 @@ export interface Environment {
   readonly judgeHistory: (
     file: Uint8Array,
     options: HistoryOptions,
-  ) => { readonly answer: Promise<HistoryAnswer>; readonly end: () => void };
+  ) => { readonly answer: Promise<HistoryCheckResult>; readonly end: () => void };
   /**
    * Reads the keys starting with `prefix` from a real etcd snapshot file. Calling `end` cancels the
    * read.
@@ -36,7 +36,7 @@ export interface Environment {
   readonly readSnapshot: (
     file: File,
     prefix: string,
-  ) => { readonly answer: Promise<SnapshotAnswer>; readonly end: () => void };
+  ) => { readonly answer: Promise<SnapshotImportResult>; readonly end: () => void };
   /**
    * Parses logs from real members and reports progress from 0 to 1. Calling `end` cancels it, and
    * `answer` then never settles.
@@ -44,17 +44,17 @@ export interface Environment {
   readonly readIncident: (
     files: readonly File[],
     onProgress: (part: number) => void,
-  ) => { readonly answer: Promise<IncidentAnswer>; readonly end: () => void };
+  ) => { readonly answer: Promise<IncidentReportResult>; readonly end: () => void };
   /** Checks whether a sketched state is reachable. */
-  readonly judgeDrawing: (drawing: StateSketch) => {
-    readonly answer: Promise<Answer>;
+  readonly checkSketch: (drawing: StateSketch) => {
+    readonly answer: Promise<ReachabilityResult>;
     readonly end: () => void;
   };
   /** Replays a run to find when its outcome was decided, and reports progress from 0 to 1. */
   readonly findDecision: (
     run: ReplayedRun,
     onProgress: (part: number) => void,
-  ) => { readonly answer: Promise<DecidedAnswer>; readonly end: () => void };
+  ) => { readonly answer: Promise<DecisionPointResult>; readonly end: () => void };
   readonly storage: PreferenceStorage | undefined;
   /** Deletes the offline copy of the site and the samples of real clusters. */
   readonly deleteSiteData?: (() => Promise<void>) | undefined;

@@ -3,12 +3,12 @@
 import type { ActionContext, MemberVerb } from '#web/store/actions/action-context.ts';
 import {
   memberLine,
-  newLine,
+  newClusterLine,
   partitionLine,
   type NewClusterInput,
 } from '#web/store/command-lines.ts';
 import { isSameSelection, selectedMember, type Selection } from '#protocol/selection.ts';
-import { asksFor } from '#web/store/actions/lesson-actions.ts';
+import { expectedClickTarget } from '#web/store/actions/lesson-actions.ts';
 
 export function clusterActions({ env, send, store, click, prefer }: ActionContext) {
   const names = (): readonly string[] =>
@@ -19,11 +19,11 @@ export function clusterActions({ env, send, store, click, prefer }: ActionContex
       // Join them into one shell line so that each waits for the previous one.
       if (lines.length > 0) click(lines.join('; '));
     },
-    toMember: (verb: MemberVerb, member: string) => {
+    clickMemberAction: (verb: MemberVerb, member: string) => {
       click(memberLine(verb, member));
     },
     select: (selected: Selection | undefined) => {
-      if (selected?.type === 'entry' && asksFor(store.getState()) === 'entry')
+      if (selected?.type === 'entry' && expectedClickTarget(store.getState()) === 'entry')
         return send(env.controller.answerLesson(`${selected.index}`));
       store.setState({ selected });
     },
@@ -41,7 +41,7 @@ export function clusterActions({ env, send, store, click, prefer }: ActionContex
      * selects it.
      */
     pick: (member: string) => {
-      if (asksFor(store.getState()) === 'member') return send(env.controller.answerLesson(member));
+      if (expectedClickTarget(store.getState()) === 'member') return send(env.controller.answerLesson(member));
       const { choosing, selected } = store.getState();
       if (choosing === undefined)
         store.setState({
@@ -78,7 +78,7 @@ export function clusterActions({ env, send, store, click, prefer }: ActionContex
     },
     newRun: (input: NewClusterInput) => {
       store.setState({ dialog: undefined, selected: undefined, choosing: undefined, requests: [] });
-      click(newLine(input));
+      click(newClusterLine(input));
     },
   };
 }

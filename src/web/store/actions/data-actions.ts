@@ -1,6 +1,6 @@
 /** Actions and data source for the data views. */
 
-import type { AnswerTo, DataQuery, DataSource } from '#protocol/data/data.ts';
+import type { ResponseFor, DataQuery, DataSource } from '#protocol/data/data.ts';
 import type { SimController } from '#protocol/controller.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { withRun, type DataState } from '#web/store/data-state.ts';
@@ -14,11 +14,11 @@ import { withClick, withNewTab, withScreen } from '#web/store/terminal/terminal-
 export function simulatedSource(controller: Pick<SimController, 'data'>): DataSource {
   return {
     flags: { faults: true, internals: true, writes: true, shell: true },
-    ask: async <Q extends DataQuery>(query: Q): Promise<AnswerTo<Q>> => {
+    ask: async <Q extends DataQuery>(query: Q): Promise<ResponseFor<Q>> => {
       const answer = await controller.data(query);
       if (answer.type !== query.type)
         throw new Error(`asked for ${query.type}, got ${answer.type}`);
-      return answer as AnswerTo<Q>; // the response type was checked above
+      return answer as ResponseFor<Q>; // the response type was checked above
     },
   };
 }

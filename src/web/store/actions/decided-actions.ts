@@ -3,11 +3,11 @@
  * running.
  */
 
-import type { AskedOutcome } from '#protocol/explain/decided.ts';
+import type { QueriedOutcome } from '#protocol/explain/decided.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
-import type { DecidedState } from '#web/store/state.ts';
+import type { DecisionPointState } from '#web/store/state.ts';
 
-export function decidedActions({ env, store }: ActionContext) {
+export function decisionPointActions({ env, store }: ActionContext) {
   let end: (() => void) | undefined;
   const leaveDecided = (): void => store.setState({ decided: undefined });
   // Cancel the search whenever the query is cleared, including by a change of cluster, branch or
@@ -24,12 +24,12 @@ export function decidedActions({ env, store }: ActionContext) {
      * Starts the search for an outcome's decision point.
      * @param at approximate time of the outcome, in virtual µs
      */
-    askDecided: (asked: AskedOutcome, at: number) => {
+    queryDecisionPoint: (asked: QueriedOutcome, at: number) => {
       leaveDecided();
-      const begun: DecidedState = { asked, part: 0, answer: undefined };
+      const begun: DecisionPointState = { asked, part: 0, answer: undefined };
       store.setState({ decided: begun });
       /** Ignore updates if the query or the cluster has changed in the meantime. */
-      const set = (changed: Partial<DecidedState>): void => {
+      const set = (changed: Partial<DecisionPointState>): void => {
         store.setState(({ decided }) =>
           decided?.asked === asked ? { decided: { ...decided, ...changed } } : {},
         );

@@ -24,7 +24,7 @@ export function historyActions({ env, store }: ActionContext) {
   return {
     openHistory: (name: string, file: Uint8Array) => judge(name, file, {}),
     /** Rechecks the imported history with a different model or initial value. */
-    judgeAs: (options: HistoryOptions) => {
+    recheckHistory: (options: HistoryOptions) => {
       const { history } = store.getState();
       if (history !== undefined)
         judge(history.name, history.file, { ...history.options, ...options });

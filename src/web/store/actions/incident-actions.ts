@@ -3,12 +3,12 @@
  * reproduced in the simulator.
  */
 
-import type { IncidentAnswer } from '#analysis/incident/answer.ts';
+import type { IncidentReportResult } from '#analysis/incident/answer.ts';
 import type { OpenFileError } from '#protocol/shared-run.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { isLoadFailure } from '#web/store/load-failure.ts';
 
-type Failed = Extract<IncidentAnswer, { readonly type: 'error' }>;
+type Failed = Extract<IncidentReportResult, { readonly type: 'error' }>;
 
 function unopened({ problem }: Failed): OpenFileError {
   if (problem.type !== 'no-log') return { type: 'problem', problem };

@@ -1,6 +1,6 @@
 /** Tests for the course actions and for opening files. */
 import { describe, expect, it, vi } from 'vitest';
-import type { IncidentAnswer } from '#analysis/incident/answer.ts';
+import type { IncidentReportResult } from '#analysis/incident/answer.ts';
 import { NO_PROGRESS } from '#web/store/saved/course-progress.ts';
 import { progressToFile } from '#web/store/saved/progress-file.ts';
 import type { LessonView } from '#protocol/lesson.ts';
@@ -116,12 +116,12 @@ describe('lesson actions', () => {
   it('opens member logs one at a time or together', async () => {
     const read: string[] = [];
     // The contents do not matter in this test.
-    const incident = { type: 'told' } as unknown as IncidentAnswer;
+    const incident = { type: 'told' } as unknown as IncidentReportResult;
     const { actions, store, controller } = testPlayground({
       readIncident: (files) => {
         read.push(files.map(({ name }) => name).join(' '));
         const isLog = files.every(({ name }) => name.endsWith('.log'));
-        const answer: IncidentAnswer = isLog
+        const answer: IncidentReportResult = isLog
           ? incident
           : { type: 'error', file: 'x.txt', problem: { type: 'no-log', kind: undefined } };
         return { answer: Promise.resolve(answer), end: () => undefined };

@@ -6,11 +6,11 @@
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import type { LessonSummary, LessonPanel } from '#protocol/lesson.ts';
-import { DEFECT_IDS } from '#protocol/defects.ts';
+import { KNOWN_ISSUE_IDS } from '#protocol/defects.ts';
 import { SCENARIO_IDS } from '#protocol/scenario.ts';
 
 /** Returns the kind of item that the current question expects the user to click, if any. */
-export const asksFor = ({ lesson }: PlaygroundState): 'member' | 'entry' | undefined =>
+export const expectedClickTarget = ({ lesson }: PlaygroundState): 'member' | 'entry' | undefined =>
   lesson?.phase === 'asking' ? lesson.click : undefined;
 
 export function lessonActions(tools: ActionContext) {
@@ -34,14 +34,14 @@ export function lessonActions(tools: ActionContext) {
       ...(answer.type === 'ok' ? { dialog: undefined, selected: undefined } : {}),
     });
   };
-  const lessonHeads = async (names = lessons.names): Promise<readonly LessonSummary[]> => {
+  const lessonSummaries = async (names = lessons.names): Promise<readonly LessonSummary[]> => {
     const files = await Promise.all(
       names.map(async (name) => [name, (await lessons.text(name)) ?? ''] as const),
     );
-    return controller.lessonHeads(files);
+    return controller.lessonSummaries(files);
   };
   const nameAfter = (name: string): string | undefined => {
-    const lists: readonly (readonly string[])[] = [lessons.names, SCENARIO_IDS, DEFECT_IDS];
+    const lists: readonly (readonly string[])[] = [lessons.names, SCENARIO_IDS, KNOWN_ISSUE_IDS];
     const names = lists.find((list) => list.includes(name));
     return names?.[names.indexOf(name) + 1];
   };
@@ -61,11 +61,11 @@ export function lessonActions(tools: ActionContext) {
   };
   return {
     /** Returns summaries of the named lessons, or of all lessons in course order. */
-    lessonHeads,
+    lessonSummaries,
     /** Returns the next lesson's summary, or undefined after the last one. */
     lessonAfter: async (name: string) => {
       const next = nameAfter(name);
-      return next === undefined ? undefined : (await lessonHeads([next]))[0];
+      return next === undefined ? undefined : (await lessonSummaries([next]))[0];
     },
     /** Returns a lesson's printable plan for teachers. */
     lessonSheet: async (name: string) =>

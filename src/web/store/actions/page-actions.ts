@@ -10,18 +10,18 @@ import { incidentActions } from '#web/store/actions/incident-actions.ts';
 import { historyActions } from '#web/store/actions/history-actions.ts';
 import { lessonActions } from '#web/store/actions/lesson-actions.ts';
 import {
-  forgetPreferences,
+  deletePreferences,
   readPreferences,
   type Language,
   type Theme,
 } from '#web/store/saved/preferences.ts';
 import { isSnapshot, snapshotActions } from '#web/store/actions/snapshot-actions.ts';
 import { viewOf } from '#web/store/shared-view.ts';
-import { FIRST_TABS } from '#web/store/terminal/terminal-tabs.ts';
+import { INITIAL_TABS } from '#web/store/terminal/terminal-tabs.ts';
 
 export function pageActions(tools: ActionContext) {
   const { env, store, send, prefer } = tools;
-  const { openHistory, judgeAs, leaveHistory } = historyActions(tools);
+  const { openHistory, recheckHistory, leaveHistory } = historyActions(tools);
   const { openSnapshot, readSnapshot, leaveSnapshot } = snapshotActions(tools);
   const { openLogs, addLogs, playFirst, leaveIncident } = incidentActions(tools);
   const dismissNotice = (id: number): void => {
@@ -88,7 +88,7 @@ export function pageActions(tools: ActionContext) {
      * @param name source name for error messages
      */
     openCopy: (name: string, text: string) => send(openCopy(name, text)),
-    judgeAs,
+    recheckHistory,
     readSnapshot,
     prefer,
     dismissNotice,
@@ -192,10 +192,10 @@ export function pageActions(tools: ActionContext) {
         dialog: undefined,
         notices: [],
         requests: [],
-        terminals: FIRST_TABS,
+        terminals: INITIAL_TABS,
       });
       // After the change of state, which is itself stored.
-      forgetPreferences(env.storage);
+      deletePreferences(env.storage);
       writeProgress(env.storage, NO_PROGRESS);
       send(Promise.all([env.controller.deleteStored(), env.deleteSiteData?.()]));
     },

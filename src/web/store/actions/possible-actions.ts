@@ -4,19 +4,19 @@
  */
 
 import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
-import { drawn } from '#analysis/reachability/examples.ts';
-import type { Answer } from '#analysis/reachability/check.ts';
+import { sketchFromText } from '#analysis/reachability/examples.ts';
+import type { ReachabilityResult } from '#analysis/reachability/check.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { isLoadFailure } from '#web/store/load-failure.ts';
-import { presentDrawing } from '#web/store/present-drawing.ts';
-import type { PossibleState } from '#web/store/state.ts';
+import { sketchCluster } from '#web/store/present-drawing.ts';
+import type { ReachabilityState } from '#web/store/state.ts';
 
-export function possibleActions({ env, store, send }: ActionContext) {
+export function reachabilityActions({ env, store, send }: ActionContext) {
   let end: (() => void) | undefined;
-  const set = (possible: Partial<PossibleState>): void => {
+  const set = (possible: Partial<ReachabilityState>): void => {
     store.setState((state) => ({ possible: { ...state.possible, ...possible } }));
   };
-  const draw = (drawing: StateSketch, about?: PossibleState['about']): void => {
+  const draw = (drawing: StateSketch, about?: ReachabilityState['about']): void => {
     end?.();
     set({ drawing, about, answer: undefined });
   };
@@ -24,7 +24,7 @@ export function possibleActions({ env, store, send }: ActionContext) {
     const members = store.getState().frame?.members.filter(({ learner }) => !learner) ?? [];
     const from = Math.max(1, ...members.map(({ firstIndex }) => firstIndex));
     const to = Math.max(from, ...members.map(({ lastIndex }) => lastIndex));
-    const present = presentDrawing(members, await env.controller.log({ from, to }));
+    const present = sketchCluster(members, await env.controller.log({ from, to }));
     if (present === undefined) set({ about: 'too-much' });
     else draw(present.drawing, { leftOut: present.leftOut, lower: present.lower });
   };
@@ -33,20 +33,20 @@ export function possibleActions({ env, store, send }: ActionContext) {
     draw,
     /** Opens the sketch editor with a state given as text. */
     drawText: (text: string) => {
-      draw(drawn(text), undefined);
+      draw(sketchFromText(text), undefined);
       store.setState({ dialog: 'possible' });
     },
     /** Sketches the running cluster's state. */
     drawPresent: () => send(drawPresent()),
     /** Checks whether the sketched state is reachable. */
-    askPossible: () => {
+    checkSketchReachability: () => {
       const { drawing } = store.getState().possible;
       end?.();
-      const asked = env.judgeDrawing(drawing);
+      const asked = env.checkSketch(drawing);
       end = asked.end;
       set({ answer: 'asked' });
       // Treat a failed search as inconclusive.
-      const found = asked.answer.catch((error: unknown): Answer | undefined => {
+      const found = asked.answer.catch((error: unknown): ReachabilityResult | undefined => {
         if (!isLoadFailure(error)) return { type: 'not-found', steps: 0 };
         store.setState({ loadFailed: true });
         return undefined;

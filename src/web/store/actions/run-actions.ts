@@ -3,13 +3,13 @@
 import { hostPortOf } from '#base/text/host-ports.ts';
 import type { BootOptions, SimController, LogQuery, Update } from '#protocol/controller.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
-import { readView, type SharedLook } from '#web/store/shared-view.ts';
+import { readView, type SharedViewState } from '#web/store/shared-view.ts';
 import { withUpdate } from '#web/store/updates.ts';
 
 /** Restores the view that a shared run was exported with. */
-function openLook(
+function restoreSharedView(
   { exclusively, prefer, send }: ActionContext,
-  { at, playing, takes, preferences }: SharedLook,
+  { at, playing, takes, preferences }: SharedViewState,
 ): void {
   prefer(preferences);
   if (at === undefined) return;
@@ -32,7 +32,7 @@ export function runActions(tools: ActionContext) {
   const receive = (update: Update): void => {
     clock.anchor(update.frame, env.wall());
     store.setState((state) => withUpdate(state, update));
-    if (update.opened !== undefined) openLook(tools, readView(update.opened));
+    if (update.opened !== undefined) restoreSharedView(tools, readView(update.opened));
     onUpdate();
   };
   return {

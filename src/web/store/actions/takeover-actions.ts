@@ -6,14 +6,14 @@
 import type { ManualAction } from '#base/manual-action.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
-import { withPlayers, type Grade } from '#web/store/takeover-game.ts';
+import { withPlayers, type TakeoverDifficulty } from '#web/store/takeover-game.ts';
 import type { DecisionPrompt } from '#protocol/takeover.ts';
 
 /**
  * Returns the pending prompt, or undefined while viewing the past or while feedback on the last
  * answer is shown.
  */
-export const askedNow = ({
+export const pendingPrompt = ({
   takeover,
   frame,
   game,
@@ -38,7 +38,7 @@ export function takeoverActions({ env, store, send }: ActionContext) {
       store.setState(({ game }) => ({ game: { ...game, isTold: false } }));
     },
     handBack: () => send(controller.handBack()),
-    setGrade: (grade: Grade) => {
+    setGrade: (grade: TakeoverDifficulty) => {
       store.setState(({ game }) => ({ game: { ...game, grade } }));
     },
     setPlayers: (count: number) => {

@@ -4,7 +4,7 @@ import {
   BLOCK_LINES,
   EMPTY_TERMINAL,
   linesOf,
-  searchTyped,
+  searchInputHistory,
   TERMINAL_LINES_MAX,
   transcriptText,
   withOutput,
@@ -79,10 +79,10 @@ describe('terminal actions', () => {
 
   it('searches history from newest to oldest', () => {
     const typed = ['etcdctl put a 1', 'play kill leader', 'etcdctl put b 2'];
-    expect(searchTyped(typed, 'put', 0)).toBe('etcdctl put b 2');
-    expect(searchTyped(typed, 'put', 1)).toBe('etcdctl put a 1');
-    expect(searchTyped(typed, 'put', 2)).toBeUndefined();
-    expect(searchTyped(typed, '', 0)).toBeUndefined();
+    expect(searchInputHistory(typed, 'put', 0)).toBe('etcdctl put b 2');
+    expect(searchInputHistory(typed, 'put', 1)).toBe('etcdctl put a 1');
+    expect(searchInputHistory(typed, 'put', 2)).toBeUndefined();
+    expect(searchInputHistory(typed, '', 0)).toBeUndefined();
   });
 
   it("sets needsTime when a click's command is waiting, and clears it on play", () => {

@@ -141,7 +141,7 @@ export function writePreferences(
 }
 
 /** Deletes the stored preferences. */
-export function forgetPreferences(storage: PreferenceStorage | undefined): void {
+export function deletePreferences(storage: PreferenceStorage | undefined): void {
   try {
     storage?.removeItem(NAME);
   } catch {

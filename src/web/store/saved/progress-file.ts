@@ -15,16 +15,16 @@ import {
 } from '#web/store/saved/course-progress.ts';
 
 const MARK = 'etcd-playground course';
-const FORM = 1;
+const FORMAT_VERSION = 1;
 
 /** Returns true if the text starts like a progress file. */
 export const isProgressFile = (text: string): boolean =>
   text.trimStart().startsWith('{') && text.slice(0, 200).includes(`"${MARK}"`);
 
 export const progressToFile = ({ lessons, last }: CourseProgress): string =>
-  `${JSON.stringify({ [MARK]: FORM, last, lessons }, undefined, 2)}\n`;
+  `${JSON.stringify({ [MARK]: FORMAT_VERSION, last, lessons }, undefined, 2)}\n`;
 
-export type ReadProgress =
+export type ProgressFileResult =
   | {
       readonly type: 'ok';
       readonly lessons: CourseProgress['lessons'];
@@ -32,9 +32,9 @@ export type ReadProgress =
     }
   | { readonly type: 'error'; readonly where: string; readonly message: string };
 
-const wrong = (where: string, message: string): ReadProgress => ({ type: 'error', where, message });
+const wrong = (where: string, message: string): ProgressFileResult => ({ type: 'error', where, message });
 
-export function readProgressFile(text: string): ReadProgress {
+export function readProgressFile(text: string): ProgressFileResult {
   let file: Readonly<Record<string, unknown>>;
   try {
     file = fieldsOf(JSON.parse(text));
@@ -42,8 +42,8 @@ export function readProgressFile(text: string): ReadProgress {
     return wrong('', 'it is progress in the course, but its JSON is damaged or cut short');
   }
   if (typeof file[MARK] === 'object') return wrong(MARK, 'it must be a number');
-  if (file[MARK] !== FORM)
-    return wrong(MARK, `this page reads form ${FORM}, not ${JSON.stringify(file[MARK])}`);
+  if (file[MARK] !== FORMAT_VERSION)
+    return wrong(MARK, `this page reads form ${FORMAT_VERSION}, not ${JSON.stringify(file[MARK])}`);
   const { lessons, last } = file;
   if (typeof lessons !== 'object' || lessons === null || Array.isArray(lessons))
     return wrong('lessons', 'it must hold the lessons by their names');

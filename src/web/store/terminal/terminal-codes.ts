@@ -10,14 +10,14 @@ const CODE =
 /**
  * Matches an incomplete trailing escape sequence, or a carriage return that may be part of CRLF.
  */
-const BEGUN = /(?:\r|\u001b(?:\[[0-?]*[ -/]*|\][^\u0007\u001b]*\u001b?|[ -/]*))$/;
+const INCOMPLETE_CODE = /(?:\r|\u001b(?:\[[0-?]*[ -/]*|\][^\u0007\u001b]*\u001b?|[ -/]*))$/;
 const UNSEEN = /[\u0000-\u0008\u000b\u000c\u000e-\u001f\u007f]/g;
 /* eslint-enable no-control-regex */
 
 /** Maximum length of an incomplete escape sequence. Longer ones are discarded. */
 const CODE_MAX = 200;
 
-export interface Printed {
+export interface ParsedOutput {
   /** Whether the screen was cleared before this text. */
   readonly clears: boolean;
   readonly text: string;
@@ -26,8 +26,8 @@ export interface Printed {
 }
 
 /** Parses a chunk of program output. */
-export function readPrinted(text: string): Printed {
-  const begun = BEGUN.exec(text)?.[0] ?? '';
+export function parseTerminalOutput(text: string): ParsedOutput {
+  const begun = INCOMPLETE_CODE.exec(text)?.[0] ?? '';
   const held = begun.length > CODE_MAX ? '' : begun;
   const whole = text.slice(0, text.length - begun.length);
   const pieces = whole.split(CLEAR);
@@ -39,7 +39,7 @@ export function readPrinted(text: string): Printed {
 }
 
 /** Applies carriage returns, so that text after each one overwrites the start of the line. */
-export const overwritten = (line: string): string =>
+export const applyCarriageReturns = (line: string): string =>
   line.includes('\r')
     ? line.split('\r').reduce((seen, part) => part + seen.slice(part.length))
     : line;

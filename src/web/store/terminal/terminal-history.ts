@@ -3,7 +3,7 @@
  * adding one changes and rerenders only the last block, however long the scrollback is.
  */
 
-import { overwritten, readPrinted } from '#web/store/terminal/terminal-codes.ts';
+import { applyCarriageReturns, parseTerminalOutput } from '#web/store/terminal/terminal-codes.ts';
 
 /** `input` is a typed line, and `click` is a command echoed for a UI action. */
 export type TerminalLineKind = 'input' | 'click' | 'output' | 'error';
@@ -82,7 +82,7 @@ function extended(state: TerminalState, text: string): TerminalState {
   const block = state.blocks.at(-1);
   const line = block?.lines.at(-1);
   if (block === undefined || line === undefined) return state;
-  const lines = [...block.lines.slice(0, -1), { ...line, text: overwritten(line.text + text) }];
+  const lines = [...block.lines.slice(0, -1), { ...line, text: applyCarriageReturns(line.text + text) }];
   return { ...state, blocks: [...state.blocks.slice(0, -1), { ...block, lines }] };
 }
 
@@ -102,7 +102,7 @@ export function withEntered(
 
 /** Adds a chunk of output, which may start or end mid-line. */
 export function withOutput(before: TerminalState, printed: string, stderr: boolean): TerminalState {
-  const { clears, text, held } = readPrinted(before.held + printed);
+  const { clears, text, held } = parseTerminalOutput(before.held + printed);
   const state = {
     ...before,
     held,
@@ -117,7 +117,7 @@ export function withOutput(before: TerminalState, printed: string, stderr: boole
   const goesOn = state.open && lastLine(state)?.kind === kind;
   const [first, ...rest] = pieces;
   const seen = (lines: readonly NewLine[]): readonly NewLine[] =>
-    lines.map((line) => ({ ...line, text: overwritten(line.text) }));
+    lines.map((line) => ({ ...line, text: applyCarriageReturns(line.text) }));
   const next = goesOn
     ? appended(extended(state, first?.text ?? ''), seen(rest))
     : appended(state, seen(pieces));
@@ -149,7 +149,7 @@ export function transcriptText(state: TerminalState): string {
 }
 
 /** Returns the most recent history line containing `text`, after skipping `skip` matches. */
-export function searchTyped(
+export function searchInputHistory(
   typed: readonly string[],
   text: string,
   skip: number,

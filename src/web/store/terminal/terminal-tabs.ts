@@ -27,7 +27,7 @@ export interface TerminalTabs {
   readonly split: boolean;
 }
 
-export const FIRST_TABS: TerminalTabs = {
+export const INITIAL_TABS: TerminalTabs = {
   tabs: [{ name: MAIN_TERMINAL, screen: EMPTY_TERMINAL }],
   active: MAIN_TERMINAL,
   split: false,

@@ -1,6 +1,6 @@
 /** Test store backed by a fake controller that records its calls. */
 import type { Environment } from '#web/store/actions/action-context.ts';
-import { PLAIN_MEMBER } from '#protocol/plain-member.ts';
+import { DEFAULT_MEMBER_VIEW } from '#protocol/plain-member.ts';
 import type { SimController, Update } from '#protocol/controller.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 import type { Frame, MemberView } from '#protocol/frame.ts';
@@ -13,7 +13,7 @@ import { createPlayground, type Playground } from '#web/store/playground.ts';
 export const PATIENCE = 60_000;
 
 export const member = (number: number): MemberView => ({
-  ...PLAIN_MEMBER,
+  ...DEFAULT_MEMBER_VIEW,
   name: `etcd-${number}`,
   id: `${number}`,
   number,
@@ -126,7 +126,7 @@ export function testPlayground({
     prefersDark: false,
     readSnapshot: () => ({ answer: new Promise(() => undefined), end: () => undefined }),
     judgeHistory: () => ({ answer: new Promise(() => undefined), end: () => undefined }),
-    judgeDrawing: () => ({ answer: new Promise(() => undefined), end: () => undefined }),
+    checkSketch: () => ({ answer: new Promise(() => undefined), end: () => undefined }),
     findDecision: () => ({ answer: new Promise(() => undefined), end: () => undefined }),
     readIncident: () => ({ answer: new Promise(() => undefined), end: () => undefined }),
     lessons: {

@@ -21,7 +21,7 @@ const FILTERS: Scope['functions'] = new Map(
 );
 
 /** @param now Unix time in seconds. */
-export const definedFunctions = (now: number): Scope['functions'] =>
+export const preludeFunctions = (now: number): Scope['functions'] =>
   new Map([
     ...FILTERS,
     ['now/0', { parameters: [], body: { type: 'literal', value: now }, scope }],

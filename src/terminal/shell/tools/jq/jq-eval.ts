@@ -1,21 +1,21 @@
 /** Evaluates a jq filter, yielding its results in order. */
 
-import { called, recurse, type Run } from '#terminal/shell/tools/jq/jq-functions.ts';
-import { assigned, inside, placeFunction } from '#terminal/shell/tools/jq/jq-paths.ts';
+import { callBuiltin, recurse, type FilterRunner } from '#terminal/shell/tools/jq/jq-functions.ts';
+import { evaluateAssignment, childPaths, callPathFunction } from '#terminal/shell/tools/jq/jq-paths.ts';
 import type { JqNode, JqPattern } from '#terminal/shell/tools/jq/jq-parse.ts';
-import { SEARCHING, searching } from '#terminal/shell/tools/jq/jq-search.ts';
+import { REGEX_FUNCTIONS, callRegexFunction } from '#terminal/shell/tools/jq/jq-search.ts';
 import {
-  combined,
+  applyOperator,
   first,
-  formatted,
-  indexed,
+  applyFormat,
+  indexValue,
   isList,
   isTrue,
-  JqProblem,
-  JqUnknown,
+  JqError,
+  JqUndefinedError,
   kindOf,
   numberOf,
-  type Results,
+  type JqResults,
 } from '#terminal/shell/tools/jq/jq-values.ts';
 import type { Json } from '#terminal/shell/tools/jq/json-text.ts';
 
@@ -44,9 +44,9 @@ const FOR_EACH_VALUE = /^(?:contains|inside|startswith|endswith|has)$/;
 const DEPTH_MAX = 500;
 const TEXTS_MAX = 1_000_000;
 
-export function* evaluateJq(node: JqNode, input: Json, scope: Scope, depth = 0): Results {
-  if (depth > DEPTH_MAX) throw new JqProblem('nested too deeply');
-  const run = (inner: JqNode, value: Json = input): Results =>
+export function* evaluateJq(node: JqNode, input: Json, scope: Scope, depth = 0): JqResults {
+  if (depth > DEPTH_MAX) throw new JqError('nested too deeply');
+  const run = (inner: JqNode, value: Json = input): JqResults =>
     evaluateJq(inner, value, scope, depth + 1);
   const bound = (pattern: JqPattern, value: Json): Scope => ({
     ...scope,
@@ -71,10 +71,10 @@ export function* evaluateJq(node: JqNode, input: Json, scope: Scope, depth = 0):
         const ends =
           typeof part === 'string'
             ? [part]
-            : Array.from(run(part), (value) => formatted(node.format, value));
+            : Array.from(run(part), (value) => applyFormat(node.format, value));
         const begun = texts;
         if (begun.length * ends.length > TEXTS_MAX)
-          throw new JqProblem(`a string has at most ${TEXTS_MAX} results here`);
+          throw new JqError(`a string has at most ${TEXTS_MAX} results here`);
         texts = ends.flatMap((end) => begun.map((text) => text + end));
       }
       yield* texts;
@@ -88,20 +88,20 @@ export function* evaluateJq(node: JqNode, input: Json, scope: Scope, depth = 0):
             from === null ||
             kindOf(from) === (typeof at === 'string' ? 'object' : 'array')
           )
-            yield indexed(from, at, node.quiet);
+            yield indexValue(from, at, node.quiet);
       return;
     case 'slice':
       for (const from of run(node.from)) {
         const place = (b: JqNode | undefined, open: number): number =>
           b === undefined ? open : Number(first(run(b)) ?? open);
         if (from !== null && typeof from !== 'string' && !isList(from))
-          throw new JqProblem(`Cannot index ${kindOf(from)} with object`);
+          throw new JqError(`Cannot index ${kindOf(from)} with object`);
         yield from?.slice(place(node.start, 0), Math.ceil(place(node.end, Infinity))) ?? null;
       }
       return;
     case 'iterate':
       for (const from of run(node.from))
-        for (const [, value] of inside([], from, node.quiet)) yield value;
+        for (const [, value] of childPaths([], from, node.quiet)) yield value;
       return;
     case 'pipe':
       for (const value of run(node.left)) yield* run(node.right, value);
@@ -124,10 +124,10 @@ export function* evaluateJq(node: JqNode, input: Json, scope: Scope, depth = 0):
     }
     case 'binary':
       for (const right of run(node.right))
-        for (const left of run(node.left)) yield combined(node.operator, left, right);
+        for (const left of run(node.left)) yield applyOperator(node.operator, left, right);
       return;
     case 'assign':
-      yield* assigned(node, input, run);
+      yield* evaluateAssignment(node, input, run);
       return;
     case 'negate':
       for (const value of run(node.of)) yield -numberOf(value);
@@ -140,7 +140,7 @@ export function* evaluateJq(node: JqNode, input: Json, scope: Scope, depth = 0):
       return;
     case 'variable': {
       const value = scope.variables.get(node.name);
-      if (value === undefined) throw new JqProblem(`$${node.name} is not defined`);
+      if (value === undefined) throw new JqError(`$${node.name} is not defined`);
       yield value;
       return;
     }
@@ -155,7 +155,7 @@ export function* evaluateJq(node: JqNode, input: Json, scope: Scope, depth = 0):
       try {
         yield* run(node.body);
       } catch (error) {
-        if (!(error instanceof JqProblem) || error instanceof JqUnknown) throw error;
+        if (!(error instanceof JqError) || error instanceof JqUndefinedError) throw error;
         if (node.handler !== undefined) yield* run(node.handler, error.message);
       }
       return;
@@ -180,18 +180,18 @@ export function* evaluateJq(node: JqNode, input: Json, scope: Scope, depth = 0):
       const own = scope.functions.get(`${node.name}/${node.args.length}`);
       if (own === undefined && (node.name === 'input' || node.name === 'inputs'))
         yield* takeInputs(node.name, scope);
-      else if (own === undefined && SEARCHING.test(node.name))
-        yield* searching(node.name, node.args, input, run);
+      else if (own === undefined && REGEX_FUNCTIONS.test(node.name))
+        yield* callRegexFunction(node.name, node.args, input, run);
       else if (own === undefined && FOR_EACH_VALUE.test(node.name) && node.args[0] !== undefined) {
         const [given] = node.args;
         for (const value of run(given))
-          yield* called(node.name, node.args, input, function* (inner, other) {
+          yield* callBuiltin(node.name, node.args, input, function* (inner, other) {
             yield* inner === given ? [value] : run(inner, other);
           });
       } else if (own === undefined)
         yield* (
-          placeFunction(node.name, node.args, input, run) ??
-          called(node.name, node.args, input, run)
+          callPathFunction(node.name, node.args, input, run) ??
+          callBuiltin(node.name, node.args, input, run)
         );
       else yield* evaluateJq(own.body, input, withArguments(own, node, scope, run), depth + 1);
     }
@@ -199,8 +199,8 @@ export function* evaluateJq(node: JqNode, input: Json, scope: Scope, depth = 0):
 }
 
 function takeInputs(name: string, { inputs }: Scope): readonly Json[] {
-  if (inputs === undefined) throw new JqProblem(`${name} needs -n here`);
-  if (name === 'input' && inputs.length === 0) throw new JqProblem('No more inputs');
+  if (inputs === undefined) throw new JqError(`${name} needs -n here`);
+  if (name === 'input' && inputs.length === 0) throw new JqError('No more inputs');
   return inputs.splice(0, name === 'input' ? 1 : inputs.length);
 }
 
@@ -224,7 +224,7 @@ function withArguments(
   own: Closure,
   { name, args }: Extract<JqNode, { readonly type: 'call' }>,
   caller: Scope,
-  run: Run,
+  run: FilterRunner,
 ): Scope {
   if (own.isArgument === true) return own.scope;
   const variables = new Map(own.scope.variables);
@@ -240,17 +240,17 @@ function withArguments(
 
 function* objects(
   entries: readonly (readonly [JqNode, JqNode])[],
-  run: Run,
+  run: FilterRunner,
   made: ReadonlyMap<string, Json>,
   at: number,
-): Results {
+): JqResults {
   const entry = entries[at];
   if (entry === undefined) {
     yield made;
     return;
   }
   for (const key of run(entry[0])) {
-    if (typeof key !== 'string') throw new JqProblem(`Object keys must be strings`);
+    if (typeof key !== 'string') throw new JqError(`Object keys must be strings`);
     for (const value of run(entry[1]))
       yield* objects(entries, run, new Map([...made, [key, value]]), at + 1);
   }

@@ -2,45 +2,45 @@
 
 import type { JqNode } from '#terminal/shell/tools/jq/jq-parse.ts';
 import {
-  combined,
+  applyOperator,
   contains,
-  described,
+  describeJqValue,
   first,
-  formatted,
-  indexed,
+  applyFormat,
+  indexValue,
   isList,
   isObject,
   isTrue,
   JqHalt,
-  JqProblem,
-  JqUnknown,
+  JqError,
+  JqUndefinedError,
   keysOf,
   kindOf,
   lengthOf,
   listOf,
   numberOf,
-  order,
+  compareJson,
   textOf,
-  type Results,
+  type JqResults,
 } from '#terminal/shell/tools/jq/jq-values.ts';
 import { utf8 } from '#base/bytes.ts';
 import {
-  jsonText,
-  JsonProblem,
+  formatJqJson,
+  InvalidJsonError,
   readJsonTexts,
   type Json,
 } from '#terminal/shell/tools/jq/json-text.ts';
-import { daysUntil, formatDate } from '#terminal/text/dates.ts';
+import { daysSinceEpoch, formatDate } from '#terminal/text/dates.ts';
 
 /** Runs a filter on `value`, which defaults to the current input. */
-export type Run = (node: JqNode, value?: Json) => Results;
+export type FilterRunner = (node: JqNode, value?: Json) => JqResults;
 
 const DEPTH_MAX = 500;
 const RANGE_MAX = 1_000_000;
 
 /** Yields a value and all its descendants. */
-export function* recurse(value: Json, depth: number): Results {
-  if (depth > DEPTH_MAX) throw new JqProblem('nested too deeply');
+export function* recurse(value: Json, depth: number): JqResults {
+  if (depth > DEPTH_MAX) throw new JqError('nested too deeply');
   yield value;
   if (isList(value)) for (const item of value) yield* recurse(item, depth + 1);
   else if (isObject(value)) for (const item of value.values()) yield* recurse(item, depth + 1);
@@ -62,16 +62,16 @@ const SECONDS_MAX = 1e12;
 
 function dateText(seconds: Json, format: string): string {
   if (!(Math.abs(numberOf(seconds)) < SECONDS_MAX))
-    throw new JqProblem(`${described(seconds)} is no time`);
+    throw new JqError(`${describeJqValue(seconds)} is no time`);
   return formatDate(numberOf(seconds) * 1000, 0, format);
 }
 
 function secondsOf(date: Json): number {
   const found = /^(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)Z$/.exec(textOf(date));
   if (found === null)
-    throw new JqProblem(`date "${textOf(date)}" does not match format "%Y-%m-%dT%H:%M:%SZ"`);
+    throw new JqError(`date "${textOf(date)}" does not match format "%Y-%m-%dT%H:%M:%SZ"`);
   const [, year = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0] = found.map(Number);
-  return daysUntil(year, month, day) * 86_400 + hour * 3600 + minute * 60 + second;
+  return daysSinceEpoch(year, month, day) * 86_400 + hour * 3600 + minute * 60 + second;
 }
 
 const PLAIN: Readonly<Record<string, (input: Json) => Json>> = {
@@ -81,9 +81,9 @@ const PLAIN: Readonly<Record<string, (input: Json) => Json>> = {
   values: (v) => v,
   not: (v) => !isTrue(v),
   type: kindOf,
-  add: (v) => listOf(v).reduce<Json>((sum, x) => combined('+', sum, x), null),
-  tostring: (v) => (typeof v === 'string' ? v : jsonText(v, 0)),
-  tojson: (v) => jsonText(v, 0),
+  add: (v) => listOf(v).reduce<Json>((sum, x) => applyOperator('+', sum, x), null),
+  tostring: (v) => (typeof v === 'string' ? v : formatJqJson(v, 0)),
+  tojson: (v) => formatJqJson(v, 0),
   ascii_downcase: (v) => textOf(v).replace(/[A-Z]/g, (ch) => ch.toLowerCase()),
   ascii_upcase: (v) => textOf(v).replace(/[a-z]/g, (ch) => ch.toUpperCase()),
   reverse: (v) =>
@@ -124,22 +124,22 @@ const PLAIN: Readonly<Record<string, (input: Json) => Json>> = {
   from_entries: (v) =>
     new Map(
       listOf(v).map((e) => [
-        textOf(indexed(e, 'key', true) ?? indexed(e, 'name', true) ?? indexed(e, 'Key', true)),
-        indexed(e, 'value', true) ?? indexed(e, 'Value', true),
+        textOf(indexValue(e, 'key', true) ?? indexValue(e, 'name', true) ?? indexValue(e, 'Key', true)),
+        indexValue(e, 'value', true) ?? indexValue(e, 'Value', true),
       ]),
     ),
   tonumber: (v) => {
     if (typeof v !== 'string') return numberOf(v);
     if (v.trim() === '' || !Number.isFinite(Number(v)))
-      throw new JqProblem(`${described(v)} cannot be parsed as a number`);
+      throw new JqError(`${describeJqValue(v)} cannot be parsed as a number`);
     return /^-?\d+$/.test(v) && !Number.isSafeInteger(Number(v)) ? BigInt(v) : Number(v);
   },
   fromjson: (v) => {
     try {
       return readJsonTexts(textOf(v))[0] ?? null;
     } catch (error) {
-      if (error instanceof JsonProblem)
-        throw new JqProblem(`${error.message} (while parsing '${textOf(v)}')`);
+      if (error instanceof InvalidJsonError)
+        throw new JqError(`${error.message} (while parsing '${textOf(v)}')`);
       throw error;
     }
   },
@@ -149,23 +149,23 @@ const PLAIN: Readonly<Record<string, (input: Json) => Json>> = {
 function keyed(
   input: Json,
   by: JqNode | undefined,
-  run: Run,
+  run: FilterRunner,
 ): readonly { readonly key: Json; readonly value: Json }[] {
   const pairs = listOf(input).map((value) => ({
     key: by === undefined ? value : [...run(by, value)],
     value,
   }));
-  return pairs.toSorted((a, b) => order(a.key, b.key));
+  return pairs.toSorted((a, b) => compareJson(a.key, b.key));
 }
 
 /**
  * Calls a built-in function.
- * @throws JqProblem
+ * @throws JqError
  */
-export function* called(name: string, args: readonly JqNode[], input: Json, run: Run): Results {
+export function* callBuiltin(name: string, args: readonly JqNode[], input: Json, run: FilterRunner): JqResults {
   const [a, b] = args;
   if (name.startsWith('@')) {
-    yield formatted(name, input);
+    yield applyFormat(name, input);
     return;
   }
   const plain = Object.hasOwn(PLAIN, name) ? PLAIN[name] : undefined;
@@ -183,7 +183,7 @@ export function* called(name: string, args: readonly JqNode[], input: Json, run:
     case 'empty':
       return;
     case 'error':
-      throw new JqProblem(formatted('', a === undefined ? input : argument()));
+      throw new JqError(applyFormat('', a === undefined ? input : argument()));
     case 'select':
       if (a !== undefined) for (const test of run(a)) if (isTrue(test)) yield input;
       return;
@@ -246,12 +246,12 @@ export function* called(name: string, args: readonly JqNode[], input: Json, run:
     case 'IN':
       if (a !== undefined)
         yield (b === undefined ? [input] : [...run(b)]).some((x) =>
-          [...run(a)].some((y) => order(x, y) === 0),
+          [...run(a)].some((y) => compareJson(x, y) === 0),
         );
       return;
     case 'join':
       yield listOf(input)
-        .map((v) => (v === null ? '' : typeof v === 'string' ? v : jsonText(v, 0)))
+        .map((v) => (v === null ? '' : typeof v === 'string' ? v : formatJqJson(v, 0)))
         .join(textOf(argument()));
       return;
     case 'sort':
@@ -272,7 +272,7 @@ export function* called(name: string, args: readonly JqNode[], input: Json, run:
       const groups: { readonly key: Json; readonly values: Json[] }[] = [];
       for (const { key, value } of keyed(input, a, run)) {
         const last = groups.at(-1);
-        if (last !== undefined && order(last.key, key) === 0) last.values.push(value);
+        if (last !== undefined && compareJson(last.key, key) === 0) last.values.push(value);
         else groups.push({ key, values: [value] });
       }
       yield groups.map(({ values }) => (name === 'group_by' ? values : (values[0] ?? null)));
@@ -298,7 +298,7 @@ export function* called(name: string, args: readonly JqNode[], input: Json, run:
         b === undefined ? [0, Number(argument())] : [Number(argument()), Number(first(run(b)))];
       const step = args[2] === undefined ? 1 : Number(first(run(args[2])));
       const count = step === 0 ? 0 : (to - from) / step;
-      if (count > RANGE_MAX) throw new JqProblem(`range makes at most ${RANGE_MAX} numbers here`);
+      if (count > RANGE_MAX) throw new JqError(`range makes at most ${RANGE_MAX} numbers here`);
       for (let n = 0; n < count; n++) yield from + n * step;
       return;
     }
@@ -323,7 +323,7 @@ export function* called(name: string, args: readonly JqNode[], input: Json, run:
         const wantedItem = argument();
         const row = isList(wantedItem) ? wantedItem : [wantedItem];
         const places = input.flatMap((_, i) =>
-          order(input.slice(i, i + row.length), row) === 0 ? [i] : [],
+          compareJson(input.slice(i, i + row.length), row) === 0 ? [i] : [],
         );
         yield (name === 'index' ? places[0] : places.at(-1)) ?? null;
         return;
@@ -337,10 +337,10 @@ export function* called(name: string, args: readonly JqNode[], input: Json, run:
       throw new JqHalt('', 0);
     case 'halt_error':
       throw new JqHalt(
-        typeof input === 'string' ? input : `${jsonText(input, 0)}\n`,
+        typeof input === 'string' ? input : `${formatJqJson(input, 0)}\n`,
         numberOf(argument() ?? 5),
       );
     default:
-      throw new JqUnknown(`${name}/${args.length} is not defined (or not supported here)`);
+      throw new JqUndefinedError(`${name}/${args.length} is not defined (or not supported here)`);
   }
 }

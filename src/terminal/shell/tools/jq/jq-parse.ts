@@ -66,7 +66,7 @@ export type JqNode =
 /** The variables bound by `as`, each with the filter that extracts its part of the value. */
 export type JqPattern = readonly (readonly [name: string, part: JqNode])[];
 
-class Trouble extends Error {}
+class JqSyntaxError extends Error {}
 
 const TOKEN =
   /\s*(?:("(?:[^"\\]|\\.)*")|(@\w+)|(\$\w+)|(\d+(?:\.\d+)?(?:[eE][+-]?\d+)?)|([A-Za-z_]\w*)|(\.\.|\/\/=|[|+\-*/%]=|\/\/|==|!=|<=|>=|\?|[.[\](){}|,:;+\-*/%<>=]))/y;
@@ -77,10 +77,10 @@ const DEPTH_MAX = 100;
 export function parseJq(text: string): JqNode | string {
   try {
     if (text.length > LENGTH_MAX)
-      throw new Trouble(`a filter has at most ${LENGTH_MAX} characters`);
+      throw new JqSyntaxError(`a filter has at most ${LENGTH_MAX} characters`);
     return new Parser(text).whole();
   } catch (error) {
-    if (error instanceof Trouble) return error.message;
+    if (error instanceof JqSyntaxError) return error.message;
     throw error;
   }
 }
@@ -102,7 +102,7 @@ function tokensOf(text: string): readonly string[] {
     }
     const match = TOKEN.exec(text);
     if (match === null)
-      throw new Trouble(`syntax error at ${JSON.stringify(text.slice(at).trim().slice(0, 10))}`);
+      throw new JqSyntaxError(`syntax error at ${JSON.stringify(text.slice(at).trim().slice(0, 10))}`);
     const token = match[0].trim();
     // A name is a field access only if it directly follows the dot, unlike in `else . end`.
     out.push(token === '.' && /\s/.test(text[TOKEN.lastIndex] ?? '') ? ALONE : token);
@@ -125,7 +125,7 @@ function readString(text: string, start: number): string {
     }
     at--;
   }
-  throw new Trouble('unterminated string');
+  throw new JqSyntaxError('unterminated string');
 }
 
 const LEVELS: readonly (readonly string[])[] = [
@@ -151,7 +151,7 @@ class Parser {
     if (this.#tokens.length === 0) return IDENTITY;
     const node = this.#pipe();
     if (this.#at < this.#tokens.length)
-      throw new Trouble(`syntax error, unexpected ${this.#peek() ?? ''}`);
+      throw new JqSyntaxError(`syntax error, unexpected ${this.#peek() ?? ''}`);
     return node;
   }
 
@@ -167,13 +167,13 @@ class Parser {
 
   #expect(token: string): void {
     if (!this.#take(token))
-      throw new Trouble(
+      throw new JqSyntaxError(
         `syntax error, unexpected ${this.#peek() ?? 'end of the filter'}, expected ${token}`,
       );
   }
 
   #pipe(): JqNode {
-    if (++this.#depth > DEPTH_MAX) throw new Trouble('nested too deeply');
+    if (++this.#depth > DEPTH_MAX) throw new JqSyntaxError('nested too deeply');
     try {
       if (this.#take('def')) return this.#definition();
       const left = this.#comma();
@@ -188,11 +188,11 @@ class Parser {
    * @param from The filter that selects this part of the value.
    */
   #pattern(from: JqNode = IDENTITY, depth = 0): JqPattern {
-    if (depth > DEPTH_MAX) throw new Trouble('nested too deeply');
+    if (depth > DEPTH_MAX) throw new JqSyntaxError('nested too deeply');
     const token = this.#tokens[this.#at++] ?? 'end of the filter';
     if (token.startsWith('$')) return [[token.slice(1), from]];
     if (token !== '[' && token !== '{')
-      throw new Trouble(`syntax error, unexpected ${token}, expected a $name`);
+      throw new JqSyntaxError(`syntax error, unexpected ${token}, expected a $name`);
     const parts: JqPattern[] = [];
     do {
       const key = this.#peek() ?? '';
@@ -302,7 +302,7 @@ class Parser {
         continue;
       }
       if (this.#take('.') && this.#peek() !== '[')
-        throw new Trouble('syntax error, unexpected end of the filter');
+        throw new JqSyntaxError('syntax error, unexpected end of the filter');
       if (this.#take('[')) node = this.#bracket(node);
       else return node;
     }
@@ -330,7 +330,7 @@ class Parser {
 
   #primary(): JqNode {
     const token = this.#tokens[this.#at++];
-    if (token === undefined) throw new Trouble('syntax error, unexpected end of the filter');
+    if (token === undefined) throw new JqSyntaxError('syntax error, unexpected end of the filter');
     if (token === '.')
       return /^[A-Za-z_"]/.test(this.#peek() ?? '') ? this.#field(IDENTITY) : IDENTITY;
     if (token === ALONE) return IDENTITY;
@@ -368,9 +368,9 @@ class Parser {
       return { type: 'try', body, handler: this.#take('catch') ? this.#postfix() : undefined };
     }
     if (token === 'reduce' || token === 'foreach') return this.#fold(token);
-    if (/^(import|include|label)$/.test(token)) throw new Trouble(`${token} is not supported here`);
+    if (/^(import|include|label)$/.test(token)) throw new JqSyntaxError(`${token} is not supported here`);
     if (/^[A-Za-z_]/.test(token)) return this.#call(token);
-    throw new Trouble(`syntax error, unexpected ${token}`);
+    throw new JqSyntaxError(`syntax error, unexpected ${token}`);
   }
 
   #conditional(): JqNode {
@@ -413,7 +413,7 @@ class Parser {
         key = token.startsWith('"') ? this.#text(token, '') : { type: 'literal', value: token };
         fallback = { type: 'index', from: IDENTITY, at: key, quiet: false };
       } else
-        throw new Trouble(
+        throw new JqSyntaxError(
           `syntax error, unexpected ${token === '' ? 'end of the filter' : token} in an object`,
         );
       entries.push([key, this.#take(':') ? this.#entry() : fallback]);
@@ -458,7 +458,7 @@ function closing(text: string, from: number): number {
     else if (text[at] === ')' && --depth === 0) return at;
     else if (text[at] === '"') at += readString(text, at).length - 1;
   }
-  throw new Trouble('unterminated \\( in a string');
+  throw new JqSyntaxError('unterminated \\( in a string');
 }
 
 function unescape(text: string): string {
@@ -466,6 +466,6 @@ function unescape(text: string): string {
     const value: unknown = JSON.parse(`"${text.replaceAll('\n', '\\n').replaceAll('\t', '\\t')}"`);
     return typeof value === 'string' ? value : text;
   } catch {
-    throw new Trouble(`bad escape in a string: ${text}`);
+    throw new JqSyntaxError(`bad escape in a string: ${text}`);
   }
 }

@@ -1,36 +1,36 @@
 /** jq path expressions, used by `=`, `|=`, `+=`, `del` and `paths`. */
 
 import type { JqNode } from '#terminal/shell/tools/jq/jq-parse.ts';
-import type { Run } from '#terminal/shell/tools/jq/jq-functions.ts';
+import type { FilterRunner } from '#terminal/shell/tools/jq/jq-functions.ts';
 import {
-  combined,
-  described,
+  applyOperator,
+  describeJqValue,
   first,
-  indexed,
+  indexValue,
   isList,
   isObject,
   isTrue,
-  JqProblem,
+  JqError,
   kindOf,
-  order,
-  type Results,
+  compareJson,
+  type JqResults,
 } from '#terminal/shell/tools/jq/jq-values.ts';
 import type { Json } from '#terminal/shell/tools/jq/json-text.ts';
 
 /** Keys and indexes, outermost first. */
 type Path = readonly (string | number)[];
 /** A path and the value at that path. */
-type Place = readonly [path: Path, value: Json];
+type PathValue = readonly [path: Path, value: Json];
 
 const LENGTH_MAX = 100_000;
 
 /**
  * Evaluates a filter as a path expression.
- * @throws JqProblem if the filter produces new values.
+ * @throws JqError if the filter produces new values.
  */
-export function* placesOf(node: JqNode, [path, value]: Place, run: Run): Generator<Place, void> {
-  const of = (inner: JqNode, place: Place = [path, value]): Generator<Place, void> =>
-    placesOf(inner, place, run);
+export function* evaluatePaths(node: JqNode, [path, value]: PathValue, run: FilterRunner): Generator<PathValue, void> {
+  const of = (inner: JqNode, place: PathValue = [path, value]): Generator<PathValue, void> =>
+    evaluatePaths(inner, place, run);
   switch (node.type) {
     case 'identity':
       yield [path, value];
@@ -39,12 +39,12 @@ export function* placesOf(node: JqNode, [path, value]: Place, run: Run): Generat
       for (const [outer, from] of of(node.from))
         for (const at of run(node.at, value)) {
           if (typeof at !== 'string' && typeof at !== 'number')
-            throw new JqProblem(`Cannot index ${kindOf(from)} with ${kindOf(at)}`);
-          yield [[...outer, at], from === null ? null : indexed(from, at, node.quiet)];
+            throw new JqError(`Cannot index ${kindOf(from)} with ${kindOf(at)}`);
+          yield [[...outer, at], from === null ? null : indexValue(from, at, node.quiet)];
         }
       return;
     case 'iterate':
-      for (const [outer, from] of of(node.from)) yield* inside(outer, from, node.quiet);
+      for (const [outer, from] of of(node.from)) yield* childPaths(outer, from, node.quiet);
       return;
     case 'recurse':
       yield* below([path, value]);
@@ -68,7 +68,7 @@ export function* placesOf(node: JqNode, [path, value]: Place, run: Run): Generat
       try {
         yield* of(node.body);
       } catch (error) {
-        if (!(error instanceof JqProblem)) throw error;
+        if (!(error instanceof JqError)) throw error;
       }
       return;
     case 'call': {
@@ -80,54 +80,54 @@ export function* placesOf(node: JqNode, [path, value]: Place, run: Run): Generat
     default: // not a path expression
       break;
   }
-  throw new JqProblem(`Invalid path expression with result ${described(first(run(node, value)))}`);
+  throw new JqError(`Invalid path expression with result ${describeJqValue(first(run(node, value)))}`);
 }
 
 /** Evaluates a function call as a path expression, or returns undefined if it is not one. */
 function ofCall(
   { name, args }: Extract<JqNode, { readonly type: 'call' }>,
-  place: Place,
-  run: Run,
-): Iterable<Place> | undefined {
+  place: PathValue,
+  run: FilterRunner,
+): Iterable<PathValue> | undefined {
   const [filter] = args;
   if (name === 'empty') return [];
   if (name === 'recurse' && filter === undefined) return below(place);
   if (name === 'select' && filter !== undefined)
     return [...run(filter, place[1])].filter(isTrue).map(() => place);
   if (name === 'first' && filter !== undefined)
-    return [...placesOf(filter, place, run)].slice(0, 1);
+    return [...evaluatePaths(filter, place, run)].slice(0, 1);
   return undefined;
 }
 
 /** Yields the direct children of an array or object. */
-export function* inside(path: Path, value: Json, isQuiet: boolean): Generator<Place, void> {
+export function* childPaths(path: Path, value: Json, isQuiet: boolean): Generator<PathValue, void> {
   if (isList(value)) for (const [i, item] of value.entries()) yield [[...path, i], item];
   else if (isObject(value)) for (const [key, item] of value) yield [[...path, key], item];
-  else if (!isQuiet) throw new JqProblem(`Cannot iterate over ${described(value)}`);
+  else if (!isQuiet) throw new JqError(`Cannot iterate over ${describeJqValue(value)}`);
 }
 
-function* below(place: Place): Generator<Place, void> {
+function* below(place: PathValue): Generator<PathValue, void> {
   yield place;
-  for (const inner of inside(...place, true)) yield* below(inner);
+  for (const inner of childPaths(...place, true)) yield* below(inner);
 }
 
 const valueAt = (value: Json, path: Path): Json =>
-  path.reduce<Json>((at, key) => (at === null ? null : indexed(at, key, true)), value);
+  path.reduce<Json>((at, key) => (at === null ? null : indexValue(at, key, true)), value);
 
 /** Returns a copy with the value at a path replaced, creating missing containers. */
 function put(value: Json, [key, ...rest]: Path, change: Json): Json {
   if (key === undefined) return change;
   if (typeof key === 'string') {
     if (value !== null && !isObject(value))
-      throw new JqProblem(`Cannot index ${kindOf(value)} with "${key}"`);
+      throw new JqError(`Cannot index ${kindOf(value)} with "${key}"`);
     return new Map([...(value ?? []), [key, put(value?.get(key) ?? null, rest, change)]]);
   }
   if (value !== null && !isList(value))
-    throw new JqProblem(`Cannot index ${kindOf(value)} with number`);
+    throw new JqError(`Cannot index ${kindOf(value)} with number`);
   const list = [...(value ?? [])];
   const at = key < 0 ? list.length + key : key;
-  if (at < 0) throw new JqProblem('Out of bounds negative array index');
-  if (at > LENGTH_MAX) throw new JqProblem('Array index too large');
+  if (at < 0) throw new JqError('Out of bounds negative array index');
+  if (at > LENGTH_MAX) throw new JqError('Array index too large');
   while (list.length < at) list.push(null);
   list[at] = put(list[at] ?? null, rest, change);
   return list;
@@ -136,7 +136,7 @@ function put(value: Json, [key, ...rest]: Path, change: Json): Json {
 function without(value: Json, [key, ...rest]: Path): Json {
   if (key === undefined || value === null) return null;
   if (rest.length > 0) {
-    const inner = indexed(value, key, true);
+    const inner = indexValue(value, key, true);
     return inner === null ? value : put(value, [key], without(inner, rest));
   }
   if (isObject(value)) return new Map([...value].filter(([name]) => name !== key));
@@ -146,15 +146,15 @@ function without(value: Json, [key, ...rest]: Path): Json {
 
 /** Deletes paths from last to first, so that earlier indexes stay valid. */
 const withoutAll = (value: Json, paths: readonly Path[]): Json =>
-  paths.toSorted((a, b) => order(b, a)).reduce(without, value);
+  paths.toSorted((a, b) => compareJson(b, a)).reduce(without, value);
 
 /** Evaluates an assignment, `PATHS operator FILTER`. */
-export function* assigned(
+export function* evaluateAssignment(
   { operator, left, right }: Extract<JqNode, { readonly type: 'assign' }>,
   input: Json,
-  run: Run,
-): Results {
-  const places = [...placesOf(left, [[], input], run)].map(([path]) => path);
+  run: FilterRunner,
+): JqResults {
+  const places = [...evaluatePaths(left, [[], input], run)].map(([path]) => path);
   if (operator === '|=') {
     const gone: Path[] = [];
     let value = input;
@@ -177,18 +177,18 @@ export function* assigned(
             ? isTrue(old)
               ? old
               : operand
-            : combined(sign, old, operand);
+            : applyOperator(sign, old, operand);
       return put(value, path, change);
     }, input);
 }
 
 /** Calls a path-related builtin, or returns undefined for any other name. */
-export function placeFunction(
+export function callPathFunction(
   name: string,
   args: readonly JqNode[],
   input: Json,
-  run: Run,
-): Results | undefined {
+  run: FilterRunner,
+): JqResults | undefined {
   const [a, b] = args;
   const pathOf = (value: Json): Path =>
     isList(value)
@@ -199,7 +199,7 @@ export function placeFunction(
       return one(
         withoutAll(
           input,
-          a === undefined ? [] : [...placesOf(a, [[], input], run)].map(([path]) => path),
+          a === undefined ? [] : [...evaluatePaths(a, [[], input], run)].map(([path]) => path),
         ),
       );
     case 'delpaths/1':
@@ -214,7 +214,7 @@ export function placeFunction(
     case 'path/1':
       return a === undefined
         ? undefined
-        : all([...placesOf(a, [[], input], run)].map(([path]) => path));
+        : all([...evaluatePaths(a, [[], input], run)].map(([path]) => path));
     case 'paths/0':
       return all([...below([[], input])].flatMap(([path]) => (path.length === 0 ? [] : [path])));
     case 'paths/1':
@@ -242,7 +242,7 @@ export function placeFunction(
   }
 }
 
-function walked(value: Json, filter: JqNode, run: Run): Json {
+function walked(value: Json, filter: JqNode, run: FilterRunner): Json {
   const inner = isList(value)
     ? value.map((item) => walked(item, filter, run))
     : isObject(value)
@@ -251,9 +251,9 @@ function walked(value: Json, filter: JqNode, run: Run): Json {
   return first(run(filter, inner));
 }
 
-function* one(value: Json): Results {
+function* one(value: Json): JqResults {
   yield value;
 }
-function* all(values: readonly Json[]): Results {
+function* all(values: readonly Json[]): JqResults {
   yield* values;
 }

@@ -1,18 +1,18 @@
 /** jq's regex functions. */
 
 import { regexOf, type Regex, type Match, type Span } from '#terminal/shell/regex/regex.ts';
-import type { Run } from '#terminal/shell/tools/jq/jq-functions.ts';
+import type { FilterRunner } from '#terminal/shell/tools/jq/jq-functions.ts';
 import type { JqNode } from '#terminal/shell/tools/jq/jq-parse.ts';
 import {
   first,
-  JqUnknown,
+  JqUndefinedError,
   lengthOf,
   textOf,
-  type Results,
+  type JqResults,
 } from '#terminal/shell/tools/jq/jq-values.ts';
 import type { Json } from '#terminal/shell/tools/jq/json-text.ts';
 
-export const SEARCHING = /^(?:test|match|capture|scan|splits?|g?sub)$/;
+export const REGEX_FUNCTIONS = /^(?:test|match|capture|scan|splits?|g?sub)$/;
 
 /** Returns the named captures as an object. */
 const namedGroups = ({ names }: Regex, { groups }: Match): Json =>
@@ -34,18 +34,18 @@ function matchObject({ names }: Regex, match: Match, text: string): Json {
   return new Map([...place(match), ['captures', captures.slice(1)]]);
 }
 
-export function* searching(
+export function* callRegexFunction(
   name: string,
   [pattern, second, third]: readonly JqNode[],
   input: Json,
-  run: Run,
-): Results {
-  if (pattern === undefined) throw new JqUnknown(`${name}/0 is not defined`);
+  run: FilterRunner,
+): JqResults {
+  if (pattern === undefined) throw new JqUndefinedError(`${name}/0 is not defined`);
   const text = textOf(input);
   const [by, given] = name.endsWith('sub') ? [second, third] : [undefined, second];
   const flags = given === undefined ? '' : textOf(first(run(given)) ?? '');
   if (/[^gism]/.test(flags))
-    throw new JqUnknown(`the flags ${flags} are not supported here (g, i, m and s are)`);
+    throw new JqUndefinedError(`the flags ${flags} are not supported here (g, i, m and s are)`);
   const limit = flags.includes('g') || name === 'gsub' || name === 'scan' ? Infinity : 1;
   for (const source of Array.from(run(pattern), textOf)) {
     if (name === 'split' && second === undefined) {

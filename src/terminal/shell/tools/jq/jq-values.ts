@@ -2,28 +2,28 @@
 
 import { CommandError } from '#terminal/shell/command-error.ts';
 import { base64, fromBase64 } from '#base/text/base64.ts';
-import { jsonText, type Json } from '#terminal/shell/tools/jq/json-text.ts';
+import { formatJqJson, type Json } from '#terminal/shell/tools/jq/json-text.ts';
 import { fromUtf8, utf8 } from '#base/bytes.ts';
 import { encodeUriBytes } from '#base/text/byte-escapes.ts';
 
 /** A runtime error, worded as in jq. */
-export class JqProblem extends Error {
+export class JqError extends Error {
   override readonly name = 'JqProblem';
 }
 
 /** An undefined function. jq detects this at compile time, so `try` and `?` do not catch it. */
-export class JqUnknown extends JqProblem {}
+export class JqUndefinedError extends JqError {}
 
 /** Thrown by `halt` and `halt_error` to stop reading input. The message is printed verbatim. */
 export class JqHalt extends CommandError {}
 
 /** All results of a filter, in order. */
-export type Results = Generator<Json, void>;
+export type JqResults = Generator<Json, void>;
 
 export const isList = (value: Json): value is readonly Json[] => Array.isArray(value);
 export const isObject = (value: Json): value is ReadonlyMap<string, Json> => value instanceof Map;
 export const isTrue = (value: Json): boolean => value !== null && value !== false;
-export const first = (results: Results): Json => {
+export const first = (results: JqResults): Json => {
   for (const value of results) return value;
   return null;
 };
@@ -34,16 +34,16 @@ export function kindOf(value: Json): string {
   if (isObject(value)) return 'object';
   return typeof value === 'bigint' ? 'number' : typeof value;
 }
-export const described = (value: Json): string =>
-  `${kindOf(value)} (${jsonText(value, 0).slice(0, 40)})`;
+export const describeJqValue = (value: Json): string =>
+  `${kindOf(value)} (${formatJqJson(value, 0).slice(0, 40)})`;
 
-export function indexed(from: Json, at: Json, quiet: boolean): Json {
+export function indexValue(from: Json, at: Json, quiet: boolean): Json {
   if (from === null) return null;
   if (isList(from)) {
     if (typeof at === 'number') return from.at(Math.floor(at)) ?? null;
   } else if (typeof from === 'object' && typeof at === 'string') return from.get(at) ?? null;
   if (quiet) return null;
-  throw new JqProblem(
+  throw new JqError(
     `Cannot index ${kindOf(from)} with ${typeof at === 'string' ? JSON.stringify(at) : kindOf(at)}`,
   );
 }
@@ -51,12 +51,12 @@ export function indexed(from: Json, at: Json, quiet: boolean): Json {
 export function numberOf(value: Json): number {
   if (typeof value === 'number') return value;
   if (typeof value === 'bigint') return Number(value);
-  throw new JqProblem(`${described(value)} is not a number`);
+  throw new JqError(`${describeJqValue(value)} is not a number`);
 }
 
 const RANKS = ['null', 'boolean', 'number', 'string', 'array', 'object'];
 
-export function order(a: Json, b: Json): number {
+export function compareJson(a: Json, b: Json): number {
   const rank = RANKS.indexOf(kindOf(a)) - RANKS.indexOf(kindOf(b));
   if (rank !== 0) return rank;
   if (typeof a === 'string' && typeof b === 'string') return a < b ? -1 : a > b ? 1 : 0;
@@ -80,7 +80,7 @@ function firstOrder(a: readonly Json[], b: readonly Json[]): number {
   for (const [i, left] of a.entries()) {
     const right = b[i];
     if (right === undefined) return 1;
-    const found = order(left, right);
+    const found = compareJson(left, right);
     if (found !== 0) return found;
   }
   return a.length - b.length;
@@ -102,20 +102,20 @@ function merged(
 /** Maximum length of a string repeated with `*`. */
 const REPEATED_MAX = 10_000_000;
 
-export function combined(operator: string, a: Json, b: Json): Json {
+export function applyOperator(operator: string, a: Json, b: Json): Json {
   switch (operator) {
     case '==':
-      return order(a, b) === 0;
+      return compareJson(a, b) === 0;
     case '!=':
-      return order(a, b) !== 0;
+      return compareJson(a, b) !== 0;
     case '<':
-      return order(a, b) < 0;
+      return compareJson(a, b) < 0;
     case '<=':
-      return order(a, b) <= 0;
+      return compareJson(a, b) <= 0;
     case '>':
-      return order(a, b) > 0;
+      return compareJson(a, b) > 0;
     case '>=':
-      return order(a, b) >= 0;
+      return compareJson(a, b) >= 0;
     case '+':
       if (a === null) return b;
       if (b === null) return a;
@@ -123,31 +123,31 @@ export function combined(operator: string, a: Json, b: Json): Json {
       if (isList(a) && isList(b)) return [...a, ...b];
       if (isObject(a) && isObject(b)) return new Map([...a, ...b]);
       if (kindOf(a) !== 'number' || kindOf(b) !== 'number')
-        throw new JqProblem(`${described(a)} and ${described(b)} cannot be added`);
+        throw new JqError(`${describeJqValue(a)} and ${describeJqValue(b)} cannot be added`);
       return numberOf(a) + numberOf(b);
     case '-':
       return isList(a) && isList(b)
-        ? a.filter((x) => !b.some((y) => order(x, y) === 0))
+        ? a.filter((x) => !b.some((y) => compareJson(x, y) === 0))
         : numberOf(a) - numberOf(b);
     case '*':
       if (isObject(a) && isObject(b)) return merged(a, b);
       if (typeof a === 'string' && kindOf(b) === 'number') {
         if (a.length * numberOf(b) > REPEATED_MAX)
-          throw new JqProblem('Repeat string result too long');
+          throw new JqError('Repeat string result too long');
         return numberOf(b) <= 0 ? null : a.repeat(Math.max(1, Math.ceil(numberOf(b))));
       }
       return numberOf(a) * numberOf(b);
     case '/':
       if (typeof a === 'string' && typeof b === 'string') return a.split(b);
       if (numberOf(b) === 0)
-        throw new JqProblem(
-          `${described(a)} and ${described(b)} cannot be divided because the divisor is zero`,
+        throw new JqError(
+          `${describeJqValue(a)} and ${describeJqValue(b)} cannot be divided because the divisor is zero`,
         );
       return numberOf(a) / numberOf(b);
     case '%':
       return Math.trunc(numberOf(a)) % Math.trunc(numberOf(b));
     default:
-      throw new JqProblem(`${operator} is not supported here`);
+      throw new JqError(`${operator} is not supported here`);
   }
 }
 
@@ -159,26 +159,26 @@ const HTML: Readonly<Record<string, string>> = {
   '"': 'quot',
 };
 
-export function formatted(format: string, value: Json): string {
-  const text = typeof value === 'string' ? value : jsonText(value, 0);
+export function applyFormat(format: string, value: Json): string {
+  const text = typeof value === 'string' ? value : formatJqJson(value, 0);
   switch (format) {
     case '':
     case '@text':
       return text;
     case '@json':
-      return jsonText(value, 0);
+      return formatJqJson(value, 0);
     case '@base64':
       return base64(utf8(text));
     case '@base64d': {
       const decoded = fromBase64(text);
       if (decoded.type !== 'ok')
-        throw new JqProblem(`${described(value)} is not valid base64 data`);
+        throw new JqError(`${describeJqValue(value)} is not valid base64 data`);
       return fromUtf8(decoded.bytes);
     }
     case '@sh':
       return (isList(value) ? value : [value])
         .map((v) =>
-          typeof v === 'string' ? `'${v.replaceAll("'", String.raw`'\''`)}'` : jsonText(v, 0),
+          typeof v === 'string' ? `'${v.replaceAll("'", String.raw`'\''`)}'` : formatJqJson(v, 0),
         )
         .join(' ');
     case '@html':
@@ -188,7 +188,7 @@ export function formatted(format: string, value: Json): string {
     case '@csv':
     case '@tsv':
       if (!isList(value))
-        throw new JqProblem(`${described(value)} cannot be formatted, only an array can be`);
+        throw new JqError(`${describeJqValue(value)} cannot be formatted, only an array can be`);
       return value
         .map((v) =>
           typeof v === 'string' && format === '@csv'
@@ -197,11 +197,11 @@ export function formatted(format: string, value: Json): string {
               ? ''
               : typeof v === 'string'
                 ? v.replace(/[\\\t\n\r]/g, (ch) => JSON.stringify(ch).slice(1, -1))
-                : jsonText(v, 0),
+                : formatJqJson(v, 0),
         )
         .join(format === '@csv' ? ',' : '\t');
     default:
-      throw new JqProblem(`${format} is not a valid format`);
+      throw new JqError(`${format} is not a valid format`);
   }
 }
 
@@ -209,7 +209,7 @@ export function formatted(format: string, value: Json): string {
 export function listOf(value: Json): readonly Json[] {
   if (isList(value)) return value;
   if (isObject(value)) return [...value.values()];
-  throw new JqProblem(`Cannot iterate over ${described(value)}`);
+  throw new JqError(`Cannot iterate over ${describeJqValue(value)}`);
 }
 export const keysOf = (value: Json): readonly Json[] => {
   if (isObject(value)) return [...value.keys()].toSorted((a, b) => (a < b ? -1 : 1));
@@ -217,7 +217,7 @@ export const keysOf = (value: Json): readonly Json[] => {
 };
 export function textOf(value: Json): string {
   if (typeof value === 'string') return value;
-  throw new JqProblem(`${described(value)} is not a string`);
+  throw new JqError(`${describeJqValue(value)} is not a string`);
 }
 
 export function lengthOf(value: Json): number {
@@ -234,5 +234,5 @@ export function contains(outer: Json, inner: Json): boolean {
     return [...inner].every(
       ([key, value]) => outer.has(key) && contains(outer.get(key) ?? null, value),
     );
-  return order(outer, inner) === 0;
+  return compareJson(outer, inner) === 0;
 }

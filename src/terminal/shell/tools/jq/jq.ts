@@ -9,20 +9,20 @@ import { loginEnvironment } from '#terminal/shell/state.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { openInputs, readLines } from '#terminal/shell/tools/inputs.ts';
 import { evaluateJq } from '#terminal/shell/tools/jq/jq-eval.ts';
-import { isTrue, JqHalt, JqProblem } from '#terminal/shell/tools/jq/jq-values.ts';
+import { isTrue, JqHalt, JqError } from '#terminal/shell/tools/jq/jq-values.ts';
 import { parseJq, type JqNode } from '#terminal/shell/tools/jq/jq-parse.ts';
 import { readAll, readLine } from '#terminal/shell/streams.ts';
 import {
-  jsonText,
-  JsonProblem,
+  formatJqJson,
+  InvalidJsonError,
   readJsonTexts,
   type Json,
 } from '#terminal/shell/tools/jq/json-text.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import { CommandError } from '#terminal/shell/command-error.ts';
-import { definedFunctions } from '#terminal/shell/tools/jq/jq-defined.ts';
+import { preludeFunctions } from '#terminal/shell/tools/jq/jq-defined.ts';
 
-interface Setting {
+interface JqOptions {
   readonly filter: JqNode;
   readonly raw: boolean;
   readonly joined: boolean;
@@ -88,7 +88,7 @@ export function* jq<W>(
     yield* printError(frame, `jq: error: ${filter}\njq: 1 compile error\n`);
     return BAD_PROGRAM;
   }
-  const setting: Setting = {
+  const setting: JqOptions = {
     filter,
     raw: flags.has('r') || flags.has('j'),
     joined: flags.has('j'),
@@ -129,7 +129,7 @@ function* filtered<W>(
   frame: ExecContext<W>,
   files: readonly string[],
   flags: ReadonlyMap<string, string>,
-  setting: Setting,
+  setting: JqOptions,
 ): Task<number, W> {
   if (flags.has('n')) return yield* one(frame, null, setting);
   const { inputs, missing } = yield* openInputs(frame, 'jq', files);
@@ -190,36 +190,36 @@ function tryRead(text: string): readonly Json[] | undefined {
   try {
     return readJsonTexts(text);
   } catch (error) {
-    if (error instanceof JsonProblem) return undefined;
+    if (error instanceof InvalidJsonError) return undefined;
     throw error;
   }
 }
 
-function* all<W>(frame: ExecContext<W>, text: string, setting: Setting): Task<number, W> {
+function* all<W>(frame: ExecContext<W>, text: string, setting: JqOptions): Task<number, W> {
   try {
     let code = 0;
     for (const value of readJsonTexts(text))
       code = codeAfter(code, yield* one(frame, value, setting));
     return code;
   } catch (error) {
-    if (!(error instanceof JsonProblem)) throw error;
+    if (!(error instanceof InvalidJsonError)) throw error;
     yield* printError(frame, `jq: parse error: ${error.message}\n`);
     return BAD_INPUT;
   }
 }
 
-function* one<W>(frame: ExecContext<W>, input: Json, setting: Setting): Task<number, W> {
+function* one<W>(frame: ExecContext<W>, input: Json, setting: JqOptions): Task<number, W> {
   const { host } = frame.state.shared;
   try {
     for (const value of evaluateJq(setting.filter, input, {
       variables: setting.variables,
-      functions: definedFunctions(host.epochMillis() / 1000 + host.now() / 1e6),
+      functions: preludeFunctions(host.epochMillis() / 1000 + host.now() / 1e6),
       inputs: setting.inputs,
     })) {
       const plain =
         setting.raw && typeof value === 'string'
           ? value
-          : jsonText(value, setting.indent, setting.sorted);
+          : formatJqJson(value, setting.indent, setting.sorted);
       const text = setting.ascii
         ? plain.replace(
             /[\u0080-\uffff]/g,
@@ -231,7 +231,7 @@ function* one<W>(frame: ExecContext<W>, input: Json, setting: Setting): Task<num
     }
     return 0;
   } catch (error) {
-    if (!(error instanceof JqProblem)) throw error;
+    if (!(error instanceof JqError)) throw error;
     yield* printError(frame, `jq: error: ${error.message}\n`);
     return PROBLEM;
   }

@@ -3,7 +3,7 @@
  * revisions are 64-bit.
  */
 
-import { scanJsonTexts, type JsonNode } from '#etcd/api/json/scan.ts';
+import { scanJsonSequence, type JsonNode } from '#etcd/api/json/scan.ts';
 
 export type Json =
   | null
@@ -15,7 +15,7 @@ export type Json =
   | ReadonlyMap<string, Json>;
 
 /** Thrown for invalid JSON. */
-export class JsonProblem extends Error {
+export class InvalidJsonError extends Error {
   override readonly name = 'JsonProblem';
 }
 
@@ -24,8 +24,8 @@ export class JsonProblem extends Error {
  * @throws JsonProblem
  */
 export function readJsonTexts(text: string): readonly Json[] {
-  const scanned = scanJsonTexts(text);
-  if (scanned.type === 'error') throw new JsonProblem('Invalid JSON text');
+  const scanned = scanJsonSequence(text);
+  if (scanned.type === 'error') throw new InvalidJsonError('Invalid JSON text');
   return scanned.nodes.map(valueOf);
 }
 
@@ -57,7 +57,7 @@ const byText = ([a]: readonly [string, Json], [b]: readonly [string, Json]): num
   a < b ? -1 : a > b ? 1 : 0;
 
 /** @param indent Spaces per level, or 0 for compact output. */
-export function jsonText(value: Json, indent: number | 'tab', sorted = false, level = 1): string {
+export function formatJqJson(value: Json, indent: number | 'tab', sorted = false, level = 1): string {
   if (typeof value === 'number' && value !== 0 && Math.abs(value) < 1e-4)
     return value.toExponential().replace(/-(\d)$/, '-0$1');
   if (value === null || typeof value === 'boolean' || typeof value === 'number')
@@ -67,7 +67,7 @@ export function jsonText(value: Json, indent: number | 'tab', sorted = false, le
   const step = indent === 'tab' ? '\t' : ' '.repeat(indent);
   const gap = indent === 0 ? '' : `\n${step.repeat(level)}`;
   const end = indent === 0 ? '' : `\n${step.repeat(level - 1)}`;
-  const inner = (v: Json): string => jsonText(v, indent, sorted, level + 1);
+  const inner = (v: Json): string => formatJqJson(v, indent, sorted, level + 1);
   if (!isList(value)) {
     const entries = sorted ? [...value].toSorted(byText) : [...value];
     const colon = indent === 0 ? ':' : ': ';

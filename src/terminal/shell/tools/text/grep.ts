@@ -1,9 +1,9 @@
 /** A streaming, line-by-line grep. */
 
 import { readOptions } from '#terminal/shell/commands/options.ts';
-import { extendedOf, regexOf, type Regex } from '#terminal/shell/regex/regex.ts';
+import { basicToExtended, regexOf, type Regex } from '#terminal/shell/regex/regex.ts';
 import { matchesPattern } from '#terminal/shell/words/pattern.ts';
-import { patternText } from '#base/text/pattern-text.ts';
+import { escapeRegExp } from '#base/text/pattern-text.ts';
 import { CommandError } from '#terminal/shell/command-error.ts';
 import { type ExecContext, print } from '#terminal/shell/exec-context.ts';
 import { readLine } from '#terminal/shell/streams.ts';
@@ -59,7 +59,7 @@ export function* grep<W>(
   const has = (letter: string): boolean => flags.has(letter);
   const alternatives = patterns
     .flatMap((p) => p.split('\n'))
-    .map((p) => (has('F') ? patternText(p) : has('P') || has('E') ? p : extendedOf(p)));
+    .map((p) => (has('F') ? escapeRegExp(p) : has('P') || has('E') ? p : basicToExtended(p)));
   const source =
     alternatives.length === 1
       ? (alternatives[0] ?? '')

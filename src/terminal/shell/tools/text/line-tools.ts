@@ -12,17 +12,17 @@ import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { printError, print } from '#terminal/shell/exec-context.ts';
 import { loginEnvironment } from '#terminal/shell/state.ts';
 import { readAll, readLine, readSome, writeTo, type Sink } from '#terminal/shell/streams.ts';
-import { echoText, format } from '#terminal/shell/tools/format.ts';
-import { endFed, openSink } from '#terminal/shell/redirect.ts';
+import { formatEcho, format } from '#terminal/shell/tools/format.ts';
+import { closeOutputSubstitutions, openSink } from '#terminal/shell/redirect.ts';
 import { openInputs, readLines } from '#terminal/shell/tools/inputs.ts';
 import { bytesOfSet } from '#terminal/shell/tools/text/character-sets.ts';
 import { sort } from '#terminal/shell/tools/text/sort.ts';
 import { bytesOfText, textOfBytes, type Bytes } from '#base/bytes.ts';
-import { sizeOf } from '#terminal/shell/tools/size-tools.ts';
+import { parseSizeArgument } from '#terminal/shell/tools/size-tools.ts';
 import { assignTo } from '#terminal/shell/words/numbers.ts';
 
 const echo: ShellCommand = function* (frame, args) {
-  yield* print(frame, echoText(args));
+  yield* print(frame, formatEcho(args));
   return 0;
 };
 
@@ -142,7 +142,7 @@ function countOf(
 
 const head: ShellCommand = function* (frame, args) {
   const { count, bytes, rest, title } = countOf('head', args);
-  const wanted = sizeOf(count);
+  const wanted = parseSizeArgument(count);
   const { inputs, missing } = yield* openInputs(frame, 'head', rest);
   for (const [i, { name, pipe }] of inputs.entries()) {
     yield* print(frame, title(name, i));
@@ -184,7 +184,7 @@ const FOLLOW_MICROS = 500_000;
 const tail: ShellCommand = function* (frame, args) {
   const { count, bytes, rest, follow, title } = countOf('tail', args);
   const fromStart = count.startsWith('+');
-  const wanted = Math.abs(sizeOf(count));
+  const wanted = Math.abs(parseSizeArgument(count));
   const { inputs, missing } = yield* openInputs(frame, 'tail', rest);
   for (const [i, { name, pipe }] of inputs.entries()) {
     yield* print(frame, title(name, i));
@@ -392,7 +392,7 @@ const tee: ShellCommand = function* (frame, args) {
     yield* print(frame, data);
     for (const sink of sinks) yield* writeTo(sink, data, write);
   }
-  for (const sink of sinks) yield* endFed({ ...frame.streams, stdout: sink }, frame);
+  for (const sink of sinks) yield* closeOutputSubstitutions({ ...frame.streams, stdout: sink }, frame);
   return 0;
 };
 

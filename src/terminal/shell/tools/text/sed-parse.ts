@@ -2,7 +2,7 @@
 
 import { CommandError } from '#terminal/shell/command-error.ts';
 import { unsupported } from '#terminal/shell/commands/options.ts';
-import { extendedOf, regexOf, type Regex } from '#terminal/shell/regex/regex.ts';
+import { basicToExtended, regexOf, type Regex } from '#terminal/shell/regex/regex.ts';
 import { POSIX_SET } from '#terminal/shell/regex/sets.ts';
 import { unescape } from '#terminal/shell/tools/format.ts';
 import { textOfBytes } from '#base/bytes.ts';
@@ -18,7 +18,7 @@ export type Address =
  * Part of a replacement: literal text, a group number, or the letter of `\U`, `\L`, `\E`, `\u` or
  * `\l`.
  */
-export type Piece = string | number | { readonly letter: string };
+export type ReplacementPart = string | number | { readonly letter: string };
 
 interface Place {
   readonly from: Address | undefined;
@@ -31,7 +31,7 @@ export type SedCommand = Place &
     | {
         readonly type: 's';
         readonly expression: Regex;
-        readonly replacement: readonly Piece[];
+        readonly replacement: readonly ReplacementPart[];
         readonly global: boolean;
         readonly nth: number;
         readonly print: boolean;
@@ -176,7 +176,7 @@ class Reader {
     const plain = source.replace(/(?:\\x[\da-fA-F]{2})+|\\./g, (escape) =>
       /^\\(?:[ntr]|x..)/.test(escape) ? characterOf(escape) : escape,
     );
-    if (source !== '') this.#source = this.#extended ? plain : extendedOf(plain);
+    if (source !== '') this.#source = this.#extended ? plain : basicToExtended(plain);
     return regexOf(this.#source, 'posix', flags);
   }
 
@@ -230,8 +230,8 @@ class Reader {
 }
 
 /** Parses a replacement into `&`, `\1` and literal text. */
-function pieces(by: string): readonly Piece[] {
-  const out: Piece[] = [];
+function pieces(by: string): readonly ReplacementPart[] {
+  const out: ReplacementPart[] = [];
   const parts = by.split(/(\\x[\da-fA-F]{2}|\\[\s\S]|&)/);
   for (const part of parts) {
     if (part === '&') out.push(0);

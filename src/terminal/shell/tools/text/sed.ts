@@ -11,10 +11,10 @@ import {
   parseSed,
   type Address,
   type SedCommand,
-  type Piece,
+  type ReplacementPart,
 } from '#terminal/shell/tools/text/sed-parse.ts';
 import { bytesOfText, textOfBytes, concatBytes, EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
-import { writeWhole } from '#terminal/shell/tools/whole-file.ts';
+import { overwriteFile } from '#terminal/shell/tools/whole-file.ts';
 
 export function* sed<W>(
   frame: ExecContext<W>,
@@ -51,8 +51,8 @@ export function* sed<W>(
     const editor = newEditor();
     editor.give(textOfBytes(data), true);
     editor.run().next();
-    if (backup !== '') yield* writeWhole(frame, 'sed', name + backup, data);
-    yield* writeWhole(frame, 'sed', name, bytesOfText(editor.take()));
+    if (backup !== '') yield* overwriteFile(frame, 'sed', name + backup, data);
+    yield* overwriteFile(frame, 'sed', name, bytesOfText(editor.take()));
   }
   return missing > 0 ? 2 : 0;
 }
@@ -264,7 +264,7 @@ const inCase = (text: string, letter: string): string =>
  * Builds the replacement text. `\U` and `\L` last until the next uppercase escape, while `\u` and
  * `\l` affect one character.
  */
-function replacementOf(pieces: readonly Piece[], groups: readonly string[]): string {
+function replacementOf(pieces: readonly ReplacementPart[], groups: readonly string[]): string {
   let [out, lasting, once] = ['', '', ''];
   for (const piece of pieces) {
     if (typeof piece !== 'object') {

@@ -7,8 +7,8 @@ import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
 import { print } from '#terminal/shell/exec-context.ts';
 import { openInputs, readLines } from '#terminal/shell/tools/inputs.ts';
-import { sizeOf } from '#terminal/shell/tools/size-tools.ts';
-import { drawing } from '#terminal/shell/words/chance.ts';
+import { parseSizeArgument } from '#terminal/shell/tools/size-tools.ts';
+import { createShellPrng } from '#terminal/shell/words/chance.ts';
 
 const LINES_MAX = 1_000_000;
 
@@ -20,11 +20,11 @@ export const shuf: ShellCommand = function* (frame, args) {
   const { inputs, missing } = yield* openInputs(frame, 'shuf', flags.has('e') ? [] : rest);
   const lines = flags.has('e') || flags.has('i') ? rest : yield* readLines(inputs);
   const size = flags.has('i') ? Number(high) - Number(low) + 1 : lines.length;
-  const count = Math.min(size, sizeOf(flags.get('n') ?? String(size)));
+  const count = Math.min(size, parseSizeArgument(flags.get('n') ?? String(size)));
   if (count > LINES_MAX) throw new CommandError(`shuf: at most ${LINES_MAX} lines here`);
   // Fisher-Yates shuffle that stores only the swapped positions.
   const swapped = new Map<number, number>();
-  const random = drawing(frame.state);
+  const random = createShellPrng(frame.state);
   let text = '';
   for (let i = 0; i < count; i++) {
     const at = i + random.nextBelow(size - i);

@@ -8,7 +8,7 @@ import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, type Options } from '#terminal/shell/commands/options.ts';
 import { print } from '#terminal/shell/exec-context.ts';
 import { openInputs, readLines } from '#terminal/shell/tools/inputs.ts';
-import { writeWhole } from '#terminal/shell/tools/whole-file.ts';
+import { overwriteFile } from '#terminal/shell/tools/whole-file.ts';
 import { MONTHS } from '#terminal/text/dates.ts';
 import { bytesOfText, compareBytes } from '#base/bytes.ts';
 
@@ -42,7 +42,7 @@ export const sort: ShellCommand = function* (frame, args) {
   const text = kept.map((line) => line + end).join('');
   const file = flags.get('o');
   if (file === undefined) yield* print(frame, text);
-  else if (missing === 0) yield* writeWhole(frame, 'sort', file, bytesOfText(text));
+  else if (missing === 0) yield* overwriteFile(frame, 'sort', file, bytesOfText(text));
   return missing > 0 ? 2 : 0;
 };
 

@@ -3,18 +3,18 @@
  */
 
 import type { JSX } from 'react';
-import type { LifeStage } from '#protocol/explain/request-life.ts';
-import { durationText } from '#web/i18n/measure.ts';
+import type { LifecycleStage } from '#protocol/explain/request-life.ts';
+import { formatShortDuration } from '#web/i18n/measure.ts';
 import { LIFE, type LifeScene } from '#web/features/analysis/drawing/request-life-scene.ts';
 
 export interface RequestLifeDrawingProps {
   readonly scene: LifeScene;
   /** Returns a stage's label. */
-  readonly nameOf: (stage: LifeStage) => string;
-  readonly markOf: (stage: LifeStage) => 'selected' | 'cause' | 'effect' | 'none';
+  readonly nameOf: (stage: LifecycleStage) => string;
+  readonly markOf: (stage: LifecycleStage) => 'selected' | 'cause' | 'effect' | 'none';
   /** Index of the row with keyboard focus. */
   readonly focused?: number | undefined;
-  readonly onChoose: (stage: LifeStage) => void;
+  readonly onChoose: (stage: LifecycleStage) => void;
 }
 
 export function RequestLifeDrawing({
@@ -37,7 +37,7 @@ export function RequestLifeDrawing({
         <g key={micros} className="life-tick">
           <path d={`M${x} ${LIFE.axis - 5}V${height}`} />
           <text x={x} y={12} textAnchor={micros === 0 ? 'start' : 'middle'}>
-            {micros === 0 ? '0' : durationText(micros)}
+            {micros === 0 ? '0' : formatShortDuration(micros)}
           </text>
         </g>
       ))}
@@ -69,7 +69,7 @@ export function RequestLifeDrawing({
             <path className="msg-cross" d={`M${x + wide - 4} ${y + 6}l8 8m0 -8l-8 8`} />
           )}
           <text className="life-time" x={text.x} y={y + 14} textAnchor={text.anchor}>
-            {micros === undefined ? '…' : form === 'moment' ? '' : durationText(micros)}
+            {micros === undefined ? '…' : form === 'moment' ? '' : formatShortDuration(micros)}
           </text>
         </g>
       ))}

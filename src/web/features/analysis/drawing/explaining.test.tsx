@@ -2,7 +2,7 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
 import type { ClientOperation } from '#protocol/explain/operations.ts';
-import type { LifeStage, RequestLife } from '#protocol/explain/request-life.ts';
+import type { LifecycleStage, RequestLifecycle } from '#protocol/explain/request-life.ts';
 import { OperationsDrawing } from '#web/features/analysis/drawing/OperationsDrawing.tsx';
 import {
   linearizationPoints,
@@ -13,11 +13,11 @@ import { RequestLifeDrawing } from '#web/features/analysis/drawing/RequestLifeDr
 import { LIFE, requestLifeScene } from '#web/features/analysis/drawing/request-life-scene.ts';
 
 const stage = (
-  kind: LifeStage['kind'],
+  kind: LifecycleStage['kind'],
   from: number,
   to: number | undefined,
-  changed: Partial<LifeStage> = {},
-): LifeStage => ({
+  changed: Partial<LifecycleStage> = {},
+): LifecycleStage => ({
   kind,
   lane: 'etcd-1',
   origin: undefined,
@@ -29,7 +29,7 @@ const stage = (
   ...changed,
 });
 
-const life: RequestLife = {
+const life: RequestLifecycle = {
   id: 1,
   label: 'put a 1',
   client: 'you',

@@ -2,14 +2,14 @@
  * Layout of a request's waterfall: one row per stage, with bars positioned by time since the call.
  */
 
-import type { LifeStage, LifeStageKind, RequestLife } from '#protocol/explain/request-life.ts';
+import type { LifecycleStage, LifecycleStageKind, RequestLifecycle } from '#protocol/explain/request-life.ts';
 
 export const LIFE = { row: 22, bar: 10, axis: 22, labels: 158, least: 3 } as const;
 
 /** The visual style of a bar. */
 export type LifeForm = 'client' | 'message' | 'disk' | 'moment' | 'work';
 
-const FORM: Readonly<Record<LifeStageKind, LifeForm>> = {
+const FORM: Readonly<Record<LifecycleStageKind, LifeForm>> = {
   call: 'client',
   answer: 'client',
   watch: 'client',
@@ -25,7 +25,7 @@ const FORM: Readonly<Record<LifeStageKind, LifeForm>> = {
 };
 
 export interface LifeRow {
-  readonly stage: LifeStage;
+  readonly stage: LifecycleStage;
   readonly form: LifeForm;
   readonly y: number;
   readonly x: number;
@@ -58,7 +58,7 @@ function stepOf(span: number): number {
  * @param now Virtual time in microseconds, up to which unfinished stages are drawn.
  * @param width In pixels.
  */
-export function requestLifeScene(life: RequestLife, now: number, width: number): LifeScene {
+export function requestLifeScene(life: RequestLifecycle, now: number, width: number): LifeScene {
   const ends = life.stages.map((stage) => stage.to ?? now);
   const span = Math.max(1, life.micros ?? 0, ...ends.map((end) => end - life.at));
   const room = Math.max(60, width - LIFE.labels - 8);

@@ -4,44 +4,44 @@
  */
 
 import { useEffect, useRef, type JSX } from 'react';
-import type { AskedOutcome, DecidedAnswer, DecidedStep } from '#protocol/explain/decided.ts';
-import { chineseDecided } from '#web/i18n/zh-CN/learning/decided.ts';
-import { englishDecided } from '#web/i18n/en/learning/decided.ts';
+import type { QueriedOutcome, DecisionPointResult, DecisionPointView } from '#protocol/explain/decided.ts';
+import { chineseDecisionPoint } from '#web/i18n/zh-CN/learning/decided.ts';
+import { englishDecisionPoint } from '#web/i18n/en/learning/decided.ts';
 import { formatTime } from '#web/i18n/measure.ts';
 import { useInspectMessages } from '#web/shared/text/inspect-words.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { worthReading } from '#web/features/analysis/explain/worth-reading.ts';
+import { notableEvents } from '#web/features/analysis/explain/worth-reading.ts';
 import '#web/features/analysis/explain/decided.css';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
-type Decided = Extract<DecidedAnswer, { readonly type: 'decided' }>;
+type Decided = Extract<DecisionPointResult, { readonly type: 'decided' }>;
 
 /** Share of replays above which an outcome counts as nearly certain. */
 const NEARLY_ALL = 0.75;
 
-const useDecisionPointMessages = (): typeof englishDecided =>
-  useAppState((state) => state.language) === 'zh' ? chineseDecided : englishDecided;
+const useDecisionPointMessages = (): typeof englishDecisionPoint =>
+  useAppState((state) => state.language) === 'zh' ? chineseDecisionPoint : englishDecisionPoint;
 
 /** @param at Approximate virtual time of the outcome, in microseconds. */
-export function AskDecided({
+export function DecisionPointButton({
   asked,
   at,
 }: {
-  readonly asked: AskedOutcome;
+  readonly asked: QueriedOutcome;
   readonly at: number;
 }): JSX.Element {
   const words = useDecisionPointMessages();
-  const { askDecided } = useActions();
+  const { queryDecisionPoint } = useActions();
   return (
-    <button type="button" className="button ask-decided" onClick={() => askDecided(asked, at)}>
+    <button type="button" className="button ask-decided" onClick={() => queryDecisionPoint(asked, at)}>
       {words.ask}
     </button>
   );
 }
 
 /** Describes a decision point by its commands or, if there are none, by its feed events. */
-function Step({ step }: { readonly step: DecidedStep }): JSX.Element {
+function Step({ step }: { readonly step: DecisionPointView }): JSX.Element {
   const words = useDecisionPointMessages();
   const all = useMessages();
   const { seek } = useActions();
@@ -50,7 +50,7 @@ function Step({ step }: { readonly step: DecidedStep }): JSX.Element {
   const facts =
     commands.length > 0
       ? []
-      : worthReading(feed.filter((item) => item.at > before && item.at <= at));
+      : notableEvents(feed.filter((item) => item.at > before && item.at <= at));
   return (
     <li>
       <p>
@@ -136,7 +136,7 @@ function Found({ answer }: { readonly answer: Decided }): JSX.Element {
  * @param isOfLesson Whether this instance is in the lesson panel. During a lesson that uses the
  * query, only that instance renders.
  */
-export function DecidedPanel({
+export function DecisionPointPanel({
   isOfLesson = false,
 }: {
   readonly isOfLesson?: boolean;

@@ -9,10 +9,10 @@ import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { formatTime } from '#web/i18n/measure.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { usePointing } from '#web/shared/hooks/use-pointing.ts';
+import { useHoverHighlight } from '#web/shared/hooks/use-pointing.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
-import { Unbroken } from '#web/shared/components/Unbroken.tsx';
-import { useLater } from '#web/shared/hooks/use-later.ts';
+import { NonBreakingNames } from '#web/shared/components/Unbroken.tsx';
+import { useDeferredWhilePaused } from '#web/shared/hooks/use-later.ts';
 import {
   FEED_GROUPS,
   filterFeed,
@@ -20,7 +20,7 @@ import {
   NO_FILTER,
   type FeedFilter,
 } from '#web/features/analysis/explain/feed-filter.ts';
-import { worthReading } from '#web/features/analysis/explain/worth-reading.ts';
+import { notableEvents } from '#web/features/analysis/explain/worth-reading.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
 /** Maximum number of events rendered. */
@@ -41,7 +41,7 @@ const Sentence = memo(function Sentence({ item, words, mark }: SentenceProps): J
   const name = clientName(actor, words);
   const selection: Selection | undefined =
     item.id === 0 ? undefined : { type: 'event', id: item.id, at: item.at };
-  const pointing = usePointing(selection);
+  const pointing = useHoverHighlight(selection);
   const related = mark === 'cause' || mark === 'effect' ? words.events[mark] : undefined;
   const body = (
     <>
@@ -59,7 +59,7 @@ const Sentence = memo(function Sentence({ item, words, mark }: SentenceProps): J
             <CommandLine line={text} />
           </code>
         ) : (
-          <Unbroken text={text} />
+          <NonBreakingNames text={text} />
         )}
         {rule !== undefined && <small>{rule}</small>}
         {related !== undefined && <small className="event-related">{related}</small>}
@@ -175,14 +175,14 @@ function useMarks(): (id: number) => Mark {
 
 export function EventFeed(): JSX.Element {
   const words = useMessages();
-  const feed = useLater(useAppState((state) => state.feed));
+  const feed = useDeferredWhilePaused(useAppState((state) => state.feed));
   const all = useAppState((state) => state.preferences.everyEvent);
   const [filter, setFilter] = useState(NO_FILTER);
   const markOf = useMarks();
   const list = useRef<HTMLOListElement>(null);
   const [heldAt, setHeldAt] = useState<number>();
   const wanted = useMemo(
-    () => filterFeed(all ? feed : worthReading(feed), filter, words),
+    () => filterFeed(all ? feed : notableEvents(feed), filter, words),
     [all, feed, filter, words],
   );
   const upTo = heldAt === undefined ? wanted : wanted.filter((item) => item.seq <= heldAt);

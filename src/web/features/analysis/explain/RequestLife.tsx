@@ -4,12 +4,12 @@
  */
 
 import { useMemo, useRef, useState, type JSX, type KeyboardEvent } from 'react';
-import type { LifeStage, RequestLife as Life } from '#protocol/explain/request-life.ts';
-import { durationText } from '#web/i18n/measure.ts';
+import type { LifecycleStage, RequestLifecycle as Life } from '#protocol/explain/request-life.ts';
+import { formatShortDuration } from '#web/i18n/measure.ts';
 import { RequestLifeDrawing } from '#web/features/analysis/drawing/RequestLifeDrawing.tsx';
 import { requestLifeScene } from '#web/features/analysis/drawing/request-life-scene.ts';
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
-import { useAnswer } from '#web/shared/hooks/use-answer.ts';
+import { useLiveQuery } from '#web/shared/hooks/use-answer.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 import { useInspectMessages } from '#web/shared/text/inspect-words.ts';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
@@ -48,7 +48,7 @@ function Waterfall({ life }: { readonly life: Life }): JSX.Element {
       ?.querySelectorAll('button')
       [Math.max(0, Math.min(life.stages.length - 1, to))]?.focus();
   };
-  const markOf = (stage: LifeStage): 'selected' | 'cause' | 'effect' | 'none' => {
+  const markOf = (stage: LifecycleStage): 'selected' | 'cause' | 'effect' | 'none' => {
     if (stage.event === selected) return 'selected';
     return related?.causes.has(stage.event) === true
       ? 'cause'
@@ -56,7 +56,7 @@ function Waterfall({ life }: { readonly life: Life }): JSX.Element {
         ? 'effect'
         : 'none';
   };
-  const choose = (stage: LifeStage): void => {
+  const choose = (stage: LifecycleStage): void => {
     select({ type: 'event', id: stage.event, at: stage.from });
     seek(stage.from);
   };
@@ -106,7 +106,7 @@ function Waterfall({ life }: { readonly life: Life }): JSX.Element {
                     ? words.lost
                     : stage.to === undefined
                       ? '…'
-                      : durationText(stage.to - stage.from)}
+                      : formatShortDuration(stage.to - stage.from)}
                 </td>
               </tr>
             ))}
@@ -151,10 +151,10 @@ export function RequestLife(): JSX.Element {
     setKept({ id: chosen, generation });
   const shown = opened || chosen !== undefined;
   const id = chosen ?? (opened && kept?.generation === generation ? kept.id : undefined);
-  const requests = useAnswer(shown ? 'requests' : undefined, () => explainer.requests());
+  const requests = useLiveQuery(shown ? 'requests' : undefined, () => explainer.requests());
   const life = useWholeLife(
     id,
-    useAnswer(id === undefined ? undefined : `life/${id}`, () => explainer.requestLife(id ?? 0)),
+    useLiveQuery(id === undefined ? undefined : `life/${id}`, () => explainer.requestLife(id ?? 0)),
   );
   return (
     <details

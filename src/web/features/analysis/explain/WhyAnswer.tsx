@@ -5,14 +5,14 @@
 
 import type { JSX } from 'react';
 import type { Selection } from '#protocol/selection.ts';
-import type { WhyAnswer as Answer, WhyReason } from '#protocol/explain/why.ts';
+import type { WhyExplanation as Answer, WhyReason } from '#protocol/explain/why.ts';
 import { formatTime } from '#web/i18n/measure.ts';
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
-import { usePointing } from '#web/shared/hooks/use-pointing.ts';
-import { Unbroken } from '#web/shared/components/Unbroken.tsx';
-import { useAnswer } from '#web/shared/hooks/use-answer.ts';
-import { askedOutcome, outcomeAt } from '#web/features/analysis/explain/asked-outcome.ts';
-import { AskDecided } from '#web/features/analysis/explain/Decided.tsx';
+import { useHoverHighlight } from '#web/shared/hooks/use-pointing.ts';
+import { NonBreakingNames } from '#web/shared/components/Unbroken.tsx';
+import { useLiveQuery } from '#web/shared/hooks/use-answer.ts';
+import { queryableOutcome, outcomeAt } from '#web/features/analysis/explain/asked-outcome.ts';
+import { DecisionPointButton } from '#web/features/analysis/explain/Decided.tsx';
 import { useExplainMessages } from '#web/features/analysis/explain/why-words.ts';
 import '#web/features/member/inspector.css';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
@@ -29,7 +29,7 @@ function Text({ reason }: { readonly reason: WhyReason }): JSX.Element {
   const { text, code, rule } = useExplainMessages().reason(reason.fact);
   return (
     <>
-      <Unbroken text={text} />
+      <NonBreakingNames text={text} />
       {code !== undefined && (
         <>
           {' '}
@@ -61,7 +61,7 @@ function ReasonText({ reason }: { readonly reason: WhyReason }): JSX.Element {
   const { select, seek } = useActions();
   const why = useExplainMessages();
   const selection = selectionOf(reason);
-  const pointing = usePointing(selection);
+  const pointing = useHoverHighlight(selection);
   const { at } = reason;
   if (selection === undefined || at === undefined) {
     return (
@@ -130,18 +130,18 @@ export function WhyAnswer(): JSX.Element {
   const why = useExplainMessages();
   const { explainer, letGo, seek } = useActions();
   const selected = useAppState((state) => state.selected);
-  const answer = useAnswer(keyOf(selected), () => explainer.why(selected));
+  const answer = useLiveQuery(keyOf(selected), () => explainer.why(selected));
   const tape = useAppState((state) => state.tape);
   const now = useAppState(({ frame }) => frame?.now ?? 0);
   const isAsked = useAppState((state) => state.decided !== undefined);
-  const asked = answer && askedOutcome(answer, selected, tape);
+  const asked = answer && queryableOutcome(answer, selected, tape);
   return (
     <section className="why-answer" aria-label={why.title} aria-busy={answer === undefined}>
       {answer !== undefined && (
         <>
           <header>
             <h2>
-              <Unbroken text={why.question(answer.question)} />
+              <NonBreakingNames text={why.question(answer.question)} />
             </h2>
             {selected?.type === 'event' && (
               <button
@@ -169,7 +169,7 @@ export function WhyAnswer(): JSX.Element {
           </header>
           <Reasons answer={answer} />
           {asked !== undefined && !isAsked && (
-            <AskDecided asked={asked} at={outcomeAt(answer, now)} />
+            <DecisionPointButton asked={asked} at={outcomeAt(answer, now)} />
           )}
           {selected === undefined && <p className="quiet why-hint">{why.nothingSelected}</p>}
         </>

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
-import { askedOutcome, outcomeAt } from '#web/features/analysis/explain/asked-outcome.ts';
+import { queryableOutcome, outcomeAt } from '#web/features/analysis/explain/asked-outcome.ts';
 import type { TimelineItem } from '#protocol/feed.ts';
 
 const TERM: TimelineItem = {
@@ -23,22 +23,22 @@ describe('outcomes for decision point queries', () => {
       lead: undefined,
     } as const;
     expect(
-      askedOutcome({ question: { type: 'leads', leader: 'etcd-2', term: 3 } }, undefined, []),
+      queryableOutcome({ question: { type: 'leads', leader: 'etcd-2', term: 3 } }, undefined, []),
     ).toEqual(led);
-    expect(askedOutcome({ question: member }, undefined, [])).toEqual(led);
-    expect(askedOutcome({ question: { type: 'term', term: 3 } }, undefined, [TERM])).toEqual(led);
+    expect(queryableOutcome({ question: member }, undefined, [])).toEqual(led);
+    expect(queryableOutcome({ question: { type: 'term', term: 3 } }, undefined, [TERM])).toEqual(led);
     expect(
-      askedOutcome({ question: { type: 'term', term: 4 } }, undefined, [TERM]),
+      queryableOutcome({ question: { type: 'term', term: 4 } }, undefined, [TERM]),
     ).toBeUndefined();
     expect(
-      askedOutcome({ question: { ...member, state: 'follower' } }, undefined, []),
+      queryableOutcome({ question: { ...member, state: 'follower' } }, undefined, []),
     ).toBeUndefined();
   });
 
   it('accepts an entry only if it was committed or lost', () => {
     const selected = { type: 'entry', member: 'etcd-1', index: 9, term: 2 } as const;
     const ofState = (state: 'committed' | 'uncommitted' | 'gone') =>
-      askedOutcome(
+      queryableOutcome(
         { question: { type: 'entry', member: 'etcd-1', index: 9, state } },
         selected,
         [],
@@ -50,7 +50,7 @@ describe('outcomes for decision point queries', () => {
 
   it('accepts a request only if it failed or was abandoned', () => {
     const ofState = (state: 'failed' | 'given-up' | 'done') =>
-      askedOutcome(
+      queryableOutcome(
         { question: { type: 'request', label: 'put a', member: undefined, state } },
         { type: 'request', id: 7 },
         [],

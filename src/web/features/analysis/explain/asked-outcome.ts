@@ -1,15 +1,15 @@
 /** Returns the outcome that an explanation refers to, if it supports a decision point query. */
 
-import type { AskedOutcome } from '#protocol/explain/decided.ts';
+import type { QueriedOutcome } from '#protocol/explain/decided.ts';
 import type { TimelineItem } from '#protocol/feed.ts';
 import type { Selection } from '#protocol/selection.ts';
-import type { WhyAnswer } from '#protocol/explain/why.ts';
+import type { WhyExplanation } from '#protocol/explain/why.ts';
 
-export function askedOutcome(
-  { question }: Pick<WhyAnswer, 'question'>,
+export function queryableOutcome(
+  { question }: Pick<WhyExplanation, 'question'>,
   selected: Selection | undefined,
   tape: readonly TimelineItem[],
-): AskedOutcome | undefined {
+): QueriedOutcome | undefined {
   switch (question.type) {
     case 'leads':
       return { type: 'leader', member: question.leader, term: question.term };
@@ -48,7 +48,7 @@ export function askedOutcome(
 }
 
 /** Returns the virtual time of the latest event in an explanation, or `now` if there is none. */
-export const outcomeAt = ({ reasons, chain }: WhyAnswer, now: number): number => {
+export const outcomeAt = ({ reasons, chain }: WhyExplanation, now: number): number => {
   const times = [...reasons, ...chain].flatMap(({ at }) => at ?? []);
   return times.length === 0 ? now : Math.max(...times);
 };

@@ -32,7 +32,7 @@ function isRepeated(item: FeedItem, before: FeedItem | undefined): boolean {
 }
 
 /** Returns the notable events in their original order. */
-export function worthReading(feed: readonly FeedItem[]): readonly FeedItem[] {
+export function notableEvents(feed: readonly FeedItem[]): readonly FeedItem[] {
   const lastOf = new Map<string, FeedItem>();
   return feed.filter((item) => {
     if (isQuiet(item)) return false;

@@ -3,7 +3,7 @@
 import { useEffect, useRef, type JSX } from 'react';
 import type { Incident, IncidentEvent } from '#analysis/incident/incident.ts';
 import type { Quotes } from '#analysis/incident/log/quote-lines.ts';
-import { timeText } from '#analysis/incident/log/time.ts';
+import { formatLogTime } from '#analysis/incident/log/time.ts';
 import type { englishIncident } from '#analysis/incident/messages/en.ts';
 import { QuotedLines } from '#web/features/analysis/incident/QuotedLines.tsx';
 
@@ -30,8 +30,8 @@ function Entry({ event, incident, quotes, words, isOpen, onToggle }: EntryProps)
   }, [isOpen]);
   const { at, from, isSuggested, lines } = event;
   // Include the date if the logs span several days.
-  const time = timeText(at).slice(
-    timeText(incident.from).slice(0, 10) === timeText(incident.to).slice(0, 10) ? 11 : 5,
+  const time = formatLogTime(at).slice(
+    formatLogTime(incident.from).slice(0, 10) === formatLogTime(incident.to).slice(0, 10) ? 11 : 5,
     23,
   );
   return (

@@ -4,8 +4,8 @@ import { useState, type JSX } from 'react';
 import type { Incident, IncidentEvent } from '#analysis/incident/incident.ts';
 import type { LineRef } from '#analysis/incident/log/members.ts';
 import type { Quotes } from '#analysis/incident/log/quote-lines.ts';
-import { timeText } from '#analysis/incident/log/time.ts';
-import { doubtsOf, electionText } from '#analysis/incident/messages/doubts.ts';
+import { formatLogTime } from '#analysis/incident/log/time.ts';
+import { formatUncertainties, formatElection } from '#analysis/incident/messages/doubts.ts';
 import type { englishIncident } from '#analysis/incident/messages/en.ts';
 import { QuotedLines } from '#web/features/analysis/incident/QuotedLines.tsx';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
@@ -48,12 +48,12 @@ function Proof({
 
 export function Explanation({ incident, quotes, words }: ExplanationProps): JSX.Element {
   const toldAt = (event: IncidentEvent): string =>
-    `${timeText(event.at).slice(11, 23)} ${words.event(event)}`;
+    `${formatLogTime(event.at).slice(11, 23)} ${words.event(event)}`;
   const doubts = [
     ...incident.events
       .filter(({ isSuggested }) => isSuggested)
       .map((event) => words.page.onlySuggested(toldAt(event))),
-    ...doubtsOf(incident, words, toldAt),
+    ...formatUncertainties(incident, words, toldAt),
   ];
   const lost = incident.elections.filter(({ outcome }) => outcome !== 'won');
   const told = [
@@ -67,7 +67,7 @@ export function Explanation({ incident, quotes, words }: ExplanationProps): JSX.
     ...lost.map((election) => ({
       at: election.from,
       lines: election.lines,
-      head: electionText(election, words),
+      head: formatElection(election, words),
       why: undefined,
       advice: undefined,
     })),
@@ -79,7 +79,7 @@ export function Explanation({ incident, quotes, words }: ExplanationProps): JSX.
         {told.map(({ at, head, why, advice, lines }) => (
           <li key={`${at} ${head}`}>
             <p>
-              <time>{timeText(at).slice(11, 23)}</time>{' '}
+              <time>{formatLogTime(at).slice(11, 23)}</time>{' '}
               {why === undefined ? head : <strong>{head}</strong>}
             </p>
             {why !== undefined && (

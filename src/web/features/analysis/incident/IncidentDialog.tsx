@@ -2,9 +2,9 @@
 
 import { useMemo, useRef, useState, type JSX } from 'react';
 import type { Incident } from '#analysis/incident/incident.ts';
-import { partBegins, partOf, playedPart } from '#analysis/incident/parts.ts';
+import { partStartTimes, partOf, reproduciblePart } from '#analysis/incident/parts.ts';
 import { SEEDS, writeScenario } from '#analysis/incident/scenario.ts';
-import { timeText } from '#analysis/incident/log/time.ts';
+import { formatLogTime } from '#analysis/incident/log/time.ts';
 import { chineseIncident } from '#analysis/incident/messages/zh.ts';
 import { englishIncident } from '#analysis/incident/messages/en.ts';
 import type { IncidentState } from '#web/store/state.ts';
@@ -50,7 +50,7 @@ function Lanes({ incident, words, chosen, onChoose }: LanesProps): JSX.Element {
   );
   const titleOf = (at: number): string => {
     const event = incident.events[at];
-    return event === undefined ? '' : `${timeText(event.at).slice(11, 23)} ${words.event(event)}`;
+    return event === undefined ? '' : `${formatLogTime(event.at).slice(11, 23)} ${words.event(event)}`;
   };
   return (
     <>
@@ -114,21 +114,21 @@ function PartChoice({
   words,
   onChoose,
 }: PartProps & { readonly onChoose: (part: number) => void }): JSX.Element | undefined {
-  const begins = useMemo(() => partBegins(incident), [incident]);
+  const begins = useMemo(() => partStartTimes(incident), [incident]);
   if (begins.length < 2) return undefined;
   return (
     <label className="field-row">
       {words.page.parts(incident.events.length)}{' '}
       <select onChange={({ target }) => onChoose(target.selectedIndex)}>
         {begins.map((at) => (
-          <option key={at}>{timeText(at).slice(0, 19).replace('T', ' ')}</option>
+          <option key={at}>{formatLogTime(at).slice(0, 19).replace('T', ' ')}</option>
         ))}
       </select>
     </label>
   );
 }
 
-function Told({
+function IncidentReport({
   answer,
   words,
 }: {
@@ -139,7 +139,7 @@ function Told({
   const { incident: whole, quotes, passedOver } = answer;
   const [part, setPart] = useState(0);
   const incident = useMemo(() => partOf(whole, part), [whole, part]);
-  const played = useMemo(() => playedPart(whole, part), [whole, part]);
+  const played = useMemo(() => reproduciblePart(whole, part), [whole, part]);
   const [chosen, setChosen] = useState<number>();
   const [isExplained, setExplained] = useState(false);
   const input = useRef<HTMLInputElement>(null);
@@ -147,7 +147,7 @@ function Told({
   return (
     <>
       <p className="quiet">
-        {words.page.span(timeText(incident.from).slice(0, 10), incident.lanes.length)}
+        {words.page.span(formatLogTime(incident.from).slice(0, 10), incident.lanes.length)}
       </p>
       <PartChoice
         incident={whole}
@@ -204,7 +204,7 @@ export function IncidentDialog({ incident }: { readonly incident: IncidentState 
           </button>
         </div>
       ) : (
-        <Told answer={answer} words={words} />
+        <IncidentReport answer={answer} words={words} />
       )}
     </Dialog>
   );

@@ -5,9 +5,9 @@
 
 import { useState, type JSX } from 'react';
 import { HOLE, type StateSketch } from '#analysis/reachability/state-sketch.ts';
-import { drawn, EXAMPLE_NAMES, EXAMPLES } from '#analysis/reachability/examples.ts';
-import { chinesePossible } from '#web/i18n/zh-CN/learning/possible.ts';
-import { englishPossible } from '#web/i18n/en/learning/possible.ts';
+import { sketchFromText, EXAMPLE_NAMES, EXAMPLES } from '#analysis/reachability/examples.ts';
+import { chineseReachability } from '#web/i18n/zh-CN/learning/possible.ts';
+import { englishReachability } from '#web/i18n/en/learning/possible.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
 import {
@@ -16,7 +16,7 @@ import {
   withTerm,
   type Cell,
 } from '#web/features/analysis/reachability/edit-drawing.ts';
-import { StateAnswer } from '#web/features/analysis/reachability/StateAnswer.tsx';
+import { ReachabilityResultView } from '#web/features/analysis/reachability/StateAnswer.tsx';
 import { StateGrid } from '#web/features/analysis/reachability/StateGrid.tsx';
 import '#web/shared/styles/share.css';
 import '#web/features/analysis/reachability/possible.css';
@@ -24,7 +24,7 @@ import '#web/features/analysis/reachability/possible.css';
 interface ToolsProps {
   readonly drawing: StateSketch;
   readonly chosen: Cell | undefined;
-  readonly words: typeof englishPossible;
+  readonly words: typeof englishReachability;
 }
 
 /** Buttons that edit the selected entry, for users without a keyboard. */
@@ -71,11 +71,11 @@ function EntryTools({ drawing, chosen, words }: ToolsProps): JSX.Element {
   );
 }
 
-export function PossibleDialog(): JSX.Element {
+export function ReachabilityDialog(): JSX.Element {
   const words =
-    useAppState(({ language }) => language) === 'zh' ? chinesePossible : englishPossible;
+    useAppState(({ language }) => language) === 'zh' ? chineseReachability : englishReachability;
   const { drawing, about, answer } = useAppState((state) => state.possible);
-  const { draw, drawPresent, askPossible } = useActions();
+  const { draw, drawPresent, checkSketchReachability } = useActions();
   const [chosen, setChosen] = useState<Cell>();
   const refusal = typeof answer === 'object' && answer.type === 'impossible' ? answer : undefined;
   const places = refusal === undefined ? [] : [refusal.breach, refusal.breach.other];
@@ -102,7 +102,7 @@ export function PossibleDialog(): JSX.Element {
           value=""
           onChange={({ target }) => {
             const name = EXAMPLE_NAMES.find((one) => one === target.value);
-            if (name !== undefined) draw(drawn(EXAMPLES[name]));
+            if (name !== undefined) draw(sketchFromText(EXAMPLES[name]));
           }}
         >
           <option value="">{words.example}</option>
@@ -129,7 +129,7 @@ export function PossibleDialog(): JSX.Element {
           type="button"
           className="button button-strong"
           disabled={answer === 'asked'}
-          onClick={askPossible}
+          onClick={checkSketchReachability}
         >
           {words.ask}
         </button>
@@ -142,7 +142,7 @@ export function PossibleDialog(): JSX.Element {
           </>
         )}
       </div>
-      {typeof answer === 'object' && <StateAnswer answer={answer} words={words} />}
+      {typeof answer === 'object' && <ReachabilityResultView answer={answer} words={words} />}
     </Dialog>
   );
 }

@@ -4,22 +4,22 @@
  */
 
 import { useEffect, useRef, useState, type JSX } from 'react';
-import type { Answer } from '#analysis/reachability/check.ts';
-import { comeAlone, type LedRun } from '#analysis/reachability/run.ts';
-import type { englishPossible } from '#web/i18n/en/learning/possible.ts';
+import type { ReachabilityResult } from '#analysis/reachability/check.ts';
+import { loneTermBumps, type LeaderTermPlan } from '#analysis/reachability/run.ts';
+import type { englishReachability } from '#web/i18n/en/learning/possible.ts';
 import { useActions } from '#web/shared/hooks/playground-context.ts';
 import { Entries } from '#web/features/analysis/reachability/StateGrid.tsx';
 
-type Words = typeof englishPossible;
-type Possible = Extract<Answer, { readonly type: 'possible' }>;
-type Impossible = Extract<Answer, { readonly type: 'impossible' }>;
+type Words = typeof englishReachability;
+type Possible = Extract<ReachabilityResult, { readonly type: 'possible' }>;
+type Impossible = Extract<ReachabilityResult, { readonly type: 'impossible' }>;
 
-function Led({
+function TermSummary({
   led,
   names,
   words,
 }: {
-  readonly led: LedRun;
+  readonly led: LeaderTermPlan;
   readonly names: readonly string[];
   readonly words: Words;
 }): JSX.Element {
@@ -40,7 +40,7 @@ function Led({
   );
 }
 
-function Way({ answer, words }: { readonly answer: Possible; readonly words: Words }): JSX.Element {
+function ReachableResult({ answer, words }: { readonly answer: Possible; readonly words: Words }): JSX.Element {
   const { playFirst, prefer } = useActions();
   const [said, setSaid] = useState('');
   const names = answer.drawing.map(({ name }) => name);
@@ -57,9 +57,9 @@ function Way({ answer, words }: { readonly answer: Possible; readonly words: Wor
       <p>{words.possible}</p>
       <ol className="state-way">
         {answer.run.map((led) => (
-          <Led key={led.term} led={led} names={names} words={words} />
+          <TermSummary key={led.term} led={led} names={names} words={words} />
         ))}
-        {comeAlone(answer.drawing, answer.run).map(({ member, term }) => (
+        {loneTermBumps(answer.drawing, answer.run).map(({ member, term }) => (
           <li key={names[member]}>{words.comesAlone(names[member] ?? '', term)}</li>
         ))}
         {dead.length > 0 && <li>{words.die(dead)}</li>}
@@ -79,7 +79,7 @@ function Way({ answer, words }: { readonly answer: Possible; readonly words: Wor
   );
 }
 
-function Refusal({
+function UnreachableResult({
   answer,
   words,
 }: {
@@ -122,11 +122,11 @@ function Refusal({
   );
 }
 
-export function StateAnswer({
+export function ReachabilityResultView({
   answer,
   words,
 }: {
-  readonly answer: Answer;
+  readonly answer: ReachabilityResult;
   readonly words: Words;
 }): JSX.Element {
   const ref = useRef<HTMLElement>(null);
@@ -136,8 +136,8 @@ export function StateAnswer({
   }, [answer]);
   return (
     <section ref={ref} className="state-answer" aria-live="polite">
-      {answer.type === 'possible' && <Way answer={answer} words={words} />}
-      {answer.type === 'impossible' && <Refusal answer={answer} words={words} />}
+      {answer.type === 'possible' && <ReachableResult answer={answer} words={words} />}
+      {answer.type === 'impossible' && <UnreachableResult answer={answer} words={words} />}
       {answer.type === 'not-found' && <p>{words.notFound(answer.steps)}</p>}
     </section>
   );

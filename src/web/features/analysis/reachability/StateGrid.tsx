@@ -6,9 +6,9 @@ import {
   HOLE,
   TERM_MAX,
   type StateSketch,
-  type DrawnMember,
+  type SketchMember,
 } from '#analysis/reachability/state-sketch.ts';
-import type { englishPossible } from '#web/i18n/en/learning/possible.ts';
+import type { englishReachability } from '#web/i18n/en/learning/possible.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 import {
   withCommitted,
@@ -25,7 +25,7 @@ import {
 
 interface GridProps {
   readonly drawing: StateSketch;
-  readonly words: typeof englishPossible;
+  readonly words: typeof englishReachability;
   /** Cells that violate a rule, by member name. Entry 0 refers to the member's leadership. */
   readonly broken: readonly { readonly name: string; readonly entry: number }[];
   readonly chosen: Cell | undefined;
@@ -61,7 +61,7 @@ function Role({
   words,
   onChange,
 }: Pick<GridProps, 'drawing' | 'words' | 'onChange'> & {
-  readonly member: DrawnMember;
+  readonly member: SketchMember;
   readonly at: number;
 }): JSX.Element {
   const most = Math.min(
@@ -107,9 +107,9 @@ export function Entries({
   chosen,
   onChoose,
 }: {
-  readonly member: DrawnMember;
+  readonly member: SketchMember;
   readonly at: number;
-  readonly words: typeof englishPossible;
+  readonly words: typeof englishReachability;
   readonly isBroken: (entry: number) => boolean;
   readonly chosen?: Cell | undefined;
   readonly onChoose?: (cell: Cell) => void;

@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 
 import { memberLine } from '#analysis/reachability/answer-text.ts';
 import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
-import { drawn } from '#analysis/reachability/examples.ts';
-import { readDrawing } from '#analysis/reachability/read-sketch.ts';
+import { sketchFromText } from '#analysis/reachability/examples.ts';
+import { parseSketch } from '#analysis/reachability/read-sketch.ts';
 import {
   withCommitted,
   withDeath,
@@ -18,7 +18,7 @@ import {
 } from '#web/features/analysis/reachability/edit-drawing.ts';
 
 const lines = (drawing: StateSketch): readonly string[] => drawing.map(memberLine);
-const START = drawn('S1 leader 3: 1 2* 3\nS3: 1');
+const START = sketchFromText('S1 leader 3: 1 2* 3\nS3: 1');
 
 describe('editing a state sketch', () => {
   it('edits individual entries', () => {
@@ -67,7 +67,7 @@ describe('editing a state sketch', () => {
           else if (what === 5) state = withoutEntry(state, cell);
           else state = withoutMember(state, member);
         }
-        expect(readDrawing(lines(state).join('\n'))).toEqual({ type: 'ok', drawing: state });
+        expect(parseSketch(lines(state).join('\n'))).toEqual({ type: 'ok', drawing: state });
       }),
     );
   });

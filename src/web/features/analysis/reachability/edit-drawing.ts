@@ -7,7 +7,7 @@ import {
   TERM_MAX,
   unknownMember,
   type StateSketch,
-  type DrawnMember,
+  type SketchMember,
 } from '#analysis/reachability/state-sketch.ts';
 
 /** A member index and an entry index, both 0-based. */
@@ -19,13 +19,13 @@ export interface Cell {
 function change(
   drawing: StateSketch,
   member: number,
-  by: (one: DrawnMember, log: readonly number[]) => Partial<DrawnMember>,
+  by: (one: SketchMember, log: readonly number[]) => Partial<SketchMember>,
 ): StateSketch {
   return drawing.map((one, at) => (at === member ? { ...one, ...by(one, one.log ?? []) } : one));
 }
 
 /** Removes trailing holes and ensures that the commit index does not point at a hole. */
-function tidy(log: readonly number[], committed: number): Partial<DrawnMember> {
+function tidy(log: readonly number[], committed: number): Partial<SketchMember> {
   const end = log.findLastIndex((term) => term !== HOLE) + 1;
   const rest = log.slice(0, end);
   let most = Math.min(committed, end);

@@ -10,9 +10,9 @@ import { OperationsDrawing } from '#web/features/analysis/drawing/OperationsDraw
 import { operationsScene } from '#web/features/analysis/drawing/operations-scene.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
-import { useAnswer } from '#web/shared/hooks/use-answer.ts';
+import { useLiveQuery } from '#web/shared/hooks/use-answer.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
-import { AskDecided, DecidedPanel } from '#web/features/analysis/explain/Decided.tsx';
+import { DecisionPointButton, DecisionPointPanel } from '#web/features/analysis/explain/Decided.tsx';
 import { useInspectMessages } from '#web/shared/text/inspect-words.ts';
 import '#web/features/analysis/safety/safety.css';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
@@ -72,7 +72,7 @@ function Property({ view }: { readonly view: SafetyView }): JSX.Element {
             >
               {words.goTo(violation.at)}
             </button>
-            <AskDecided asked={{ type: 'guarantee', property: view.property }} at={violation.at} />
+            <DecisionPointButton asked={{ type: 'guarantee', property: view.property }} at={violation.at} />
           </div>
         )}
       </div>
@@ -86,7 +86,7 @@ function History(): JSX.Element {
   const { explainer } = useActions();
   const [ref, size] = useSize<HTMLDivElement>();
   const now = useAppState((state) => state.frame?.now ?? 0);
-  const known = useAnswer('operations', () =>
+  const known = useLiveQuery('operations', () =>
     explainer.operations({ from: Math.max(0, now - REACH), to: now }),
   );
   const operations = useMemo(() => known?.operations ?? [], [known]);
@@ -152,7 +152,7 @@ export function SafetyTab(): JSX.Element {
       <p role="status" className={broken.length > 0 ? 'safety-broken' : 'safety-kept'}>
         <strong>{broken.length > 0 ? words.broken(broken.length) : words.kept(checks)}</strong>
       </p>
-      <DecidedPanel />
+      <DecisionPointPanel />
       {broken.length > 0 && (
         <ul className="properties" aria-label={words.states.violated}>
           {broken.map((view) => (

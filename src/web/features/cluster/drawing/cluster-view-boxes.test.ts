@@ -10,7 +10,7 @@ import { touchedBy } from '#web/features/cluster/drawing/cut-path.ts';
 import {
   crownBox,
   discBox,
-  keptOnClusterView,
+  truncateToView,
   LABEL_LINE,
   overlap,
   CLUSTER_VIEW_TYPE,
@@ -18,7 +18,7 @@ import {
   touchesDisc,
   type Box,
 } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
-import { fittingScale, leastClusterViewHeight } from '#web/features/cluster/drawing/ring-layout.ts';
+import { fittingScale, minClusterViewHeight } from '#web/features/cluster/drawing/ring-layout.ts';
 import {
   clusterViewScene,
   type ClusterViewScene,
@@ -189,7 +189,7 @@ describe.each([
     expect(clashes(sceneOf(count, 624, 208), false, lines).join('\n')).toBe('');
     for (const width of [358, 298])
       expect(
-        clashes(sceneOf(count, width, leastClusterViewHeight(count, width)), false, lines).join(
+        clashes(sceneOf(count, width, minClusterViewHeight(count, width)), false, lines).join(
           '\n',
         ),
       ).toBe('');
@@ -254,11 +254,11 @@ it('shows client activity when it fits and drops the idle user when space is sho
 
 it("truncates a member's fault label at the edge of the view", () => {
   const faults = 'disk 300 ms · torn write';
-  expect(keptOnClusterView(faults, { x: 320, y: 0, anchor: 'start' }, 15, 420)).toBe('disk 300 …');
-  expect(keptOnClusterView(faults, { x: 60, y: 0, anchor: 'middle' }, 12, 420)).toBe(
+  expect(truncateToView(faults, { x: 320, y: 0, anchor: 'start' }, 15, 420)).toBe('disk 300 …');
+  expect(truncateToView(faults, { x: 60, y: 0, anchor: 'middle' }, 12, 420)).toBe(
     'disk 300 ms · t…',
   );
-  expect(keptOnClusterView(faults, { x: 320, y: 0, anchor: 'end' }, 15, 420)).toBe(faults);
+  expect(truncateToView(faults, { x: 320, y: 0, anchor: 'end' }, 15, 420)).toBe(faults);
 });
 
 it('picks the largest scale that fits the available space', () => {

@@ -6,7 +6,7 @@
 import type { Frame } from '#protocol/frame.ts';
 import { clientShapes, type ClientShape } from '#web/features/cluster/drawing/client-place.ts';
 import { cutShapes, type CutShape } from '#web/features/cluster/drawing/cut-line.ts';
-import { placeWord } from '#web/features/cluster/drawing/cut-word.ts';
+import { placeCutLabel } from '#web/features/cluster/drawing/cut-word.ts';
 import {
   isSevered,
   linkShapes,
@@ -79,7 +79,7 @@ export function clusterViewScene(
     ring,
     members: shapes,
     links: alike ? links.map((link) => ({ ...link, note: '' })) : links,
-    cuts: cutShapes(ring, shapes, partition).map((cut) => placeWord(cut, shapes, clients, ring)),
+    cuts: cutShapes(ring, shapes, partition).map((cut) => placeCutLabel(cut, shapes, clients, ring)),
     clients,
     everyLink: alike ? note.note : '',
   };

@@ -29,7 +29,7 @@ export interface CutRun {
 }
 
 /** Endpoint distances from the center, in ring radii, simplest first. */
-const EXTERNAL = [1.36, 1.22, 1.5];
+const OUTER_RADII = [1.36, 1.22, 1.5];
 /** Endpoint offsets as a fraction of the angle between neighbors, centered first. */
 const SHIFTS = [0, -0.13, 0.13, -0.26, 0.26, -0.38, 0.38];
 /**
@@ -42,7 +42,7 @@ const SAMPLES = 48;
 /** Costs of touching a disc, name or status line, and of deviating from the simplest curve. */
 const WEIGHT = { disc: 300, name: 60, line: 12, depth: 2, shift: 2, outside: 3 } as const;
 /** Cache size. The view is redrawn often, but its geometry rarely changes. */
-const REMEMBERED_MAX = 32;
+const CACHE_MAX = 32;
 
 /** Returns the point on a curve at `t`, from 0 to 1. */
 export function curvePoint({ from, control, to }: CutCurve, t: number): Point {
@@ -119,7 +119,7 @@ function* candidates(ring: RingLayout, run: CutRun, total: number): Generator<Ca
   const axis = (run.from + run.to) / 2;
   const last = Math.cos((Math.PI * (run.count - 1)) / total);
   const next = Math.cos((Math.PI * (run.count + 1)) / total);
-  for (const [o, outside] of EXTERNAL.entries())
+  for (const [o, outside] of OUTER_RADII.entries())
     for (const [d, depth] of DEPTHS.entries())
       for (const first of SHIFTS)
         for (const second of SHIFTS) {
@@ -196,7 +196,7 @@ function findCurve(
   return best?.curve;
 }
 
-const remembered = new Map<string, CutCurve | undefined>();
+const cache = new Map<string, CutCurve | undefined>();
 
 /** Returns the curve between a run and the other members, or undefined if none separates them. */
 export function cutCurve(
@@ -220,9 +220,9 @@ export function cutCurve(
       member.name,
     ]),
   ].join(' ');
-  if (remembered.has(key)) return remembered.get(key);
-  if (remembered.size >= REMEMBERED_MAX) remembered.clear();
+  if (cache.has(key)) return cache.get(key);
+  if (cache.size >= CACHE_MAX) cache.clear();
   const found = findCurve(ring, run, rest);
-  remembered.set(key, found);
+  cache.set(key, found);
   return found;
 }

@@ -19,7 +19,7 @@ import { RING_GAP, type MemberShape } from '#web/features/cluster/drawing/cluste
 const WORD_SHIFT = 18;
 
 /** Moves the label to the first free position near either end. */
-export function placeWord(
+export function placeCutLabel(
   cut: CutShape,
   shapes: readonly MemberShape[],
   clients: readonly ClientShape[],

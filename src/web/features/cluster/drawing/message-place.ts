@@ -1,7 +1,7 @@
 /** Positions messages between sender and receiver according to virtual time. */
 
-import type { CrowdView, MessageView } from '#protocol/frame.ts';
-import { aside, between, round, towards, type Point } from '#web/shared/drawing/point.ts';
+import type { MessageOverflowView, MessageView } from '#protocol/frame.ts';
+import { offsetRight, between, round, towards, type Point } from '#web/shared/drawing/point.ts';
 import { type ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import { RING_GAP } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 
@@ -39,7 +39,7 @@ export interface BundleShape {
 }
 
 /** Messages in flight, drawn individually or in bundles (see {@link BUNDLE_FROM}). */
-export interface Travelling {
+export interface MessageLayout {
   readonly shapes: readonly MessageShape[];
   readonly bundles: readonly BundleShape[];
 }
@@ -108,10 +108,10 @@ export function placeMessages(
   {
     messages,
     crowd,
-  }: { readonly messages: readonly MessageView[]; readonly crowd: readonly CrowdView[] },
+  }: { readonly messages: readonly MessageView[]; readonly crowd: readonly MessageOverflowView[] },
   now: number,
   options: PlaceOptions,
-): Travelling {
+): MessageLayout {
   const ends = new Map<string, { readonly place: Point; readonly gap: number }>();
   for (const shape of scene.members)
     ends.set(shape.member.name, { place: shape.place, gap: shape.radius + RING_GAP });
@@ -132,7 +132,7 @@ export function placeMessages(
       end,
       message.lost === undefined ? gone : Math.min(gone, message.lost.at),
     );
-    const place = aside(on, start, end, KEEP_RIGHT);
+    const place = offsetRight(on, start, end, KEEP_RIGHT);
     shapes.push({
       message,
       form: FORMS[message.kind],
@@ -148,9 +148,9 @@ type Ends = ReadonlyMap<string, { readonly place: Point; readonly gap: number }>
 
 function bundled(
   shapes: readonly MessageShape[],
-  crowd: readonly CrowdView[],
+  crowd: readonly MessageOverflowView[],
   ends: Ends,
-): Travelling {
+): MessageLayout {
   const ways = new Map<
     string,
     {
@@ -187,7 +187,7 @@ function bundled(
     if (a === undefined || b === undefined) continue;
     const start = towards(a.place, b.place, a.gap);
     const end = towards(b.place, a.place, b.gap);
-    const place = aside(between(start, end, BUNDLE_AT[form]), start, end, 2 * KEEP_RIGHT);
+    const place = offsetRight(between(start, end, BUNDLE_AT[form]), start, end, 2 * KEEP_RIGHT);
     bundles.push({
       key,
       from,

@@ -65,7 +65,7 @@ const BARE_LINES_HEIGHT = 225;
 const BARE_COMPACT_LINES_HEIGHT = 440;
 
 /** Returns the minimum view height that avoids overlaps, in pixels. */
-export function leastClusterViewHeight(
+export function minClusterViewHeight(
   count: number,
   width: number,
   { bare = false }: RingOptions = {},
@@ -89,7 +89,7 @@ function hasRoom(
   height: number,
   { bare = false }: RingOptions,
 ): boolean {
-  if (!bare) return width >= LEAST_WIDTH && height >= leastClusterViewHeight(count, width);
+  if (!bare) return width >= LEAST_WIDTH && height >= minClusterViewHeight(count, width);
   if (count >= MANY) return width >= BARE_WIDTH.many && height >= BARE_HEIGHT;
   if (height >= COMPACT_HEIGHT) return width >= BARE_WIDTH.compact;
   return width >= (count <= FEW ? BARE_WIDTH.few : BARE_WIDTH.more) && height >= BARE_HEIGHT;

@@ -2,7 +2,7 @@
 
 import { useState, type JSX, type ReactNode } from 'react';
 
-interface FoldProps {
+interface CollapsibleProps {
   readonly title: string;
   /** Whether it is open until the user toggles it. */
   readonly open: boolean;
@@ -11,7 +11,7 @@ interface FoldProps {
   readonly children: ReactNode;
 }
 
-export function Fold({ title, open, kept = false, children }: FoldProps): JSX.Element {
+export function Collapsible({ title, open, kept = false, children }: CollapsibleProps): JSX.Element {
   const [chosen, setChosen] = useState<boolean>();
   const isOpen = chosen ?? open;
   return (

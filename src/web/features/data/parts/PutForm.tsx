@@ -13,7 +13,7 @@ import {
   useDataMember,
   useDataMessages,
   useFlags,
-  useLines,
+  useViewCommands,
 } from '#web/features/data/parts/use-data.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
@@ -37,7 +37,7 @@ export function PutForm({
   const words = useDataMessages();
   const { shell } = useFlags();
   const member = useDataMember();
-  const { etcdctl, run } = useLines(view);
+  const { etcdctl, run } = useViewCommands(view);
   const [key, setKey] = useState('');
   const [value, setValue] = useState(known?.value ?? '');
   const [lease, setLease] = useState(firstLease);

@@ -5,7 +5,7 @@
 
 import { useEffect, useRef, useState } from 'react';
 import { byteId } from '#protocol/data/byte-text.ts';
-import type { AnswerTo, DataFlags, DataQuery } from '#protocol/data/data.ts';
+import type { ResponseFor, DataFlags, DataQuery } from '#protocol/data/data.ts';
 import type { DataView } from '#protocol/data/data-view.ts';
 import type { MemberView } from '#protocol/frame.ts';
 import { selectedMember } from '#protocol/selection.ts';
@@ -16,7 +16,7 @@ import { lastRun, type RunState } from '#web/store/data-state.ts';
 import { useActions, usePage, useAppState } from '#web/shared/hooks/playground-context.ts';
 
 /** Minimum interval between queries. */
-const AGAIN_MS = 200;
+const REFETCH_MS = 200;
 
 export function useDataMessages(): DataMessages {
   return useAppState((state) => state.language) === 'zh' ? chineseData : englishData;
@@ -86,10 +86,10 @@ export function useLive<T>(
         .finally(() => {
           state.busy = false;
           if (state.wanted !== wanted)
-            setTimeout(ask, Math.max(0, state.askedAt + AGAIN_MS - performance.now()));
+            setTimeout(ask, Math.max(0, state.askedAt + REFETCH_MS - performance.now()));
         });
     };
-    const timer = setTimeout(ask, Math.max(0, state.askedAt + AGAIN_MS - performance.now()));
+    const timer = setTimeout(ask, Math.max(0, state.askedAt + REFETCH_MS - performance.now()));
     return () => {
       clearTimeout(timer);
     };
@@ -101,7 +101,7 @@ export function useLive<T>(
 export function useData<Q extends DataQuery>(
   query: Q | undefined,
   follows: Follows = 'store',
-): AnswerTo<Q> | undefined {
+): ResponseFor<Q> | undefined {
   const { source } = usePage().playground;
   return useLive(
     queryId(query),
@@ -136,7 +136,7 @@ export function useDataMember(): MemberView | undefined {
   });
 }
 
-export interface Lines {
+export interface ViewCommands {
   /** Builds an etcdctl command for the target member. */
   readonly etcdctl: (...words: readonly string[]) => string;
   /** Runs a command and echoes it. */
@@ -145,7 +145,7 @@ export interface Lines {
 }
 
 /** Returns helpers to build and run a view's commands. */
-export function useLines(view: DataView): Lines {
+export function useViewCommands(view: DataView): ViewCommands {
   const member = useDataMember();
   const { runLine } = useActions();
   const last = useAppState(({ data }) => lastRun(data, view));

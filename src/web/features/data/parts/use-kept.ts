@@ -6,7 +6,7 @@ import { usePage } from '#web/shared/hooks/playground-context.ts';
  * Creates a hook for state that survives switching views. The state belongs to the page, not the
  * run.
  */
-export function keptState<T>(first: T): () => readonly [T, (next: T) => void] {
+export function createPageStateHook<T>(first: T): () => readonly [T, (next: T) => void] {
   const kept = new WeakMap<Playground, T>();
   return function useKept() {
     const { playground } = usePage();

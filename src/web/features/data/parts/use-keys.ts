@@ -2,7 +2,7 @@
 
 import { useEffect, useRef, useState } from 'react';
 import { EMPTY_BYTES, toHex, type Bytes } from '#base/bytes.ts';
-import type { KeyRange, RangeAnswer, RangeQuery, StoredKey } from '#protocol/data/data.ts';
+import type { KeyRange, RangeQueryResult, RangeQuery, StoredKey } from '#protocol/data/data.ts';
 import {
   newScan,
   readPage,
@@ -153,7 +153,7 @@ export function useKeyScan({ key, rangeEnd }: KeyRange, part: Bytes): Scanner {
   const running = useRef<AbortController>(undefined);
   useEffect(() => () => running.current?.abort(), [id]);
   const run = async (start: KeyScan, signal: AbortSignal): Promise<void> => {
-    const ask = (query: RangeQuery): Promise<RangeAnswer> => source.ask(query);
+    const ask = (query: RangeQuery): Promise<RangeQueryResult> => source.ask(query);
     let scan: KeyScan = { ...start, error: undefined };
     for (let isRunning = true; !signal.aborted;) {
       setState({ id, scan, isRunning });

@@ -15,7 +15,7 @@ import { PutForm } from '#web/features/data/parts/PutForm.tsx';
 import { parseQuorumRead } from '#web/features/data/parts/quorum-read.ts';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
 import { ChoiceField, TextField } from '#web/shared/components/TextField.tsx';
-import { useDataMessages, useFlags, useLines } from '#web/features/data/parts/use-data.ts';
+import { useDataMessages, useFlags, useViewCommands } from '#web/features/data/parts/use-data.ts';
 import { useKeySearch } from '#web/features/data/parts/use-key-search.ts';
 import { useCurrentKey } from '#web/features/data/parts/use-keys.ts';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
@@ -105,7 +105,7 @@ function LayoutSwitch({
 export function KeysView(): JSX.Element {
   const words = useDataMessages();
   const { writes, internals } = useFlags();
-  const { etcdctl, run, last } = useLines('keys');
+  const { etcdctl, run, last } = useViewCommands('keys');
   const [reading, setReading] = useState<Reading>('serializable');
   const [asked, setAsked] = useState({ id: 0, range: '' });
   const [typedPrefix, setPrefix] = useState('');

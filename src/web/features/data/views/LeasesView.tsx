@@ -6,7 +6,7 @@
 import { useState, type JSX, type SubmitEvent } from 'react';
 import { showBytes } from '#protocol/data/byte-text.ts';
 import type { LeaseRow } from '#protocol/data/data.ts';
-import { Fold } from '#web/features/data/parts/Fold.tsx';
+import { Collapsible } from '#web/features/data/parts/Fold.tsx';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
 import { Pager, useCursors } from '#web/features/data/parts/Pager.tsx';
 import { PutForm } from '#web/features/data/parts/PutForm.tsx';
@@ -17,7 +17,7 @@ import {
   useDataMember,
   useDataMessages,
   useFlags,
-  useLines,
+  useViewCommands,
 } from '#web/features/data/parts/use-data.ts';
 import { useNow } from '#web/shared/hooks/use-now.ts';
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
@@ -60,7 +60,7 @@ function Lease({
   const words = useDataMessages();
   const { writes, shell } = useFlags();
   const { openInTerminal } = useActions();
-  const { etcdctl, run } = useLines('leases');
+  const { etcdctl, run } = useViewCommands('leases');
   const button = (
     text: string,
     line: string,
@@ -124,7 +124,7 @@ export function LeasesView(): JSX.Element {
   const words = useDataMessages();
   const { writes } = useFlags();
   const member = useDataMember();
-  const { etcdctl, run, last } = useLines('leases');
+  const { etcdctl, run, last } = useViewCommands('leases');
   const leader = useAppState(({ frame }) =>
     frame?.headline.type === 'leader' ? frame.headline.leader : '',
   );
@@ -200,7 +200,7 @@ export function LeasesView(): JSX.Element {
         />
       )}
       {writes && (
-        <Fold title={words.leases.add} open={answer?.leases.length === 0}>
+        <Collapsible title={words.leases.add} open={answer?.leases.length === 0}>
           <form className="data-form" onSubmit={submit} aria-label={words.leases.grant}>
             <div className="fields fields-wrap">
               <TextField
@@ -219,7 +219,7 @@ export function LeasesView(): JSX.Element {
               <CommandLine line={line} />
             </code>
           </form>
-        </Fold>
+        </Collapsible>
       )}
       <RunLine run={last} />
     </div>

@@ -1,7 +1,7 @@
 /** The load generator's settings and client-side statistics. */
 
 import type { JSX, SubmitEvent } from 'react';
-import { Fold } from '#web/features/data/parts/Fold.tsx';
+import { Collapsible } from '#web/features/data/parts/Fold.tsx';
 import { LoadCharts, LoadTotals } from '#web/features/data/LoadFigures.tsx';
 import {
   LOAD_PRESETS,
@@ -10,14 +10,14 @@ import {
   type LoadSettings,
 } from '#web/features/data/LoadSettings.tsx';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
-import { useData, useDataMessages, useLines } from '#web/features/data/parts/use-data.ts';
-import { keptState } from '#web/features/data/parts/use-kept.ts';
+import { useData, useDataMessages, useViewCommands } from '#web/features/data/parts/use-data.ts';
+import { createPageStateHook } from '#web/features/data/parts/use-kept.ts';
 
-const useSettings = keptState<LoadSettings>(LOAD_PRESETS.mixed);
+const useSettings = createPageStateHook<LoadSettings>(LOAD_PRESETS.mixed);
 
 export function LoadView(): JSX.Element {
   const words = useDataMessages();
-  const { run, last } = useLines('load');
+  const { run, last } = useViewCommands('load');
   const [settings, setSettings] = useSettings();
   const set = (changed: Partial<LoadSettings>): void => setSettings({ ...settings, ...changed });
   const traffic = useData({ type: 'traffic' }, 'time');
@@ -59,9 +59,9 @@ export function LoadView(): JSX.Element {
           <LoadTotals traffic={traffic} />
         </>
       )}
-      <Fold title={words.load.settings} open={traffic?.state === 'none'} kept>
+      <Collapsible title={words.load.settings} open={traffic?.state === 'none'} kept>
         <LoadForm settings={settings} onChange={set} onSubmit={submit} />
-      </Fold>
+      </Collapsible>
     </div>
   );
 }

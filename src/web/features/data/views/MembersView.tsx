@@ -4,17 +4,17 @@
  */
 
 import { useState, type JSX } from 'react';
-import type { ClusterAnswer, ClusterRow } from '#protocol/data/data.ts';
+import type { ClusterQueryResult, ClusterRow } from '#protocol/data/data.ts';
 import { etcdctlLine } from '#web/store/command-lines.ts';
 import { AddMember } from '#web/features/data/AddMember.tsx';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
-import { sizeText } from '#web/shared/text/size-text.ts';
+import { formatByteSize } from '#web/shared/text/size-text.ts';
 import {
   useData,
   useDataMember,
   useDataMessages,
-  useLines,
+  useViewCommands,
   useFlags,
 } from '#web/features/data/parts/use-data.ts';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
@@ -68,13 +68,13 @@ function Badge({
 
 interface RowProps {
   readonly row: ClusterRow;
-  readonly cluster: ClusterAnswer;
+  readonly cluster: ClusterQueryResult;
 }
 
 function MemberRow({ row, cluster }: RowProps): JSX.Element {
   const words = useDataMessages();
   const { writes, internals } = useFlags();
-  const { etcdctl, run } = useLines('members');
+  const { etcdctl, run } = useViewCommands('members');
   const leaderUrl = useAppState(
     ({ frame }) => frame?.members.find((member) => member.name === cluster.leader)?.clientUrl,
   );
@@ -92,7 +92,7 @@ function MemberRow({ row, cluster }: RowProps): JSX.Element {
       {status !== undefined && (
         <p className="quiet mono member-figures">
           {words.members.term} {status.term} · {words.members.index} {status.lastIndex} ·{' '}
-          {words.members.db} {sizeText(status.dbSize)} · {status.version}
+          {words.members.db} {formatByteSize(status.dbSize)} · {status.version}
         </p>
       )}
       <p className="quiet mono member-figures">
@@ -153,9 +153,9 @@ function MemberRow({ row, cluster }: RowProps): JSX.Element {
 }
 
 /** Shows the next step in adding a member: add, start or promote. */
-export function Wizard({ cluster }: { readonly cluster: ClusterAnswer }): JSX.Element {
+export function AddMemberWizard({ cluster }: { readonly cluster: ClusterQueryResult }): JSX.Element {
   const words = useDataMessages();
-  const { etcdctl, run } = useLines('members');
+  const { etcdctl, run } = useViewCommands('members');
   const { faults, internals } = useFlags();
   const unstarted = cluster.rows.find((row) => row.isMember && row.name === '');
   const learner = cluster.rows.find((row) => row.isMember && row.isLearner && row.name !== '');
@@ -247,7 +247,7 @@ export function MembersView(): JSX.Element {
   const words = useDataMessages();
   const { writes, faults } = useFlags();
   const member = useDataMember();
-  const { last } = useLines('members');
+  const { last } = useViewCommands('members');
   const cluster = useData(
     member === undefined ? undefined : { type: 'cluster', member: member.name },
     'time',
@@ -268,7 +268,7 @@ export function MembersView(): JSX.Element {
           {writes && (
             <>
               <h3>{words.members.steps}</h3>
-              <Wizard cluster={cluster} />
+              <AddMemberWizard cluster={cluster} />
             </>
           )}
           <ul className="watchers" aria-label={words.views.members}>

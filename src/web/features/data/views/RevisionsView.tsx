@@ -15,7 +15,7 @@ import {
   useDataMember,
   useDataMessages,
   useFlags,
-  useLines,
+  useViewCommands,
   useLive,
 } from '#web/features/data/parts/use-data.ts';
 import { useKeyPages } from '#web/features/data/parts/use-keys.ts';
@@ -106,7 +106,7 @@ export function RevisionsView(): JSX.Element {
   const words = useDataMessages();
   const member = useDataMember();
   const { writes, internals } = useFlags();
-  const { etcdctl, run, last } = useLines('revisions');
+  const { etcdctl, run, last } = useViewCommands('revisions');
   const [wanted, setWanted] = useState<number>();
   const [typed, setTyped] = useState('');
   const [box, { width }] = useSize<HTMLDivElement>();

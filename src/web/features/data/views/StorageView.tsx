@@ -8,14 +8,14 @@ import type { ClusterRow } from '#protocol/data/data.ts';
 import { etcdctlLine } from '#web/store/command-lines.ts';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
-import { sizeText } from '#web/shared/text/size-text.ts';
+import { formatByteSize } from '#web/shared/text/size-text.ts';
 import { CheckField, TextField } from '#web/shared/components/TextField.tsx';
 import {
   useData,
   useDataMember,
   useDataMessages,
   useFlags,
-  useLines,
+  useViewCommands,
 } from '#web/features/data/parts/use-data.ts';
 import { useNow } from '#web/shared/hooks/use-now.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
@@ -33,7 +33,7 @@ function Busy({ until }: { readonly until: number }): JSX.Element {
 function Database({ row }: { readonly row: ClusterRow }): JSX.Element {
   const words = useDataMessages();
   const { writes, internals } = useFlags();
-  const { run } = useLines('storage');
+  const { run } = useViewCommands('storage');
   const { status } = row;
   const url = row.clientUrls[0];
   if (status === undefined || url === undefined)
@@ -78,13 +78,13 @@ function Database({ row }: { readonly row: ClusterRow }): JSX.Element {
       </div>
       <p className="quiet mono">
         {words.storage.of(
-          sizeText(status.dbSizeInUse),
-          sizeText(status.dbSize),
+          formatByteSize(status.dbSizeInUse),
+          formatByteSize(status.dbSize),
           status.quota === undefined
             ? words.storage.untoldQuota
             : quota < 0
               ? words.storage.noQuota
-              : sizeText(quota),
+              : formatByteSize(quota),
         )}
       </p>
       {status.busyUntil !== undefined && <Busy until={status.busyUntil} />}
@@ -96,7 +96,7 @@ export function StorageView(): JSX.Element {
   const words = useDataMessages();
   const { writes, shell } = useFlags();
   const member = useDataMember();
-  const { etcdctl, run, last } = useLines('storage');
+  const { etcdctl, run, last } = useViewCommands('storage');
   const [to, setTo] = useState('');
   const [physical, setPhysical] = useState(true);
   const cluster = useData(

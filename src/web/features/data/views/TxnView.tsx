@@ -6,8 +6,8 @@ import { parseTxnResult, txnInput, txnLine, type Txn } from '#protocol/data/txn-
 import { outputText } from '#web/store/terminal/terminal-history.ts';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
 import { TxnLists } from '#web/features/data/TxnLists.tsx';
-import { useDataMember, useDataMessages, useLines } from '#web/features/data/parts/use-data.ts';
-import { keptState } from '#web/features/data/parts/use-kept.ts';
+import { useDataMember, useDataMessages, useViewCommands } from '#web/features/data/parts/use-data.ts';
+import { createPageStateHook } from '#web/features/data/parts/use-kept.ts';
 import { useActions } from '#web/shared/hooks/playground-context.ts';
 
 const PRESETS: Readonly<Record<'create' | 'cas' | 'guard', Txn>> = {
@@ -28,12 +28,12 @@ const PRESETS: Readonly<Record<'create' | 'cas' | 'guard', Txn>> = {
   },
 };
 
-const useTxn = keptState(PRESETS.create);
+const useTxn = createPageStateHook(PRESETS.create);
 
 export function TxnView(): JSX.Element {
   const words = useDataMessages();
   const { clearRuns } = useActions();
-  const { etcdctl, run, last } = useLines('txn');
+  const { etcdctl, run, last } = useViewCommands('txn');
   const [txn, setTxnState] = useTxn();
   const setTxn = (next: Txn): void => {
     setTxnState(next);

@@ -2,10 +2,10 @@
 
 import { useState, type JSX, type SubmitEvent } from 'react';
 import { shellWord } from '#protocol/data/byte-text.ts';
-import type { AuthAnswer, AuthQuery, RoleView } from '#protocol/data/data.ts';
+import type { AuthQueryResult, AuthQuery, RoleView } from '#protocol/data/data.ts';
 import { utf8 } from '#base/bytes.ts';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
-import { rangeText } from '#web/features/data/parts/range-text.ts';
+import { formatKeyRange } from '#web/features/data/parts/range-text.ts';
 import { Pager, useCursors } from '#web/features/data/parts/Pager.tsx';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
 import { CheckField, ChoiceField, TextField } from '#web/shared/components/TextField.tsx';
@@ -14,7 +14,7 @@ import {
   useDataMember,
   useDataMessages,
   useFlags,
-  useLines,
+  useViewCommands,
 } from '#web/features/data/parts/use-data.ts';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
 
@@ -27,7 +27,7 @@ const operands = (...texts: readonly string[]): readonly string[] => [
 
 /** Runs this view's commands, as the given user if there is one. */
 function useAuthLines(as: string): { readonly run: (...words: readonly string[]) => void } {
-  const { etcdctl, run } = useLines('users');
+  const { etcdctl, run } = useViewCommands('users');
   return {
     run: (...words) => {
       run(etcdctl(...(as === '' ? [] : [`--user=${word(as)}`]), ...words));
@@ -76,7 +76,7 @@ function Role({ role, as }: { readonly role: RoleView; readonly as: string }): J
             <li key={i}>
               {words.users.may(
                 words.users.kinds[permission.kind],
-                rangeText(permission.key, permission.rangeEnd, words),
+                formatKeyRange(permission.key, permission.rangeEnd, words),
               )}
             </li>
           ))}
@@ -108,7 +108,7 @@ function Role({ role, as }: { readonly role: RoleView; readonly as: string }): J
   );
 }
 
-function Users({ auth, as }: { readonly auth: AuthAnswer; readonly as: string }): JSX.Element {
+function Users({ auth, as }: { readonly auth: AuthQueryResult; readonly as: string }): JSX.Element {
   const words = useDataMessages();
   const { writes } = useFlags();
   const { run } = useAuthLines(as);
@@ -250,7 +250,7 @@ export function UsersView(): JSX.Element {
   const query = useQuery();
   const [as, setAs] = useState('');
   const { run } = useAuthLines(as);
-  const { last } = useLines('users');
+  const { last } = useViewCommands('users');
   const cursors = useCursors<number>();
   const auth = useData(query.query && { ...query.query, offset: cursors.current ?? 0 }, 'time');
   return (

@@ -11,7 +11,7 @@ import {
   useData,
   useDataMember,
   useDataMessages,
-  useLines,
+  useViewCommands,
   useFlags,
 } from '#web/features/data/parts/use-data.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
@@ -22,7 +22,7 @@ const INDENT_PX = 16;
 export function V2View(): JSX.Element {
   const words = useDataMessages();
   const member = useDataMember();
-  const { run, last } = useLines('v2');
+  const { run, last } = useViewCommands('v2');
   const [path, setPath] = useState('/message');
   const [value, setValue] = useState('hello');
   const { faults } = useFlags();

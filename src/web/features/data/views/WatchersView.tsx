@@ -8,11 +8,11 @@ import { byteId, showBytes } from '#protocol/data/byte-text.ts';
 import { utf8 } from '#base/bytes.ts';
 import type { WatcherView } from '#protocol/data/data.ts';
 import { watchLine } from '#protocol/data/key-commands.ts';
-import { Fold } from '#web/features/data/parts/Fold.tsx';
+import { Collapsible } from '#web/features/data/parts/Fold.tsx';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
-import { rangeText } from '#web/features/data/parts/range-text.ts';
+import { formatKeyRange } from '#web/features/data/parts/range-text.ts';
 import { CheckField, TextField } from '#web/shared/components/TextField.tsx';
-import { useData, useDataMessages, useLines } from '#web/features/data/parts/use-data.ts';
+import { useData, useDataMessages, useViewCommands } from '#web/features/data/parts/use-data.ts';
 import { ValueDiff } from '#web/features/data/parts/ValueDiff.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
@@ -22,7 +22,7 @@ const ENDED_MAX = 5;
 /** A shape for each state, so that color is not the only cue. */
 const MARKS = { synced: '●', unsynced: '◐', victim: '■' } as const;
 
-function Told({ watcher }: { readonly watcher: WatcherView }): JSX.Element {
+function WatcherEvents({ watcher }: { readonly watcher: WatcherView }): JSX.Element {
   const words = useDataMessages();
   const { member, key, rangeEnd, nextRevision, since } = watcher;
   const answer = useData({
@@ -56,7 +56,7 @@ function Watcher({ watcher }: { readonly watcher: WatcherView }): JSX.Element {
   const { you } = useMessages();
   const { interrupt } = useActions();
   const client = watcher.client === 'you' ? you : watcher.client;
-  const range = rangeText(watcher.key, watcher.rangeEnd, words);
+  const range = formatKeyRange(watcher.key, watcher.rangeEnd, words);
   const done = Math.max(0, Math.min(watcher.revision, watcher.nextRevision - 1));
   return (
     <li className="watcher">
@@ -99,7 +99,7 @@ function Watcher({ watcher }: { readonly watcher: WatcherView }): JSX.Element {
           <CommandLine line={watcher.line} />
         </code>
       )}
-      <Told watcher={watcher} />
+      <WatcherEvents watcher={watcher} />
     </li>
   );
 }
@@ -126,7 +126,7 @@ function Ended(): JSX.Element | null {
 function WatchForm(): JSX.Element {
   const words = useDataMessages();
   const { openInTerminal } = useActions();
-  const { etcdctl } = useLines('watchers');
+  const { etcdctl } = useViewCommands('watchers');
   const [key, setKey] = useState('');
   const [prefix, setPrefix] = useState(true);
   const [from, setFrom] = useState('');
@@ -185,9 +185,9 @@ export function WatchersView(): JSX.Element {
           />
         ))}
       </ul>
-      <Fold title={words.watchers.add} open={answer?.watchers.length === 0}>
+      <Collapsible title={words.watchers.add} open={answer?.watchers.length === 0}>
         <WatchForm />
-      </Fold>
+      </Collapsible>
       <Ended />
     </div>
   );

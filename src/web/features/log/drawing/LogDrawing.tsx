@@ -9,7 +9,7 @@ import {
   type LogRowShape,
   type LogScene,
 } from '#web/features/log/drawing/log-scene.ts';
-import type { FallenCell } from '#web/features/log/drawing/fallen-cells.ts';
+import type { RemovedCell } from '#web/features/log/drawing/fallen-cells.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 
 /** Pixels that a cell needs besides its label, and the width of one character. */
@@ -54,7 +54,7 @@ const wordOf = ({ kind, label }: LogCellShape['cell']): 'empty' | 'publish' | un
   kind === 'empty' ? 'empty' : label.startsWith('publish') ? 'publish' : undefined;
 
 /** Identifies an entry in a member's log. */
-export interface EntryPlace {
+export interface LogEntryRef {
   readonly member: string;
   readonly index: number;
   readonly term: number;
@@ -105,7 +105,7 @@ interface RowProps {
   /** Cell width in pixels. */
   readonly cell: number;
   readonly words: LocaleMessages;
-  readonly selected: EntryPlace | undefined;
+  readonly selected: LogEntryRef | undefined;
   /** Entries in this row that are causes or effects of the hovered or selected item. */
   readonly lit: readonly RelatedEntry[];
   /** Left edge of the viewport in pixels, used to keep a long block's label visible. */
@@ -188,10 +188,10 @@ interface LogDrawingProps {
   readonly scene: LogScene;
   readonly words: LocaleMessages;
   /** Removed cells that are animating out. */
-  readonly fallen: readonly FallenCell[];
+  readonly fallen: readonly RemovedCell[];
   /** Called when a removed cell's animation ends. */
   readonly onFallen: (key: string) => void;
-  readonly selected?: EntryPlace | undefined;
+  readonly selected?: LogEntryRef | undefined;
   /** Causes and effects of the hovered or selected item. */
   readonly lit?: readonly RelatedEntry[];
   /** The horizontal range to render, in pixels. Defaults to the whole matrix. */

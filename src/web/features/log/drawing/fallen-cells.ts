@@ -7,7 +7,7 @@ import type { LogCell } from '#protocol/frame.ts';
 import type { LogScene } from '#web/features/log/drawing/log-scene.ts';
 
 /** A removed cell and its former position. */
-export interface FallenCell {
+export interface RemovedCell {
   /** Distinguishes it from cells removed earlier at the same position. */
   readonly key: string;
   readonly cell: LogCell;
@@ -16,13 +16,13 @@ export interface FallenCell {
 }
 
 /** Maximum number of cells animated at once. More would add no information. */
-export const FALLEN_MAX = 60;
+export const REMOVED_CELLS_MAX = 60;
 
 /**
  * Returns the cells of `before` that are missing from `after`, for running members and visible
  * columns only.
  */
-export function fallenCells(before: LogScene, after: LogScene): readonly FallenCell[] {
+export function findRemovedCells(before: LogScene, after: LogScene): readonly RemovedCell[] {
   const first = after.columns[0]?.index ?? 0;
   return after.rows
     .flatMap((row) => {
@@ -48,5 +48,5 @@ export function fallenCells(before: LogScene, after: LogScene): readonly FallenC
           y: row.y,
         }));
     })
-    .slice(0, FALLEN_MAX);
+    .slice(0, REMOVED_CELLS_MAX);
 }

@@ -3,9 +3,9 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
 import type { TimelineItem } from '#protocol/feed.ts';
 import type { LogCell, MemberView } from '#protocol/frame.ts';
-import { PLAIN_MEMBER } from '#protocol/plain-member.ts';
+import { DEFAULT_MEMBER_VIEW } from '#protocol/plain-member.ts';
 import { english } from '#web/i18n/en/messages.ts';
-import { fallenCells } from '#web/features/log/drawing/fallen-cells.ts';
+import { findRemovedCells } from '#web/features/log/drawing/fallen-cells.ts';
 import { LogDrawing, shortLabel } from '#web/features/log/drawing/LogDrawing.tsx';
 import {
   LOG,
@@ -17,7 +17,7 @@ import {
 } from '#web/features/log/drawing/log-scene.ts';
 import { TimelineDrawing } from '#web/features/timeline/drawing/TimelineDrawing.tsx';
 import {
-  litInstants,
+  timelineHighlights,
   TIMELINE_EDGE,
   timelineDomain,
   timelineScene,
@@ -40,7 +40,7 @@ function member(
   changed: Partial<MemberView> = {},
 ): MemberView {
   return {
-    ...PLAIN_MEMBER,
+    ...DEFAULT_MEMBER_VIEW,
     name,
     log: { compactedTo: 0, bootstrapTo: 4, cells },
     ...changed,
@@ -138,16 +138,16 @@ describe('log matrix', () => {
   it('animates out overwritten and truncated entries, but not compacted ones', () => {
     const before = logScene([leader, member('etcd-2', [cell(5), cell(6), cell(7)])], 'etcd-1');
     const after = logScene([leader, member('etcd-2', [cell(5), cell(6, { term: 3 })])], 'etcd-1');
-    expect(fallenCells(before, after).map((each) => each.key)).toEqual([
+    expect(findRemovedCells(before, after).map((each) => each.key)).toEqual([
       'etcd-2.6.2',
       'etcd-2.7.2',
     ]);
-    expect(fallenCells(after, after)).toEqual([]);
+    expect(findRemovedCells(after, after)).toEqual([]);
     const compacted = logScene(
       [leader, member('etcd-2', [], { log: { compactedTo: 7, bootstrapTo: 4, cells: [] } })],
       'etcd-1',
     );
-    expect(fallenCells(before, compacted)).toEqual([]);
+    expect(findRemovedCells(before, compacted)).toEqual([]);
   });
 
   it('has no rows for an empty cluster', () => {
@@ -332,7 +332,7 @@ describe('long log', () => {
       { at: 2_500_000, side: 'effect' as const },
       { at: 400_000_000, side: 'effect' as const },
     ];
-    expect(litInstants(instants, 4_000_000, 4_000_000, 1000 + TIMELINE_EDGE)).toEqual([
+    expect(timelineHighlights(instants, 4_000_000, 4_000_000, 1000 + TIMELINE_EDGE)).toEqual([
       { x: 500, side: 'cause' },
       { x: 500, side: 'effect' },
     ]);

@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import type { FlightRecord, SpaceTimeData } from '#protocol/space-time.ts';
 import { chinese } from '#web/i18n/zh-CN/messages.ts';
 import { english } from '#web/i18n/en/messages.ts';
-import { concerns } from '#web/features/space-time/drawing/flights-of-selection.ts';
-import { MERMAID_MESSAGES_MAX, mermaidText } from '#web/features/share/drawing/mermaid-text.ts';
-import { shivizText } from '#web/features/share/drawing/shiviz-text.ts';
+import { selectionFilter } from '#web/features/space-time/drawing/flights-of-selection.ts';
+import { MERMAID_MESSAGES_MAX, formatMermaid } from '#web/features/share/drawing/mermaid-text.ts';
+import { formatShiviz } from '#web/features/share/drawing/shiviz-text.ts';
 
 const flight = (id: number, changed: Partial<FlightRecord> = {}): FlightRecord => ({
   id,
@@ -61,7 +61,7 @@ const setting = {
 
 describe('Mermaid export', () => {
   it('lists messages, role changes and lifecycle changes in time order', () => {
-    expect(mermaidText(history(), setting)).toMatchInlineSnapshot(`
+    expect(formatMermaid(history(), setting)).toMatchInlineSnapshot(`
       "sequenceDiagram
           participant p0 as you
           participant p1 as etcd-1
@@ -77,34 +77,34 @@ describe('Mermaid export', () => {
   });
 
   it('limits output to the time range and the maximum message count', () => {
-    expect(mermaidText(history(), { ...setting, from: 1_015_000 })).not.toContain('p0->>');
+    expect(formatMermaid(history(), { ...setting, from: 1_015_000 })).not.toContain('p0->>');
     const many = history({
       flights: Array.from({ length: 1000 }, (_, i) => flight(i, { sentAt: i * 1000 })),
     });
-    const arrows = mermaidText(many, setting).match(/->>/g) ?? [];
+    const arrows = formatMermaid(many, setting).match(/->>/g) ?? [];
     expect(arrows).toHaveLength(MERMAID_MESSAGES_MAX);
   });
 
   it('includes only related messages when there is a selection', () => {
     const nothing = { causes: new Set<number>(), effects: new Set<number>() };
-    const ofClient = mermaidText(history(), {
+    const ofClient = formatMermaid(history(), {
       ...setting,
-      only: concerns({ type: 'client', name: 'you' }, nothing),
+      only: selectionFilter({ type: 'client', name: 'you' }, nothing),
     });
     expect(ofClient).toContain('p0->>p1: request');
     expect(ofClient).not.toContain('etcd-2');
     const request = { causes: new Set([2]), effects: new Set([3]) };
-    const ofMessage = mermaidText(history(), {
+    const ofMessage = formatMermaid(history(), {
       ...setting,
-      only: concerns({ type: 'message', id: 2 }, request),
+      only: selectionFilter({ type: 'message', id: 2 }, request),
     });
     expect(ofMessage.match(/->>/g)).toHaveLength(2);
     expect(ofMessage).not.toContain('-x');
-    expect(concerns({ type: 'key', key: 'foo' }, nothing)).toBeUndefined();
+    expect(selectionFilter({ type: 'key', key: 'foo' }, nothing)).toBeUndefined();
   });
 
   it('escapes special characters in labels', () => {
-    const text = mermaidText(
+    const text = formatMermaid(
       history({ flights: [flight(1, { label: 'put a;b #c\nNote over p0: no' })] }),
       setting,
     );
@@ -113,13 +113,13 @@ describe('Mermaid export', () => {
   });
 
   it("uses the page's language", () => {
-    expect(mermaidText(history(), { ...setting, words: chinese })).toContain(chinese.roles.leader);
+    expect(formatMermaid(history(), { ...setting, words: chinese })).toContain(chinese.roles.leader);
   });
 });
 
 describe('ShiViz export', () => {
   it("merges the sender's vector clock into each receive event", () => {
-    const text = shivizText(history(), english);
+    const text = formatShiviz(history(), english);
     const events = [...text.matchAll(/(?<event>.*)\n(?<host>\S+) (?<clock>\{.*\})\n/g)];
     expect(events).toHaveLength(text.trim().split('\n').length / 2);
     const clocks = events.map((event) => ({
@@ -137,12 +137,12 @@ describe('ShiViz export', () => {
   });
 
   it('omits the receive event of a lost message', () => {
-    expect(shivizText(history(), english).match(/← etcd-1 append/g)).toHaveLength(1);
+    expect(formatShiviz(history(), english).match(/← etcd-1 append/g)).toHaveLength(1);
   });
 
   it('is empty for a history without events', () => {
     expect(
-      shivizText(
+      formatShiviz(
         {
           since: 0,
           members: [],

@@ -13,7 +13,7 @@ import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 export const MERMAID_MESSAGES_MAX = 200;
 
 /** @param nameOf returns a lane's display name */
-export interface MermaidSetting {
+export interface MermaidOptions {
   /** Inclusive time range, in virtual µs. */
   readonly from: number;
   readonly to: number;
@@ -51,9 +51,9 @@ function arrowOf({ kind, lost }: FlightRecord): string {
  * Returns the Mermaid source, ending in a newline. If the range has no messages, the diagram still
  * lists its participants.
  */
-export function mermaidText(
+export function formatMermaid(
   history: SpaceTimeData,
-  { from, to, only, words, nameOf }: MermaidSetting,
+  { from, to, only, words, nameOf }: MermaidOptions,
 ): string {
   const all = [...history.clients, ...history.members];
   const flights = history.flights

@@ -74,7 +74,7 @@ function eventsOf(history: SpaceTimeData, words: LocaleMessages): readonly LaneE
  *
  * @param history a time range of the history. Messages sent before the range are omitted.
  */
-export function shivizText(history: SpaceTimeData, words: LocaleMessages): string {
+export function formatShiviz(history: SpaceTimeData, words: LocaleMessages): string {
   const clocks = new Map<string, Map<string, number>>();
   const carried = new Map<number, ReadonlyMap<string, number>>();
   const lines: string[] = [];

@@ -48,7 +48,7 @@ function Span({
 }
 
 /** Renders role labels on top of the message lines, which end on the lanes. */
-function LaneWords({
+function LaneLabels({
   lane,
   words,
 }: {
@@ -292,7 +292,7 @@ export function SpaceTimeDrawing({
           <Bundle key={bundle.key} bundle={bundle} words={words} />
         ))}
         {scene.lanes.map((lane) => (
-          <LaneWords key={lane.name} lane={lane} words={words} />
+          <LaneLabels key={lane.name} lane={lane} words={words} />
         ))}
       </g>
       {scene.now !== undefined && (

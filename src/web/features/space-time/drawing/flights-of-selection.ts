@@ -16,7 +16,7 @@ interface Related {
  * Returns a predicate for messages related to the selection, or undefined if the selection has no
  * related messages.
  */
-export function concerns(
+export function selectionFilter(
   selected: Selection | undefined,
   { causes, effects }: Related,
 ): ((flight: FlightRecord) => boolean) | undefined {

@@ -3,7 +3,7 @@
 import type { FlightRecord } from '#protocol/space-time.ts';
 import { messageForm, type MessageForm } from '#web/features/cluster/drawing/message-place.ts';
 import { round, type Point } from '#web/shared/drawing/point.ts';
-import type { Stretch } from '#web/features/space-time/drawing/space-time-scale.ts';
+import type { AxisTimeRange } from '#web/features/space-time/drawing/space-time-scale.ts';
 
 export interface FlightLine {
   readonly flight: FlightRecord;
@@ -53,7 +53,7 @@ const GROUP_FORMS: Readonly<Record<Exclude<FlightGroup, 'all' | 'lost'>, readonl
     heartbeat: ['heartbeat'],
   };
 
-export function isAskedFor(flight: FlightRecord, { only, group, text }: FlightFilter): boolean {
+export function matchesFlightFilter(flight: FlightRecord, { only, group, text }: FlightFilter): boolean {
   if (only !== undefined && flight.from !== only && flight.to !== only) return false;
   if (
     group === 'lost'
@@ -68,10 +68,10 @@ export function isAskedFor(flight: FlightRecord, { only, group, text }: FlightFi
  * Returns a message's line up to `now`, or undefined if it is out of view.
  * @param yOf y coordinate of each lane
  */
-export function lineOf(
+export function flightLineOf(
   flight: FlightRecord,
   { now, filter }: { readonly now: number; readonly filter: FlightFilter },
-  domain: Stretch,
+  domain: AxisTimeRange,
   x: (at: number) => number,
   yOf: ReadonlyMap<string, number>,
 ): FlightLine | undefined {
@@ -95,7 +95,7 @@ export function lineOf(
     from,
     to,
     arrived,
-    selected: isAskedFor(flight, filter),
+    selected: matchesFlightFilter(flight, filter),
   };
 }
 
@@ -105,7 +105,7 @@ interface DrawnFlights {
 }
 
 /** Under load, merges indistinguishable lines into bundles with a count. */
-export function bundled(lines: readonly FlightLine[]): DrawnFlights {
+export function bundleFlights(lines: readonly FlightLine[]): DrawnFlights {
   if (lines.length <= FLIGHTS_MAX) return { flights: lines, bundles: [] };
   const bundles = new Map<
     string,

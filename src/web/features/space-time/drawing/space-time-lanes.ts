@@ -5,7 +5,7 @@
 import type { ProcessStatus, MemberRole } from '#protocol/frame.ts';
 import type { SpaceTimeData } from '#protocol/space-time.ts';
 import { round } from '#web/shared/drawing/point.ts';
-import type { SpaceTimeScale, Stretch } from '#web/features/space-time/drawing/space-time-scale.ts';
+import type { SpaceTimeScale, AxisTimeRange } from '#web/features/space-time/drawing/space-time-scale.ts';
 
 /** A lane segment in which a member's role, term and status are constant. */
 export interface LaneSpan {
@@ -41,7 +41,7 @@ function spansOf(
   lane: string,
   history: SpaceTimeData,
   x: (at: number) => number,
-  domain: Stretch,
+  domain: AxisTimeRange,
 ): readonly LaneSpan[] {
   const changes = [
     ...history.roles
@@ -86,7 +86,7 @@ function appliedOf(
   lane: string,
   history: SpaceTimeData,
   x: (at: number) => number,
-  domain: Stretch,
+  domain: AxisTimeRange,
 ): Lane['applied'] {
   const marks: { x: number; first: number; index: number }[] = [];
   for (const record of history.applied) {

@@ -9,13 +9,13 @@
 import { round } from '#web/shared/drawing/point.ts';
 
 /** A time range in virtual µs. */
-export interface Stretch {
+export interface AxisTimeRange {
   readonly from: number;
   readonly to: number;
 }
 
 /** An idle period and its position on the axis, in px. */
-export interface QuietGap extends Stretch {
+export interface IdleGap extends AxisTimeRange {
   readonly x: number;
   readonly width: number;
 }
@@ -28,7 +28,7 @@ const QUIET_MIN = 12_000;
 const GAP_MICROS = 4_000;
 
 /** Sorts the ranges and merges those that overlap or nearly touch. */
-export function joinStretches(stretches: readonly Stretch[]): readonly Stretch[] {
+export function mergeTimeRanges(stretches: readonly AxisTimeRange[]): readonly AxisTimeRange[] {
   const joined: { from: number; to: number }[] = [];
   for (const { from, to } of [...stretches].sort((a, b) => a.from - b.from)) {
     const wide = { from: Math.max(0, from - MARGIN), to: to + MARGIN };
@@ -54,7 +54,7 @@ export interface TimeAxis {
   /** Converts axis time to virtual time. */
   readonly instant: (drawn: number) => number;
   /** Idle periods. */
-  readonly gaps: readonly Stretch[];
+  readonly gaps: readonly AxisTimeRange[];
 }
 
 function interpolate(
@@ -80,11 +80,11 @@ function interpolate(
 
 /**
  * Builds the axis from the active periods.
- * @param joined result of {@link joinStretches}. The last range ends at the current time.
+ * @param joined result of {@link mergeTimeRanges}. The last range ends at the current time.
  */
-export function timeAxis(joined: readonly Stretch[]): TimeAxis {
+export function timeAxis(joined: readonly AxisTimeRange[]): TimeAxis {
   const knots: Knot[] = [];
-  const gaps: Stretch[] = [];
+  const gaps: AxisTimeRange[] = [];
   let drawn = 0;
   for (const [i, stretch] of joined.entries()) {
     const before = joined[i - 1];
@@ -109,8 +109,8 @@ export interface SpaceTimeScale {
   readonly x: (at: number) => number;
   /** Converts an x coordinate (px) to virtual time. */
   readonly instant: (x: number) => number;
-  readonly gaps: readonly QuietGap[];
-  readonly domain: Stretch;
+  readonly gaps: readonly IdleGap[];
+  readonly domain: AxisTimeRange;
 }
 
 /**

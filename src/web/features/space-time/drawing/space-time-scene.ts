@@ -7,20 +7,20 @@ import type { MessageView } from '#protocol/frame.ts';
 import type { SpaceTimeData } from '#protocol/space-time.ts';
 import { round } from '#web/shared/drawing/point.ts';
 import {
-  bundled,
-  lineOf,
+  bundleFlights,
+  flightLineOf,
   type FlightBundle,
   type FlightFilter,
   type FlightLine,
 } from '#web/features/space-time/drawing/space-time-flights.ts';
 import { laneOf, type Lane } from '#web/features/space-time/drawing/space-time-lanes.ts';
 import {
-  joinStretches,
+  mergeTimeRanges,
   spaceTimeScale,
   timeAxis,
-  type QuietGap,
+  type IdleGap,
   type SpaceTimeScale,
-  type Stretch,
+  type AxisTimeRange,
   type TimeAxis,
 } from '#web/features/space-time/drawing/space-time-scale.ts';
 
@@ -37,7 +37,7 @@ export interface SpaceTimeScene {
   readonly height: number;
   readonly left: number;
   readonly lanes: readonly Lane[];
-  readonly gaps: readonly QuietGap[];
+  readonly gaps: readonly IdleGap[];
   readonly terms: readonly TermBand[];
   /**
    * Whether term labels fit below the last lane. If not, the lane labels carry the same
@@ -49,7 +49,7 @@ export interface SpaceTimeScene {
   readonly ticks: readonly { readonly x: number; readonly at: number }[];
   /** X coordinate of the current time, or undefined if it is out of view. */
   readonly now: number | undefined;
-  readonly domain: Stretch;
+  readonly domain: AxisTimeRange;
   readonly scale: SpaceTimeScale;
 }
 
@@ -77,7 +77,7 @@ const isQuiet = (kind: MessageView['kind']): boolean =>
   kind === 'heartbeat' || kind === 'heartbeat-ack';
 
 /** Returns the active periods to draw to scale. Heartbeats do not count as activity. */
-function eventful(history: SpaceTimeData, now: number): readonly Stretch[] {
+function activePeriods(history: SpaceTimeData, now: number): readonly AxisTimeRange[] {
   return [
     ...history.flights
       .filter(({ kind }) => !isQuiet(kind))
@@ -91,7 +91,7 @@ function eventful(history: SpaceTimeData, now: number): readonly Stretch[] {
 /** Builds the time axis for the history up to `now`. */
 export function axisOf(history: SpaceTimeData, now: number): TimeAxis {
   return timeAxis(
-    joinStretches(eventful(history, now)).map(({ from, to }) => ({
+    mergeTimeRanges(activePeriods(history, now)).map(({ from, to }) => ({
       from,
       to: Math.min(to, Math.max(now, from)),
     })),
@@ -123,7 +123,7 @@ export function spaceTimeScene(
   const lanes = names.map(({ name, isClient }) =>
     laneOf({ name, isClient, y: yOf.get(name) ?? 0 }, history, now, scale),
   );
-  const lines = history.flights.flatMap((flight) => lineOf(flight, view, domain, x, yOf) ?? []);
+  const lines = history.flights.flatMap((flight) => flightLineOf(flight, view, domain, x, yOf) ?? []);
   return {
     width,
     height,
@@ -132,7 +132,7 @@ export function spaceTimeScene(
     gaps,
     terms: termsOf(history, x, domain),
     hasTermWords: pitch >= TERM_WORDS_PITCH,
-    ...bundled(lines),
+    ...bundleFlights(lines),
     ticks: ticksOf(axis, scale, width),
     now: now <= domain.to + 1 ? x(now) : undefined,
     domain,
@@ -143,7 +143,7 @@ export function spaceTimeScene(
 function termsOf(
   history: SpaceTimeData,
   x: (at: number) => number,
-  domain: Stretch,
+  domain: AxisTimeRange,
 ): readonly TermBand[] {
   const leaderships = history.roles
     .filter(({ role, at }) => role === 'leader' && at <= domain.to)

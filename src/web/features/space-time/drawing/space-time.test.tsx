@@ -5,11 +5,11 @@ import type { FlightRecord, SpaceTimeData } from '#protocol/space-time.ts';
 import { english } from '#web/i18n/en/messages.ts';
 import { SpaceTimeDrawing } from '#web/features/space-time/drawing/SpaceTimeDrawing.tsx';
 import {
-  joinStretches,
+  mergeTimeRanges,
   spaceTimeScale,
   timeAxis,
 } from '#web/features/space-time/drawing/space-time-scale.ts';
-import { isAskedFor } from '#web/features/space-time/drawing/space-time-flights.ts';
+import { matchesFlightFilter } from '#web/features/space-time/drawing/space-time-flights.ts';
 import { spaceTimeScene } from '#web/features/space-time/drawing/space-time-scene.ts';
 
 const flight = (id: number, changed: Partial<FlightRecord> = {}): FlightRecord => ({
@@ -53,7 +53,7 @@ const view = {
 
 describe('space-time axis', () => {
   it('merges nearby ranges and keeps distant ones separate', () => {
-    const joined = joinStretches([
+    const joined = mergeTimeRanges([
       { from: 0, to: 4_000 },
       { from: 10_000, to: 11_000 },
       { from: 900_000, to: 903_000 },
@@ -171,9 +171,9 @@ describe('space-time diagram', () => {
 
   it('filters by member, kind and key', () => {
     const asked = (
-      changed: Partial<Parameters<typeof isAskedFor>[1]>,
+      changed: Partial<Parameters<typeof matchesFlightFilter>[1]>,
       one: Partial<FlightRecord> = {},
-    ): boolean => isAskedFor(flight(1, one), { ...filter, ...changed });
+    ): boolean => matchesFlightFilter(flight(1, one), { ...filter, ...changed });
     expect([
       asked({}),
       asked({ only: 'etcd-3' }),

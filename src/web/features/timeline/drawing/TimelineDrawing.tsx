@@ -2,9 +2,9 @@
 
 import type { JSX } from 'react';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
-import { bandWords } from '#web/features/timeline/drawing/band-words.ts';
-import type { DecidedScene } from '#web/features/timeline/drawing/decided-scene.ts';
-import type { LitInstant, TimelineScene } from '#web/features/timeline/drawing/timeline-scene.ts';
+import { placeBandLabel } from '#web/features/timeline/drawing/band-words.ts';
+import type { DecisionPointScene } from '#web/features/timeline/drawing/decided-scene.ts';
+import type { TimelineHighlight, TimelineScene } from '#web/features/timeline/drawing/timeline-scene.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 
 /** Heights of the marker label, term band and axis rows, in px. */
@@ -19,7 +19,7 @@ const PAST_WORDS = 190;
  * Plots an outcome's probability over time. Each curve is outlined in the card color so it is
  * visible over any term.
  */
-function DecidedLines({ scene: { lines, steps } }: { readonly scene: DecidedScene }): JSX.Element {
+function OutcomeCurves({ scene: { lines, steps } }: { readonly scene: DecisionPointScene }): JSX.Element {
   return (
     <g className="timeline-decided">
       {lines.map(({ line, path }) => (
@@ -35,7 +35,7 @@ function DecidedLines({ scene: { lines, steps } }: { readonly scene: DecidedScen
   );
 }
 
-const NOTHING_LIT: readonly LitInstant[] = [];
+const NOTHING_LIT: readonly TimelineHighlight[] = [];
 
 /**
  * @param time the playhead's label
@@ -52,8 +52,8 @@ export function TimelineDrawing({
   readonly scene: TimelineScene;
   readonly words: LocaleMessages;
   readonly time: string;
-  readonly lit?: readonly LitInstant[];
-  readonly decided?: DecidedScene | undefined;
+  readonly lit?: readonly TimelineHighlight[];
+  readonly decided?: DecisionPointScene | undefined;
 }): JSX.Element {
   const end = TIMELINE.labels + TIMELINE.band;
   return (
@@ -111,9 +111,9 @@ export function TimelineDrawing({
           )}
         </g>
       ))}
-      {decided !== undefined && <DecidedLines scene={decided} />}
+      {decided !== undefined && <OutcomeCurves scene={decided} />}
       {scene.bands.map((band) => {
-        const { x, y, text } = bandWords(
+        const { x, y, text } = placeBandLabel(
           band,
           scene,
           words,

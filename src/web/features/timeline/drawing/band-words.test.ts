@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
-import { bandWords, type LinePoints } from '#web/features/timeline/drawing/band-words.ts';
+import { placeBandLabel, type LinePoints } from '#web/features/timeline/drawing/band-words.ts';
 import { timelineScene } from '#web/features/timeline/drawing/timeline-scene.ts';
 import { english } from '#web/i18n/en/messages.ts';
 
@@ -15,7 +15,7 @@ const [band] = scene.bands;
 
 const place = (...lines: readonly LinePoints[]): readonly [number, number] => {
   if (band === undefined) throw new Error('no band');
-  const { x, y, text } = bandWords(band, scene, english, lines, TOP);
+  const { x, y, text } = placeBandLabel(band, scene, english, lines, TOP);
   expect(text).toBe('term 1');
   return [x, y];
 };

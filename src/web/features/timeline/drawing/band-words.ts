@@ -9,7 +9,7 @@ import type { TimelineBand, TimelineScene } from '#web/features/timeline/drawing
 export type LinePoints = readonly (readonly [x: number, y: number])[];
 
 /** Label position relative to the band's top left corner, in px. */
-interface BandWords {
+interface BandLabel {
   readonly x: number;
   readonly y: number;
   readonly text: string;
@@ -64,13 +64,13 @@ function passes(
  * @param lines curves drawn over the timeline
  * @param top y coordinate of the top of the bands
  */
-export function bandWords(
+export function placeBandLabel(
   band: TimelineBand,
   { marks, commands, since }: TimelineScene,
   words: LocaleMessages,
   lines: readonly LinePoints[],
   top: number,
-): BandWords {
+): BandLabel {
   const from =
     since !== undefined && since > band.x && since < band.x + band.width ? since - band.x : 0;
   const cuts = marks.flatMap(({ x, minor }) =>

@@ -4,16 +4,16 @@
  */
 
 import { curveLinear, line, scaleLinear } from 'd3';
-import type { DecidedAnswer, DecidedLine } from '#protocol/explain/decided.ts';
+import type { DecisionPointResult, ReplayVariant } from '#protocol/explain/decided.ts';
 import { round } from '#web/shared/drawing/point.ts';
 import type { LinePoints } from '#web/features/timeline/drawing/band-words.ts';
 import { TIMELINE_EDGE, timelineDomain } from '#web/features/timeline/drawing/timeline-scene.ts';
 
-type Decided = Extract<DecidedAnswer, { readonly type: 'decided' }>;
+type Decided = Extract<DecisionPointResult, { readonly type: 'decided' }>;
 
-export interface DecidedScene {
+export interface DecisionPointScene {
   readonly lines: readonly {
-    readonly line: DecidedLine;
+    readonly line: ReplayVariant;
     readonly path: string;
     readonly points: LinePoints;
   }[];
@@ -22,11 +22,11 @@ export interface DecidedScene {
 }
 
 /** @param rows top and bottom of the timeline's bands, in px */
-export function decidedScene(
+export function decisionPointScene(
   { curves, steps }: Decided,
   { head, now, width }: { readonly head: number; readonly now: number; readonly width: number },
   rows: readonly [top: number, bottom: number],
-): DecidedScene {
+): DecisionPointScene {
   const x = scaleLinear(
     [...timelineDomain(head, now)],
     [0, Math.max(1, width - TIMELINE_EDGE)],

@@ -5,7 +5,7 @@
 
 import { scaleLinear } from 'd3';
 import type { TimelineItem } from '#protocol/feed.ts';
-import type { RelatedInstant, RelatedSide } from '#protocol/explain/why.ts';
+import type { RelatedTime, RelatedSide } from '#protocol/explain/why.ts';
 import { round } from '#web/shared/drawing/point.ts';
 
 type Mark = Extract<TimelineItem, { readonly type: 'mark' }>;
@@ -77,7 +77,7 @@ export function timelineDomain(head: number, now = head): readonly [number, numb
 }
 
 /** Returns the time (µs) at `x` px from the timeline's left edge, clamped to the run. */
-export function timelineInstantAt(x: number, head: number, now: number, width: number): number {
+export function timelineTimeAt(x: number, head: number, now: number, width: number): number {
   const scale = scaleLinear(
     [...timelineDomain(head, now)],
     [0, Math.max(1, width - TIMELINE_EDGE)],
@@ -184,7 +184,7 @@ export function timelineScene(
 }
 
 /** A highlighted time, positioned in px. */
-export interface LitInstant {
+export interface TimelineHighlight {
   readonly x: number;
   readonly side: RelatedSide;
 }
@@ -193,17 +193,17 @@ export interface LitInstant {
  * Positions highlighted times on the timeline. Keeps one per half pixel and side, and drops those
  * out of view.
  */
-export function litInstants(
-  instants: readonly RelatedInstant[],
+export function timelineHighlights(
+  instants: readonly RelatedTime[],
   head: number,
   now: number,
   width: number,
-): readonly LitInstant[] {
+): readonly TimelineHighlight[] {
   const scale = scaleLinear(
     [...timelineDomain(head, now)],
     [0, Math.max(1, width - TIMELINE_EDGE)],
   );
-  const lit = new Map<string, LitInstant>();
+  const lit = new Map<string, TimelineHighlight>();
   for (const { at, side } of instants) {
     const x = Math.round(scale(at) * 2) / 2;
     if (x >= 0 && x <= width) lit.set(`${side} ${x}`, { x, side });

@@ -109,7 +109,7 @@ function clientStep(who: string, member: string | undefined, fact: FeedEvent): s
   }
 }
 
-export const englishTold = {
+export const englishEventCaptions = {
   label: 'What just happened',
   fact: (item: FeedItem): string => {
     const { fact, member, term } = item;

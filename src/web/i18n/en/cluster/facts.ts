@@ -4,7 +4,7 @@ import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import { RULE, type FactSentence } from '#web/i18n/fact-sentence.ts';
 import { englishFault } from '#web/i18n/en/cluster/faults.ts';
 import { englishPropertyName } from '#web/i18n/en/cluster/properties.ts';
-import { durationText } from '#web/i18n/measure.ts';
+import { formatShortDuration } from '#web/i18n/measure.ts';
 
 type FactOf<T extends FeedEvent['type']> = Extract<FeedEvent, { readonly type: T }>;
 
@@ -102,7 +102,7 @@ export function englishFact(item: FeedItem): FactSentence {
     case 'election-timeout':
       return {
         actor,
-        text: `did not hear from a leader for ${fact.ticks} ticks, about ${durationText(fact.afterMicros)} by its clock (drawn at random${fact.skipped ? '; etcd shortens the first wait after a start' : ''}): its election timer fired`,
+        text: `did not hear from a leader for ${fact.ticks} ticks, about ${formatShortDuration(fact.afterMicros)} by its clock (drawn at random${fact.skipped ? '; etcd shortens the first wait after a start' : ''}): its election timer fired`,
         rule: RULE.election,
       };
     case 'became-follower':

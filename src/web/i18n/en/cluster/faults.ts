@@ -3,7 +3,7 @@
 import type { FeedEvent } from '#protocol/feed.ts';
 import type { FactSentence } from '#web/i18n/fact-sentence.ts';
 import { RULE } from '#web/i18n/fact-sentence.ts';
-import { faultSettings, type FaultSetting } from '#web/i18n/fault-setting.ts';
+import { parseFaultSettings, type FaultSetting } from '#web/i18n/fault-setting.ts';
 
 export type FaultFact = Extract<
   FeedEvent,
@@ -87,7 +87,7 @@ function linkPhrase({ name, value, text }: FaultSetting): string {
 }
 
 const phrases = (setting: string, say: (each: FaultSetting) => string): string =>
-  faultSettings(setting).map(say).join('; ');
+  parseFaultSettings(setting).map(say).join('; ');
 
 const RECOVERY =
   'it will not start on this disk again. To get it back: etcdctl member remove it, play wipe its disk, etcdctl member add it, play start it';

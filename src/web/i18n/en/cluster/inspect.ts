@@ -1,11 +1,11 @@
 /** English messages for the inspectors, the request lifecycle view and the safety panel. */
 
-import type { LifeStage, RequestOutcome } from '#protocol/explain/request-life.ts';
+import type { LifecycleStage, RequestOutcome } from '#protocol/explain/request-life.ts';
 import type { LogLevelName } from '#protocol/explain/member-inspection.ts';
 import type { ClientOperation } from '#protocol/explain/operations.ts';
 import type { SafetyGroup, SafetyProperty } from '#protocol/safety.ts';
 import { ENGLISH_PROPERTIES, type PropertyMessages } from '#web/i18n/en/cluster/properties.ts';
-import { durationText, formatTime } from '#web/i18n/measure.ts';
+import { formatShortDuration, formatTime } from '#web/i18n/measure.ts';
 
 const GROUPS: Readonly<Record<SafetyGroup, string>> = {
   raft: 'Raft',
@@ -21,7 +21,7 @@ const OUTCOMES: Readonly<Record<RequestOutcome, string>> = {
   'given-up': 'given up',
 };
 
-function stage({ kind, lane, origin }: LifeStage): string {
+function stage({ kind, lane, origin }: LifecycleStage): string {
   switch (kind) {
     case 'call':
       return `request to ${lane}`;
@@ -70,7 +70,7 @@ const FIELDS: Readonly<Record<string, string>> = {
 const BYTES = ['B', 'KiB', 'MiB', 'GiB'];
 
 /** Formats a byte count for display in either language. */
-export function bytesText(bytes: number): string {
+export function formatBinaryBytes(bytes: number): string {
   let [value, unit] = [bytes, 0];
   while (value >= 1024 && unit < BYTES.length - 1) {
     value /= 1024;
@@ -101,7 +101,7 @@ export const englishInspect = {
     empty:
       'No request has been sent yet. Send one with “Request” (n), or type etcdctl in the terminal.',
     outcome: (outcome: RequestOutcome, micros: number | undefined): string =>
-      `${OUTCOMES[outcome]}${micros === undefined ? '' : ` in ${durationText(micros)}`}`,
+      `${OUTCOMES[outcome]}${micros === undefined ? '' : ` in ${formatShortDuration(micros)}`}`,
     option: (label: string, at: number, outcome: RequestOutcome): string =>
       `${formatTime(at)} ${label}, ${OUTCOMES[outcome]}`,
     stage,
@@ -123,7 +123,7 @@ export const englishInspect = {
     stable: 'Flushed up to entry',
     timer: 'Election timer',
     timerText: (elapsed: number, timeout: number, tick: number): string =>
-      `${elapsed} of ${timeout} ticks of ${durationText(tick)}`,
+      `${elapsed} of ${timeout} ticks of ${formatShortDuration(tick)}`,
     voters: 'Voters',
     learners: 'Learners',
     transferee: 'Handing over to',
@@ -139,15 +139,15 @@ export const englishInspect = {
     disk: 'Disk',
     wal: 'Write-ahead log',
     walText: (segments: number, bytes: number): string =>
-      `${segments === 1 ? '1 segment' : `${segments} segments`}, ${bytesText(bytes)}`,
+      `${segments === 1 ? '1 segment' : `${segments} segments`}, ${formatBinaryBytes(bytes)}`,
     snapshot: 'Snapshot',
     snapshotText: (index: number): string => (index === 0 ? 'none' : `up to entry ${index}`),
     db: 'Database',
     dbText: (total: number, used: number): string =>
-      `${bytesText(total)}, ${bytesText(used)} in use`,
+      `${formatBinaryBytes(total)}, ${formatBinaryBytes(used)} in use`,
     latency: 'A flush takes',
     latencyText: (least: number, most: number): string =>
-      least === most ? durationText(least) : `${durationText(least)} to ${durationText(most)}`,
+      least === most ? formatShortDuration(least) : `${formatShortDuration(least)} to ${formatShortDuration(most)}`,
     faults: 'Faults',
     noFaults: 'none',
     file: 'File',

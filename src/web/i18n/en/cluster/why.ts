@@ -10,7 +10,7 @@ import type {
 } from '#protocol/explain/why.ts';
 import { englishFact, englishList } from '#web/i18n/en/cluster/facts.ts';
 import { RULE } from '#web/i18n/fact-sentence.ts';
-import { durationText } from '#web/i18n/measure.ts';
+import { formatShortDuration } from '#web/i18n/measure.ts';
 
 /** An explanation and the source of the rule behind it. */
 export interface WhySentence {
@@ -260,7 +260,7 @@ function reason(fact: WhyFact): WhySentence {
     case 'message': {
       const what = `${KINDS[fact.kind]} from ${fact.from} to ${fact.to}`;
       if (fact.state === 'travels') return { text: `${a(what)} is on its way.` };
-      const took = fact.micros === undefined ? '' : ` after ${durationText(fact.micros)}`;
+      const took = fact.micros === undefined ? '' : ` after ${formatShortDuration(fact.micros)}`;
       return {
         text:
           fact.state === 'arrived' ? `${a(what)} arrived${took}.` : `The ${what} was lost${took}.`,
@@ -268,7 +268,7 @@ function reason(fact: WhyFact): WhySentence {
     }
     case 'timed-out':
       return {
-        text: `${fact.member} did not hear from a leader for ${of(fact.ticks, 'tick')}, about ${durationText(fact.micros)} by its clock: that is its election timeout, drawn at random${fact.skipped ? '; etcd shortens the first wait after a start' : ''}.`,
+        text: `${fact.member} did not hear from a leader for ${of(fact.ticks, 'tick')}, about ${formatShortDuration(fact.micros)} by its clock: that is its election timeout, drawn at random${fact.skipped ? '; etcd shortens the first wait after a start' : ''}.`,
         rule: RULE.election,
       };
     case 'asked-to-campaign':
@@ -280,7 +280,7 @@ function reason(fact: WhyFact): WhySentence {
           };
     case 'last-heard':
       return {
-        text: `${fact.member} last heard from ${fact.leader} ${durationText(fact.before)} earlier.`,
+        text: `${fact.member} last heard from ${fact.leader} ${formatShortDuration(fact.before)} earlier.`,
       };
     case 'never-heard':
       return { text: `${fact.member} had not heard of any leader since it started.` };
@@ -322,7 +322,7 @@ function reason(fact: WhyFact): WhySentence {
         text:
           fact.voter === fact.leader
             ? `${fact.voter} leads, and had heard from a majority less than an election timeout earlier.`
-            : `${fact.voter} had heard from ${fact.leader ?? 'a leader'} ${fact.micros === undefined ? '' : `${durationText(fact.micros)} earlier, `}less than an election timeout${fact.micros === undefined ? ' earlier by its clock' : ''}: it does not disturb a live leader.`,
+            : `${fact.voter} had heard from ${fact.leader ?? 'a leader'} ${fact.micros === undefined ? '' : `${formatShortDuration(fact.micros)} earlier, `}less than an election timeout${fact.micros === undefined ? ' earlier by its clock' : ''}: it does not disturb a live leader.`,
         rule: RULE.checkQuorum,
       };
     case 'older-term':
@@ -339,7 +339,7 @@ function reason(fact: WhyFact): WhySentence {
       };
     case 'will-step-down':
       return {
-        text: `If nothing changes, ${fact.member} will step down at a quorum check in ${durationText(fact.micros)}.`,
+        text: `If nothing changes, ${fact.member} will step down at a quorum check in ${formatShortDuration(fact.micros)}.`,
         rule: RULE.checkQuorum,
       };
     case 'claims':
@@ -445,7 +445,7 @@ function reason(fact: WhyFact): WhySentence {
       };
     case 'next-timeout':
       return {
-        text: `The next election timer to fire is ${fact.member}’s, in ${durationText(fact.micros)}.`,
+        text: `The next election timer to fire is ${fact.member}’s, in ${formatShortDuration(fact.micros)}.`,
         rule: RULE.election,
       };
     case 'blocked':
@@ -548,7 +548,7 @@ function reason(fact: WhyFact): WhySentence {
           };
     case 'lease-state':
       return {
-        text: `It was granted for ${fact.ttlSeconds} s${fact.leftMicros === undefined ? '; only the leader counts it down' : `, with ${durationText(fact.leftMicros)} left`}. ${fact.keys.length === 0 ? 'No keys are attached to it.' : `When it ends, ${englishList(fact.keys)} will be deleted.`}`,
+        text: `It was granted for ${fact.ttlSeconds} s${fact.leftMicros === undefined ? '; only the leader counts it down' : `, with ${formatShortDuration(fact.leftMicros)} left`}. ${fact.keys.length === 0 ? 'No keys are attached to it.' : `When it ends, ${englishList(fact.keys)} will be deleted.`}`,
       };
     case 'lease-gone':
       return {

@@ -1,17 +1,17 @@
 /** English messages for "When was it decided?". */
 
-import type { AskedOutcome, DecidedLine } from '#protocol/explain/decided.ts';
+import type { QueriedOutcome, ReplayVariant } from '#protocol/explain/decided.ts';
 import type { SafetyProperty } from '#protocol/safety.ts';
-import { formatTime, percentText } from '#web/i18n/measure.ts';
+import { formatTime, formatPercent } from '#web/i18n/measure.ts';
 
-const LINES: Readonly<Record<DecidedLine, string>> = {
+const LINES: Readonly<Record<ReplayVariant, string>> = {
   recorded: 'with everything done later',
   untouched: 'without later faults and maintenance',
 };
 
-export const englishDecided = {
+export const englishDecisionPoint = {
   ask: 'When was it decided?',
-  outcome: (asked: AskedOutcome, nameOf: (property: SafetyProperty) => string): string => {
+  outcome: (asked: QueriedOutcome, nameOf: (property: SafetyProperty) => string): string => {
     switch (asked.type) {
       case 'guarantee':
         return `Broken: ${nameOf(asked.property)}`;
@@ -34,7 +34,7 @@ export const englishDecided = {
   drawn:
     'Chance decides latencies, losses, and the election timeout that a member draws when it becomes a follower.',
   likely: (from: number, to: number): string =>
-    `Before it, ${percentText(from)} of the replays end this way; after it, ${percentText(to)}.`,
+    `Before it, ${formatPercent(from)} of the replays end this way; after it, ${formatPercent(to)}.`,
   before: 'Go to just before',
   beginning: (at: number): string =>
     `As early as ${formatTime(at)} s, nearly every replay ended this way.`,

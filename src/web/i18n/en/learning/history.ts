@@ -1,12 +1,12 @@
 /** English messages for checking an imported history. */
 
 import type {
-  HistoryAnswer,
+  HistoryCheckResult,
   HistoryModel,
-  HistoryPlace,
+  HistoryPosition,
 } from '#protocol/explain/client-history.ts';
 
-type Judged = Extract<HistoryAnswer, { readonly type: 'judged' }>;
+type Judged = Extract<HistoryCheckResult, { readonly type: 'judged' }>;
 
 const MODELS: Readonly<Record<HistoryModel, string>> = {
   register: 'one value: read and write',
@@ -45,7 +45,7 @@ export const englishHistory = {
   model: 'Checked against',
   initial: 'Initial value',
   initialHint: '0, text, nil; ? if unknown',
-  place: ({ by, begin, end }: HistoryPlace): string =>
+  place: ({ by, begin, end }: HistoryPosition): string =>
     `${by} ${begin}${end === undefined ? ', no answer' : ` to ${end}`}`,
   guessed: 'whichever fits the operations',
   models: MODELS,

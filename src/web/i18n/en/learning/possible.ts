@@ -1,8 +1,8 @@
 /** English messages for "Can this happen?". */
 
-import { breachText } from '#analysis/reachability/answer-text.ts';
+import { formatRuleViolation } from '#analysis/reachability/answer-text.ts';
 import type { ExampleName } from '#analysis/reachability/examples.ts';
-import type { Reach } from '#analysis/reachability/run.ts';
+import type { ReplicationStep } from '#analysis/reachability/run.ts';
 import type { Rule } from '#analysis/reachability/rules.ts';
 
 const EXAMPLES: Readonly<Record<ExampleName, string>> = {
@@ -30,7 +30,7 @@ const RULES: Readonly<Record<Rule, string>> = {
 const entries = (from: number, to: number): string =>
   from === to ? `entry ${from}` : `entries ${from} to ${to}`;
 
-export const englishPossible = {
+export const englishReachability = {
   title: 'Can this happen?',
   about:
     'Draw the logs of a cluster: each number is the term of an entry. Say who leads, which term each member is in, and who is dead. The answer is a run that leads there, or the rule that forbids it.',
@@ -77,7 +77,7 @@ export const englishPossible = {
   playing: 'Playing it…',
   part: 'The smallest part that is already impossible:',
   rules: RULES,
-  breach: breachText,
+  breach: formatRuleViolation,
   elected: (term: number, leader: string, voters: readonly string[]): string =>
     `Term ${term}: ${voters.join(', ')} elect ${leader}.`,
   comesAlone: (name: string, term: number): string =>
@@ -86,6 +86,6 @@ export const englishPossible = {
     `${names.join(', ')} ${names.length === 1 ? 'dies' : 'die'}.`,
   writes: (from: number, to: number): string =>
     to < from ? 'It writes nothing.' : `It writes ${entries(from, to)}.`,
-  reaches: (members: readonly string[], { length, commits }: Reach): string =>
+  reaches: (members: readonly string[], { length, commits }: ReplicationStep): string =>
     `${members.join(', ')} ${members.length === 1 ? 'gets' : 'get'} its log up to entry ${length}${commits ? ', which commits it' : ''}.`,
 };

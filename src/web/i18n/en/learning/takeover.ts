@@ -2,7 +2,7 @@
  * English messages for takeover mode, in which "you" refers to the member that the user controls.
  */
 
-import type { ManualAction, DecisionName, OwnReason, QuestionKind } from '#base/manual-action.ts';
+import type { ManualAction, DecisionName, DefaultDecisionReason, ManualPromptKind } from '#base/manual-action.ts';
 import type { DecisionPrompt, VerdictView } from '#protocol/takeover.ts';
 
 /** Joins names for use in a sentence. */
@@ -17,7 +17,7 @@ const entries = ({ entries: sent }: DecisionPrompt): string => {
 const holders = ({ others }: DecisionPrompt, index: number): number =>
   1 + others.filter((other) => other.index >= index).length;
 
-const QUESTIONS: Readonly<Record<QuestionKind, (asked: DecisionPrompt) => string>> = {
+const QUESTIONS: Readonly<Record<ManualPromptKind, (asked: DecisionPrompt) => string>> = {
   vote: ({ from, term, place }) =>
     `${from} asks for your vote in term ${term}. Its log ends with entry ${place.index} of term ${place.term}.`,
   'pre-vote': ({ from, term, place }) =>
@@ -50,7 +50,7 @@ const IGNORE = { text: 'Say nothing', because: 'It will ask again.' };
 /** Choices for each prompt, each with a rationale that may be right or wrong. */
 const CHOICES: Readonly<
   Record<
-    QuestionKind,
+    ManualPromptKind,
     Partial<Readonly<Record<DecisionName, { readonly text: string; readonly because: string }>>>
   >
 > = {
@@ -132,7 +132,7 @@ const CHOICES: Readonly<
 };
 
 /** Choices for an empty append, which only probes whether the logs match up to that point. */
-const OF_A_PROBE: (typeof CHOICES)['append'] = {
+const PROBE_CHOICES: (typeof CHOICES)['append'] = {
   append: { text: 'Yes', because: 'I have that entry.' },
   refuse: { text: 'No', because: 'I do not have that entry.' },
   acknowledge: { text: 'Say yes anyway', because: 'It will send the rest anyway.' },
@@ -140,7 +140,7 @@ const OF_A_PROBE: (typeof CHOICES)['append'] = {
 };
 
 const choicesOf = ({ kind, entries: sent }: DecisionPrompt): (typeof CHOICES)['append'] =>
-  kind === 'append' && sent.length === 0 ? OF_A_PROBE : CHOICES[kind];
+  kind === 'append' && sent.length === 0 ? PROBE_CHOICES : CHOICES[kind];
 
 function choiceText(asked: DecisionPrompt, { does, index = 0 }: ManualAction): string {
   const { kind, self } = asked;
@@ -150,7 +150,7 @@ function choiceText(asked: DecisionPrompt, { does, index = 0 }: ManualAction): s
 }
 
 /** Explanations of the correct decision. */
-const REASONS: Readonly<Record<OwnReason, (asked: DecisionPrompt) => string>> = {
+const REASONS: Readonly<Record<DefaultDecisionReason, (asked: DecisionPrompt) => string>> = {
   free: ({ kind }) =>
     kind === 'vote'
       ? 'You had not voted in this term, and its log is not behind yours.'
@@ -215,7 +215,7 @@ function consequence({ asked: { kind }, chosen, risk }: VerdictView): string {
   }
 }
 
-function harmless(kind: QuestionKind, does: DecisionName | undefined): string {
+function harmless(kind: ManualPromptKind, does: DecisionName | undefined): string {
   if (does === 'ignore') return 'Nothing breaks: messages get lost anyway, and are sent again.';
   if (does === 'acknowledge')
     return 'A member must never acknowledge what it has not stored. The leader will soon refer to entries that you lack, and then etcd stops itself.';

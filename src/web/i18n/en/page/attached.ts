@@ -29,7 +29,7 @@ const TROUBLES: Readonly<Record<RemoteFailure, string>> = {
   said: 'refuses',
 };
 
-export const englishAttached = {
+export const englishRemote = {
   title: { read: 'A real cluster, read only', write: 'A real cluster, writable' },
   explained: {
     read: 'This is not a simulation: these members run outside the browser. The page reads what they report, and changes nothing. Messages, votes and timers are missing, because etcd does not report them.',
@@ -147,4 +147,4 @@ export const englishAttached = {
 };
 
 /** Remote cluster messages that every language must provide. */
-export type RemoteMessages = typeof englishAttached;
+export type RemoteMessages = typeof englishRemote;

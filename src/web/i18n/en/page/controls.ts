@@ -1,6 +1,6 @@
 /** English messages for menus, presets, gestures and the command palette. */
 
-import { durationText } from '#web/i18n/measure.ts';
+import { formatShortDuration } from '#web/i18n/measure.ts';
 
 export const englishControls = {
   actions: 'Actions',
@@ -38,7 +38,7 @@ export const englishControls = {
     takeOver: 'Take over',
     details: 'Details',
     requestThrough: 'Send requests through it',
-    diskSlow: (micros: number): string => `Every flush takes ${durationText(micros)}`,
+    diskSlow: (micros: number): string => `Every flush takes ${formatShortDuration(micros)}`,
     diskFull: 'No space left',
     diskSpace: 'Free space again',
     diskTear: 'A power loss tears the last write',
@@ -51,7 +51,7 @@ export const englishControls = {
     alignTimers: 'Election timers fire together',
     spreadTimers: 'Election timers far apart',
     diskFsync: 'Flushes fail',
-    diskNormal: (micros: number): string => `Fast again: ${durationText(micros)}`,
+    diskNormal: (micros: number): string => `Fast again: ${formatShortDuration(micros)}`,
     clockRate: (rate: number): string =>
       rate === 1
         ? 'Runs at normal speed again'
@@ -61,14 +61,14 @@ export const englishControls = {
     cutBoth: 'Cut both ways',
     cutOne: (from: string, to: string): string => `Cut ${from} → ${to}`,
     joinBoth: 'Reconnect both ways',
-    latency: (micros: number): string => `${durationText(micros)} of latency`,
+    latency: (micros: number): string => `${formatShortDuration(micros)} of latency`,
     loss: (percent: number): string => (percent === 0 ? 'Loses nothing' : `Loses ${percent} %`),
     duplicate: (percent: number): string => `Duplicates ${percent} %`,
     reorder: (percent: number): string => `Reorders ${percent} %`,
     drop: 'Drop',
     deliver: 'Deliver now',
     double: 'Duplicate',
-    delay: (micros: number): string => `Delay by ${durationText(micros)}`,
+    delay: (micros: number): string => `Delay by ${formatShortDuration(micros)}`,
     getKey: 'Get it',
     deleteKey: 'Delete it',
     presets: 'Ready-made faults…',
@@ -87,7 +87,7 @@ export const englishControls = {
   stroke: {
     cut: (left: readonly string[], right: readonly string[]): string =>
       `${left.join(', ')} | ${right.join(', ')}`,
-    latency: (micros: number): string => `${durationText(micros)} each way`,
+    latency: (micros: number): string => `${formatShortDuration(micros)} each way`,
     nothing: 'Nobody is cut off.',
     hint: 'Drag a line through the ring, or around members, to cut the network.',
   },

@@ -1,11 +1,11 @@
 /** English messages for files that could not be opened. */
 
-import { kindText, type OtherKind } from '#base/files/kind.ts';
-import { problemText } from '#base/files/problem.ts';
+import { describeFileType, type UnsupportedFileType } from '#base/files/kind.ts';
+import { formatFileReadError } from '#base/files/problem.ts';
 import type { OpenFileError } from '#protocol/shared-run.ts';
 
 /** Suggested next step for each unsupported file type, or an empty string if there is none. */
-const WAYS: Readonly<Record<OtherKind, string>> = {
+const SUGGESTIONS: Readonly<Record<UnsupportedFileType, string>> = {
   snapshot: '',
   'simulated-snapshot': ' `etcdctl snapshot status` says what is in it.',
   history: '',
@@ -25,9 +25,9 @@ function reasonText(reason: OpenFileError): string {
     case 'unreadable':
       return 'the browser cannot read it.';
     case 'problem':
-      return `${problemText(reason.problem)}.`;
+      return `${formatFileReadError(reason.problem)}.`;
     case 'other':
-      return `it looks like ${kindText(reason.kind)}.${WAYS[reason.kind]}`;
+      return `it looks like ${describeFileType(reason.kind)}.${SUGGESTIONS[reason.kind]}`;
     case 'no-log':
       return 'it contains no etcd log.';
     case 'run':

@@ -3,7 +3,7 @@
 import { englishList } from '#web/i18n/en/cluster/facts.ts';
 import { ENGLISH_PROPERTIES } from '#web/i18n/en/cluster/properties.ts';
 import { formatTime } from '#web/i18n/measure.ts';
-import { joinPhrases, say, type RichText } from '#web/i18n/rich-text.ts';
+import { joinRichText, richText, type RichText } from '#web/i18n/rich-text.ts';
 import type { ClusterSummary } from '#web/i18n/cluster-summary.ts';
 
 const are = (names: readonly string[], what: string): RichText => [
@@ -13,8 +13,8 @@ const are = (names: readonly string[], what: string): RichText => [
 
 const asking = (names: readonly string[]): RichText =>
   names.length === 1
-    ? say`No leader. ${names[0] ?? ''} is asking for votes.`
-    : say`No leader. ${englishList(names)} are asking for votes.`;
+    ? richText`No leader. ${names[0] ?? ''} is asking for votes.`
+    : richText`No leader. ${englishList(names)} are asking for votes.`;
 
 /** Returns up to two problems, most severe first. */
 function troubles(situation: ClusterSummary): readonly RichText[] {
@@ -22,12 +22,12 @@ function troubles(situation: ClusterSummary): readonly RichText[] {
   const stale = situation.headline.type === 'leader' ? situation.headline.stale : [];
   const cutOff = situation.cutOff.filter((name) => !stale.includes(name));
   const all: RichText[] = [];
-  if (crashed.length > 0) all.push(say`${englishList(crashed)} crashed.`);
+  if (crashed.length > 0) all.push(richText`${englishList(crashed)} crashed.`);
   if (stale.length > 0)
     all.push(
       stale.length === 1
-        ? say`${englishList(stale)} still thinks it leads.`
-        : say`${englishList(stale)} still think they lead.`,
+        ? richText`${englishList(stale)} still thinks it leads.`
+        : richText`${englishList(stale)} still think they lead.`,
     );
   if (cutOff.length > 0) all.push(are(cutOff, 'cut off'));
   if (dead.length > 0) all.push(are(dead, 'down'));
@@ -38,7 +38,7 @@ function troubles(situation: ClusterSummary): readonly RichText[] {
 /** Returns the headline shown above the cluster view. */
 export function englishHeadline(situation: ClusterSummary): RichText {
   const { broken } = situation;
-  if (broken === undefined) return standing(situation);
+  if (broken === undefined) return clusterStatus(situation);
   const name = ENGLISH_PROPERTIES[broken.property].name;
   const more =
     broken.others === 0
@@ -46,47 +46,47 @@ export function englishHeadline(situation: ClusterSummary): RichText {
       : broken.others === 1
         ? ', and one more guarantee'
         : `, and ${broken.others} more guarantees`;
-  return joinPhrases(
-    [say`Guarantee broken at ${formatTime(broken.at)} s: “${name}”${more}.`, standing(situation)],
+  return joinRichText(
+    [richText`Guarantee broken at ${formatTime(broken.at)} s: “${name}”${more}.`, clusterStatus(situation)],
     ' ',
   );
 }
 
 /** Describes the leader, commit index and unhealthy members. */
-function standing(situation: ClusterSummary): RichText {
+function clusterStatus(situation: ClusterSummary): RichText {
   const { headline } = situation;
   switch (headline.type) {
     case 'booting':
-      return say`The members are starting.`;
+      return richText`The members are starting.`;
     case 'no-leader': {
       if (!headline.quorumPossible)
-        return joinPhrases(
+        return joinRichText(
           [
-            say`No leader can be elected: too few members can reach each other.`,
+            richText`No leader can be elected: too few members can reach each other.`,
             ...troubles(situation),
           ],
           ' ',
         );
       const { claims } = situation;
       if (claims !== undefined)
-        return joinPhrases(
+        return joinRichText(
           [
-            say`${claims.name} leads term ${claims.term}, but no majority follows it.`,
+            richText`${claims.name} leads term ${claims.term}, but no majority follows it.`,
             ...troubles(situation),
           ],
           ' ',
         );
       if (headline.electing.length === 0)
-        return joinPhrases(
-          [say`No leader. Everyone is waiting for an election timeout.`, ...troubles(situation)],
+        return joinRichText(
+          [richText`No leader. Everyone is waiting for an election timeout.`, ...troubles(situation)],
           ' ',
         );
-      return joinPhrases([asking(headline.electing), ...troubles(situation)], ' ');
+      return joinRichText([asking(headline.electing), ...troubles(situation)], ' ');
     }
     case 'leader':
-      return joinPhrases(
+      return joinRichText(
         [
-          say`${headline.leader} leads term ${headline.term}. Committed up to ${headline.commit}.`,
+          richText`${headline.leader} leads term ${headline.term}. Committed up to ${headline.commit}.`,
           ...troubles(situation),
         ],
         ' ',

@@ -1,8 +1,8 @@
 /** English messages for importing snapshot files from real clusters. */
 
-import type { SnapshotProblem } from '#protocol/data/snapshot.ts';
+import type { SnapshotErrorKind } from '#protocol/data/snapshot.ts';
 
-const PROBLEMS: Readonly<Record<SnapshotProblem, string>> = {
+const PROBLEMS: Readonly<Record<SnapshotErrorKind, string>> = {
   'no-snapshot': 'This is not an etcd snapshot.',
   'cut-off': 'This snapshot is truncated: part of the file is missing.',
   'wrong-hash': 'This snapshot is damaged: its SHA-256 does not match the one at its end.',
@@ -15,7 +15,7 @@ const PROBLEMS: Readonly<Record<SnapshotProblem, string>> = {
 export const englishSnapshot = {
   title: (file: string): string => `Snapshot ${file}`,
   working: 'Reading…',
-  problem: (problem: SnapshotProblem, max: string): string =>
+  problem: (problem: SnapshotErrorKind, max: string): string =>
     `${PROBLEMS[problem]}${problem === 'too-large' ? ` The limit is ${max}.` : ''} The current cluster is unchanged.`,
   found: (version: string, revision: number): string =>
     `etcd${version === '' ? '' : ` ${version}`} at revision ${revision}.`,

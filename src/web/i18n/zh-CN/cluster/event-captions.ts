@@ -2,7 +2,7 @@
 
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import { chineseFact, chineseList } from '#web/i18n/zh-CN/cluster/facts.ts';
-import type { englishTold } from '#web/i18n/en/cluster/event-captions.ts';
+import type { englishEventCaptions } from '#web/i18n/en/cluster/event-captions.ts';
 import { chineseSentence } from '#web/i18n/fact-sentence.ts';
 import { isUser } from '#web/i18n/user.ts';
 
@@ -105,7 +105,7 @@ function clientStep(who: string, member: string | undefined, fact: FeedEvent): s
   }
 }
 
-export const chineseTold: typeof englishTold = {
+export const chineseEventCaptions: typeof englishEventCaptions = {
   label: '刚刚发生了什么',
   fact: (item: FeedItem) => {
     const { fact, member, term } = item;

@@ -5,7 +5,7 @@ import { CHINESE_RULE as RULE, type FactSentence } from '#web/i18n/fact-sentence
 import { chineseFault } from '#web/i18n/zh-CN/cluster/faults.ts';
 import { chinesePropertyName } from '#web/i18n/zh-CN/cluster/properties.ts';
 import { violationInChinese } from '#web/i18n/zh-CN/cluster/violations.ts';
-import { durationText } from '#web/i18n/measure.ts';
+import { formatShortDuration } from '#web/i18n/measure.ts';
 
 type FactOf<T extends FeedEvent['type']> = Extract<FeedEvent, { readonly type: T }>;
 
@@ -97,7 +97,7 @@ export function chineseFact(item: FeedItem): FactSentence {
     case 'election-timeout':
       return {
         actor,
-        text: `已有 ${fact.ticks} 个 tick（随机抽到，按自己的时钟约 ${durationText(fact.afterMicros)}${fact.skipped ? '；etcd 启动后的第一次等待会缩短' : ''}）没有收到领导者的消息：选举计时器到期`,
+        text: `已有 ${fact.ticks} 个 tick（随机抽到，按自己的时钟约 ${formatShortDuration(fact.afterMicros)}${fact.skipped ? '；etcd 启动后的第一次等待会缩短' : ''}）没有收到领导者的消息：选举计时器到期`,
         rule: RULE.election,
       };
     case 'became-follower':

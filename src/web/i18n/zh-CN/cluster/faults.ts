@@ -3,7 +3,7 @@
 import type { FaultFact } from '#web/i18n/en/cluster/faults.ts';
 import type { FactSentence } from '#web/i18n/fact-sentence.ts';
 import { CHINESE_RULE as RULE } from '#web/i18n/fact-sentence.ts';
-import { faultSettings, type FaultSetting } from '#web/i18n/fault-setting.ts';
+import { parseFaultSettings, type FaultSetting } from '#web/i18n/fault-setting.ts';
 
 /** Descriptions of the crash points that learners encounter first. */
 const POINTS: Readonly<Record<string, string>> = {
@@ -73,7 +73,7 @@ function linkPhrase({ name, value, text }: FaultSetting): string {
 const client = (name: string): string => (name === 'you' ? '你' : name);
 
 const phrases = (setting: string, say: (each: FaultSetting) => string): string =>
-  faultSettings(setting).map(say).join('；');
+  parseFaultSettings(setting).map(say).join('；');
 
 const RECOVERY =
   '它不会再从这块磁盘启动。恢复办法：用 etcdctl member remove 移除它，play wipe 清空磁盘，etcdctl member add 重新加入，再 play start 启动';

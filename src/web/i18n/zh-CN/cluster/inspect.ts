@@ -1,11 +1,11 @@
 /** Chinese messages for the inspectors, the request lifecycle view and the safety panel. */
 
 import { violationInChinese } from '#web/i18n/zh-CN/cluster/violations.ts';
-import type { LifeStage, RequestOutcome } from '#protocol/explain/request-life.ts';
+import type { LifecycleStage, RequestOutcome } from '#protocol/explain/request-life.ts';
 import type { SafetyGroup } from '#protocol/safety.ts';
-import { bytesText, type InspectMessages } from '#web/i18n/en/cluster/inspect.ts';
+import { formatBinaryBytes, type InspectMessages } from '#web/i18n/en/cluster/inspect.ts';
 import { CHINESE_PROPERTIES } from '#web/i18n/zh-CN/cluster/properties.ts';
-import { durationText, formatTime } from '#web/i18n/measure.ts';
+import { formatShortDuration, formatTime } from '#web/i18n/measure.ts';
 
 const GROUPS: Readonly<Record<SafetyGroup, string>> = {
   raft: 'Raft',
@@ -20,7 +20,7 @@ const OUTCOMES: Readonly<Record<RequestOutcome, string>> = {
   'given-up': '已放弃',
 };
 
-function stage({ kind, lane, origin }: LifeStage): string {
+function stage({ kind, lane, origin }: LifecycleStage): string {
   switch (kind) {
     case 'call':
       return `请求到 ${lane}`;
@@ -79,7 +79,7 @@ export const chineseInspect: InspectMessages = {
     newest: '选择一个请求 …',
     empty: '还没有发送过请求。用“请求”（n）发送一个，或在终端里输入 etcdctl。',
     outcome: (outcome, micros) =>
-      `${OUTCOMES[outcome]}${micros === undefined ? '' : `，用时 ${durationText(micros)}`}`,
+      `${OUTCOMES[outcome]}${micros === undefined ? '' : `，用时 ${formatShortDuration(micros)}`}`,
     option: (label, at, outcome) => `${formatTime(at)} ${label}，${OUTCOMES[outcome]}`,
     stage,
     stageTime: (from, to) =>
@@ -100,7 +100,7 @@ export const chineseInspect: InspectMessages = {
     stable: '已落盘到条目',
     timer: '选举计时器',
     timerText: (elapsed, timeout, tick) =>
-      `${timeout} 个 tick 中的 ${elapsed} 个，每个 ${durationText(tick)}`,
+      `${timeout} 个 tick 中的 ${elapsed} 个，每个 ${formatShortDuration(tick)}`,
     voters: '投票成员',
     learners: '学习者',
     transferee: '正在交接给',
@@ -114,14 +114,14 @@ export const chineseInspect: InspectMessages = {
     clockText: (rate) => (rate === 1 ? '正常' : `以 ${rate} 倍速运行`),
     disk: '磁盘',
     wal: '预写日志',
-    walText: (segments, bytes) => `${segments} 段，${bytesText(bytes)}`,
+    walText: (segments, bytes) => `${segments} 段，${formatBinaryBytes(bytes)}`,
     snapshot: '快照',
     snapshotText: (index) => (index === 0 ? '无' : `到条目 ${index}`),
     db: '数据库',
-    dbText: (total, used) => `${bytesText(total)}，使用中 ${bytesText(used)}`,
+    dbText: (total, used) => `${formatBinaryBytes(total)}，使用中 ${formatBinaryBytes(used)}`,
     latency: '一次落盘需要',
     latencyText: (least, most) =>
-      least === most ? durationText(least) : `${durationText(least)} 到 ${durationText(most)}`,
+      least === most ? formatShortDuration(least) : `${formatShortDuration(least)} 到 ${formatShortDuration(most)}`,
     faults: '已注入的故障',
     noFaults: '没有',
     file: '文件',

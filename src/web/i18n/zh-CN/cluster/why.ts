@@ -11,7 +11,7 @@ import type {
 import { chineseFact, chineseList } from '#web/i18n/zh-CN/cluster/facts.ts';
 import type { WhySentence, ExplainMessages } from '#web/i18n/en/cluster/why.ts';
 import { CHINESE_RULE as RULE, chineseSentence } from '#web/i18n/fact-sentence.ts';
-import { durationText } from '#web/i18n/measure.ts';
+import { formatShortDuration } from '#web/i18n/measure.ts';
 
 type Kind = MessageView['kind'];
 
@@ -242,7 +242,7 @@ function reason(fact: WhyFact): WhySentence {
     case 'message': {
       const what = `从 ${fact.from} 到 ${fact.to} 的${KINDS[fact.kind]}`;
       if (fact.state === 'travels') return { text: `${what}还在途中。` };
-      const took = fact.micros === undefined ? '' : `经过 ${durationText(fact.micros)} `;
+      const took = fact.micros === undefined ? '' : `经过 ${formatShortDuration(fact.micros)} `;
       return {
         text:
           fact.state === 'arrived'
@@ -252,7 +252,7 @@ function reason(fact: WhyFact): WhySentence {
     }
     case 'timed-out':
       return {
-        text: `${fact.member} 已有 ${fact.ticks} 个 tick（按自己的时钟约 ${durationText(fact.micros)}）没有收到领导者的消息：这是它随机抽到的选举超时${fact.skipped ? '；etcd 启动后的第一次等待会缩短' : ''}。`,
+        text: `${fact.member} 已有 ${fact.ticks} 个 tick（按自己的时钟约 ${formatShortDuration(fact.micros)}）没有收到领导者的消息：这是它随机抽到的选举超时${fact.skipped ? '；etcd 启动后的第一次等待会缩短' : ''}。`,
         rule: RULE.election,
       };
     case 'asked-to-campaign':
@@ -261,7 +261,7 @@ function reason(fact: WhyFact): WhySentence {
         : { text: `领导者把领导权交给 ${fact.member}，让它立即竞选。`, rule: RULE.transfer };
     case 'last-heard':
       return {
-        text: `在此之前 ${durationText(fact.before)}，${fact.member} 最后一次收到 ${fact.leader} 的消息。`,
+        text: `在此之前 ${formatShortDuration(fact.before)}，${fact.member} 最后一次收到 ${fact.leader} 的消息。`,
       };
     case 'never-heard':
       return { text: `${fact.member} 启动以来没有收到过任何领导者的消息。` };
@@ -301,7 +301,7 @@ function reason(fact: WhyFact): WhySentence {
         text:
           fact.voter === fact.leader
             ? `${fact.voter} 是领导者，不到一个选举超时之前还收到过多数派的消息。`
-            : `${fact.micros === undefined ? '不久' : `${durationText(fact.micros)} `}之前 ${fact.voter} 还收到过${fact.leader === undefined ? '领导者' : ` ${fact.leader} `}的消息，不到一个选举超时：它不打扰活着的领导者。`,
+            : `${fact.micros === undefined ? '不久' : `${formatShortDuration(fact.micros)} `}之前 ${fact.voter} 还收到过${fact.leader === undefined ? '领导者' : ` ${fact.leader} `}的消息，不到一个选举超时：它不打扰活着的领导者。`,
         rule: RULE.checkQuorum,
       };
     case 'older-term':
@@ -318,7 +318,7 @@ function reason(fact: WhyFact): WhySentence {
       };
     case 'will-step-down':
       return {
-        text: `如果一直这样，${durationText(fact.micros)} 之后 ${fact.member} 会在检查多数派时退位。`,
+        text: `如果一直这样，${formatShortDuration(fact.micros)} 之后 ${fact.member} 会在检查多数派时退位。`,
         rule: RULE.checkQuorum,
       };
     case 'claims':
@@ -421,7 +421,7 @@ function reason(fact: WhyFact): WhySentence {
       };
     case 'next-timeout':
       return {
-        text: `下一个到期的选举计时器属于 ${fact.member}，还有 ${durationText(fact.micros)}。`,
+        text: `下一个到期的选举计时器属于 ${fact.member}，还有 ${formatShortDuration(fact.micros)}。`,
         rule: RULE.election,
       };
     case 'blocked':
@@ -517,7 +517,7 @@ function reason(fact: WhyFact): WhySentence {
           };
     case 'lease-state':
       return {
-        text: `它的期限是 ${fact.ttlSeconds} s${fact.leftMicros === undefined ? '，只有领导者在倒计时' : `，还剩 ${durationText(fact.leftMicros)}`}。${fact.keys.length === 0 ? '没有键使用它。' : `结束时会删除 ${chineseList(fact.keys)}。`}`,
+        text: `它的期限是 ${fact.ttlSeconds} s${fact.leftMicros === undefined ? '，只有领导者在倒计时' : `，还剩 ${formatShortDuration(fact.leftMicros)}`}。${fact.keys.length === 0 ? '没有键使用它。' : `结束时会删除 ${chineseList(fact.keys)}。`}`,
       };
     case 'lease-gone':
       return { text: `${fact.member} 现在没有这个租约：它已撤销、已到期，或尚未创建。` };

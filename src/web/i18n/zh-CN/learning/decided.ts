@@ -1,9 +1,9 @@
 /** 页面上的“这是何时决定的？”。 */
 
-import type { englishDecided } from '#web/i18n/en/learning/decided.ts';
-import { formatTime, percentText } from '#web/i18n/measure.ts';
+import type { englishDecisionPoint } from '#web/i18n/en/learning/decided.ts';
+import { formatTime, formatPercent } from '#web/i18n/measure.ts';
 
-export const chineseDecided: typeof englishDecided = {
+export const chineseDecisionPoint: typeof englishDecisionPoint = {
   ask: '这是何时决定的？',
   outcome: (asked, nameOf) => {
     switch (asked.type) {
@@ -24,7 +24,7 @@ export const chineseDecided: typeof englishDecided = {
   byChance: (at) => `在 ${formatTime(at)} s，由偶然决定：`,
   drawn: '由偶然决定的是延迟、丢包，以及成员成为跟随者时抽到的选举超时。',
   likely: (from, to) =>
-    `在此之前，${percentText(from)} 的重放得到这个结局；在此之后是 ${percentText(to)}。`,
+    `在此之前，${formatPercent(from)} 的重放得到这个结局；在此之后是 ${formatPercent(to)}。`,
   before: '转到前一刻',
   beginning: (at) => `早在 ${formatTime(at)} s，几乎每次重放就都是这个结局。`,
   gradually: '不是在某一刻：它是逐渐变得可能的。',

@@ -2,19 +2,19 @@
 
 import { withoutVote } from '#analysis/reachability/answer-text.ts';
 import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
-import type { Breach, Place } from '#analysis/reachability/rules.ts';
-import type { englishPossible } from '#web/i18n/en/learning/possible.ts';
+import type { RuleViolation, SketchLocation } from '#analysis/reachability/rules.ts';
+import type { englishReachability } from '#web/i18n/en/learning/possible.ts';
 
 function neverThere(drawing: StateSketch, term: number): string {
   const names = withoutVote(drawing, term);
   return names.length === 0 ? '' : `${names.join('、')} 从未进入该任期。`;
 }
 
-function breach(drawing: StateSketch, found: Breach): string {
+function breach(drawing: StateSketch, found: RuleViolation): string {
   const { rule, entry, term, other } = found;
-  const nameOf = (place: Place | undefined): string => drawing[place?.member ?? 0]?.name ?? '';
+  const nameOf = (place: SketchLocation | undefined): string => drawing[place?.member ?? 0]?.name ?? '';
   const name = nameOf(found);
-  const before = (place: Place | undefined): string =>
+  const before = (place: SketchLocation | undefined): string =>
     drawing[place?.member ?? 0]?.log?.slice(0, Math.max(0, (place?.entry ?? 0) - 1)).join(' ') ||
     '空';
   switch (rule) {
@@ -52,7 +52,7 @@ function breach(drawing: StateSketch, found: Breach): string {
 const entries = (from: number, to: number): string =>
   from === to ? `条目 ${from}` : `条目 ${from} 到 ${to}`;
 
-export const chinesePossible: typeof englishPossible = {
+export const chineseReachability: typeof englishReachability = {
   title: '这种状态可能吗？',
   about:
     '画出一个集群的日志：每个数字是一个条目的任期。可以指定谁领导、成员处于哪个任期、谁已停止。结果是一次到达该状态的运行，或者禁止它的规则。',

@@ -1,6 +1,6 @@
 /** Chinese messages for takeover mode, in which “你” refers to the member that the user controls. */
 
-import type { ManualAction, DecisionName, OwnReason, QuestionKind } from '#base/manual-action.ts';
+import type { ManualAction, DecisionName, DefaultDecisionReason, ManualPromptKind } from '#base/manual-action.ts';
 import type { DecisionPrompt, VerdictView } from '#protocol/takeover.ts';
 import type { TakeoverMessages } from '#web/i18n/en/learning/takeover.ts';
 
@@ -12,7 +12,7 @@ const entries = ({ entries: sent }: DecisionPrompt): string => {
 const holders = ({ others }: DecisionPrompt, index: number): number =>
   1 + others.filter((other) => other.index >= index).length;
 
-const QUESTIONS: Readonly<Record<QuestionKind, (asked: DecisionPrompt) => string>> = {
+const QUESTIONS: Readonly<Record<ManualPromptKind, (asked: DecisionPrompt) => string>> = {
   vote: ({ from, term, place }) =>
     `${from} 请你在任期 ${term} 投它一票。它的日志以任期 ${place.term} 的条目 ${place.index} 结尾。`,
   'pre-vote': ({ from, term, place }) =>
@@ -42,7 +42,7 @@ const IGNORE = { text: '不响应', because: '它会再问的。' };
 
 const CHOICES: Readonly<
   Record<
-    QuestionKind,
+    ManualPromptKind,
     Partial<Readonly<Record<DecisionName, { readonly text: string; readonly because: string }>>>
   >
 > = {
@@ -105,7 +105,7 @@ const CHOICES: Readonly<
   },
 };
 
-const OF_A_PROBE: (typeof CHOICES)['append'] = {
+const PROBE_CHOICES: (typeof CHOICES)['append'] = {
   append: { text: '有', because: '那个条目我有。' },
   refuse: { text: '没有', because: '那个条目我没有。' },
   acknowledge: { text: '照样说有', because: '其余的它反正会发来。' },
@@ -113,7 +113,7 @@ const OF_A_PROBE: (typeof CHOICES)['append'] = {
 };
 
 const choicesOf = ({ kind, entries: sent }: DecisionPrompt): (typeof CHOICES)['append'] =>
-  kind === 'append' && sent.length === 0 ? OF_A_PROBE : CHOICES[kind];
+  kind === 'append' && sent.length === 0 ? PROBE_CHOICES : CHOICES[kind];
 
 function choiceText(asked: DecisionPrompt, { does, index = 0 }: ManualAction): string {
   const { kind, self } = asked;
@@ -122,7 +122,7 @@ function choiceText(asked: DecisionPrompt, { does, index = 0 }: ManualAction): s
   return choicesOf(asked)[does]?.text ?? does;
 }
 
-const REASONS: Readonly<Record<OwnReason, (asked: DecisionPrompt) => string>> = {
+const REASONS: Readonly<Record<DefaultDecisionReason, (asked: DecisionPrompt) => string>> = {
   free: ({ kind }) =>
     kind === 'vote'
       ? '这个任期你还没投过票，而且它的日志不比你的旧。'
@@ -179,7 +179,7 @@ function consequence({ asked: { kind }, chosen, risk }: VerdictView): string {
   }
 }
 
-function harmless(kind: QuestionKind, does: DecisionName | undefined): string {
+function harmless(kind: ManualPromptKind, does: DecisionName | undefined): string {
   if (does === 'ignore') return '没有破坏什么：消息本来就会丢失，然后重发。';
   if (does === 'acknowledge')
     return '没存就不能说已存。领导者很快会提到你没有的条目，那时 etcd 会自己停止。';

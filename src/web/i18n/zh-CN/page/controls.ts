@@ -1,7 +1,7 @@
 /** Chinese messages for menus, presets, gestures and the command palette. */
 
 import type { ControlMessages } from '#web/i18n/en/page/controls.ts';
-import { durationText } from '#web/i18n/measure.ts';
+import { formatShortDuration } from '#web/i18n/measure.ts';
 
 export const chineseControls: ControlMessages = {
   actions: '操作',
@@ -39,7 +39,7 @@ export const chineseControls: ControlMessages = {
     takeOver: '接管',
     details: '详情',
     requestThrough: '向它发送请求',
-    diskSlow: (micros) => `每次落盘 ${durationText(micros)}`,
+    diskSlow: (micros) => `每次落盘 ${formatShortDuration(micros)}`,
     diskFull: '磁盘已满',
     diskSpace: '恢复空间',
     diskTear: '断电时最后一次写入不完整',
@@ -52,20 +52,20 @@ export const chineseControls: ControlMessages = {
     alignTimers: '选举计时器同时到期',
     spreadTimers: '选举计时器错开',
     diskFsync: '落盘 fsync 失败',
-    diskNormal: (micros) => `恢复速度：${durationText(micros)}`,
+    diskNormal: (micros) => `恢复速度：${formatShortDuration(micros)}`,
     clockRate: (rate) =>
       rate === 1 ? '恢复正常' : rate > 1 ? `以 ${rate} 倍速运行` : `慢到 1/${1 / rate}`,
     cutBoth: '双向切断',
     cutOne: (from, to) => `切断 ${from} → ${to}`,
     joinBoth: '双向恢复',
-    latency: (micros) => `延迟 ${durationText(micros)}`,
+    latency: (micros) => `延迟 ${formatShortDuration(micros)}`,
     loss: (percent) => (percent === 0 ? '不丢消息' : `丢失 ${percent}%`),
     duplicate: (percent) => `重复 ${percent}%`,
     reorder: (percent) => `乱序 ${percent}%`,
     drop: '丢弃',
     deliver: '立即送达',
     double: '再发一份',
-    delay: (micros) => `推迟 ${durationText(micros)}`,
+    delay: (micros) => `推迟 ${formatShortDuration(micros)}`,
     getKey: '读取',
     deleteKey: '删除',
     presets: '预设故障…',
@@ -83,7 +83,7 @@ export const chineseControls: ControlMessages = {
   splitInto: (sides) => `分为 ${sides}`,
   stroke: {
     cut: (left, right) => `${left.join('、')} | ${right.join('、')}`,
-    latency: (micros) => `单程 ${durationText(micros)}`,
+    latency: (micros) => `单程 ${formatShortDuration(micros)}`,
     nothing: '没有成员被切开。',
     hint: '在集群图上划一条线，或圈住成员，即可切断网络。',
   },

@@ -1,11 +1,11 @@
 /** 没有打开的文件。 */
 
-import type { OtherKind } from '#base/files/kind.ts';
-import type { CodePage, FileProblem } from '#base/files/problem.ts';
+import type { UnsupportedFileType } from '#base/files/kind.ts';
+import type { CodePage, FileReadError } from '#base/files/problem.ts';
 import type { OpenFileError } from '#protocol/shared-run.ts';
 import type { englishFiles } from '#web/i18n/en/page/files.ts';
 
-const KINDS: Readonly<Record<OtherKind, string>> = {
+const KINDS: Readonly<Record<UnsupportedFileType, string>> = {
   snapshot: 'etcd 快照。',
   'simulated-snapshot': '模拟集群的快照。用 `etcdctl snapshot status` 可以查看其内容。',
   history: '操作历史。',
@@ -28,7 +28,7 @@ const CODE_PAGES: Readonly<Record<CodePage, string>> = {
   'utf-32': '损坏的 UTF-32',
 };
 
-function problemText(problem: FileProblem): string {
+function problemText(problem: FileReadError): string {
   switch (problem.type) {
     case 'empty':
       return '文件是空的。';

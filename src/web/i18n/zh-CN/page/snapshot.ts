@@ -1,9 +1,9 @@
 /** 真实集群的快照文件，简体中文。 */
 
-import type { SnapshotProblem } from '#protocol/data/snapshot.ts';
+import type { SnapshotErrorKind } from '#protocol/data/snapshot.ts';
 import type { SnapshotMessages } from '#web/i18n/en/page/snapshot.ts';
 
-const PROBLEMS: Readonly<Record<SnapshotProblem, string>> = {
+const PROBLEMS: Readonly<Record<SnapshotErrorKind, string>> = {
   'no-snapshot': '这不是 etcd 快照。',
   'cut-off': '快照不完整：文件缺少一部分。',
   'wrong-hash': '快照已损坏：它的 SHA-256 与文件末尾记录的不一致。',

@@ -4,9 +4,9 @@
 
 import type { JSX } from 'react';
 import type { EventKind } from '#analysis/incident/incident.ts';
-import { timeText } from '#analysis/incident/log/time.ts';
+import { formatLogTime } from '#analysis/incident/log/time.ts';
 import type { englishIncident } from '#analysis/incident/messages/en.ts';
-import { durationText } from '#web/i18n/measure.ts';
+import { formatShortDuration } from '#web/i18n/measure.ts';
 import {
   INCIDENT,
   type IncidentLane,
@@ -90,7 +90,7 @@ const lengthText = (millis: number): string =>
     ? `${Number((millis / 3_600_000).toFixed(1))} h`
     : millis > 120_000
       ? `${Math.round(millis / 60_000)} min`
-      : durationText(millis * 1000);
+      : formatShortDuration(millis * 1000);
 
 interface MarkProps {
   readonly mark: IncidentMark;
@@ -209,7 +209,7 @@ export function IncidentDrawing({
         <g key={x} className="timeline-tick" transform={`translate(${x} ${bottom})`}>
           <path d="M0 0V5" />
           <text y={18} x={Math.max(0, left + 24 - x)}>
-            {timeText(at).slice(11, 19)}
+            {formatLogTime(at).slice(11, 19)}
           </text>
         </g>
       ))}
