@@ -1,9 +1,12 @@
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from '@playwright/test';
-import { HARNESS_PORT, HARNESS_URL } from './e2e/support/ask-harness.ts';
+import { HARNESS_PORT, HARNESS_URL } from './e2e/support/call-harness.ts';
 import { COMMANDS } from './e2e/support/commands.ts';
-import { CHROMIUM_FLAGS, DETERMINISTIC_RASTER_FLAGS } from './src/node/bench/measure/chromium-flags.ts';
+import {
+  CHROMIUM_FLAGS,
+  DETERMINISTIC_RASTER_FLAGS,
+} from './src/node/bench/measure/chromium-flags.ts';
 
 /**
  * `npm test` passes the browser that it found or downloaded. Otherwise, use the system's Chromium

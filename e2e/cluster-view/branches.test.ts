@@ -1,5 +1,5 @@
 /** Tests for the Branches dialog. */
-import { axeViolations } from '../support/access.ts';
+import { axeViolations } from '../support/accessibility.ts';
 import { expect, test, type Playground } from '../support/playground.ts';
 
 /** Leaves the run paused on a second branch. The first branch contains a put that was undone. */

@@ -1,5 +1,5 @@
 /** Tests for comparing two branches side by side. */
-import { axeViolations } from '../support/access.ts';
+import { axeViolations } from '../support/accessibility.ts';
 import { expect, test } from '../support/playground.ts';
 
 test('comparing two branches shows where they diverge and how they differ', async ({

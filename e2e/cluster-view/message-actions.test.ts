@@ -5,7 +5,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
 import { expect, FULL_MOTION, test, type Playground } from '../support/playground.ts';
-import { etcdctlAt, pausedLink } from '../support/standing-link.ts';
+import { etcdctlAt, pausedLink } from '../support/paused-link.ts';
 
 test.use(FULL_MOTION);
 

@@ -1,6 +1,6 @@
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
 import { expect, FULL_MOTION, test, type Playground } from '../support/playground.ts';
-import { pausedLink } from '../support/standing-link.ts';
+import { pausedLink } from '../support/paused-link.ts';
 
 test.use(FULL_MOTION);
 

@@ -18,14 +18,16 @@ test.afterAll(() => server.close());
 async function runJourney(open: OpenBrowser, tell: (line: string) => void): Promise<boolean> {
   let close: (() => Promise<void>) | undefined;
   let hear = (_told: JourneyReport): void => undefined;
-  const ended = new Promise<Exclude<JourneyReport, { readonly type: 'step' }> | undefined>((resolve) => {
-    const hung = setTimeout(() => resolve(undefined), START_MILLIS);
-    hear = (told) => {
-      clearTimeout(hung);
-      if (told.type !== 'step') resolve(told);
-      else tell(told.millis === undefined ? told.name : `${told.name} after ${told.millis} ms`);
-    };
-  });
+  const ended = new Promise<Exclude<JourneyReport, { readonly type: 'step' }> | undefined>(
+    (resolve) => {
+      const hung = setTimeout(() => resolve(undefined), START_MILLIS);
+      hear = (told) => {
+        clearTimeout(hung);
+        if (told.type !== 'step') resolve(told);
+        else tell(told.millis === undefined ? told.name : `${told.name} after ${told.millis} ms`);
+      };
+    },
+  );
   const address = server.begin((told) => hear(told));
   try {
     close = await open(address).catch((error: unknown) => {

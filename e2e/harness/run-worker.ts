@@ -23,7 +23,10 @@ const createHost = (): MemberHost =>
  * Handles a driver request. Members work in parallel within a step, and their results are collected
  * in member order.
  */
-async function handleDriverRequest(demand: DriverRequest, host: MemberHost): Promise<DriverResponse> {
+async function handleDriverRequest(
+  demand: DriverRequest,
+  host: MemberHost,
+): Promise<DriverResponse> {
   switch (demand.type) {
     case 'reset':
       await host.dispose();

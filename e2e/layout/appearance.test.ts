@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { axeViolations, axeViolationsInBothThemes } from '../support/access.ts';
+import { axeViolations, axeViolationsInBothThemes } from '../support/accessibility.ts';
 import { expect, test, type Playground } from '../support/playground.ts';
 
 /** Returns the element's bottom edge in px, or Infinity if it is not visible. */

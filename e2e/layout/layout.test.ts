@@ -6,7 +6,7 @@ import type { Page } from '@playwright/test';
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
 import { findLayoutDefects, controlBounds } from '../support/geometry.ts';
 import { expect, FULL_MOTION, test } from '../support/playground.ts';
-import { etcdctlAt, pausedLink } from '../support/standing-link.ts';
+import { etcdctlAt, pausedLink } from '../support/paused-link.ts';
 
 test.use(FULL_MOTION);
 
@@ -69,7 +69,9 @@ async function closePanels(page: Page): Promise<void> {
  * resizing.
  */
 async function expectNoFaults(page: Page, what: string): Promise<void> {
-  await expect.poll(async () => findLayoutDefects(page), { message: what, timeout: 20_000 }).toEqual([]);
+  await expect
+    .poll(async () => findLayoutDefects(page), { message: what, timeout: 20_000 })
+    .toEqual([]);
 }
 
 for (const [width, height] of SIZES) {

@@ -1,7 +1,7 @@
 /** In presentation mode, the log shows at most eight columns regardless of screen width. */
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
 import { expect, test } from '../support/playground.ts';
-import { etcdctlAt, pausedLink } from '../support/standing-link.ts';
+import { etcdctlAt, pausedLink } from '../support/paused-link.ts';
 
 const COLUMNS_MAX = 8;
 const WRITES = 24;

@@ -1,6 +1,6 @@
 /** Tests for presentation and embed modes. */
 import type { Locator } from '@playwright/test';
-import { axeViolations } from '../support/access.ts';
+import { axeViolations } from '../support/accessibility.ts';
 import { findLayoutDefects } from '../support/geometry.ts';
 import { expect, test } from '../support/playground.ts';
 import { FRESH_BROWSER } from '../support/shared-tab.ts';
@@ -27,7 +27,9 @@ for (const viewport of [
     }) => {
       await playground.open();
       await page.getByRole('button', { name: 'Present' }).click();
-      await expect.poll(async () => renderedFontSize(playground.headline)).toBeGreaterThanOrEqual(40);
+      await expect
+        .poll(async () => renderedFontSize(playground.headline))
+        .toBeGreaterThanOrEqual(40);
       const stage = page.getByRole('region', { name: 'Stage' });
       await expect
         .poll(async () => renderedFontSize(stage.locator('.member-name').first()))

@@ -2,7 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
 import { expect, test, type Playground } from '../support/playground.ts';
-import { pausedLink } from '../support/standing-link.ts';
+import { pausedLink } from '../support/paused-link.ts';
 
 const SECOND = 1_000_000;
 const LINK = pausedLink(newRunSpec(7, defaultRunOptions()), 4.5 * SECOND, {});

@@ -20,7 +20,8 @@ async function newCluster(playground: Playground, line: string): Promise<void> {
   await playground.setSpeed('1×');
 }
 
-const lastCommand = (page: Page): Locator => page.getByRole('region', { name: 'What the last click ran' });
+const lastCommand = (page: Page): Locator =>
+  page.getByRole('region', { name: 'What the last click ran' });
 
 test('exceeding the quota raises an alarm that is explained and can be disarmed', async ({
   playground,

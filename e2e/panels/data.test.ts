@@ -1,6 +1,6 @@
 /** Tests for the data views, which show and edit etcd's data without typed commands. */
 import type { Locator, Page } from '@playwright/test';
-import { axeViolationsInBothThemes } from '../support/access.ts';
+import { axeViolationsInBothThemes } from '../support/accessibility.ts';
 import { expect, test, type Playground } from '../support/playground.ts';
 
 /** Opens a view in the Data tab. */

@@ -3,7 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
 import { expect, test, type Playground } from '../support/playground.ts';
 import { LOADS_PAGE } from '../support/shared-tab.ts';
-import { etcdctlAt, pausedLink } from '../support/standing-link.ts';
+import { etcdctlAt, pausedLink } from '../support/paused-link.ts';
 
 test.use(LOADS_PAGE);
 

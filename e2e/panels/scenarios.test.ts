@@ -2,7 +2,7 @@
  * Tests for scenarios, which are hidden until requested, open just before the event they show, and
  * can be shared as QR codes.
  */
-import { axeViolations } from '../support/access.ts';
+import { axeViolations } from '../support/accessibility.ts';
 import { expect, Playground, test } from '../support/playground.ts';
 import { FRESH_BROWSER } from '../support/shared-tab.ts';
 

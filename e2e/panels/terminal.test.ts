@@ -1,5 +1,5 @@
 import { defaultRunOptions, newRunSpec, runToFragment } from '../support/engine.ts';
-import { axeViolations } from '../support/access.ts';
+import { axeViolations } from '../support/accessibility.ts';
 import { expect, test } from '../support/playground.ts';
 
 /** Tests that the terminal reproduces etcdctl's output and reports unknown commands clearly. */

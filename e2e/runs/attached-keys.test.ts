@@ -2,7 +2,7 @@
 import { expect, test, type Page } from '@playwright/test';
 import { addRestrictedUser, putKeys } from '#node/server/testing/fill-etcd.ts';
 import { hasEtcd, startEtcd, type RealEtcd } from '#node/server/testing/real-etcd.ts';
-import { axeViolationsInBothThemes } from '../support/access.ts';
+import { axeViolationsInBothThemes } from '../support/accessibility.ts';
 import { stopServers, servePage } from '../support/commands.ts';
 
 let etcd: RealEtcd;

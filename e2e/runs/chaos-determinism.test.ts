@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { callHarness, HARNESS_URL } from '../support/ask-harness.ts';
+import { callHarness, HARNESS_URL } from '../support/call-harness.ts';
 import { hashInNode, runCommand } from '../support/commands.ts';
 
 /** Number of seeds to compare. Set CHAOS_SEEDS=50 to cover all that the docs mention. */

@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test';
-import { callHarness, HARNESS_URL } from '../support/ask-harness.ts';
+import { callHarness, HARNESS_URL } from '../support/call-harness.ts';
 
 /**
  * Runs the same contract suite against members in workers as against members in one thread. The

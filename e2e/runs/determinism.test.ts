@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { callHarness, HARNESS_URL } from '../support/ask-harness.ts';
+import { callHarness, HARNESS_URL } from '../support/call-harness.ts';
 import { hashInNode } from '../support/commands.ts';
 
 /**

@@ -2,7 +2,7 @@
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
 import { expect, test } from '../support/playground.ts';
 import { FRESH_BROWSER } from '../support/shared-tab.ts';
-import { etcdctlAt, pausedLink } from '../support/standing-link.ts';
+import { etcdctlAt, pausedLink } from '../support/paused-link.ts';
 
 test('an unknown lesson is reported, with a way to the course', async ({ page }) => {
   await page.goto('./?lesson=99-none');

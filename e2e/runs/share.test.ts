@@ -2,9 +2,9 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
-import { axeViolations } from '../support/access.ts';
+import { axeViolations } from '../support/accessibility.ts';
 import { expect, Playground, test } from '../support/playground.ts';
-import { etcdctlAt, pausedLink } from '../support/standing-link.ts';
+import { etcdctlAt, pausedLink } from '../support/paused-link.ts';
 
 /** Clicks a button and reads the downloaded file. */
 async function savedBy(

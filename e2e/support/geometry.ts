@@ -1,6 +1,6 @@
 /** Helpers for finding clipped or covered content and the positions of controls. */
 import type { Page } from '@playwright/test';
-import { collectLayoutDefects } from './page-faults.ts';
+import { collectLayoutDefects } from './layout-defects.ts';
 
 /**
  * Returns a description of each layout defect.

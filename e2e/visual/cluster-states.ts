@@ -7,7 +7,7 @@ import type { SimCommand } from '#terminal/sim-command.ts';
 import type { RunOptions } from '#sim/run/options.ts';
 import type { RunSpec, TimedCommand } from '#sim/run/spec.ts';
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
-import { pausedLink } from '../support/standing-link.ts';
+import { pausedLink } from '../support/paused-link.ts';
 
 const SECOND = 1_000_000;
 

@@ -36,7 +36,7 @@ export const BROKEN_RULES = [
   'ack-alone',
   'watch-skip-slow',
   // Client guarantees, broken to prove that each one is checked
-  // (src/analysis/checker/guarantees/planted-faults.test.ts)
+  // (src/analysis/checker/guarantees/injected-bugs.test.ts)
   'watch-no-filter',
   'watch-reorder',
   'watch-repeat',

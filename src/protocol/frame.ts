@@ -216,7 +216,9 @@ export interface LinkSettingsView {
 }
 
 /** An action that helps restore quorum. */
-export type QuorumRemedy = { readonly type: 'heal' } | { readonly type: 'thaw'; readonly member: string };
+export type QuorumRemedy =
+  | { readonly type: 'heal' }
+  | { readonly type: 'thaw'; readonly member: string };
 
 /** Facts for the headline. The page supplies the wording. */
 export type Headline =

@@ -1,7 +1,7 @@
 /** A run shared as a link or file, along with the sender's view options. */
 
-import type { UnsupportedFileType } from '#base/files/kind.ts';
-import type { FileReadError } from '#base/files/problem.ts';
+import type { UnsupportedFileType } from '#base/files/file-type.ts';
+import type { FileReadError } from '#base/files/read-error.ts';
 
 /**
  * View state of a page: time, playing or paused, and the selected view and panel. Opaque to the

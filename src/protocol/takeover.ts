@@ -3,7 +3,12 @@
  * the member's own choice.
  */
 
-import type { ManualAction, Guarantee, DefaultDecisionReason, ManualPromptKind } from '#base/manual-action.ts';
+import type {
+  ManualAction,
+  Guarantee,
+  DefaultDecisionReason,
+  ManualPromptKind,
+} from '#base/manual-action.ts';
 
 /** A log position, such as the end of a log. */
 export interface TakeoverLogPosition {

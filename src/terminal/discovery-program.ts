@@ -175,7 +175,10 @@ interface ClusterListing {
 /**
  * Lists registered members in registration order. Fails if the cluster is full without this member.
  */
-function* checkCluster(ctx: ScriptContext, place: DiscoveryTarget): Generator<IoRequest, ClusterListing, IoResult> {
+function* checkCluster(
+  ctx: ScriptContext,
+  place: DiscoveryTarget,
+): Generator<IoRequest, ClusterListing, IoResult> {
   const { path, self } = place;
   const what = 'cluster status check';
   const config = yield* getWithRetry(
@@ -187,7 +190,12 @@ function* checkCluster(ctx: ScriptContext, place: DiscoveryTarget): Generator<Io
   const text = textOf(fieldOf(fieldOf(config.body, 'node'), 'value'));
   if (!/^\d{1,9}$/.test(text)) throw new DiscoveryError('discovery: size key is bad');
   const size = Number(text);
-  const listed = yield* getWithRetry(ctx, place, `${path}?quorum=false&recursive=false&sorted=false`, what);
+  const listed = yield* getWithRetry(
+    ctx,
+    place,
+    `${path}?quorum=false&recursive=false&sorted=false`,
+    what,
+  );
   const all = itemsOf(fieldOf(fieldOf(listed.body, 'node'), 'nodes')).map(nodeOf);
   const nodes = all.filter(({ id }) => id !== '_config').toSorted((a, b) => a.created - b.created);
   const own = nodes.findIndex(({ id }) => id === self);
@@ -236,7 +244,10 @@ function failed(ctx: ScriptContext, error: unknown): ReturnType<typeof exit> {
 /** Waits for the next member until all have registered. */
 function* wait(ctx: ScriptContext, plain: Serializable): Script {
   // Only this file enters the phase.
-  const data = plain as unknown as ClusterListing & { readonly place: DiscoveryTarget; readonly isFirst: boolean };
+  const data = plain as unknown as ClusterListing & {
+    readonly place: DiscoveryTarget;
+    readonly isFirst: boolean;
+  };
   const { place, nodes, size, index, isFirst } = data;
   const url = place.endpoint.base;
   for (const { id } of isFirst ? nodes : nodes.slice(-1)) {

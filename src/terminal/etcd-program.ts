@@ -17,7 +17,9 @@ interface ProgramOutput {
 }
 
 /** Creates a program that prints its output and exits immediately. */
-const immediateProgram = (run: (args: readonly string[], start: ProgramStart) => ProgramOutput): Program => ({
+const immediateProgram = (
+  run: (args: readonly string[], start: ProgramStart) => ProgramOutput,
+): Program => ({
   start: (s) => {
     const { stdout, stderr, code } = run(s.argv.slice(1), s);
     const effects: ProgramEffect[] = [];

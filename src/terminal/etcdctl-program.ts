@@ -284,7 +284,8 @@ function noteOn(
     return 'note: etcd 3.6 has no v2 API, and ETCDCTL_API is not read any more: `play new --enable-v2` makes a cluster of 3.5 that has it\n';
   const own = profileOf(profile) ?? DEFAULT_PROFILE;
   const flag = /^Error: unknown flag: --([\w-]+)/.exec(found.stderr)?.[1];
-  if (found.type === 'help' && flag !== undefined) return missingFlagNote(TREES, own, found.path, flag);
+  if (found.type === 'help' && flag !== undefined)
+    return missingFlagNote(TREES, own, found.path, flag);
   return missingCommandNote(TREES, own, argv.slice(1), MOVED);
 }
 

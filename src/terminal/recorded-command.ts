@@ -7,7 +7,7 @@
 import { goQuote } from '#base/text/go-quote.ts';
 import { quoteWords } from '#base/text/shell-quote.ts';
 import type { Word } from '#terminal/text/lexer.ts';
-import type { LineSyntaxError } from '#terminal/text/syntax-problem.ts';
+import type { LineSyntaxError } from '#terminal/text/syntax-error.ts';
 import {
   flagBoolean,
   flagNumber,

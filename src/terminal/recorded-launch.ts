@@ -6,8 +6,8 @@
 import { parseMicros } from '#terminal/text/duration.ts';
 import type { LaunchFlags, LaunchMember, LaunchServerSettings } from '#terminal/launch.ts';
 import type { Word } from '#terminal/text/lexer.ts';
-import type { LineSyntaxError } from '#terminal/text/syntax-problem.ts';
-import { formatCommandTime } from '#terminal/text/time-text.ts';
+import type { LineSyntaxError } from '#terminal/text/syntax-error.ts';
+import { formatCommandTime } from '#terminal/text/format-time.ts';
 
 /** The syntax of a flag value. */
 type Kind = 'text' | 'list' | 'cluster' | 'switch' | 'number' | 'time' | 'compaction';
@@ -20,28 +20,29 @@ type Value =
   | LaunchServerSettings['autoCompaction'];
 
 /** Top-level `LaunchFlags` fields, by flag name. */
-const TOP_LEVEL_FLAGS: Readonly<Record<string, readonly [keyof Omit<LaunchFlags, 'settings' | 'name'>, Kind]>> =
-  {
-    'data-dir': ['dataDir', 'text'],
-    'initial-advertise-peer-urls': ['peerUrls', 'list'],
-    'listen-peer-urls': ['listenPeerUrls', 'list'],
-    'advertise-client-urls': ['clientUrls', 'list'],
-    'listen-client-urls': ['listenClientUrls', 'list'],
-    'initial-cluster': ['initialCluster', 'cluster'],
-    'initial-cluster-token': ['initialClusterToken', 'text'],
-    'initial-cluster-state': ['initialClusterState', 'text'],
-    'force-new-cluster': ['forceNewCluster', 'switch'],
-    'heartbeat-interval': ['heartbeatMicros', 'time'],
-    'election-timeout': ['electionMicros', 'time'],
-    'pre-vote': ['preVote', 'switch'],
-    'snapshot-count': ['snapshotCount', 'number'],
-    'experimental-snapshot-catchup-entries': ['snapshotCatchUpEntries', 'number'],
-    'max-request-bytes': ['maxRequestBytes', 'number'],
-    'max-txn-ops': ['maxTxnOps', 'number'],
-    'quota-backend-bytes': ['quotaBackendBytes', 'number'],
-    'strict-reconfig-check': ['strictReconfigCheck', 'switch'],
-    'experimental-max-learners': ['learnersMax', 'number'],
-  };
+const TOP_LEVEL_FLAGS: Readonly<
+  Record<string, readonly [keyof Omit<LaunchFlags, 'settings' | 'name'>, Kind]>
+> = {
+  'data-dir': ['dataDir', 'text'],
+  'initial-advertise-peer-urls': ['peerUrls', 'list'],
+  'listen-peer-urls': ['listenPeerUrls', 'list'],
+  'advertise-client-urls': ['clientUrls', 'list'],
+  'listen-client-urls': ['listenClientUrls', 'list'],
+  'initial-cluster': ['initialCluster', 'cluster'],
+  'initial-cluster-token': ['initialClusterToken', 'text'],
+  'initial-cluster-state': ['initialClusterState', 'text'],
+  'force-new-cluster': ['forceNewCluster', 'switch'],
+  'heartbeat-interval': ['heartbeatMicros', 'time'],
+  'election-timeout': ['electionMicros', 'time'],
+  'pre-vote': ['preVote', 'switch'],
+  'snapshot-count': ['snapshotCount', 'number'],
+  'experimental-snapshot-catchup-entries': ['snapshotCatchUpEntries', 'number'],
+  'max-request-bytes': ['maxRequestBytes', 'number'],
+  'max-txn-ops': ['maxTxnOps', 'number'],
+  'quota-backend-bytes': ['quotaBackendBytes', 'number'],
+  'strict-reconfig-check': ['strictReconfigCheck', 'switch'],
+  'experimental-max-learners': ['learnersMax', 'number'],
+};
 
 /** `settings` fields, by flag name. */
 const SETTINGS: Readonly<Record<string, readonly [keyof LaunchServerSettings, Kind]>> = {
@@ -131,7 +132,11 @@ export function readRecordedLaunch(words: readonly Word[], column: number): Reco
   for (const word of rest) {
     const [, flag = '', text = ''] = /^--([^=]+)=([\s\S]*)$/.exec(word.text) ?? [];
     const isOwn = Object.hasOwn(TOP_LEVEL_FLAGS, flag);
-    const field = isOwn ? TOP_LEVEL_FLAGS[flag] : Object.hasOwn(SETTINGS, flag) ? SETTINGS[flag] : undefined;
+    const field = isOwn
+      ? TOP_LEVEL_FLAGS[flag]
+      : Object.hasOwn(SETTINGS, flag)
+        ? SETTINGS[flag]
+        : undefined;
     if (field === undefined)
       return problem(
         `play launch takes --FLAG=VALUE with etcd's flags, not ${JSON.stringify(word.text)}`,

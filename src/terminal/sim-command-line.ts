@@ -3,7 +3,7 @@
 import { launchArgv } from '#terminal/launch-line.ts';
 import { quoteWords } from '#base/text/shell-quote.ts';
 import { formatRecordedCommand } from '#terminal/recorded-command.ts';
-import { formatCommandTime as time } from '#terminal/text/time-text.ts';
+import { formatCommandTime as time } from '#terminal/text/format-time.ts';
 import type { LatencyRange, SimCommand } from '#terminal/sim-command.ts';
 
 /** Formats a latency range as a flag value. */
@@ -159,7 +159,8 @@ function linkLine({
 }: Extract<SimCommand, { readonly type: 'link' }>): string {
   const flags: string[] = [];
   if (settings.cut !== undefined) flags.push(flagOf('cut', settings.cut));
-  if (settings.latency !== undefined) flags.push(`--latency ${formatLatencyRange(settings.latency)}`);
+  if (settings.latency !== undefined)
+    flags.push(`--latency ${formatLatencyRange(settings.latency)}`);
   if (settings.loss !== undefined) flags.push(`--loss ${percent(settings.loss)}`);
   if (settings.duplicate !== undefined) flags.push(`--duplicate ${percent(settings.duplicate)}`);
   if (settings.reorder !== undefined) flags.push(`--reorder ${percent(settings.reorder)}`);
@@ -170,7 +171,8 @@ function linkLine({
 
 function diskLine({ nodes, settings }: Extract<SimCommand, { readonly type: 'disk' }>): string {
   const flags: string[] = [];
-  if (settings.walLatency !== undefined) flags.push(`--latency ${formatLatencyRange(settings.walLatency)}`);
+  if (settings.walLatency !== undefined)
+    flags.push(`--latency ${formatLatencyRange(settings.walLatency)}`);
   if (settings.backendLatency !== undefined)
     flags.push(`--backend-latency ${formatLatencyRange(settings.backendLatency)}`);
   if (settings.full !== undefined) flags.push(flagOf('full', settings.full));

@@ -2,12 +2,12 @@
 import { readFileSync } from 'node:fs';
 import { deflateRawSync, gunzipSync, gzipSync } from 'node:zlib';
 import { recordings } from '#node/cli/incident/recorded.ts';
-import { detectFileType } from '#base/files/kind.ts';
-import { checkHistoryFile } from '#analysis/jepsen/judge.ts';
-import { toDisplayHistory } from '#analysis/jepsen/shown-history.ts';
+import { detectFileType } from '#base/files/file-type.ts';
+import { checkHistoryFile } from '#analysis/jepsen/check-history-file.ts';
+import { toDisplayHistory } from '#analysis/jepsen/display-history.ts';
 import { parseSharedRun } from '#runtime/share/link.ts';
 import { readRealSnapshot } from '#runtime/share/real-snapshot.ts';
-import { analyzeImportedLogs } from '#analysis/incident/answer.ts';
+import { analyzeImportedLogs } from '#analysis/incident/imported-logs.ts';
 import { EMPTY_BYTES } from '#base/bytes.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
 import { EXAMPLES } from '#analysis/reachability/examples.ts';
@@ -92,7 +92,8 @@ function linkPayload(): Buffer {
 
 const linkTo = (payload: Buffer): string =>
   `https://example.com/#run=${deflateRawSync(payload).toString('base64url')}`;
-const acceptsRun = (text: Buffer | string): boolean => parseSharedRun(text.toString()).type === 'ok';
+const acceptsRun = (text: Buffer | string): boolean =>
+  parseSharedRun(text.toString()).type === 'ok';
 
 const LINK = Buffer.from(`${linkTo(linkPayload())}&head=5.${'0'.repeat(64)}&view.stage=ring`);
 

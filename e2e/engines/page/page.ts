@@ -3,7 +3,7 @@
  * performs a new user's first actions and posts the results. It needs no browser automation, so it
  * runs in any browser that can open a URL.
  */
-import { User } from './visitor.ts';
+import { User } from './user.ts';
 import type { JourneyReport } from '../journey-server.ts';
 
 /**
@@ -26,7 +26,8 @@ async function postReport(told: JourneyReport): Promise<void> {
   await fetch(`./told${location.search}`, { method: 'POST', body: JSON.stringify(told) });
 }
 
-const step = (name: string, millis?: number): Promise<void> => postReport({ type: 'step', name, millis });
+const step = (name: string, millis?: number): Promise<void> =>
+  postReport({ type: 'step', name, millis });
 
 async function faults(): Promise<void> {
   // Follow the hints, which appear only after any notice and the course invitation are dismissed.

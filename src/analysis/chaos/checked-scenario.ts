@@ -54,7 +54,10 @@ export interface CheckedScenarioResult {
 }
 
 /** Runs the scenario to completion. */
-export function runCheckedScenario(scenario: CheckedScenario, host: SyncNodeHost): CheckedScenarioResult {
+export function runCheckedScenario(
+  scenario: CheckedScenario,
+  host: SyncNodeHost,
+): CheckedScenarioResult {
   let checks: RunChecks | undefined;
   /**
    * The last step, not yet checked. Its results are applied only after the observer is notified.

@@ -125,7 +125,11 @@ export class RunChecks {
       if (begun.includes(actor)) continue;
       const slot = sim.core.slots[actor - 1];
       if (slot === undefined) continue;
-      if (slot.life === 'crashed' && this.#judged.get(actor) !== slot.incarnation && isUnexpectedCrash(slot))
+      if (
+        slot.life === 'crashed' &&
+        this.#judged.get(actor) !== slot.incarnation &&
+        isUnexpectedCrash(slot)
+      )
         this.#crashes.push({
           property: 'crash',
           members: [slot.name],

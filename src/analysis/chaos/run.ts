@@ -110,7 +110,8 @@ class ChaosRun {
     const names = memberConfigs(plan.seed, plan.options).map(({ name }) => name);
     this.#checks = new RunChecks(names, host, plan.options.profile, plan.mix);
     const listener = extended(this.#checks.listener, {
-      output: (_process: string, _stderr: boolean, data: Uint8Array) => this.#parseOutput(fromUtf8(data)),
+      output: (_process: string, _stderr: boolean, data: Uint8Array) =>
+        this.#parseOutput(fromUtf8(data)),
     });
     const sink = plan.sink === undefined ? {} : { sink: plan.sink };
     this.#sim = Simulator.begin({

@@ -4,8 +4,8 @@
  */
 
 import { formatSimCommand } from '#terminal/sim-command-line.ts';
-import { formatCommandTime } from '#terminal/text/time-text.ts';
-import { formatPlayNew } from '#sim/run/new-line.ts';
+import { formatCommandTime } from '#terminal/text/format-time.ts';
+import { formatPlayNew } from '#sim/run/format-play-new.ts';
 import type { RunOptions } from '#sim/run/options.ts';
 import type { RunSpec, TimedCommand } from '#sim/run/spec.ts';
 

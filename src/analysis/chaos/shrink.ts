@@ -53,7 +53,10 @@ export interface ShrunkScenario {
  * @returns undefined if the run cannot be written as a scenario, or if that scenario does not
  * violate the property
  */
-export function shrink(finding: FailingRun, newHost: () => SyncNodeHost): ShrunkScenario | undefined {
+export function shrink(
+  finding: FailingRun,
+  newHost: () => SyncNodeHost,
+): ShrunkScenario | undefined {
   const lines = scenarioLines(finding.spec);
   return lines === undefined ? undefined : new Shrinker(finding, newHost).run(lines);
 }

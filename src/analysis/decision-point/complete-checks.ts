@@ -39,7 +39,10 @@ function createChecks(): CompleteChecks {
  * Returns the first violation that the complete checks find in a run without a base checkpoint,
  * optionally limited to one property. Returns undefined if there is none.
  */
-export function findCompleteCheckOutcome(run: ReplayableRun, property?: string): TargetOutcome | undefined {
+export function findCompleteCheckOutcome(
+  run: ReplayableRun,
+  property?: string,
+): TargetOutcome | undefined {
   const checks = createChecks();
   const { sim, host } = startReplay(run, checks);
   advanceTo(sim, host, simTime(run.until), (instant) => checks.look(sim, instant));

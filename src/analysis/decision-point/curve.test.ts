@@ -1,6 +1,11 @@
 import { describe, expect, it } from 'vitest';
 
-import { evenlySpaced, sampleCurve, steepest, type CurvePlan } from '#analysis/decision-point/curve.ts';
+import {
+  evenlySpaced,
+  sampleCurve,
+  steepest,
+  type CurvePlan,
+} from '#analysis/decision-point/curve.ts';
 
 /** Samples a curve with known probabilities, and returns it with the steps that were requested. */
 function sample(chance: (instant: number) => number, plan: Partial<CurvePlan> = {}) {

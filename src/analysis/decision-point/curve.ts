@@ -57,7 +57,8 @@ export function* sampleCurve({
   most,
 }: CurvePlan): Generator<number, readonly CurveSample[], number> {
   const known = new Map<number, CurveSample>([[end, { instant: end, yes: each, of: each }]]);
-  const sorted = (): readonly CurveSample[] => [...known.values()].sort((a, b) => a.instant - b.instant);
+  const sorted = (): readonly CurveSample[] =>
+    [...known.values()].sort((a, b) => a.instant - b.instant);
   let left = Math.floor(most / each);
   for (const instant of new Set(first)) {
     if (known.has(instant) || left === 0) continue;

@@ -1,7 +1,11 @@
 import { describe, expect, it } from 'vitest';
 
 import { findCompleteCheckOutcome } from '#analysis/decision-point/complete-checks.ts';
-import { findDecisionPointSync, type DecisionPointResult, type DecisionPoint } from '#analysis/decision-point/decide.ts';
+import {
+  findDecisionPointSync,
+  type DecisionPointResult,
+  type DecisionPoint,
+} from '#analysis/decision-point/decide.ts';
 import type { TargetOutcome } from '#analysis/decision-point/outcome.ts';
 import { firstViolatedProperty, type ReplayableRun } from '#analysis/decision-point/replay.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
@@ -13,8 +17,12 @@ function played(...lines: readonly string[]): ReplayableRun {
   return { spec: loaded.spec, programs: PROGRAMS, base: undefined, until: loaded.end };
 }
 
-const ask = (run: ReplayableRun, outcome: TargetOutcome, seed = 1, most = 120): DecisionPointResult =>
-  findDecisionPointSync({ run, outcome, seed, most });
+const ask = (
+  run: ReplayableRun,
+  outcome: TargetOutcome,
+  seed = 1,
+  most = 120,
+): DecisionPointResult => findDecisionPointSync({ run, outcome, seed, most });
 
 function decided(run: ReplayableRun, outcome: TargetOutcome): DecisionPoint {
   const answer = ask(run, outcome);
@@ -46,7 +54,9 @@ describe('decision point analysis', () => {
       steps: [{ at: timeOf(run, 'isolate'), from: 0, to: 1 }],
     });
     expect(findCompleteCheckOutcome(run, 'election-safety')).toBeUndefined();
-    expect(findCompleteCheckOutcome(played('play new --nodes 3 --seed 7', ...lines))).toBeUndefined();
+    expect(
+      findCompleteCheckOutcome(played('play new --nodes 3 --seed 7', ...lines)),
+    ).toBeUndefined();
   });
 
   it("attributes an election to the leader's death and to its followers' earlier randomized timeouts", () => {

@@ -99,7 +99,12 @@ export interface DecisionPointQuery {
 type FoundLine = readonly [ReplayMode, readonly CurveSample[]];
 
 /** Runs the analysis, yielding progress after each replay. */
-export function* findDecisionPoint({ run, outcome, seed, most }: DecisionPointQuery): Generator<ReplayProgress, DecisionPointResult, void> {
+export function* findDecisionPoint({
+  run,
+  outcome,
+  seed,
+  most,
+}: DecisionPointQuery): Generator<ReplayProgress, DecisionPointResult, void> {
   const course = runBaseline(run, outcome);
   if (course === undefined) return { type: 'absent' };
   const { instants, outcomeAt, commands } = course;
@@ -109,7 +114,9 @@ export function* findDecisionPoint({ run, outcome, seed, most }: DecisionPointQu
     ({ command, at }) => at > begin && at <= last && isIntervention(command, run.spec.options),
   );
   const draws = createPrng(seed, 'decided');
-  const seeds = Array.from({ length: Math.max(...Object.values(REPLAYS_PER_STEP)) }, () => draws.nextUint32());
+  const seeds = Array.from({ length: Math.max(...Object.values(REPLAYS_PER_STEP)) }, () =>
+    draws.nextUint32(),
+  );
   let done = 0;
   const play = function* (
     line: ReplayMode,
@@ -139,7 +146,10 @@ export function* findDecisionPoint({ run, outcome, seed, most }: DecisionPointQu
       'untouched',
       yield* play('untouched', around(interventions, instants), Math.floor(most * UNTOUCHED_SHARE)),
     ]);
-  found.unshift(['recorded', yield* play('recorded', evenlySpaced(end, INITIAL_SAMPLES), most - done)]);
+  found.unshift([
+    'recorded',
+    yield* play('recorded', evenlySpaced(end, INITIAL_SAMPLES), most - done),
+  ]);
   return {
     type: 'decided',
     outcomeAt,
@@ -208,7 +218,10 @@ function stepsOf(
  * Runs the analysis to completion.
  * @param told called after each replay
  */
-export function findDecisionPointSync(question: DecisionPointQuery, told?: (progress: ReplayProgress) => void): DecisionPointResult {
+export function findDecisionPointSync(
+  question: DecisionPointQuery,
+  told?: (progress: ReplayProgress) => void,
+): DecisionPointResult {
   const steps = findDecisionPoint(question);
   for (let next = steps.next(); ; next = steps.next()) {
     if (next.done === true) return next.value;

@@ -185,7 +185,8 @@ function continueWithSeed(
       isThere(timed) && (line === 'recorded' || !isIntervention(timed.command, spec.options)),
   );
   for (const { actor } of slots) host.machine(actor)?.reseed(seed);
-  const later = (course.instants.at(-1) ?? sim.now) + EXTRA_ELECTION_TIMEOUTS * spec.options.electionMicros;
+  const later =
+    (course.instants.at(-1) ?? sim.now) + EXTRA_ELECTION_TIMEOUTS * spec.options.electionMicros;
   const end =
     outcome.type === 'condition'
       ? run.until

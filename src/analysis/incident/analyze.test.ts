@@ -1,9 +1,9 @@
 /** Tests for incident analysis using small handwritten logs. */
 import { describe, expect, it } from 'vitest';
 
-import { LOG_BYTES_MAX } from '#base/files/problem.ts';
+import { LOG_BYTES_MAX } from '#base/files/read-error.ts';
 import { eventLine } from '#analysis/incident/event-line.ts';
-import { analyzeAll } from '#analysis/incident/testing/tell-all.ts';
+import { analyzeAll } from '#analysis/incident/testing/analyze-all.ts';
 import { analyzeIncident } from '#analysis/incident/analyze.ts';
 import { utf8 } from '#base/bytes.ts';
 

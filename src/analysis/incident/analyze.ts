@@ -15,7 +15,7 @@ import {
   type ReadingProgress,
   type ReadLogsResult,
 } from '#analysis/incident/log/read-logs.ts';
-import { eventOf, ObservationIndex } from '#analysis/incident/record.ts';
+import { eventOf, ObservationIndex } from '#analysis/incident/observation-index.ts';
 import { findStalls } from '#analysis/incident/stalls.ts';
 import { findUnreachable } from '#analysis/incident/unreachable.ts';
 
@@ -51,10 +51,13 @@ function buildIncident(read: Extract<ReadLogsResult, { readonly type: 'ok' }>): 
   const record = new ObservationIndex(signs, speakers, electionTimeout);
   const leaderships = findLeaderships(record);
   const changes = findChanges(record);
-  const running = [...findProcessEvents(record), ...findStalls(record), ...changes].toSorted(byTime);
-  const reached = [...running, ...findPartitions(record, { leaderships, events: running })].toSorted(
+  const running = [...findProcessEvents(record), ...findStalls(record), ...changes].toSorted(
     byTime,
   );
+  const reached = [
+    ...running,
+    ...findPartitions(record, { leaderships, events: running }),
+  ].toSorted(byTime);
   const leaders = leaderships.map(({ term, leader, at, from, signs: lines }) =>
     eventOf('leader', leader, lines, { at, from, term, isSuggested: false }),
   );

@@ -2,7 +2,7 @@
 
 import type { ElectionCause, IncidentEvent, LeaderChange } from '#analysis/incident/incident.ts';
 import type { Leadership } from '#analysis/incident/leaders.ts';
-import { within, type ObservationIndex } from '#analysis/incident/record.ts';
+import { within, type ObservationIndex } from '#analysis/incident/observation-index.ts';
 
 const CAUSES: Partial<
   Record<IncidentEvent['what'], 'killed' | 'removed' | 'cut' | 'frozen' | 'slow-disk'>

@@ -6,7 +6,7 @@
 import type { ClockShift } from '#analysis/incident/log/clocks.ts';
 import type { LineRef } from '#analysis/incident/log/members.ts';
 import type { FileCount } from '#analysis/incident/log/read-logs.ts';
-import type { Role } from '#analysis/incident/log/sign.ts';
+import type { Role } from '#analysis/incident/log/log-event.ts';
 
 export type EventKind =
   | 'leader'

@@ -1,7 +1,7 @@
 /** Computes each member's roles over time, for the incident chart. */
 
 import type { IncidentEvent, Lane, RoleSpan } from '#analysis/incident/incident.ts';
-import type { ObservationIndex } from '#analysis/incident/record.ts';
+import type { ObservationIndex } from '#analysis/incident/observation-index.ts';
 
 const STATES: Partial<Record<IncidentEvent['what'], 'down' | 'cut' | 'frozen'>> = {
   kill: 'down',

@@ -2,7 +2,7 @@
 
 import type { Election } from '#analysis/incident/incident.ts';
 import type { LogObservation } from '#analysis/incident/log/members.ts';
-import { firstFrom, ObservationIndex, within } from '#analysis/incident/record.ts';
+import { firstFrom, ObservationIndex, within } from '#analysis/incident/observation-index.ts';
 
 /** A leader and its term. Raft allows at most one per term. */
 export interface Leadership {
@@ -111,7 +111,11 @@ interface Attempt {
   readonly signs: LogObservation[];
 }
 
-function outcomeOf(record: ObservationIndex, { first, signs }: Attempt, to: number): Election['outcome'] {
+function outcomeOf(
+  record: ObservationIndex,
+  { first, signs }: Attempt,
+  to: number,
+): Election['outcome'] {
   if (signs.some(({ told }) => told.type === 'role' && told.role === 'leader')) return 'won';
   const refusals = within(record.all('vote-refused'), first.at - 1, to).filter(
     ({ about }) => about === first.member,

@@ -8,7 +8,12 @@ import type { IncidentEvent } from '#analysis/incident/incident.ts';
 import { leadershipAt, type Leadership } from '#analysis/incident/leaders.ts';
 import { isDown } from '#analysis/incident/process-events.ts';
 import type { LogObservation } from '#analysis/incident/log/members.ts';
-import { eventOf, findFrom, within, type ObservationIndex } from '#analysis/incident/record.ts';
+import {
+  eventOf,
+  findFrom,
+  within,
+  type ObservationIndex,
+} from '#analysis/incident/observation-index.ts';
 
 /** A period in which a member ran without a leader. */
 interface LeaderlessPeriod {
@@ -62,7 +67,10 @@ const talks = ({ told }: LogObservation): boolean =>
  * Groups leaderless members into partition sides. Members on one side lost the leader at about the
  * same time and respond to each other while leaderless.
  */
-function sidesOf(record: ObservationIndex, all: readonly LeaderlessPeriod[]): readonly (readonly LeaderlessPeriod[])[] {
+function sidesOf(
+  record: ObservationIndex,
+  all: readonly LeaderlessPeriod[],
+): readonly (readonly LeaderlessPeriod[])[] {
   const sides: LeaderlessPeriod[][] = [];
   const isWith = (one: LeaderlessPeriod, other: LeaderlessPeriod): boolean =>
     one.from - other.from < 3 * record.electionTimeout &&
@@ -194,7 +202,10 @@ function judge(
 }
 
 /** Finds partitions and heals from the partitioned members' own logs. */
-export function findPartitions(record: ObservationIndex, known: KnownEvents): readonly IncidentEvent[] {
+export function findPartitions(
+  record: ObservationIndex,
+  known: KnownEvents,
+): readonly IncidentEvent[] {
   const alone = record.speakers.members
     .flatMap((member) => timesAlone(record, member))
     .toSorted((a, b) => a.from - b.from);

@@ -4,7 +4,12 @@
 
 import type { IncidentEvent } from '#analysis/incident/incident.ts';
 import type { LogObservation } from '#analysis/incident/log/members.ts';
-import { eventOf, findFrom, within, type ObservationIndex } from '#analysis/incident/record.ts';
+import {
+  eventOf,
+  findFrom,
+  within,
+  type ObservationIndex,
+} from '#analysis/incident/observation-index.ts';
 
 /** Allowed clock difference between two machines, in milliseconds. */
 const NEAR = 500;
@@ -72,7 +77,11 @@ const isBroken = ({ told }: LogObservation): boolean =>
   told.type === 'stream-lost' && told.loss === 'broken';
 
 /** Returns the first new connection from a peer to the member after `from`. */
-const backAfter = (record: ObservationIndex, member: string, from: number): LogObservation | undefined =>
+const backAfter = (
+  record: ObservationIndex,
+  member: string,
+  from: number,
+): LogObservation | undefined =>
   findFrom(
     record.all('stream-up'),
     from,

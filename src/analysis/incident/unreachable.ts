@@ -7,7 +7,12 @@ import type { IncidentEvent } from '#analysis/incident/incident.ts';
 import type { Leadership } from '#analysis/incident/leaders.ts';
 import { isDown } from '#analysis/incident/process-events.ts';
 import type { LogObservation } from '#analysis/incident/log/members.ts';
-import { eventOf, findFrom, within, type ObservationIndex } from '#analysis/incident/record.ts';
+import {
+  eventOf,
+  findFrom,
+  within,
+  type ObservationIndex,
+} from '#analysis/incident/observation-index.ts';
 
 /**
  * etcd's read timeout for an idle connection, and the interval between messages on a healthy one,

@@ -3,9 +3,9 @@ import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
 import { MODELS } from '#analysis/jepsen/model.ts';
-import { checkHistoryFile } from '#analysis/jepsen/judge.ts';
-import { formatClientOperation } from '#analysis/jepsen/operation-text.ts';
-import { toDisplayHistory } from '#analysis/jepsen/shown-history.ts';
+import { checkHistoryFile } from '#analysis/jepsen/check-history-file.ts';
+import { formatClientOperation } from '#analysis/jepsen/format-operation.ts';
+import { toDisplayHistory } from '#analysis/jepsen/display-history.ts';
 import { parseTypedValue } from '#analysis/jepsen/value.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
 import { skipIfMissing } from '#base/testing/skip.ts';

@@ -105,7 +105,8 @@ function isWrite(value: Value, step: OperationStep, isAnswered: boolean): boolea
   return isDelete(step) ? value !== undefined && value !== ANYTHING : step.type !== 'read';
 }
 
-const isDelete = (step: OperationStep): boolean => step.type === 'write' && step.value === undefined;
+const isDelete = (step: OperationStep): boolean =>
+  step.type === 'write' && step.value === undefined;
 
 /**
  * Placeholder for any value that was never observed, even as a prefix. It cannot collide with a

@@ -75,10 +75,7 @@ function shortestPrefix(
  * Returns the first `count` completed operations, plus those that had started by then with an
  * unknown outcome.
  */
-function prefixOf(
-  sorted: readonly ClientOperation[],
-  count: number,
-): readonly ClientOperation[] {
+function prefixOf(sorted: readonly ClientOperation[], count: number): readonly ClientOperation[] {
   const until = sorted[count - 1]?.returnedAt ?? Infinity;
   return sorted.flatMap((one, at) =>
     at < count
@@ -103,9 +100,7 @@ function shrinkToFirstFault(
     const answers = rest.toSorted(byAnswer);
     const at = answers.findIndex((one) => one === fault);
     return (
-      at >= 0 &&
-      !isWrong(prefixOf(answers, at), rules) &&
-      isWrong(prefixOf(answers, at + 1), rules)
+      at >= 0 && !isWrong(prefixOf(answers, at), rules) && isWrong(prefixOf(answers, at + 1), rules)
     );
   };
   const begun = part.filter(({ invokedAt }) => invokedAt <= (fault?.returnedAt ?? Infinity));

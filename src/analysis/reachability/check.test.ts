@@ -1,7 +1,7 @@
 /** Tests using figures and exam questions with known answers. */
 import { describe, expect, it } from 'vitest';
 
-import { memberLine } from '#analysis/reachability/answer-text.ts';
+import { memberLine } from '#analysis/reachability/format.ts';
 import { checkReachability, type ReachabilityResult } from '#analysis/reachability/check.ts';
 import { unknownMember } from '#analysis/reachability/state-sketch.ts';
 import { parseSketch } from '#analysis/reachability/read-sketch.ts';

@@ -7,7 +7,7 @@ import { describe, expect, it } from 'vitest';
 import { logIndex } from '#base/brand.ts';
 import { utf8 } from '#base/bytes.ts';
 import { createPrng, type Prng } from '#base/prng.ts';
-import { memberLine } from '#analysis/reachability/answer-text.ts';
+import { memberLine } from '#analysis/reachability/format.ts';
 import {
   unknownMember,
   type StateSketch,

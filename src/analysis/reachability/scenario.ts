@@ -4,7 +4,11 @@
  */
 
 import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
-import { loneTermBumps, type LeaderTermPlan, type ReplicationStep } from '#analysis/reachability/run.ts';
+import {
+  loneTermBumps,
+  type LeaderTermPlan,
+  type ReplicationStep,
+} from '#analysis/reachability/run.ts';
 
 /** A new cluster writes its own entries, up to term 2, before the sketched ones. */
 const TERMS_BEFORE = 2;
@@ -127,7 +131,11 @@ class Writer {
     this.lines.push(`play until "last = ${to + this.#offset} on ${nameOf(leader)}" --within 1s`);
   }
 
-  #reach(leader: number, { length, members, commits }: ReplicationStep, log: readonly number[]): void {
+  #reach(
+    leader: number,
+    { length, members, commits }: ReplicationStep,
+    log: readonly number[],
+  ): void {
     this.#connect(leader, members);
     const index = length + this.#offset;
     const conditions = members.map((member) => this.#ends(member, log.slice(0, length)));

@@ -78,8 +78,8 @@ describe('every sketch of three members with short logs', () => {
       const drawing = drawingOf(members, committed);
       const isPossible =
         findRuleViolation(drawing) === undefined &&
-        findPathToSketch(drawing, prefixesOf(drawing), { emptyEntry: false, stepsMax: 10_000 }).type ===
-          'found';
+        findPathToSketch(drawing, prefixesOf(drawing), { emptyEntry: false, stepsMax: 10_000 })
+          .type === 'found';
       if (isPossible) possible++;
       else impossible++;
       const name = nameOf(members, committed);

@@ -55,7 +55,11 @@ type Next = (sets: Sets, chosen: readonly number[]) => boolean;
 class OutOfSteps extends Error {}
 
 /** Searches for a run that reaches a sketch that already satisfies the static rules. */
-export function findPathToSketch(drawing: StateSketch, prefixes: Prefixes, rules: SearchRules): PathSearchResult {
+export function findPathToSketch(
+  drawing: StateSketch,
+  prefixes: Prefixes,
+  rules: SearchRules,
+): PathSearchResult {
   const search = new Search(drawing, prefixes, rules);
   try {
     // Runs with fewer leaders that left no entries are simpler and faster to find.

@@ -1,7 +1,7 @@
 /** The result of reading a script file. */
 
-import { describeFileType, detectFileType } from '#base/files/kind.ts';
-import { formatFileReadError } from '#base/files/problem.ts';
+import { describeFileType, detectFileType } from '#base/files/file-type.ts';
+import { formatFileReadError } from '#base/files/read-error.ts';
 import type { Bytes } from '#base/bytes.ts';
 
 export type ReadScriptResult =
@@ -13,11 +13,15 @@ export type ReadScriptResult =
  * type.
  * @param lessons whether to accept lessons too
  */
-export function readScript(file: Bytes, { lessons }: { readonly lessons: boolean }): ReadScriptResult {
+export function readScript(
+  file: Bytes,
+  { lessons }: { readonly lessons: boolean },
+): ReadScriptResult {
   const given = detectFileType(file);
   if (given.type === 'script' || (lessons && given.type === 'lesson'))
     return { type: 'ok', text: given.text };
-  if (given.type === 'problem') return { type: 'error', message: formatFileReadError(given.problem) };
+  if (given.type === 'problem')
+    return { type: 'error', message: formatFileReadError(given.problem) };
   const kind =
     given.type === 'other'
       ? describeFileType(given.kind)

@@ -1,4 +1,4 @@
-import { FILE_BYTES_MAX } from '#base/files/problem.ts';
+import { FILE_BYTES_MAX } from '#base/files/read-error.ts';
 
 /** Returns whether a text, saved as UTF-8, is small enough to be read again. */
 export function fitsInFile(text: string): boolean {

@@ -1,7 +1,7 @@
 import { gzipSync } from 'fflate';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { formatFileReadError } from '#base/files/problem.ts';
+import { formatFileReadError } from '#base/files/read-error.ts';
 import { decodeText, readText } from '#base/files/text.ts';
 import { unpack } from '#base/files/unpack.ts';
 import { concatBytes, utf8, type Bytes } from '#base/bytes.ts';

@@ -5,7 +5,7 @@
  */
 
 import { isGzip } from '#base/files/is-gzip.ts';
-import type { CodePage, FileReadError } from '#base/files/problem.ts';
+import type { CodePage, FileReadError } from '#base/files/read-error.ts';
 import { unpack } from '#base/files/unpack.ts';
 import { fromUtf8, type Bytes } from '#base/bytes.ts';
 

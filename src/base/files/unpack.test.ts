@@ -1,8 +1,8 @@
 import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { detectFileType } from '#base/files/kind.ts';
-import { readTextChunks } from '#base/files/pieces.ts';
+import { detectFileType } from '#base/files/file-type.ts';
+import { readTextChunks } from '#base/files/text-chunks.ts';
 import { readText } from '#base/files/text.ts';
 import { unpack } from '#base/files/unpack.ts';
 import { concatBytes, utf8, type Bytes } from '#base/bytes.ts';

@@ -3,7 +3,7 @@
 import { crc32 } from '#base/files/crc32.ts';
 import { isGzip } from '#base/files/is-gzip.ts';
 import { Gunzip } from 'fflate';
-import { FILE_BYTES_MAX, type FileReadError } from '#base/files/problem.ts';
+import { FILE_BYTES_MAX, type FileReadError } from '#base/files/read-error.ts';
 import { concatBytes, type Bytes } from '#base/bytes.ts';
 
 /**
@@ -56,7 +56,10 @@ function lengthWithoutLineEnd(file: Bytes): number {
  * Decompresses a gzip file piece by piece and returns the problem with it, if any. Checksums follow
  * the data, so callers must read to the end before they trust any piece.
  */
-export function* gunzipChunks(file: Bytes, max: number): Generator<Bytes, FileReadError | undefined> {
+export function* gunzipChunks(
+  file: Bytes,
+  max: number,
+): Generator<Bytes, FileReadError | undefined> {
   let parts: Bytes[] = [];
   let size = 0;
   let isWhole = false;

@@ -60,7 +60,8 @@ function pem(type: string, value: Serializable): string {
   return `-----BEGIN ${type}-----\n${lines.join('\n')}\n-----END ${type}-----\n`;
 }
 
-export const encodeCertificatePem = (certificate: Certificate): string => pem(CERTIFICATE, certificate);
+export const encodeCertificatePem = (certificate: Certificate): string =>
+  pem(CERTIFICATE, certificate);
 export const encodeKeyPem = (key: string): string => pem(KEY, key);
 
 /** Returns a file's PEM blocks in order, ignoring any text between them. */

@@ -97,7 +97,11 @@ const alerted = (client: TlsClient, { go, openssl }: Alert): ConnectionFailure =
 function clientRefuses(client: TlsClient, problem: CertificateError): Handshake {
   if (client.library === 'openssl') {
     const server = problem.type === 'name' ? '' : 'local error: tls: bad record MAC';
-    return { type: 'failed', client: { message: formatCurlCertificateError(problem), code: 60 }, server };
+    return {
+      type: 'failed',
+      client: { message: formatCurlCertificateError(problem), code: 60 },
+      server,
+    };
   }
   const prefix = client.library === 'go' ? 'tls: failed to verify certificate: ' : '';
   const message = `transport: authentication handshake failed: ${prefix}${formatGoCertificateError(problem)}`;
@@ -108,11 +112,7 @@ function clientRefuses(client: TlsClient, problem: CertificateError): Handshake 
   };
 }
 
-function serverRefuses(
-  client: TlsClient,
-  server: TlsServer,
-  problem: CertificateError,
-): Handshake {
+function serverRefuses(client: TlsClient, server: TlsServer, problem: CertificateError): Handshake {
   const what = server.library === 'go' ? 'certificate' : 'client certificate';
   return {
     type: 'failed',

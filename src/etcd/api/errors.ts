@@ -199,8 +199,10 @@ export function errorFromStatus(code: number, message: string): ApiError | undef
 }
 
 /** Formats a status like grpc-go: `rpc error: code = NotFound desc = …`. */
-export const formatGrpcStatus = (error: { readonly code: number; readonly message: string }): string =>
-  `rpc error: code = ${codeName(error.code)} desc = ${error.message}`;
+export const formatGrpcStatus = (error: {
+  readonly code: number;
+  readonly message: string;
+}): string => `rpc error: code = ${codeName(error.code)} desc = ${error.message}`;
 
 /**
  * Maps a gRPC code to the JSON gateway's HTTP status, as recorded from 3.4.23 (where

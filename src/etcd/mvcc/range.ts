@@ -68,7 +68,8 @@ export function evaluateRange(source: RangeSource, request: RangeRequest): Range
     if (request.countOnly !== true && kvs.length < fetchMax) kvs.push(found);
   });
 
-  if (needsAll(request) || (request.sortTarget ?? 'key') !== 'key') kvs = filterAndSort(kvs, request);
+  if (needsAll(request) || (request.sortTarget ?? 'key') !== 'key')
+    kvs = filterAndSort(kvs, request);
   const more = limit > 0 && kvs.length > limit;
   if (more) kvs = kvs.slice(0, limit);
   if (request.keysOnly === true) kvs = kvs.map((kv) => ({ ...kv, value: EMPTY_BYTES }));

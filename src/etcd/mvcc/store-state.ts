@@ -55,7 +55,11 @@ export interface CompactionHash {
 }
 
 const HASH_SEED = crc32c(utf8('key'));
-export const INITIAL_COMPACTION_HASH: CompactionHash = { kept: HASH_SEED, all: HASH_SEED, keeps: false };
+export const INITIAL_COMPACTION_HASH: CompactionHash = {
+  kept: HASH_SEED,
+  all: HASH_SEED,
+  keeps: false,
+};
 
 /** No-op links for a store without a lessor. */
 export const NO_LEASES: LeaseLinks = { attach: () => undefined, detach: () => undefined };

@@ -222,7 +222,8 @@ export class RawNode {
       const error = step(this.#core, message);
       assert(
         error === undefined,
-        () => `a node's own answer is refused: ${error === undefined ? '' : formatRaftError(error)}`,
+        () =>
+          `a node's own answer is refused: ${error === undefined ? '' : formatRaftError(error)}`,
       );
     }
   }

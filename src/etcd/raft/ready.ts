@@ -190,7 +190,11 @@ export const storageApplyResponse = (core: RaftState, entries: readonly Entry[])
  * @returns the self-addressed messages that {@link RawNode.advance} will step, in order; none with
  * asynchronous storage
  */
-export function acceptReady(core: RaftState, marks: PrevReadyState, ready: Ready): readonly Message[] {
+export function acceptReady(
+  core: RaftState,
+  marks: PrevReadyState,
+  ready: Ready,
+): readonly Message[] {
   if (ready.softState !== undefined) marks.softState = ready.softState;
   if (ready.hardState !== undefined) marks.hardState = ready.hardState;
   if (core.readStates.length > 0) core.readStates = [];

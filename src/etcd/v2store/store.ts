@@ -112,7 +112,11 @@ export class V2Store {
     const prevNode = before.ok ? viewOf(before.node, path, now) : undefined;
     if (before.ok) this.expiring.delete(before.node); // The old node is being replaced.
     const event = this.#createNode('set', path, { ...creation, value }, now);
-    return this.#publishChange('sets', prevNode === undefined ? event : { ...event, prevNode }, lifetime);
+    return this.#publishChange(
+      'sets',
+      prevNode === undefined ? event : { ...event, prevNode },
+      lifetime,
+    );
   }
 
   /**
@@ -144,7 +148,8 @@ export class V2Store {
     takesDirectories = true,
   ): V2Result {
     const path = cleanKey(key);
-    if (this.#readOnly.has(path)) return this.#failCountedAsSuccess('update', V2Code.RootReadOnly, '/');
+    if (this.#readOnly.has(path))
+      return this.#failCountedAsSuccess('update', V2Code.RootReadOnly, '/');
     const at = this.#find(path);
     if (!at.ok) return this.#fail('update', at.code, at.cause);
     const { node } = at;
@@ -204,7 +209,8 @@ export class V2Store {
     now: bigint,
   ): V2Result {
     const path = cleanKey(key);
-    if (this.#readOnly.has(path)) return this.#failCountedAsSuccess('delete', V2Code.RootReadOnly, '/');
+    if (this.#readOnly.has(path))
+      return this.#failCountedAsSuccess('delete', V2Code.RootReadOnly, '/');
     const at = this.#find(path);
     if (!at.ok) return this.#fail('delete', at.code, at.cause);
     const { children } = at.node;
@@ -319,7 +325,12 @@ export class V2Store {
   }
 
   /** Creates a node and any missing parent directories. */
-  #createNode(action: Action, path: string, { dir, value, lifetime }: Creation, now: bigint): V2Event {
+  #createNode(
+    action: Action,
+    path: string,
+    { dir, value, lifetime }: Creation,
+    now: bigint,
+  ): V2Event {
     const index = ++this.index;
     const names = segmentsOf(path);
     let parent = this.root;

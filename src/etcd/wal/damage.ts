@@ -24,7 +24,11 @@ function flipBit(disk: DamageableDisk, folder: string, file: string, place: BitF
   if (size === 0) return;
   if (place.type === 'offset') disk.corrupt(name, Math.min(place.offset, size - 1), 0);
   else if (name.endsWith('.wal'))
-    disk.corrupt(name, pickPayloadOffset(disk.read(name) ?? EMPTY_BYTES, place.draw), place.draw % 8);
+    disk.corrupt(
+      name,
+      pickPayloadOffset(disk.read(name) ?? EMPTY_BYTES, place.draw),
+      place.draw % 8,
+    );
   else disk.corrupt(name, Math.floor(place.draw / 8) % size, place.draw % 8);
 }
 

@@ -94,7 +94,11 @@ const crcFailure = (
   crc: { stored, computed },
 });
 
-function applyRecord(seen: Progress, record: WalRecord, from: SnapshotMark): WalFailure | undefined {
+function applyRecord(
+  seen: Progress,
+  record: WalRecord,
+  from: SnapshotMark,
+): WalFailure | undefined {
   switch (record.type) {
     case 'entry': {
       const { entry } = record;
@@ -229,7 +233,8 @@ function hasCompleteHeader(bytes: Uint8Array): boolean {
 function dropIncompleteSegment(disk: Disk): number {
   const last = listSegments(disk).at(-1);
   const bytes = last === undefined ? undefined : disk.read(last.name);
-  if (last === undefined || bytes === undefined || last.sequence === 0 || hasCompleteHeader(bytes)) return 0;
+  if (last === undefined || bytes === undefined || last.sequence === 0 || hasCompleteHeader(bytes))
+    return 0;
   disk.remove(last.name);
   disk.flush();
   return bytes.length;

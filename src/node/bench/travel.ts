@@ -5,7 +5,10 @@
 
 import { rowOf, type Row } from '#node/bench/measure/bench-row.ts';
 import { ChunkPool } from '#runtime/time-travel/chunk-pool.ts';
-import { CHECKPOINT_INTERVAL_MICROS, CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
+import {
+  CHECKPOINT_INTERVAL_MICROS,
+  CheckpointCache,
+} from '#runtime/time-travel/checkpoint-cache.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import { WarmUp } from '#runtime/time-travel/replay/warm-up.ts';
 import { verifyInterval, replayTo, type Replay } from '#runtime/time-travel/replay/replica.ts';

@@ -7,7 +7,7 @@ import { rowOf, type Row } from '#node/bench/measure/bench-row.ts';
 import { simTime } from '#base/brand.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { advanceTo, advanceUntil } from '#sim/hosts/player.ts';
-import { leaderName } from '#sim/conditions/answers.ts';
+import { leaderName } from '#sim/conditions/evaluate-on-sim.ts';
 import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { newRunSpec } from '#sim/run/spec.ts';

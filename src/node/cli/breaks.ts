@@ -45,7 +45,8 @@ function rowOf(rule: BrokenRule): string | undefined {
     `== ${rule}, seed ${found.seed}\n${short === undefined ? formatViolation(violation) : `${short.text}# ${formatViolation(short.violation)}`}`,
   );
   const { issue } = recipe;
-  if (issue !== undefined && short !== undefined) saveKnownIssue(rule, issue, recipe.rule, short.text);
+  if (issue !== undefined && short !== undefined)
+    saveKnownIssue(rule, issue, recipe.rule, short.text);
   const cells = [
     `\`${rule}\``,
     issue === undefined ? recipe.rule : `${recipe.rule} (etcd issue ${issue})`,

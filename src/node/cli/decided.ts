@@ -20,7 +20,11 @@ import {
   type ReplayProgress,
 } from '#analysis/decision-point/decide.ts';
 import type { TargetOutcome } from '#analysis/decision-point/outcome.ts';
-import { firstViolatedProperty, recordsBetween, type ReplayableRun } from '#analysis/decision-point/replay.ts';
+import {
+  firstViolatedProperty,
+  recordsBetween,
+  type ReplayableRun,
+} from '#analysis/decision-point/replay.ts';
 import { hasMomentaryPart } from '#terminal/predicate/predicate-eval.ts';
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
 import { formatSimCommand } from '#terminal/sim-command-line.ts';
@@ -91,7 +95,9 @@ function readRun(file: string, broken: readonly BrokenRule[]): ReplayableRun {
   const { beats, problem } = playLessonSync(lesson.lesson, { broken });
   const last = beats.at(-1);
   if (problem !== undefined || last === undefined)
-    throw new InputError(`${file}:${problem?.line ?? 1}: ${problem?.message ?? 'nothing is played'}`);
+    throw new InputError(
+      `${file}:${problem?.line ?? 1}: ${problem?.message ?? 'nothing is played'}`,
+    );
   return { spec: last.spec, programs: LOAD_PROGRAMS, base: undefined, until: last.to };
 }
 
@@ -134,7 +140,11 @@ function stepLines(
 ): readonly string[] {
   const head = `${seconds(at)}: ${percent(from)} before, ${percent(to)} after; just before is ${seconds(before)}`;
   if (interventions.length > 0)
-    return ['', head, ...interventions.map(({ command }) => `  ${formatSimCommand(command) ?? ''}`)];
+    return [
+      '',
+      head,
+      ...interventions.map(({ command }) => `  ${formatSimCommand(command) ?? ''}`),
+    ];
   const { sim, records } = recordsBetween(run, before, at);
   const nameOf = (actor: number): string =>
     sim.core.slots[actor - 1]?.name ?? sim.core.clients.get(actor)?.name ?? `${actor}`;
@@ -186,7 +196,8 @@ function main(args: readonly string[]): number {
   const [most, seed] = [Number(values.replays), Number(values.seed)];
   if (!Number.isInteger(most) || most < 1 || most > REPLAYS_MAX)
     throw new UsageError(`--replays: a whole number from 1 to ${REPLAYS_MAX}`);
-  if (!Number.isSafeInteger(seed) || seed < 0) throw new UsageError('--seed: a whole number from 0');
+  if (!Number.isSafeInteger(seed) || seed < 0)
+    throw new UsageError('--seed: a whole number from 0');
   const broken = values.break.map((name) => {
     const rule = BROKEN_RULES.find((known) => known === name);
     if (rule === undefined) throw new UsageError(`--break: one of ${BROKEN_RULES.join(', ')}`);

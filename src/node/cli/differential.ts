@@ -9,7 +9,7 @@
 
 import { exitOnSignals } from '#node/cli/exit-on-signals.ts';
 import { formatOperation } from '#node/differential/operation.ts';
-import { runSequence, shrink, type SequenceResult } from '#node/differential/play.ts';
+import { runSequence, shrink, type SequenceResult } from '#node/differential/run-sequence.ts';
 import {
   flagsOf,
   generateSequence,

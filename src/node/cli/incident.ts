@@ -11,8 +11,8 @@ import { parseArgs } from 'node:util';
 
 import { explain } from '#node/cli/incident/explain.ts';
 import { reproducibleScenario } from '#node/cli/incident/scenario.ts';
-import { describeFileType } from '#base/files/kind.ts';
-import { LOG_BYTES_MAX, formatFileReadError } from '#base/files/problem.ts';
+import { describeFileType } from '#base/files/file-type.ts';
+import { LOG_BYTES_MAX, formatFileReadError } from '#base/files/read-error.ts';
 import { eventLine } from '#analysis/incident/event-line.ts';
 import type { Incident } from '#analysis/incident/incident.ts';
 import type { LogFile, LogReadError } from '#analysis/incident/log/read-logs.ts';

@@ -10,12 +10,12 @@
 import { readFileSync, statSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 
-import { describeFileType, detectFileType } from '#base/files/kind.ts';
-import { FILE_BYTES_MAX, formatFileReadError } from '#base/files/problem.ts';
+import { describeFileType, detectFileType } from '#base/files/file-type.ts';
+import { FILE_BYTES_MAX, formatFileReadError } from '#base/files/read-error.ts';
 import { readText } from '#base/files/text.ts';
-import { checkHistoryFile } from '#analysis/jepsen/judge.ts';
+import { checkHistoryFile } from '#analysis/jepsen/check-history-file.ts';
 import { MODELS, type ModelName } from '#analysis/jepsen/model.ts';
-import { formatClientOperation } from '#analysis/jepsen/operation-text.ts';
+import { formatClientOperation } from '#analysis/jepsen/format-operation.ts';
 import { parseTypedValue } from '#analysis/jepsen/value.ts';
 
 const USAGE = `usage: npm run linearizable -- [--model ${MODELS.join('|')}] [--initial VALUE] FILE…`;
@@ -32,7 +32,9 @@ function checkFile(
 ): { readonly lines: readonly string[]; readonly verdict: string } {
   // Reject an oversized file before reading it.
   if (statSync(file).size > FILE_BYTES_MAX)
-    throw new Error(formatFileReadError({ type: 'too-large', max: FILE_BYTES_MAX, unpacked: false }));
+    throw new Error(
+      formatFileReadError({ type: 'too-large', max: FILE_BYTES_MAX, unpacked: false }),
+    );
   const bytes = new Uint8Array(readFileSync(file));
   const text = readText(bytes);
   if (text.type === 'error') throw new Error(formatFileReadError(text.problem));

@@ -15,7 +15,10 @@ import { readFileSync } from 'node:fs';
 import { ENTRIES_MAX, MEMBERS_MAX, TERM_MAX } from '#analysis/reachability/state-sketch.ts';
 import { STEPS_MAX } from '#analysis/reachability/check.ts';
 import { RULES } from '#analysis/reachability/rules.ts';
-import { REACHABILITY_EXIT_CODES, runReachabilityCommand } from '#analysis/reachability/play-command/possible.ts';
+import {
+  REACHABILITY_EXIT_CODES,
+  runReachabilityCommand,
+} from '#analysis/reachability/play-command/run.ts';
 
 const USAGE =
   'usage: npm run possible -- FILE      (- reads standard input, --help explains the file)';

@@ -22,7 +22,8 @@ export function reportLesson(file: string, text: string, broken: readonly Broken
   console.log(`\n${lesson.title[language] ?? ''}`);
   for (const [i, beat] of played.beats.entries()) {
     const { type, text: said } = lesson.beats[i] ?? { type: 'see', text: lesson.title };
-    const right = beat.choices.length === 0 ? '' : ` → ${correctAnswersOf(beat).join(', ') || 'none'}`;
+    const right =
+      beat.choices.length === 0 ? '' : ` → ${correctAnswersOf(beat).join(', ') || 'none'}`;
     console.log(
       `${`${i + 1}`.padStart(3)} ${(beat.to / 1e6).toFixed(3).padStart(8)} s  ${type}: ${said[language] ?? ''}${right}`,
     );

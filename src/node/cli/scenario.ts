@@ -11,7 +11,7 @@
 import { closeSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 
 import { runCheckedScenario } from '#analysis/chaos/checked-scenario.ts';
-import { ViolationMonitor } from '#analysis/checker/live/seen-violations.ts';
+import { ViolationMonitor } from '#analysis/checker/live/violation-monitor.ts';
 import { formatViolation, type Violation } from '#analysis/checker/report/violation.ts';
 import { reportLesson } from '#node/cli/scenario-lesson.ts';
 import { readScript } from '#base/files/script.ts';
@@ -20,7 +20,7 @@ import { isLesson } from '#runtime/lessons/lesson-lines.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { loadScenario, type LoadedScenario } from '#sim/scenario/load.ts';
-import { runReachabilityCommand } from '#analysis/reachability/play-command/possible.ts';
+import { runReachabilityCommand } from '#analysis/reachability/play-command/run.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import type { OutputSink } from '#sim/scenario/scenario.ts';
 import type { ScenarioFailure } from '#sim/scenario/scenario.ts';

@@ -8,4 +8,7 @@ import { writeFileSync } from 'node:fs';
 import { TUTORIAL_SECTIONS } from '#node/tutorials/examples.ts';
 import { tutorialsTable } from '#node/tutorials/table.ts';
 
-writeFileSync(new URL('../../../docs/tutorials.md', import.meta.url), tutorialsTable(TUTORIAL_SECTIONS));
+writeFileSync(
+  new URL('../../../docs/tutorials.md', import.meta.url),
+  tutorialsTable(TUTORIAL_SECTIONS),
+);

@@ -9,8 +9,18 @@ import { describe, expect, it } from 'vitest';
 import { diffResponses, Captures } from '#node/differential/compare.ts';
 import { generateSequence, SEQUENCE_PROFILES } from '#node/differential/generate.ts';
 import { HttpTarget } from '#node/differential/http-target.ts';
-import { formatOperation, post, type TargetResponse, type Operation } from '#node/differential/operation.ts';
-import { runSequence, shrink, type SequenceResult, retryUntilSameAlarm } from '#node/differential/play.ts';
+import {
+  formatOperation,
+  post,
+  type TargetResponse,
+  type Operation,
+} from '#node/differential/operation.ts';
+import {
+  runSequence,
+  shrink,
+  type SequenceResult,
+  retryUntilSameAlarm,
+} from '#node/differential/run-sequence.ts';
 import { SimulatedTarget } from '#node/differential/simulated.ts';
 import type { Target } from '#node/differential/target.ts';
 

@@ -1,6 +1,6 @@
 /** Generates user and role requests, and other requests that exercise permissions. */
 
-import { b64, type RandomSource, type Fields } from '#node/differential/draw.ts';
+import { b64, type RandomSource, type Fields } from '#node/differential/random-source.ts';
 import { maintenanceOperation } from '#node/differential/generate-cluster.ts';
 import {
   deleteRequest,

@@ -1,6 +1,6 @@
 /** Generates requests for the cluster and maintenance services. */
 
-import type { RandomSource } from '#node/differential/draw.ts';
+import type { RandomSource } from '#node/differential/random-source.ts';
 import { gateway, putRequest } from '#node/differential/generate-kv.ts';
 import { ownLease } from '#node/differential/generate-services.ts';
 import { post, type Operation, type RequestOperation } from '#node/differential/operation.ts';

@@ -4,7 +4,7 @@
  * invalid UTF-8 or prefixes of others, and revisions close to those that exist.
  */
 
-import { b64, type RandomSource, type Fields } from '#node/differential/draw.ts';
+import { b64, type RandomSource, type Fields } from '#node/differential/random-source.ts';
 import { post, type Operation } from '#node/differential/operation.ts';
 
 const KEYS: readonly Buffer[] = [
@@ -40,7 +40,8 @@ function prefixEnd(key: Buffer): string {
 const key = (d: RandomSource): Buffer => KEYS[d.below(KEYS.length)] ?? Buffer.from('a');
 const name = (d: RandomSource): string => key(d).toString('base64');
 /** Picks a revision that is likely to exist at this step. */
-const revision = (d: RandomSource, step: number): number => d.below(Math.max(2, Math.ceil(step * 0.6))) + 1;
+const revision = (d: RandomSource, step: number): number =>
+  d.below(Math.max(2, Math.ceil(step * 0.6))) + 1;
 const lease = (d: RandomSource): number =>
   d.chance(0.25) ? UNKNOWN_LEASE : d.chance(0.3) ? 0 : 100 + d.below(11);
 
@@ -158,6 +159,9 @@ export function gatewayOperation(d: RandomSource, at: number): Operation {
           keys: true,
         }),
     ],
-    [2.4, () => post('/v3/lease/revoke', { ID: d.chance(0.4) ? UNKNOWN_LEASE : 100 + d.below(11) })],
+    [
+      2.4,
+      () => post('/v3/lease/revoke', { ID: d.chance(0.4) ? UNKNOWN_LEASE : 100 + d.below(11) }),
+    ],
   ]);
 }

@@ -3,7 +3,7 @@
  * headers.
  */
 
-import type { RandomSource } from '#node/differential/draw.ts';
+import type { RandomSource } from '#node/differential/random-source.ts';
 import {
   deleteRequest,
   putRequest,
@@ -271,7 +271,9 @@ function oddBody(d: RandomSource): string {
         corruptBody(
           d,
           JSON.stringify(
-            d.of(putRequest, rangeRequest, deleteRequest, (draw: RandomSource) => txnRequest(draw))(d),
+            d.of(putRequest, rangeRequest, deleteRequest, (draw: RandomSource) => txnRequest(draw))(
+              d,
+            ),
           ),
         ),
     ],

@@ -3,7 +3,7 @@
  * compactions. Most are ordinary, and some are edge cases.
  */
 
-import { b64, type RandomSource, type Fields } from '#node/differential/draw.ts';
+import { b64, type RandomSource, type Fields } from '#node/differential/random-source.ts';
 import { post, type Operation } from '#node/differential/operation.ts';
 
 const KEYS = ['a', 'ab', 'b', 'ba', 'c', 'foo', 'foo/1', 'foo/2', 'foo/20', 'z', 'é'] as const;

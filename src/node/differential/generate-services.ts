@@ -1,6 +1,6 @@
 /** Generates requests for the lease, watch, lock and election services. */
 
-import { b64, type RandomSource, type Fields } from '#node/differential/draw.ts';
+import { b64, type RandomSource, type Fields } from '#node/differential/random-source.ts';
 import {
   deleteRequest,
   gateway,
@@ -62,7 +62,8 @@ export function leaseOperation(d: RandomSource): Operation {
     [2, () => post(gateway(d, d.of('/lease/leases', '/kv/lease/leases')), {})],
     [
       2,
-      () => post(gateway(d, '/lease/keepalive'), { ID: anyLease(d) }, { lookMillis: OBSERVE_MILLIS }),
+      () =>
+        post(gateway(d, '/lease/keepalive'), { ID: anyLease(d) }, { lookMillis: OBSERVE_MILLIS }),
     ],
     [4, () => post('/v3/kv/put', { key: key(d), value: b64('l'), lease: anyLease(d) })],
     [1, () => post('/v3/kv/range', rangeRequest(d))],

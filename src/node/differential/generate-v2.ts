@@ -3,7 +3,7 @@
  * invalid input.
  */
 
-import type { RandomSource } from '#node/differential/draw.ts';
+import type { RandomSource } from '#node/differential/random-source.ts';
 import type { Operation, RequestOperation } from '#node/differential/operation.ts';
 
 const KEYS = [
@@ -47,8 +47,10 @@ export interface V2Style {
   readonly hasTtl: boolean;
 }
 
-const bool = (d: RandomSource): string => (d.chance(0.93) ? d.of('true', 'false') : d.of(...ODD_BOOLS));
-const index = (d: RandomSource): string => (d.chance(0.9) ? `${d.below(30)}` : d.of(...ODD_NUMBERS));
+const bool = (d: RandomSource): string =>
+  d.chance(0.93) ? d.of('true', 'false') : d.of(...ODD_BOOLS);
+const index = (d: RandomSource): string =>
+  d.chance(0.9) ? `${d.below(30)}` : d.of(...ODD_NUMBERS);
 const value = (d: RandomSource): string => d.of('1', '2', 'v w', '', '值', '{"a":1}', 'x=y&z', '+');
 const key = (d: RandomSource): string => (d.chance(0.95) ? d.of(...KEYS) : d.of(...ODD_KEYS));
 const path = (d: RandomSource): string => `/v2/keys${encodeURI(key(d))}`;

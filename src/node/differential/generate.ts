@@ -3,7 +3,7 @@
  * sequence, so changing any random draw invalidates old seeds.
  */
 
-import { RandomSource } from '#node/differential/draw.ts';
+import { RandomSource } from '#node/differential/random-source.ts';
 import { kvOperation } from '#node/differential/generate-kv.ts';
 import { authSetup, authOperation } from '#node/differential/generate-auth.ts';
 import { clusterOperation } from '#node/differential/generate-cluster.ts';

@@ -8,8 +8,12 @@ import {
   replayOptions,
   type ProcessOutput,
   type RecordedCluster,
-} from '#node/conformance/etcd/lab.ts';
-import { curlArgs, type TargetResponse, type RequestOperation } from '#node/differential/operation.ts';
+} from '#node/conformance/etcd/replay-cluster.ts';
+import {
+  curlArgs,
+  type TargetResponse,
+  type RequestOperation,
+} from '#node/differential/operation.ts';
 import type { Target } from '#node/differential/target.ts';
 
 const BASE = 'http://127.0.0.1:2379';

@@ -216,7 +216,9 @@ export function readArguments(args: readonly string[], env: Environment = {}): A
     if (cut !== -1 && command.length === 0) throw new UsageError('a command must follow --');
     const profile = profileOf(values.profile);
     if (values.profile !== undefined && profile === undefined)
-      throw new UsageError(`--profile: ${PROFILE_CHOICES_TEXT}, not ${JSON.stringify(values.profile)}`);
+      throw new UsageError(
+        `--profile: ${PROFILE_CHOICES_TEXT}, not ${JSON.stringify(values.profile)}`,
+      );
     if (values['enable-v2'] === true && profile === '3.6')
       throw new UsageError('--enable-v2: etcd 3.6 has no v2 API any more');
     const cluster = {

@@ -173,7 +173,12 @@ describe('client ports of a headless cluster', () => {
     if (sim === undefined) throw new Error('there was a world');
     expect([...sim.core.clients.values()].map(({ name }) => name)).toContain('tester-1');
     const again = playScenarioSync(
-      { text: formatRunAsScenario(sim), programs: PROGRAMS, print: () => undefined, output: () => undefined },
+      {
+        text: formatRunAsScenario(sim),
+        programs: PROGRAMS,
+        print: () => undefined,
+        output: () => undefined,
+      },
       createEtcdHost(),
     );
     expect(again.failure).toBeUndefined();

@@ -5,17 +5,17 @@
 
 import { once } from 'node:events';
 
-import { ViolationMonitor } from '#analysis/checker/live/seen-violations.ts';
+import { ViolationMonitor } from '#analysis/checker/live/violation-monitor.ts';
 import type { RunOptionsInput, SimCommand } from '#terminal/sim-command.ts';
 import { passTo, playNext, type DriverGenerator } from '#sim/hosts/driver-requests.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { membersToTrim } from '#sim/hosts/log-limit.ts';
-import { leaderName } from '#sim/conditions/answers.ts';
+import { leaderName } from '#sim/conditions/evaluate-on-sim.ts';
 import { ExternalClients } from '#sim/external-clients/clients.ts';
-import { addressesOf, memberPortsOf } from '#sim/external-clients/places.ts';
+import { addressesOf, memberPortsOf } from '#sim/external-clients/member-ports.ts';
 import { simTime } from '#base/brand.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
-import { runReachabilityCommand } from '#analysis/reachability/play-command/possible.ts';
+import { runReachabilityCommand } from '#analysis/reachability/play-command/run.ts';
 import type { ScenarioProgress } from '#sim/scenario/progress.ts';
 import { playScenario, type ScenarioFailure } from '#sim/scenario/scenario.ts';
 import type { TraceSink } from '#sim/state/trace-log.ts';
@@ -149,7 +149,9 @@ export class HeadlessCluster {
   get endpoints(): readonly string[] {
     return this.#sim === undefined
       ? []
-      : memberPortsOf(this.#sim, this.#setup.hostPort).map(({ port }) => `http://127.0.0.1:${port}`);
+      : memberPortsOf(this.#sim, this.#setup.hostPort).map(
+          ({ port }) => `http://127.0.0.1:${port}`,
+        );
   }
 
   /**

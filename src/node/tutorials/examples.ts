@@ -107,7 +107,11 @@ export const TUTORIAL_SECTIONS: readonly TutorialSection[] = [
         'docker exec etcd /usr/local/bin/etcdctl put foo bar\ndocker exec etcd /usr/local/bin/etcdctl get foo',
         'OK\nfoo\nbar\n',
       ),
-      explained('S0-10', 'docker image pull tzfun/etcd-workbench:1.1.2', 'there are no containers here'),
+      explained(
+        'S0-10',
+        'docker image pull tzfun/etcd-workbench:1.1.2',
+        'there are no containers here',
+      ),
     ],
   },
   {

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { TUTORIAL_SECTIONS } from '#node/tutorials/examples.ts';
 import { tutorialsTable } from '#node/tutorials/table.ts';
-import { runSection } from '#node/tutorials/try.ts';
+import { runSection } from '#node/tutorials/run-examples.ts';
 
 describe('tutorial examples pasted verbatim', () => {
   it.each(TUTORIAL_SECTIONS.map((part) => [part.title, part] as const))('%s', (_, part) => {

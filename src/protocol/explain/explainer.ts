@@ -1,13 +1,13 @@
 /** Read-only queries that explain the run at the displayed time. */
 
-import type { QueriedOutcome, ReplayedRun } from '#protocol/explain/decided.ts';
+import type { QueriedOutcome, ReplayedRun } from '#protocol/explain/decision-point.ts';
 import type {
   MemberInspection,
   MemberLogLine,
   MemberLogQuery,
 } from '#protocol/explain/member-inspection.ts';
 import type { Operations, OperationsQuery } from '#protocol/explain/operations.ts';
-import type { RequestLifecycle, RequestSummary } from '#protocol/explain/request-life.ts';
+import type { RequestLifecycle, RequestSummary } from '#protocol/explain/request-lifecycle.ts';
 import type { Selection } from '#protocol/selection.ts';
 import type { RelatedEvents, WhyExplanation } from '#protocol/explain/why.ts';
 

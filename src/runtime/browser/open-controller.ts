@@ -2,7 +2,7 @@
 
 import { wrap } from 'comlink';
 import type { SimController } from '#protocol/controller.ts';
-import { rejectOnWorkerExit } from '#runtime/browser/raced-calls.ts';
+import { rejectOnWorkerExit } from '#runtime/browser/reject-on-worker-exit.ts';
 import type { StartedEngine } from '#runtime/browser/start-engine.ts';
 
 /** @param ended once aborted, the controller delivers no more results or callbacks */

@@ -7,7 +7,7 @@
 import { expose } from 'comlink';
 import { createController } from '#runtime/controller.ts';
 import type { SimController } from '#protocol/controller.ts';
-import type { DecisionPointResult, ReplayedRun } from '#protocol/explain/decided.ts';
+import type { DecisionPointResult, ReplayedRun } from '#protocol/explain/decision-point.ts';
 import { browserEnvironment } from '#runtime/browser/browser-environment.ts';
 
 /** Minimum interval between progress messages, in milliseconds. */
@@ -25,7 +25,7 @@ const replayer = {
     run: ReplayedRun,
     onProgress: (part: number) => void,
   ): Promise<DecisionPointResult> => {
-    const { findDecisionPoints } = await import('#runtime/controller/decided.ts');
+    const { findDecisionPoints } = await import('#runtime/controller/decision-point.ts');
     let told = 0;
     return findDecisionPoints(run, ({ done, of }) => {
       if (performance.now() - told < PROGRESS_INTERVAL_MILLIS) return;

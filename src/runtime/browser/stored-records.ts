@@ -41,7 +41,10 @@ function withTimeout<T>(answer: Promise<T>): Promise<T> {
  * @param folder path of the first release's data in the origin private file system
  * @param ended closes the database once pending writes finish
  */
-export async function openRecords(folder: readonly string[], ended: AbortSignal): Promise<RecordStorage> {
+export async function openRecords(
+  folder: readonly string[],
+  ended: AbortSignal,
+): Promise<RecordStorage> {
   const name = folder.join('/');
   const database = await withTimeout(openDatabase(name));
   opened.set(name, database);

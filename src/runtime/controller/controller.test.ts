@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { utf8 } from '#base/bytes.ts';
-import { runToFragment } from '#runtime/share/give-run.ts';
+import { runToFragment } from '#runtime/share/export-run.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';

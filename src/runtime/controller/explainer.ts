@@ -42,7 +42,7 @@ export function explainer(session: Session): Explainer {
     memberLog: (query) => inquire([], (answers, q) => answers.log(q, query)),
     memberMetrics: (member) => inquire('', (answers, q) => answers.metrics(q, member)),
     replayed: async (asked, at) => {
-      const { replayedRun } = await import('#runtime/controller/decided.ts');
+      const { replayedRun } = await import('#runtime/controller/decision-point.ts');
       return inquire(undefined, (_, q) => {
         const { run, travel } = session;
         return (

@@ -5,7 +5,7 @@ import { FakeStorage } from '#runtime/testing/test-tab.ts';
 import { fromUtf8, utf8 } from '#base/bytes.ts';
 import { encodeExternalInput } from '#sim/external-clients/input.ts';
 import { readFromTab, textToTab, type FromTab } from '#sim/external-clients/wire.ts';
-import { keysToScenario } from '#sim/scenario/copied-keys.ts';
+import { keysToScenario } from '#sim/scenario/keys-to-scenario.ts';
 
 const SECOND = 1_000_000;
 const PORT = 12_379;

@@ -9,7 +9,7 @@ import type { LiveRun } from '#runtime/run/live-run.ts';
 import { DEFAULT_HOST_PORT } from '#base/text/host-ports.ts';
 import { ExternalClients, type ExternalConnectionHandle } from '#sim/external-clients/clients.ts';
 import { readExternalInput } from '#sim/external-clients/input.ts';
-import { addressesOf, memberPortsOf } from '#sim/external-clients/places.ts';
+import { addressesOf, memberPortsOf } from '#sim/external-clients/member-ports.ts';
 import { EXTERNAL_PROGRAM } from '#sim/external-clients/program.ts';
 import { readToTab, textFromTab, type FromTab, type ToTab } from '#sim/external-clients/wire.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';

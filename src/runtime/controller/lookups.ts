@@ -1,7 +1,7 @@
 /** Read-only queries about the run at the displayed time. They leave no trace events. */
 
 import type { Session } from '#runtime/controller/session.ts';
-import { runDataQuery } from '#runtime/data/answer-query.ts';
+import { runDataQuery } from '#runtime/data/run-query.ts';
 import { readLogWindow } from '#runtime/data/read-log.ts';
 import type { RunQueries } from '#protocol/controller.ts';
 

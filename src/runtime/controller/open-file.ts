@@ -1,8 +1,8 @@
 /** Parses an imported file into something that can replace the current run. Has no side effects. */
 
 import type { ProgramRegistry } from '#terminal/program.ts';
-import { detectFileType } from '#base/files/kind.ts';
-import type { RunExport } from '#runtime/share/give-run.ts';
+import { detectFileType } from '#base/files/file-type.ts';
+import type { RunExport } from '#runtime/share/export-run.ts';
 import { parseSharedRun } from '#runtime/share/link.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
@@ -30,7 +30,11 @@ const failed = (reason: OpenFileError): ImportedFile => ({ type: 'error', reason
  * Detects a file's type and parses it.
  * @param name file name for messages
  */
-export function readImportedFile(name: string, file: Bytes, programs: ProgramRegistry): ImportedFile {
+export function readImportedFile(
+  name: string,
+  file: Bytes,
+  programs: ProgramRegistry,
+): ImportedFile {
   const given = detectFileType(file);
   switch (given.type) {
     case 'problem':

@@ -1,9 +1,9 @@
 /** Controller methods for creating, saving, sharing and restoring runs. */
 
 import type { Session } from '#runtime/controller/session.ts';
-import { stateToText } from '#runtime/share/given-state.ts';
+import { stateToText } from '#runtime/share/shared-state.ts';
 import { readImportedFile } from '#runtime/controller/open-file.ts';
-import { shareRun } from '#runtime/share/give-run.ts';
+import { shareRun } from '#runtime/share/export-run.ts';
 import { parseSharedRun } from '#runtime/share/link.ts';
 import { traceJson } from '#runtime/share/trace-json.ts';
 import { optionsFromInput } from '#sim/run/options.ts';

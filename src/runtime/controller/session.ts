@@ -10,8 +10,12 @@ import type { Environment } from '#runtime/workers/environment.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import { PageUpdates } from '#runtime/controller/page-updates.ts';
 import { Playback, SLICE_MILLIS } from '#runtime/playback/playback.ts';
-import { RunManager, type SharedRunEvents, type RunEvents } from '#runtime/controller/run-keeper.ts';
-import { runToFile, type RunExport } from '#runtime/share/give-run.ts';
+import {
+  RunManager,
+  type SharedRunEvents,
+  type RunEvents,
+} from '#runtime/controller/run-manager.ts';
+import { runToFile, type RunExport } from '#runtime/share/export-run.ts';
 import { TimeTravel } from '#runtime/time-travel/time-travel.ts';
 import { verifySharedTrace } from '#runtime/share/trace-check.ts';
 import { SerialQueue } from '#runtime/playback/serial-queue.ts';

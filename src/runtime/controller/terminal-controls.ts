@@ -2,7 +2,7 @@
 
 import { cleanPaste } from '#terminal/text/paste.ts';
 import { completeLine } from '#runtime/terminal/completion.ts';
-import { completionSourcesOf } from '#runtime/terminal/completion-facts.ts';
+import { completionSourcesOf } from '#runtime/terminal/completion-sources.ts';
 import type { Session } from '#runtime/controller/session.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import type { TerminalControls } from '#protocol/controller.ts';

@@ -7,11 +7,17 @@
 import { formatSimCommand } from '#terminal/sim-command-line.ts';
 import type { Guide, Session } from '#runtime/controller/session.ts';
 import { Takeover } from '#runtime/takeover/takeover.ts';
-import { keysOf, lostKeys, type KeyRevisions } from '#runtime/course/kept-data.ts';
+import { keysOf, lostKeys, type KeyRevisions } from '#runtime/course/preserved-keys.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import { planLesson } from '#runtime/course/plan-lesson.ts';
 import type { Lesson } from '#runtime/lessons/lesson.ts';
-import { chooseAnswer, enterLessonStep, finishLessonStep, lessonViewOf, type LessonState } from '#runtime/lessons/lesson-state.ts';
+import {
+  chooseAnswer,
+  enterLessonStep,
+  finishLessonStep,
+  lessonViewOf,
+  type LessonState,
+} from '#runtime/lessons/lesson-state.ts';
 import type { LearnerSolution, PlayedStep, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
 import { Condition } from '#sim/conditions/condition.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
@@ -94,7 +100,10 @@ export class LessonGuide implements Guide {
     this.#session.playback.until = undefined;
     this.#played = this.#model;
     this.#done = [];
-    this.#state = enterLessonStep(this.#lesson, Math.min(Math.max(0, beat), this.#lesson.beats.length - 1));
+    this.#state = enterLessonStep(
+      this.#lesson,
+      Math.min(Math.max(0, beat), this.#lesson.beats.length - 1),
+    );
     const { spec, before, from } = this.#beat;
     this.#run = await this.#session.openAt(
       { ...spec, commands: spec.commands.slice(0, before) },
@@ -194,7 +203,8 @@ export class LessonGuide implements Guide {
   async #isKept(run: LiveRun): Promise<boolean> {
     const kept = this.#kept;
     if (kept === undefined) return true;
-    if (this.#lossAt !== undefined && run.played < this.#lossAt.last + LOSS_CHECK_MICROS) return false;
+    if (this.#lossAt !== undefined && run.played < this.#lossAt.last + LOSS_CHECK_MICROS)
+      return false;
     const own = run.sim.spec().commands.slice(kept.commands);
     const now = await keysOf(run);
     const lost = now === undefined ? [] : lostKeys(kept.keys, now, own);

@@ -5,13 +5,13 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { runToFile, runToFragment } from '#runtime/share/give-run.ts';
+import { runToFile, runToFragment } from '#runtime/share/export-run.ts';
 import { parseSharedRun } from '#runtime/share/link.ts';
 import { bytesOfText, concatBytes, fromUtf8, textOfBytes, utf8, type Bytes } from '#base/bytes.ts';
 import { anyArgument, anyBytes, anyKey } from '#base/testing/any-bytes.ts';
 import { base64 } from '#base/text/base64.ts';
 import { hexEscapes } from '#base/text/byte-escapes.ts';
-import { keysToScenario } from '#sim/scenario/copied-keys.ts';
+import { keysToScenario } from '#sim/scenario/keys-to-scenario.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
 import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';

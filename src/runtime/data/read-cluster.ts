@@ -3,7 +3,7 @@
  * non-member machines.
  */
 
-import { responseBase, queryMember } from '#runtime/data/ask-member.ts';
+import { responseBase, queryMember } from '#runtime/data/query-member.ts';
 import { idToHex } from '#runtime/frame/actor-names.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import type { DiskInspection, MembersInspection } from '#etcd/server/contract/inspection.ts';
@@ -53,7 +53,10 @@ export async function readCluster(
   const others = slots.filter(
     (slot) => !names.has(slot.name) && !inCluster.some(({ name }) => name === slot.name),
   );
-  const rows = [...inCluster, ...(await Promise.all(others.map((slot) => nonMemberRow(run, slot))))];
+  const rows = [
+    ...inCluster,
+    ...(await Promise.all(others.map((slot) => nonMemberRow(run, slot)))),
+  ];
   const voters = known.members.filter((one) => !one.isLearner).length;
   return {
     type: 'cluster',
@@ -117,6 +120,7 @@ async function statusOf(run: ReadableRun, slot: SimMember): Promise<ClusterRow['
     dbSize: disk.dbSize,
     dbSizeInUse: disk.dbSizeInUse,
     quota: disk.quota,
-    busyUntil: disk.defragmentedAt === -1 ? undefined : memberTimeToSimTime(slot, disk.defragmentedAt),
+    busyUntil:
+      disk.defragmentedAt === -1 ? undefined : memberTimeToSimTime(slot, disk.defragmentedAt),
   };
 }

@@ -1,6 +1,6 @@
 /** Reads a member's keys at a revision, and their change history. */
 
-import { responseBase, queryMember } from '#runtime/data/ask-member.ts';
+import { responseBase, queryMember } from '#runtime/data/query-member.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import { idToHex } from '#runtime/frame/actor-names.ts';
 import type { KeyChangesInspection, KeysInspection } from '#etcd/server/contract/inspection.ts';
@@ -70,10 +70,19 @@ export async function readRange(run: ReadableRun, query: RangeQuery): Promise<Ra
   };
 }
 
-export async function readChanges(run: ReadableRun, query: ChangesQuery): Promise<ChangesQueryResult> {
+export async function readChanges(
+  run: ReadableRun,
+  query: ChangesQuery,
+): Promise<ChangesQueryResult> {
   const { member, key, rangeEnd, before } = query;
   const limit = Math.min(CHANGES_MAX, Math.max(1, query.limit));
-  const asked = await queryMember(run, member, { type: 'key-changes', key, rangeEnd, before, limit });
+  const asked = await queryMember(run, member, {
+    type: 'key-changes',
+    key,
+    rangeEnd,
+    before,
+    limit,
+  });
   if ('error' in asked)
     return {
       type: 'changes',

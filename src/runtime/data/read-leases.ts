@@ -1,6 +1,6 @@
 /** Reads the leases as seen by one member. Only the leader tracks their expiry. */
 
-import { responseBase, queryMember } from '#runtime/data/ask-member.ts';
+import { responseBase, queryMember } from '#runtime/data/query-member.ts';
 import { idToHex } from '#runtime/frame/actor-names.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import type { LeasesInspection as MemberAnswer } from '#etcd/server/contract/inspection.ts';
@@ -16,7 +16,12 @@ export async function readLeases(
 ): Promise<LeasesQueryResult> {
   const asked = await queryMember(run, member, { type: 'leases' });
   if ('error' in asked)
-    return { type: 'leases', isPrimary: false, leases: [], ...responseBase(run, member, asked.error) };
+    return {
+      type: 'leases',
+      isPrimary: false,
+      leases: [],
+      ...responseBase(run, member, asked.error),
+    };
   // A `leases` inspection returns this type, and both sides are the same build.
   const { isPrimary, leases } = asked.answer as unknown as MemberAnswer;
   return {

@@ -1,6 +1,6 @@
 /** Aggregates the load generator's per-client measurements by time bucket. */
 
-import { responseBase } from '#runtime/data/ask-member.ts';
+import { responseBase } from '#runtime/data/query-member.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import { loadProcesses, loadStateOf } from '#sim/traffic/load-commands.ts';
 import {

@@ -1,8 +1,11 @@
 /** Reads users, roles and the v2 tree as seen by one member. */
 
-import { responseBase, queryMember } from '#runtime/data/ask-member.ts';
+import { responseBase, queryMember } from '#runtime/data/query-member.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
-import type { AuthInspection as MemberAuth, V2KeysInspection } from '#etcd/server/contract/inspection.ts';
+import type {
+  AuthInspection as MemberAuth,
+  V2KeysInspection,
+} from '#etcd/server/contract/inspection.ts';
 import type { AuthQueryResult, AuthQuery, V2QueryResult, V2Query } from '#protocol/data/data.ts';
 
 export async function readAuth(run: ReadableRun, { member }: AuthQuery): Promise<AuthQueryResult> {

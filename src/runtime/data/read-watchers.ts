@@ -1,6 +1,6 @@
 /** Reads the watchers of all members, with the command that opened each. */
 
-import { responseBase } from '#runtime/data/ask-member.ts';
+import { responseBase } from '#runtime/data/query-member.ts';
 import { terminalOf } from '#runtime/frame/actor-names.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import type { WatchersInspection as MemberAnswer } from '#etcd/server/contract/inspection.ts';

@@ -15,7 +15,12 @@ import {
   votersOf,
   type ExplainContext,
 } from '#runtime/explain/context.ts';
-import { cutBefore, lastLeaderMessage, processStatusAt, lossOf } from '#runtime/explain/reach.ts';
+import {
+  cutBefore,
+  lastLeaderMessage,
+  processStatusAt,
+  lossOf,
+} from '#runtime/explain/connectivity.ts';
 import type { BallotReason, WhyReason } from '#protocol/explain/why.ts';
 
 type Ballot = RaftOf<'vote-cast' | 'vote-rejected' | 'vote-ignored-in-lease'>;
@@ -152,7 +157,12 @@ function comparedLogs(context: ExplainContext, known: IndexedEvent, event: Ballo
   ];
   const behind = theirs.term < own.term || (theirs.term === own.term && theirs.index < own.index);
   const names = { voter: nameOf(context, known.actor), candidate: idName(context, event.peer) };
-  return stateReason(context, { type: 'compared-logs', ...names, own, theirs, behind }, known, known);
+  return stateReason(
+    context,
+    { type: 'compared-logs', ...names, own, theirs, behind },
+    known,
+    known,
+  );
 }
 
 /** Explains a granted vote. */

@@ -7,7 +7,11 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { FAULT_MIXES } from '#analysis/chaos/fault-plans/mix.ts';
 import { createPrng } from '#base/prng.ts';
-import { findFalseClaims, Tally, type QuerySampling } from '#runtime/explain/testing/ask-all.ts';
+import {
+  findFalseClaims,
+  Tally,
+  type QuerySampling,
+} from '#runtime/explain/testing/find-false-claims.ts';
 import { REASON_KINDS } from '#runtime/explain/testing/claims.ts';
 import { randomRun } from '#runtime/explain/testing/random-run.ts';
 import type { WhyFact, WhyQuestion } from '#protocol/explain/why.ts';
@@ -84,7 +88,12 @@ async function expectTrueClaims(
   const mix = FAULT_MIXES[name];
   if (mix === undefined) throw new Error(`no mix ${name}`);
   expect(
-    await findFalseClaims(randomRun(seed, mix, micros), createPrng(seed, 'why/instants'), HOW, tally),
+    await findFalseClaims(
+      randomRun(seed, mix, micros),
+      createPrng(seed, 'why/instants'),
+      HOW,
+      tally,
+    ),
     `seed ${seed}, ${name}`,
   ).toEqual([]);
 }
@@ -96,7 +105,9 @@ it('gives only true explanations at thousands of present and past times', async 
   expect(tally.present + tally.past).toBeGreaterThanOrEqual(2000);
   expect(tally.past).toBeGreaterThanOrEqual(400);
   expect(QUESTIONS.filter((kind) => (tally.questions.get(kind) ?? 0) < 20)).toEqual([]);
-  expect(REASON_KINDS.filter((kind) => !tally.claims.has(kind) && !RARE_REASONS.has(kind))).toEqual([]);
+  expect(REASON_KINDS.filter((kind) => !tally.claims.has(kind) && !RARE_REASONS.has(kind))).toEqual(
+    [],
+  );
 });
 
 // `npm run fuzz` uses this test to cover other seeds.

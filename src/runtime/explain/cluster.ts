@@ -27,7 +27,7 @@ import {
   winOf,
 } from '#runtime/explain/election.ts';
 import { hasLostQuorum, whyBehind, whyEntry, whyStale } from '#runtime/explain/replication.ts';
-import { cutBefore, processStatusAt, notServing } from '#runtime/explain/reach.ts';
+import { cutBefore, processStatusAt, notServing } from '#runtime/explain/connectivity.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import { canRecoverFromDisk, memberTimeToSimTime } from '#sim/state/sim-member.ts';
 import { isDefaultLink } from '#sim/state/links.ts';
@@ -95,7 +95,8 @@ export function whyNoLeader(
   context: ExplainContext,
   near: SimMember | undefined,
 ): readonly WhyReason[] {
-  const asks = near ?? simMembers(context).find((slot) => slot.life === 'up') ?? simMembers(context)[0];
+  const asks =
+    near ?? simMembers(context).find((slot) => slot.life === 'up') ?? simMembers(context)[0];
   if (asks === undefined) return [];
   const voters = votersOf(context, asks);
   if (voters.count === 0) return [];
@@ -203,7 +204,13 @@ function electionReasons(
     );
     return term === undefined || rivals.length < 2
       ? []
-      : [stateReason(context, { type: 'split-vote', term, candidates: rivals.map(({ name }) => name) })];
+      : [
+          stateReason(context, {
+            type: 'split-vote',
+            term,
+            candidates: rivals.map(({ name }) => name),
+          }),
+        ];
   });
   const ballots = electing.flatMap((slot) => campaignBallots(context, slot));
   if (electing.length > 0)
@@ -232,7 +239,9 @@ function electionReasons(
   return [
     ...(next === undefined
       ? []
-      : [stateReason(context, { type: 'next-timeout', member: next.slot.name, micros: next.left })]),
+      : [
+          stateReason(context, { type: 'next-timeout', member: next.slot.name, micros: next.left }),
+        ]),
     ...silent,
     ...(silent.length === 0 ? stepped : []),
   ];
@@ -386,7 +395,10 @@ async function memberReasons(
       const after =
         fell === undefined
           ? []
-          : [...feedReasons(context, fell.known), ...whySteppedDown(context, fell.known, fell.event)];
+          : [
+              ...feedReasons(context, fell.known),
+              ...whySteppedDown(context, fell.known, fell.event),
+            ];
       const won =
         lead === NO_NODE
           ? undefined
@@ -405,7 +417,11 @@ async function memberReasons(
 }
 
 /** Explains the state of one direction of a link. */
-export function whyLink(context: ExplainContext, from: string, to: string): Explanation | undefined {
+export function whyLink(
+  context: ExplainContext,
+  from: string,
+  to: string,
+): Explanation | undefined {
   const [a, b] = [simMemberNamed(context, from), simMemberNamed(context, to)];
   if (a === undefined || b === undefined) return undefined;
   const cut = cutBefore(context, a.actor, b.actor, context.end);
@@ -426,17 +442,25 @@ export function whyLink(context: ExplainContext, from: string, to: string): Expl
   };
   const reasons = [
     ...(blocked
-      ? [stateReason(context, { type: 'blocked', from, to }, cut.known), ...feedReasons(context, cut.known)]
+      ? [
+          stateReason(context, { type: 'blocked', from, to }, cut.known),
+          ...feedReasons(context, cut.known),
+        ]
       : []),
     ...(isChanged && changed !== undefined
       ? [
-          eventReason({ type: 'link-setting', from, to, setting: changed.event.setting }, changed.known),
+          eventReason(
+            { type: 'link-setting', from, to, setting: changed.event.setting },
+            changed.known,
+          ),
           ...feedReasons(context, changed.known),
         ]
       : []),
     ...[a, b]
       .filter((slot) => slot.life !== 'up')
-      .flatMap((slot) => feedReasons(context, processStatusAt(context, slot.actor, context.end).known)),
+      .flatMap((slot) =>
+        feedReasons(context, processStatusAt(context, slot.actor, context.end).known),
+      ),
   ];
   return { question, reasons, root: cut.known ?? changed?.known };
 }

@@ -53,14 +53,21 @@ export type RecallRun = (at: number) => Promise<ExplainedRun | undefined> | unde
  * @param shown the current run, or a replica at a past time
  * @param window the branch's retained trace
  */
-export function createExplainContext(shown: ExplainedRun, window: TraceWindow, recall: RecallRun): ExplainContext {
+export function createExplainContext(
+  shown: ExplainedRun,
+  window: TraceWindow,
+  recall: RecallRun,
+): ExplainContext {
   const index = window.index();
   const now = shown.playhead;
   const earlier = async (at: number): Promise<ExplainContext | undefined> => {
     const then = await recall(at);
     // After a reload, little of the branch's trace is retained, so the replayed window may reach
     // further back.
-    return then && createExplainContext(then, then.window.since < window.since ? then.window : window, recall);
+    return (
+      then &&
+      createExplainContext(then, then.window.since < window.since ? then.window : window, recall)
+    );
   };
   return { index, end: index.endAt(now), now, run: shown, actorNames: shown.actorNames, earlier };
 }
@@ -96,7 +103,8 @@ export function feedReasons(
   return item === undefined ? [] : [eventReason({ type: 'happened', item }, known)];
 }
 
-export const simMembers = (context: ExplainContext): readonly SimMember[] => context.run.sim.core.slots;
+export const simMembers = (context: ExplainContext): readonly SimMember[] =>
+  context.run.sim.core.slots;
 export const simMemberNamed = (context: ExplainContext, name: string): SimMember | undefined =>
   simMembers(context).find((slot) => slot.name === name);
 export const simMemberAt = (context: ExplainContext, actor: number): SimMember | undefined =>
@@ -151,11 +159,17 @@ export interface MessageDelivery {
   readonly kind: MessageView['kind'];
   readonly from: number;
   readonly to: number;
-  readonly end: EventMatch<TraceOf<'message-delivered'>> | EventMatch<TraceOf<'message-lost'>> | undefined;
+  readonly end:
+    | EventMatch<TraceOf<'message-delivered'>>
+    | EventMatch<TraceOf<'message-lost'>>
+    | undefined;
 }
 
 /** Returns the delivery record of a peer message, or undefined for any other event. */
-export function deliveryOf(context: ExplainContext, sent: IndexedEvent): MessageDelivery | undefined {
+export function deliveryOf(
+  context: ExplainContext,
+  sent: IndexedEvent,
+): MessageDelivery | undefined {
   if (!isTrace(sent, ['message-sent'])) return undefined;
   const kind = sentKind(sent.trace);
   const to = simMemberOfId(context, nodeId(sent.trace.to))?.actor;
@@ -191,7 +205,9 @@ export function deliveryFact(
  */
 export function deliveryReason(context: ExplainContext, journey: MessageDelivery): WhyReason {
   const fact = deliveryFact(context, journey);
-  return journey.end === undefined ? stateReason(context, fact, journey.sent) : eventReason(fact, journey.sent);
+  return journey.end === undefined
+    ? stateReason(context, fact, journey.sent)
+    : eventReason(fact, journey.sent);
 }
 
 /** Returns the user command that an event records, if any. */

@@ -200,6 +200,9 @@ export function whyWatchEnded(context: ExplainContext, known: IndexedEvent): rea
     ];
   }
   if (reason === '')
-    return [...from, eventReason({ type: 'closed-by-client', client: nameOf(context, client) }, known)];
+    return [
+      ...from,
+      eventReason({ type: 'closed-by-client', client: nameOf(context, client) }, known),
+    ];
   return [...from, eventReason({ type: 'server-refused', text: reason }, known)];
 }

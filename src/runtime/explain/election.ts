@@ -18,7 +18,7 @@ import {
   votersOf,
   type ExplainContext,
 } from '#runtime/explain/context.ts';
-import { lastLeaderMessage, silenceOf } from '#runtime/explain/reach.ts';
+import { lastLeaderMessage, silenceOf } from '#runtime/explain/connectivity.ts';
 import { BALLOTS } from '#runtime/explain/ballots.ts';
 import { sentKind } from '#runtime/frame/message-text.ts';
 import type { SilenceReason, WhyReason } from '#protocol/explain/why.ts';

@@ -6,7 +6,7 @@ import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
 import { feedReasons, nameOf, type ExplainContext } from '#runtime/explain/context.ts';
 import { inspectMember, memberLog, memberMetrics } from '#runtime/explain/member-inspection.ts';
 import { relatedTo } from '#runtime/explain/related.ts';
-import { requestLifecycleOf, requestsOf } from '#runtime/explain/request-life.ts';
+import { requestLifecycleOf, requestsOf } from '#runtime/explain/request-lifecycle.ts';
 import { whyCluster, whyLink, whyMember, whyEntryNow } from '#runtime/explain/cluster.ts';
 import { whyKey, whyLease, whyWatch } from '#runtime/explain/data.ts';
 import { whyLeads, winOf } from '#runtime/explain/election.ts';
@@ -120,7 +120,10 @@ async function whyEvent(context: ExplainContext, id: number): Promise<Explanatio
  * Explains an event without a feed item, which reasons and log lines can link to. Falls back to, in
  * order: its message or request, a feed item from the same step, its cause, and its member.
  */
-async function whyHiddenEvent(context: ExplainContext, known: IndexedEvent): Promise<Explanation | undefined> {
+async function whyHiddenEvent(
+  context: ExplainContext,
+  known: IndexedEvent,
+): Promise<Explanation | undefined> {
   if (isTrace(known, ['message-delivered', 'message-lost']))
     return whyEvent(context, known.trace.sent);
   const call = callOfEvent(context, known);

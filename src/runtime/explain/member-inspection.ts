@@ -8,7 +8,12 @@ import { decodePlain, type Serializable } from '#base/serializable.ts';
 import type { DiskInspection } from '#etcd/server/contract/inspection.ts';
 import { LOG_LEVELS } from '#etcd/server/contract/log-lines.ts';
 import { logLine } from '#etcd/raft/text/log-text.ts';
-import { queryRaft, idName, simMemberNamed, type ExplainContext } from '#runtime/explain/context.ts';
+import {
+  queryRaft,
+  idName,
+  simMemberNamed,
+  type ExplainContext,
+} from '#runtime/explain/context.ts';
 import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
 import type {
   LogLevelName,

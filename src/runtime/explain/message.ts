@@ -12,7 +12,7 @@ import {
   type ExplainContext,
   type MessageDelivery,
 } from '#runtime/explain/context.ts';
-import { cutBefore, processStatusAt } from '#runtime/explain/reach.ts';
+import { cutBefore, processStatusAt } from '#runtime/explain/connectivity.ts';
 import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
 import type { WhyQuestion, WhyReason } from '#protocol/explain/why.ts';
 
@@ -36,7 +36,9 @@ export function whyMessage(context: ExplainContext, sent: IndexedEvent): Explana
   return {
     question: { type: 'message', kind, from, to, state: fact.state },
     reasons: [
-      journey.end === undefined ? stateReason(context, fact, sent) : eventReason(fact, journey.end.known),
+      journey.end === undefined
+        ? stateReason(context, fact, sent)
+        : eventReason(fact, journey.end.known),
       ...reasons,
     ],
     root: sent,

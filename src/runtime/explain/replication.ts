@@ -28,8 +28,8 @@ import {
   votersOf,
   type ExplainContext,
 } from '#runtime/explain/context.ts';
-import { areConnected, processStatusAt } from '#runtime/explain/reach.ts';
-import { acknowledgements, missingAckReason } from '#runtime/explain/missing.ts';
+import { areConnected, processStatusAt } from '#runtime/explain/connectivity.ts';
+import { acknowledgements, missingAckReason } from '#runtime/explain/missing-acks.ts';
 import type { WhyQuestion, WhyReason } from '#protocol/explain/why.ts';
 
 /** Finds the retained event in which a leader committed an index by quorum. */
@@ -241,7 +241,9 @@ export async function whyEntry(
         ]
       : [];
   const stale =
-    acks.have < acks.needed && hasLostQuorum(context, leading) ? whyStale(context, leading, raft) : [];
+    acks.have < acks.needed && hasLostQuorum(context, leading)
+      ? whyStale(context, leading, raft)
+      : [];
   const rival =
     leader !== undefined && leader !== leading
       ? replacedBy(context, leader, index, term, await termAt(context, leader, index))
@@ -278,7 +280,13 @@ function replacedBy(
   if (theirTerm === ownTerm) return [other];
   return [
     other,
-    stateReason(context, { type: 'will-be-replaced', leader: leader.name, index, ownTerm, theirTerm }),
+    stateReason(context, {
+      type: 'will-be-replaced',
+      leader: leader.name,
+      index,
+      ownTerm,
+      theirTerm,
+    }),
   ];
 }
 

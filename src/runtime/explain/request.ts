@@ -16,7 +16,12 @@ import {
   stateReason,
   type ExplainContext,
 } from '#runtime/explain/context.ts';
-import { cutBefore, processStatusAt, notServing, silenceOf } from '#runtime/explain/reach.ts';
+import {
+  cutBefore,
+  processStatusAt,
+  notServing,
+  silenceOf,
+} from '#runtime/explain/connectivity.ts';
 import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
 import {
   isStreamCall,
@@ -38,7 +43,10 @@ interface Explanation {
  * Explains a request.
  * @param id the event that opened its call
  */
-export async function whyRequest(context: ExplainContext, id: number): Promise<Explanation | undefined> {
+export async function whyRequest(
+  context: ExplainContext,
+  id: number,
+): Promise<Explanation | undefined> {
   const trace = traceRequest(context, id);
   if (trace === undefined) return undefined;
   const member =
@@ -82,18 +90,26 @@ async function requestReasons(
       // Terminating a process cancels its calls.
       const signal = cancelled === undefined ? undefined : context.index.get(cancelled.cause);
       const isEnded = signal !== undefined && isTrace(signal, ['process-signalled', 'command']);
-      const gaveUp = eventReason({ type: isEnded ? 'closed-by-client' : 'deadline', client }, cancelled);
+      const gaveUp = eventReason(
+        { type: isEnded ? 'closed-by-client' : 'deadline', client },
+        cancelled,
+      );
       return { reasons: [gaveUp, ...(await lastReasons(context, trace))], root: cancelled };
     }
     case 'waiting':
       return { reasons: await stuckReasons(context, trace), root: opened.known };
     case 'streams':
-      return { reasons: [stateReason(context, { type: 'streams' }, opened.known)], root: opened.known };
+      return {
+        reasons: [stateReason(context, { type: 'streams' }, opened.known)],
+        root: opened.known,
+      };
     case 'closed': {
       const end = cancelled ?? ended?.known;
       return {
         reasons:
-          cancelled === undefined ? [] : [eventReason({ type: 'closed-by-client', client }, cancelled)],
+          cancelled === undefined
+            ? []
+            : [eventReason({ type: 'closed-by-client', client }, cancelled)],
         root: end,
       };
     }
@@ -360,10 +376,17 @@ async function writeReasons(
       leader: committer.name,
       commit: committed,
     } as const;
-    return [stateReason(context, untold, commit.known), ...leaderSilent(context, committer, member)];
+    return [
+      stateReason(context, untold, commit.known),
+      ...leaderSilent(context, committer, member),
+    ];
   }
   return [
-    stateReason(context, { type: 'waits-to-apply', member: member.name, index, applied }, commit.known),
+    stateReason(
+      context,
+      { type: 'waits-to-apply', member: member.name, index, applied },
+      commit.known,
+    ),
   ];
 }
 
@@ -376,7 +399,11 @@ function leaderSilent(
   return reason === 'unknown'
     ? []
     : [
-        stateReason(context, { type: 'silent', member: leader.name, to: member.name, reason }, known),
+        stateReason(
+          context,
+          { type: 'silent', member: leader.name, to: member.name, reason },
+          known,
+        ),
         ...feedReasons(context, known),
       ];
 }
@@ -401,7 +428,10 @@ export async function whyClient(
 }
 
 /** Returns the event that opened the call that this event belongs to, if any. */
-export function callOfEvent(context: ExplainContext, known: IndexedEvent): IndexedEvent | undefined {
+export function callOfEvent(
+  context: ExplainContext,
+  known: IndexedEvent,
+): IndexedEvent | undefined {
   const event = known.trace;
   if (event === undefined || !('call' in event)) return undefined;
   const client = 'client' in event ? event.client : known.actor;

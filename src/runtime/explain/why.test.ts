@@ -8,7 +8,12 @@ import type { FeedItem } from '#protocol/feed.ts';
 import type { Selection } from '#protocol/selection.ts';
 import type { WhyExplanation, WhyFact } from '#protocol/explain/why.ts';
 
-const { why: whyOf, related: relatedTo, requests: requestsOf, life: requestLifeOf } = explainQueries;
+const {
+  why: whyOf,
+  related: relatedTo,
+  requests: requestsOf,
+  life: requestLifeOf,
+} = explainQueries;
 const SECOND = 1_000_000;
 const eventOf = (item: FeedItem): Selection => ({ type: 'event', id: item.id, at: item.at });
 
@@ -732,7 +737,9 @@ describe('message from before a reload', () => {
     await lab.untilLeader();
     await lab.pass(2 * SECOND);
     const sent = lab.fact('replicated');
-    const context = createExplainContext(lab.run, new TraceWindow(lab.run.actorNames), (at) => lab.recall(at));
+    const context = createExplainContext(lab.run, new TraceWindow(lab.run.actorNames), (at) =>
+      lab.recall(at),
+    );
     expect((await whyOf(context, eventOf(sent))).reasons).toMatchObject([
       { fact: { type: 'message', state: 'travels' }, of: sent.at },
     ]);
@@ -763,7 +770,9 @@ describe('leader elected before the retained trace', () => {
     const leader = await lab.untilLeader();
     await lab.pass(2 * SECOND);
     const term = lab.slot(leader).status?.term ?? 0;
-    const context = createExplainContext(lab.run, new TraceWindow(lab.run.actorNames), (at) => lab.recall(at));
+    const context = createExplainContext(lab.run, new TraceWindow(lab.run.actorNames), (at) =>
+      lab.recall(at),
+    );
     const selections: readonly (Selection | undefined)[] = [
       undefined,
       { type: 'member', name: leader },

@@ -5,7 +5,7 @@ import { FlightView } from '#runtime/frame/flight-view.ts';
 import { buildFrame, actorNamesOf } from '#runtime/frame/build.ts';
 import { TimelineBuilder } from '#runtime/feed/timeline.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
-import { leaderName } from '#sim/conditions/answers.ts';
+import { leaderName } from '#sim/conditions/evaluate-on-sim.ts';
 import { advanceTo, advanceUntil } from '#sim/hosts/player.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';

@@ -5,8 +5,8 @@ import {
   type Operation,
   type Request,
 } from '#analysis/checker/history/operations.ts';
-import { formatHistoryRequest } from '#analysis/checker/history/text.ts';
-import { setBounded } from '#analysis/checker/report/remember.ts';
+import { formatHistoryRequest } from '#analysis/checker/history/format.ts';
+import { setBounded } from '#analysis/checker/report/set-bounded.ts';
 import { keyToBytes } from '#etcd/mvcc/keys/byte-key.ts';
 import { showLine } from '#protocol/data/byte-text.ts';
 import {

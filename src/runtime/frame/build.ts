@@ -11,7 +11,11 @@ import { clockView, linkSettings } from '#runtime/frame/fault-view.ts';
 import { activityOf } from '#runtime/frame/labels.ts';
 import type { MemberDetail } from '#runtime/frame/member-detail.ts';
 import { hasQuorumSupport, memberView } from '#runtime/frame/member-view.ts';
-import { isQuorumPossible, suggestRemedy, membersToRestart } from '#runtime/frame/possible-quorum.ts';
+import {
+  isQuorumPossible,
+  suggestRemedy,
+  membersToRestart,
+} from '#runtime/frame/possible-quorum.ts';
 import type { ClientActor } from '#sim/state/client.ts';
 import { isDefaultLink, type Link } from '#sim/state/links.ts';
 import { actorName } from '#sim/state/sim-state.ts';

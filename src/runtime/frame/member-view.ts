@@ -137,7 +137,9 @@ export function memberView(
     saving: slot.life === 'up' && (status?.saving ?? 0) !== 0,
     ...(inForce === undefined ? {} : { inForce }),
     ...(slot.ended === undefined ? {} : { ended: slot.ended }),
-    ...(slot.life === 'up' || slot.life === 'frozen' || canRecoverFromDisk(slot) ? {} : { isLost: true }),
+    ...(slot.life === 'up' || slot.life === 'frozen' || canRecoverFromDisk(slot)
+      ? {}
+      : { isLost: true }),
     log:
       status === undefined
         ? { compactedTo: 0, bootstrapTo: 0, cells: [] }

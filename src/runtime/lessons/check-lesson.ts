@@ -27,7 +27,10 @@ export function checkRules(lesson: Lesson, played: PlayedLesson): readonly Lesso
   return lesson.beats.flatMap((beat, i) => {
     if (beat.type !== 'predict' || beat.rule === undefined) return [];
     const broken = playLessonSync(lesson, { broken: [beat.rule] }).beats[i];
-    if (broken !== undefined && correctAnswersOf(broken).join() !== correctAnswersOf(played.beats[i]).join())
+    if (
+      broken !== undefined &&
+      correctAnswersOf(broken).join() !== correctAnswersOf(played.beats[i]).join()
+    )
       return [];
     const found =
       broken === undefined

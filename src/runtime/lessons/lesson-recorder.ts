@@ -1,12 +1,15 @@
 /** Observes a lesson's scenario as it runs and records the result of each lesson step. */
 
-import type { ViolationMonitor } from '#analysis/checker/live/seen-violations.ts';
+import type { ViolationMonitor } from '#analysis/checker/live/violation-monitor.ts';
 import { simTime } from '#base/brand.ts';
 import type { ResponseRecorder } from '#runtime/lessons/response-recorder.ts';
 import type { QuestionStep, LessonStep, Lesson, LessonError } from '#runtime/lessons/lesson.ts';
 import type { LearnerSolution, PlayedStep, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
-import { Grader, type GradedChoice } from '#runtime/lessons/verdict.ts';
-import { createConditionTracker, type ConditionTracker } from '#runtime/lessons/watch.ts';
+import { Grader, type GradedChoice } from '#runtime/lessons/grader.ts';
+import {
+  createConditionTracker,
+  type ConditionTracker,
+} from '#runtime/lessons/condition-tracker.ts';
 import {
   playBefore,
   playNext,
@@ -117,7 +120,11 @@ export class LessonRecorder {
   }
 
   /** Replays the learner's commands in place of the step's own, then continues after the step. */
-  *#redo({ commands, at }: LearnerSolution, index: number, sim: Simulator): DriverGenerator<DriverResponse> {
+  *#redo(
+    { commands, at }: LearnerSolution,
+    index: number,
+    sim: Simulator,
+  ): DriverGenerator<DriverResponse> {
     const known = sim.spec().commands;
     if (JSON.stringify(known) !== JSON.stringify(commands.slice(0, known.length)))
       this.fail(problem(this.#line, 'the cluster had left the way of the lesson before this beat'));
@@ -171,7 +178,8 @@ export class LessonRecorder {
     for (const { moment } of this.#lesson.beats) {
       if (moment === undefined) continue;
       const known =
-        this.#moments.get(moment.line) ?? createConditionTracker(moment.text, sim, this.#violations.names);
+        this.#moments.get(moment.line) ??
+        createConditionTracker(moment.text, sim, this.#violations.names);
       // The member it names belongs to a different cluster in this lesson.
       if (typeof known === 'string') continue;
       this.#moments.set(moment.line, known);

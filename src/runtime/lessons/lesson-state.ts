@@ -101,7 +101,9 @@ export function lessonViewOf(
     lost: [],
     ways: undefined,
     asked:
-      isSeen && state.beat + 1 === lesson.beats.length && isQuiz(lesson) ? quizQuestionsOf(lesson) : [],
+      isSeen && state.beat + 1 === lesson.beats.length && isQuiz(lesson)
+        ? quizQuestionsOf(lesson)
+        : [],
   };
 }
 

@@ -103,7 +103,8 @@ describe('lessons', () => {
   it('find the correct member to click by running the step', () => {
     const found = play(lessonOf(ASKED, 'play kill leader', 'play until leader --within 20s'));
     expect(found).toBeTypeOf('object');
-    if (typeof found === 'object') expect(correctAnswersOf(found.played.beats[0])).toEqual(['etcd-3']);
+    if (typeof found === 'object')
+      expect(correctAnswersOf(found.played.beats[0])).toEqual(['etcd-3']);
   });
 
   it("continue from the learner's own solution to a task", () => {

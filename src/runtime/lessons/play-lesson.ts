@@ -3,7 +3,7 @@
  * replays the same commands at the same times, so the user sees exactly what was graded here.
  */
 
-import { ViolationMonitor } from '#analysis/checker/live/seen-violations.ts';
+import { ViolationMonitor } from '#analysis/checker/live/violation-monitor.ts';
 import type { ProgramRegistry } from '#terminal/program.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
 import { fromUtf8 } from '#base/bytes.ts';
@@ -68,7 +68,10 @@ export function* playLesson(lesson: Lesson, setup: LessonSetup): DriverGenerator
  * Runs `steps` while the recorder observes them.
  * @returns undefined if the recorder reported an error first
  */
-function* runWithRecorder<T>(steps: DriverGenerator<T>, course: LessonRecorder): DriverGenerator<T | undefined> {
+function* runWithRecorder<T>(
+  steps: DriverGenerator<T>,
+  course: LessonRecorder,
+): DriverGenerator<T | undefined> {
   for (let next = steps.next(); ;) {
     if (next.done === true) return next.value;
     const demand = next.value;

@@ -12,7 +12,11 @@ import type {
   LessonError,
   TextStep,
 } from '#runtime/lessons/lesson.ts';
-import { parseLessonLines, type LessonKeyword, type LessonDirective } from '#runtime/lessons/lesson-lines.ts';
+import {
+  parseLessonLines,
+  type LessonKeyword,
+  type LessonDirective,
+} from '#runtime/lessons/lesson-lines.ts';
 import { parseSketch } from '#analysis/reachability/read-sketch.ts';
 import { EVENT_KINDS } from '#sim/conditions/moment-events.ts';
 import {
@@ -68,9 +72,11 @@ export function readLesson(text: string): LessonResult {
   try {
     const firstStep = said.findIndex(({ word }) => isStep(word));
     const [title, ...head] = said.slice(0, firstStep === -1 ? undefined : firstStep);
-    if (title?.word !== 'lesson') throw new LessonSyntaxError(1, 'a lesson begins with lesson: and its title');
+    if (title?.word !== 'lesson')
+      throw new LessonSyntaxError(1, 'a lesson begins with lesson: and its title');
     checkDirectives([title, ...head], HEAD, 'before the first beat');
-    if (firstStep === -1) throw new LessonSyntaxError(title.line, `a lesson needs a beat: ${STEPS.join(', ')}`);
+    if (firstStep === -1)
+      throw new LessonSyntaxError(title.line, `a lesson needs a beat: ${STEPS.join(', ')}`);
     const beats: LessonStep[] = [];
     for (let at = firstStep; at < said.length;) {
       const next = said.findIndex(({ word }, i) => i > at && isStep(word));
@@ -79,7 +85,10 @@ export function readLesson(text: string): LessonResult {
       at = end;
     }
     if (beats.length > STEPS_MAX)
-      throw new LessonSyntaxError(beats[STEPS_MAX]?.line ?? 1, `a lesson has at most ${STEPS_MAX} beats`);
+      throw new LessonSyntaxError(
+        beats[STEPS_MAX]?.line ?? 1,
+        `a lesson has at most ${STEPS_MAX} beats`,
+      );
     const idle = separators.find(
       (line) => line < (beats[0]?.line ?? 0) || line > (beats.at(-1)?.line ?? 0),
     );
@@ -101,17 +110,24 @@ export function readLesson(text: string): LessonResult {
     };
     return { type: 'ok', lesson };
   } catch (error) {
-    if (error instanceof LessonSyntaxError) return { type: 'error', line: error.line, message: error.message };
+    if (error instanceof LessonSyntaxError)
+      return { type: 'error', line: error.line, message: error.message };
     throw error;
   }
 }
 
 /** Rejects misplaced and duplicate directives. */
-function checkDirectives(said: readonly LessonDirective[], allowed: readonly LessonKeyword[], where: string): void {
+function checkDirectives(
+  said: readonly LessonDirective[],
+  allowed: readonly LessonKeyword[],
+  where: string,
+): void {
   for (const [i, { word, line }] of said.entries()) {
-    if (!allowed.includes(word)) throw new LessonSyntaxError(line, `${word}: does not belong ${where}`);
+    if (!allowed.includes(word))
+      throw new LessonSyntaxError(line, `${word}: does not belong ${where}`);
     const isSecond = said.slice(0, i).some((each) => each.word === word);
-    if (isSecond && !REPEATED.includes(word)) throw new LessonSyntaxError(line, `${word}: stands there twice`);
+    if (isSecond && !REPEATED.includes(word))
+      throw new LessonSyntaxError(line, `${word}: stands there twice`);
   }
 }
 
@@ -120,7 +136,8 @@ function readStep([first, ...rest]: readonly LessonDirective[]): LessonStep {
     throw new TypeError('a beat begins with its word');
   const { word: type, line, text } = first;
   checkDirectives(rest, [...OF_EACH_STEP, ...OF_STEP[type]], `in the beat ${type}:`);
-  const find = (word: LessonKeyword): LessonDirective | undefined => rest.find((each) => each.word === word);
+  const find = (word: LessonKeyword): LessonDirective | undefined =>
+    rest.find((each) => each.word === word);
   const [moment, pace, show, draw] = [find('moment'), find('pace'), find('show'), find('draw')];
   const decided = find('decided');
   const base: Omit<TextStep, 'type'> = {
@@ -232,7 +249,10 @@ function readNames(said: LessonDirective | undefined): readonly string[] {
   const names = said === undefined ? [] : listOf(said.value, ',');
   const wrong = names.find((name) => !/^[\w-]+$/.test(name));
   if (said !== undefined && wrong !== undefined)
-    throw new LessonSyntaxError(said.line, 'again: names lessons of the course, such as 03-first-election');
+    throw new LessonSyntaxError(
+      said.line,
+      'again: names lessons of the course, such as 03-first-election',
+    );
   return names;
 }
 
@@ -267,9 +287,13 @@ function readAnswers(
   const stray = said.find(
     (each) => ['if', 'ever', 'never', 'idea'].includes(each.word) && !owned.has(each),
   );
-  if (stray !== undefined) throw new LessonSyntaxError(stray.line, `${stray.word}: belongs below an answer:`);
+  if (stray !== undefined)
+    throw new LessonSyntaxError(stray.line, `${stray.word}: belongs below an answer:`);
   if (click !== undefined && answers.length > 0)
-    throw new LessonSyntaxError(click.line, 'a question is answered by a click or by one of its answers');
+    throw new LessonSyntaxError(
+      click.line,
+      'a question is answered by a click or by one of its answers',
+    );
   if (click === undefined && answers.length < 2)
     throw new LessonSyntaxError(line, 'predict: needs two answers at least, or a click:');
   if (answers.length > ANSWERS_MAX)
@@ -277,10 +301,16 @@ function readAnswers(
   return { answers, click };
 }
 
-function conditionOf({ word, value, line }: LessonDirective, of: LessonDirective): readonly AnswerCondition[] {
+function conditionOf(
+  { word, value, line }: LessonDirective,
+  of: LessonDirective,
+): readonly AnswerCondition[] {
   if (word !== 'if' && word !== 'ever' && word !== 'never') return [];
   if (of.word === 'click' && !IT.test(value))
-    throw new LessonSyntaxError(line, 'the condition of a click says it for what was clicked: leader = it');
+    throw new LessonSyntaxError(
+      line,
+      'the condition of a click says it for what was clicked: leader = it',
+    );
   const parsed = parsePredicate(substituteClicked(value, '1'), { events: EVENT_KINDS });
   if (parsed.type === 'error') throw new LessonSyntaxError(line, parsed.message);
   return [{ when: word, line, text: value }];

@@ -67,7 +67,11 @@ export class Breakpoints {
    * pause playback.
    */
   async add(text: string): Promise<AddBreakpointResult> {
-    const refused = (message: string): AddBreakpointResult => ({ type: 'error', message, column: 0 });
+    const refused = (message: string): AddBreakpointResult => ({
+      type: 'error',
+      message,
+      column: 0,
+    });
     if (text.length > CONDITION_MAX)
       return refused(`a condition has at most ${CONDITION_MAX} characters`);
     if (this.#all.length >= BREAKPOINTS_MAX)
@@ -159,7 +163,10 @@ export class Breakpoints {
 
   /** Executes a `play break` command. */
   async command(action: BreakAction): Promise<BreakCommandResult> {
-    const none = (id: number): BreakCommandResult => ({ text: `no breakpoint ${id}`, failed: true });
+    const none = (id: number): BreakCommandResult => ({
+      text: `no breakpoint ${id}`,
+      failed: true,
+    });
     switch (action.type) {
       case 'add': {
         const added = await this.add(action.condition);

@@ -8,7 +8,7 @@ import { AdaptiveSpeed, fixedRate, type SpeedInputs } from '#runtime/playback/sp
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import { loadRate } from '#sim/traffic/load-commands.ts';
 import { isQuorumPossible } from '#runtime/frame/possible-quorum.ts';
-import { leaderName } from '#sim/conditions/answers.ts';
+import { leaderName } from '#sim/conditions/evaluate-on-sim.ts';
 import type { StepSize } from '#protocol/controller.ts';
 import { REDUCED_MOTION_MILLIS, type PlaybackSpeed } from '#protocol/frame.ts';
 

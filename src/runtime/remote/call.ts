@@ -5,7 +5,7 @@ import { messageToJson } from '#etcd/api/json/encode.ts';
 import { GATEWAY_ROUTES } from '#etcd/api/json/gateway.ts';
 import type { Method } from '#etcd/api/rpc.ts';
 import type { GatewayFailure } from '#runtime/remote/gateway.ts';
-import type { RemoteClusterReader } from '#runtime/remote/real-cluster.ts';
+import type { RemoteClusterReader } from '#runtime/remote/remote-cluster.ts';
 
 const PATHS: ReadonlyMap<string, string> = new Map(
   Array.from(GATEWAY_ROUTES, ([path, method]) => [method.path, `/v3${path}`]),

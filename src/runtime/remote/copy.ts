@@ -1,12 +1,12 @@
 /** Copies a remote cluster's keys to seed a simulated cluster. */
 
-import { keysToScenario } from '#sim/scenario/copied-keys.ts';
+import { keysToScenario } from '#sim/scenario/keys-to-scenario.ts';
 import type { CopyResponse, CopyQuery } from '#protocol/remote.ts';
 import { keyAfter, prefixRange } from '#protocol/data/key-range.ts';
 import { COPY_BYTES_MAX, COPY_KEYS_MAX } from '#protocol/data/snapshot.ts';
 import type { GatewayFailure } from '#runtime/remote/gateway.ts';
 import { readPermittedRange, type Kv } from '#runtime/remote/read-range.ts';
-import type { RemoteClusterReader } from '#runtime/remote/real-cluster.ts';
+import type { RemoteClusterReader } from '#runtime/remote/remote-cluster.ts';
 
 /**
  * Values per request. Reading stops once the copy is full, so at most this many are read in vain.

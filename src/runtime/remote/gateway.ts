@@ -92,7 +92,9 @@ const EXCERPT_LENGTH = 200;
 /**
  * Extracts the message and code from a gateway error body. Returns undefined for any other body.
  */
-function parseErrorBody(text: string): { readonly detail: string; readonly code?: number } | undefined {
+function parseErrorBody(
+  text: string,
+): { readonly detail: string; readonly code?: number } | undefined {
   try {
     const said: unknown = JSON.parse(text);
     if (typeof said !== 'object' || said === null) return undefined;

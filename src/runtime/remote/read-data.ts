@@ -23,7 +23,7 @@ import { readRevisions } from '#runtime/remote/read-revisions.ts';
 import { readLeases } from '#runtime/remote/read-leases.ts';
 import { readUsers } from '#runtime/remote/read-users.ts';
 import { readWatchers } from '#runtime/remote/read-watchers.ts';
-import type { RemoteClusterReader } from '#runtime/remote/real-cluster.ts';
+import type { RemoteClusterReader } from '#runtime/remote/remote-cluster.ts';
 
 /** Queries that the UI can send. */
 export type RemoteDataQuery = RangeQuery | ChangesQuery | LeasesQuery | WatchersQuery | AuthQuery;
@@ -43,7 +43,10 @@ const storedKey = (kv: Kv): StoredKey => ({
   lease: kv.lease,
 });
 
-async function readRange(reader: RemoteClusterReader, query: RangeQuery): Promise<RangeQueryResult> {
+async function readRange(
+  reader: RemoteClusterReader,
+  query: RangeQuery,
+): Promise<RangeQueryResult> {
   const limit = Math.min(KEYS_MAX, Math.max(1, query.limit));
   const keysOnly = query.keysOnly === true || (limit > VALUES_MAX && query.rangeEnd.length > 0);
   const { result, readable } = await readPermittedRange(reader, { ...query, limit, keysOnly });
@@ -70,7 +73,10 @@ async function readRange(reader: RemoteClusterReader, query: RangeQuery): Promis
  * Returns a key's versions since its creation, newest first, by repeatedly reading just before the
  * last mod revision. Range requests cannot reveal history from before a deletion.
  */
-async function readChanges(reader: RemoteClusterReader, query: ChangesQuery): Promise<ChangesQueryResult> {
+async function readChanges(
+  reader: RemoteClusterReader,
+  query: ChangesQuery,
+): Promise<ChangesQueryResult> {
   const { member, key, before, limit } = query;
   const wanted = Math.min(CHANGES_MAX, Math.max(1, limit));
   const versions: Kv[] = [];

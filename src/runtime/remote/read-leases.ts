@@ -13,7 +13,7 @@ import {
 } from '#protocol/data/data.ts';
 import { baseDataResponse, callMember } from '#runtime/remote/call.ts';
 import { isDenied, type Failed } from '#runtime/remote/readable-ranges.ts';
-import type { RemoteClusterReader } from '#runtime/remote/real-cluster.ts';
+import type { RemoteClusterReader } from '#runtime/remote/remote-cluster.ts';
 
 /** Each lease takes one request. */
 const PAGE = 50;
@@ -90,7 +90,12 @@ export async function readLeases(
   if (ids === undefined) {
     const found = await callMember(reader, member, LeaseService.LeaseLeases);
     if ('trouble' in found)
-      return { type: 'leases', isPrimary: false, leases: [], ...baseDataResponse(member, found.trouble) };
+      return {
+        type: 'leases',
+        isPrimary: false,
+        leases: [],
+        ...baseDataResponse(member, found.trouble),
+      };
     // etcd orders them by expiry, which changes with every renewal.
     ids = found.answer.leases.map(({ ID }) => ID).toSorted((a, b) => (a < b ? -1 : 1));
     if (ids.length > RELISTED_MAX) lists.ids = ids;

@@ -8,9 +8,9 @@ import type * as v from 'valibot';
 import { base64 } from '#base/text/base64.ts';
 import type { KeyRange, RangeQuery } from '#protocol/data/data.ts';
 import type { GatewayFailure } from '#runtime/remote/gateway.ts';
-import { rangeResponseSchema, parseGatewayResponse } from '#runtime/remote/gateway-answers.ts';
+import { rangeResponseSchema, parseGatewayResponse } from '#runtime/remote/gateway-schemas.ts';
 import { readPermitted, type Failed } from '#runtime/remote/readable-ranges.ts';
-import type { RemoteClusterReader } from '#runtime/remote/real-cluster.ts';
+import type { RemoteClusterReader } from '#runtime/remote/remote-cluster.ts';
 
 type Found = v.InferOutput<typeof rangeResponseSchema>;
 export type Kv = Found['kvs'][number];

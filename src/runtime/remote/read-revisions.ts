@@ -11,9 +11,15 @@ import {
   type KeyRange,
   type StoredChange,
 } from '#protocol/data/data.ts';
-import { baseDataResponse, callMember, fromJson, gatewayPathOf, toJson } from '#runtime/remote/call.ts';
+import {
+  baseDataResponse,
+  callMember,
+  fromJson,
+  gatewayPathOf,
+  toJson,
+} from '#runtime/remote/call.ts';
 import { readPermitted, type Failed } from '#runtime/remote/readable-ranges.ts';
-import type { RemoteClusterReader } from '#runtime/remote/real-cluster.ts';
+import type { RemoteClusterReader } from '#runtime/remote/remote-cluster.ts';
 
 /** Each revision has at least one change, and a watch returns full values. */
 const REVISIONS_MAX = 100;
@@ -119,7 +125,13 @@ async function watchRevisions(
   const ended = lines.find(({ canceled }) => canceled);
   const compactRevision = Number(ended?.compactRevision ?? 0n);
   if (compactRevision > first) {
-    const rest = await watchRevisions(reader, { member, key, rangeEnd, first: compactRevision, last });
+    const rest = await watchRevisions(reader, {
+      member,
+      key,
+      rangeEnd,
+      first: compactRevision,
+      last,
+    });
     return 'trouble' in rest ? rest : { ...rest, compactRevision };
   }
   if (ended !== undefined)

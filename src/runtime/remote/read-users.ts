@@ -8,7 +8,7 @@ import { AuthService } from '#etcd/api/rpc.ts';
 import type { AuthQueryResult, AuthQuery } from '#protocol/data/data.ts';
 import { baseDataResponse, callMember } from '#runtime/remote/call.ts';
 import { isError, type GatewayFailure } from '#runtime/remote/gateway.ts';
-import type { RemoteClusterReader } from '#runtime/remote/real-cluster.ts';
+import type { RemoteClusterReader } from '#runtime/remote/remote-cluster.ts';
 
 /** Maximum number of users, and of roles. Reading each one adds a log entry. */
 const NAMES_MAX = 100;

@@ -5,7 +5,7 @@
 
 import type { WatchersQueryResult } from '#protocol/data/data.ts';
 import { baseDataResponse } from '#runtime/remote/call.ts';
-import type { RemoteClusterReader } from '#runtime/remote/real-cluster.ts';
+import type { RemoteClusterReader } from '#runtime/remote/remote-cluster.ts';
 
 function mvccMetric(metrics: string, name: string): number {
   const at = metrics.indexOf(`\netcd_debugging_mvcc_${name} `);

@@ -6,7 +6,7 @@ import type { KeyRange } from '#protocol/data/data.ts';
 import { intersectRanges } from '#protocol/data/key-range.ts';
 import { callMember } from '#runtime/remote/call.ts';
 import type { GatewayFailure } from '#runtime/remote/gateway.ts';
-import type { RemoteClusterReader } from '#runtime/remote/real-cluster.ts';
+import type { RemoteClusterReader } from '#runtime/remote/remote-cluster.ts';
 
 /**
  * Reading a user or a role adds an entry to the Raft log, so the result is reused for this long.

@@ -14,8 +14,8 @@ import { bytesOfText, fromUtf8, type Bytes } from '#base/bytes.ts';
 import { DEFAULT_PROFILE } from '#base/etcd-version.ts';
 import type { EtcdctlResponse, EtcdctlQuery } from '#protocol/remote.ts';
 import { fromJson, gatewayPathOf, toJson } from '#runtime/remote/call.ts';
-import { isReadOnlyMethod } from '#runtime/remote/reading.ts';
-import type { RemoteClusterReader } from '#runtime/remote/real-cluster.ts';
+import { isReadOnlyMethod } from '#runtime/remote/read-only.ts';
+import type { RemoteClusterReader } from '#runtime/remote/remote-cluster.ts';
 
 /** Maximum output that the page shows, in characters. */
 const OUTPUT_MAX = 16 * 1024 * 1024;
@@ -176,7 +176,11 @@ class LineRun {
       (method.kind === 'unary' || path === LeaseService.LeaseKeepAlive.path);
     // Codecs always decode to objects.
     const asked = isSupported
-      ? this.#reader.requestAt(endpoint, route, toJson(method, method.request.decode(body) as object))
+      ? this.#reader.requestAt(
+          endpoint,
+          route,
+          toJson(method, method.request.decode(body) as object),
+        )
       : undefined;
     if (method === undefined || asked === undefined) {
       const message = isSupported

@@ -13,8 +13,11 @@ import {
   type GatewayRequestOptions,
   type GatewayFailure,
 } from '#runtime/remote/gateway.ts';
-import { authenticateResponseSchema, parseGatewayResponse } from '#runtime/remote/gateway-answers.ts';
-import { isReadOnlyPath } from '#runtime/remote/reading.ts';
+import {
+  authenticateResponseSchema,
+  parseGatewayResponse,
+} from '#runtime/remote/gateway-schemas.ts';
+import { isReadOnlyPath } from '#runtime/remote/read-only.ts';
 
 export interface User {
   readonly name: string;
@@ -139,7 +142,8 @@ export class Session {
       token: undefined,
       millis: SIGN_IN_MILLIS,
     });
-    if (answer.type === 'ok') return { token: parseGatewayResponse(authenticateResponseSchema, answer.text)?.token };
+    if (answer.type === 'ok')
+      return { token: parseGatewayResponse(authenticateResponseSchema, answer.text)?.token };
     if (isError(answer, ERRORS.AuthNotEnabled)) return { token: undefined };
     return {
       refused:

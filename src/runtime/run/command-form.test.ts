@@ -8,7 +8,7 @@ import { describe, expect, it } from 'vitest';
 
 import { anySimCommand } from '#terminal/testing/any-sim-command.ts';
 import type { SimCommand } from '#terminal/sim-command.ts';
-import { runToFile, runToFragment } from '#runtime/share/give-run.ts';
+import { runToFile, runToFragment } from '#runtime/share/export-run.ts';
 import { parseSharedRun } from '#runtime/share/link.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { advanceTo } from '#sim/hosts/player.ts';

@@ -13,7 +13,7 @@ import { MemberDetails } from '#runtime/run/member-details.ts';
 import type { WorkerMemberHost } from '#runtime/workers/members.ts';
 import type { RunStore } from '#runtime/run/store.ts';
 import { RunFlights } from '#runtime/frame/run-flights.ts';
-import { SafetyMonitor, type LogRead, type SavedSafety } from '#runtime/run/safety-watch.ts';
+import { SafetyMonitor, type LogRead, type SavedSafety } from '#runtime/run/safety-monitor.ts';
 import { TraceWindow } from '#runtime/explain/trace-window.ts';
 import { TimelineBuilder, type TimelineState } from '#runtime/feed/timeline.ts';
 import {

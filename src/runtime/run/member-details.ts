@@ -3,7 +3,7 @@
  * changed, and one last time before it is killed.
  */
 
-import { queryMemberDetail } from '#runtime/frame/ask-detail.ts';
+import { queryMemberDetail } from '#runtime/frame/query-detail.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import type { MemberDetail } from '#runtime/frame/member-detail.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';

@@ -6,7 +6,7 @@
 import type { Bytes } from '#base/bytes.ts';
 import { simTime } from '#base/brand.ts';
 import type { ResumedRunState } from '#runtime/run/live-run.ts';
-import { SafetyMonitor, type SavedSafety } from '#runtime/run/safety-watch.ts';
+import { SafetyMonitor, type SavedSafety } from '#runtime/run/safety-monitor.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
 import type { StoredRun, EngineHandover } from '#runtime/run/stored-run.ts';
 import type { TimelineState } from '#runtime/feed/timeline.ts';

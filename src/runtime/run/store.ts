@@ -175,11 +175,17 @@ export class RunStore {
 
   #encodeCommands(): void {
     const all = this.#commands;
-    for (let at = this.#stored; at < all.length; at += COMMANDS_PER_RECORD - (at % COMMANDS_PER_RECORD)) {
+    for (
+      let at = this.#stored;
+      at < all.length;
+      at += COMMANDS_PER_RECORD - (at % COMMANDS_PER_RECORD)
+    ) {
       const part = Math.floor(at / COMMANDS_PER_RECORD);
       this.#changes.set(
         `commands-${part}`,
-        encodePlain(asSerializable(all.slice(part * COMMANDS_PER_RECORD, (part + 1) * COMMANDS_PER_RECORD))),
+        encodePlain(
+          asSerializable(all.slice(part * COMMANDS_PER_RECORD, (part + 1) * COMMANDS_PER_RECORD)),
+        ),
       );
     }
     const parts = Math.ceil(all.length / COMMANDS_PER_RECORD);

@@ -71,4 +71,5 @@ export type StoredResult =
   | { readonly type: 'broken'; readonly detail: string };
 
 /** Returns the engine version that produced the stored position. */
-export const engineVersionOf = ({ takeOver, spec }: StoredRun): string => takeOver?.by ?? spec.engine;
+export const engineVersionOf = ({ takeOver, spec }: StoredRun): string =>
+  takeOver?.by ?? spec.engine;

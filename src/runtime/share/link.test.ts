@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { runToFragment, shareRun } from '#runtime/share/give-run.ts';
+import { runToFragment, shareRun } from '#runtime/share/export-run.ts';
 import { fragmentToRun } from '#runtime/share/link.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { newRunSpec, type RunSpec } from '#sim/run/spec.ts';

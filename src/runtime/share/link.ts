@@ -1,11 +1,11 @@
 /**
- * Parses shared runs (see give-run.ts). Input is validated and size-limited, and errors are
+ * Parses shared runs (see export-run.ts). Input is validated and size-limited, and errors are
  * returned as values.
  */
 
 import { isRecord } from '#base/serializable.ts';
 import { profileOf } from '#base/etcd-version.ts';
-import { bookmarksFromText, checkBookmarks } from '#runtime/share/given-bookmarks.ts';
+import { bookmarksFromText, checkBookmarks } from '#runtime/share/shared-bookmarks.ts';
 import { fromBase64url } from '#runtime/share/base64url.ts';
 import { FILE_CHARACTERS_MAX } from '#runtime/share/file-size.ts';
 import {
@@ -16,7 +16,7 @@ import {
   PREFIX,
   VIEW,
   type RunExport,
-} from '#runtime/share/give-run.ts';
+} from '#runtime/share/export-run.ts';
 import { inflate } from '#runtime/share/inflate.ts';
 import { lineOfPath } from '#runtime/share/json-lines.ts';
 import type { RunHead } from '#runtime/run/run-head.ts';

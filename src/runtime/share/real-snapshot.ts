@@ -17,7 +17,7 @@ import {
   utf8,
   type Bytes,
 } from '#base/bytes.ts';
-import { keysToScenario } from '#sim/scenario/copied-keys.ts';
+import { keysToScenario } from '#sim/scenario/keys-to-scenario.ts';
 import {
   COPY_BYTES_MAX,
   COPY_KEYS_MAX,

@@ -3,7 +3,7 @@
 import { ChunkPool } from '#runtime/time-travel/chunk-pool.ts';
 import { HeadlessRun, type HeadlessSetup } from '#runtime/time-travel/replay/headless-run.ts';
 import { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
-import type { RunExport } from '#runtime/share/give-run.ts';
+import type { RunExport } from '#runtime/share/export-run.ts';
 import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
 import type { RunSpec } from '#sim/run/spec.ts';
 import type { Notice } from '#protocol/controller.ts';

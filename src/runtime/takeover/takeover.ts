@@ -5,12 +5,16 @@
  * recorded as a command.
  */
 
-import { decisionPromptOf } from '#runtime/takeover/asked-view.ts';
+import { decisionPromptOf } from '#runtime/takeover/decision-prompt.ts';
 import type { ManualControl, Session } from '#runtime/controller/session.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import type { ManualAction } from '#base/manual-action.ts';
 import { guaranteeAtRisk } from '#sim/takeover/consequence.ts';
-import { mayHavePendingDecision, findPendingDecision, type PendingDecision } from '#sim/takeover/due.ts';
+import {
+  mayHavePendingDecision,
+  findPendingDecision,
+  type PendingDecision,
+} from '#sim/takeover/pending-decision.ts';
 import { isSameDecision } from '#sim/takeover/question.ts';
 import type { TakeoverView, VerdictView } from '#protocol/takeover.ts';
 
@@ -63,7 +67,12 @@ export class Takeover implements ManualControl {
     const isAnswered = (event: number): boolean => this.#answered.has(event);
     if (!mayHavePendingDecision(run.sim, actor, isAnswered)) return false;
     const { programs } = run.sim.core;
-    const question = findPendingDecision(run.sim, programs, await run.host.checkpoint(actor), isAnswered);
+    const question = findPendingDecision(
+      run.sim,
+      programs,
+      await run.host.checkpoint(actor),
+      isAnswered,
+    );
     if (question === undefined) return false;
     // Stop just before the delivery, so that anything the user does meanwhile happens first.
     run.playhead = Math.max(run.played, question.at - 1);

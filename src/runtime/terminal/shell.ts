@@ -5,7 +5,7 @@
 import { parseShell } from '#terminal/shell/parse.ts';
 import type { Shell } from '#runtime/terminal/terminals.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
-import { runReachabilityCommand } from '#analysis/reachability/play-command/possible.ts';
+import { runReachabilityCommand } from '#analysis/reachability/play-command/run.ts';
 import { ShellSession } from '#sim/shell/session.ts';
 import { readsInput } from '#sim/shell/standard-input.ts';
 

@@ -7,7 +7,7 @@
 import { terminalOf } from '#runtime/frame/actor-names.ts';
 import { HOME } from '#terminal/file-request.ts';
 import type { RunOptionsInput } from '#terminal/sim-command.ts';
-import { resolveWait, type WaitSources } from '#runtime/terminal/wait-answers.ts';
+import { resolveWait, type WaitSources } from '#runtime/terminal/resolve-wait.ts';
 import { memberAt } from '#sim/state/endpoint.ts';
 import type { loadScenario } from '#sim/scenario/load.ts';
 import type { RunSpec } from '#sim/run/spec.ts';

@@ -4,7 +4,7 @@ import { CheckpointSpacing } from '#runtime/time-travel/checkpoint-spacing.ts';
 import { ChunkPool } from '#runtime/time-travel/chunk-pool.ts';
 import { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import type { Replay } from '#runtime/time-travel/replay/replica.ts';
-import { CachedReplay } from '#runtime/time-travel/replay/asked-instant.ts';
+import { CachedReplay } from '#runtime/time-travel/replay/cached-replay.ts';
 import { SHELL } from '#runtime/terminal/shell.ts';
 import { LiveRun } from '#runtime/run/live-run.ts';
 import { WorkerMemberHost } from '#runtime/workers/members.ts';

@@ -208,7 +208,8 @@ export class CheckpointCache {
       if (i === 0 && this.#floor > 0) continue;
       const gap = (this.#kept[i + 1]?.at ?? newest) - (this.#kept[i - 1]?.at ?? 0);
       const cost =
-        gap / (newest - kept.at + CHECKPOINT_INTERVAL_MICROS) + (gap > CHECKPOINT_GAP_SOFT_MAX ? WIDE_GAP_PENALTY : 0);
+        gap / (newest - kept.at + CHECKPOINT_INTERVAL_MICROS) +
+        (gap > CHECKPOINT_GAP_SOFT_MAX ? WIDE_GAP_PENALTY : 0);
       if (cost < least) [least, victim] = [cost, gap <= CHECKPOINT_GAP_HARD_MAX ? i : undefined];
     }
     this.#drop((_, i) => i === (victim ?? 0));

@@ -59,7 +59,8 @@ export class CheckpointSpacing {
     const passed = played - this.#at;
     if (passed < LEAST_MICROS) return false;
     const next = past.next(played) ?? Infinity;
-    if (passed >= CHECKPOINT_INTERVAL_MICROS && next - this.#at > CHECKPOINT_GAP_SOFT_MAX) return true;
+    if (passed >= CHECKPOINT_INTERVAL_MICROS && next - this.#at > CHECKPOINT_GAP_SOFT_MAX)
+      return true;
     const isLong = run.sim.traceBytes - this.#traceBytes >= TRACE_BYTES;
     return isLong && next - played >= LEAST_MICROS && this.#now() >= this.#nextWall;
   }

@@ -50,7 +50,8 @@ export interface PooledBytes {
   readonly groups: readonly Group[];
 }
 
-const piecesOf = ({ groups }: PooledBytes): readonly Chunk[] => groups.flatMap((group) => group.pieces);
+const piecesOf = ({ groups }: PooledBytes): readonly Chunk[] =>
+  groups.flatMap((group) => group.pieces);
 
 /** Gear hash table: a fixed pseudorandom word for each byte value, from a multiplicative hash. */
 const GEAR = Uint32Array.from({ length: 256 }, (_, byte) =>

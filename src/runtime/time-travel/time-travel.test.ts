@@ -2,7 +2,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import { createController } from '#runtime/controller.ts';
 import { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
-import { runToFragment } from '#runtime/share/give-run.ts';
+import { runToFragment } from '#runtime/share/export-run.ts';
 import { keysOf } from '#runtime/testing/stored-keys.ts';
 import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
 import { TraceMarks } from '#runtime/time-travel/trace-marks.ts';
@@ -149,7 +149,7 @@ describe('viewing the past', () => {
   });
 
   it('verifies the first three checkpoints once each before the user rewinds', async () => {
-    const taken = vi.spyOn(CheckpointCache.prototype, 'takeUnproved');
+    const taken = vi.spyOn(CheckpointCache.prototype, 'takeUnverified');
     const { page } = await withHistory();
     await page.tab.passUntil(() => false, 2 * SECOND);
     const gaps = taken.mock.results.map(

@@ -4,8 +4,8 @@
  * new branch.
  */
 
-import { adoptBranchHistory } from '#runtime/time-travel/branch-memories.ts';
-import { CheckpointedBranchTree } from '#runtime/time-travel/branches-with-pasts.ts';
+import { adoptBranchHistory } from '#runtime/time-travel/branch-history-cache.ts';
+import { CheckpointedBranchTree } from '#runtime/time-travel/checkpointed-branch-tree.ts';
 import type { Branch, BranchState } from '#runtime/run/branches.ts';
 import { compareBranches } from '#runtime/time-travel/replay/compare-branches.ts';
 import type { Environment } from '#runtime/workers/environment.ts';
@@ -19,7 +19,7 @@ import {
 import type { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import { CheckpointBackfill } from '#runtime/time-travel/replay/checkpoint-backfill.ts';
 import { WarmUp } from '#runtime/time-travel/replay/warm-up.ts';
-import { CachedReplay } from '#runtime/time-travel/replay/asked-instant.ts';
+import { CachedReplay } from '#runtime/time-travel/replay/cached-replay.ts';
 import { verifyInterval, replayTo, type Replay } from '#runtime/time-travel/replay/replica.ts';
 import { WholeBranch } from '#runtime/time-travel/whole-branch.ts';
 import type { StoredCheckpoint } from '#runtime/run/stored-run.ts';
@@ -377,12 +377,7 @@ export class TimeTravel {
     });
     if (left === undefined || right === undefined) return undefined;
     const seekId = this.#seekId;
-    return compareBranches(
-      this.#environment,
-      run.sim.spec(),
-      [left, right],
-      this.#isOver(seekId),
-    );
+    return compareBranches(this.#environment, run.sim.spec(), [left, right], this.#isOver(seekId));
   }
 
   /** Called when `run`, at the head of another branch, replaces the current run `from`. */

@@ -4,7 +4,7 @@
  * rest was recorded before rewinding.
  */
 
-import type { BranchHistory } from '#runtime/time-travel/branch-memories.ts';
+import type { BranchHistory } from '#runtime/time-travel/branch-history-cache.ts';
 import type { HistoryBuilder } from '#runtime/feed/diagram.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import type { RunHead } from '#runtime/run/run-head.ts';

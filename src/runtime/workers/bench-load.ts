@@ -7,7 +7,7 @@
 import { endpointOf } from '#base/text/member-urls.ts';
 import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
 import type { MemberHost } from '#sim/state/member-host.ts';
-import { leaderName } from '#sim/conditions/answers.ts';
+import { leaderName } from '#sim/conditions/evaluate-on-sim.ts';
 import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
 import { newRunSpec } from '#sim/run/spec.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
@@ -65,7 +65,8 @@ export async function benchLoad(
     }
     if (options.gets === true) {
       startClients(sim, { ...options, gets: false }, 'before', options.clients);
-      while (acknowledgedCount(sim, 'before') < options.clients) await playOne(sim, host, meter, now);
+      while (acknowledgedCount(sim, 'before') < options.clients)
+        await playOne(sim, host, meter, now);
     }
     startClients(sim, options, 'load', 0);
     await playFor(options.wallMillis / 10, sim, host, meter, now);

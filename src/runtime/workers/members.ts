@@ -107,7 +107,11 @@ export class WorkerMemberHost implements MemberHost {
       : this.#performInWorker(place, place.known, work);
   }
 
-  async #performInWorker(place: MemberLocation, known: RecoveryLog, work: MemberWork): Promise<MemberResult> {
+  async #performInWorker(
+    place: MemberLocation,
+    known: RecoveryLog,
+    work: MemberWork,
+  ): Promise<MemberResult> {
     const reply = await this.#ask(place, { type: 'perform', ops: work.ops }, 'performed');
     if (reply === undefined) return performWork(place.here, work);
     known.since.push(work);

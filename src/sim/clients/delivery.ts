@@ -287,7 +287,10 @@ function failCall(
     call: call.call,
     reason: item.reason,
   });
-  if ((item.reason === 'broken' || call.repeats > 0) && scheduleCallRetry(core, client, call, cause))
+  if (
+    (item.reason === 'broken' || call.repeats > 0) &&
+    scheduleCallRetry(core, client, call, cause)
+  )
     return;
   closeCall(client, call);
   core.listener.call?.(client, call.call, { type: item.reason }, nowOf(core));

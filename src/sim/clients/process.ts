@@ -24,7 +24,13 @@ import { memberTime } from '#sim/state/sim-member.ts';
 import { canRetryCall } from '#sim/network/retry-policy.ts';
 import { plaintextPortFailure, anyMemberUsesTls } from '#sim/network/secure.ts';
 import { sendCallItem } from '#sim/network/sending.ts';
-import { getOrCreateClient, nowOf, rememberExit, routeTo, type SimState } from '#sim/state/sim-state.ts';
+import {
+  getOrCreateClient,
+  nowOf,
+  rememberExit,
+  routeTo,
+  type SimState,
+} from '#sim/state/sim-state.ts';
 
 /** Delay before a port with no listener refuses a connection. */
 const REFUSE_MICROS = millis(1);

@@ -7,7 +7,12 @@
 import { hasMomentaryPart } from '#terminal/predicate/predicate-eval.ts';
 import type { Predicate } from '#terminal/predicate/predicate.ts';
 import type { Serializable } from '#base/serializable.ts';
-import { evaluateOn, conditionQueryKey, type ConditionQueryResults, type ConditionQuery } from '#sim/conditions/answers.ts';
+import {
+  evaluateOn,
+  conditionQueryKey,
+  type ConditionQueryResults,
+  type ConditionQuery,
+} from '#sim/conditions/evaluate-on-sim.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
 export interface ConditionSetup {

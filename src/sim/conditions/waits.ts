@@ -5,7 +5,7 @@
 import type { BreakAction, RunOptionsInput } from '#terminal/sim-command.ts';
 import type { SimTime } from '#base/brand.ts';
 import type { Condition } from '#sim/conditions/condition.ts';
-import type { ConditionQuery } from '#sim/conditions/answers.ts';
+import type { ConditionQuery } from '#sim/conditions/evaluate-on-sim.ts';
 
 export type JobWait =
   /** Waits for the step that applies a submitted command. Takes negligible virtual time. */

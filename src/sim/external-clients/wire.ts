@@ -9,7 +9,7 @@ import type { CallEvent } from '#terminal/program.ts';
 import { base64, fromBase64 } from '#base/text/base64.ts';
 import type { Bytes } from '#base/bytes.ts';
 import type { ExternalConnection } from '#sim/external-clients/clients.ts';
-import type { MemberAddress, MemberPlace } from '#sim/external-clients/places.ts';
+import type { MemberAddress, MemberPlace } from '#sim/external-clients/member-ports.ts';
 
 /**
  * A message from the server. `connection` is the server's connection number, and `line` uses the

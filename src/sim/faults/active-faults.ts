@@ -1,6 +1,6 @@
 /** An active injected fault. Used by `play status`, conditions and healing. */
 
-import { formatCommandTime } from '#terminal/text/time-text.ts';
+import { formatCommandTime } from '#terminal/text/format-time.ts';
 import { formatLatencyRange } from '#terminal/sim-command-line.ts';
 import { isDefaultLink, sameLatency, type Link } from '#sim/state/links.ts';
 import type { MemberClock, SimMember } from '#sim/state/sim-member.ts';
@@ -22,7 +22,9 @@ export function activeFaults(core: Readonly<SimState>): readonly ActiveFault[] {
     ...(sides.length > 1 ? [{ who: 'network', what: `partition ${partition}` }] : []),
     ...core.links
       .all()
-      .flatMap((link) => (isDefaultLink(link) ? [] : [{ who: 'network', what: formatLink(core, link) }])),
+      .flatMap((link) =>
+        isDefaultLink(link) ? [] : [{ who: 'network', what: formatLink(core, link) }],
+      ),
     ...core.slots.flatMap((slot) =>
       memberFaults(core, slot).map((what) => ({ who: slot.name, what })),
     ),
@@ -70,5 +72,7 @@ function memberFaults(
 
 const clockFaults = ({ rate, offset }: MemberClock): readonly string[] => [
   ...(rate === 1 ? [] : [`clock rate ${rate}`]),
-  ...(offset === 0 ? [] : [`clock off by ${offset < 0 ? '-' : ''}${formatCommandTime(Math.abs(offset))}`]),
+  ...(offset === 0
+    ? []
+    : [`clock off by ${offset < 0 ? '-' : ''}${formatCommandTime(Math.abs(offset))}`]),
 ];

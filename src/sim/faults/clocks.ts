@@ -4,7 +4,7 @@ import type { EventId } from '#base/brand.ts';
 import type { ClientActor } from '#sim/state/client.ts';
 import { toGrid } from '#sim/state/links.ts';
 import { memberTime, type SimMember } from '#sim/state/sim-member.ts';
-import { formatFaultSettings } from '#sim/run/setting-text.ts';
+import { formatFaultSettings } from '#sim/run/format-settings.ts';
 import { nowOf, type SimState } from '#sim/state/sim-state.ts';
 
 interface ClockChange {

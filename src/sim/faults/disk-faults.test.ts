@@ -213,7 +213,9 @@ describe('a flipped bit in a chosen file', () => {
     ['play disk 2 --full --file snap', '--file says where --corrupt flips a bit'],
     ['play disk 2 --corrupt --file ../etc', '--file: wal, snap or a file such as'],
   ])('rejects %s', (line, why) => {
-    expect(runScenarioLines(...BOOT, line, `expect ${why}`, 'expect-exit 2').failure).toBeUndefined();
+    expect(
+      runScenarioLines(...BOOT, line, `expect ${why}`, 'expect-exit 2').failure,
+    ).toBeUndefined();
   });
 });
 

@@ -6,7 +6,7 @@
 import type { DiskSettings } from '#terminal/sim-command.ts';
 import type { SaveRequest } from '#etcd/server/contract/step.ts';
 import type { EventId } from '#base/brand.ts';
-import { formatFaultSettings } from '#sim/run/setting-text.ts';
+import { formatFaultSettings } from '#sim/run/format-settings.ts';
 import { sampleLatency } from '#sim/state/links.ts';
 import type { DiskOnExit } from '#sim/state/member-host.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
@@ -51,7 +51,8 @@ export function changeDisk(
   } = settings;
   if (walLatency !== undefined) slot.latency.wal = walLatency;
   if (backendLatency !== undefined) slot.latency.backend = backendLatency;
-  if (full !== undefined || failFsync !== undefined || corrupt !== undefined) flushPendingExit(slot);
+  if (full !== undefined || failFsync !== undefined || corrupt !== undefined)
+    flushPendingExit(slot);
   if (full !== undefined || failFsync !== undefined) {
     slot.disk = {
       ...slot.disk,

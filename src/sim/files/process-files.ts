@@ -127,7 +127,9 @@ export function performFileEffect(
   if (effect.request.type === 'snapshot-status' || effect.request.type === 'storage-version') {
     const asked = { ...effect.request, path: resolvePath(effect.request.path, cwd) };
     const status =
-      asked.type === 'snapshot-status' ? handleSnapshotStatus(core, asked) : handleStorageVersion(core, asked);
+      asked.type === 'snapshot-status'
+        ? handleSnapshotStatus(core, asked)
+        : handleStorageVersion(core, asked);
     client.between.push({
       process: process.name,
       event: { type: 'file', file: effect.file, answer: status },

@@ -95,7 +95,9 @@ describe('restoreDirectory', () => {
     });
     sim.submit({ type: 'kill', nodes: ['all'], powerLoss: false });
     advanceTo(sim, host, simTime(3_100_000));
-    expect(performFileRequest(core, { type: 'remove', path, recursive: true })).toEqual({ type: 'done' });
+    expect(performFileRequest(core, { type: 'remove', path, recursive: true })).toEqual({
+      type: 'done',
+    });
     const alone = { initialCluster: [{ name: 'etcd-1', peerUrls: ['http://127.0.0.1:2380'] }] };
     expect(restoreDirectory(core, request(1, { dataDir: 'r.etcd', ...alone }), HOME)).toMatchObject(
       { type: 'restored' },

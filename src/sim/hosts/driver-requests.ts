@@ -7,7 +7,7 @@ import type { SimTime } from '#base/brand.ts';
 import type { Serializable } from '#base/serializable.ts';
 import type { MemberResult } from '#sim/state/member-host.ts';
 import type { Condition } from '#sim/conditions/condition.ts';
-import type { ConditionQuery } from '#sim/conditions/answers.ts';
+import type { ConditionQuery } from '#sim/conditions/evaluate-on-sim.ts';
 import type { StepBatch, Simulator } from '#sim/simulator/simulator.ts';
 
 /** An action that the driver must perform. */

@@ -5,7 +5,7 @@
 
 import type { SimCommand } from '#terminal/sim-command.ts';
 import { settleLinks } from '#sim/network/sending.ts';
-import { formatFaultSettings } from '#sim/run/setting-text.ts';
+import { formatFaultSettings } from '#sim/run/format-settings.ts';
 import { resolveTargets, type Target } from '#sim/state/names.ts';
 import { ok, planError, type Plan } from '#sim/state/plan.ts';
 import { actorName, nowOf, type SimState } from '#sim/state/sim-state.ts';

@@ -88,7 +88,11 @@ function textAt(files: Files, path: string): TlsLoadResult<string> {
 }
 
 /** Loads a port's certificate. */
-function ownCertificate(files: Files, config: MemberConfig, kind: PortKind): TlsLoadResult<Certificate> {
+function ownCertificate(
+  files: Files,
+  config: MemberConfig,
+  kind: PortKind,
+): TlsLoadResult<Certificate> {
   const { cert, key, isAuto } = portFiles(config, kind);
   if (isAuto && cert === undefined) return { type: 'ok', value: autoCertificate(config, kind) };
   if (cert === undefined || key === undefined)
@@ -111,7 +115,11 @@ function trusted(files: Files, { authorities }: PortFiles): TlsLoadResult<readon
  * Returns the error from loading a port's TLS files, or undefined if they load or the port uses
  * plaintext.
  */
-export function portTlsError(files: Files, config: MemberConfig, kind: PortKind): string | undefined {
+export function portTlsError(
+  files: Files,
+  config: MemberConfig,
+  kind: PortKind,
+): string | undefined {
   const urls = kind === 'peer' ? config.listenPeerUrls : config.listenClientUrls;
   const port = portFiles(config, kind);
   if (!hasFiles(port) || !urls.some((url) => url.startsWith('https://'))) return undefined;
@@ -231,7 +239,11 @@ export function handshakeWithClient(
   const host = hostOf(endpoint);
   if (connection === 'plain')
     return isSecure
-      ? { type: 'refused', why: PLAIN_TO_TLS_PORT_FAILURE, complaint: connectionWarning(kind, call, '', NO_HANDSHAKE) }
+      ? {
+          type: 'refused',
+          why: PLAIN_TO_TLS_PORT_FAILURE,
+          complaint: connectionWarning(kind, call, '', NO_HANDSHAKE),
+        }
       : OK;
   if (!isSecure)
     return {

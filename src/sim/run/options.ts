@@ -47,7 +47,7 @@ export interface RunOptions {
   /**
    * The client port that the first member advertises inside the simulation (2379 by default, which
    * it always listens on too). Each further member's port is 100 higher. The host's ports are
-   * separate: see `sim/external-clients/places.ts`.
+   * separate: see `sim/external-clients/member-ports.ts`.
    */
   readonly clientPort?: number;
   /** One-way latency between members. */
@@ -212,10 +212,9 @@ export function defaultMemberAddresses(number: number, nodes: number): MemberAdd
 }
 
 /** The settings that differ between members. */
-type MemberBootstrapConfig = MemberAddresses & { readonly listenClientUrls?: readonly string[] } & Pick<
-    MemberConfig,
-    'initialCluster' | 'initialClusterToken' | 'initialClusterState'
-  >;
+type MemberBootstrapConfig = MemberAddresses & {
+  readonly listenClientUrls?: readonly string[];
+} & Pick<MemberConfig, 'initialCluster' | 'initialClusterToken' | 'initialClusterState'>;
 
 /** Returns the server settings from a run's options, or nothing if all are etcd's defaults. */
 function settingsOf({ enableV2, newerGateway }: RunOptions): Pick<MemberConfig, 'settings'> {
@@ -227,7 +226,11 @@ function settingsOf({ enableV2, newerGateway }: RunOptions): Pick<MemberConfig, 
 }
 
 /** Builds a member's configuration from the run's options, with the default data directory. */
-export function memberConfig(seed: number, options: RunOptions, place: MemberBootstrapConfig): MemberConfig {
+export function memberConfig(
+  seed: number,
+  options: RunOptions,
+  place: MemberBootstrapConfig,
+): MemberConfig {
   return {
     profile: options.profile,
     ...place,
@@ -272,7 +275,9 @@ export function customClientUrls(
  * defaults (name `default`, token `etcd-cluster`).
  */
 export function memberConfigs(seed: number, options: RunOptions): readonly MemberConfig[] {
-  const places = Array.from({ length: options.nodes }, (_, i) => defaultMemberAddresses(i + 1, options.nodes));
+  const places = Array.from({ length: options.nodes }, (_, i) =>
+    defaultMemberAddresses(i + 1, options.nodes),
+  );
   const initialCluster = places.map(({ name, peerUrls }) => ({ name, peerUrls }));
   const initialClusterToken = options.nodes === 1 ? 'etcd-cluster' : 'etcd-cluster-my';
   return places.map((place, i) =>

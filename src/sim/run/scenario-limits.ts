@@ -1,7 +1,7 @@
 /** The size limits of a scenario file, for the code that reads one and the code that writes one. */
 
 import { LINE_LENGTH_MAX } from '#terminal/text/lexer.ts';
-import { FILE_BYTES_MAX } from '#base/files/problem.ts';
+import { FILE_BYTES_MAX } from '#base/files/read-error.ts';
 import { fitsInFile } from '#base/files/size.ts';
 
 export const LINES_MAX = 100_000;

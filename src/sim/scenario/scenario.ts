@@ -439,7 +439,9 @@ class Scenario {
       if (wait.type === 'applied') this.#session.answer(ticket, true);
   }
 
-  *#signal(body: Extract<ScenarioBody, { readonly type: 'signal' }>): DriverGenerator<string | undefined> {
+  *#signal(
+    body: Extract<ScenarioBody, { readonly type: 'signal' }>,
+  ): DriverGenerator<string | undefined> {
     const sim = yield* this.sim();
     const known = this.#background.get(body.name);
     if (known === undefined || known.run.task.done || known.run.group.processes.size === 0) {

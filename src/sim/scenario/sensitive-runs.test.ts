@@ -4,7 +4,7 @@ import { sensitiveContent, SensitiveContent } from '#base/files/sensitive-conten
 import { utf8 } from '#base/bytes.ts';
 import { encodeExternalInput, type ExternalInput } from '#sim/external-clients/input.ts';
 import { EXTERNAL_PROGRAM } from '#sim/external-clients/program.ts';
-import { keysToScenario } from '#sim/scenario/copied-keys.ts';
+import { keysToScenario } from '#sim/scenario/keys-to-scenario.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 
@@ -98,7 +98,8 @@ describe('external clients', () => {
   function foundIn(input: ExternalInput) {
     const content = new SensitiveContent();
     content.add({ type: 'start', process: 'p', argv: [EXTERNAL_PROGRAM] });
-    for (const data of encodeExternalInput(input)) content.add({ type: 'stdin', process: 'p', data });
+    for (const data of encodeExternalInput(input))
+      content.add({ type: 'stdin', process: 'p', data });
     return content.found;
   }
 

@@ -8,7 +8,13 @@ import type { CertsSettings } from '#terminal/sim-command.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { fromUtf8, utf8 } from '#base/bytes.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
-import { encodeCertificatePem, isKeyBlock, decodeKeyBlock, encodeKeyPem, pemBlocks } from '#base/tls/certificate.ts';
+import {
+  encodeCertificatePem,
+  isKeyBlock,
+  decodeKeyBlock,
+  encodeKeyPem,
+  pemBlocks,
+} from '#base/tls/certificate.ts';
 import { readKeyPair } from '#base/tls/files.ts';
 import { issueCertificate, makeAuthority, type Identity } from '#base/tls/issue.ts';
 import { rfc3339 } from '#base/tls/verify.ts';
@@ -66,7 +72,10 @@ function* authorityAt(place: CertsContext, base: string): Task<Identity | undefi
   );
 }
 
-export function* makeCerts(settings: CertsSettings, place: CertsContext): Task<CertsResult, JobWait> {
+export function* makeCerts(
+  settings: CertsSettings,
+  place: CertsContext,
+): Task<CertsResult, JobWait> {
   const { names, authority: name, folder, hosts, days, isExpired } = settings;
   const { now, moment } = place;
   const at = (file: string): string =>

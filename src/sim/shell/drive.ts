@@ -56,7 +56,11 @@ export function* driveSession(
   return undefined;
 }
 
-function* checkWait(sim: Simulator, wait: JobWait, wasPlayed: boolean): DriverGenerator<WaitResult> {
+function* checkWait(
+  sim: Simulator,
+  wait: JobWait,
+  wasPlayed: boolean,
+): DriverGenerator<WaitResult> {
   const hasPassed = (at: number): boolean => {
     const next = sim.nextStepAt();
     return sim.now >= at && (next === undefined || next > at);
@@ -92,7 +96,11 @@ function* checkWait(sim: Simulator, wait: JobWait, wasPlayed: boolean): DriverGe
 }
 
 /** Runs one step, or advances time to the next wait deadline. */
-function* advance(session: ShellSession, sim: Simulator, limit: number): DriverGenerator<string | undefined> {
+function* advance(
+  session: ShellSession,
+  sim: Simulator,
+  limit: number,
+): DriverGenerator<string | undefined> {
   const waits = session.waits();
   const next = sim.nextStepAt();
   let until = Infinity;

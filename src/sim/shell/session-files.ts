@@ -26,7 +26,12 @@ import { isRunning } from '#sim/state/sim-state.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import { movableOwner } from '#sim/files/move-directory.ts';
 import { isRemovable, touchesMember } from '#sim/files/process-files.ts';
-import { readAllDataDirFiles, listDataDir, readDataDirFile, type DataDirLocation } from '#sim/shell/server/data-directory.ts';
+import {
+  readAllDataDirFiles,
+  listDataDir,
+  readDataDirFile,
+  type DataDirLocation,
+} from '#sim/shell/server/data-directory.ts';
 
 /** Maximum file data per command. */
 const PIECE_BYTES = 1024 * 1024;
@@ -38,14 +43,20 @@ const READ_ONLY_ERROR: FileResponse = {
 };
 
 /** Performs a file request. Paths must be absolute. */
-export function* sessionFile(sim: Simulator, request: PlainFileRequest): Task<FileResponse, JobWait> {
+export function* sessionFile(
+  sim: Simulator,
+  request: PlainFileRequest,
+): Task<FileResponse, JobWait> {
   const { core } = sim;
   if (request.type !== 'read' && request.type !== 'list') return yield* change(sim, request);
   const place = memberPath(core, request.path);
   const own = core.files.do(request);
   if (place === undefined) return withEntries(own, memberFoldersIn(core, request.path));
   if (request.type === 'read') return yield* readDataDirFile(place, place.within);
-  return withEntries(yield* listDataDir(place, place.within), own.type === 'names' ? own.entries : []);
+  return withEntries(
+    yield* listDataDir(place, place.within),
+    own.type === 'names' ? own.entries : [],
+  );
 }
 
 function withEntries(answer: FileResponse, more: readonly FolderEntry[]): FileResponse {

@@ -10,7 +10,12 @@ import { announceJobs, runText } from '#terminal/shell/interpret.ts';
 import { Jobs } from '#terminal/shell/jobs.ts';
 import { Pipe } from '#terminal/shell/pipe.ts';
 import { pipeStage } from '#terminal/shell/pipeline.ts';
-import { createState, fork, type SharedShellState, type ShellState } from '#terminal/shell/state.ts';
+import {
+  createState,
+  fork,
+  type SharedShellState,
+  type ShellState,
+} from '#terminal/shell/state.ts';
 import { BROKEN_PIPE, writeTo, type Sink, type Streams } from '#terminal/shell/streams.ts';
 import {
   Interrupted,
@@ -23,7 +28,7 @@ import {
 import { bytesOfText, EMPTY_BYTES, textOfBytes, type Bytes } from '#base/bytes.ts';
 import { simTime } from '#base/brand.ts';
 import type { Serializable } from '#base/serializable.ts';
-import { withMemberEndpoint } from '#sim/shell/at-node.ts';
+import { withMemberEndpoint } from '#sim/shell/member-prefix.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
 import { withAbsolutePaths } from '#sim/files/process-files.ts';
 import { playLine, type ReachabilityOutput } from '#sim/shell/play-line.ts';
@@ -389,7 +394,11 @@ export class ShellSession {
         chunk !== undefined;
         chunk = attached?.chunks.shift()
       )
-        yield* this.#forwardOutput(process, chunk.stderr ? streams.stderr : streams.stdout, chunk.data);
+        yield* this.#forwardOutput(
+          process,
+          chunk.stderr ? streams.stderr : streams.stdout,
+          chunk.data,
+        );
       hasSaid = true;
       const end = sim().core.exits.get(process);
       if (end !== undefined && (attached?.chunks.length ?? 0) === 0) return end.code;

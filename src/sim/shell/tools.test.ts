@@ -6,7 +6,7 @@
 import { describe, expect, it } from 'vitest';
 import { SHELL_COMMANDS, TOOLS } from '#terminal/shell/commands/command-table.ts';
 import { CONTAINER_COMMANDS } from '#terminal/shell/commands/containers.ts';
-import { STUB_COMMANDS } from '#terminal/shell/commands/explained.ts';
+import { STUB_COMMANDS } from '#terminal/shell/commands/stub-commands.ts';
 import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 
 const lab = new ShellFixture();

@@ -21,7 +21,7 @@ import { healAll, healNetwork } from '#sim/faults/heal.ts';
 import type { ClientActor } from '#sim/state/client.ts';
 import { changeClock } from '#sim/faults/clocks.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
-import { formatFaultSettings } from '#sim/run/setting-text.ts';
+import { formatFaultSettings } from '#sim/run/format-settings.ts';
 import { signalGroup } from '#sim/clients/child-process.ts';
 import { killClient, killProcess, startProcess, stepProcess } from '#sim/clients/process.ts';
 import { planFile } from '#sim/files/file-command.ts';

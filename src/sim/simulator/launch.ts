@@ -53,7 +53,8 @@ export function planLaunch(core: SimState, flags: LaunchFlags): Plan {
     core.slots.find((s) => s.directories.includes(directory)) ??
     core.slots.find((s) => s.name === flags.name);
   if (slot === undefined) {
-    if (core.slots.length >= MACHINES_MAX) return planError(`there are ${MACHINES_MAX} members already`);
+    if (core.slots.length >= MACHINES_MAX)
+      return planError(`there are ${MACHINES_MAX} members already`);
     return refusePorts(core, config, undefined) ?? planNewSimMember(core, config);
   }
   if (isRunning(slot))
@@ -335,7 +336,8 @@ function joiningConfig(
   const waiting = cluster?.members.filter((m) => m.name === '' && m.peerUrls.length > 0) ?? [];
   const number = Number(/^etcd-(\d)$/.exec(name)?.[1] ?? 0);
   const usual =
-    slot?.config.peerUrls ?? (number === 0 ? [] : defaultMemberAddresses(number, Math.max(2, number)).peerUrls);
+    slot?.config.peerUrls ??
+    (number === 0 ? [] : defaultMemberAddresses(number, Math.max(2, number)).peerUrls);
   const member =
     waiting.find((m) => m.peerUrls.some((url) => usual.includes(url))) ??
     (slot === undefined ? waiting[0] : undefined);

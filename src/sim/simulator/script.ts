@@ -3,9 +3,9 @@
  * and the current time. Running the file reproduces the trace.
  */
 
-import { formatCommandTime } from '#terminal/text/time-text.ts';
+import { formatCommandTime } from '#terminal/text/format-time.ts';
 import { formatScriptLine } from '#terminal/sim-command-line.ts';
-import { formatPlayNew } from '#sim/run/new-line.ts';
+import { formatPlayNew } from '#sim/run/format-play-new.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
 /** Returns the scenario text, omitting commands that a replay has not reached yet. */

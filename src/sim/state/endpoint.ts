@@ -37,7 +37,9 @@ export function listensAt(config: MemberConfig, endpoint: string): boolean {
   ];
   return (
     wanted !== undefined &&
-    urls.some((url) => normalizeEndpoint(url) === wanted && (!isSecure || url.startsWith('https://')))
+    urls.some(
+      (url) => normalizeEndpoint(url) === wanted && (!isSecure || url.startsWith('https://')),
+    )
   );
 }
 

@@ -228,7 +228,14 @@ export const sameLatency = (a: LatencyRange, b: LatencyRange): boolean =>
   a.minMicros === b.minMicros && a.maxMicros === b.maxMicros && a.spiky === b.spiky;
 
 /** Returns whether a link has its default settings. */
-export const isDefaultLink = ({ cut, latency, loss, duplicate, reorder, bandwidth }: Link): boolean =>
+export const isDefaultLink = ({
+  cut,
+  latency,
+  loss,
+  duplicate,
+  reorder,
+  bandwidth,
+}: Link): boolean =>
   !cut &&
   latency === undefined &&
   loss === 0 &&

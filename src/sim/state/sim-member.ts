@@ -41,7 +41,7 @@ export interface MemberClock {
   readonly rate: number;
   /**
    * Wall-clock error in µs. Ticks, leases and timeouts use a monotonic clock and are unaffected
-   * (see `#etcd/server/contract/time-of-day.ts`).
+   * (see `#etcd/server/contract/wall-clock.ts`).
    */
   readonly offset: number;
 }
@@ -228,7 +228,8 @@ export function directoryOf({ config }: SimMember): string {
 const DIRECTORIES = new WeakMap<MemberConfig, string>();
 
 /** Returns whether the current data directory is initialized. */
-export const isDataDirInitialized = (slot: SimMember): boolean => slot.begun.includes(directoryOf(slot));
+export const isDataDirInitialized = (slot: SimMember): boolean =>
+  slot.begun.includes(directoryOf(slot));
 
 /**
  * Returns whether a restart would succeed: the data exists, the disk is healthy, and the member was

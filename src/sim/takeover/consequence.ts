@@ -3,9 +3,14 @@
  * docs/checkers.md.
  */
 
-import type { ManualAction, Guarantee, DefaultDecisionReason, ManualPromptKind } from '#base/manual-action.ts';
+import type {
+  ManualAction,
+  Guarantee,
+  DefaultDecisionReason,
+  ManualPromptKind,
+} from '#base/manual-action.ts';
 import type { Message } from '#etcd/raft/message.ts';
-import type { DefaultAction } from '#sim/takeover/own-step.ts';
+import type { DefaultAction } from '#sim/takeover/default-action.ts';
 import type { MemberRaftState } from '#sim/takeover/question.ts';
 
 /**

@@ -22,7 +22,10 @@ export interface MemberRaftState {
 }
 
 /** Returns the kind of decision a message requires, or undefined if there is none. */
-export function decisionKindOf(message: Message, standing: MemberRaftState): ManualPromptKind | undefined {
+export function decisionKindOf(
+  message: Message,
+  standing: MemberRaftState,
+): ManualPromptKind | undefined {
   const { term, role, voters } = standing.status;
   switch (message.type) {
     case 'MsgVote':
@@ -53,7 +56,8 @@ export function decisionKindOf(message: Message, standing: MemberRaftState): Man
 }
 
 /** Returns whether the role is one that a member can step down from. */
-const canStepDown = (role: MemberStatus['role']): boolean => role === 'leader' || role === 'candidate';
+const canStepDown = (role: MemberStatus['role']): boolean =>
+  role === 'leader' || role === 'candidate';
 
 function ofVotes(message: MsgVoteResp, { role, term }: MemberStatus): ManualPromptKind | undefined {
   if (message.type === 'MsgPreVoteResp')
@@ -78,7 +82,10 @@ function ofLeader(
   return message.entries.length === 0 && (atEnd || message.index <= commit) ? undefined : 'append';
 }
 
-function ofAnswer(message: MsgAppResp, { status, raft }: MemberRaftState): ManualPromptKind | undefined {
+function ofAnswer(
+  message: MsgAppResp,
+  { status, raft }: MemberRaftState,
+): ManualPromptKind | undefined {
   const peer = raft.progress.find(({ id }) => id === message.from);
   if (peer === undefined) return undefined;
   if (message.reject) return message.index > peer.match ? 'refused' : undefined;

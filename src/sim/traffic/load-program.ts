@@ -253,10 +253,16 @@ function finish(
 }
 
 /** Returns the status of a request whose response was lost. A write may still have taken effect. */
-const statusOfLostResponse = (kind: LoadKind): LoadRequestStatus => (WRITES.has(kind) ? 'unknown' : 'failed');
+const statusOfLostResponse = (kind: LoadKind): LoadRequestStatus =>
+  WRITES.has(kind) ? 'unknown' : 'failed';
 const UNAVAILABLE = 14;
 
-function onCall(state: LoadState, call: InFlightRequest, event: CallEvent, now: number): ProgramStep {
+function onCall(
+  state: LoadState,
+  call: InFlightRequest,
+  event: CallEvent,
+  now: number,
+): ProgramStep {
   switch (event.type) {
     case 'message':
       return call.kind === 'watch'
@@ -302,7 +308,13 @@ export const loadProgram: Program = {
           return state.sending ? send(state, now) : { state: plain, effects: [] };
         const call = state.underWay.find((one) => one.call === event.timer - TIMEOUTS_FROM);
         if (call === undefined) return { state: plain, effects: [] };
-        const { state: after, effects } = finish(state, call, statusOfLostResponse(call.kind), now, true);
+        const { state: after, effects } = finish(
+          state,
+          call,
+          statusOfLostResponse(call.kind),
+          now,
+          true,
+        );
         return { state: after, effects: [...effects, { type: 'cancel', call: call.call }] };
       }
       case 'signal':

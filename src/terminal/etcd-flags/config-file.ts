@@ -3,7 +3,7 @@
 import { parse, YAMLParseError } from 'yaml';
 
 import { parseDuration } from '#terminal/text/duration.ts';
-import { formatFileReadError } from '#base/files/problem.ts';
+import { formatFileReadError } from '#base/files/read-error.ts';
 import { decodeText } from '#base/files/text.ts';
 import { isYamlTooDeep } from '#base/files/yaml-depth.ts';
 import type { Bytes } from '#base/bytes.ts';
@@ -45,7 +45,10 @@ export function readConfigFile(file: Bytes, profile: string): ConfigFile {
   if (content === null || content === undefined)
     return { values: new Map(), unknown: [], tolerated: [], misplaced: [] };
   if (typeof content !== 'object' || Array.isArray(content))
-    throw new ServerStartError('verify', mismatch(typeOf(content), 'value of type embed.configYAML'));
+    throw new ServerStartError(
+      'verify',
+      mismatch(typeOf(content), 'value of type embed.configYAML'),
+    );
   const values = new Map<string, string>();
   const unknown: string[] = [];
   const tolerated: string[] = [];
@@ -58,7 +61,8 @@ export function readConfigFile(file: Bytes, profile: string): ConfigFile {
     else if (value !== null && value !== '') {
       const field = { key, kind, profile };
       values.set(key, LISTS.has(key) ? [value].flat().map(String).join(',') : textOf(field, value));
-      const isSpelled = kind === 'duration' && typeof value === 'string' && !isAtLeastVersion(profile, '3.6');
+      const isSpelled =
+        kind === 'duration' && typeof value === 'string' && !isAtLeastVersion(profile, '3.6');
       if (isSpelled || (LISTS.has(key) && !Array.isArray(value)))
         tolerated.push(mismatch(typeOf(value), goField(field)));
     }

@@ -23,7 +23,10 @@ function checkTls(values: FlagValues): void {
       `unexpected TLS version ${goQuote(unknown)} (must be one of: TLS1.2, TLS1.3)`,
     );
   if (max !== '' && min > max)
-    throw new ServerStartError('verify', `min version (${min}) is greater than max version (${max})`);
+    throw new ServerStartError(
+      'verify',
+      `min version (${min}) is greater than max version (${max})`,
+    );
   if (min === 'TLS1.3' && ciphers !== '')
     throw new ServerStartError(
       'verify',

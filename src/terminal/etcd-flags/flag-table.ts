@@ -197,9 +197,12 @@ const NOOP_FLAGS_3_6: ReadonlyMap<string, FlagKind> = new Map([
 ]);
 
 const LATEST: ReadonlyMap<string, FlagKind> = new Map([
-  ...[...SUPPORTED_FLAGS, ...NOOP_FLAGS].filter(([name]) => !REMOVED.has(name) && !ONLY_34.includes(name)),
+  ...[...SUPPORTED_FLAGS, ...NOOP_FLAGS].filter(
+    ([name]) => !REMOVED.has(name) && !ONLY_34.includes(name),
+  ),
   ...FLAGS_RENAMED_IN_3_6.flatMap((name): readonly (readonly [string, FlagKind])[] => {
-    const kind = SUPPORTED_FLAGS.get(`experimental-${name}`) ?? NOOP_FLAGS.get(`experimental-${name}`);
+    const kind =
+      SUPPORTED_FLAGS.get(`experimental-${name}`) ?? NOOP_FLAGS.get(`experimental-${name}`);
     return kind === undefined ? [] : [[name, kind]];
   }),
   ...SUPPORTED_FLAGS_3_6,

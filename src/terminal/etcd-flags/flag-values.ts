@@ -81,7 +81,8 @@ export function readCommandLine(args: readonly string[], profile: string): Parse
     if (kind === undefined)
       throw new ServerStartError('usage', `flag provided but not defined: -${name}`);
     const value = glued ?? (kind === 'bool' || kind === 'ignored' ? 'true' : args[i++]);
-    if (value === undefined) throw new ServerStartError('usage', `flag needs an argument: -${name}`);
+    if (value === undefined)
+      throw new ServerStartError('usage', `flag needs an argument: -${name}`);
     const problem = flagValueError(name, value, profile);
     if (problem !== undefined) {
       const what = kind === 'bool' ? 'invalid boolean value' : 'invalid value';

@@ -1,7 +1,12 @@
 /** Output of `etcd --help`. */
 
 import { isAtLeastVersion } from '#base/etcd-version.ts';
-import { flagNames, isNoopFlag, flagKindOf, type FlagKind } from '#terminal/etcd-flags/flag-table.ts';
+import {
+  flagNames,
+  isNoopFlag,
+  flagKindOf,
+  type FlagKind,
+} from '#terminal/etcd-flags/flag-table.ts';
 
 /** Printed to stderr when the command line cannot be parsed. */
 export const USAGE = `Usage:

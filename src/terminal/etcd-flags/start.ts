@@ -170,7 +170,11 @@ export const loadingLine = (path: string): ServerLine => ({
  * Prepares a start from a configuration file.
  * @throws ServerStartError
  */
-export function startFromFile(path: string, file: Bytes, { cwd, profile }: CommandContext): ServerStart {
+export function startFromFile(
+  path: string,
+  file: Bytes,
+  { cwd, profile }: CommandContext,
+): ServerStart {
   const { values, unknown, tolerated, misplaced } = readConfigFile(file, profile);
   const notes = tolerated.map(toleratedNote);
   if (misplaced.length > 0)

@@ -68,7 +68,8 @@ function* tryAuthRequest(
   request: V2Request,
 ): Generator<IoRequest, AuthRequestResult, IoResult> {
   const result = yield* send(ctx, client, request);
-  if (!result.ok) return { ok: false, text: formatV2Failure(result.failure), client: result.client };
+  if (!result.ok)
+    return { ok: false, text: formatV2Failure(result.failure), client: result.client };
   const { response } = result;
   const text = fromUtf8(response.body);
   const json = parseJson(text);

@@ -174,7 +174,9 @@ export function* exchange(
     ...(ctx.start.hasTls === true
       ? {
           connection:
-            endpoint.scheme === 'https' ? (options.offer ?? defaultTlsConfig(ctx)) : ('plain' as const),
+            endpoint.scheme === 'https'
+              ? (options.offer ?? defaultTlsConfig(ctx))
+              : ('plain' as const),
         }
       : {}),
   });

@@ -159,7 +159,12 @@ function* remove(ctx: ScriptContext): Script {
   if (!membersOf(members.response).some((m) => m.id === id))
     return stop(1, `Couldn't find a member in the cluster with an ID of ${id}.\n`);
   const target = `/v2/members/${encodeUriBytes(id)}`;
-  const removed = yield* requestMembers(ctx, members.client, { method: 'DELETE', target }, [204, 410]);
+  const removed = yield* requestMembers(
+    ctx,
+    members.client,
+    { method: 'DELETE', target },
+    [204, 410],
+  );
   if (!removed.ok)
     return stop(
       1,

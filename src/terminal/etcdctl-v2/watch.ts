@@ -3,7 +3,7 @@
  * starting at the index after the last event.
  */
 
-import { childError } from '#terminal/etcdctl/connection/child-end.ts';
+import { childError } from '#terminal/etcdctl/connection/child-error.ts';
 import type { Serializable } from '#base/serializable.ts';
 import {
   enterPhase,

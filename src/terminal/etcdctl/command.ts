@@ -111,10 +111,7 @@ export function resolve(
   if (parsed.help || command.run === undefined) return { type: 'help', path, stderr: '', code: 0 };
   const [extra] = parsed.args;
   if (command.takesNone === true && extra !== undefined)
-    return flagError(
-      path,
-      `unknown command "${extra}" for "${[root.name, ...path].join(' ')}"`,
-    );
+    return flagError(path, `unknown command "${extra}" for "${[root.name, ...path].join(' ')}"`);
   const missing = command.flags.filter(
     ({ name, isRequired }) => isRequired === true && !parsed.changed.includes(name),
   );

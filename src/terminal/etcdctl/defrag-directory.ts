@@ -2,7 +2,7 @@
  * Offline defragmentation: `etcdutl defrag --data-dir` and, up to 3.5, `etcdctl defrag --data-dir`.
  */
 
-import { requestFile } from '#terminal/etcdctl/file-ask.ts';
+import { requestFile } from '#terminal/etcdctl/file-request.ts';
 import type { FlagSpec } from '#terminal/etcdctl/flags.ts';
 import {
   exit,

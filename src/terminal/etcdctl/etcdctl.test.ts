@@ -27,7 +27,12 @@ import {
   WatchService,
 } from '#etcd/api/rpc.ts';
 import { etcdctl } from '#terminal/etcdctl-program.ts';
-import { ok, ScriptedRun, type ScriptedResponse, type Handler } from '#terminal/testing/scripted-server.ts';
+import {
+  ok,
+  ScriptedRun,
+  type ScriptedResponse,
+  type Handler,
+} from '#terminal/testing/scripted-server.ts';
 
 const header = {
   clusterId: 14841639068965178418n,

@@ -9,7 +9,7 @@ import { bytesOfText, concatBytes, EMPTY_BYTES } from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
 import type { ProgramEffect, ProgramEvent, ProgramStep } from '#terminal/program.ts';
 import type { Phase } from '#terminal/etcdctl/command.ts';
-import { takeIoResult } from '#terminal/etcdctl/connection/take-answer.ts';
+import { takeIoResult } from '#terminal/etcdctl/connection/take-io-result.ts';
 import type {
   Launch,
   LoginContext,

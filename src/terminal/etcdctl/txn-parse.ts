@@ -110,7 +110,8 @@ const OPERATIONS: ReadonlyMap<
     'del',
     {
       use: 'del [options] <key> [range_end]',
-      flags: (profile) => (isAtLeastVersion(profile, '3.6') ? [...DEL_FLAGS, DEL_RANGE_FLAG] : DEL_FLAGS),
+      flags: (profile) =>
+        isAtLeastVersion(profile, '3.6') ? [...DEL_FLAGS, DEL_RANGE_FLAG] : DEL_FLAGS,
     },
   ],
 ]);

@@ -1,7 +1,7 @@
 /** `etcdutl migrate` (3.6 and later), which changes a data directory's storage version. */
 
 import type { Command } from '#terminal/etcdctl/command.ts';
-import { requestFile } from '#terminal/etcdctl/file-ask.ts';
+import { requestFile } from '#terminal/etcdctl/file-request.ts';
 import type { FlagSpec } from '#terminal/etcdctl/flags.ts';
 import { logLine } from '#terminal/etcdctl/output/console-log.ts';
 import {

@@ -44,7 +44,8 @@ const GLOBAL_FLAGS: readonly FlagSpec[] = [
 ];
 
 /** Returns the etcdutl release for a profile. A 3.4 cluster uses the earliest one, 3.5. */
-const utilityOf = (profile: string): Release => releaseOf(isAtLeastVersion(profile, '3.5') ? profile : '3.5');
+const utilityOf = (profile: string): Release =>
+  releaseOf(isAtLeastVersion(profile, '3.5') ? profile : '3.5');
 
 function* version(ctx: ScriptContext): Script {
   const { version: number, api } = utilityOf(ctx.start.profile);
@@ -147,7 +148,11 @@ const treeOf = (profile: EtcdVersion): Command => ({
   ],
 });
 
-const TREES: CommandTreesByRelease = { '3.4.23': treeOf('3.4.23'), '3.5': treeOf('3.5'), '3.6': treeOf('3.6') };
+const TREES: CommandTreesByRelease = {
+  '3.4.23': treeOf('3.4.23'),
+  '3.5': treeOf('3.5'),
+  '3.6': treeOf('3.6'),
+};
 const PHASES = { older: collectPhases(TREES['3.5']), newest: collectPhases(TREES['3.6']) };
 const phasesOf = (profile: string): ReadonlyMap<string, Phase> =>
   isAtLeastVersion(profile, '3.6') ? PHASES.newest : PHASES.older;

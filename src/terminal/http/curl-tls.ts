@@ -46,7 +46,11 @@ export type TlsConfigResult =
 export function curlTlsConfig(options: CertificateOptions, files: CurlFiles): TlsConfigResult {
   const { insecure: isTrusting } = options;
   const [cacert, cert, key = cert] = ROLES.map((role) => pathOf(options, role));
-  const error = (code: number, message: string): TlsConfigResult => ({ type: 'error', code, message });
+  const error = (code: number, message: string): TlsConfigResult => ({
+    type: 'error',
+    code,
+    message,
+  });
   const authorities = readAuthorities(files.cacert ?? '');
   if (cacert !== undefined && (authorities.type === 'error' || authorities.value.length === 0))
     return error(77, `error setting certificate file: ${cacert}`);

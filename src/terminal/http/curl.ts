@@ -271,7 +271,9 @@ function onEvent(plain: Serializable, event: ProgramEvent, now: number): Program
       return step({ ...state, input: concatBytes([state.input, event.data]) }, []);
     case 'stdin-end':
       if (state.awaited > 0) return step({ ...state, inputEnded: true }, []);
-      return state.options.dataFromInput && state.call === 0 ? startTransfer(state, now) : step(state, []);
+      return state.options.dataFromInput && state.call === 0
+        ? startTransfer(state, now)
+        : step(state, []);
     case 'signal':
       return step(state, [
         ...(state.unsaid === '' ? [] : [err(state.unsaid)]),
@@ -474,7 +476,8 @@ function written(state: CurlState, answer: FileResponse): ProgramStep {
 /** The `curl` program. */
 export const curl: Program = {
   start,
-  step: (state, event, now) => bufferPipeOutput(proceed(saveToOutputFile(onEvent(state, event, now), event), now), event),
+  step: (state, event, now) =>
+    bufferPipeOutput(proceed(saveToOutputFile(onEvent(state, event, now), event), now), event),
   reads: (plain) => {
     const state = plain as CurlState | null; // This is the state that this program returned.
     return state !== null && state.options.dataFromInput && state.call === 0;

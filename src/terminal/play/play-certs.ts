@@ -9,7 +9,7 @@ import {
   type FlagKind,
   type PlayArgs,
 } from '#terminal/play/play-flags.ts';
-import type { LineSyntaxError } from '#terminal/text/syntax-problem.ts';
+import type { LineSyntaxError } from '#terminal/text/syntax-error.ts';
 import type { PlayCommand } from '#terminal/sim-command.ts';
 
 export const CERTS_FLAGS: Readonly<Record<string, FlagKind>> = {

@@ -1,10 +1,15 @@
 /** Parses `play` commands, which act on the simulator or on the session that drives it. */
 
 import { goQuote } from '#base/text/go-quote.ts';
-import { DEFAULT_PROFILE, isAtLeastVersion, PROFILE_CHOICES_TEXT, profileOf } from '#base/etcd-version.ts';
+import {
+  DEFAULT_PROFILE,
+  isAtLeastVersion,
+  PROFILE_CHOICES_TEXT,
+  profileOf,
+} from '#base/etcd-version.ts';
 import { parseMicros } from '#terminal/text/duration.ts';
 import type { Word } from '#terminal/text/lexer.ts';
-import type { LineSyntaxError } from '#terminal/text/syntax-problem.ts';
+import type { LineSyntaxError } from '#terminal/text/syntax-error.ts';
 import {
   omitUndefined,
   flagBoolean,
@@ -149,7 +154,10 @@ function readNew(split: PlayArgs, head: Word): PlayResult {
   const profile = flagText(flags, 'profile');
   if (profile !== undefined && profileOf(profile) === undefined)
     return problem(`--profile: ${PROFILE_CHOICES_TEXT}, not ${goQuote(profile)}`, head.column);
-  if (flagBoolean(flags, 'enable-v2') === true && isAtLeastVersion(profile ?? DEFAULT_PROFILE, '3.6'))
+  if (
+    flagBoolean(flags, 'enable-v2') === true &&
+    isAtLeastVersion(profile ?? DEFAULT_PROFILE, '3.6')
+  )
     return problem(
       '--enable-v2: etcd 3.6 has no v2 API any more; 3.5 has it (--profile 3.5)',
       head.column,

@@ -7,7 +7,7 @@ import { DECISIONS, takesIndex } from '#base/manual-action.ts';
 import { goQuote } from '#base/text/go-quote.ts';
 import { PROFILE_CHOICES_TEXT, profileOf, profileOfVersion } from '#base/etcd-version.ts';
 import type { Word } from '#terminal/text/lexer.ts';
-import type { LineSyntaxError } from '#terminal/text/syntax-problem.ts';
+import type { LineSyntaxError } from '#terminal/text/syntax-error.ts';
 import {
   omitUndefined,
   flagBoolean,
@@ -164,11 +164,7 @@ function readHeal({ words, flags }: PlayArgs): FaultResult {
   return sim(flagBoolean(flags, 'all') === true ? { type: 'heal', all: true } : { type: 'heal' });
 }
 
-function readPartition(
-  split: PlayArgs,
-  head: Word,
-  context: PlayContext | undefined,
-): FaultResult {
+function readPartition(split: PlayArgs, head: Word, context: PlayContext | undefined): FaultResult {
   const sides: (readonly NodeRef[])[] = [];
   let side: Word[] = [];
   for (const word of [...split.words, undefined]) {

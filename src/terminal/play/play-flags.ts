@@ -5,7 +5,7 @@
 
 import { parseJump, parseLatency, parseMicros } from '#terminal/text/duration.ts';
 import type { Word } from '#terminal/text/lexer.ts';
-import type { LineSyntaxError } from '#terminal/text/syntax-problem.ts';
+import type { LineSyntaxError } from '#terminal/text/syntax-error.ts';
 import type { LatencyRange } from '#terminal/sim-command.ts';
 
 /**

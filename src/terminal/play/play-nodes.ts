@@ -5,7 +5,7 @@
 
 import { goQuote } from '#base/text/go-quote.ts';
 import type { Word } from '#terminal/text/lexer.ts';
-import type { LineSyntaxError } from '#terminal/text/syntax-problem.ts';
+import type { LineSyntaxError } from '#terminal/text/syntax-error.ts';
 import type { NodeRef } from '#terminal/sim-command.ts';
 
 /** Names known in the run when a line is parsed. Without a context, names are not validated. */

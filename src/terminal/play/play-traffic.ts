@@ -2,7 +2,7 @@
 
 import { goQuote } from '#base/text/go-quote.ts';
 import type { Word } from '#terminal/text/lexer.ts';
-import type { LineSyntaxError } from '#terminal/text/syntax-problem.ts';
+import type { LineSyntaxError } from '#terminal/text/syntax-error.ts';
 import { LOAD_DEFAULTS, LOAD_KINDS, LOAD_LIMITS, parseMix } from '#terminal/load-settings.ts';
 import { flagNumber, flagText, type FlagKind, type PlayArgs } from '#terminal/play/play-flags.ts';
 import type { PlayCommand } from '#terminal/sim-command.ts';

@@ -82,12 +82,16 @@ export class PredicateCursor {
    * Parses a comparison with an integer.
    * @param what The quantity's name, for error messages.
    */
-  compared(what: string): CursorResult<{ readonly comparison: Comparison; readonly value: number }> {
+  compared(
+    what: string,
+  ): CursorResult<{ readonly comparison: Comparison; readonly value: number }> {
     return this.#compared(what, /^\d{1,15}$/, 'a whole number');
   }
 
   /** Parses a comparison with a decimal number. */
-  comparedDecimal(what: string): CursorResult<{ readonly comparison: Comparison; readonly value: number }> {
+  comparedDecimal(
+    what: string,
+  ): CursorResult<{ readonly comparison: Comparison; readonly value: number }> {
     return this.#compared(what, /^\d{1,15}(?:\.\d{1,9})?$/, 'a number');
   }
 

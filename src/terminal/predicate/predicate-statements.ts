@@ -139,7 +139,9 @@ function readVote(cursor: PredicateCursor): StatementResult {
   if (changing !== undefined) return changing;
   const equal = cursor.equality();
   if (equal === undefined) return cursor.problem('vote needs = or != and a member, or none');
-  const node: CursorResult<string> = cursor.accept('none') ? { type: 'ok', value: 'none' } : cursor.node();
+  const node: CursorResult<string> = cursor.accept('none')
+    ? { type: 'ok', value: 'none' }
+    : cursor.node();
   return node.type === 'error'
     ? node
     : scoped(cursor, (scope) => ({ type: 'vote', node: node.value, equal, scope }));

@@ -15,7 +15,7 @@ import type {
 } from 'unbash';
 import { handlePendingSignals } from '#terminal/shell/commands/traps.ts';
 import type { Word } from '#terminal/text/lexer.ts';
-import type { LineSyntaxError } from '#terminal/text/syntax-problem.ts';
+import type { LineSyntaxError } from '#terminal/text/syntax-error.ts';
 import type { ShellHost } from '#terminal/shell/host.ts';
 import { playWords } from '#terminal/shell/play-words.ts';
 import { formatJob, JOBS_MAX } from '#terminal/shell/jobs.ts';
@@ -27,11 +27,15 @@ import {
   lookUpParameter,
 } from '#terminal/shell/words/expand.ts';
 import { printError, type ExecContext, print } from '#terminal/shell/exec-context.ts';
-import { BreakLoop, ExitShell, ReturnFunction } from '#terminal/shell/leave.ts';
+import { BreakLoop, ExitShell, ReturnFunction } from '#terminal/shell/control-flow.ts';
 import { matchesPattern, patternFlags } from '#terminal/shell/words/pattern.ts';
 import { Pipe } from '#terminal/shell/pipe.ts';
 import { loop, select } from '#terminal/shell/loop.ts';
-import { reportCommandError, runGuarded, subshellWithTrap } from '#terminal/shell/problem.ts';
+import {
+  reportCommandError,
+  runGuarded,
+  subshellWithTrap,
+} from '#terminal/shell/error-handling.ts';
 import { pipeStage, runPiped } from '#terminal/shell/pipeline.ts';
 import { openRedirects } from '#terminal/shell/redirect.ts';
 import { runSimple } from '#terminal/shell/simple.ts';
@@ -463,7 +467,8 @@ function* callFunction<W>(
   try {
     const code = yield* withDepthLimit(frame, () => runBody(found, frame));
     const onReturn = state.traps.get('RETURN');
-    if (onReturn !== undefined) yield* withDepthLimit(frame, () => runScriptText(onReturn, frame, 'trap'));
+    if (onReturn !== undefined)
+      yield* withDepthLimit(frame, () => runScriptText(onReturn, frame, 'trap'));
     return code;
   } finally {
     if (outerTrap !== undefined) state.traps.set('RETURN', outerTrap);

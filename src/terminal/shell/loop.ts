@@ -4,7 +4,7 @@
  */
 
 import { printError, print, type ExecContext } from '#terminal/shell/exec-context.ts';
-import { BreakLoop } from '#terminal/shell/leave.ts';
+import { BreakLoop } from '#terminal/shell/control-flow.ts';
 import { setVariable, variable } from '#terminal/shell/state.ts';
 import { readLine } from '#terminal/shell/streams.ts';
 import { Interrupted, type Task } from '#terminal/shell/task.ts';

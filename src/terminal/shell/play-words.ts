@@ -4,7 +4,7 @@
  */
 
 import { lex, type VariableLookup, type Word } from '#terminal/text/lexer.ts';
-import type { LineSyntaxError } from '#terminal/text/syntax-problem.ts';
+import type { LineSyntaxError } from '#terminal/text/syntax-error.ts';
 
 const SEPARATORS = new Set([';', '&&', '||', '|', '&']);
 

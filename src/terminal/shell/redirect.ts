@@ -11,7 +11,7 @@ import { tryOpenTcp, specialFile } from '#terminal/shell/special-files.ts';
 import { writeTo, type OpenFile, type Sink, type Streams } from '#terminal/shell/streams.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { bytesOfText, EMPTY_BYTES } from '#base/bytes.ts';
-import { capitalizeError } from '#terminal/shell/words/file-words.ts';
+import { capitalizeError } from '#terminal/shell/words/capitalize-error.ts';
 import { setVariable, variable } from '#terminal/shell/state.ts';
 
 export interface OpenedRedirects<W> {
@@ -261,7 +261,8 @@ export function* openFile<W>(
       type: 'list',
       path: resolvePath('..', path),
     });
-    if (above.type === 'error') throw new CommandError(`${name}: ${capitalizeError(above.message)}`);
+    if (above.type === 'error')
+      throw new CommandError(`${name}: ${capitalizeError(above.message)}`);
   }
   const isEmpty = isThere && (answer.entries[0]?.bytes ?? 0) === 0;
   return { path, name, exists: isThere, fresh: !(isThere && (append || isEmpty)) };
@@ -280,5 +281,6 @@ export function* createOrTruncate<W>(file: OpenFile, frame: ExecContext<W>): Tas
     data: EMPTY_BYTES,
     append: false,
   });
-  if (answer.type === 'error') throw new CommandError(`${file.name}: ${capitalizeError(answer.message)}`);
+  if (answer.type === 'error')
+    throw new CommandError(`${file.name}: ${capitalizeError(answer.message)}`);
 }

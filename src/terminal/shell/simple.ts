@@ -10,13 +10,18 @@ import { HelpRequested } from '#terminal/shell/commands/options.ts';
 import { setOptions } from '#terminal/shell/commands/set-options.ts';
 import { runScript } from '#terminal/shell/commands/traps.ts';
 import { isRedirection } from '#terminal/shell/play-words.ts';
-import { assign, expandAssignmentValue, DECLARATION_COMMANDS, declareArrays } from '#terminal/shell/words/assign.ts';
+import {
+  assign,
+  expandAssignmentValue,
+  DECLARATION_COMMANDS,
+  declareArrays,
+} from '#terminal/shell/words/assign.ts';
 import { lex } from '#terminal/text/lexer.ts';
 import { resolvePath } from '#terminal/file-request.ts';
 import { findCommand, TOOLS } from '#terminal/shell/commands/command-table.ts';
 import { expandOne, expandWords, lookUpParameter } from '#terminal/shell/words/expand.ts';
 import { printError, print, type ExecContext } from '#terminal/shell/exec-context.ts';
-import { reportCommandError } from '#terminal/shell/problem.ts';
+import { reportCommandError } from '#terminal/shell/error-handling.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { openRedirects } from '#terminal/shell/redirect.ts';
 import {
@@ -68,7 +73,8 @@ export function* runSimple<W>(
   for (const part of command.prefix) {
     if (part.type !== 'Assignment') continue;
     if (argv.length === 0) yield* assign(part, frame);
-    else env[part.name] = yield* withVariables(frame, env, () => expandAssignmentValue(part, frame));
+    else
+      env[part.name] = yield* withVariables(frame, env, () => expandAssignmentValue(part, frame));
   }
   const opened = yield* openRedirects(command.redirects, frame, argv[0]);
   let isLasting = false;

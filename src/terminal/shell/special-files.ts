@@ -1,6 +1,6 @@
 /** Special files: devices, named stdin and process substitutions. */
 
-import { isDevice, openDevice } from '#terminal/shell/words/chance.ts';
+import { isDevice, openDevice } from '#terminal/shell/words/random.ts';
 import type { ExecContext } from '#terminal/shell/exec-context.ts';
 import { Pipe } from '#terminal/shell/pipe.ts';
 import { CommandError } from '#terminal/shell/command-error.ts';

@@ -403,4 +403,5 @@ export const loginEnvironment = <W>(state: ShellState<W>): Readonly<Record<strin
   );
 
 /** Returns the exit code for an unset variable error, which is different under `sh -c`. */
-export const unsetVariableExitCode = <W>({ options }: ShellState<W>): number => (options.has('c') ? 127 : 1);
+export const unsetVariableExitCode = <W>({ options }: ShellState<W>): number =>
+  options.has('c') ? 127 : 1;

@@ -20,7 +20,10 @@ export type ScriptedResponse =
 /** Receives the endpoint, method path and request body. Called once per message on streams. */
 export type Handler = (endpoint: string, method: string, body: Bytes) => ScriptedResponse;
 
-export const ok = <T>(method: Pick<Method<unknown, T>, 'response'>, value: T): ScriptedResponse => ({
+export const ok = <T>(
+  method: Pick<Method<unknown, T>, 'response'>,
+  value: T,
+): ScriptedResponse => ({
   type: 'ok',
   body: method.response.encode(value).finish(),
 });

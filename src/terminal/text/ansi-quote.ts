@@ -1,6 +1,6 @@
 /** Bash's `$'…'` quoting. Bytes that are not valid UTF-8 are represented as in `textOfBytes`. */
 
-import type { LineSyntaxError } from '#terminal/text/syntax-problem.ts';
+import type { LineSyntaxError } from '#terminal/text/syntax-error.ts';
 import { textOfBytes } from '#base/bytes.ts';
 
 /** The value of a quoted part of a word. `end` is the index after it. */

@@ -11,7 +11,7 @@
  */
 
 import { readAnsiQuoted, type QuotedPart } from '#terminal/text/ansi-quote.ts';
-import type { LineSyntaxError } from '#terminal/text/syntax-problem.ts';
+import type { LineSyntaxError } from '#terminal/text/syntax-error.ts';
 
 /** A word. Columns are 1-based and counted in UTF-16 code units. */
 export interface Word {
@@ -30,7 +30,9 @@ export interface Operator {
 
 export type Token = Word | Operator;
 
-export type LexResult = { readonly type: 'ok'; readonly tokens: readonly Token[] } | LineSyntaxError;
+export type LexResult =
+  | { readonly type: 'ok'; readonly tokens: readonly Token[] }
+  | LineSyntaxError;
 
 /**
  * Returns the value of `$NAME`, where undefined expands to an empty string. Without a lookup, `$`
@@ -112,7 +114,11 @@ function readSingleQuoted(line: string, start: number): QuotedPart {
   return { type: 'piece', text: line.slice(start + 1, end), end: end + 1 };
 }
 
-function readDoubleQuoted(line: string, start: number, lookup: VariableLookup | undefined): QuotedPart {
+function readDoubleQuoted(
+  line: string,
+  start: number,
+  lookup: VariableLookup | undefined,
+): QuotedPart {
   let text = '';
   let at = start + 1;
   while (at < line.length) {

@@ -5,7 +5,7 @@ import { languageFor, readPreferences } from '#web/store/saved/preferences.ts';
 import { FailureMessage } from '#web/shared/components/ErrorBoundary.tsx';
 import { messagesFor } from '#web/shared/hooks/playground-context.ts';
 import { engine } from '#web/app/engine.ts';
-import { PREFERS_DARK } from '#web/app/follow-page.ts';
+import { PREFERS_DARK } from '#web/app/sync-document.ts';
 import { localPreferences } from '#web/app/local-preferences.ts';
 import { showPlayground } from '#web/app/show-playground.tsx';
 import '#web/app/styles.ts';
@@ -41,7 +41,7 @@ function main(): void {
   const attached = parameters.get('attached');
   if (attached !== null) {
     engine.close();
-    void import('#web/app/attached.tsx').then(
+    void import('#web/app/remote-page.tsx').then(
       ({ showRemoteCluster }) => showRemoteCluster(root, attached),
       () => showLoadFailure(root),
     );

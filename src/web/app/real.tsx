@@ -4,12 +4,12 @@
  */
 
 import { readEndpoints } from '#runtime/remote/endpoints.ts';
-import { handleRemoteQuery, type RemotePageQuery } from '#runtime/remote/answer.ts';
-import { RemoteClusterReader } from '#runtime/remote/real-cluster.ts';
+import { handleRemoteQuery, type RemotePageQuery } from '#runtime/remote/handle-query.ts';
+import { RemoteClusterReader } from '#runtime/remote/remote-cluster.ts';
 import { DirectPage } from '#web/features/remote/DirectPage.tsx';
 import type { AttachResponse, AttachQuery } from '#protocol/remote.ts';
-import { fetchFromGateway } from '#web/app/ask-directly.ts';
-import { openRemotePage } from '#web/app/attached.tsx';
+import { fetchFromGateway } from '#web/app/fetch-from-gateway.ts';
+import { openRemotePage } from '#web/app/remote-page.tsx';
 import '#web/app/styles.ts';
 
 const HOME = './';

@@ -9,21 +9,21 @@ import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
 import { createFrameTicker, reducedMotion } from '#web/shared/hooks/frame-ticker.ts';
 import { PlaygroundContext } from '#web/shared/hooks/playground-context.ts';
 import { findDecision } from '#runtime/browser/jobs/find-decision.ts';
-import { checkHistoryInWorker } from '#runtime/browser/jobs/judge-history.ts';
+import { checkHistoryInWorker } from '#runtime/browser/jobs/check-history.ts';
 import { readIncident } from '#runtime/browser/jobs/read-incident.ts';
 import { readSnapshot } from '#runtime/browser/jobs/read-snapshot.ts';
-import { checkSketch } from '#runtime/browser/jobs/judge-drawing.ts';
+import { checkSketch } from '#runtime/browser/jobs/check-sketch.ts';
 import { openController } from '#runtime/browser/open-controller.ts';
 import { attachCluster } from '#web/app/attach-cluster.ts';
-import { startFromCopy } from '#web/app/copy-of-cluster.ts';
+import { startFromCopy } from '#web/app/cluster-copy.ts';
 import { engine } from '#web/app/engine.ts';
-import { PREFERS_DARK, syncDocument } from '#web/app/follow-page.ts';
-import { syncLessonUrl } from '#web/app/lesson-address.ts';
+import { PREFERS_DARK, syncDocument } from '#web/app/sync-document.ts';
+import { syncLessonUrl } from '#web/app/lesson-url.ts';
 import { lessonFiles } from '#web/app/lesson-files.ts';
 import { clientPortOf, findBadParameter } from '#web/app/link-parameters.ts';
 import { connectExternalClients } from '#web/app/external-clients.ts';
 import { localPreferences } from '#web/app/local-preferences.ts';
-import { persistRunInTab, loadTabRun } from '#web/app/run-of-tab.ts';
+import { persistRunInTab, loadTabRun } from '#web/app/tab-run.ts';
 import { deleteSiteData } from '#web/app/site-data.ts';
 
 /**
@@ -121,7 +121,8 @@ export function showPlayground(place: HTMLElement): void {
   });
   playground.actions.setBadParameter(findBadParameter(location));
   syncLessonUrl(playground);
-  const hasClients = secret === null ? () => false : connectExternalClients(controller, secret, clientPort);
+  const hasClients =
+    secret === null ? () => false : connectExternalClients(controller, secret, clientPort);
   const update = (): void => playground.actions.setUpdateReady(true);
   // The service worker may have found an update before this script ran.
   if (document.documentElement.dataset['update'] === 'ready') update();

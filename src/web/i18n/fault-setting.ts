@@ -30,7 +30,10 @@ export function parseFaultSettings(setting: string): readonly FaultSetting[] {
 function valueText(name: string, value: string): string {
   const range = /^(?:spiky:)?(\d+)\.\.(\d+)us$/.exec(value);
   if (range !== null) {
-    const [least, most] = [formatShortDuration(Number(range[1])), formatShortDuration(Number(range[2]))];
+    const [least, most] = [
+      formatShortDuration(Number(range[1])),
+      formatShortDuration(Number(range[2])),
+    ];
     return least === most ? least : `${least}–${most}`;
   }
   if (name === 'loss' || name === 'duplicate' || name === 'reorder')

@@ -65,7 +65,10 @@ const RISKS: readonly (Guarantee | undefined)[] = [
   undefined,
 ];
 
-const asked = (kind: ManualPromptKind, entries: DecisionPrompt['entries'] = []): DecisionPrompt => ({
+const asked = (
+  kind: ManualPromptKind,
+  entries: DecisionPrompt['entries'] = [],
+): DecisionPrompt => ({
   event: 1,
   kind,
   from: 'etcd-1',

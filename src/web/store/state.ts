@@ -3,13 +3,13 @@
  * only by actions.
  */
 
-import type { IncidentReportResult } from '#analysis/incident/answer.ts';
+import type { IncidentReportResult } from '#analysis/incident/imported-logs.ts';
 import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
 import { sketchFromText, EXAMPLES } from '#analysis/reachability/examples.ts';
 import type { ReachabilityResult } from '#analysis/reachability/check.ts';
 import type { HistoryCheckResult, HistoryOptions } from '#protocol/explain/client-history.ts';
 import type { BookmarkView, BranchView, Notice } from '#protocol/controller.ts';
-import type { QueriedOutcome, DecisionPointResult } from '#protocol/explain/decided.ts';
+import type { QueriedOutcome, DecisionPointResult } from '#protocol/explain/decision-point.ts';
 import type { FeedItem, TimelineItem } from '#protocol/feed.ts';
 import type { BreakpointHit, BreakpointView } from '#protocol/breakpoint.ts';
 import type { Frame } from '#protocol/frame.ts';
@@ -126,7 +126,10 @@ export interface DecisionPointState {
   /** Replay progress, from 0 to 1. */
   readonly part: number;
   /** Undefined until the search finishes. */
-  readonly answer: DecisionPointResult | { readonly type: 'failed'; readonly detail: string } | undefined;
+  readonly answer:
+    | DecisionPointResult
+    | { readonly type: 'failed'; readonly detail: string }
+    | undefined;
 }
 
 export interface BadParameter {
@@ -275,7 +278,11 @@ export function initialPlaygroundState(
     history: undefined,
     snapshot: undefined,
     incident: undefined,
-    possible: { drawing: sketchFromText(EXAMPLES['figure-8']), about: undefined, answer: undefined },
+    possible: {
+      drawing: sketchFromText(EXAMPLES['figure-8']),
+      about: undefined,
+      answer: undefined,
+    },
     decided: undefined,
     updateReady: false,
     terminals: INITIAL_TABS,

@@ -173,7 +173,10 @@ export function* slowReader(sim: Simulator, random: Prng): Generator<GuidedStep,
  * Adds a learner, lets it catch up, then partitions it with the leader. Its acknowledgments must
  * not substitute for those of the voters on the other side, which elect their own leader.
  */
-export function* learnerWithLeader(sim: Simulator, random: Prng): Generator<GuidedStep, void, void> {
+export function* learnerWithLeader(
+  sim: Simulator,
+  random: Prng,
+): Generator<GuidedStep, void, void> {
   yield healUntilLeader(sim);
   yield pause(between(random, 6 * SECOND, 8 * SECOND));
   const first = leaderSimMember(sim.core);

@@ -53,7 +53,13 @@ export function changeMembership(sim: Simulator, random: Prng): readonly Command
     return dice < 0.75 ? start(sim, cluster, waiting) : remove(sim, leader, waiting);
   const learner = cluster.members.find(({ isLearner }) => isLearner);
   if (learner !== undefined && dice < 0.7)
-    return operatorCommands(sim, randomUpMember(sim, random) ?? leader, 'member', 'promote', learner.id);
+    return operatorCommands(
+      sim,
+      randomUpMember(sim, random) ?? leader,
+      'member',
+      'promote',
+      learner.id,
+    );
   const voters = cluster.members.filter(({ isLearner }) => !isLearner);
   const { nodes } = sim.options;
   const shrinks =
@@ -126,7 +132,13 @@ function start(sim: Simulator, cluster: RemoteCluster, member: RemoteMember): re
   );
   const slot = slots[number];
   if (slot === undefined)
-    return [{ type: 'start-member', node: defaultMemberAddresses(slots.length + 1, MACHINES_MAX).name, changes: {} }];
+    return [
+      {
+        type: 'start-member',
+        node: defaultMemberAddresses(slots.length + 1, MACHINES_MAX).name,
+        changes: {},
+      },
+    ];
   const begin: Command = { type: 'start-member', node: slot.name, changes: {} };
   if (idOf(slot) === member.id || cluster.members.some(({ id }) => id === idOf(slot)))
     return isRunning(slot) ? [] : [begin];

@@ -325,7 +325,10 @@ export function pickFault(mix: FaultMix, sim: Simulator, random: Prng): readonly
     [mix.transfer, () => transfer(sim, random)],
     // Replace a corrupted member first. Removing a different one might leave no quorum of healthy
     // members.
-    [mix.reconfigure, () => (hasCorruptedMember(sim) ? removeCorruptedMember(sim) : changeMembership(sim, random))],
+    [
+      mix.reconfigure,
+      () => (hasCorruptedMember(sim) ? removeCorruptedMember(sim) : changeMembership(sim, random)),
+    ],
     [mix.crashPoint, () => crashPoint(sim, random)],
     [mix.full, () => failDisk(sim, random, 'full')],
     [mix.failFsync, () => failDisk(sim, random, 'failFsync')],

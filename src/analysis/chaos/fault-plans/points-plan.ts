@@ -11,9 +11,18 @@ import {
   SECOND,
   type GuidedStep,
 } from '#analysis/chaos/fault-plans/guided-faults.ts';
-import { flipBit, removeCorruptedMember, hasCorruptedMember } from '#analysis/chaos/fault-plans/machines.ts';
+import {
+  flipBit,
+  removeCorruptedMember,
+  hasCorruptedMember,
+} from '#analysis/chaos/fault-plans/machines.ts';
 import { changeMembership, operatorCommands } from '#analysis/chaos/fault-plans/membership.ts';
-import { disturb, crashDuringSnapshot, healCluster, CALM_MICROS } from '#analysis/chaos/fault-plans/rare-faults.ts';
+import {
+  disturb,
+  crashDuringSnapshot,
+  healCluster,
+  CALM_MICROS,
+} from '#analysis/chaos/fault-plans/rare-faults.ts';
 import {
   CRASH_POINTS,
   CRASH_POINT_NAMES,
@@ -63,7 +72,8 @@ function memberReaching(sim: Simulator, at: CrashPoint, random: Prng): SimMember
 function* diesAt(sim: Simulator, random: Prng, at: CrashPoint): Steps {
   const slot = memberReaching(sim, at, random);
   if (slot === undefined) return;
-  const asked = CRASH_POINTS[at].area === 'defragmentation' ? operatorCommands(sim, slot, 'defrag') : [];
+  const asked =
+    CRASH_POINTS[at].area === 'defragmentation' ? operatorCommands(sim, slot, 'defrag') : [];
   yield until(() => slot.life === 'dead', POINT_MICROS, deathOf(slot, at, random), ...asked);
 }
 

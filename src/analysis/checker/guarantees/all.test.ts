@@ -39,7 +39,10 @@ const withOperation = (
   const op = must(sound.operations.find(of), 'such operation');
   return { ...sound, operations: sound.operations.map((one) => (one === op ? change(one) : one)) };
 };
-const withAnswer = (op: Operation, change: (answer: OperationResponse) => OperationResponse): Operation =>
+const withAnswer = (
+  op: Operation,
+  change: (answer: OperationResponse) => OperationResponse,
+): Operation =>
   op.outcome.type === 'ok'
     ? { ...op, outcome: { type: 'ok', answer: change(op.outcome.answer) } }
     : op;
@@ -68,11 +71,17 @@ const otherValue = (answer: OperationResponse): OperationResponse =>
           r.type === 'range' ? { ...r, kvs: r.kvs.map((kv) => ({ ...kv, value: 'spoilt' })) } : r,
         ),
       };
-const earlier = (answer: OperationResponse): OperationResponse => ({ ...answer, revision: answer.revision - 1 });
+const earlier = (answer: OperationResponse): OperationResponse => ({
+  ...answer,
+  revision: answer.revision - 1,
+});
 
 /** Returns the history with the responses of the busiest watcher changed. */
 const withWatch = (
-  change: (answers: readonly RecordedWatchResponse[], watch: Watch) => readonly RecordedWatchResponse[],
+  change: (
+    answers: readonly RecordedWatchResponse[],
+    watch: Watch,
+  ) => readonly RecordedWatchResponse[],
   fits: (watch: Watch) => boolean = () => true,
 ): History => {
   const count = (watch: Watch): number =>

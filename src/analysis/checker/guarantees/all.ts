@@ -5,7 +5,7 @@
 
 import { claimRevisions } from '#analysis/checker/guarantees/operations.ts';
 import { checkOrder, revisionFloors } from '#analysis/checker/guarantees/order.ts';
-import { checkRejections, compactionBound } from '#analysis/checker/guarantees/refusals.ts';
+import { checkRejections, compactionBound } from '#analysis/checker/guarantees/rejections.ts';
 import { checkUnclaimed } from '#analysis/checker/guarantees/unknown-outcomes.ts';
 import { checkWatch } from '#analysis/checker/guarantees/watch.ts';
 import type { History } from '#analysis/checker/history/operations.ts';

@@ -7,7 +7,7 @@
 import { simTime } from '#base/brand.ts';
 import { isDeletionOf } from '#analysis/checker/guarantees/operations.ts';
 import type { Operation } from '#analysis/checker/history/operations.ts';
-import { formatKeyChange, formatOperation } from '#analysis/checker/history/text.ts';
+import { formatKeyChange, formatOperation } from '#analysis/checker/history/format.ts';
 import type { ChangeLog, RevisionChanges } from '#analysis/checker/history/change-log.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
 

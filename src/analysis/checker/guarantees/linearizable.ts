@@ -18,7 +18,7 @@ import {
   type TxnRequest,
   type KeyVersion,
 } from '#analysis/checker/history/operations.ts';
-import { formatOperation } from '#analysis/checker/history/text.ts';
+import { formatOperation } from '#analysis/checker/history/format.ts';
 import {
   searchOrder,
   SEARCH_STEPS_MAX,

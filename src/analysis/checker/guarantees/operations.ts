@@ -14,7 +14,11 @@ import {
   type TxnRequest,
   type KeyVersion,
 } from '#analysis/checker/history/operations.ts';
-import { formatKeyChange, formatOperation, formatKeyVersion } from '#analysis/checker/history/text.ts';
+import {
+  formatKeyChange,
+  formatOperation,
+  formatKeyVersion,
+} from '#analysis/checker/history/format.ts';
 import type { ChangeLog, RevisionChanges } from '#analysis/checker/history/change-log.ts';
 import {
   evaluate,
@@ -63,7 +67,10 @@ const stepText = (step: RevisionChanges): string =>
   `revision ${step.revision}, applied at ${(step.at / 1000).toFixed(3)} ms: ${step.changes.map(formatKeyChange).join(', ')}`;
 
 /** Checks all successful transactions and revocations against the change log. */
-export function claimRevisions(operations: readonly Operation[], replay: ChangeLog): RevisionClaims {
+export function claimRevisions(
+  operations: readonly Operation[],
+  replay: ChangeLog,
+): RevisionClaims {
   const byRevision = new Map<number, Operation>();
   const violations: Violation[] = [];
   for (const op of operations) {
@@ -168,7 +175,9 @@ function mismatchText(
     if (wanted?.type !== 'range' || got?.type !== 'range') continue;
     if (got.count !== wanted.count)
       return `counted ${got.count} keys at revision ${answer.revision}, where there are ${wanted.count}`;
-    const at = wanted.kvs.findIndex((kv, k) => formatKeyVersion(kv) !== formatKeyVersion(got.kvs[k]));
+    const at = wanted.kvs.findIndex(
+      (kv, k) => formatKeyVersion(kv) !== formatKeyVersion(got.kvs[k]),
+    );
     if (at !== -1)
       return `read ${JSON.stringify(got.kvs[at]?.key ?? '')} as ${formatKeyVersion(got.kvs[at])} at revision ${answer.revision}, where it is ${formatKeyVersion(wanted.kvs[at])}`;
   }

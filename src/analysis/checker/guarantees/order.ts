@@ -5,8 +5,11 @@
  */
 
 import type { Operation } from '#analysis/checker/history/operations.ts';
-import { formatOperation } from '#analysis/checker/history/text.ts';
-import { operationViolation, type RevisionClaims } from '#analysis/checker/guarantees/operations.ts';
+import { formatOperation } from '#analysis/checker/history/format.ts';
+import {
+  operationViolation,
+  type RevisionClaims,
+} from '#analysis/checker/guarantees/operations.ts';
 import type { ChangeLog } from '#analysis/checker/history/change-log.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
 
@@ -33,7 +36,9 @@ export interface RevisionFloor {
  * Maps each operation, in start order, to the latest revision among the operations that ended
  * before it started.
  */
-export function revisionFloors(operations: readonly Operation[]): ReadonlyMap<Operation, RevisionFloor> {
+export function revisionFloors(
+  operations: readonly Operation[],
+): ReadonlyMap<Operation, RevisionFloor> {
   const begun = operations.toSorted((a, b) => a.invokedAt - b.invokedAt);
   const ended = operations
     .filter((op) => op.returnedAt !== Infinity)
@@ -76,7 +81,11 @@ export function checkOrder(
     const isWrite = claims.byRevision.get(revision) === op;
     if (isWrite && seenAt < op.invokedAt)
       violations.push(
-        operationViolation('linearizability', op, `revision ${revision} was applied before it was asked for`),
+        operationViolation(
+          'linearizability',
+          op,
+          `revision ${revision} was applied before it was asked for`,
+        ),
       );
     const floor = floors.get(op);
     if (floor?.by === undefined || !isLinearizable(op)) continue;

@@ -10,7 +10,7 @@ import { stateAt, type RevisionClaims } from '#analysis/checker/guarantees/opera
 import { checkLeases } from '#analysis/checker/guarantees/leases.ts';
 import type { RevisionFloor } from '#analysis/checker/guarantees/order.ts';
 import { mayWrite, type Operation } from '#analysis/checker/history/operations.ts';
-import { formatKeyChange } from '#analysis/checker/history/text.ts';
+import { formatKeyChange } from '#analysis/checker/history/format.ts';
 import type { ChangeLog, RevisionChanges } from '#analysis/checker/history/change-log.ts';
 import { evaluate, isSameChanges } from '#analysis/checker/history/txn-model.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';

@@ -6,10 +6,14 @@
  */
 
 import { simTime } from '#base/brand.ts';
-import type { CompactionBound } from '#analysis/checker/guarantees/refusals.ts';
+import type { CompactionBound } from '#analysis/checker/guarantees/rejections.ts';
 import { isInRange } from '#etcd/mvcc/keys/byte-key.ts';
-import type { Watch, RecordedWatchResponse, WatchedEvent } from '#analysis/checker/history/operations.ts';
-import { formatKeyRange, formatKeyVersion } from '#analysis/checker/history/text.ts';
+import type {
+  Watch,
+  RecordedWatchResponse,
+  WatchedEvent,
+} from '#analysis/checker/history/operations.ts';
+import { formatKeyRange, formatKeyVersion } from '#analysis/checker/history/format.ts';
 import {
   isSameVersion,
   type Change,

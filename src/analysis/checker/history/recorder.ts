@@ -320,7 +320,11 @@ function renewal(answer: OperationResponse, holds: boolean): OperationResult {
   return { type: 'ok', answer: holds ? answer : { type: 'done', revision: answer.revision } };
 }
 
-function outcomeOf(answer: OperationResponse | undefined, code: number, message: string): OperationResult {
+function outcomeOf(
+  answer: OperationResponse | undefined,
+  code: number,
+  message: string,
+): OperationResult {
   if (code === 0)
     return answer === undefined
       ? { type: 'unknown', message: 'no message before the end' }

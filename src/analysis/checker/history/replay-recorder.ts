@@ -7,7 +7,7 @@ import type { MemberStatus } from '#etcd/server/contract/step.ts';
 import type { ChangesInspection } from '#etcd/server/contract/inspection.ts';
 import type { SimTime } from '#base/brand.ts';
 import { bytesToKey } from '#etcd/mvcc/keys/byte-key.ts';
-import { formatKeyChange } from '#analysis/checker/history/text.ts';
+import { formatKeyChange } from '#analysis/checker/history/format.ts';
 import {
   isSameVersion,
   ChangeLog,

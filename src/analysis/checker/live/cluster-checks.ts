@@ -4,7 +4,7 @@
 
 import { isRunning } from '#sim/state/sim-state.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
-import { ClientChecks, type SavedClientChecks } from '#analysis/checker/live/answers.ts';
+import { ClientChecks, type SavedClientChecks } from '#analysis/checker/live/client-checks.ts';
 import { V2Checks, type SavedV2Checks } from '#analysis/checker/live/v2.ts';
 import {
   BoundedMap,

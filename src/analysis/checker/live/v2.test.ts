@@ -80,11 +80,19 @@ it.each([
     'a quorum read that misses an acknowledged write',
     (s: FakeV2Clients) => s.get('b', [10, 12], '?quorum=true', 7, '1', 7),
   ],
-  ['a local read of a state that never was', (s: FakeV2Clients) => s.get('far', [10, 12], '', 8, '1', 7)],
+  [
+    'a local read of a state that never was',
+    (s: FakeV2Clients) => s.get('far', [10, 12], '', 8, '1', 7),
+  ],
   ['a value that nobody wrote', (s: FakeV2Clients) => s.get('far', [10, 12], '', 8, 'x', 8)],
   ['two writes of one index', (s: FakeV2Clients) => s.set('b', [4, 12], '3', 8)],
-  ['a write ordered before what had been answered', (s: FakeV2Clients) => s.set('far', [10, 12], '3', 6)],
+  [
+    'a write ordered before what had been answered',
+    (s: FakeV2Clients) => s.set('far', [10, 12], '3', 6),
+  ],
   ['a member that goes back', (s: FakeV2Clients) => s.get('a', [10, 12], '', 7, '1', 7)],
 ])('finds %s', (_what, spoil) => {
-  expect(spoil(new FakeV2Clients().set('a', [0, 5], '1', 7).set('a', [6, 9], '2', 8)).found).toBe(1);
+  expect(spoil(new FakeV2Clients().set('a', [0, 5], '1', 7).set('a', [6, 9], '2', 8)).found).toBe(
+    1,
+  );
 });

@@ -232,7 +232,12 @@ export class V2Checks {
       );
   }
 
-  #checkRead(request: OpenRequest, answer: V2NodeResponse | undefined, at: number, text: string): void {
+  #checkRead(
+    request: OpenRequest,
+    answer: V2NodeResponse | undefined,
+    at: number,
+    text: string,
+  ): void {
     const { index, isQuorum, floor } = request;
     if (isQuorum && index < floor.index)
       this.#report(

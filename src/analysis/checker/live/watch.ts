@@ -9,8 +9,12 @@ import { isInRange } from '#etcd/mvcc/keys/byte-key.ts';
 import { assertDefined } from '#base/assert.ts';
 import { simTime } from '#base/brand.ts';
 import type { KnownChanges } from '#analysis/checker/live/known-changes.ts';
-import type { Watch, RecordedWatchResponse, WatchedEvent } from '#analysis/checker/history/operations.ts';
-import { formatKeyRange, formatKeyVersion } from '#analysis/checker/history/text.ts';
+import type {
+  Watch,
+  RecordedWatchResponse,
+  WatchedEvent,
+} from '#analysis/checker/history/operations.ts';
+import { formatKeyRange, formatKeyVersion } from '#analysis/checker/history/format.ts';
 import type { PropertyTracker } from '#analysis/checker/report/property-tracker.ts';
 import type { Property } from '#analysis/checker/report/violation.ts';
 

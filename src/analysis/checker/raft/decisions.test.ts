@@ -8,14 +8,19 @@ import { runChaos } from '#analysis/chaos/run.ts';
 import { seedPlan } from '#analysis/chaos/seed-plan.ts';
 import { DEFAULT_MIX } from '#analysis/chaos/fault-plans/mix.ts';
 import { runCheckedScenario } from '#analysis/chaos/checked-scenario.ts';
-import { ScriptedUser } from '#analysis/checker/testing/person.ts';
-import type { DecisionName, Guarantee, DefaultDecisionReason, ManualPromptKind } from '#base/manual-action.ts';
+import { ScriptedUser } from '#analysis/checker/testing/scripted-user.ts';
+import type {
+  DecisionName,
+  Guarantee,
+  DefaultDecisionReason,
+  ManualPromptKind,
+} from '#base/manual-action.ts';
 import { isSameDecision } from '#sim/takeover/question.ts';
 import { guaranteeAtRisk } from '#sim/takeover/consequence.ts';
 import { eventIdFromNumber } from '#base/brand.ts';
 import { decodeEvent } from '#etcd/raft/codec/event-codec.ts';
-import type { PendingDecision } from '#sim/takeover/due.ts';
-import { deriveDefaultAction } from '#sim/takeover/own-step.ts';
+import type { PendingDecision } from '#sim/takeover/pending-decision.ts';
+import { deriveDefaultAction } from '#sim/takeover/default-action.ts';
 import { decodeTrace, type TraceEvent } from '#etcd/trace/event.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 
@@ -298,7 +303,10 @@ describe('a wrong decision', () => {
       } as const;
       const sound = runCheckedScenario(scenario, createEtcdHost());
       expect(sound.violations).toEqual([]);
-      const { violations } = runCheckedScenario({ ...scenario, person: person.look }, createEtcdHost());
+      const { violations } = runCheckedScenario(
+        { ...scenario, person: person.look },
+        createEtcdHost(),
+      );
       expect(person.wrong.length).toBeGreaterThan(0);
       expect(violations.map(({ property }) => property)).toContain(breaks);
     },

@@ -15,7 +15,10 @@ export interface PendingSave {
   readonly commit: number;
 }
 
-export interface SavedDurable extends Pick<DurableState, 'term' | 'vote' | 'commit' | 'to' | 'isKnown'> {
+export interface SavedDurable extends Pick<
+  DurableState,
+  'term' | 'vote' | 'commit' | 'to' | 'isKnown'
+> {
   readonly pending: readonly PendingSave[];
 }
 

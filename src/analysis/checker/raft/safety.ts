@@ -139,7 +139,12 @@ export class SafetyChecker {
       this.violations.push({ property, members, index, at, detail });
   }
 
-  #checkMonotone(at: SimTime, member: TrackedMember, before: MemberStatus, now: MemberStatus): void {
+  #checkMonotone(
+    at: SimTime,
+    member: TrackedMember,
+    before: MemberStatus,
+    now: MemberStatus,
+  ): void {
     if (now.term < before.term)
       this.#report(
         'monotone-term',
@@ -215,7 +220,13 @@ export class SafetyChecker {
     return own ?? this.#committed.get(index - 1)?.chain;
   }
 
-  #checkMatching(at: SimTime, member: TrackedMember, index: number, term: number, chain: number): void {
+  #checkMatching(
+    at: SimTime,
+    member: TrackedMember,
+    index: number,
+    term: number,
+    chain: number,
+  ): void {
     let chains = this.#chains.get(term);
     if (chains === undefined) this.#chains.set(term, (chains = new Map<number, Chain>()));
     const known = chains.get(index);

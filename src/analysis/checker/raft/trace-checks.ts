@@ -21,7 +21,7 @@ import {
   type SavedBlock,
   type SavedMap,
 } from '#analysis/checker/report/bounded-map.ts';
-import { setBounded } from '#analysis/checker/report/remember.ts';
+import { setBounded } from '#analysis/checker/report/set-bounded.ts';
 import type { PropertyTracker } from '#analysis/checker/report/property-tracker.ts';
 import {
   APPEND_RESPONSE,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { readLine } from '#analysis/incident/log/log-line.ts';
-import { parseLogEvent } from '#analysis/incident/log/sign.ts';
+import { parseLogEvent } from '#analysis/incident/log/log-event.ts';
 import { utf8 } from '#base/bytes.ts';
 import { inYear, NO_YEAR, parseLogTimestamp, formatLogTime } from '#analysis/incident/log/time.ts';
 

@@ -4,7 +4,7 @@
  */
 
 import type { LogPart, RawObservation, ReadLogsResult } from '#analysis/incident/log/read-logs.ts';
-import type { LogEvent } from '#analysis/incident/log/sign.ts';
+import type { LogEvent } from '#analysis/incident/log/log-event.ts';
 
 /** A line's location. `file` is its index among the input files, and `line` is 1-based. */
 export interface LineRef {

@@ -3,8 +3,8 @@
  * of logs is too large to keep in memory.
  */
 
-import { readTextChunks } from '#base/files/pieces.ts';
-import { LOG_BYTES_MAX } from '#base/files/problem.ts';
+import { readTextChunks } from '#base/files/text-chunks.ts';
+import { LOG_BYTES_MAX } from '#base/files/read-error.ts';
 import type { Incident } from '#analysis/incident/incident.ts';
 import type { LogFile, ReadingProgress } from '#analysis/incident/log/read-logs.ts';
 import type { LineRef } from '#analysis/incident/log/members.ts';

@@ -3,13 +3,19 @@
  * cancel.
  */
 
-import { detectFileType, type UnsupportedFileType } from '#base/files/kind.ts';
-import { readTextChunks } from '#base/files/pieces.ts';
-import { LOG_BYTES_MAX, type FileReadError } from '#base/files/problem.ts';
+import { detectFileType, type UnsupportedFileType } from '#base/files/file-type.ts';
+import { readTextChunks } from '#base/files/text-chunks.ts';
+import { LOG_BYTES_MAX, type FileReadError } from '#base/files/read-error.ts';
 import { readLine, type LogLine } from '#analysis/incident/log/log-line.ts';
-import { parseLogEvent, type LogEvent } from '#analysis/incident/log/sign.ts';
+import { parseLogEvent, type LogEvent } from '#analysis/incident/log/log-event.ts';
 import { JsonLineJoiner } from '#analysis/incident/log/wrapped-line.ts';
-import { inYear, NO_YEAR, parseLogTimestamp, yearOf, type LogTimestamp } from '#analysis/incident/log/time.ts';
+import {
+  inYear,
+  NO_YEAR,
+  parseLogTimestamp,
+  yearOf,
+  type LogTimestamp,
+} from '#analysis/incident/log/time.ts';
 import { utf8, type Bytes } from '#base/bytes.ts';
 
 export interface LogFile {

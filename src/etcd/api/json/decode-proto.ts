@@ -148,7 +148,9 @@ function readMessage(type: string, tokens: Tokens): Message {
       continue;
     }
     if (seen.has(field.name))
-      throw new ProtoJsonError(`${PREFIX}(${tokens.place(token.at)}): duplicate field ${token.raw}`);
+      throw new ProtoJsonError(
+        `${PREFIX}(${tokens.place(token.at)}): duplicate field ${token.raw}`,
+      );
     seen.add(field.name);
     if (tokens.peek.raw === 'null') tokens.take();
     else if (field.repeated === true) out[field.prop] = readList(field, tokens);

@@ -67,7 +67,9 @@ export function zeroMessage(type: string): Record<string, unknown> {
 
 const shown = (node: JsonNode): string => (node.type === 'bool' ? 'bool' : node.type);
 const mismatch = (node: JsonNode, goType: string): never => {
-  throw new JsonDecodeError(`json: cannot unmarshal ${shown(node)} into Go value of type ${goType}`);
+  throw new JsonDecodeError(
+    `json: cannot unmarshal ${shown(node)} into Go value of type ${goType}`,
+  );
 };
 
 function readMessage(type: string, node: JsonNode): Message {

@@ -8,7 +8,12 @@ import { DecodeError, readFormatVersion, Reader, Writer } from '#base/codec.ts';
 import { bytesToKey, keyToBytes } from '#etcd/mvcc/keys/byte-key.ts';
 import type { StoredRevision } from '#etcd/mvcc/keys/record.ts';
 import { readChange, writeChange } from '#etcd/mvcc/store-codec.ts';
-import { createWatchState, addToGroup, streamOf, type WatchState } from '#etcd/mvcc/watch/watch-sync.ts';
+import {
+  createWatchState,
+  addToGroup,
+  streamOf,
+  type WatchState,
+} from '#etcd/mvcc/watch/watch-sync.ts';
 import type { WatchableStore } from '#etcd/mvcc/watch/watchable-store.ts';
 import type { EventBatch, StreamState, Watcher, WatcherState } from '#etcd/mvcc/watch/watcher.ts';
 

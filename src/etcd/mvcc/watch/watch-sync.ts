@@ -50,7 +50,11 @@ export const streamOf = (state: WatchState, watcher: Watcher): StreamState =>
   assertDefined(state.streams.get(watcher.stream), () => `watch stream ${watcher.stream}`);
 
 /** Adds a watcher to the synced or unsynced group. */
-export function addToGroup(state: WatchState, watcher: Watcher, group: 'synced' | 'unsynced'): void {
+export function addToGroup(
+  state: WatchState,
+  watcher: Watcher,
+  group: 'synced' | 'unsynced',
+): void {
   watcher.state = group;
   if (group === 'synced') state.synced.add(watcher);
   else state.unsynced.add(watcher);

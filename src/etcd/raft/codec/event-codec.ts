@@ -15,7 +15,13 @@ import {
 import type { Configuration } from '#etcd/raft/membership/configuration.ts';
 import { RAFT_EVENTS, type FieldSpec, type RaftEvent } from '#etcd/raft/event.ts';
 import type { ProgressView } from '#etcd/raft/replication/progress.ts';
-import { readIds, readIndex, readEnumValue, readId, writeIds } from '#etcd/raft/codec/state-codec.ts';
+import {
+  readIds,
+  readIndex,
+  readEnumValue,
+  readId,
+  writeIds,
+} from '#etcd/raft/codec/state-codec.ts';
 
 /** The event table's rows in a uniform shape. */
 const LAYOUTS = Object.entries(RAFT_EVENTS).map(([type, { id, fields }]) => ({

@@ -45,7 +45,13 @@ export function ignoresInLease(core: RaftState, message: MsgVote): boolean {
   return true;
 }
 
-function sendVoteResponse(core: RaftState, message: MsgVote, to: NodeId, term: Term, reject: boolean): void {
+function sendVoteResponse(
+  core: RaftState,
+  message: MsgVote,
+  to: NodeId,
+  term: Term,
+  reject: boolean,
+): void {
   sendAfterAppend(core, {
     type: message.type === 'MsgVote' ? 'MsgVoteResp' : 'MsgPreVoteResp',
     from: core.id,

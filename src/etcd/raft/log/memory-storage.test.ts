@@ -176,7 +176,9 @@ describe('MemoryStorage', () => {
   });
 
   it("uses etcd's error messages", () => {
-    expect(formatStorageError('compacted')).toBe('requested index is unavailable due to compaction');
+    expect(formatStorageError('compacted')).toBe(
+      'requested index is unavailable due to compaction',
+    );
     expect(formatStorageError('snapshot-out-of-date')).toBe(
       'requested index is older than the existing snapshot',
     );

@@ -36,7 +36,9 @@ export function handleAppend(core: RaftState, message: MsgApp): void {
     return;
   }
   const entries =
-    core.settings.broken.keepConflicting === true ? keepLocalEntries(core, message) : message.entries;
+    core.settings.broken.keepConflicting === true
+      ? keepLocalEntries(core, message)
+      : message.entries;
   const last = log.maybeAppend(previousEntryId(core, message), entries, message.commit);
   if (last !== undefined) {
     acknowledge(core, message.from, last);

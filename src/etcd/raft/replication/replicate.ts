@@ -94,7 +94,11 @@ function maybeSendSnapshot(core: RaftState, to: NodeId, progress: Progress): boo
     progress: peerProgressView(core, to, progress),
   });
   becomeSnapshot(progress, snapshot.index);
-  core.emit({ type: 'replication-paused', peer: to, progress: peerProgressView(core, to, progress) });
+  core.emit({
+    type: 'replication-paused',
+    peer: to,
+    progress: peerProgressView(core, to, progress),
+  });
   send(core, { type: 'MsgSnap', from: core.id, to, term: core.term, snapshot });
   return true;
 }

@@ -27,7 +27,11 @@ import {
 import { id } from '#etcd/raft/testing/network.ts';
 
 /** Returns the events of the given types that `run` emits, in order. */
-function eventsDuring(lone: TestNode, types: readonly RaftEventType[], run: () => void): RaftEvent[] {
+function eventsDuring(
+  lone: TestNode,
+  types: readonly RaftEventType[],
+  run: () => void,
+): RaftEvent[] {
   const before = lone.events.length;
   run();
   return lone.events.slice(before).filter(({ type }) => types.includes(type));
@@ -243,7 +247,11 @@ describe('replication events', () => {
         reason: 'rejected',
       },
     ]);
-    const matched = eventsDuring(lone, types, () => void lone.step(msgAppResp({ from: 2, term: 2 }, 4)));
+    const matched = eventsDuring(
+      lone,
+      types,
+      () => void lone.step(msgAppResp({ from: 2, term: 2 }, 4)),
+    );
     expect(matched).toMatchObject([
       {
         type: 'progress-changed',

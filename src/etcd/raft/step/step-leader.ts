@@ -9,7 +9,7 @@ import {
   handleHeartbeatResponse,
   handleSnapshotStatus,
   handleUnreachable,
-} from '#etcd/raft/step/leader-answers.ts';
+} from '#etcd/raft/step/leader-responses.ts';
 import type { Message } from '#etcd/raft/message.ts';
 import { propose } from '#etcd/raft/proposal.ts';
 import { jointVote } from '#etcd/raft/membership/quorum.ts';

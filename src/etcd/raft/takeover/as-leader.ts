@@ -7,7 +7,7 @@ import type { ManualAction } from '#base/manual-action.ts';
 import { logIndex, type LogIndex, type NodeId } from '#base/brand.ts';
 import { compareIds, isVoter } from '#etcd/raft/membership/configuration.ts';
 import type { RaftState, LeaderRole } from '#etcd/raft/core.ts';
-import { handleAppendResponse, resumeFlow } from '#etcd/raft/step/leader-answers.ts';
+import { handleAppendResponse, resumeFlow } from '#etcd/raft/step/leader-responses.ts';
 import type { MsgAppResp, MsgProp, MsgReadIndex } from '#etcd/raft/message.ts';
 import { raiseMatch } from '#etcd/raft/replication/progress.ts';
 import { propose } from '#etcd/raft/proposal.ts';
@@ -85,6 +85,8 @@ export function decideRead(
   { does }: ManualAction,
 ): boolean {
   if (core.role.type !== 'leader' || does !== 'answer') return false;
-  respondToRead(core, { from: message.from, context: message.context }, core.log.committed, [core.id]);
+  respondToRead(core, { from: message.from, context: message.context }, core.log.committed, [
+    core.id,
+  ]);
   return true;
 }

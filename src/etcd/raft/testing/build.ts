@@ -82,7 +82,11 @@ interface EnvelopeInput {
   readonly to?: number;
   readonly term: number;
 }
-const envelope = ({ from, to = 1, term: at }: EnvelopeInput): Pick<Message, 'from' | 'to' | 'term'> => ({
+const envelope = ({
+  from,
+  to = 1,
+  term: at,
+}: EnvelopeInput): Pick<Message, 'from' | 'to' | 'term'> => ({
   from: id(from),
   to: id(to),
   term: term(at),

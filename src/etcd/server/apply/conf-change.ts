@@ -13,7 +13,7 @@ import {
   type ConfChangeSingle,
 } from '#etcd/raft/membership/conf-change-entry.ts';
 import type { Entry } from '#etcd/raft/log/entry.ts';
-import { fail } from '#etcd/server/responses/answer.ts';
+import { fail } from '#etcd/server/responses/respond.ts';
 import { respondToMemberChange, validateConfChange } from '#etcd/server/cluster/member-changes.ts';
 import { hitCrashPoint } from '#etcd/server/contract/crash-points.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
@@ -23,7 +23,12 @@ import { isLeader, type ServerState } from '#etcd/server/state/server-state.ts';
 import { STOP_DELAY_MICROS } from '#etcd/server/cluster/peer-notice.ts';
 import { sendPromotionResponse } from '#etcd/server/cluster/promotion.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
-import { storeMemberAdded, storeMemberUpdated, storeMemberRemoved, lookUpMembers } from '#etcd/server/state/v2-store.ts';
+import {
+  storeMemberAdded,
+  storeMemberUpdated,
+  storeMemberRemoved,
+  lookUpMembers,
+} from '#etcd/server/state/v2-store.ts';
 
 const TRACE_LABELS = {
   'add-node': 'add',
@@ -51,7 +56,9 @@ export function applyConfEntry(
   const [single] = toV2(change).changes;
   if (single !== undefined) lookUpMembers(server.machine.v2);
   const refusal =
-    single === undefined ? undefined : validateConfChange(server, single, change.context, entry.index);
+    single === undefined
+      ? undefined
+      : validateConfChange(server, single, change.context, entry.index);
   server.machine.confState = server.raft.applyConfChange(
     refusal === undefined ? change : noopConfChange(),
   );

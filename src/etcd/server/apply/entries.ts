@@ -23,7 +23,7 @@ import { onFirstEntryOfTerm } from '#etcd/server/cluster/leadership.ts';
 import { onAppliedForLeases } from '#etcd/server/lease/forwarding.ts';
 import { onAppliedForReads } from '#etcd/server/kv/read-index.ts';
 import type { Proposal } from '#etcd/server/state/proposals.ts';
-import { corruptHistory } from '#etcd/server/kv/planted-faults.ts';
+import { corruptHistory } from '#etcd/server/kv/injected-bugs.ts';
 import type { AppliedEntry } from '#etcd/server/logging/slow-request.ts';
 import { finishRenewal } from '#etcd/server/lease/forwarding.ts';
 import { finishPublish } from '#etcd/server/cluster/publish.ts';

@@ -5,7 +5,7 @@ import { failRenewal } from '#etcd/server/lease/forwarding.ts';
 import { KVService, LeaseService, MaintenanceService } from '#etcd/api/rpc.ts';
 import { ERRORS, type ApiError } from '#etcd/api/errors.ts';
 import type { EventId } from '#base/brand.ts';
-import { respondUnary, respondWithoutHeader, fail } from '#etcd/server/responses/answer.ts';
+import { respondUnary, respondWithoutHeader, fail } from '#etcd/server/responses/respond.ts';
 import { sendHealth } from '#etcd/server/responses/gateway.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import { coreOf, type ServerState } from '#etcd/server/state/server-state.ts';

@@ -11,7 +11,7 @@ import { simTime, type EventId, type SimTime } from '#base/brand.ts';
 import type { Entry } from '#etcd/raft/log/entry.ts';
 import type { Message } from '#etcd/raft/message.ts';
 import { MaintenanceService } from '#etcd/api/rpc.ts';
-import { respondWithoutHeader } from '#etcd/server/responses/answer.ts';
+import { respondWithoutHeader } from '#etcd/server/responses/respond.ts';
 import { applyEntries } from '#etcd/server/apply/entries.ts';
 import { IDLE, defragmentedAt } from '#etcd/server/state/backend.ts';
 import { hitCrashPoint } from '#etcd/server/contract/crash-points.ts';
@@ -19,7 +19,7 @@ import type { OpenCall } from '#etcd/server/state/calls.ts';
 import { goDuration } from '#base/text/go-duration.ts';
 import { serveRead } from '#etcd/server/kv/local-reads.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
-import { backendPath, sizeFields } from '#etcd/server/logging/backend-text.ts';
+import { backendPath, sizeFields } from '#etcd/server/logging/backend-fields.ts';
 import { isSlow, warnOfSlowApply } from '#etcd/server/logging/slow-request.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
@@ -143,7 +143,13 @@ export function onDefragmentTimer(server: ServerState): void {
   out.log('finished-defragment', {}, event);
   if (versionRules(server.config).hasNewMethods)
     out.log('grpc-status', { service: '', status: 'SERVING' }, event);
-  respondWithoutHeader(server, backend.call, MaintenanceService.Defragment, { header: undefined }, event);
+  respondWithoutHeader(
+    server,
+    backend.call,
+    MaintenanceService.Defragment,
+    { header: undefined },
+    event,
+  );
   release(server);
   notifyHealthWatchers(server, event);
 }

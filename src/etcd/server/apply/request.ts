@@ -43,7 +43,9 @@ export function applyRequest(server: ServerState, r: InternalRaftRequest): Appli
   const isOver = isOverQuota(server, r);
   const result = applyBody(server, r);
   if (result.outcome.ok) recordMetrics(server, r, result.outcome.response);
-  return isOver && result.outcome.ok ? { ...result, outcome: applyFailure(ERRORS.NoSpace) } : result;
+  return isOver && result.outcome.ok
+    ? { ...result, outcome: applyFailure(ERRORS.NoSpace) }
+    : result;
 }
 
 /** Updates the metrics for an entry, as etcd's storage does for each transaction. */

@@ -5,7 +5,11 @@ import type { InternalRaftRequest } from '#etcd/api/gen/raft-internal.ts';
 import { AuthService } from '#etcd/api/rpc.ts';
 import { ERRORS, type ApiError } from '#etcd/api/errors.ts';
 import type { AuthInfo, AuthOutcome } from '#etcd/auth/auth-store.ts';
-import { respondUnary, type ResponseEncoder, type WithResponseHeader } from '#etcd/server/responses/answer.ts';
+import {
+  respondUnary,
+  type ResponseEncoder,
+  type WithResponseHeader,
+} from '#etcd/server/responses/respond.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { isPermissionRange } from '#etcd/auth/permission.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';

@@ -7,7 +7,7 @@ import { AuthenticateRequest } from '#etcd/api/gen/rpc.ts';
 import type { EventId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { createPrng } from '#base/prng.ts';
-import { fail } from '#etcd/server/responses/answer.ts';
+import { fail } from '#etcd/server/responses/respond.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { proposeCall } from '#etcd/server/proposals/propose.ts';

@@ -47,16 +47,25 @@ function checkLeasePermission(server: ServerState, who: AuthInfo, id: bigint): P
   return undefined;
 }
 
-const checkDeletePermission = (server: ServerState, who: AuthInfo, r: DeleteRangeRequest): PermissionResult =>
+const checkDeletePermission = (
+  server: ServerState,
+  who: AuthInfo,
+  r: DeleteRangeRequest,
+): PermissionResult =>
   server.machine.auth.refuse(who, 'write', r.key, r.rangeEnd) ??
   (r.prevKv ? checkRangePermission(server, who, r) : undefined);
 
-function checkOpPermission(server: ServerState, who: AuthInfo, { request }: RequestOp): PermissionResult {
+function checkOpPermission(
+  server: ServerState,
+  who: AuthInfo,
+  { request }: RequestOp,
+): PermissionResult {
   switch (request?.type) {
     case 'requestRange':
       return checkRangePermission(server, who, request.value);
     case 'requestPut':
-      if (versionRules(server.config).guardsAllCalls) return checkPutPermission(server, who, request.value);
+      if (versionRules(server.config).guardsAllCalls)
+        return checkPutPermission(server, who, request.value);
       return server.machine.auth.refuse(who, 'write', request.value.key, EMPTY_BYTES);
     case 'requestDeleteRange':
       return checkDeletePermission(server, who, request.value);
@@ -83,7 +92,10 @@ function checkTxnPermission(server: ServerState, who: AuthInfo, r: TxnRequest): 
 }
 
 /** Checks permissions at apply time for the user recorded in the entry. */
-export function checkEntryPermission(server: ServerState, r: InternalRaftRequest): PermissionResult {
+export function checkEntryPermission(
+  server: ServerState,
+  r: InternalRaftRequest,
+): PermissionResult {
   if (!server.machine.auth.isEnabled || server.machine.alarms.isPastAuth) return undefined;
   const who: AuthInfo = {
     username: r.header?.username ?? '',
@@ -140,12 +152,19 @@ export function checkWatchPermission(
     range.rangeEnd[0] === 0 &&
     !versionRules(server.config).guardsAllCalls;
   return who.ok
-    ? checkRangePermission(server, who.info, isFirstOnly ? { ...range, rangeEnd: EMPTY_BYTES } : range)
+    ? checkRangePermission(
+        server,
+        who.info,
+        isFirstOnly ? { ...range, rangeEnd: EMPTY_BYTES } : range,
+      )
     : who.error;
 }
 
 /** Returns an error unless the caller may change the membership. */
-export function checkMembershipPermission(server: ServerState, call: Pick<OpenCall, 'token'>): PermissionResult {
+export function checkMembershipPermission(
+  server: ServerState,
+  call: Pick<OpenCall, 'token'>,
+): PermissionResult {
   const who = resolveCaller(server, call);
   return who.ok ? server.machine.auth.checkAdmin(who.info) : who.error;
 }
@@ -154,7 +173,10 @@ export function checkMembershipPermission(server: ServerState, call: Pick<OpenCa
  * Returns an error unless the caller may use maintenance RPCs. 3.4 and 3.5 send these errors
  * without a code.
  */
-export function checkMaintenancePermission(server: ServerState, call: Pick<OpenCall, 'token'>): PermissionResult {
+export function checkMaintenancePermission(
+  server: ServerState,
+  call: Pick<OpenCall, 'token'>,
+): PermissionResult {
   const refusal = checkMembershipPermission(server, call);
   return refusal === undefined || versionRules(server.config).guardsAllCalls
     ? refusal

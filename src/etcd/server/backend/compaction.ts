@@ -5,15 +5,15 @@
 
 import { KVService } from '#etcd/api/rpc.ts';
 import { simTime } from '#base/brand.ts';
-import { respondUnary } from '#etcd/server/responses/answer.ts';
+import { respondUnary } from '#etcd/server/responses/respond.ts';
 import { goDuration } from '#base/text/go-duration.ts';
-import { sizeFields } from '#etcd/server/logging/backend-text.ts';
+import { sizeFields } from '#etcd/server/logging/backend-fields.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import { hitCrashPoint } from '#etcd/server/contract/crash-points.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 import type { FinishedCompaction } from '#etcd/mvcc/compaction.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';
-import { wallMillis } from '#etcd/server/contract/time-of-day.ts';
+import { wallMillis } from '#etcd/server/contract/wall-clock.ts';
 
 /** Schedules the first batch of an accepted compaction to run immediately. */
 export function scheduleCompaction(server: ServerState, revision: number): void {

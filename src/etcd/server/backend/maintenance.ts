@@ -5,7 +5,7 @@ import { MaintenanceService } from '#etcd/api/rpc.ts';
 import { ERRORS } from '#etcd/api/errors.ts';
 import { NO_NODE } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { respondUnary, fail } from '#etcd/server/responses/answer.ts';
+import { respondUnary, fail } from '#etcd/server/responses/respond.ts';
 import { hashedMetaPairs, otherBuckets } from '#etcd/server/backend/buckets.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import type { Alarm } from '#etcd/server/state/alarms.ts';

@@ -57,7 +57,8 @@ export function createCorruptionChecks(
  * Reports whether the member is still running its initial check and not yet participating in the
  * cluster.
  */
-export const isInInitialCheck = ({ checks }: ServerState): boolean => checks.round?.kind === 'initial';
+export const isInInitialCheck = ({ checks }: ServerState): boolean =>
+  checks.round?.kind === 'initial';
 
 /**
  * Starts the initial check, if enabled. Called once a starting member has applied all entries it
@@ -95,7 +96,8 @@ export function onCheckTimers(server: ServerState): void {
   }
   if (checks.at === 0 || out.now < checks.at) return;
   checks.at = simTime(out.now + settingsOf(server.config).corruptCheckMicros);
-  if (isLeader(server) && !server.machine.kv.isCompacting) startRound(server, 'periodic', out.cause);
+  if (isLeader(server) && !server.machine.kv.isCompacting)
+    startRound(server, 'periodic', out.cause);
 }
 
 function startRound(server: ServerState, kind: CheckRound['kind'], cause: EventId): void {
@@ -138,7 +140,10 @@ export function onCheckPeerUnreachable({ checks }: ServerState, peer: NodeId): v
     checks.round = { ...checks.round, waitsFor: checks.round.waitsFor.filter((id) => id !== peer) };
 }
 
-function buildHashResponse(server: ServerState, at: number): Omit<HashCheckResponse, 'type' | 'from' | 'since'> {
+function buildHashResponse(
+  server: ServerState,
+  at: number,
+): Omit<HashCheckResponse, 'type' | 'from' | 'since'> {
   const { kv, appliedIndex: applied } = server.machine;
   const stored = server.checks.hashes.findLast((one) => one.revision === at);
   if (stored !== undefined)

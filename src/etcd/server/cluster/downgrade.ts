@@ -9,7 +9,7 @@ import { MaintenanceService } from '#etcd/api/rpc.ts';
 import { Code, ERRORS, unimplemented, type ApiError } from '#etcd/api/errors.ts';
 import type { EventId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { respondUnary, fail } from '#etcd/server/responses/answer.ts';
+import { respondUnary, fail } from '#etcd/server/responses/respond.ts';
 import { shortVersion } from '#etcd/server/cluster/version-monitor.ts';
 import { proposeCall } from '#etcd/server/proposals/propose.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
@@ -83,5 +83,11 @@ function validateDowngrade(server: ServerState, version: string): ApiError | und
 export function respondToDowngrade(server: ServerState, id: CallId, cause: EventId): void {
   const version = server.machine.cluster.version ?? '';
   const told = versionRules(server.config).downgrades ? shortVersion(version) : version;
-  respondUnary(server, id, MaintenanceService.Downgrade, { header: undefined, version: told }, cause);
+  respondUnary(
+    server,
+    id,
+    MaintenanceService.Downgrade,
+    { header: undefined, version: told },
+    cause,
+  );
 }

@@ -15,7 +15,7 @@ import { nodeId, simTime, type EventId, type NodeId, type SimTime } from '#base/
 import type { Bytes } from '#base/bytes.ts';
 import type { Reader, Writer } from '#base/codec.ts';
 import { goDuration } from '#base/text/go-duration.ts';
-import { respondWithoutHeader, fail } from '#etcd/server/responses/answer.ts';
+import { respondWithoutHeader, fail } from '#etcd/server/responses/respond.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
@@ -42,7 +42,12 @@ export function moveLeader(server: ServerState, call: OpenCall, body: Bytes): vo
     return;
   }
   const event = logStart(server, target, call.event);
-  const transfer = { call: call.id, target, startedAt: server.out.now, lookAt: nextPollTime(server) };
+  const transfer = {
+    call: call.id,
+    target,
+    startedAt: server.out.now,
+    lookAt: nextPollTime(server),
+  };
   if (target === server.self) {
     finish(server, transfer, event);
     return;

@@ -8,7 +8,7 @@ import { formatId } from '#etcd/server/contract/ids.ts';
 import { coreOf, type ServerState } from '#etcd/server/state/server-state.ts';
 import { resendPromotions } from '#etcd/server/cluster/promotion.ts';
 import { retryReadIndex, onLeaderChangedForReads } from '#etcd/server/kv/read-index.ts';
-import { readWallClock } from '#etcd/server/contract/time-of-day.ts';
+import { readWallClock } from '#etcd/server/contract/wall-clock.ts';
 import { checkVersion } from '#etcd/server/cluster/version-monitor.ts';
 import { LEASE_CHECK_MICROS } from '#etcd/lease/lessor.ts';
 

@@ -14,7 +14,7 @@ import {
   type ConfChangeSingle,
 } from '#etcd/raft/membership/conf-change-entry.ts';
 import { progressOf } from '#etcd/raft/status.ts';
-import { respondUnary, fail, headerWithoutRevision } from '#etcd/server/responses/answer.ts';
+import { respondUnary, fail, headerWithoutRevision } from '#etcd/server/responses/respond.ts';
 import { checkMembershipPermission } from '#etcd/server/auth/permissions.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
@@ -31,7 +31,7 @@ import {
 import { sendPromotionResponse, forwardPromotion } from '#etcd/server/cluster/promotion.ts';
 import type { Waiter } from '#etcd/server/state/proposals.ts';
 import { registerProposal } from '#etcd/server/proposals/propose.ts';
-import { wallMillis } from '#etcd/server/contract/time-of-day.ts';
+import { wallMillis } from '#etcd/server/contract/wall-clock.ts';
 
 export type MembershipCheckResult = ApiError | undefined;
 type Handler = (server: ServerState, call: OpenCall, body: Bytes) => void;
@@ -67,7 +67,8 @@ function connectedVoters(server: ServerState): number {
     .filter(isStarted)
     .filter(
       ({ id }) =>
-        id === server.self || server.peers.isConnectedSince(connectionProxyOf(server, id), since, now),
+        id === server.self ||
+        server.peers.isConnectedSince(connectionProxyOf(server, id), since, now),
     ).length;
 }
 

@@ -12,7 +12,7 @@ import { nodeId, NO_NODE, simTime, type EventId, type NodeId } from '#base/brand
 import type { Bytes } from '#base/bytes.ts';
 import { Reader, Writer } from '#base/codec.ts';
 import { readList, writeList } from '#etcd/raft/codec/state-codec.ts';
-import { respondUnary, fail, headerWithoutRevision } from '#etcd/server/responses/answer.ts';
+import { respondUnary, fail, headerWithoutRevision } from '#etcd/server/responses/respond.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import { toMemberMessage } from '#etcd/server/kv/local-reads.ts';
@@ -64,10 +64,20 @@ export function forwardPromotion(server: ServerState, call: OpenCall, learner: N
   sendPromotionRequest(server, waiting, call.event);
 }
 
-function sendPromotionRequest(server: ServerState, { call, promote }: ForwardedCall, cause: EventId): void {
+function sendPromotionRequest(
+  server: ServerState,
+  { call, promote }: ForwardedCall,
+  cause: EventId,
+): void {
   const { lead } = coreOf(server);
   if (lead === NO_NODE || promote === undefined) return;
-  post(server, lead, 'PromoteQuestion', writeHeader(server, true, call).u64(promote).finish(), cause);
+  post(
+    server,
+    lead,
+    'PromoteQuestion',
+    writeHeader(server, true, call).u64(promote).finish(),
+    cause,
+  );
 }
 
 /** Resends pending promotions to a new leader. */
@@ -131,8 +141,10 @@ export function onPromoteMessage(
   server.forwarded.splice(at, 1);
   if (outcome === RESPONSE_CODES['not-ready'])
     return fail(server, call, ERRORS.MemberLearnerNotReady, cause);
-  if (outcome === RESPONSE_CODES['not-learner']) return fail(server, call, ERRORS.MemberNotLearner, cause);
-  if (outcome === RESPONSE_CODES['not-found']) return fail(server, call, ERRORS.MemberNotFound, cause);
+  if (outcome === RESPONSE_CODES['not-learner'])
+    return fail(server, call, ERRORS.MemberNotLearner, cause);
+  if (outcome === RESPONSE_CODES['not-found'])
+    return fail(server, call, ERRORS.MemberNotFound, cause);
   const members = readList(r, (inner) => toMemberMessage(decodeMember(inner.copy())));
   respondUnary(
     server,

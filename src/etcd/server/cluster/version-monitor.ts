@@ -175,7 +175,9 @@ function setVersion(server: ServerState, version: string, cause: EventId): void 
           cause,
         );
   if (proposesByV3)
-    proposeInternal(server, { clusterVersionSet: { ver: version } }, event, { type: 'cluster-version' });
+    proposeInternal(server, { clusterVersionSet: { ver: version } }, event, {
+      type: 'cluster-version',
+    });
   else
     proposeV2(
       server,

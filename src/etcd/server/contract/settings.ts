@@ -130,7 +130,8 @@ export function settingsOf({
 }): ServerSettings {
   if (settings === undefined) return DEFAULT_SETTINGS;
   let known = RESOLVED_SETTINGS.get(settings);
-  if (known === undefined) RESOLVED_SETTINGS.set(settings, (known = { ...DEFAULT_SETTINGS, ...settings }));
+  if (known === undefined)
+    RESOLVED_SETTINGS.set(settings, (known = { ...DEFAULT_SETTINGS, ...settings }));
   return known;
 }
 

@@ -3,7 +3,7 @@ import { KVService, WatchService } from '#etcd/api/rpc.ts';
 import { concatBytes, fromUtf8, utf8 } from '#base/bytes.ts';
 import { goFloat } from '#etcd/server/http/metrics.ts';
 import { MS, TestCluster } from '#etcd/server/testing/cluster.ts';
-import { CHECKPOINT_V14 } from '#etcd/server/testing/form-14.ts';
+import { CHECKPOINT_V14 } from '#etcd/server/testing/checkpoint-v14.ts';
 import { fromBase64 } from '#base/text/base64.ts';
 
 function metricsOf(c: TestCluster, i = 0): ReadonlyMap<string, number> {

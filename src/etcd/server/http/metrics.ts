@@ -26,7 +26,7 @@ import {
   type ServerState,
 } from '#etcd/server/state/server-state.ts';
 import { isActive } from '#etcd/server/cluster/member-changes.ts';
-import { wallMicrosOf } from '#etcd/server/contract/time-of-day.ts';
+import { wallMicrosOf } from '#etcd/server/contract/wall-clock.ts';
 
 type Kind = 'gauge' | 'counter' | 'histogram';
 
@@ -566,7 +566,8 @@ function metricsOf(server: ServerState): readonly Metric[] {
     .filter(({ name }) => name !== REMOVED_IN_36 || !versionRules(server.config).measuresGates)
     .filter(
       ({ name, samples }) =>
-        samples.length > 0 && (versionRules(server.config).hasOlderMetrics || !REMOVED_IN_35.has(name)),
+        samples.length > 0 &&
+        (versionRules(server.config).hasOlderMetrics || !REMOVED_IN_35.has(name)),
     )
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 }

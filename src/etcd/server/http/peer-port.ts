@@ -11,7 +11,7 @@ import {
 } from '#etcd/server/responses/http-request.ts';
 import { sendPlainError, sendHttpResponse, type Header } from '#etcd/server/responses/http-head.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
-import { wallNanos } from '#etcd/server/contract/time-of-day.ts';
+import { wallNanos } from '#etcd/server/contract/wall-clock.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import {
   serverVersion,

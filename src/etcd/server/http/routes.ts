@@ -41,7 +41,10 @@ import { metricsUrlsOf } from '#etcd/server/contract/settings.ts';
 
 /** Handles an HTTP request. Client requests wait until the member is serving. */
 export function onHttp(server: ServerState, item: HttpItem): void {
-  const isPeer = isAddressedTo(server, item, [...server.config.peerUrls, ...server.config.listenPeerUrls]);
+  const isPeer = isAddressedTo(server, item, [
+    ...server.config.peerUrls,
+    ...server.config.listenPeerUrls,
+  ]);
   if (!server.loop.isServing && !isPeer) {
     if (server.held.length < HELD_ITEMS_MAX) server.held.push(item);
     return;
@@ -70,7 +73,8 @@ export function onHttp(server: ServerState, item: HttpItem): void {
     : path === '/v3';
   if (clean !== path || isFolder) redirect(server, ask, clean === path ? `${path}/` : clean);
   else if (ask.isPeer) servePeer(server, ask);
-  else if (isAddressedTo(server, item, metricsUrlsOf(server.config))) serveMonitoring(server, ask, true);
+  else if (isAddressedTo(server, item, metricsUrlsOf(server.config)))
+    serveMonitoring(server, ask, true);
   else serveClient(server, ask);
 }
 
@@ -151,7 +155,8 @@ function serveMonitoring(server: ServerState, ask: ParsedHttpRequest, withProbes
   if (path === '/health') {
     if (!rejectUnlessMethod(server, ask, 'GET')) serveHealth(server, item.id, ask.query, event);
   } else if (checks !== undefined) {
-    if (!rejectUnlessMethod(server, ask, 'GET')) serveProbe(server, item.id, checks, ask.query, event);
+    if (!rejectUnlessMethod(server, ask, 'GET'))
+      serveProbe(server, item.id, checks, ask.query, event);
   } else if (path === '/metrics') {
     const escaping = isGateway2(gatewayOf(server.config)) ? '; escaping=underscores' : '';
     const type: Header = ['Content-Type', `text/plain; version=0.0.4; charset=utf-8${escaping}`];

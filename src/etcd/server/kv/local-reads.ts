@@ -11,7 +11,7 @@ import {
 import { AuthService, ClusterService, KVService } from '#etcd/api/rpc.ts';
 import type { EventId } from '#base/brand.ts';
 import { assert } from '#base/assert.ts';
-import { respondUnary, fail, headerWithoutRevision } from '#etcd/server/responses/answer.ts';
+import { respondUnary, fail, headerWithoutRevision } from '#etcd/server/responses/respond.ts';
 import { checkReadPermission } from '#etcd/server/auth/permissions.ts';
 import { authenticate } from '#etcd/server/auth/authenticate.ts';
 import { rangeIn } from '#etcd/server/kv/put-range-delete.ts';
@@ -19,7 +19,7 @@ import { applyTxn } from '#etcd/server/kv/txn.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import type { ClusterMember } from '#etcd/server/state/membership.ts';
 import type { CallRead } from '#etcd/server/state/reads.ts';
-import { corruptRangeResponse } from '#etcd/server/kv/planted-faults.ts';
+import { corruptRangeResponse } from '#etcd/server/kv/injected-bugs.ts';
 import { warnOfSlowRead } from '#etcd/server/logging/slow-request.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 
@@ -80,7 +80,9 @@ const corruptIfBroken = (
   response: RangeResponse,
   id: CallId,
 ): RangeResponse =>
-  server.config.broken.length === 0 ? response : corruptRangeResponse(server, request, response, id.call);
+  server.config.broken.length === 0
+    ? response
+    : corruptRangeResponse(server, request, response, id.call);
 
 /** Queues the read if the backend is busy (apply/queue.ts). */
 function deferIfBackendBusy(server: ServerState, read: CallRead): boolean {

@@ -92,5 +92,7 @@ export function deleteIn(txn: WriteTxn, r: DeleteRangeRequest): DeleteRangeRespo
 
 export function rangeIn(view: ReadView, r: RangeRequest): Applied<RangeResponse> {
   const result = view.range(toEngineRange(r));
-  return result.type === 'range' ? applied(toRangeResponse(result)) : applyFailure(toApiError(result));
+  return result.type === 'range'
+    ? applied(toRangeResponse(result))
+    : applyFailure(toApiError(result));
 }

@@ -9,7 +9,7 @@ import { simTime, type EventId, type SimTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { Reader, Writer } from '#base/codec.ts';
 import type { ReadState } from '#etcd/raft/state.ts';
-import { fail } from '#etcd/server/responses/answer.ts';
+import { fail } from '#etcd/server/responses/respond.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import { logLeadershipUnknown, isStillLeader } from '#etcd/server/lease/confirm-leadership.ts';

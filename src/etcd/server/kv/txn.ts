@@ -158,7 +158,9 @@ function validateOps(
         : undefined,
     ) ??
     firstError(r, path, (op) =>
-      op.request?.type === 'requestRange' ? validateRangeRevision(store, op.request.value) : undefined,
+      op.request?.type === 'requestRange'
+        ? validateRangeRevision(store, op.request.value)
+        : undefined,
     )
   );
 }

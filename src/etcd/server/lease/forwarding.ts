@@ -18,7 +18,7 @@ import {
 import type { Bytes } from '#base/bytes.ts';
 import { DecodeError, Reader, Writer } from '#base/codec.ts';
 import { readList, writeList } from '#etcd/raft/codec/state-codec.ts';
-import { fail } from '#etcd/server/responses/answer.ts';
+import { fail } from '#etcd/server/responses/respond.ts';
 import { callKey, type OpenCall } from '#etcd/server/state/calls.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import { canSkipLeaderCheck } from '#etcd/server/lease/confirm-leadership.ts';
@@ -145,11 +145,7 @@ function send(
 /**
  * Forwards a client's request as soon as there is a leader, retrying until the request times out.
  */
-export function forwardToLeader(
-  server: ServerState,
-  call: OpenCall,
-  question: LeaseQuery,
-): void {
+export function forwardToLeader(server: ServerState, call: OpenCall, question: LeaseQuery): void {
   server.forwarded.push({
     call: call.id,
     deadline: simTime(server.out.now + requestTimeoutMicros(server)),
@@ -255,7 +251,12 @@ export function markLeaseRequestsUnsent(server: ServerState): void {
 }
 
 /** Sends a response, and ends a half-closed stream after its last one. */
-function respondToClient(server: ServerState, id: CallId, fact: LeaseQueryResult, cause: EventId): void {
+function respondToClient(
+  server: ServerState,
+  id: CallId,
+  fact: LeaseQueryResult,
+  cause: EventId,
+): void {
   sendLeaseResponse(server, id, fact, cause);
   if (server.calls.get(id)?.halfClosed === true && !hasPendingLeaseRequest(server, id))
     fail(server, id, { code: Code.OK, message: '' }, cause);

@@ -8,7 +8,7 @@ import { LeaseService } from '#etcd/api/rpc.ts';
 import { type EventId, leaseId, MICROS_PER_SECOND, simTime } from '#base/brand.ts';
 import { CHECKPOINT_BATCH, type LeaseCheckpointView } from '#etcd/lease/lessor.ts';
 import { proposeInternal } from '#etcd/server/proposals/propose.ts';
-import { respondUnary, headerOf, stream } from '#etcd/server/responses/answer.ts';
+import { respondUnary, headerOf, stream } from '#etcd/server/responses/respond.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 
@@ -105,7 +105,12 @@ export function proposeCheckpoints(
 }
 
 /** Sends the leader's result to the client. */
-export function sendLeaseResponse(server: ServerState, id: CallId, fact: LeaseQueryResult, cause: EventId): void {
+export function sendLeaseResponse(
+  server: ServerState,
+  id: CallId,
+  fact: LeaseQueryResult,
+  cause: EventId,
+): void {
   const call = server.calls.get(id);
   if (call === undefined) return;
   const header = headerOf(server, 0n);

@@ -7,12 +7,16 @@ import type { LeaseQuery } from '#etcd/server/state/waits.ts';
 import { LeaseKeepAliveRequest, LeaseTimeToLiveRequest } from '#etcd/api/gen/rpc.ts';
 import { LeaseService } from '#etcd/api/rpc.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { respondUnary, fail } from '#etcd/server/responses/answer.ts';
+import { respondUnary, fail } from '#etcd/server/responses/respond.ts';
 import { checkLeaseListPermission, checkLeaseRenewPermission } from '#etcd/server/auth/access.ts';
 import { checkLeaseKeysPermission } from '#etcd/server/auth/permissions.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
-import { serveLocalLeaseRequest, forwardToLeader, hasPendingLeaseRequest } from '#etcd/server/lease/forwarding.ts';
+import {
+  serveLocalLeaseRequest,
+  forwardToLeader,
+  hasPendingLeaseRequest,
+} from '#etcd/server/lease/forwarding.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 
 /** Opens a keep-alive stream and handles its first request, if any. */
@@ -47,5 +51,11 @@ export function leaseList(server: ServerState, call: OpenCall): void {
   const refusal = checkLeaseListPermission(server, call);
   if (refusal !== undefined) return fail(server, call.id, refusal, call.event);
   const leases = server.machine.lessor.list().map(({ id }) => ({ ID: BigInt(id) }));
-  respondUnary(server, call.id, LeaseService.LeaseLeases, { header: undefined, leases }, call.event);
+  respondUnary(
+    server,
+    call.id,
+    LeaseService.LeaseLeases,
+    { header: undefined, leases },
+    call.event,
+  );
 }

@@ -26,7 +26,11 @@ import type { EventId, SimTime } from '#base/brand.ts';
 import { goDuration } from '#base/text/go-duration.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 import type { MessageCodec } from '#etcd/api/wire.ts';
-import { formatRangeRequest, formatRaftRequest, formatTxnRequest } from '#etcd/server/logging/request-text.ts';
+import {
+  formatRangeRequest,
+  formatRaftRequest,
+  formatTxnRequest,
+} from '#etcd/server/logging/format-request.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 

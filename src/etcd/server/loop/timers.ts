@@ -7,7 +7,11 @@ import { proposeCheckpoints } from '#etcd/server/lease/renewal.ts';
 import { millis, simTime, type SimTime } from '#base/brand.ts';
 import { LEASE_CHECK_MICROS } from '#etcd/lease/lessor.ts';
 import { SYNC_PAUSE_MILLIS, VICTIM_PAUSE_MILLIS } from '#etcd/mvcc/watch/watcher.ts';
-import { startBackendCommit, nextBackendTimer, onDefragmentTimer } from '#etcd/server/apply/queue.ts';
+import {
+  startBackendCommit,
+  nextBackendTimer,
+  onDefragmentTimer,
+} from '#etcd/server/apply/queue.ts';
 import { onAutoCompacted, onAutoCompaction } from '#etcd/server/backend/auto-compaction.ts';
 import { isInInitialCheck, onCheckTimers } from '#etcd/server/cluster/corruption-check.ts';
 import { onCompactionTimer } from '#etcd/server/backend/compaction.ts';
@@ -26,7 +30,7 @@ import { onCallDeadlines } from '#etcd/server/requests/dispatch.ts';
 import { noLeaderAt, onNoLeaderTimer } from '#etcd/server/requests/require-leader.ts';
 import { scheduleNextTick, onFastForwardTimer, onTick } from '#etcd/server/loop/storage-loop.ts';
 import { isRuleDisabled } from '#etcd/server/contract/broken-rules.ts';
-import { skipCompactedWatchers } from '#etcd/server/kv/planted-faults.ts';
+import { skipCompactedWatchers } from '#etcd/server/kv/injected-bugs.ts';
 import { onProgressTimers } from '#etcd/server/watch/streams.ts';
 
 /** Delay before retrying a commit while the backend is busy, in µs. */

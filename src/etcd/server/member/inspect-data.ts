@@ -16,7 +16,7 @@ import type {
 } from '#etcd/server/contract/inspection.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { quotaOf, settingsOf } from '#etcd/server/contract/settings.ts';
-import { wallNanos } from '#etcd/server/contract/time-of-day.ts';
+import { wallNanos } from '#etcd/server/contract/wall-clock.ts';
 import { KEYS } from '#etcd/server/state/v2-store.ts';
 
 /** Maximum number of changes scanned per query. */

@@ -34,12 +34,15 @@ import { coreOf, type ServerState } from '#etcd/server/state/server-state.ts';
 /** Maximum number of log entries per result. */
 export const CELLS_MAX = 10_000;
 
-type SerializableResult<T> = { readonly [K in keyof T]: T[K] } & { readonly [key: string]: Serializable };
+type SerializableResult<T> = { readonly [K in keyof T]: T[K] } & {
+  readonly [key: string]: Serializable;
+};
 /**
  * The result types are plain data, but interfaces have no index signature, so the compiler needs a
  * cast.
  */
-const plain = <T extends object>(answer: T): SerializableResult<T> => answer as SerializableResult<T>;
+const plain = <T extends object>(answer: T): SerializableResult<T> =>
+  answer as SerializableResult<T>;
 
 export function inspect(server: ServerState, question: InspectQuery): Serializable {
   switch (question.type) {

@@ -70,7 +70,8 @@ export class Member {
   #reportedCluster: { readonly cluster: Membership; readonly changes: number } | undefined;
   /** The inputs of the database metadata last reported to the simulator. */
   #reportedDatabase:
-    | (Pick<DatabaseMetadata, 'snapshotIndex' | 'version'> & Pick<ServerState['machine'], 'confState'>)
+    | (Pick<DatabaseMetadata, 'snapshotIndex' | 'version'> &
+        Pick<ServerState['machine'], 'confState'>)
     | undefined;
 
   private constructor(parts: ServerState) {
@@ -90,7 +91,9 @@ export class Member {
     out.cause = info.cause;
     out.wallOffset = info.wallOffset ?? 0;
     try {
-      const member = new Member(startServerState(config, info, folderDisk(disk, config.folder), out));
+      const member = new Member(
+        startServerState(config, info, folderDisk(disk, config.folder), out),
+      );
       return { member, output: member.#run(undefined) };
     } catch (error) {
       const halt = haltOf(error, out);
@@ -182,7 +185,11 @@ export class Member {
   /** Returns the membership if it changed since it was last reported. */
   #takeClusterUpdate(): RemoteCluster | undefined {
     const { cluster } = this.#parts.machine;
-    if (this.#reportedCluster?.cluster === cluster && this.#reportedCluster.changes === cluster.changes) return undefined;
+    if (
+      this.#reportedCluster?.cluster === cluster &&
+      this.#reportedCluster.changes === cluster.changes
+    )
+      return undefined;
     this.#reportedCluster = { cluster, changes: cluster.changes };
     return remoteView(this.#parts);
   }
@@ -353,7 +360,8 @@ function onPeerMessage(
     if (server.peers.heard(message.from, server.out.now, isExpected))
       server.out.log('peer-active', { 'peer-id': formatId(message.from) });
     if (message.type === 'MsgApp') server.v2Stats.onReceived(bytes.length, server.out.now);
-    else if (message.type === 'MsgAppResp') server.v2Stats.onAppendResponse(message.from, server.out.now);
+    else if (message.type === 'MsgAppResp')
+      server.v2Stats.onAppendResponse(message.from, server.out.now);
     server.raft.step(message, decision);
   } catch (error) {
     if (!(error instanceof DecodeError)) throw error;

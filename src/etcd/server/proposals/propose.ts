@@ -12,7 +12,7 @@ import { NO_NODE, simTime, type EventId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { extended } from '#base/serializable.ts';
 import { ANONYMOUS, ROOT, type AuthInfo } from '#etcd/auth/auth-store.ts';
-import { fail } from '#etcd/server/responses/answer.ts';
+import { fail } from '#etcd/server/responses/respond.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import { coreOf, requestTimeoutMicros, type ServerState } from '#etcd/server/state/server-state.ts';
 import type { Proposal, Waiter } from '#etcd/server/state/proposals.ts';
@@ -107,7 +107,9 @@ function proposeEncoded(
     open?.method === AuthService.Authenticate.path &&
     !versionRules(server.config).checksTokenOfLogin;
   const who =
-    open === undefined || isLogin ? ({ ok: true, info: ANONYMOUS } as const) : resolveCaller(server, open);
+    open === undefined || isLogin
+      ? ({ ok: true, info: ANONYMOUS } as const)
+      : resolveCaller(server, open);
   if (!who.ok) {
     // 3.4's alarm handler returns errors unconverted.
     const isBare =

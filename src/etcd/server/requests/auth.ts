@@ -8,7 +8,7 @@ import { AuthService } from '#etcd/api/rpc.ts';
 import { Code } from '#etcd/api/errors.ts';
 import { passwordHash } from '#etcd/auth/auth-store.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { fail } from '#etcd/server/responses/answer.ts';
+import { fail } from '#etcd/server/responses/respond.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { proposeCall, type RequestBody } from '#etcd/server/proposals/propose.ts';

@@ -18,7 +18,7 @@ import { Code, ERRORS, unimplemented, type ApiError } from '#etcd/api/errors.ts'
 import { WireError } from '#etcd/api/wire.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { extended } from '#base/serializable.ts';
-import { fail, isCounted } from '#etcd/server/responses/answer.ts';
+import { fail, isCounted } from '#etcd/server/responses/respond.ts';
 import { checkMaintenancePermission } from '#etcd/server/auth/permissions.ts';
 import { AUTH_HANDLERS } from '#etcd/server/requests/auth.ts';
 import { startDefragment } from '#etcd/server/apply/queue.ts';
@@ -150,7 +150,8 @@ export function openCall(
     return;
   }
   guarded(server, call, () => {
-    if (!isRefused(server, call, checkMethodAccess(server, call, body))) handler(server, call, body);
+    if (!isRefused(server, call, checkMethodAccess(server, call, body)))
+      handler(server, call, body);
   });
 }
 
@@ -158,7 +159,11 @@ export function openCall(
  * Rejects calls that a learner does not serve (v3rpc's interceptor). It mainly serves Status and
  * serializable reads.
  */
-function checkLearnerSupport(server: ServerState, { method, http }: OpenCall, body: Bytes): RequestCheckResult {
+function checkLearnerSupport(
+  server: ServerState,
+  { method, http }: OpenCall,
+  body: Bytes,
+): RequestCheckResult {
   if (
     server.machine.cluster.get(server.self)?.isLearner !== true ||
     http?.kind === 'health' ||
@@ -256,7 +261,11 @@ function dropWork(server: ServerState, call: OpenCall, cause: EventId): void {
 }
 
 /** Fails the call if there is an error, and returns whether it did. */
-function isRefused(server: ServerState, call: OpenCall, refusal: RequestCheckResult | ApiError): boolean {
+function isRefused(
+  server: ServerState,
+  call: OpenCall,
+  refusal: RequestCheckResult | ApiError,
+): boolean {
   if (refusal !== undefined) fail(server, call.id, refusal, call.event);
   return refusal !== undefined;
 }
@@ -277,7 +286,10 @@ function range(server: ServerState, call: OpenCall, body: Bytes): void {
 
 function put(server: ServerState, call: OpenCall, body: Bytes): void {
   const request = rpc.PutRequest.decode(body);
-  if (isRefused(server, call, checkPut(request)) || rejectIfOverQuota(server, call, { put: request }))
+  if (
+    isRefused(server, call, checkPut(request)) ||
+    rejectIfOverQuota(server, call, { put: request })
+  )
     return;
   proposeBody(server, call.id, 'put', body, call.event);
 }
@@ -330,7 +342,8 @@ function memberList(server: ServerState, call: OpenCall, body: Bytes): void {
 const guardedMaintenance =
   (handler: Handler): Handler =>
   (server, call, body) => {
-    if (!isRefused(server, call, checkMaintenancePermission(server, call))) handler(server, call, body);
+    if (!isRefused(server, call, checkMaintenancePermission(server, call)))
+      handler(server, call, body);
   };
 
 const HANDLERS: ReadonlyMap<string, Handler> = new Map<string, Handler>([

@@ -6,7 +6,7 @@ import { DeleteRangeRequest } from '#etcd/api/gen/rpc.ts';
 import { ElectionService, KVService, LockService } from '#etcd/api/rpc.ts';
 import { Code } from '#etcd/api/errors.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { fail } from '#etcd/server/responses/answer.ts';
+import { fail } from '#etcd/server/responses/respond.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import { newRecipe, type Recipe } from '#etcd/server/state/inner-calls.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';

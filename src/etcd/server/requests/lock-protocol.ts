@@ -17,7 +17,7 @@ import { Code, ERRORS } from '#etcd/api/errors.ts';
 import { assertDefined } from '#base/assert.ts';
 import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import type { EventId } from '#base/brand.ts';
-import { respondUnary, fail, stream } from '#etcd/server/responses/answer.ts';
+import { respondUnary, fail, stream } from '#etcd/server/responses/respond.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import { headerIn, type Recipe, type RecipeStep } from '#etcd/server/state/inner-calls.ts';
 import type { InnerReply } from '#etcd/server/state/outbox.ts';
@@ -52,7 +52,11 @@ function next<Request>(
 }
 
 /** Starts a recipe once its session's lease is known. */
-export function startRecipe(server: ServerState, recipe: Omit<Recipe, 'waitsFor'>, cause: EventId): void {
+export function startRecipe(
+  server: ServerState,
+  recipe: Omit<Recipe, 'waitsFor'>,
+  cause: EventId,
+): void {
   const key = waiterKey(recipe.name, recipe.lease);
   switch (recipe.method) {
     case LockService.Lock.path:
@@ -119,7 +123,11 @@ export function advanceRecipe(server: ServerState, recipe: Recipe, reply: InnerR
 function onInnerResponse(server: ServerState, recipe: Recipe, body: Bytes, event: EventId): void {
   switch (recipe.step) {
     case 'session':
-      return startRecipe(server, { ...recipe, lease: rpc.LeaseGrantResponse.decode(body).ID }, event);
+      return startRecipe(
+        server,
+        { ...recipe, lease: rpc.LeaseGrantResponse.decode(body).ID },
+        event,
+      );
     case 'acquire':
       return onEnqueued(server, recipe, rpc.TxnResponse.decode(body), event);
     case 'proclaim':
@@ -146,7 +154,12 @@ function rangeAt({ responses }: rpc.TxnResponse, at: number): rpc.RangeResponse 
   return response?.type === 'responseRange' ? response.value : undefined;
 }
 
-function onEnqueued(server: ServerState, recipe: Recipe, txn: rpc.TxnResponse, event: EventId): void {
+function onEnqueued(
+  server: ServerState,
+  recipe: Recipe,
+  txn: rpc.TxnResponse,
+  event: EventId,
+): void {
   const header = headerIn(txn);
   const old = txn.succeeded ? undefined : rangeAt(txn, 0)?.kvs[0];
   const revision = old?.createRevision ?? header.revision;
@@ -181,8 +194,10 @@ function onProclaimed(
   if (!txn.succeeded) {
     if (recipe.method === ElectionService.Campaign.path) withdraw(server, recipe, event);
     failRecipe(server, recipe, 'election: not leader', event);
-  } else if (recipe.method === ElectionService.Campaign.path) findPredecessor(server, recipe, event);
-  else respondUnary(server, recipe.call, ElectionService.Proclaim, { header: headerIn(txn) }, event);
+  } else if (recipe.method === ElectionService.Campaign.path)
+    findPredecessor(server, recipe, event);
+  else
+    respondUnary(server, recipe.call, ElectionService.Proclaim, { header: headerIn(txn) }, event);
 }
 
 const findPredecessor = (server: ServerState, recipe: Recipe, event: EventId): void =>
@@ -387,7 +402,12 @@ function onLeaderEvents(
   }
 }
 
-function sendObserveResponse(server: ServerState, id: CallId, response: LeaderResponse, event: EventId): void {
+function sendObserveResponse(
+  server: ServerState,
+  id: CallId,
+  response: LeaderResponse,
+  event: EventId,
+): void {
   const call = server.calls.get(id);
   if (call !== undefined) stream(server, call, ElectionService.Observe, response, event);
 }

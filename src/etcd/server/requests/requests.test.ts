@@ -215,9 +215,9 @@ describe('a watch', () => {
     const expected = ['put k1@2', 'put k1@4', 'delete k1@5'];
     expect(eventSummaries(c, live)).toEqual(expected);
     expect(eventSummaries(c, late)).toEqual(expected);
-    expect(fromUtf8(watchResponses(c, live).flatMap((r) => r.events)[1]?.prevKv?.value ?? utf8(''))).toBe(
-      'a',
-    );
+    expect(
+      fromUtf8(watchResponses(c, live).flatMap((r) => r.events)[1]?.prevKv?.value ?? utf8('')),
+    ).toBe('a');
   });
 
   it('can be canceled and ends if its start revision was compacted', () => {
@@ -239,7 +239,10 @@ describe('a watch', () => {
     c.run(MS);
     put(c, 0, 'k');
     c.run(10 * MS);
-    expect(watchResponses(c, live)).toMatchObject([{ created: true }, { canceled: true, watchId: 0n }]);
+    expect(watchResponses(c, live)).toMatchObject([
+      { created: true },
+      { canceled: true, watchId: 0n },
+    ]);
   });
 
   it('continues after a snapshot replaces the store', () => {
@@ -254,7 +257,9 @@ describe('a watch', () => {
     for (let i = 0; i < 40; i++) put(c, c.leader, `k${i}`);
     c.isCut = () => false;
     c.until(() => eventSummaries(c, id).length >= 40);
-    expect(eventSummaries(c, id)).toEqual(Array.from({ length: 40 }, (_, i) => `put k${i}@${i + 2}`));
+    expect(eventSummaries(c, id)).toEqual(
+      Array.from({ length: 40 }, (_, i) => `put k${i}@${i + 2}`),
+    );
   });
 });
 

@@ -8,7 +8,7 @@
 import { ERRORS, type ApiError } from '#etcd/api/errors.ts';
 import { methodByPath, WatchService } from '#etcd/api/rpc.ts';
 import { NO_NODE, simTime, type EventId, type SimTime } from '#base/brand.ts';
-import { fail } from '#etcd/server/responses/answer.ts';
+import { fail } from '#etcd/server/responses/respond.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import { coreOf, type ServerState } from '#etcd/server/state/server-state.ts';
 import { closeWatchStream } from '#etcd/server/watch/streams.ts';

@@ -219,6 +219,12 @@ export function sendHealth(
     : `,"reason":${goJsonString(reason ?? '')}`;
   const body = `{"health":"${has}"${more}}`;
   if (has)
-    sendHttpResponse(server, call.id, { status: 200, detected: 'text/plain; charset=utf-8' }, body, event);
+    sendHttpResponse(
+      server,
+      call.id,
+      { status: 200, detected: 'text/plain; charset=utf-8' },
+      body,
+      event,
+    );
   else sendPlainError(server, call.id, { status: 503 }, body, event);
 }

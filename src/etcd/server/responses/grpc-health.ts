@@ -6,7 +6,7 @@
 import { Code } from '#etcd/api/errors.ts';
 import type { EventId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { fail } from '#etcd/server/responses/answer.ts';
+import { fail } from '#etcd/server/responses/respond.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';

@@ -8,7 +8,7 @@ import { EMPTY_BYTES, utf8, type Bytes } from '#base/bytes.ts';
 import { civilDate } from '#base/calendar.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
-import { wallMillis } from '#etcd/server/contract/time-of-day.ts';
+import { wallMillis } from '#etcd/server/contract/wall-clock.ts';
 
 export type Header = readonly [name: string, value: string];
 

@@ -72,7 +72,14 @@ export function respondToPeerCall(
   const body = leaseBody(method, response);
   if (body === undefined)
     sendPlainError(server, id, { status: 404, isPeer: true }, 'lease not found', event);
-  else sendHttpResponse(server, id, { status: 200, headers: [PROTOBUF_TYPE], isPeer: true }, body, event);
+  else
+    sendHttpResponse(
+      server,
+      id,
+      { status: 200, headers: [PROTOBUF_TYPE], isPeer: true },
+      body,
+      event,
+    );
 }
 
 /** Promotion errors that have a specific HTTP status. */

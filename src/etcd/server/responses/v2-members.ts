@@ -43,7 +43,8 @@ export function sendMemberResponse(
       body,
       cause,
     );
-  } else sendHttpResponse(server, call.id, { status: 204, headers: [clusterHeader(server)] }, '', cause);
+  } else
+    sendHttpResponse(server, call.id, { status: 204, headers: [clusterHeader(server)] }, '', cause);
 }
 
 type Failure = Pick<ApiError, 'code' | 'message'>;

@@ -8,7 +8,7 @@ import type { SnapshotTransfer } from '#etcd/server/state/streams.ts';
 import { SnapshotResponse } from '#etcd/api/gen/rpc.ts';
 import { MaintenanceService } from '#etcd/api/rpc.ts';
 import { Code } from '#etcd/api/errors.ts';
-import { fail, stream } from '#etcd/server/responses/answer.ts';
+import { fail, stream } from '#etcd/server/responses/respond.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import { encodeImage } from '#etcd/server/snapshot/image.ts';
 import { humanBytes } from '#etcd/server/logging/human-bytes.ts';

@@ -56,7 +56,9 @@ function ownEntry(config: MemberConfig): InitialMember {
 function assertNoDuplicateUrls({ initialCluster }: MemberConfig): void {
   const urls = initialCluster.flatMap(({ peerUrls }) => peerUrls);
   if (new Set(urls).size < urls.length)
-    throw new StartError(`initial cluster ${formatInitialCluster(initialCluster)} has duplicate url`);
+    throw new StartError(
+      `initial cluster ${formatInitialCluster(initialCluster)} has duplicate url`,
+    );
 }
 
 /**
@@ -66,7 +68,8 @@ function assertNoDuplicateUrls({ initialCluster }: MemberConfig): void {
 export function identityOfNew(config: MemberConfig, remote: RemoteCluster | undefined): Identity {
   const own = ownEntry(config);
   assertNoDuplicateUrls(config);
-  if (!sameUrls(own.peerUrls, config.peerUrls)) throw new StartError(formatUrlMismatch(config, own));
+  if (!sameUrls(own.peerUrls, config.peerUrls))
+    throw new StartError(formatUrlMismatch(config, own));
   const { initialClusterToken: token } = config;
   const ids = bootstrapMembers(config.initialCluster, token).map(({ id }) => id);
   const duplicate = ids.find((id, i) => ids.indexOf(id) !== i);

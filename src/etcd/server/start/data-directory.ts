@@ -47,7 +47,11 @@ function storageOf(
  * an existing one.
  * @throws StartError
  */
-export function createDataDir(config: MemberConfig, { remote }: StartInfo, disk: Disk): DataDirState {
+export function createDataDir(
+  config: MemberConfig,
+  { remote }: StartInfo,
+  disk: Disk,
+): DataDirState {
   const isNew = config.initialClusterState === 'new';
   const { self, clusterId } = isNew
     ? identityOfNew(config, remote)

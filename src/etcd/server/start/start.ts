@@ -58,7 +58,7 @@ import { versionRules } from '#etcd/server/contract/versions.ts';
 import { isOlder, OLDER_THAN_CLUSTER } from '#etcd/server/cluster/version-monitor.ts';
 import { StartError } from '#etcd/server/start/checks.ts';
 import { electionTicks, fastForwardTicks, tickFields } from '#etcd/server/loop/storage-loop.ts';
-import { readWallClock, wallMicrosOf } from '#etcd/server/contract/time-of-day.ts';
+import { readWallClock, wallMicrosOf } from '#etcd/server/contract/wall-clock.ts';
 import { V2Calls } from '#etcd/server/state/v2-calls.ts';
 import { PeerStats } from '#etcd/server/state/v2-stats.ts';
 import { hasUserKeys, lookUpCluster } from '#etcd/server/state/v2-store.ts';

@@ -127,7 +127,9 @@ export class Calls {
    * may exceed the window.
    */
   hasRoom(id: CallId): boolean {
-    return this.#unreadBytes.size === 0 || (this.#unreadBytes.get(callKey(id)) ?? 0) < SEND_WINDOW_BYTES;
+    return (
+      this.#unreadBytes.size === 0 || (this.#unreadBytes.get(callKey(id)) ?? 0) < SEND_WINDOW_BYTES
+    );
   }
 
   save(w: Writer): void {

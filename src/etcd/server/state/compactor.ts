@@ -61,5 +61,8 @@ export class AutoCompactor {
 /** Returns the sampling interval in µs. */
 export function sampleIntervalOf(settings: AutoCompaction): number {
   if (settings.mode !== 'periodic') return REVISION_INTERVAL_MICROS;
-  return Math.max(1, Math.floor(Math.min(settings.retentionMicros, HOUR_MICROS) / SAMPLES_PER_PERIOD));
+  return Math.max(
+    1,
+    Math.floor(Math.min(settings.retentionMicros, HOUR_MICROS) / SAMPLES_PER_PERIOD),
+  );
 }

@@ -8,7 +8,7 @@ import { nodeId, type NodeId, type SimTime, simTime } from '#base/brand.ts';
 import type { Reader, Writer } from '#base/codec.ts';
 import { readList, writeList } from '#etcd/raft/codec/state-codec.ts';
 import { compareIds } from '#etcd/server/contract/ids.ts';
-import type { WallClockReading } from '#etcd/server/contract/time-of-day.ts';
+import type { WallClockReading } from '#etcd/server/contract/wall-clock.ts';
 
 /** Number of recent appends used to compute rates. */
 const QUEUE_MAX = 200;

@@ -8,7 +8,7 @@ import { FOREVER, V2Store, type V2Result } from '#etcd/v2store/store.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import type { ClusterMember } from '#etcd/server/state/membership.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
-import { wallNanos } from '#etcd/server/contract/time-of-day.ts';
+import { wallNanos } from '#etcd/server/contract/wall-clock.ts';
 
 const CLUSTER = '/0';
 /** Namespace for user keys. */

@@ -9,7 +9,7 @@ import { onVersionSet } from '#etcd/server/cluster/version-monitor.ts';
 import { isLeader, type ServerState } from '#etcd/server/state/server-state.ts';
 import { parseAttributes } from '#etcd/server/cluster/publish.ts';
 import { proposeV2 } from '#etcd/server/proposals/propose-v2.ts';
-import { wallNanos } from '#etcd/server/contract/time-of-day.ts';
+import { wallNanos } from '#etcd/server/contract/wall-clock.ts';
 import { storeClusterValue, VERSION_KEY } from '#etcd/server/state/v2-store.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 

@@ -17,7 +17,7 @@ import {
   type AuthStoreTask,
   type AuthStoreRequest,
 } from '#etcd/server/v2/auth-store.ts';
-import { wallNanos } from '#etcd/server/contract/time-of-day.ts';
+import { wallNanos } from '#etcd/server/contract/wall-clock.ts';
 
 /** Reads from the member's local store. */
 export const readLocalV2 = (

@@ -81,7 +81,12 @@ function* ensureAuthDirectories(ensured: boolean): AuthStoreTask<V2Result | unde
   return !off.ok && off.error.code !== V2Code.NodeExist ? off : undefined;
 }
 
-function* put(path: string, value: string, prevExist: boolean, ensured: boolean): AuthStoreTask<V2Result> {
+function* put(
+  path: string,
+  value: string,
+  prevExist: boolean,
+  ensured: boolean,
+): AuthStoreTask<V2Result> {
   return (
     (yield* ensureAuthDirectories(ensured)) ??
     (yield { type: 'put', path: `${ROOT}${path}`, value, dir: false, prevExist })
@@ -89,7 +94,9 @@ function* put(path: string, value: string, prevExist: boolean, ensured: boolean)
 }
 
 function* remove(path: string, ensured: boolean): AuthStoreTask<V2Result> {
-  return (yield* ensureAuthDirectories(ensured)) ?? (yield { type: 'delete', path: `${ROOT}${path}` });
+  return (
+    (yield* ensureAuthDirectories(ensured)) ?? (yield { type: 'delete', path: `${ROOT}${path}` })
+  );
 }
 
 const done = (result: V2Result): Outcome<undefined> =>

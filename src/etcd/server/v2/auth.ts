@@ -73,7 +73,11 @@ export function serveAuth(server: ServerState, ask: ParsedHttpRequest): boolean 
   const { item } = ask;
   if (route.type === 'invalid') sendMessage(server, item.id, 400, 'Invalid path', ask.event, []);
   else if (
-    !rejectUnlessMethod(server, ask, ...(route.type === 'list' ? ['GET'] : ['GET', 'PUT', 'DELETE']))
+    !rejectUnlessMethod(
+      server,
+      ask,
+      ...(route.type === 'list' ? ['GET'] : ['GET', 'PUT', 'DELETE']),
+    )
   ) {
     const event = traceRequest(server, ask, '/v2/auth', '');
     const request = {
@@ -129,7 +133,8 @@ export function continueAuth(
       server.v2.set(call.id, { ...state, results });
       return;
     }
-    const result = known ?? (step.value.type === 'get' ? readLocalV2(server, step.value) : undefined);
+    const result =
+      known ?? (step.value.type === 'get' ? readLocalV2(server, step.value) : undefined);
     if (result === undefined) return;
     results[i] = result;
     // The last auth directory entry now exists, so etcd does not check again.

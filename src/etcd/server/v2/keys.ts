@@ -26,7 +26,7 @@ import {
 } from '#etcd/server/responses/v2.ts';
 import { proposeV2 } from '#etcd/server/proposals/propose-v2.ts';
 import { mayUseKey } from '#etcd/server/v2/auth-access.ts';
-import { wallNanos } from '#etcd/server/contract/time-of-day.ts';
+import { wallNanos } from '#etcd/server/contract/wall-clock.ts';
 import { KEYS } from '#etcd/server/state/v2-store.ts';
 
 const NANOS_PER_SECOND = 1_000_000_000n;

@@ -11,7 +11,11 @@ import {
 import { sendHttpResponse } from '#etcd/server/responses/http-head.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import { coreOf, isLeader, type ServerState } from '#etcd/server/state/server-state.ts';
-import { nanosOfMicros, wallMicrosOf, type WallClockReading } from '#etcd/server/contract/time-of-day.ts';
+import {
+  nanosOfMicros,
+  wallMicrosOf,
+  type WallClockReading,
+} from '#etcd/server/contract/wall-clock.ts';
 import { JSON_TYPE, sendMessage } from '#etcd/server/responses/v2.ts';
 
 const stamp = (server: ServerState, moment: WallClockReading): string =>

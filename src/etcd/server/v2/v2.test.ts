@@ -32,7 +32,10 @@ describe('the v2 API', () => {
   it('is disabled by default', () => {
     const c = new TestCluster({ nodes: 1, config: { profile: '3.4.23' } }).boot();
     for (const path of ['/v2/keys/a', '/v2/members', '/v2/stats/self', '/v2/auth/enable'])
-      expect(sendRequest(c, 'GET', path)).toMatchObject({ status: 404, body: '404 page not found\n' });
+      expect(sendRequest(c, 'GET', path)).toMatchObject({
+        status: 404,
+        body: '404 page not found\n',
+      });
   });
 
   it('replicates a write from any member, at index 8 in a three-member cluster', () => {
@@ -45,7 +48,9 @@ describe('the v2 API', () => {
       index: '8',
       body: '{"action":"set","node":{"key":"/a","value":"1","modifiedIndex":8,"createdIndex":8}}\n',
     });
-    expect(sendRequest(c, 'GET', '/v2/keys/a?quorum=true', '', FORM, other).body).toContain('"value":"1"');
+    expect(sendRequest(c, 'GET', '/v2/keys/a?quorum=true', '', FORM, other).body).toContain(
+      '"value":"1"',
+    );
     expect(sendRequest(c, 'GET', '/v2/stats/leader', '', FORM, follower)).toMatchObject({
       status: 403,
       body: '{"message":"not current leader"}',
@@ -73,7 +78,9 @@ describe('the v2 API', () => {
     c.until(() => c.record(id).end !== undefined);
     expect(fromUtf8(concatBytes(c.record(id).messages))).toContain('"value":"1"');
     expect(c.record(gone).messages).toEqual([]);
-    expect(sendRequest(c, 'GET', '/v2/stats/store', '', FORM, follower).body).toContain('"watchers":0');
+    expect(sendRequest(c, 'GET', '/v2/stats/store', '', FORM, follower).body).toContain(
+      '"watchers":0',
+    );
   });
 
   it("expires a key on all members at the leader's next sync", () => {
@@ -81,7 +88,10 @@ describe('the v2 API', () => {
     sendRequest(c, 'PUT', '/v2/keys/a', 'value=1&ttl=1');
     c.run(1600 * MS);
     for (let i = 0; i < 3; i++)
-      expect(sendRequest(c, 'GET', '/v2/keys/a', '', FORM, i)).toMatchObject({ status: 404, index: '9' });
+      expect(sendRequest(c, 'GET', '/v2/keys/a', '', FORM, i)).toMatchObject({
+        status: 404,
+        index: '9',
+      });
     expect(sendRequest(c, 'GET', '/v2/keys/a?wait=true&waitIndex=9').body).toMatch(
       /^\{"action":"expire","node":\{"key":"\/a"/,
     );
@@ -103,14 +113,15 @@ describe('the v2 API', () => {
     const c = cluster(3, { snapshotCount: 5, snapshotCatchUpEntries: 1 });
     const away = (c.leader + 1) % 3;
     c.kill(away);
-    for (let i = 0; i < 12; i++) sendRequest(c, 'PUT', `/v2/keys/d/${i}`, `value=${i}`, FORM, c.leader);
+    for (let i = 0; i < 12; i++)
+      sendRequest(c, 'PUT', `/v2/keys/d/${i}`, `value=${i}`, FORM, c.leader);
     c.start(away);
     c.run(3000 * MS);
     const wanted = sendRequest(c, 'GET', '/v2/keys/?recursive=true', '', FORM, c.leader).body;
     expect(sendRequest(c, 'GET', '/v2/keys/?recursive=true', '', FORM, away).body).toBe(wanted);
-    expect(sendRequest(c, 'GET', '/v2/keys/d/3?wait=true&waitIndex=1', '', FORM, away).body).toContain(
-      '"value":"3"',
-    );
+    expect(
+      sendRequest(c, 'GET', '/v2/keys/d/3?wait=true&waitIndex=1', '', FORM, away).body,
+    ).toContain('"value":"3"');
     c.kill(away, { powerLoss: true });
     c.start(away);
     c.run(3000 * MS);
@@ -129,11 +140,16 @@ describe('the v2 API', () => {
       JSON_BODY,
     );
     expect(sendRequest(c, 'PUT', '/v2/auth/enable')).toMatchObject({ status: 200, body: '' });
-    expect(sendRequest(c, 'PUT', '/v2/keys/a', 'value=1')).toMatchObject({ status: 401, index: '0' });
+    expect(sendRequest(c, 'PUT', '/v2/keys/a', 'value=1')).toMatchObject({
+      status: 401,
+      index: '0',
+    });
     expect(sendRequest(c, 'PUT', '/v2/keys/a', 'value=1', user('root:no')).status).toBe(401);
     expect(sendRequest(c, 'PUT', '/v2/keys/a', 'value=1', user('root:pw')).status).toBe(201);
     expect(sendRequest(c, 'GET', '/v2/keys/open/x').status).toBe(404);
-    expect(sendRequest(c, 'DELETE', '/v2/auth/enable').body).toBe('{"message":"Insufficient credentials"}');
+    expect(sendRequest(c, 'DELETE', '/v2/auth/enable').body).toBe(
+      '{"message":"Insufficient credentials"}',
+    );
   });
 });
 

@@ -6,7 +6,7 @@
 import { eventLine } from '#analysis/incident/event-line.ts';
 import type { Incident } from '#analysis/incident/incident.ts';
 import { formatLogTime } from '#analysis/incident/log/time.ts';
-import { formatUncertainties, formatElection } from '#analysis/incident/messages/doubts.ts';
+import { formatUncertainties, formatElection } from '#analysis/incident/messages/uncertainties.ts';
 import type { englishIncident } from '#analysis/incident/messages/en.ts';
 
 type IncidentMessages = typeof englishIncident;
@@ -16,7 +16,10 @@ interface Explanation {
   readonly lines: readonly string[];
 }
 
-function successions({ successions: all }: Incident, words: IncidentMessages): readonly Explanation[] {
+function successions(
+  { successions: all }: Incident,
+  words: IncidentMessages,
+): readonly Explanation[] {
   return all.map(({ at, leader, term, cause, isSuggested }) => {
     const advice = words.advice(cause.type);
     const why = `${isSuggested ? words.likely : ''}${words.cause(cause)}`;

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { explain } from '#node/cli/incident/explain.ts';
 import { reproducibleScenario, findScenarioFailure } from '#node/cli/incident/scenario.ts';
 import { plainLogs, recordings } from '#node/cli/incident/recorded.ts';
-import { analyzeAll } from '#analysis/incident/testing/tell-all.ts';
+import { analyzeAll } from '#analysis/incident/testing/analyze-all.ts';
 import { utf8 } from '#base/bytes.ts';
 import { chineseIncident } from '#analysis/incident/messages/zh.ts';
 import { englishIncident } from '#analysis/incident/messages/en.ts';
@@ -38,7 +38,9 @@ describe('an incident', () => {
     expect(text).toMatch(/play kill etcd-\d\n/);
     expect(findScenarioFailure(text)).toBe(undefined);
     // The scenario's expectations are enforced, so a different leader fails.
-    expect(findScenarioFailure(text.replace(/leader = etcd-\d/, 'leader = etcd-9'))).not.toBe(undefined);
+    expect(findScenarioFailure(text.replace(/leader = etcd-\d/, 'leader = etcd-9'))).not.toBe(
+      undefined,
+    );
   });
 
   it('is explained in both languages', () => {
@@ -55,7 +57,10 @@ describe('a recorded incident', () => {
   it.each(recordings.map((recording) => [recording.name, recording] as const))(
     'produces the same leaders in the simulator: %s',
     (_name, recording) => {
-      const scenario = reproducibleScenario(analyzeAll(plainLogs(recording)), englishIncident.notes);
+      const scenario = reproducibleScenario(
+        analyzeAll(plainLogs(recording)),
+        englishIncident.notes,
+      );
       const text =
         scenario.type === 'ok' ? scenario.text : englishIncident.noScenario(scenario.reason);
       const leaders = [...text.matchAll(/"leader = (\S+) and term = (\d+) on/g)].map(

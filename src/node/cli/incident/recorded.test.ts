@@ -8,9 +8,9 @@ import { describe, expect, it } from 'vitest';
 import { eventLine } from '#analysis/incident/event-line.ts';
 import type { Incident } from '#analysis/incident/incident.ts';
 import type { LogFile } from '#analysis/incident/log/read-logs.ts';
-import { LOG_FORMAT_VARIANTS } from '#node/cli/incident/forms.ts';
+import { LOG_FORMAT_VARIANTS } from '#node/cli/incident/log-format-variants.ts';
 import { pastedLog, plainLogs, recordings, type Recording } from '#node/cli/incident/recorded.ts';
-import { analyzeAll } from '#analysis/incident/testing/tell-all.ts';
+import { analyzeAll } from '#analysis/incident/testing/analyze-all.ts';
 import { utf8 } from '#base/bytes.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
 
@@ -175,7 +175,9 @@ describe('real incident logs', () => {
   ])('yield the leaders and the kill from pasted text: %s', (names) => {
     const incident = analyzeAll(names.split(' ').map(pastedLog));
     expect(leadersOf(incident)).toEqual(['2 etcd-2', '3 etcd-1']);
-    expect(inferredEvents(incident).filter((done) => !done.startsWith('start'))).toEqual(['kill etcd-2']);
+    expect(inferredEvents(incident).filter((done) => !done.startsWith('start'))).toEqual([
+      'kill etcd-2',
+    ]);
   });
 
   it('yield the same events when timestamped lines are merged into one file', () => {
@@ -183,7 +185,9 @@ describe('real incident logs', () => {
       const mixed = analyzeAll([{ name: 'all.log', bytes: utf8(byTime(recording)) }]);
       const plain = baselineIncident(recording);
       expect(leadersOf(mixed), recording.name).toEqual(leadersOf(plain));
-      expect(inferredEvents(mixed).toSorted(), recording.name).toEqual(inferredEvents(plain).toSorted());
+      expect(inferredEvents(mixed).toSorted(), recording.name).toEqual(
+        inferredEvents(plain).toSorted(),
+      );
     }
   });
 

@@ -11,7 +11,7 @@ import { findScenarioFailure } from '#node/cli/incident/scenario.ts';
 import type { Incident } from '#analysis/incident/incident.ts';
 import { reproduciblePart, resumed } from '#analysis/incident/parts.ts';
 import { SEEDS, writeScenario } from '#analysis/incident/scenario.ts';
-import { analyzeAll } from '#analysis/incident/testing/tell-all.ts';
+import { analyzeAll } from '#analysis/incident/testing/analyze-all.ts';
 import { englishIncident } from '#analysis/incident/messages/en.ts';
 
 function loadIncident(name: string): Incident {

@@ -10,7 +10,7 @@ import { describe, expect, it } from 'vitest';
 import { plainLogs, type Recording, type GroundTruthEvent } from '#node/cli/incident/recorded.ts';
 import { reproducibleScenario } from '#node/cli/incident/scenario.ts';
 import { partStartTimes, partOf, reproduciblePart } from '#analysis/incident/parts.ts';
-import { analyzeAll } from '#analysis/incident/testing/tell-all.ts';
+import { analyzeAll } from '#analysis/incident/testing/analyze-all.ts';
 import { englishIncident } from '#analysis/incident/messages/en.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
 

@@ -23,7 +23,7 @@ import {
 } from '#node/cli/playground/child-command.ts';
 import { onInterruption } from '#node/cli/playground/interruption.ts';
 import { reportRun } from '#node/cli/playground/run-report.ts';
-import { FILE_BYTES_MAX } from '#base/files/problem.ts';
+import { FILE_BYTES_MAX } from '#base/files/read-error.ts';
 import { readScript } from '#base/files/script.ts';
 import { SensitiveContent, sensitiveWarning } from '#base/files/sensitive-content.ts';
 import { HOST_PORTS_MAX, hostPortsFrom } from '#base/text/host-ports.ts';

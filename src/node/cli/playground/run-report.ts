@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs';
 
 import { parseScenarioLine } from '#terminal/scenario-line.ts';
-import { FILE_BYTES_MAX } from '#base/files/problem.ts';
+import { FILE_BYTES_MAX } from '#base/files/read-error.ts';
 import type { HeadlessArguments } from '#node/server/arguments.ts';
 import type { HeadlessResult } from '#node/server/headless.ts';
 import { COMMANDS_MAX } from '#sim/run/spec.ts';

@@ -10,8 +10,8 @@ import type { SiteArguments } from '#node/server/arguments.ts';
 import type { AttachQuery } from '#protocol/remote.ts';
 import { readEndpoints } from '#runtime/remote/endpoints.ts';
 import { readAccess } from '#node/server/attach/access.ts';
-import { RemoteClusterHandler } from '#node/server/attach/page-answers.ts';
-import type { RemoteClusterReader } from '#runtime/remote/real-cluster.ts';
+import { RemoteClusterHandler } from '#node/server/attach/remote-cluster-handler.ts';
+import type { RemoteClusterReader } from '#runtime/remote/remote-cluster.ts';
 import { createRemoteReader } from '#node/server/attach/gateway.ts';
 import { freeClientPort } from '#node/server/ports/free-ports.ts';
 import { serveSite, type OpenPageFiles, type ServedSite } from '#node/server/page/site.ts';
@@ -102,7 +102,12 @@ function queryOf(
  */
 function readerFor(query: AttachQuery, mayWrite: boolean): RemoteClusterReader {
   const user = query.user === '' ? undefined : { name: query.user, password: query.password };
-  return createRemoteReader(readEndpoints(query.endpoints, query), readAccess(query), user, mayWrite);
+  return createRemoteReader(
+    readEndpoints(query.endpoints, query),
+    readAccess(query),
+    user,
+    mayWrite,
+  );
 }
 
 /** Returns the startup message that describes how to use the page. */

@@ -4,14 +4,18 @@
  */
 
 import { isRecord } from '#base/serializable.ts';
-import { ReplayCluster, replayOptions } from '#node/conformance/etcd/lab.ts';
+import { ReplayCluster, replayOptions } from '#node/conformance/etcd/replay-cluster.ts';
 import { countFiles, filesUnder } from '#node/conformance/etcd/run.ts';
 import type { ConformanceCount } from '#node/conformance/raft/run.ts';
 
 /** Allowed difference between the actual and the recorded remaining TTL, in seconds. */
 const TTL_SLACK = 5n;
 /** Header fields that the recordings omit. */
-const OMITTED_HEADER_FIELDS: ReadonlySet<string> = new Set(['cluster_id', 'member_id', 'raft_term']);
+const OMITTED_HEADER_FIELDS: ReadonlySet<string> = new Set([
+  'cluster_id',
+  'member_id',
+  'raft_term',
+]);
 const PROBLEMS_SHOWN_MAX = 5;
 const STATUS_MARK = '\n#status ';
 
@@ -100,7 +104,10 @@ function replay(text: string, path: string): readonly string[] {
   return problems;
 }
 
-function replayRequest(lab: ReplayCluster, { path, req, status, resp }: RecordedRequest): string | undefined {
+function replayRequest(
+  lab: ReplayCluster,
+  { path, req, status, resp }: RecordedRequest,
+): string | undefined {
   const url = `http://127.0.0.1:2379${path}`;
   const { stdout } = lab.run([
     'curl',

@@ -1,6 +1,6 @@
 /** Matching and binding of transcript placeholders, `{{type[:lo-hi][ NAME]}}`. */
 
-import { escapeRegExp } from '#base/text/pattern-text.ts';
+import { escapeRegExp } from '#base/text/escape-regexp.ts';
 
 /**
  * Bound values by name. Numbers are bigints so that hexadecimal and decimal forms compare equal.

@@ -7,8 +7,12 @@
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-import { ReplayCluster, replayOptions, type ProcessOutput } from '#node/conformance/etcd/lab.ts';
-import { ReplayPorts } from '#node/conformance/etcd/lab-ports.ts';
+import {
+  ReplayCluster,
+  replayOptions,
+  type ProcessOutput,
+} from '#node/conformance/etcd/replay-cluster.ts';
+import { ReplayPorts } from '#node/conformance/etcd/replay-ports.ts';
 import { substitute, type Bindings } from '#node/conformance/etcd/placeholders.ts';
 import {
   isBusy,
@@ -230,7 +234,9 @@ class PortSession {
     const invocation = this.#invocation(command, stdin);
     // curl sends a single request and has no timeout unless the recording sets one.
     const isCurl = invocation.program === 'curl';
-    const running = this.#processes.start(isCurl ? invocation : withLongTimeouts(invocation, false));
+    const running = this.#processes.start(
+      isCurl ? invocation : withLongTimeouts(invocation, false),
+    );
     this.#background.set(name, running);
     await waitFor(
       running,

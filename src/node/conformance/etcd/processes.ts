@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 
-import { decodeOutput, type ProcessOutput } from '#node/conformance/etcd/lab.ts';
+import { decodeOutput, type ProcessOutput } from '#node/conformance/etcd/replay-cluster.ts';
 
 /** Guards against hung commands. */
 const COMMAND_MILLIS_MAX = 180_000;
@@ -36,7 +36,8 @@ const quoted = (word: string): string => `'${word.replaceAll("'", String.raw`'\'
 function readCommand(stream: Readable): Promise<{ readonly text: string; readonly code: string }> {
   return new Promise((resolve, reject) => {
     let all = Buffer.alloc(0);
-    const closed = (): void => reject(new Error(`it did not end, and printed: ${decodeOutput([all])}`));
+    const closed = (): void =>
+      reject(new Error(`it did not end, and printed: ${decodeOutput([all])}`));
     const read = (data: Buffer): void => {
       all = Buffer.concat([all, data]);
       const at = all.length - END.length - CODE_DIGITS;

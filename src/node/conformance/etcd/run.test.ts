@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { normalizeOutput } from '#node/conformance/etcd/canon.ts';
+import { normalizeOutput } from '#node/conformance/etcd/normalize-output.ts';
 import { difference } from '#node/conformance/etcd/gateway.ts';
 import { mismatch, substitute, type Bindings } from '#node/conformance/etcd/placeholders.ts';
 import { replayTranscript } from '#node/conformance/etcd/run.ts';
@@ -70,7 +70,9 @@ describe('output normalization', () => {
       '{"members":[{"ID":2,"peerURLs":["a"]},{"ID":10276657743932975437,"peerURLs":["b"]}]}',
     );
     expect(normalizeOutput('b\na\n', new Set(['sortlines']))).toBe('a\nb\n');
-    expect(normalizeOutput('attached keys([b a])', new Set(['sortkeys']))).toBe('attached keys([a b])');
+    expect(normalizeOutput('attached keys([b a])', new Set(['sortkeys']))).toBe(
+      'attached keys([a b])',
+    );
   });
 
   it('compares gateway responses field by field', () => {

@@ -2,8 +2,16 @@
 
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { normalizeOutput, stripJsonSpaces, withoutClientLog } from '#node/conformance/etcd/canon.ts';
-import { ReplayCluster, replayOptions, type ProcessOutput } from '#node/conformance/etcd/lab.ts';
+import {
+  normalizeOutput,
+  stripJsonSpaces,
+  withoutClientLog,
+} from '#node/conformance/etcd/normalize-output.ts';
+import {
+  ReplayCluster,
+  replayOptions,
+  type ProcessOutput,
+} from '#node/conformance/etcd/replay-cluster.ts';
 import { mismatch, substitute, type Bindings } from '#node/conformance/etcd/placeholders.ts';
 import {
   parseTranscript,
@@ -81,7 +89,8 @@ class Replay {
       if (step.type !== 'sleep' && step.type !== 'op' && step.type !== 'background') checked += 1;
       if (found.length === 0) continue;
       failed += 1;
-      if (failed <= STEPS_SHOWN_MAX) problems.push(`line ${step.line}: ${stepLabel(step)}`, ...found);
+      if (failed <= STEPS_SHOWN_MAX)
+        problems.push(`line ${step.line}: ${stepLabel(step)}`, ...found);
     }
     return failed === 0 ? [] : [...problems, `${failed} of ${checked} steps differ`];
   }

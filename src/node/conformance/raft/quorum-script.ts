@@ -90,7 +90,10 @@ function runCommitted(directive: Directive): string {
  * Returns the commit index. Also checks that it is unchanged when the halves are swapped or a
  * simple configuration is joined with itself.
  */
-function committedOf({ incoming, outgoing }: JointConfig, acked: ReadonlyMap<NodeId, number>): number {
+function committedOf(
+  { incoming, outgoing }: JointConfig,
+  acked: ReadonlyMap<NodeId, number>,
+): number {
   const lookup = (id: NodeId): number | undefined => acked.get(id);
   const index = jointCommitted(incoming, outgoing, lookup);
   const others = [jointCommitted(outgoing, incoming, lookup)];

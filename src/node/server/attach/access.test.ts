@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
 import { readArguments } from '#node/server/arguments.ts';
 import { readData } from '#runtime/remote/read-data.ts';
-import type { RemoteClusterReader } from '#runtime/remote/real-cluster.ts';
+import type { RemoteClusterReader } from '#runtime/remote/remote-cluster.ts';
 import { runLine } from '#runtime/remote/run-line.ts';
 import { readAccess } from '#node/server/attach/access.ts';
 import { createRemoteReader } from '#node/server/attach/gateway.ts';

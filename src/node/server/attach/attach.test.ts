@@ -13,9 +13,9 @@ import {
 } from '#protocol/remote.ts';
 import { readEndpoints } from '#runtime/remote/endpoints.ts';
 import { readArguments } from '#node/server/arguments.ts';
-import { RemoteClusterHandler } from '#node/server/attach/page-answers.ts';
+import { RemoteClusterHandler } from '#node/server/attach/remote-cluster-handler.ts';
 import { readData } from '#runtime/remote/read-data.ts';
-import type { RemoteClusterReader } from '#runtime/remote/real-cluster.ts';
+import type { RemoteClusterReader } from '#runtime/remote/remote-cluster.ts';
 import { createRemoteReader } from '#node/server/attach/gateway.ts';
 import { ETCD_RELEASES } from '#node/server/testing/etcd-releases.ts';
 import { startEtcd } from '#node/server/testing/real-etcd.ts';
@@ -241,7 +241,8 @@ for (const release of ETCD_RELEASES)
         endpoints: [],
         clientUrls: [three],
       });
-      const indexes = (cluster: RemoteClusterView) => cluster.members.map(({ status }) => status?.index);
+      const indexes = (cluster: RemoteClusterView) =>
+        cluster.members.map(({ status }) => status?.index);
       const before = indexes(await reader.look());
       for (let i = 0; i < 5; i++) await reader.look();
       expect(indexes(await reader.look())).toEqual(before);

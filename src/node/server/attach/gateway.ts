@@ -2,7 +2,7 @@
 
 import { gatewayMethod } from '#etcd/api/json/gateway.ts';
 import type { GatewayTransport } from '#runtime/remote/gateway.ts';
-import { RemoteClusterReader } from '#runtime/remote/real-cluster.ts';
+import { RemoteClusterReader } from '#runtime/remote/remote-cluster.ts';
 import type { User } from '#runtime/remote/session.ts';
 import { commonNameOf, type Access } from '#node/server/attach/access.ts';
 import { askOverHttp } from '#node/server/attach/http.ts';
@@ -32,4 +32,10 @@ export const createRemoteReader = (
   user?: User,
   mayWrite?: boolean,
 ): RemoteClusterReader =>
-  new RemoteClusterReader(urls, createNodeGatewayClient(access), user, mayWrite, commonNameOf(access));
+  new RemoteClusterReader(
+    urls,
+    createNodeGatewayClient(access),
+    user,
+    mayWrite,
+    commonNameOf(access),
+  );

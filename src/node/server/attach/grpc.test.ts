@@ -10,7 +10,7 @@ import { skipIfMissing } from '#base/testing/skip.ts';
 import type { RemoteClusterView } from '#protocol/remote.ts';
 import { RESPONSE_BYTES_MAX } from '#runtime/remote/gateway.ts';
 import { readData } from '#runtime/remote/read-data.ts';
-import { RemoteClusterReader } from '#runtime/remote/real-cluster.ts';
+import { RemoteClusterReader } from '#runtime/remote/remote-cluster.ts';
 import { runLine } from '#runtime/remote/run-line.ts';
 import { createNodeGatewayClient, createRemoteReader } from '#node/server/attach/gateway.ts';
 import { askOverHttp } from '#node/server/attach/http.ts';
@@ -69,7 +69,9 @@ it.each(['http', 'https'])('closes its socket when an %s handshake times out', a
   const closed = new Promise((resolve) =>
     server.on('connection', (socket: Socket) => socket.resume().on('close', resolve)),
   );
-  expect(await createNodeGatewayClient()({ ...PUT, url, millis: 2500 })).toMatchObject({ kind: 'silent' });
+  expect(await createNodeGatewayClient()({ ...PUT, url, millis: 2500 })).toMatchObject({
+    kind: 'silent',
+  });
   await closed;
 });
 
@@ -78,7 +80,9 @@ it('does not resend a write when the connection drops', async () => {
   const server = createHttp2Server()
     .on('connection', () => connections++)
     .on('stream', (stream) => stream.session?.destroy());
-  expect(await createNodeGatewayClient()({ ...PUT, url: `http://${await listen(server)}` })).toMatchObject({
+  expect(
+    await createNodeGatewayClient()({ ...PUT, url: `http://${await listen(server)}` }),
+  ).toMatchObject({
     kind: 'failed',
   });
   expect(connections).toBe(1);

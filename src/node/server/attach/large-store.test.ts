@@ -6,7 +6,7 @@ import { fromUtf8, toHex, utf8, type Bytes } from '#base/bytes.ts';
 import { skipIfMissing } from '#base/testing/skip.ts';
 import { copyKeys } from '#runtime/remote/copy.ts';
 import { readData, type RemoteDataQuery } from '#runtime/remote/read-data.ts';
-import { RemoteClusterReader } from '#runtime/remote/real-cluster.ts';
+import { RemoteClusterReader } from '#runtime/remote/remote-cluster.ts';
 import { runLine } from '#runtime/remote/run-line.ts';
 import type { User } from '#runtime/remote/session.ts';
 import { createRemoteReader } from '#node/server/attach/gateway.ts';
@@ -49,7 +49,8 @@ async function attach(url: string, user?: User) {
     sent.push({ path, body, text: answer.type === 'ok' ? answer.text : '' });
     return answer;
   };
-  const ask = <Q extends RemoteDataQuery>(query: Q) => readData(reader, query) as Promise<ResponseFor<Q>>;
+  const ask = <Q extends RemoteDataQuery>(query: Q) =>
+    readData(reader, query) as Promise<ResponseFor<Q>>;
   const range: RangeQuery = { type: 'range', member, ...ALL, revision: 0, limit: 500 };
   const takeBytes = (): number => sent.splice(0).reduce((sum, { text }) => sum + text.length, 0);
   return { reader, member, sent, ask, range, takeBytes };

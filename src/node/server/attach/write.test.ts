@@ -88,11 +88,14 @@ describe('--write', () => {
   ])(
     'rejects anything but a supported etcdctl command for the attached cluster: %s',
     async (line, message) => {
-      const answer = await runLine(createRemoteReader(['http://127.0.0.1:1'], {}, undefined, true), {
-        type: 'line',
-        line,
-        agreed: true,
-      });
+      const answer = await runLine(
+        createRemoteReader(['http://127.0.0.1:1'], {}, undefined, true),
+        {
+          type: 'line',
+          line,
+          agreed: true,
+        },
+      );
       expect([answer.code, answer.printed.map(({ text }) => text).join('')]).toEqual([
         expect.any(Number),
         expect.stringContaining(message),

@@ -10,7 +10,7 @@ import type { Duplex } from 'node:stream';
 import { WebSocketServer, type WebSocket } from 'ws';
 
 import { hostPortsFrom } from '#base/text/host-ports.ts';
-import type { MemberAddress, MemberPlace } from '#sim/external-clients/places.ts';
+import type { MemberAddress, MemberPlace } from '#sim/external-clients/member-ports.ts';
 import { readFromTab, textToTab, type FromTab, type ToTab } from '#sim/external-clients/wire.ts';
 import type { ExternalListener } from '#sim/external-clients/clients.ts';
 import { encodeExternalInput } from '#sim/external-clients/input.ts';

@@ -28,7 +28,10 @@ const close = (server: Server): Promise<void> =>
   new Promise((resolve) => server.close(() => resolve()));
 
 /** Returns the first of `members` free ports spaced 100 apart. */
-export async function freeClientPort(members: number, { lowest, count } = DEFAULT_RANGE): Promise<number> {
+export async function freeClientPort(
+  members: number,
+  { lowest, count } = DEFAULT_RANGE,
+): Promise<number> {
   for (let i = 0; i < TRIES; i++) {
     const first = lowest + Math.floor(Math.random() * count);
     const ports = Array.from({ length: members }, (_, member) => first + member * STEP);

@@ -11,7 +11,7 @@ import type { CallEvent } from '#terminal/program.ts';
 import { fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
 import { endpointOf } from '#base/text/member-urls.ts';
 import type { ExternalInput } from '#sim/external-clients/input.ts';
-import type { MemberAddress } from '#sim/external-clients/places.ts';
+import type { MemberAddress } from '#sim/external-clients/member-ports.ts';
 import type { Backend } from '#node/server/connection.ts';
 
 type MapUrls = (urls: readonly string[]) => readonly string[];

@@ -3,7 +3,7 @@
  * exists.
  */
 
-import type { MemberPlace } from '#sim/external-clients/places.ts';
+import type { MemberPlace } from '#sim/external-clients/member-ports.ts';
 import type { Backend } from '#node/server/connection.ts';
 import { MemberPort } from '#node/server/ports/member-port.ts';
 

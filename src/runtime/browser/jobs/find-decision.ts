@@ -3,7 +3,7 @@
  */
 
 import { proxy, releaseProxy, wrap } from 'comlink';
-import type { DecisionPointResult, ReplayedRun } from '#protocol/explain/decided.ts';
+import type { DecisionPointResult, ReplayedRun } from '#protocol/explain/decision-point.ts';
 import type { Replayer } from '#runtime/browser/simulation-thread.ts';
 import { startEngine } from '#runtime/browser/start-engine.ts';
 

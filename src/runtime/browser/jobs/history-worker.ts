@@ -3,10 +3,10 @@
  * meanwhile.
  */
 
-import { formatFileReadError } from '#base/files/problem.ts';
+import { formatFileReadError } from '#base/files/read-error.ts';
 import { readText } from '#base/files/text.ts';
-import { checkHistoryFile } from '#analysis/jepsen/judge.ts';
-import { toDisplayHistory } from '#analysis/jepsen/shown-history.ts';
+import { checkHistoryFile } from '#analysis/jepsen/check-history-file.ts';
+import { toDisplayHistory } from '#analysis/jepsen/display-history.ts';
 import { parseTypedValue } from '#analysis/jepsen/value.ts';
 import type { HistoryCheckResult, HistoryOptions } from '#protocol/explain/client-history.ts';
 

@@ -4,7 +4,10 @@
  */
 
 import { isGzip } from '#base/files/is-gzip.ts';
-import { analyzeImportedLogs, type IncidentReportResult } from '#analysis/incident/answer.ts';
+import {
+  analyzeImportedLogs,
+  type IncidentReportResult,
+} from '#analysis/incident/imported-logs.ts';
 import type { LogFile } from '#analysis/incident/log/read-logs.ts';
 
 export type IncidentWorkerMessage =

@@ -1,6 +1,6 @@
 /** Page-side client that parses logs in a separate, cancelable worker. */
 
-import type { IncidentReportResult } from '#analysis/incident/answer.ts';
+import type { IncidentReportResult } from '#analysis/incident/imported-logs.ts';
 import type { IncidentWorkerMessage } from '#runtime/browser/jobs/incident-worker.ts';
 
 /** @param onProgress receives the fraction of the files read, from 0 to 1 */

@@ -309,7 +309,9 @@ function clockOf(m: Moment, member: string, at: number): number {
  * Returns when each voter's election timer will fire unless it is reset: its next tick plus its
  * remaining ticks.
  */
-function timersOf(still: WitnessSnapshot): readonly { readonly name: string; readonly fires: number }[] {
+function timersOf(
+  still: WitnessSnapshot,
+): readonly { readonly name: string; readonly fires: number }[] {
   return still.slots.flatMap(({ name, life, status, clock, config }) => {
     if (
       life !== 'up' ||

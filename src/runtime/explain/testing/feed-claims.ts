@@ -22,7 +22,11 @@ const hasEventType =
     event.type === type;
 
 /** Returns whether a member satisfied a condition around the time of an event. */
-const wasThen = (m: Moment, told: RecordedEvent, holds: Parameters<Moment['memberWas']>[1]): boolean =>
+const wasThen = (
+  m: Moment,
+  told: RecordedEvent,
+  holds: Parameters<Moment['memberWas']>[1],
+): boolean =>
   m.witness.stills(told.at).some((still) => {
     const slot = still.slots.find(({ actor }) => actor === told.actor);
     return slot !== undefined && holds(slot, still);

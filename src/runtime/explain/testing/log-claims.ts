@@ -172,7 +172,8 @@ export const LOG_CLAIMS: Claims<
     if (theirTerm === ownTerm || ((await m.termAt(leader, index)) ?? compacted) !== theirTerm)
       return false;
     return (
-      theirTerm !== undefined || m.memberWas(leader, ({ status }) => (status?.lastIndex ?? 0) < index)
+      theirTerm !== undefined ||
+      m.memberWas(leader, ({ status }) => (status?.lastIndex ?? 0) < index)
     );
   },
   'not-told': ({ member, leader, commit }, m) =>

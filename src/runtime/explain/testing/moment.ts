@@ -19,7 +19,11 @@ import {
 } from '#runtime/explain/testing/witness.ts';
 
 /** Queries a member's state at a given time. */
-export type QueryMemberAt = (at: number, actor: number, question: InspectQuery) => Promise<Serializable>;
+export type QueryMemberAt = (
+  at: number,
+  actor: number,
+  question: InspectQuery,
+) => Promise<Serializable>;
 
 export class Moment {
   readonly at: number;
@@ -44,7 +48,10 @@ export class Moment {
   }
 
   /** Returns whether a member satisfied a condition at this time. */
-  memberWas(name: string, holds: (slot: SimMemberSnapshot, still: WitnessSnapshot) => boolean): boolean {
+  memberWas(
+    name: string,
+    holds: (slot: SimMemberSnapshot, still: WitnessSnapshot) => boolean,
+  ): boolean {
     return this.was((still) => {
       const slot = simMemberOf(still, name);
       return slot !== undefined && holds(slot, still);

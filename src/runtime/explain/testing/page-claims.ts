@@ -3,7 +3,11 @@
 import { buildFrame } from '#runtime/frame/build.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import type { Moment } from '#runtime/explain/testing/moment.ts';
-import { isCut, type SimMemberSnapshot, type WitnessSnapshot } from '#runtime/explain/testing/witness.ts';
+import {
+  isCut,
+  type SimMemberSnapshot,
+  type WitnessSnapshot,
+} from '#runtime/explain/testing/witness.ts';
 import type { TimelineItem } from '#protocol/feed.ts';
 import type { Headline, QuorumRemedy } from '#protocol/frame.ts';
 
@@ -83,7 +87,9 @@ function isTrueHeadline(headline: Headline, m: Moment): boolean {
         );
         // A member that has not loaded its configuration cannot be counted.
         const isKnown = up.every(({ status }) => (status?.voters.length ?? 0) > 0);
-        const isTold = quorumPossible ? !isKnown || canFormQuorum(still, up) : !canFormQuorum(still, up);
+        const isTold = quorumPossible
+          ? !isKnown || canFormQuorum(still, up)
+          : !canFormQuorum(still, up);
         return (
           asks &&
           isTold &&

@@ -70,7 +70,11 @@ export async function selectionsAt(
     list: readonly T[],
     count: number,
   ): readonly T[] => some(list, count, countUpTo(list, now));
-  const eventOf = ({ id, at }: Pick<RecordedEvent, 'id' | 'at'>): Selection => ({ type: 'event', id, at });
+  const eventOf = ({ id, at }: Pick<RecordedEvent, 'id' | 'at'>): Selection => ({
+    type: 'event',
+    id,
+    at,
+  });
   const links = some(slots, 3).flatMap(({ name: from }) =>
     draw(random, slots, 1).flatMap(({ name: to }): readonly Selection[] =>
       from === to ? [] : [{ type: 'link', from, to }],

@@ -134,13 +134,17 @@ export const REQUEST_CLAIMS: Claims<
   },
   'lease-state': async ({ lease, member, keys }, m) => {
     // A `leases` inspection returns this type.
-    const answer = (await m.ask(member, { type: 'leases' })) as unknown as LeasesInspection | undefined;
+    const answer = (await m.ask(member, { type: 'leases' })) as unknown as
+      | LeasesInspection
+      | undefined;
     const found = answer?.leases.find(({ id }) => id.toString(16) === lease);
     return found !== undefined && sorted(found.keys.map((key) => fromUtf8(key))) === sorted(keys);
   },
   'lease-gone': async ({ lease, member }, m) => {
     // A `leases` inspection returns this type.
-    const answer = (await m.ask(member, { type: 'leases' })) as unknown as LeasesInspection | undefined;
+    const answer = (await m.ask(member, { type: 'leases' })) as unknown as
+      | LeasesInspection
+      | undefined;
     return answer?.leases.every(({ id }) => id.toString(16) !== lease) === true;
   },
 };

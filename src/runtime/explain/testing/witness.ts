@@ -30,8 +30,12 @@ export interface RecordedEvent<E = TraceEvent | RaftEvent> {
   readonly place: number;
   readonly event: E;
 }
-export type RecordedTraceEvent<K extends TraceKind> = RecordedEvent<Extract<TraceEvent, { readonly type: K }>>;
-export type RecordedRaftEvent<K extends RaftEventType> = RecordedEvent<Extract<RaftEvent, { readonly type: K }>>;
+export type RecordedTraceEvent<K extends TraceKind> = RecordedEvent<
+  Extract<TraceEvent, { readonly type: K }>
+>;
+export type RecordedRaftEvent<K extends RaftEventType> = RecordedEvent<
+  Extract<RaftEvent, { readonly type: K }>
+>;
 
 /** A member's state after a step. */
 export type SimMemberSnapshot = Readonly<
@@ -175,7 +179,10 @@ export class Witness {
   }
 
   /** Returns the deliveries and losses from one actor to another, in order. */
-  endedOn(from: number, to: number): readonly RecordedTraceEvent<'message-delivered' | 'message-lost'>[] {
+  endedOn(
+    from: number,
+    to: number,
+  ): readonly RecordedTraceEvent<'message-delivered' | 'message-lost'>[] {
     return (this.#ended.get(`${from}>${to}`) ?? []) as unknown as readonly RecordedTraceEvent<
       'message-delivered' | 'message-lost'
     >[]; // Only deliveries and losses are stored here.
@@ -184,7 +191,8 @@ export class Witness {
   /** Returns the leader messages delivered to an actor, in order. */
   leaderMessagesTo(actor: number): readonly RecordedTraceEvent<'message-delivered'>[] {
     // Only deliveries are stored here.
-    return (this.#heard.get(actor) ?? []) as unknown as readonly RecordedTraceEvent<'message-delivered'>[];
+    return (this.#heard.get(actor) ??
+      []) as unknown as readonly RecordedTraceEvent<'message-delivered'>[];
   }
 
   /** Returns the state at a time. If a step ran at that time, also returns the state before it. */

@@ -57,7 +57,10 @@ describe('checkpoint backfill after a reload', () => {
     expect(session.travel.past.times).toHaveLength(1);
     expect(Math.max(...gapsOf(session))).toBeGreaterThan(30 * SECOND);
     expect(
-      await tab.passUntil(() => Math.max(...gapsOf(session)) <= CHECKPOINT_GAP_SOFT_MAX, 600 * SECOND),
+      await tab.passUntil(
+        () => Math.max(...gapsOf(session)) <= CHECKPOINT_GAP_SOFT_MAX,
+        600 * SECOND,
+      ),
     ).toBe(true);
     // The initial replay continues to the stored checkpoint, and its last interval is verified
     // against it.
@@ -79,7 +82,10 @@ describe('checkpoint backfill after a reload', () => {
     await session.turn(() => travel.look(run, 2 * SECOND, travel.startSeek()));
     expect(travel.looking?.playhead).toBe(2 * SECOND);
     expect(
-      await tab.passUntil(() => Math.max(...gapsOf(session)) <= CHECKPOINT_GAP_SOFT_MAX, 600 * SECOND),
+      await tab.passUntil(
+        () => Math.max(...gapsOf(session)) <= CHECKPOINT_GAP_SOFT_MAX,
+        600 * SECOND,
+      ),
     ).toBe(true);
     expect(travel.past.times).toEqual(expect.arrayContaining(before));
     expect(travel.looking?.playhead).toBe(2 * SECOND);

@@ -4,7 +4,10 @@
  * that checkpoint are replayed incrementally while idle.
  */
 
-import { CHECKPOINT_GAP_SOFT_MAX, type CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
+import {
+  CHECKPOINT_GAP_SOFT_MAX,
+  type CheckpointCache,
+} from '#runtime/time-travel/checkpoint-cache.ts';
 import { replayTo, type Replay } from '#runtime/time-travel/replay/replica.ts';
 
 /** Throttled, because the live run may be playing in this thread too. */
@@ -89,6 +92,8 @@ export class CheckpointBackfill {
   /** Returns the end of the first gap that is too long to replay on demand, in virtual µs. */
   #nextGap(past: CheckpointCache, until: number): number | undefined {
     const times = [past.floor, ...past.times.filter((at) => at > past.floor && at < until), until];
-    return times.find((at, i) => at > this.#reached && at - (times[i - 1] ?? at) > CHECKPOINT_GAP_SOFT_MAX);
+    return times.find(
+      (at, i) => at > this.#reached && at - (times[i - 1] ?? at) > CHECKPOINT_GAP_SOFT_MAX,
+    );
   }
 }

@@ -188,8 +188,10 @@ function entriesOf(run: HeadlessRun, actor: number): ValuesByName {
   );
 }
 
-const entryText = ({ kind, label }: Pick<LogInspection['cells'][number], 'kind' | 'label'>): string =>
-  label === '' ? kind : label;
+const entryText = ({
+  kind,
+  label,
+}: Pick<LogInspection['cells'][number], 'kind' | 'label'>): string => (label === '' ? kind : label);
 
 function keysOf(run: HeadlessRun, actor: number): ValuesByName {
   const all = { key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0), revision: 0, limit: KEYS_MAX };

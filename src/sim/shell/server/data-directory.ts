@@ -19,7 +19,10 @@ const nameOnDisk = (within: string): string => within.slice(MEMBER_FOLDER.length
 const isCurrent = ({ slot, directory }: DataDirLocation): boolean =>
   folderOf(slot, directory) === slot.config.folder;
 
-function* inspectMember({ slot }: DataDirLocation, inspection: InspectQuery): Task<unknown, JobWait> {
+function* inspectMember(
+  { slot }: DataDirLocation,
+  inspection: InspectQuery,
+): Task<unknown, JobWait> {
   return yield { type: 'host', wait: { type: 'ask', question: { actor: slot.actor, inspection } } };
 }
 
@@ -62,7 +65,10 @@ export function* listDataDir(place: DataDirLocation, within: string): Task<FileR
   return listWithin(within, yield* filesIn(place));
 }
 
-export function* readDataDirFile(place: DataDirLocation, within: string): Task<FileResponse, JobWait> {
+export function* readDataDirFile(
+  place: DataDirLocation,
+  within: string,
+): Task<FileResponse, JobWait> {
   if (within === DATABASE) return yield* databaseOf(place);
   const data = yield* inspectMember(place, {
     type: 'files',
@@ -77,7 +83,9 @@ export function* readDataDirFile(place: DataDirLocation, within: string): Task<F
  * Returns every file with its absolute path. Omits an unavailable database, since a member creates
  * its own.
  */
-export function* readAllDataDirFiles(place: DataDirLocation): Task<readonly DirectoryFile[], JobWait> {
+export function* readAllDataDirFiles(
+  place: DataDirLocation,
+): Task<readonly DirectoryFile[], JobWait> {
   const files: DirectoryFile[] = [];
   for (const { name } of yield* filesIn(place)) {
     const read = yield* readDataDirFile(place, `${MEMBER_FOLDER}/${name}`);

@@ -24,7 +24,10 @@ export type DiscoveryOutcome =
   | { readonly type: 'failed'; readonly lines: readonly ServerLine[]; readonly notes: string };
 
 /** Returns the command line of the program that queries the discovery registry. */
-export function discoveryCommandLine(flags: LaunchFlags, { token, endpoints }: Registry): readonly string[] {
+export function discoveryCommandLine(
+  flags: LaunchFlags,
+  { token, endpoints }: Registry,
+): readonly string[] {
   const peerUrls = flags.peerUrls ?? [];
   return [
     'etcd',
@@ -47,7 +50,11 @@ function clusterOf(text: string): readonly LaunchMember[] {
 }
 
 /** Returns `flags` with the initial cluster and token obtained from the registry. */
-export const withDiscoveredCluster = (flags: LaunchFlags, token: string, cluster: string): LaunchFlags => ({
+export const withDiscoveredCluster = (
+  flags: LaunchFlags,
+  token: string,
+  cluster: string,
+): LaunchFlags => ({
   ...flags,
   initialCluster: clusterOf(cluster),
   initialClusterToken: token,

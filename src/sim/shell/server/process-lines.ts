@@ -68,7 +68,10 @@ export function clientPortsClosedLines({
   });
 }
 
-export function memberStoppedLines({ profile, listenPeerUrls }: MemberConfig): readonly ServerLine[] {
+export function memberStoppedLines({
+  profile,
+  listenPeerUrls,
+}: MemberConfig): readonly ServerLine[] {
   if (!isAtLeastVersion(profile, '3.5')) return [];
   const monitors = isAtLeastVersion(profile, '3.6') ? ['cluster', 'storage'] : [];
   return [

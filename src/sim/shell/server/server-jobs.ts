@@ -31,7 +31,11 @@ import {
   parseDiscoveryLine,
   type DiscoveryOutcome,
 } from '#sim/shell/server/discovery.ts';
-import { formatMemberLog, formatServerLine, type LogFormatOptions } from '#sim/shell/server/server-log.ts';
+import {
+  formatMemberLog,
+  formatServerLine,
+  type LogFormatOptions,
+} from '#sim/shell/server/server-log.ts';
 import { isRunning } from '#sim/state/sim-state.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import { defaultClusterError, toleratedNote } from '#terminal/etcd-flags/tolerated.ts';
@@ -128,7 +132,7 @@ export class ServerJobs {
       return 1;
     }
     const unreadable = findPortError(this.#sim().core, flags);
-    if (unreadable !== undefined) return yield* this.#refusePort(streams, unreadable);
+    if (unreadable !== undefined) return yield* this.#portTlsError(streams, unreadable);
     const begun = yield* this.#launch(flags);
     if (typeof begun === 'string') return yield* this.#refuseStart(streams, flags, begun);
     return yield* this.#followLog(begun, streams, group);
@@ -175,7 +179,11 @@ export class ServerJobs {
       if (word?.type === 'line') yield* this.#log(streams, word.line);
       if (word?.type === 'failed') return joinFailure(flags, discovery, word.message);
       if (word?.type === 'cluster')
-        return { type: 'found', lines: [], flags: withDiscoveredCluster(flags, discovery.token, word.text) };
+        return {
+          type: 'found',
+          lines: [],
+          flags: withDiscoveredCluster(flags, discovery.token, word.text),
+        };
     }
     return group.interrupted ?? SIGNAL_CODES.KILL;
   }
@@ -212,7 +220,8 @@ export class ServerJobs {
         signal: undefined,
         isTold: false,
       };
-      for (const { actor, trace } of this.#early) if (actor === slot.actor) bufferBlock(attached, trace);
+      for (const { actor, trace } of this.#early)
+        if (actor === slot.actor) bufferBlock(attached, trace);
       this.#attached.set(slot.actor, attached);
       return slot;
     } finally {
@@ -391,7 +400,10 @@ export class ServerJobs {
   #log(streams: Streams, ...lines: readonly ServerLine[]): Task<void, JobWait> {
     const sim = this.#sim();
     const form = { ...sim.options, ...this.#styles.get(streams) };
-    return this.#writeLog(streams, lines.map((line) => formatServerLine(form, sim.now, line)).join(''));
+    return this.#writeLog(
+      streams,
+      lines.map((line) => formatServerLine(form, sim.now, line)).join(''),
+    );
   }
 
   /** Writes to every `--log-outputs` target. Falls back to stderr if a file is not writable. */

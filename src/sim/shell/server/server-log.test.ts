@@ -48,7 +48,8 @@ function kindsOf(
     spec,
     programs: PROGRAMS,
     sink: {
-      block: (bytes: Uint8Array) => (text += formatMemberLog(form, bytes, 0x47a42fb96a975854n as never)),
+      block: (bytes: Uint8Array) =>
+        (text += formatMemberLog(form, bytes, 0x47a42fb96a975854n as never)),
     }, // The member ID is irrelevant here.
   });
   advanceTo(sim, createEtcdHost(), simTime(seconds * 1_000_000));

@@ -20,7 +20,7 @@ import {
   leaf,
   printDone,
   printNames,
-} from '#terminal/etcdctl/output/auth-answers.ts';
+} from '#terminal/etcdctl/output/auth-helpers.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
 import { connect } from '#terminal/etcdctl/connection/connect.ts';
 import {
@@ -103,7 +103,11 @@ function* readPassword(ctx: ScriptContext, name: string): Generator<IoRequest, s
 }
 
 function* userAdd(ctx: ScriptContext): Script {
-  const [argument = ''] = requireArgCount(ctx, 1, 'user add command requires user name as its argument');
+  const [argument = ''] = requireArgCount(
+    ctx,
+    1,
+    'user add command requires user name as its argument',
+  );
   const given = flagString(ctx, 'new-user-password');
   const colon = argument.indexOf(':');
   const noPassword = flagBool(ctx, 'no-password');
@@ -127,7 +131,11 @@ function* userAdd(ctx: ScriptContext): Script {
 }
 
 function* userDelete(ctx: ScriptContext): Script {
-  const [name = ''] = requireArgCount(ctx, 1, 'user delete command requires user name as its argument');
+  const [name = ''] = requireArgCount(
+    ctx,
+    1,
+    'user delete command requires user name as its argument',
+  );
   yield* connect(ctx);
   printDone(
     ctx,
@@ -139,7 +147,11 @@ function* userDelete(ctx: ScriptContext): Script {
 }
 
 function* userGet(ctx: ScriptContext): Script {
-  const [name = ''] = requireArgCount(ctx, 1, 'user get command requires user name as its argument');
+  const [name = ''] = requireArgCount(
+    ctx,
+    1,
+    'user get command requires user name as its argument',
+  );
   yield* connect(ctx);
   const r = yield* mustCall(AuthService.UserGet, AuthUserGetRequest.create({ name }));
   const format = outputFormat(ctx);
@@ -147,7 +159,11 @@ function* userGet(ctx: ScriptContext): Script {
     ctx.stdout(`User: ${name}\n`);
     for (const role of r.roles) {
       ctx.stdout('\n');
-      printRole(ctx, role, yield* mustCall(AuthService.RoleGet, AuthRoleGetRequest.create({ role })));
+      printRole(
+        ctx,
+        role,
+        yield* mustCall(AuthService.RoleGet, AuthRoleGetRequest.create({ role })),
+      );
     }
   } else if (format === 'simple')
     ctx.stdout(`User: ${name}\nRoles:${r.roles.map((role) => ` ${role}`).join('')}\n`);
@@ -165,7 +181,11 @@ function* userList(ctx: ScriptContext): Script {
 }
 
 function* userPasswd(ctx: ScriptContext): Script {
-  const [name = ''] = requireArgCount(ctx, 1, 'user passwd command requires user name as its argument');
+  const [name = ''] = requireArgCount(
+    ctx,
+    1,
+    'user passwd command requires user name as its argument',
+  );
   const password = yield* readPassword(ctx, name);
   yield* connect(ctx);
   printDone(

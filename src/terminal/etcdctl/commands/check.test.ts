@@ -5,7 +5,12 @@ import { DeleteRangeResponse, PutResponse, RangeResponse } from '#etcd/api/gen/r
 import { KVService } from '#etcd/api/rpc.ts';
 import { etcdctl } from '#terminal/etcdctl-program.ts';
 import { arrowLine, barLine } from '#terminal/etcdctl/output/progress-bar.ts';
-import { ok, ScriptedRun, type ScriptedResponse, type Handler } from '#terminal/testing/scripted-server.ts';
+import {
+  ok,
+  ScriptedRun,
+  type ScriptedResponse,
+  type Handler,
+} from '#terminal/testing/scripted-server.ts';
 
 const header = { clusterId: 1n, memberId: 2n, revision: 5n, raftTerm: 2n };
 /** Fakes a cluster with an empty prefix that responds to puts with `put`. */

@@ -137,7 +137,10 @@ function sendDue(ctx: ScriptContext, m: PerfStats): PerfStats {
   return due <= 0 ? m : { ...m, sent: m.sent + due, inFlight: m.inFlight + due };
 }
 
-function recordResult(m: PerfStats, event: Extract<IoResult, { readonly type: 'called' }>): PerfStats {
+function recordResult(
+  m: PerfStats,
+  event: Extract<IoResult, { readonly type: 'called' }>,
+): PerfStats {
   const { error, tookMicros } = event.answer;
   if (error !== undefined) {
     const text = formatCallError(error);

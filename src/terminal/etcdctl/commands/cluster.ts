@@ -53,7 +53,9 @@ const memberRow = (m: Member): readonly string[] => [
 ];
 
 function* list(ctx: ScriptContext): Script {
-  const consistency = isAtLeastVersion(ctx.start.profile, '3.6') ? flagString(ctx, 'consistency') : 'l';
+  const consistency = isAtLeastVersion(ctx.start.profile, '3.6')
+    ? flagString(ctx, 'consistency')
+    : 'l';
   // etcdctl mistakenly reports the default of get's flag here.
   if (consistency !== 'l' && consistency !== 's')
     fail(Exit.BadFeature, 'unknown consistency flag "l"');
@@ -160,7 +162,9 @@ function* add(ctx: ScriptContext): Script {
     return exit();
   }
   const how =
-    flagBool(ctx, 'learner') && isAtLeastVersion(ctx.start.profile, '3.6') ? 'added as learner' : 'added';
+    flagBool(ctx, 'learner') && isAtLeastVersion(ctx.start.profile, '3.6')
+      ? 'added as learner'
+      : 'added';
   ctx.stdout(`Member ${padId(added)} ${how} to cluster ${padId(r.header?.clusterId ?? 0n)}\n`);
   const cluster = r.members.flatMap((m) =>
     m.peerURLs.map((u) => `${m.ID === added ? name : m.name}=${u}`),

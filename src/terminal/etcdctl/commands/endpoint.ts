@@ -17,7 +17,12 @@ import { formatDuration } from '#base/text/go-duration.ts';
 import { goQuote } from '#base/text/go-quote.ts';
 import { isAtLeastVersion } from '#base/etcd-version.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
-import { connect, reauthenticate, loginAtEach, prepare } from '#terminal/etcdctl/connection/connect.ts';
+import {
+  connect,
+  reauthenticate,
+  loginAtEach,
+  prepare,
+} from '#terminal/etcdctl/connection/connect.ts';
 import {
   field,
   notSupported,
@@ -43,7 +48,9 @@ import {
 import { table } from '#terminal/etcdctl/output/table.ts';
 
 /** Returns the given endpoints, or all members' client URLs with --cluster. */
-export function* targetEndpoints(ctx: ScriptContext): Generator<IoRequest, readonly string[], IoResult> {
+export function* targetEndpoints(
+  ctx: ScriptContext,
+): Generator<IoRequest, readonly string[], IoResult> {
   if (!flagBool(ctx, 'cluster')) return ctx.endpoints;
   const result = yield* call(
     ClusterService.MemberList,
@@ -185,7 +192,9 @@ function* status(ctx: ScriptContext): Script {
     if (result.ok) found.push({ endpoint, status: withoutNewerFields(ctx, result.value) });
     else {
       failed = true;
-      ctx.stderr(`Failed to get the status of endpoint ${endpoint} (${formatCallError(result.error)})\n`);
+      ctx.stderr(
+        `Failed to get the status of endpoint ${endpoint} (${formatCallError(result.error)})\n`,
+      );
     }
   }
   printStatus(ctx, found);
@@ -364,7 +373,10 @@ export const endpointCommand: Command = {
       name: 'hashkv',
       use: '',
       short: 'Prints a hash of the key-value history',
-      flags: [CLUSTER_FLAG, { name: 'rev', type: 'int64', fallback: '0', usage: 'up to this revision' }],
+      flags: [
+        CLUSTER_FLAG,
+        { name: 'rev', type: 'int64', fallback: '0', usage: 'up to this revision' },
+      ],
       run: hashkv,
     },
     {

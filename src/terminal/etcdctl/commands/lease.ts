@@ -70,7 +70,8 @@ function* grant(ctx: ScriptContext): Script {
   if (ttl.type === 'error') return fail(Exit.BadArgs, `bad TTL (${ttl.message})`);
   yield* connect(ctx);
   const result = yield* call(LeaseService.LeaseGrant, LeaseGrantRequest.create({ TTL: ttl.value }));
-  if (!result.ok) return fail(Exit.Error, `failed to grant lease (${formatCallError(result.error)})`);
+  if (!result.ok)
+    return fail(Exit.Error, `failed to grant lease (${formatCallError(result.error)})`);
   const r = result.value;
   const format = outputFormat(ctx);
   if (format === 'simple') ctx.stdout(`lease ${leaseHex(r.ID)} granted with TTL(${r.TTL}s)\n`);
@@ -91,7 +92,8 @@ function* revoke(ctx: ScriptContext): Script {
   const id = leaseArgument(ctx, 'lease revoke command needs 1 argument');
   yield* connect(ctx);
   const result = yield* call(LeaseService.LeaseRevoke, LeaseRevokeRequest.create({ ID: id }));
-  if (!result.ok) return fail(Exit.Error, `failed to revoke lease (${formatCallError(result.error)})`);
+  if (!result.ok)
+    return fail(Exit.Error, `failed to revoke lease (${formatCallError(result.error)})`);
   const format = outputFormat(ctx);
   if (format === 'simple') ctx.stdout(`lease ${leaseHex(id)} revoked\n`);
   else if (format === 'json') printMessage(ctx, 'etcdserverpb.LeaseRevokeResponse', result.value);
@@ -213,7 +215,10 @@ function* keepAliveWait(ctx: ScriptContext, data: Serializable): Script {
   printKeepAlive(ctx, r);
   if (once) return exit();
   // Every half second, the client renews leases that have used a third of their TTL.
-  ctx.timer(RENEW_TIMER, Math.ceil(Number(r.TTL) / 3 / RENEW_POLL_SECONDS) * RENEW_POLL_SECONDS * 1_000_000);
+  ctx.timer(
+    RENEW_TIMER,
+    Math.ceil(Number(r.TTL) / 3 / RENEW_POLL_SECONDS) * RENEW_POLL_SECONDS * 1_000_000,
+  );
   return again;
 }
 

@@ -9,7 +9,7 @@ import {
   type RangeResponse,
 } from '#etcd/api/gen/rpc.ts';
 import { KVService, WatchService } from '#etcd/api/rpc.ts';
-import { childError } from '#terminal/etcdctl/connection/child-end.ts';
+import { childError } from '#terminal/etcdctl/connection/child-error.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
 import { reauthenticate } from '#terminal/etcdctl/connection/connect.ts';
 import { printRange } from '#terminal/etcdctl/output/kv-print.ts';
@@ -98,7 +98,10 @@ function* queue(ctx: ScriptContext, data: Serializable): Script {
 
 function* acquired(ctx: ScriptContext, data: Serializable): Script {
   const claim = claimOf(data);
-  const r: RangeResponse = yield* mustCall(KVService.Range, RangeRequest.create({ key: claim.key }));
+  const r: RangeResponse = yield* mustCall(
+    KVService.Range,
+    RangeRequest.create({ key: claim.key }),
+  );
   // An election candidate does not notice yet that its proposal is gone.
   if (r.kvs.length === 0 && !('listen' in ctx.flags)) fail(Exit.Error, 'lock lost on init');
   const [, ...command] = ctx.args;

@@ -64,7 +64,10 @@ export function missingFlagNote(
 }
 
 /** Finds a release that satisfies `has`, preferring the default release. */
-const otherWith = (releases: CommandTreesByRelease, has: (root: Command) => boolean): EtcdVersion | undefined =>
+const otherWith = (
+  releases: CommandTreesByRelease,
+  has: (root: Command) => boolean,
+): EtcdVersion | undefined =>
   (['3.5', '3.6', '3.4.23'] as const).find((profile) => has(releases[profile]));
 
 /** Returns the release that a running command was started with. */

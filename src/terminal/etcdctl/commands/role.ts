@@ -19,7 +19,7 @@ import {
   leaf,
   printDone,
   printNames,
-} from '#terminal/etcdctl/output/auth-answers.ts';
+} from '#terminal/etcdctl/output/auth-helpers.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
 import { connect } from '#terminal/etcdctl/connection/connect.ts';
 import {
@@ -41,7 +41,11 @@ import {
 import { isAtLeastVersion } from '#base/etcd-version.ts';
 
 function* roleAdd(ctx: ScriptContext): Script {
-  const [name = ''] = requireArgCount(ctx, 1, 'role add command requires role name as its argument');
+  const [name = ''] = requireArgCount(
+    ctx,
+    1,
+    'role add command requires role name as its argument',
+  );
   yield* connect(ctx);
   printDone(
     ctx,
@@ -53,7 +57,11 @@ function* roleAdd(ctx: ScriptContext): Script {
 }
 
 function* roleDelete(ctx: ScriptContext): Script {
-  const [role = ''] = requireArgCount(ctx, 1, 'role delete command requires role name as its argument');
+  const [role = ''] = requireArgCount(
+    ctx,
+    1,
+    'role delete command requires role name as its argument',
+  );
   yield* connect(ctx);
   printDone(
     ctx,
@@ -73,7 +81,11 @@ function* roleList(ctx: ScriptContext): Script {
 }
 
 function* roleGet(ctx: ScriptContext): Script {
-  const [role = ''] = requireArgCount(ctx, 1, 'role get command requires role name as its argument');
+  const [role = ''] = requireArgCount(
+    ctx,
+    1,
+    'role get command requires role name as its argument',
+  );
   yield* connect(ctx);
   printRole(ctx, role, yield* mustCall(AuthService.RoleGet, AuthRoleGetRequest.create({ role })));
   return exit();

@@ -6,7 +6,7 @@ import { SnapshotRequest, SnapshotResponse } from '#etcd/api/gen/rpc.ts';
 import { MaintenanceService } from '#etcd/api/rpc.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
 import { connect, reauthenticate } from '#terminal/etcdctl/connection/connect.ts';
-import { requestFile } from '#terminal/etcdctl/file-ask.ts';
+import { requestFile } from '#terminal/etcdctl/file-request.ts';
 import {
   enterPhase,
   formatCallError,
@@ -42,7 +42,12 @@ function* save(ctx: ScriptContext): Script {
       `snapshot must be requested to one selected node, not multiple [${ctx.endpoints.join(' ')}]`,
     );
   const part = `${path}.part`;
-  const made = yield* requestFile({ type: 'write', path: part, data: new Uint8Array(0), append: false });
+  const made = yield* requestFile({
+    type: 'write',
+    path: part,
+    data: new Uint8Array(0),
+    append: false,
+  });
   if (made.type === 'error')
     fail(Exit.Interrupted, `could not open ${part} (open ${part}: ${made.message})`);
   yield* reauthenticate(ctx);

@@ -9,7 +9,7 @@ import { WatchCreateRequest, WatchRequest, WatchResponse } from '#etcd/api/gen/r
 import { WatchService } from '#etcd/api/rpc.ts';
 import { Code, ERRORS, type ApiError } from '#etcd/api/errors.ts';
 import { goQuote } from '#base/text/go-quote.ts';
-import { childError } from '#terminal/etcdctl/connection/child-end.ts';
+import { childError } from '#terminal/etcdctl/connection/child-error.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
 import { connect, reauthenticate } from '#terminal/etcdctl/connection/connect.ts';
 import { eventName } from '#terminal/etcdctl/output/display.ts';

@@ -15,7 +15,10 @@ const LEVELS: ReadonlySet<string> = new Set(['debug', 'info', 'warn']);
  * Formats a timestamp like zap.
  * @param now Virtual time in µs.
  */
-export function formatZapTimestamp({ epochMillis }: Pick<ProgramStart, 'epochMillis'>, now: number): string {
+export function formatZapTimestamp(
+  { epochMillis }: Pick<ProgramStart, 'epochMillis'>,
+  now: number,
+): string {
   const c = calendar(epochMillis + now / 1000);
   const two = (n: number): string => String(n).padStart(2, '0');
   return `${c.year}-${two(c.month)}-${two(c.day)}T${c.hour}:${c.minute}:${c.second}.${String(now % 1_000_000).padStart(6, '0')}Z`;

@@ -98,7 +98,11 @@ const next = (call: UnaryCall): UnaryCall => ({
 
 function failed(call: UnaryCall, error: ApiError): CallStep {
   const retries = (call.retries ?? 0) + 1;
-  if (error.code === Code.Unavailable && RETRYABLE_METHODS.has(call.method) && retries < ATTEMPTS_MAX)
+  if (
+    error.code === Code.Unavailable &&
+    RETRYABLE_METHODS.has(call.method) &&
+    retries < ATTEMPTS_MAX
+  )
     return { type: 'pause', call: { ...next(call), retries }, afterMicros: RETRY_MICROS };
   return { type: 'done', call, body: EMPTY_BYTES, error };
 }

@@ -55,7 +55,9 @@ function warnOfVariables(ctx: ScriptContext): void {
       msg: 'unrecognized environment variable',
       'environment-variable': `${name}=${value}`,
     };
-    ctx.stderr(`${JSON.stringify({ level: 'warn', ts: formatZapTimestamp(start, start.now), ...fields })}\n`);
+    ctx.stderr(
+      `${JSON.stringify({ level: 'warn', ts: formatZapTimestamp(start, start.now), ...fields })}\n`,
+    );
   }
 }
 

@@ -61,7 +61,10 @@ export function* openSession(
   isShort = false,
 ): Generator<IoRequest, bigint, IoResult> {
   yield* connect(ctx);
-  const grant = yield* mustCall(LeaseService.LeaseGrant, LeaseGrantRequest.create({ TTL: ttlSeconds }));
+  const grant = yield* mustCall(
+    LeaseService.LeaseGrant,
+    LeaseGrantRequest.create({ TTL: ttlSeconds }),
+  );
   if (!isShort) yield* reauthenticate(ctx);
   ctx.open(KEEP_ALIVE_STREAM, LeaseService.LeaseKeepAlive.path, renewal(grant.ID));
   return grant.ID;

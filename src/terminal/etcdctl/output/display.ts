@@ -96,7 +96,8 @@ export function printHeader(ctx: ScriptContext, h: ResponseHeader | undefined): 
   idField(ctx, 'ClusterID', h?.clusterId ?? 0n);
   idField(ctx, 'MemberID', h?.memberId ?? 0n);
   const revision = h?.revision ?? 0n;
-  if (revision !== 0n || !isAtLeastVersion(ctx.start.profile, '3.6')) field(ctx, 'Revision', revision);
+  if (revision !== 0n || !isAtLeastVersion(ctx.start.profile, '3.6'))
+    field(ctx, 'Revision', revision);
   field(ctx, 'RaftTerm', h?.raftTerm ?? 0n);
 }
 

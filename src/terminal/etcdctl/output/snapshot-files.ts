@@ -7,7 +7,7 @@ import type { LaunchMember } from '#terminal/launch.ts';
 import { isAtLeastVersion } from '#base/etcd-version.ts';
 import { field, notSupported, outputFormat, printJson } from '#terminal/etcdctl/output/display.ts';
 import type { RestoreResponse } from '#terminal/restore-request.ts';
-import { requestFile } from '#terminal/etcdctl/file-ask.ts';
+import { requestFile } from '#terminal/etcdctl/file-request.ts';
 import { logLine } from '#terminal/etcdctl/output/console-log.ts';
 import type { FlagSpec } from '#terminal/etcdctl/flags.ts';
 import { hexId, humanSize, jsonObject } from '#terminal/etcdctl/output/go-text.ts';

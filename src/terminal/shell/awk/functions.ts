@@ -58,12 +58,7 @@ export function awkSubstitute(
  * Implements gawk's `gensub`, where `\1` refers to a group.
  * @param how `g`, or the number of the match to replace.
  */
-export function gensub(
-  source: string,
-  by: string,
-  how: string,
-  text: string,
-): string {
+export function gensub(source: string, by: string, how: string, text: string): string {
   let count = 0;
   return regexOf(source, 'awk').replace(text, ({ text: found, groups }) => {
     if (!/^g/i.test(how) && ++count !== (Number(how) || 1)) return found;

@@ -1,10 +1,6 @@
 /** The awk interpreter. */
 
-import {
-  gensub,
-  PURE_FUNCTIONS,
-  awkSubstitute,
-} from '#terminal/shell/awk/functions.ts';
+import { gensub, PURE_FUNCTIONS, awkSubstitute } from '#terminal/shell/awk/functions.ts';
 import type { AwkArray, AwkMemory } from '#terminal/shell/awk/memory.ts';
 import type {
   AwkExpression,

@@ -26,7 +26,8 @@ export function numberOf(value: AwkValue): number {
 }
 
 export function textOf(value: AwkValue): string {
-  if (typeof value === 'number') return Number.isInteger(value) ? String(value) : formatGeneral(value, 6);
+  if (typeof value === 'number')
+    return Number.isInteger(value) ? String(value) : formatGeneral(value, 6);
   return typeof value === 'object' ? value.text : (value ?? '');
 }
 

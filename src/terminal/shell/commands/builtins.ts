@@ -13,10 +13,10 @@ import { read } from '#terminal/shell/commands/read.ts';
 import { SHELL_HELP } from '#terminal/shell/commands/shell-help.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { print } from '#terminal/shell/exec-context.ts';
-import { reportCommandError } from '#terminal/shell/problem.ts';
+import { reportCommandError } from '#terminal/shell/error-handling.ts';
 import { filesMatching } from '#terminal/shell/words/expand.ts';
 import { evaluateNumber, unsetItem } from '#terminal/shell/words/numbers.ts';
-import { BreakLoop, ExitShell, ReturnFunction } from '#terminal/shell/leave.ts';
+import { BreakLoop, ExitShell, ReturnFunction } from '#terminal/shell/control-flow.ts';
 import {
   environment,
   loginEnvironment,
@@ -32,7 +32,7 @@ import { specialFile } from '#terminal/shell/special-files.ts';
 import { readAll } from '#terminal/shell/streams.ts';
 import { trap } from '#terminal/shell/commands/traps.ts';
 import { testWords } from '#terminal/shell/words/test-expression.ts';
-import { capitalizeError } from '#terminal/shell/words/file-words.ts';
+import { capitalizeError } from '#terminal/shell/words/capitalize-error.ts';
 import { textOfBytes } from '#base/bytes.ts';
 
 const cd: ShellCommand = function* (frame, args, name) {

@@ -2,7 +2,7 @@
 
 import { BUILTINS } from '#terminal/shell/commands/builtins.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
-import { STUB_COMMANDS } from '#terminal/shell/commands/explained.ts';
+import { STUB_COMMANDS } from '#terminal/shell/commands/stub-commands.ts';
 import { PROCESS_COMMANDS } from '#terminal/shell/commands/process-commands.ts';
 import { JOB_COMMANDS } from '#terminal/shell/commands/job-commands.ts';
 import { awk } from '#terminal/shell/awk/awk.ts';

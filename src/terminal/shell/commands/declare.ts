@@ -61,7 +61,9 @@ export const declareVariables: ShellCommand = function* (frame, args, name) {
     return 0;
   }
   if ((flags.has('p') || flags.has('f')) && LOCAL_DECLARATION_COMMANDS.has(name)) {
-    const every = flags.has('f') ? [...state.functions.keys()].sort() : variableNamesWithPrefix(state, '');
+    const every = flags.has('f')
+      ? [...state.functions.keys()].sort()
+      : variableNamesWithPrefix(state, '');
     const texts = (words.length > 0 ? words : every).flatMap(
       (word) => declarationOf(state, word, flags.has('f')) ?? [],
     );

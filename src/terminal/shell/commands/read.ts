@@ -9,14 +9,18 @@ import { Pipe } from '#terminal/shell/pipe.ts';
 import { putArray, setVariable, variable } from '#terminal/shell/state.ts';
 import { readLine } from '#terminal/shell/streams.ts';
 import type { Task } from '#terminal/shell/task.ts';
-import { parseIntervalMicros } from '#terminal/shell/tools/span.ts';
+import { parseIntervalMicros } from '#terminal/shell/tools/interval.ts';
 import { ShellArray } from '#terminal/shell/words/arrays.ts';
 import { bytesOfText } from '#base/bytes.ts';
 
 const TIMED_OUT = 142;
 const INPUT_POLL_MICROS = 50_000;
 
-function* waitForInput<W>({ state }: ExecContext<W>, input: Pipe, micros: number): Task<boolean, W> {
+function* waitForInput<W>(
+  { state }: ExecContext<W>,
+  input: Pipe,
+  micros: number,
+): Task<boolean, W> {
   for (let left = micros; left > 0 && !input.isReadable; left -= INPUT_POLL_MICROS)
     yield* state.shared.host.sleep(Math.min(left, INPUT_POLL_MICROS));
   return input.isReadable;
@@ -32,7 +36,10 @@ export const read: ShellCommand = function* (frame, args) {
   if (!(input instanceof Pipe))
     throw new CommandError(`read: ${number}: invalid file descriptor: Bad file descriptor`);
   if (flags.get('t') === '0') return input.isReadable ? 0 : 1;
-  if (flags.has('t') && !(yield* waitForInput(frame, input, parseIntervalMicros(flags.get('t') ?? '') ?? 0)))
+  if (
+    flags.has('t') &&
+    !(yield* waitForInput(frame, input, parseIntervalMicros(flags.get('t') ?? '') ?? 0))
+  )
     return TIMED_OUT;
   const delimiter = flags.get('d');
   if (flags.has('N')) throw unsupported('read', '-N', 'use -n, or head -c');

@@ -11,7 +11,7 @@ import {
   type ServerStart,
 } from '#terminal/etcd-flags/start.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
-import { capitalizeError } from '#terminal/shell/words/file-words.ts';
+import { capitalizeError } from '#terminal/shell/words/capitalize-error.ts';
 import { printError, print, type ExecContext } from '#terminal/shell/exec-context.ts';
 import { environment } from '#terminal/shell/state.ts';
 import { Interrupted, type Task } from '#terminal/shell/task.ts';

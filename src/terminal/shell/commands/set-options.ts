@@ -103,7 +103,8 @@ const SHOPT_SUPPORTED = [
 const SHOPT_HARMLESS =
   /^(?:expand_aliases|hist\w+|\w+hist|check\w+|\w+spell|\w*comp(?!at)\w*|autocd|huponexit|direxpand|force_fignore|mailwarn|promptvars)$/;
 /** Options that bash enables by default. */
-const SHOPT_DEFAULTS = /^(?:extquote|globasciiranges|globskipdots|interactive_comments|sourcepath)$/;
+const SHOPT_DEFAULTS =
+  /^(?:extquote|globasciiranges|globskipdots|interactive_comments|sourcepath)$/;
 /** Options that affect only rare cases. Setting one prints a notice, and the script continues. */
 const SHOPT_RARE =
   /^(?:compat\d\d|localvar_\w+|assoc_expand_once|cdable_vars|execfail|extdebug|gnu_errfmt|shift_verbose|varredir_close|xpg_echo)$/;
@@ -135,7 +136,11 @@ export const shopt: ShellCommand = function* (frame, args) {
     else if (name === 'patsub_replacement')
       options[flags.has('u') ? 'add' : 'delete'](PLAIN_AMPERSAND);
     else if (flags.has('u')) options.delete(name);
-    else if (SHOPT_SUPPORTED.includes(name) || SHOPT_HARMLESS.test(name) || SHOPT_DEFAULTS.test(name))
+    else if (
+      SHOPT_SUPPORTED.includes(name) ||
+      SHOPT_HARMLESS.test(name) ||
+      SHOPT_DEFAULTS.test(name)
+    )
       options.add(name);
     else if (SHOPT_RARE.test(name))
       yield* printError(frame, `shopt: ${name} changes nothing here\n`);

@@ -4,7 +4,7 @@ import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
 import { print, type ExecContext } from '#terminal/shell/exec-context.ts';
-import { ExitShell } from '#terminal/shell/leave.ts';
+import { ExitShell } from '#terminal/shell/control-flow.ts';
 import { closeOutputSubstitutions } from '#terminal/shell/redirect.ts';
 import { Interrupted, type Task } from '#terminal/shell/task.ts';
 import { quoteWord } from '#base/text/shell-quote.ts';
@@ -161,5 +161,6 @@ export function* runScript<W>(frame: ExecContext<W>, text: string, title: string
 
 /** Ends the process substitutions started by `exec > >(…)` when the script exits. */
 function* closeExecRedirects<W>(frame: ExecContext<W>): Task<void, W> {
-  for (const streams of frame.state.lasting.values()) yield* closeOutputSubstitutions(streams, frame);
+  for (const streams of frame.state.lasting.values())
+    yield* closeOutputSubstitutions(streams, frame);
 }

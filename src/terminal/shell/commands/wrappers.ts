@@ -7,16 +7,16 @@ import { readOptions, splitAssignments } from '#terminal/shell/commands/options.
 import { SET_LETTERS, setOptions } from '#terminal/shell/commands/set-options.ts';
 import { printError, type ExecContext, print } from '#terminal/shell/exec-context.ts';
 import { createOrTruncate, openFile } from '#terminal/shell/redirect.ts';
-import { runGuarded } from '#terminal/shell/problem.ts';
+import { runGuarded } from '#terminal/shell/error-handling.ts';
 import { Pipe } from '#terminal/shell/pipe.ts';
 import { childShell, environment, fork, variable } from '#terminal/shell/state.ts';
 import { readAll } from '#terminal/shell/streams.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { deliveredAs, runScript, signalCode, signalName } from '#terminal/shell/commands/traps.ts';
-import { capitalizeError } from '#terminal/shell/words/file-words.ts';
-import { ExitShell } from '#terminal/shell/leave.ts';
+import { capitalizeError } from '#terminal/shell/words/capitalize-error.ts';
+import { ExitShell } from '#terminal/shell/control-flow.ts';
 import { parse } from 'unbash';
-import { parseIntervalMicros } from '#terminal/shell/tools/span.ts';
+import { parseIntervalMicros } from '#terminal/shell/tools/interval.ts';
 import { EMPTY_BYTES, textOfBytes } from '#base/bytes.ts';
 import { quoteWords } from '#base/text/shell-quote.ts';
 

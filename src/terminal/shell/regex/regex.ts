@@ -4,7 +4,7 @@
  */
 
 import { CommandError } from '#terminal/shell/command-error.ts';
-import { buildPrefixRegex } from '#terminal/shell/regex/beginning.ts';
+import { buildPrefixRegex } from '#terminal/shell/regex/prefix.ts';
 import { CompiledRegex, type Dialect } from '#terminal/shell/regex/compile.ts';
 import { Search, widthAt, type Marks } from '#terminal/shell/regex/search.ts';
 import { POSIX_SET } from '#terminal/shell/regex/sets.ts';

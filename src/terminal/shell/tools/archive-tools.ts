@@ -3,7 +3,7 @@
  * installed.
  */
 
-import { ALREADY_INSTALLED } from '#terminal/shell/commands/explained.ts';
+import { ALREADY_INSTALLED } from '#terminal/shell/commands/stub-commands.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
 import { isExcluded } from '#terminal/shell/words/pattern.ts';
 import { formatDate } from '#terminal/text/dates.ts';
@@ -13,7 +13,7 @@ import { CommandError } from '#terminal/shell/command-error.ts';
 import { resolvePath } from '#terminal/file-request.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { printError, type ExecContext, print } from '#terminal/shell/exec-context.ts';
-import { capitalizeError } from '#terminal/shell/words/file-words.ts';
+import { capitalizeError } from '#terminal/shell/words/capitalize-error.ts';
 import { readAll } from '#terminal/shell/streams.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { unpack } from '#base/files/unpack.ts';

@@ -11,15 +11,15 @@ import {
 } from '#terminal/file-request.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, type Options } from '#terminal/shell/commands/options.ts';
-import { reportCommandError } from '#terminal/shell/problem.ts';
+import { reportCommandError } from '#terminal/shell/error-handling.ts';
 import { environment } from '#terminal/shell/state.ts';
 import { readLine } from '#terminal/shell/streams.ts';
 import { exists } from '#terminal/shell/tools/whole-file.ts';
-import { capitalizeError } from '#terminal/shell/words/file-words.ts';
+import { capitalizeError } from '#terminal/shell/words/capitalize-error.ts';
 import { printError, type ExecContext, print } from '#terminal/shell/exec-context.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { EMPTY_BYTES } from '#base/bytes.ts';
-import { parseDateString } from '#terminal/text/date-words.ts';
+import { parseDateString } from '#terminal/text/parse-date.ts';
 
 /**
  * Resolves a path. An empty name stays empty, so that `rm -rf "$unset"` does not target the current
@@ -28,7 +28,10 @@ import { parseDateString } from '#terminal/text/date-words.ts';
 export const fullPath = <W>(frame: ExecContext<W>, name: string): string =>
   name === '' ? '' : resolvePath(name, frame.state.cwd);
 
-export function* requestFile<W>(frame: ExecContext<W>, request: PlainFileRequest): Task<FileResponse, W> {
+export function* requestFile<W>(
+  frame: ExecContext<W>,
+  request: PlainFileRequest,
+): Task<FileResponse, W> {
   if (request.path === '' || (request.type === 'rename' && request.to === ''))
     return fileFailure('ENOENT');
   return yield* frame.state.shared.host.file(request);
@@ -96,7 +99,10 @@ const rm: ShellCommand = function* (frame, args) {
     if (there.type === 'names' && there.folder && !recursive && !flags.has('d')) {
       code = 1;
       yield* printError(frame, `rm: cannot remove '${name}': Is a directory\n`);
-    } else if (there.type !== 'names' || (yield* confirmIfInteractive(frame, flags, `rm: remove '${name}'`))) {
+    } else if (
+      there.type !== 'names' ||
+      (yield* confirmIfInteractive(frame, flags, `rm: remove '${name}'`))
+    ) {
       const told = flags.has('v') && there.type === 'names' ? yield* walk(frame, name, true) : [];
       const failed = yield* each(
         frame,

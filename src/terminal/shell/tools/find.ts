@@ -8,10 +8,15 @@ import { resolvePath } from '#terminal/file-request.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { printError, print, type ExecContext } from '#terminal/shell/exec-context.ts';
 import { basicToExtended, regexOf } from '#terminal/shell/regex/regex.ts';
-import { capitalizeError } from '#terminal/shell/words/file-words.ts';
+import { capitalizeError } from '#terminal/shell/words/capitalize-error.ts';
 import { matchesPattern } from '#terminal/shell/words/pattern.ts';
 import type { Task } from '#terminal/shell/task.ts';
-import { changedAt, parseFileTime, tryWalk, type WalkEntry } from '#terminal/shell/tools/file-tools.ts';
+import {
+  changedAt,
+  parseFileTime,
+  tryWalk,
+  type WalkEntry,
+} from '#terminal/shell/tools/file-tools.ts';
 import { unescape } from '#terminal/shell/tools/format.ts';
 import { textOfBytes } from '#base/bytes.ts';
 import { formatDate } from '#terminal/text/dates.ts';
@@ -282,11 +287,7 @@ export const find: ShellCommand = function* (frame, args) {
   const expression = reader.whole();
   const outcome = { code: 0 };
   for (const root of roots.length === 0 ? ['.'] : roots) {
-    const all = yield* tryWalk(
-      frame,
-      root,
-      args.includes('-delete') || args.includes('-depth'),
-    );
+    const all = yield* tryWalk(frame, root, args.includes('-delete') || args.includes('-depth'));
     if (all.length === 0) outcome.code = 1;
     for (const found of all)
       if (

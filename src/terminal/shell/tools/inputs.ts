@@ -1,7 +1,7 @@
 /** Input for text tools: the named files, or stdin for `-` or no operands. */
 
 import { resolvePath } from '#terminal/file-request.ts';
-import { capitalizeError } from '#terminal/shell/words/file-words.ts';
+import { capitalizeError } from '#terminal/shell/words/capitalize-error.ts';
 import { printError, type ExecContext } from '#terminal/shell/exec-context.ts';
 import { Pipe } from '#terminal/shell/pipe.ts';
 import { specialFile } from '#terminal/shell/special-files.ts';

@@ -4,7 +4,7 @@
 
 import { resolvePath } from '#terminal/file-request.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
-import { ALREADY_INSTALLED } from '#terminal/shell/commands/explained.ts';
+import { ALREADY_INSTALLED } from '#terminal/shell/commands/stub-commands.ts';
 import { readOptions } from '#terminal/shell/commands/options.ts';
 import { printError } from '#terminal/shell/exec-context.ts';
 

@@ -8,7 +8,7 @@ import type { Task } from '#terminal/shell/task.ts';
 import { requestFile, entryOf, fullPath, walk } from '#terminal/shell/tools/file-tools.ts';
 import { unescape } from '#terminal/shell/tools/format.ts';
 import { formatHumanSize } from '#terminal/shell/tools/size-tools.ts';
-import { capitalizeError } from '#terminal/shell/words/file-words.ts';
+import { capitalizeError } from '#terminal/shell/words/capitalize-error.ts';
 import { calendar, formatDate } from '#terminal/text/dates.ts';
 import { textOfBytes } from '#base/bytes.ts';
 

@@ -13,8 +13,8 @@ import { readAll, readLine } from '#terminal/shell/streams.ts';
 import { exists } from '#terminal/shell/tools/whole-file.ts';
 import { formatDate } from '#terminal/text/dates.ts';
 import { openInputs, readLines } from '#terminal/shell/tools/inputs.ts';
-import { parseIntervalMicros } from '#terminal/shell/tools/span.ts';
-import { parseDateString } from '#terminal/text/date-words.ts';
+import { parseIntervalMicros } from '#terminal/shell/tools/interval.ts';
+import { parseDateString } from '#terminal/text/parse-date.ts';
 import { toHex, type Bytes } from '#base/bytes.ts';
 import { walk } from '#terminal/shell/tools/file-tools.ts';
 import { variable } from '#terminal/shell/state.ts';
@@ -116,7 +116,11 @@ const sum = (hash: (data: Bytes) => Bytes): ShellCommand =>
   };
 
 /** Creates a command that prints one line of system information. */
-const infoCommand = (text: (flags: Options['flags']) => string, letters = '', long = ''): ShellCommand =>
+const infoCommand = (
+  text: (flags: Options['flags']) => string,
+  letters = '',
+  long = '',
+): ShellCommand =>
   function* (frame, args, name) {
     yield* print(frame, `${text(readOptions(name, args, letters, long).flags)}\n`);
     return 0;

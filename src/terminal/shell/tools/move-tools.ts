@@ -16,7 +16,7 @@ import {
   setTime,
 } from '#terminal/shell/tools/file-tools.ts';
 import { exists } from '#terminal/shell/tools/whole-file.ts';
-import { capitalizeError } from '#terminal/shell/words/file-words.ts';
+import { capitalizeError } from '#terminal/shell/words/capitalize-error.ts';
 import { EMPTY_BYTES } from '#base/bytes.ts';
 
 type Outcome = 'done' | 'kept' | 'failed';
@@ -119,7 +119,10 @@ function* copy<W>(
       return yield* failed(frame, `cp: cannot copy a directory, '${name}', into itself`);
     const made = yield* requestFile(frame, { type: 'mkdir', path, parents: false });
     if (made.type === 'error' && (made.code === 'ENOENT' || made.code === 'ENOTDIR'))
-      return yield* failed(frame, `cp: cannot create directory '${to}': ${capitalizeError(made.message)}`);
+      return yield* failed(
+        frame,
+        `cp: cannot create directory '${to}': ${capitalizeError(made.message)}`,
+      );
     const outcomes: Outcome[] = [];
     for (const entry of there.entries)
       outcomes.push(yield* copy(frame, flags, `${name}/${entry.name}`, `${to}/${entry.name}`));

@@ -12,7 +12,7 @@ import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { printError, print, type ExecContext } from '#terminal/shell/exec-context.ts';
 import { readAll } from '#terminal/shell/streams.ts';
 import type { Task } from '#terminal/shell/task.ts';
-import { openDevice } from '#terminal/shell/words/chance.ts';
+import { openDevice } from '#terminal/shell/words/random.ts';
 import { base64 } from '#base/text/base64.ts';
 import { fromUtf8, toHex, utf8 } from '#base/bytes.ts';
 import {

@@ -1,7 +1,7 @@
 /** Implements `wget` for member URLs, as used in images without curl. */
 
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
-import { ALREADY_INSTALLED } from '#terminal/shell/commands/explained.ts';
+import { ALREADY_INSTALLED } from '#terminal/shell/commands/stub-commands.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
 import { printError } from '#terminal/shell/exec-context.ts';
 

@@ -4,7 +4,7 @@ import { resolvePath } from '#terminal/file-request.ts';
 import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ExecContext } from '#terminal/shell/exec-context.ts';
 import type { Task } from '#terminal/shell/task.ts';
-import { capitalizeError } from '#terminal/shell/words/file-words.ts';
+import { capitalizeError } from '#terminal/shell/words/capitalize-error.ts';
 import type { Bytes } from '#base/bytes.ts';
 
 /** @throws CommandError */

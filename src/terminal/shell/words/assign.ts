@@ -28,7 +28,11 @@ export const DECLARATION_COMMANDS: ReadonlySet<string> = new Set([
 ]);
 
 /** Declaration commands that create function-local variables. */
-export const LOCAL_DECLARATION_COMMANDS: ReadonlySet<string> = new Set(['declare', 'typeset', 'local']);
+export const LOCAL_DECLARATION_COMMANDS: ReadonlySet<string> = new Set([
+  'declare',
+  'typeset',
+  'local',
+]);
 
 /** Expands an assigned value, including a tilde after a colon, as in `PATH=$PATH:~/bin`. */
 function expandAssigned<W>(frame: ExecContext<W>, word: Word): Task<string, W> {
@@ -50,7 +54,10 @@ function expandAssigned<W>(frame: ExecContext<W>, word: Word): Task<string, W> {
 }
 
 /** Expands the value of a scalar assignment. */
-export function* expandAssignmentValue<W>(part: Assignment, frame: ExecContext<W>): Task<string, W> {
+export function* expandAssignmentValue<W>(
+  part: Assignment,
+  frame: ExecContext<W>,
+): Task<string, W> {
   if (part.value.type !== 'Word')
     throw new CommandError(`${part.text}: an array is not handed to a command`);
   if (part.index !== undefined)
@@ -101,7 +108,9 @@ function* assignItem<W>(
   const old = append ? (array.items.get(key) ?? '') : '';
   array.set(
     key,
-    array.isInteger ? String(evaluateInteger(frame, old) + evaluateInteger(frame, text)) : old + text,
+    array.isInteger
+      ? String(evaluateInteger(frame, old) + evaluateInteger(frame, text))
+      : old + text,
   );
 }
 
@@ -138,7 +147,9 @@ function* assignArray<W>(
   const array = append ? writableArray(frame.state, name, named) : new ShellArray(named);
   array.isInteger = arrayNamed(frame.state, name)?.isInteger === true;
   for (const { index, texts: given } of elements) {
-    const texts = array.isInteger ? given.map((text) => String(evaluateInteger(frame, text))) : given;
+    const texts = array.isInteger
+      ? given.map((text) => String(evaluateInteger(frame, text)))
+      : given;
     if (index === undefined) array.append(texts);
     else array.set(resolveSubscript(frame, name, index, array), texts[0] ?? '');
   }
@@ -184,7 +195,8 @@ export function* declareArrays<W>(
     if (isArray) declareArray(frame, name, named);
     if (has('i')) writableArray(frame.state, name).isInteger = true;
     if (part !== undefined) yield* assign(part, frame, named);
-    if (has('r') || command.name?.text === 'readonly') writableArray(frame.state, name).fixed = true;
+    if (has('r') || command.name?.text === 'readonly')
+      writableArray(frame.state, name).fixed = true;
   };
   const left: Command['args'][number][] = [];
   let isDone = false;

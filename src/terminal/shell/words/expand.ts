@@ -8,9 +8,14 @@ import type { ArithmeticExpression, ParameterExpansionPart, Word, WordPart } fro
 import { HOME, resolvePath } from '#terminal/file-request.ts';
 import { formatArithmetic } from '#terminal/shell/words/arithmetic.ts';
 import { expandBraces } from '#terminal/shell/words/braces.ts';
-import { randomNumber } from '#terminal/shell/words/chance.ts';
+import { randomNumber } from '#terminal/shell/words/random.ts';
 import type { ExecContext } from '#terminal/shell/exec-context.ts';
-import { evaluateArithmetic, evaluateInteger, resolveSubscript, evaluateNumber } from '#terminal/shell/words/numbers.ts';
+import {
+  evaluateArithmetic,
+  evaluateInteger,
+  resolveSubscript,
+  evaluateNumber,
+} from '#terminal/shell/words/numbers.ts';
 import { applyOperation } from '#terminal/shell/words/parameter.ts';
 import {
   isPattern,
@@ -412,7 +417,8 @@ export function lookUpParameter<W>(frame: ExecContext<W>, name: string): string 
 }
 
 function* parameterValue<W>(frame: ExecContext<W>, part: ParameterExpansionPart): Task<string, W> {
-  if (part.operation?.type === 'Names') return variableNamesWithPrefix(frame.state, part.parameter).join(' ');
+  if (part.operation?.type === 'Names')
+    return variableNamesWithPrefix(frame.state, part.parameter).join(' ');
   if (part.index !== undefined) return yield* itemValue(frame, part, part.index);
   const name = part.prefix === '!' ? lookUpParameter(frame, part.parameter) : part.parameter;
   const { operation } = part;
@@ -461,7 +467,12 @@ function* itemValue<W>(
 
 /** Resolves a subscript: arithmetically for an indexed array, and as a string otherwise. */
 export function* itemKey<W>(frame: ExecContext<W>, name: string, index: Word): Task<string, W> {
-  return resolveSubscript(frame, name, yield* expandOne(frame, index), arrayNamed(frame.state, name));
+  return resolveSubscript(
+    frame,
+    name,
+    yield* expandOne(frame, index),
+    arrayNamed(frame.state, name),
+  );
 }
 
 /** Evaluates `$((…))` or `((…))` after expanding its words. */

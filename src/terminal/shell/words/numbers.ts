@@ -3,10 +3,16 @@
 import { CommandError, FatalShellError } from '#terminal/shell/command-error.ts';
 import { parse, type ArithmeticExpression } from 'unbash';
 import { ArithmeticError, evaluate } from '#terminal/shell/words/arithmetic.ts';
-import { randomNumber } from '#terminal/shell/words/chance.ts';
+import { randomNumber } from '#terminal/shell/words/random.ts';
 import type { ShellArray } from '#terminal/shell/words/arrays.ts';
 import type { ExecContext } from '#terminal/shell/exec-context.ts';
-import { arrayNamed, writableArray, setVariable, variable, unsetVariableExitCode } from '#terminal/shell/state.ts';
+import {
+  arrayNamed,
+  writableArray,
+  setVariable,
+  variable,
+  unsetVariableExitCode,
+} from '#terminal/shell/state.ts';
 
 /** Evaluates an already expanded expression, such as an argument of `let`. */
 export const evaluateNumber = <W>(frame: ExecContext<W>, text: string): number =>

@@ -6,7 +6,7 @@
 import { mergeRawBytes } from '#base/text/byte-escapes.ts';
 import { regexOf, tryRegex, type Regex } from '#terminal/shell/regex/regex.ts';
 import { ESCAPING_SET } from '#terminal/shell/regex/sets.ts';
-import { escapeRegExp } from '#base/text/pattern-text.ts';
+import { escapeRegExp } from '#base/text/escape-regexp.ts';
 
 /** Part of a pattern, either literal or unquoted. */
 export interface PatternPiece {

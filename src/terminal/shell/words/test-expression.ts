@@ -4,7 +4,7 @@ import { CommandError } from '#terminal/shell/command-error.ts';
 import type { TestExpression, Word } from 'unbash';
 import { resolvePath } from '#terminal/file-request.ts';
 import { regexOf } from '#terminal/shell/regex/regex.ts';
-import { isDevice } from '#terminal/shell/words/chance.ts';
+import { isDevice } from '#terminal/shell/words/random.ts';
 import { expandOne, expandPattern, expandParts } from '#terminal/shell/words/expand.ts';
 import type { ExecContext } from '#terminal/shell/exec-context.ts';
 import { matchesPattern, patternFlags } from '#terminal/shell/words/pattern.ts';
@@ -12,7 +12,7 @@ import { ShellArray } from '#terminal/shell/words/arrays.ts';
 import { arrayNamed, putArray, variable, type ShellState } from '#terminal/shell/state.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { evaluateNumber } from '#terminal/shell/words/numbers.ts';
-import { escapeRegExp } from '#base/text/pattern-text.ts';
+import { escapeRegExp } from '#base/text/escape-regexp.ts';
 
 /**
  * Evaluates `[[ … ]]`.

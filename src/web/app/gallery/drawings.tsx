@@ -27,7 +27,7 @@ import { SpaceTimeDrawing } from '#web/features/space-time/drawing/SpaceTimeDraw
 import { spaceTimeScene } from '#web/features/space-time/drawing/space-time-scene.ts';
 import { clusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import { crownAbove } from '#web/features/cluster/drawing/cluster-view-shape.ts';
-import { decisionPointScene } from '#web/features/timeline/drawing/decided-scene.ts';
+import { decisionPointScene } from '#web/features/timeline/drawing/decision-point-scene.ts';
 import { TIMELINE_ROWS, TimelineDrawing } from '#web/features/timeline/drawing/TimelineDrawing.tsx';
 import { timelineScene } from '#web/features/timeline/drawing/timeline-scene.ts';
 import { timelineStrip } from '#web/features/timeline/drawing/timeline-strip.ts';

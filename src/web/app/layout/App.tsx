@@ -12,7 +12,7 @@ import { Splitter } from '#web/shared/components/Splitter.tsx';
 import { FileDropZone } from '#web/features/share/OpenFile.tsx';
 import { ClusterViewCard } from '#web/features/cluster/ClusterViewCard.tsx';
 import { TimelineCard } from '#web/features/timeline/TimelineCard.tsx';
-import { GlossaryTooltip } from '#web/shared/glossary/WordCard.tsx';
+import { GlossaryTooltip } from '#web/shared/glossary/GlossaryTooltip.tsx';
 import { useKeyboard } from '#web/shared/commands/use-keyboard.ts';
 import { useSteadyPress } from '#web/shared/hooks/use-steady-press.ts';
 import { NARROW } from '#web/shared/hooks/use-media.ts';
@@ -61,10 +61,11 @@ const IncidentDialog = lazy(async () => ({
   default: (await import('#web/features/analysis/incident/IncidentDialog.tsx')).IncidentDialog,
 }));
 const PossibleDialog = lazy(async () => ({
-  default: (await import('#web/features/analysis/reachability/PossibleDialog.tsx')).ReachabilityDialog,
+  default: (await import('#web/features/analysis/reachability/ReachabilityDialog.tsx'))
+    .ReachabilityDialog,
 }));
 const DefectsDialog = lazy(async () => ({
-  default: (await import('#web/features/course/DefectsDialog.tsx')).KnownIssuesDialog,
+  default: (await import('#web/features/course/KnownIssuesDialog.tsx')).KnownIssuesDialog,
 }));
 const ShareDialog = lazy(async () => ({
   default: (await import('#web/features/share/ShareDialog.tsx')).ShareDialog,

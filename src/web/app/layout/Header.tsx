@@ -6,7 +6,7 @@ import { summarizeCluster } from '#web/i18n/cluster-summary.ts';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { RichTextView } from '#web/shared/glossary/RichTextView.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { useShrinkToFit } from '#web/shared/hooks/use-fitting-type.ts';
+import { useShrinkToFit } from '#web/shared/hooks/use-shrink-to-fit.ts';
 
 function Headline(): JSX.Element {
   const words = useMessages();

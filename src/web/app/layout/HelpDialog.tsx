@@ -11,7 +11,7 @@ import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { COMMANDS, PAGE_COMMANDS } from '#web/shared/commands/page-commands.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { Legend } from '#web/features/cluster/Legend.tsx';
-import { DEFAULT_MEMBER_VIEW } from '#protocol/plain-member.ts';
+import { DEFAULT_MEMBER_VIEW } from '#protocol/default-member-view.ts';
 import { GlossaryList } from '#web/shared/glossary/GlossaryList.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 

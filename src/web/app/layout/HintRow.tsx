@@ -10,7 +10,7 @@ import {
   useMessages,
 } from '#web/shared/hooks/playground-context.ts';
 import { useNotice } from '#web/app/layout/Notices.tsx';
-import { GlossaryText } from '#web/shared/glossary/Explained.tsx';
+import { GlossaryText } from '#web/shared/glossary/GlossaryText.tsx';
 import {
   bringClusterViewIntoView,
   isPanelOpen,

@@ -18,25 +18,27 @@ const feed = [1, 2, 3].map((seq) => item(seq, { type: 'healed' }));
 
 describe('LiveAnnouncer', () => {
   it('announces each event once', () => {
-    expect(seqs(unannouncedEvents(feed, { generation: 1, seq: 3 }, { generation: 1, seq: 1 }))).toEqual([
-      2, 3,
-    ]);
-    expect(unannouncedEvents(feed, { generation: 1, seq: 3 }, { generation: 1, seq: 3 })).toEqual([]);
+    expect(
+      seqs(unannouncedEvents(feed, { generation: 1, seq: 3 }, { generation: 1, seq: 1 })),
+    ).toEqual([2, 3]);
+    expect(unannouncedEvents(feed, { generation: 1, seq: 3 }, { generation: 1, seq: 3 })).toEqual(
+      [],
+    );
   });
 
   it('announces a new run from the start, although its sequence numbers reset', () => {
-    expect(seqs(unannouncedEvents(feed, { generation: 2, seq: 3 }, { generation: 1, seq: 120 }))).toEqual([
-      1, 2, 3,
-    ]);
-    expect(seqs(unannouncedEvents(feed, { generation: 2, seq: 3 }, { generation: 1, seq: 2 }))).toEqual([
-      1, 2, 3,
-    ]);
+    expect(
+      seqs(unannouncedEvents(feed, { generation: 2, seq: 3 }, { generation: 1, seq: 120 })),
+    ).toEqual([1, 2, 3]);
+    expect(
+      seqs(unannouncedEvents(feed, { generation: 2, seq: 3 }, { generation: 1, seq: 2 })),
+    ).toEqual([1, 2, 3]);
   });
 
   it('announces earlier events again after a rewind', () => {
-    expect(seqs(unannouncedEvents(feed, { generation: 1, seq: 3 }, { generation: 1, seq: 50 }))).toEqual([
-      1, 2, 3,
-    ]);
+    expect(
+      seqs(unannouncedEvents(feed, { generation: 1, seq: 3 }, { generation: 1, seq: 50 })),
+    ).toEqual([1, 2, 3]);
   });
 
   it('limits an announcement to four sentences', () => {

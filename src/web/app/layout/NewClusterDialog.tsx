@@ -4,7 +4,12 @@
  */
 
 import { useEffect, useRef, useState, type SubmitEvent, type JSX } from 'react';
-import { DEFAULT_PROFILE, isAtLeastVersion, profileOf, type EtcdVersion } from '#base/etcd-version.ts';
+import {
+  DEFAULT_PROFILE,
+  isAtLeastVersion,
+  profileOf,
+  type EtcdVersion,
+} from '#base/etcd-version.ts';
 import { newClusterLine, type NewClusterInput } from '#web/store/command-lines.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';

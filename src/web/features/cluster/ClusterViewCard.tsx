@@ -12,10 +12,10 @@ import {
   type RingLayout,
 } from '#web/features/cluster/drawing/ring-layout.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { boxInWindow } from '#web/shared/hooks/pointer-place.ts';
+import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
 import { ClusterView, useClusterViewScene } from '#web/features/cluster/ClusterView.tsx';
 import { useIsToolbarHidden } from '#web/features/cluster/use-is-toolbar-hidden.ts';
-import { EventCaption } from '#web/features/cluster/WhatHappened.tsx';
+import { EventCaption } from '#web/features/cluster/EventCaption.tsx';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 
 const SpaceTime = lazy(async () => ({

@@ -4,11 +4,11 @@
  */
 
 import { memo, type JSX, type KeyboardEvent } from 'react';
-import type { ClientShape } from '#web/features/cluster/drawing/client-place.ts';
+import type { ClientShape } from '#web/features/cluster/drawing/client-layout.ts';
 import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import { useMenu } from '#web/shared/menu/use-menu.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { useHoverHighlight } from '#web/shared/hooks/use-pointing.ts';
+import { useHoverHighlight } from '#web/shared/hooks/use-hover-highlight.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
 
 /** Truncates an activity label to fit. */

@@ -10,8 +10,8 @@ import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-vie
 import { pulledLatency } from '#web/features/cluster/drawing/stroke.ts';
 import { useMenu } from '#web/shared/menu/use-menu.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { useHoverHighlight } from '#web/shared/hooks/use-pointing.ts';
-import { pointOn } from '#web/shared/hooks/pointer-place.ts';
+import { useHoverHighlight } from '#web/shared/hooks/use-hover-highlight.ts';
+import { pointOn } from '#web/shared/hooks/pointer-position.ts';
 
 /** Drags shorter than this many pixels count as clicks. */
 const CLICK = 8;

@@ -15,8 +15,12 @@ import type { MemberShape } from '#web/features/cluster/drawing/cluster-view-sha
 import { useNow } from '#web/shared/hooks/use-now.ts';
 import { useMenu } from '#web/shared/menu/use-menu.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { useHoverHighlight } from '#web/shared/hooks/use-pointing.ts';
-import { formatMemberFaults, memberLabel, memberLines } from '#web/features/member/member-status.ts';
+import { useHoverHighlight } from '#web/shared/hooks/use-hover-highlight.ts';
+import {
+  formatMemberFaults,
+  memberLabel,
+  memberLines,
+} from '#web/features/member/member-status.ts';
 
 interface MemberButtonProps {
   readonly shape: MemberShape;

@@ -18,7 +18,7 @@ import {
   useMessages,
 } from '#web/shared/hooks/playground-context.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
-import { useHoverHighlight } from '#web/shared/hooks/use-pointing.ts';
+import { useHoverHighlight } from '#web/shared/hooks/use-hover-highlight.ts';
 
 const NO_MESSAGES: readonly MessageView[] = [];
 const NO_CROWD: readonly MessageOverflowView[] = [];

@@ -5,7 +5,7 @@ import type { MenuTarget } from '#web/store/state.ts';
 import { formatTime } from '#web/i18n/measure.ts';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { boxInWindow } from '#web/shared/hooks/pointer-place.ts';
+import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
 import { formatMemberFaults, memberStatus } from '#web/features/member/member-status.ts';
 import { TableHead } from '#web/shared/components/TableHead.tsx';

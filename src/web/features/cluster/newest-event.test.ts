@@ -2,7 +2,12 @@
 import { describe, expect, it } from 'vitest';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import type { MessageView } from '#protocol/frame.ts';
-import { EMPTY_CAPTION, updateCaption, type CaptionInput, type CaptionState } from '#web/features/cluster/newest-event.ts';
+import {
+  EMPTY_CAPTION,
+  updateCaption,
+  type CaptionInput,
+  type CaptionState,
+} from '#web/features/cluster/newest-event.ts';
 
 const APPENDED: FeedEvent = { type: 'appended', index: 9, count: 1, label: 'put a 1' };
 const SAVED: FeedEvent = { type: 'saved', bytes: 40, lastIndex: 9 };
@@ -65,7 +70,11 @@ describe('latest event caption', () => {
   it('describes a message when the step did nothing else', () => {
     const feed = [item(1, SAVED)];
     const before = updateCaption(EMPTY_CAPTION, seen(feed, { playing: false, now: 9 }), 0);
-    const sent = updateCaption(before, seen(feed, { playing: false, now: 10, messages: [heartbeat] }), 1);
+    const sent = updateCaption(
+      before,
+      seen(feed, { playing: false, now: 10, messages: [heartbeat] }),
+      1,
+    );
     expect(told(sent)).toBe('sent');
     expect(told(updateCaption(sent, seen(feed, { playing: false, now: 20 }), 2))).toBe('arrived');
   });
@@ -73,7 +82,9 @@ describe('latest event caption', () => {
   it('follows a rewind and resets for a new run', () => {
     const feed = [item(1, APPENDED), item(2, COMMITTED)];
     const end = updateCaption(EMPTY_CAPTION, seen(feed), 0);
-    expect(told(updateCaption(end, seen(feed.slice(0, 1), { playing: false }), 1))).toBe('appended');
+    expect(told(updateCaption(end, seen(feed.slice(0, 1), { playing: false }), 1))).toBe(
+      'appended',
+    );
     expect(told(updateCaption(end, seen([], { generation: 2 }), 1))).toBeUndefined();
   });
 });

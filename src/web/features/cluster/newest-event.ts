@@ -74,7 +74,10 @@ function mostImportant(items: readonly FeedItem[]): FeedItem | undefined {
 /**
  * Describes a message that was sent or delivered, which is all that a step does in an idle cluster.
  */
-function moved(before: readonly MessageView[], { now, messages }: CaptionInput): CaptionEvent | undefined {
+function moved(
+  before: readonly MessageView[],
+  { now, messages }: CaptionInput,
+): CaptionEvent | undefined {
   const arrived = before.find(
     ({ id, arrivesAt, lost }) =>
       arrivesAt <= now && lost === undefined && messages.every((one) => one.id !== id),
@@ -90,7 +93,11 @@ function moved(before: readonly MessageView[], { now, messages }: CaptionInput):
  * Returns the next caption state.
  * @param wall Wall-clock time in milliseconds.
  */
-export function updateCaption(telling: CaptionState, seen: CaptionInput, wall: number): CaptionState {
+export function updateCaption(
+  telling: CaptionState,
+  seen: CaptionInput,
+  wall: number,
+): CaptionState {
   const { generation, feed, now, playing, messages } = seen;
   const last = feed.at(-1);
   const told = telling.seen;

@@ -9,7 +9,7 @@ import type { Point } from '#web/shared/drawing/point.ts';
 import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import { readStroke, type StrokeMeaning } from '#web/features/cluster/drawing/stroke.ts';
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
-import { pointOn } from '#web/shared/hooks/pointer-place.ts';
+import { pointOn } from '#web/shared/hooks/pointer-position.ts';
 
 /** Maximum points per stroke. More detail is unnecessary. */
 const POINTS_MAX = 400;

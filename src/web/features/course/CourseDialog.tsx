@@ -6,7 +6,7 @@ import type { LessonSummary } from '#protocol/lesson.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { lessonNumber } from '#web/features/course/Invitation.tsx';
 import { localizeLessonText, Sentence } from '#web/features/course/Sentence.tsx';
-import { useLessonSummaries } from '#web/features/course/use-heads.ts';
+import { useLessonSummaries } from '#web/features/course/use-lesson-summaries.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { FileInput } from '#web/shared/components/FileInput.tsx';
 import { saveFile } from '#web/shared/save-file.ts';

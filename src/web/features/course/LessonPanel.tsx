@@ -5,16 +5,16 @@
 
 import { lazy, useEffect, useRef, useState, type JSX } from 'react';
 import { isCourseLesson, type LessonText, type LessonView } from '#protocol/lesson.ts';
-import { isKnownIssue } from '#protocol/defects.ts';
+import { isKnownIssue } from '#protocol/known-issues.ts';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
 import { Answers } from '#web/features/course/Answers.tsx';
-import { DrillSolutions, DrillLoss } from '#web/features/course/DoneWays.tsx';
+import { DrillSolutions, DrillLoss } from '#web/features/course/DrillSolutions.tsx';
 import { Poll } from '#web/features/course/Poll.tsx';
 import { QuizResult } from '#web/features/course/QuizResult.tsx';
 import { scrollToNew } from '#web/features/course/scroll-to-new.ts';
 import { localizeLessonText, Sentence } from '#web/features/course/Sentence.tsx';
-import { useNextLesson } from '#web/features/course/use-heads.ts';
-import { LessonDecisionPoint } from '#web/features/course/LessonDecided.tsx';
+import { useNextLesson } from '#web/features/course/use-lesson-summaries.ts';
+import { LessonDecisionPoint } from '#web/features/course/LessonDecisionPoint.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import '#web/features/course/lesson.css';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';

@@ -7,7 +7,7 @@ import type { JSX } from 'react';
 import type { LessonView, QuizQuestion } from '#protocol/lesson.ts';
 import { lessonNumber } from '#web/features/course/Invitation.tsx';
 import { Sentence } from '#web/features/course/Sentence.tsx';
-import { useLessonSummaries } from '#web/features/course/use-heads.ts';
+import { useLessonSummaries } from '#web/features/course/use-lesson-summaries.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 export function QuizResult({ asked }: Pick<LessonView, 'asked'>): JSX.Element {

@@ -6,7 +6,10 @@ import type { LessonText } from '#protocol/lesson.ts';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
 
 /** Returns the language tag and text of the best available translation. */
-export function localizeLessonText(text: LessonText, language: Language): readonly [tag: string, said: string] {
+export function localizeLessonText(
+  text: LessonText,
+  language: Language,
+): readonly [tag: string, said: string] {
   const said = Object.entries(text);
   return said.find(([tag]) => tag.split('-')[0] === language) ?? said[0] ?? [language, ''];
 }

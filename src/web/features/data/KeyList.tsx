@@ -13,7 +13,7 @@ import type { StoredKey } from '#protocol/data/data.ts';
 import type { KeyRow } from '#protocol/data/key-tree.ts';
 import { useDataMessages, useFlags } from '#web/features/data/parts/use-data.ts';
 import { useValue } from '#web/features/data/parts/use-keys.ts';
-import { placeBelow } from '#web/shared/hooks/pointer-place.ts';
+import { placeBelow } from '#web/shared/hooks/pointer-position.ts';
 import { isMenuKey, useMenu } from '#web/shared/menu/use-menu.ts';
 import { useActions } from '#web/shared/hooks/playground-context.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';

@@ -11,7 +11,7 @@ import type { KeyPage } from '#protocol/data/key-pages.ts';
 import { foldersOf, isOpenEnd } from '#protocol/data/key-range.ts';
 import type { DataMessages } from '#web/i18n/en/cluster/data.ts';
 import { Pager } from '#web/features/data/parts/Pager.tsx';
-import { formatKeyRange } from '#web/features/data/parts/range-text.ts';
+import { formatKeyRange } from '#web/features/data/parts/format-key-range.ts';
 import { useDataMessages } from '#web/features/data/parts/use-data.ts';
 import type { KeyPages, Scanner } from '#web/features/data/parts/use-keys.ts';
 
@@ -69,7 +69,9 @@ export function Permissions({ page }: { readonly page: KeyPage | undefined }): J
     return page?.error?.includes('permission denied') === true ? (
       <p className="data-note">{words.keys.enterPrefix}</p>
     ) : null;
-  const ranges = new Set(page.readable.map(({ key, rangeEnd }) => formatKeyRange(key, rangeEnd, words)));
+  const ranges = new Set(
+    page.readable.map(({ key, rangeEnd }) => formatKeyRange(key, rangeEnd, words)),
+  );
   return (
     <p className="data-note key-permissions">
       {ranges.size === 0 ? words.keys.noneReadable : words.keys.readable([...ranges])}

@@ -35,7 +35,14 @@ export const LOAD_PRESETS: Readonly<Record<'gentle' | 'mixed' | 'heavy', LoadSet
     size: '64',
     through: ALL_MEMBERS,
   },
-  heavy: { clients: '16', rate: '1000', mix: 'put', keys: '1000', size: '128', through: ALL_MEMBERS },
+  heavy: {
+    clients: '16',
+    rate: '1000',
+    mix: 'put',
+    keys: '1000',
+    size: '128',
+    through: ALL_MEMBERS,
+  },
 };
 
 /** Returns the command that starts the load. */

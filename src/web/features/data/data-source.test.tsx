@@ -87,7 +87,9 @@ describe('data views', () => {
 
   it('offers to start a member only if the source supports it', () => {
     const unstarted = cluster({ name: '' });
-    expect(render(EVERYTHING, <AddMemberWizard cluster={unstarted} />)).toMatch(/<button[^>]*>Start/);
+    expect(render(EVERYTHING, <AddMemberWizard cluster={unstarted} />)).toMatch(
+      /<button[^>]*>Start/,
+    );
     expect(render(REAL_CLUSTER, <AddMemberWizard cluster={unstarted} />)).not.toContain('<button');
   });
 

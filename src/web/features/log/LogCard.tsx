@@ -20,7 +20,7 @@ import {
   REMOVED_CELLS_MAX,
   findRemovedCells,
   type RemovedCell,
-} from '#web/features/log/drawing/fallen-cells.ts';
+} from '#web/features/log/drawing/removed-cells.ts';
 import { LogDrawing, type LogEntryRef } from '#web/features/log/drawing/LogDrawing.tsx';
 import {
   LOG,
@@ -30,13 +30,13 @@ import {
   logX,
   type LogScene,
 } from '#web/features/log/drawing/log-scene.ts';
-import { placeBelow } from '#web/shared/hooks/pointer-place.ts';
+import { placeBelow } from '#web/shared/hooks/pointer-position.ts';
 import { isMenuKey } from '#web/shared/menu/use-menu.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { useThrottledMembers } from '#web/features/log/use-slowed.ts';
+import { useThrottledMembers } from '#web/features/log/use-throttled-members.ts';
 import { useOlderCells } from '#web/features/log/use-older-cells.ts';
-import { GlossaryText } from '#web/shared/glossary/Explained.tsx';
-import { useDeferredWhilePaused } from '#web/shared/hooks/use-later.ts';
+import { GlossaryText } from '#web/shared/glossary/GlossaryText.tsx';
+import { useDeferredWhilePaused } from '#web/shared/hooks/use-deferred-while-paused.ts';
 
 const Drawing = memo(LogDrawing);
 
@@ -266,7 +266,9 @@ const PartDrawing = memo(function PartDrawing({
 
 export function LogCard(): JSX.Element {
   const words = useMessages();
-  const members = useThrottledMembers(useDeferredWhilePaused(useAppState((state) => state.frame?.members) ?? NO_MEMBERS));
+  const members = useThrottledMembers(
+    useDeferredWhilePaused(useAppState((state) => state.frame?.members) ?? NO_MEMBERS),
+  );
   const leader = useAppState((state) =>
     state.frame?.headline.type === 'leader' ? state.frame.headline.leader : undefined,
   );

@@ -6,7 +6,7 @@
 import { useEffect, useState } from 'react';
 import type { LogCell, MemberView } from '#protocol/frame.ts';
 import type { LogRange } from '#web/features/log/drawing/log-scene.ts';
-import { latestQueryRunner } from '#web/shared/hooks/newest-question.ts';
+import { latestQueryRunner } from '#web/shared/hooks/latest-query.ts';
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
 
 /** Minimum wall-clock interval between queries. */

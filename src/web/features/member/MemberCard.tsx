@@ -5,7 +5,7 @@ import type { MemberView } from '#protocol/frame.ts';
 import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import type { MemberShape } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { boxInWindow } from '#web/shared/hooks/pointer-place.ts';
+import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
 import { MEMBER_VERBS } from '#web/shared/commands/member-verbs.ts';
 import { memberStatus } from '#web/features/member/member-status.ts';
 import { DescriptionList } from '#web/shared/components/DescriptionList.tsx';

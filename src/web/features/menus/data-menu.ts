@@ -5,7 +5,12 @@ import type { Frame, MemberView } from '#protocol/frame.ts';
 import type { Selection } from '#protocol/selection.ts';
 import { quoteWord } from '#base/text/shell-quote.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
-import { shellMenuItem, whyMenuItem, type MenuEntry, type MenuGroups } from '#web/shared/menu/menu-entry.ts';
+import {
+  shellMenuItem,
+  whyMenuItem,
+  type MenuEntry,
+  type MenuGroups,
+} from '#web/shared/menu/menu-entry.ts';
 
 /**
  * Returns the key in a log entry's label, unless it is shortened, is not UTF-8, or has an ambiguous
@@ -24,7 +29,10 @@ export function entryGroups(
   const view = frame.members.find(({ name }) => name === target.member);
   const label = view?.log.cells.find(({ index }) => index === target.index)?.label ?? '';
   const key = keyOfLabel(label);
-  return [[whyMenuItem(target, words)], ...(key === undefined ? [] : [keyEntries(key, view, words)])];
+  return [
+    [whyMenuItem(target, words)],
+    ...(key === undefined ? [] : [keyEntries(key, view, words)]),
+  ];
 }
 
 export function keyEntries(

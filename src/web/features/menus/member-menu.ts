@@ -39,7 +39,13 @@ export function memberGroups(view: MemberView, frame: Frame, words: LocaleMessag
       ...verb('kill'),
       ...(down
         ? []
-        : [shellMenuItem('power-loss', entries.powerLoss, `${memberLine('kill', name)} --power-loss`)]),
+        : [
+            shellMenuItem(
+              'power-loss',
+              entries.powerLoss,
+              `${memberLine('kill', name)} --power-loss`,
+            ),
+          ]),
       ...verb('freeze'),
       ...verb('thaw'),
       ...verb('timeout'),
@@ -139,7 +145,11 @@ export function partGroups(
     case 'clock':
       return [
         RATES.map((rate) =>
-          shellMenuItem(`rate-${rate}`, entries.clockRate(rate), `play clock ${name} --rate ${rate}`),
+          shellMenuItem(
+            `rate-${rate}`,
+            entries.clockRate(rate),
+            `play clock ${name} --rate ${rate}`,
+          ),
         ),
         [
           shellMenuItem('jump', entries.clockJump(5), `play clock ${name} --jump 5s`),

@@ -60,7 +60,11 @@ export function menuContent(
     case 'message': {
       const message = frame.messages.find(({ id }) => id === target.id);
       if (message === undefined)
-        return { title: controls.menuOf.gone, groups: [[whyMenuItem(target, words)]], parent: undefined };
+        return {
+          title: controls.menuOf.gone,
+          groups: [[whyMenuItem(target, words)]],
+          parent: undefined,
+        };
       const title = controls.menuOf.message(
         words.kinds[message.kind],
         clientName(message.from, words),

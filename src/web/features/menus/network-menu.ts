@@ -40,7 +40,11 @@ export function linkGroups(from: string, to: string, words: LocaleMessages): Men
           linkLine(from, to, 'both', `--loss ${percent}%`),
         ),
       ),
-      shellMenuItem('duplicate', entries.duplicate(10), linkLine(from, to, 'both', '--duplicate 10%')),
+      shellMenuItem(
+        'duplicate',
+        entries.duplicate(10),
+        linkLine(from, to, 'both', '--duplicate 10%'),
+      ),
       shellMenuItem('bandwidth', entries.bandwidth, linkLine(from, to, 'both', '--bandwidth 10KB')),
       shellMenuItem('reorder', entries.reorder(10), linkLine(from, to, 'both', '--reorder 10%')),
     ],
@@ -108,7 +112,9 @@ export function clientGroups(name: string, frame: Frame, words: LocaleMessages):
             to: member.name,
           }),
         );
-  return [process, links, [commandMenuItem('request', words), whyMenuItem({ type: 'client', name }, words)]].filter(
-    (group) => group.length > 0,
-  );
+  return [
+    process,
+    links,
+    [commandMenuItem('request', words), whyMenuItem({ type: 'client', name }, words)],
+  ].filter((group) => group.length > 0);
 }

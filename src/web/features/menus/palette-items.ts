@@ -3,7 +3,7 @@
  * commands.
  */
 
-import { escapeRegExp } from '#base/text/pattern-text.ts';
+import { escapeRegExp } from '#base/text/escape-regexp.ts';
 import { linkLine } from '#web/store/command-lines.ts';
 import { STEP_CHOICES, type StepChoice } from '#web/store/saved/preferences.ts';
 import type { PlaygroundState } from '#web/store/state.ts';

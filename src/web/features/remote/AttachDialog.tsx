@@ -4,8 +4,8 @@
  */
 
 import type { JSX } from 'react';
-import { chineseRemote } from '#web/i18n/zh-CN/page/attached.ts';
-import { englishRemote } from '#web/i18n/en/page/attached.ts';
+import { chineseRemote } from '#web/i18n/zh-CN/page/remote.ts';
+import { englishRemote } from '#web/i18n/en/page/remote.ts';
 import { AttachForm } from '#web/features/remote/AttachForm.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';

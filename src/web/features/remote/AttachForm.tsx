@@ -2,9 +2,9 @@
 
 import { useState, type JSX, type SubmitEvent } from 'react';
 import type { AttachResponse, AttachQuery } from '#protocol/remote.ts';
-import type { RemoteMessages } from '#web/i18n/en/page/attached.ts';
+import type { RemoteMessages } from '#web/i18n/en/page/remote.ts';
 import { TextField } from '#web/shared/components/TextField.tsx';
-import '#web/features/remote/attached.css';
+import '#web/features/remote/remote.css';
 
 const FILES = ['ca', 'cert', 'key'] as const;
 const EMPTY_QUERY: AttachQuery = {

@@ -2,13 +2,13 @@
 
 import type { JSX } from 'react';
 import type { AttachResponse, AttachQuery } from '#protocol/remote.ts';
-import { chineseRemote } from '#web/i18n/zh-CN/page/attached.ts';
-import { englishRemote } from '#web/i18n/en/page/attached.ts';
+import { chineseRemote } from '#web/i18n/zh-CN/page/remote.ts';
+import { englishRemote } from '#web/i18n/en/page/remote.ts';
 import { AttachForm } from '#web/features/remote/AttachForm.tsx';
 import { PageTools } from '#web/features/remote/PageTools.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import '#web/features/data/data.css';
-import '#web/features/remote/attached.css';
+import '#web/features/remote/remote.css';
 
 interface DirectPageProps {
   /** This page's origin, which etcd's `--cors` has to allow. */

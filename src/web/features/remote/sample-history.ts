@@ -4,7 +4,7 @@
  */
 
 import type { RemoteClusterView, RemoteMemberView } from '#protocol/remote.ts';
-import { leaderOf, memberDisplayName } from '#web/features/remote/real-frame.ts';
+import { leaderOf, memberDisplayName } from '#web/features/remote/remote-frame.ts';
 
 export interface Sample {
   /** Unix milliseconds. */
@@ -45,7 +45,11 @@ export const EMPTY_SAMPLE_HISTORY: SampleHistory = { samples: [], changes: [] };
 /** Three hours at one sample every two seconds. The oldest samples are dropped. */
 export const SAMPLES_MAX = 5400;
 
-function changesOf(before: RemoteMemberView, after: RemoteMemberView, member: string): readonly Change[] {
+function changesOf(
+  before: RemoteMemberView,
+  after: RemoteMemberView,
+  member: string,
+): readonly Change[] {
   const changes: Change[] = [];
   if (before.status !== undefined && after.status === undefined)
     changes.push({ type: 'silent', member });
@@ -68,7 +72,10 @@ function changesOf(before: RemoteMemberView, after: RemoteMemberView, member: st
  * Returns the changes between two samples. Membership changes are not reported if either sample had
  * no responses.
  */
-export function changesBetween(before: RemoteClusterView, after: RemoteClusterView): readonly Change[] {
+export function changesBetween(
+  before: RemoteClusterView,
+  after: RemoteClusterView,
+): readonly Change[] {
   const changes: Change[] = [];
   const [old, now] = [leaderOf(before), leaderOf(after)];
   if (now !== undefined && (old?.id !== now.id || old.term !== now.term))
@@ -110,7 +117,10 @@ export function withSample({ samples, changes }: SampleHistory, sample: Sample):
  * Prepends samples recorded before the page loaded, skipping those of a different cluster at the
  * same endpoints.
  */
-export function withEarlierSamples({ samples }: SampleHistory, earlier: readonly Sample[]): SampleHistory {
+export function withEarlierSamples(
+  { samples }: SampleHistory,
+  earlier: readonly Sample[],
+): SampleHistory {
   const first = samples[0]?.at ?? Infinity;
   const all = [...earlier.filter(({ at }) => at < first), ...samples].slice(-SAMPLES_MAX);
   const id = all.findLast(({ cluster }) => cluster.id !== '')?.cluster.id;

@@ -127,7 +127,11 @@ function ToolsPart({
   const only = selectionFilter(selected, related);
   const known = async (): Promise<{ readonly found: SpaceTimeData; readonly now: number }> => {
     const now = playground.store.getState().frame?.now ?? 0;
-    const found = await history({ from: Math.max(0, now - EXPORT_RANGE_MICROS), to: now, heartbeats: false });
+    const found = await history({
+      from: Math.max(0, now - EXPORT_RANGE_MICROS),
+      to: now,
+      heartbeats: false,
+    });
     if (found.members.length === 0) throw new Error(words.share.noHistory);
     return { found, now };
   };
@@ -150,7 +154,13 @@ function ToolsPart({
       async () => {
         const { found, now } = await known();
         copy(
-          formatMermaid(found, { from: Math.max(0, now - EXPORT_RANGE_MICROS), to: now, only, words, nameOf }),
+          formatMermaid(found, {
+            from: Math.max(0, now - EXPORT_RANGE_MICROS),
+            to: now,
+            only,
+            words,
+            nameOf,
+          }),
         );
       },
     ],

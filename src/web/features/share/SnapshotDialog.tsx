@@ -7,7 +7,7 @@ import { COPY_BYTES_MAX, COPY_KEYS_MAX, SNAPSHOT_BYTES_MAX } from '#protocol/dat
 import { chineseSnapshot } from '#web/i18n/zh-CN/page/snapshot.ts';
 import { englishSnapshot } from '#web/i18n/en/page/snapshot.ts';
 import type { SnapshotState } from '#web/store/state.ts';
-import { formatByteSize } from '#web/shared/text/size-text.ts';
+import { formatByteSize } from '#web/shared/text/format-byte-size.ts';
 import { TextField } from '#web/shared/components/TextField.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
@@ -26,7 +26,8 @@ export function SnapshotDialog({
     <Dialog title={words.title(file.name)}>
       <p role="status" className={answer?.type === 'error' ? 'data-error' : undefined}>
         {answer === undefined && words.working}
-        {answer?.type === 'error' && words.problem(answer.problem, formatByteSize(SNAPSHOT_BYTES_MAX))}
+        {answer?.type === 'error' &&
+          words.problem(answer.problem, formatByteSize(SNAPSHOT_BYTES_MAX))}
         {answer?.type === 'ok' &&
           `${words.found(answer.version, answer.revision)} ${words.count(answer.count, prefix)}`}
         {answer?.type === 'ok' && answer.copied < answer.count && ` ${words.cut(answer.copied)}`}

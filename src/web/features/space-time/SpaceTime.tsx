@@ -21,7 +21,7 @@ import { clientName } from '#web/shared/text/client-name.ts';
 import { useHistory } from '#web/features/space-time/use-history.ts';
 import { SPAN, useGestures, type VisibleWindow } from '#web/features/space-time/use-shown-time.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { pointOn } from '#web/shared/hooks/pointer-place.ts';
+import { pointOn } from '#web/shared/hooks/pointer-position.ts';
 import type { Size } from '#web/shared/hooks/use-size.ts';
 
 const ZOOM = 1.6;

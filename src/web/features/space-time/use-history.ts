@@ -3,7 +3,7 @@
 import { useEffect, useState } from 'react';
 import type { Frame } from '#protocol/frame.ts';
 import type { SpaceTimeData } from '#protocol/space-time.ts';
-import { latestQueryRunner } from '#web/shared/hooks/newest-question.ts';
+import { latestQueryRunner } from '#web/shared/hooks/latest-query.ts';
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
 
 /** How far back to fetch, in virtual µs. */

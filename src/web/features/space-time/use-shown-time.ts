@@ -5,7 +5,7 @@
 
 import { select as selectElement, zoom as zoomOf, zoomIdentity, type D3ZoomEvent } from 'd3';
 import { useEffect, useRef, useState } from 'react';
-import { patchScreenCtm } from '#web/shared/hooks/pointer-place.ts';
+import { patchScreenCtm } from '#web/shared/hooks/pointer-position.ts';
 
 /** Minimum, initial and maximum visible axis time, in µs. */
 export const SPAN = { least: 1_000, first: 80_000, most: 20_000_000 } as const;

@@ -5,7 +5,7 @@
 
 import { useState, type JSX } from 'react';
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
-import { useTakeoverMessages } from '#web/features/takeover/takeover-words.ts';
+import { useTakeoverMessages } from '#web/features/takeover/takeover-messages.ts';
 import type { DecisionPrompt } from '#protocol/takeover.ts';
 
 function CommitIndex({ asked }: { readonly asked: DecisionPrompt }): JSX.Element {

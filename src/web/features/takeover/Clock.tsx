@@ -3,7 +3,7 @@
 import { useEffect, useState, type JSX } from 'react';
 import { CLOCK_MILLIS } from '#web/store/takeover-game.ts';
 import { useActions } from '#web/shared/hooks/playground-context.ts';
-import { useTakeoverMessages } from '#web/features/takeover/takeover-words.ts';
+import { useTakeoverMessages } from '#web/features/takeover/takeover-messages.ts';
 
 const SECOND = 1000;
 

@@ -3,7 +3,7 @@
 import type { JSX } from 'react';
 import { TAKEOVER_DIFFICULTIES, PLAYERS_MAX } from '#web/store/takeover-game.ts';
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
-import { useTakeoverMessages } from '#web/features/takeover/takeover-words.ts';
+import { useTakeoverMessages } from '#web/features/takeover/takeover-messages.ts';
 
 const NAME_MAX = 30;
 

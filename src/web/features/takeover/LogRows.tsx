@@ -2,7 +2,7 @@
 
 import type { JSX } from 'react';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
-import { useTakeoverMessages } from '#web/features/takeover/takeover-words.ts';
+import { useTakeoverMessages } from '#web/features/takeover/takeover-messages.ts';
 import type { DecisionPrompt } from '#protocol/takeover.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 

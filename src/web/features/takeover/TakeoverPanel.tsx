@@ -3,7 +3,7 @@
 import type { JSX } from 'react';
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
 import { Game } from '#web/features/takeover/Game.tsx';
-import { useTakeoverMessages } from '#web/features/takeover/takeover-words.ts';
+import { useTakeoverMessages } from '#web/features/takeover/takeover-messages.ts';
 import { Turn } from '#web/features/takeover/Turn.tsx';
 import '#web/features/course/lesson.css';
 import '#web/features/takeover/takeover.css';

@@ -5,13 +5,13 @@
 
 import { useEffect, useRef, type JSX } from 'react';
 import { scrollToNew } from '#web/features/course/scroll-to-new.ts';
-import { useInspectMessages } from '#web/shared/text/inspect-words.ts';
+import { useInspectMessages } from '#web/shared/text/inspect-messages.ts';
 import { pendingPrompt } from '#web/store/actions/takeover-actions.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { Choices } from '#web/features/takeover/Choices.tsx';
 import { Clock } from '#web/features/takeover/Clock.tsx';
 import { LogRows } from '#web/features/takeover/LogRows.tsx';
-import { useTakeoverMessages } from '#web/features/takeover/takeover-words.ts';
+import { useTakeoverMessages } from '#web/features/takeover/takeover-messages.ts';
 import type { DecisionPrompt, TakeoverView, VerdictView } from '#protocol/takeover.ts';
 import '#web/features/course/lesson.css';
 import '#web/features/takeover/takeover.css';

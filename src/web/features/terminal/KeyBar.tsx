@@ -2,7 +2,7 @@
 
 import type { JSX } from 'react';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
-import type { BarKey } from '#web/features/terminal/use-typing.ts';
+import type { BarKey } from '#web/features/terminal/use-line-editor.ts';
 
 const KEYS: readonly (readonly [key: BarKey, text: string])[] = [
   ['tab', 'Tab'],

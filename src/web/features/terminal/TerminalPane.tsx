@@ -5,11 +5,11 @@ import type { TerminalBlock, TerminalLine } from '#web/store/terminal/terminal-h
 import { screenOf } from '#web/store/terminal/terminal-tabs.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { NARROW, PHONE, useMedia } from '#web/shared/hooks/use-media.ts';
-import { UnresponsiveMemberNotice } from '#web/features/terminal/SilentMember.tsx';
+import { UnresponsiveMemberNotice } from '#web/features/terminal/UnresponsiveMemberNotice.tsx';
 import { KeyBar } from '#web/features/terminal/KeyBar.tsx';
 import { PausedNotice } from '#web/features/terminal/PausedNotice.tsx';
 import { TerminalAnnouncer } from '#web/features/terminal/TerminalAnnouncer.tsx';
-import { useLineEditor, type LineEditor } from '#web/features/terminal/use-typing.ts';
+import { useLineEditor, type LineEditor } from '#web/features/terminal/use-line-editor.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
 function Line({

@@ -8,7 +8,13 @@ import { useActions, useAppState, useMessages } from '#web/shared/hooks/playgrou
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
 /** Suggested conditions, in `play until` syntax. */
-const SUGGESTED_CONDITIONS = ['not leader', 'leader', 'term > 3', 'commit >= 10 on all', 'alive <= 1'] as const;
+const SUGGESTED_CONDITIONS = [
+  'not leader',
+  'leader',
+  'term > 3',
+  'commit >= 10 on all',
+  'alive <= 1',
+] as const;
 
 function BreakpointRow({ breakpoint }: { readonly breakpoint: BreakpointView }): JSX.Element {
   const words = useMessages();

@@ -1,7 +1,7 @@
 /** Timeline scrubber. */
 
 import { useMemo, useRef, type JSX, type KeyboardEvent, type PointerEvent } from 'react';
-import { decisionPointScene } from '#web/features/timeline/drawing/decided-scene.ts';
+import { decisionPointScene } from '#web/features/timeline/drawing/decision-point-scene.ts';
 import { TIMELINE_ROWS, TimelineDrawing } from '#web/features/timeline/drawing/TimelineDrawing.tsx';
 import {
   timelineHighlights,
@@ -10,7 +10,7 @@ import {
 } from '#web/features/timeline/drawing/timeline-scene.ts';
 import { useNow } from '#web/shared/hooks/use-now.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { pointOn } from '#web/shared/hooks/pointer-place.ts';
+import { pointOn } from '#web/shared/hooks/pointer-position.ts';
 import { isPast } from '#web/features/timeline/is-past.ts';
 
 /** Seek distance for PageUp and PageDown, in µs. */
@@ -36,7 +36,10 @@ export function Timeline({ width }: { readonly width: number }): JSX.Element {
     [tape, now, width, head, since],
   );
   const instants = useAppState((state) => state.related.instants);
-  const lit = useMemo(() => timelineHighlights(instants, head, now, width), [instants, now, width, head]);
+  const lit = useMemo(
+    () => timelineHighlights(instants, head, now, width),
+    [instants, now, width, head],
+  );
   const answer = useAppState((state) => state.decided?.answer);
   const decided = useMemo(
     () =>

@@ -4,7 +4,7 @@ import { useMemo, type JSX } from 'react';
 import { timelineStrip } from '#web/features/timeline/drawing/timeline-strip.ts';
 import { TimelineStripDrawing } from '#web/features/timeline/drawing/TimelineStripDrawing.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { TimelineStatusBar } from '#web/features/timeline/PastBar.tsx';
+import { TimelineStatusBar } from '#web/features/timeline/TimelineStatusBar.tsx';
 import { Timeline } from '#web/features/timeline/Timeline.tsx';
 import { PlaybackControls } from '#web/features/timeline/PlaybackControls.tsx';
 import { useSize } from '#web/shared/hooks/use-size.ts';

@@ -300,7 +300,8 @@ export const chinese: LocaleMessages = {
     peer: '成员间地址',
     runs: '启动次数',
     timer: '选举计时器',
-    timerText: (left, ticks) => `共 ${ticks} 个 tick，还剩 ${formatShortDuration(Math.max(0, left))}`,
+    timerText: (left, ticks) =>
+      `共 ${ticks} 个 tick，还剩 ${formatShortDuration(Math.max(0, left))}`,
     none: '–',
     progress: '它所知的其他成员',
     peerName: '成员',

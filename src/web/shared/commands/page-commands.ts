@@ -15,7 +15,7 @@ import { NARROW } from '#web/shared/hooks/use-media.ts';
 import { togglePanel, type Panel } from '#web/shared/commands/panels.ts';
 import { messagesFor } from '#web/shared/hooks/playground-context.ts';
 import { MEMBER_VERBS } from '#web/shared/commands/member-verbs.ts';
-import { keyboardMenuPosition } from '#web/shared/hooks/pointer-place.ts';
+import { keyboardMenuPosition } from '#web/shared/hooks/pointer-position.ts';
 
 export type PageCommand = keyof LocaleMessages['controls']['commands'];
 

@@ -129,7 +129,8 @@ export function useKeyboard(): void {
       }
       if (isTyping(event.target) || store.getState().dialog !== undefined) return;
       if ((event.key === ' ' || event.key === 'Enter') && isButton(event.target)) return;
-      if ((event.key === 'Home' || event.key === 'End') && handlesNavigationKeys(event.target)) return;
+      if ((event.key === 'Home' || event.key === 'End') && handlesNavigationKeys(event.target))
+        return;
       if (act(event.key, playground)) event.preventDefault();
     };
     window.addEventListener('keydown', onKeyDown);

@@ -9,7 +9,11 @@ interface DescriptionListProps {
   readonly children?: ReactNode;
 }
 
-export function DescriptionList({ facts, tight = false, children }: DescriptionListProps): JSX.Element {
+export function DescriptionList({
+  facts,
+  tight = false,
+  children,
+}: DescriptionListProps): JSX.Element {
   return (
     <dl className={tight ? 'facts facts-tight' : 'facts'}>
       {children}

@@ -1,6 +1,6 @@
 import type { JSX } from 'react';
-import { GlossaryText } from '#web/shared/glossary/Explained.tsx';
-import { NonBreakingNames } from '#web/shared/components/Unbroken.tsx';
+import { GlossaryText } from '#web/shared/glossary/GlossaryText.tsx';
+import { NonBreakingNames } from '#web/shared/components/NonBreakingNames.tsx';
 import type { RichText } from '#web/i18n/rich-text.ts';
 
 /** Renders rich text with its emphasis. */

@@ -1,7 +1,7 @@
 /** Keeps clicks working on buttons that move while pressed. */
 
 import { useEffect } from 'react';
-import { boxInWindow } from '#web/shared/hooks/pointer-place.ts';
+import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
 
 /** Pointer movement between press and release (CSS px) that still counts as a click. */
 const SLACK = 8;

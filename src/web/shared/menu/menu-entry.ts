@@ -32,7 +32,11 @@ export const shellMenuItem = (id: string, text: string, line: string, key?: stri
 });
 
 /** Creates an item that opens a submenu. */
-export const submenuItem = (id: string, text: string, menu: MenuTarget): MenuEntry => ({ id, text, menu });
+export const submenuItem = (id: string, text: string, menu: MenuTarget): MenuEntry => ({
+  id,
+  text,
+  menu,
+});
 
 /** Creates an item that runs a page command. */
 export const commandMenuItem = (id: PageCommand, words: LocaleMessages): MenuEntry => ({

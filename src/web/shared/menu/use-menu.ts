@@ -10,7 +10,7 @@ import {
 } from 'react';
 import type { MenuTarget } from '#web/store/state.ts';
 import { useActions } from '#web/shared/hooks/playground-context.ts';
-import { placeBelow } from '#web/shared/hooks/pointer-place.ts';
+import { placeBelow } from '#web/shared/hooks/pointer-position.ts';
 
 /** Long press duration, in ms. */
 const LONG_PRESS = 500;

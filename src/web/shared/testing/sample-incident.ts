@@ -1,7 +1,7 @@
 /** Sample incident with a kill inferred from a single log, a slow disk and a long idle period. */
 
 import type { Incident } from '#analysis/incident/incident.ts';
-import { analyzeAll } from '#analysis/incident/testing/tell-all.ts';
+import { analyzeAll } from '#analysis/incident/testing/analyze-all.ts';
 import { utf8 } from '#base/bytes.ts';
 
 const line = (time: string, message: string, fields: object = {}): string =>

@@ -1,6 +1,6 @@
 /** Sample members and messages for drawing tests and the gallery. */
 
-import { DEFAULT_MEMBER_VIEW } from '#protocol/plain-member.ts';
+import { DEFAULT_MEMBER_VIEW } from '#protocol/default-member-view.ts';
 import type { MemberView, MessageView } from '#protocol/frame.ts';
 
 export function sampleMember(number: number, changed: Partial<MemberView> = {}): MemberView {

@@ -1,13 +1,13 @@
 /** Dependencies of the store's actions. */
 
-import type { IncidentReportResult } from '#analysis/incident/answer.ts';
+import type { IncidentReportResult } from '#analysis/incident/imported-logs.ts';
 import type { HistoryCheckResult, HistoryOptions } from '#protocol/explain/client-history.ts';
 import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
 import type { ReachabilityResult } from '#analysis/reachability/check.ts';
 import type { StoreApi } from 'zustand/vanilla';
 import type { AttachResponse, AttachQuery } from '#protocol/remote.ts';
 import type { SimController } from '#protocol/controller.ts';
-import type { DecisionPointResult, ReplayedRun } from '#protocol/explain/decided.ts';
+import type { DecisionPointResult, ReplayedRun } from '#protocol/explain/decision-point.ts';
 import type { SnapshotImportResult } from '#protocol/data/snapshot.ts';
 import type { CallQueue } from '#web/store/call-queue.ts';
 import type { Preferences, PreferenceStorage } from '#web/store/saved/preferences.ts';

@@ -2,10 +2,10 @@
 
 import { clusterActions } from '#web/store/actions/cluster-actions.ts';
 import { dataActions } from '#web/store/actions/data-actions.ts';
-import { decisionPointActions } from '#web/store/actions/decided-actions.ts';
+import { decisionPointActions } from '#web/store/actions/decision-point-actions.ts';
 import { lessonActions } from '#web/store/actions/lesson-actions.ts';
 import { pageActions } from '#web/store/actions/page-actions.ts';
-import { reachabilityActions } from '#web/store/actions/possible-actions.ts';
+import { reachabilityActions } from '#web/store/actions/reachability-actions.ts';
 import { requestActions } from '#web/store/actions/request-actions.ts';
 import { runActions } from '#web/store/actions/run-actions.ts';
 import { takeoverActions } from '#web/store/actions/takeover-actions.ts';

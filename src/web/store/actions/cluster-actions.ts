@@ -41,7 +41,8 @@ export function clusterActions({ env, send, store, click, prefer }: ActionContex
      * selects it.
      */
     pick: (member: string) => {
-      if (expectedClickTarget(store.getState()) === 'member') return send(env.controller.answerLesson(member));
+      if (expectedClickTarget(store.getState()) === 'member')
+        return send(env.controller.answerLesson(member));
       const { choosing, selected } = store.getState();
       if (choosing === undefined)
         store.setState({

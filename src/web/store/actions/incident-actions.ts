@@ -3,7 +3,7 @@
  * reproduced in the simulator.
  */
 
-import type { IncidentReportResult } from '#analysis/incident/answer.ts';
+import type { IncidentReportResult } from '#analysis/incident/imported-logs.ts';
 import type { OpenFileError } from '#protocol/shared-run.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { isLoadFailure } from '#web/store/load-failure.ts';

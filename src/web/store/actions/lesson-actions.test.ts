@@ -1,6 +1,6 @@
 /** Tests for the course actions and for opening files. */
 import { describe, expect, it, vi } from 'vitest';
-import type { IncidentReportResult } from '#analysis/incident/answer.ts';
+import type { IncidentReportResult } from '#analysis/incident/imported-logs.ts';
 import { NO_PROGRESS } from '#web/store/saved/course-progress.ts';
 import { progressToFile } from '#web/store/saved/progress-file.ts';
 import type { LessonView } from '#protocol/lesson.ts';

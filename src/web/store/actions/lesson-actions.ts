@@ -6,7 +6,7 @@
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import type { LessonSummary, LessonPanel } from '#protocol/lesson.ts';
-import { KNOWN_ISSUE_IDS } from '#protocol/defects.ts';
+import { KNOWN_ISSUE_IDS } from '#protocol/known-issues.ts';
 import { SCENARIO_IDS } from '#protocol/scenario.ts';
 
 /** Returns the kind of item that the current question expects the user to click, if any. */

@@ -1,7 +1,7 @@
 /** Page-level actions: preferences, dialogs, notices, sharing and deleting stored data. */
 
 import type { MenuTarget, PageMode, PlaygroundState } from '#web/store/state.ts';
-import { FILE_BYTES_MAX, LOG_BYTES_MAX } from '#base/files/problem.ts';
+import { FILE_BYTES_MAX, LOG_BYTES_MAX } from '#base/files/read-error.ts';
 import type { OpenFileError } from '#protocol/shared-run.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { NO_PROGRESS, writeProgress } from '#web/store/saved/course-progress.ts';

@@ -32,7 +32,11 @@ export type ProgressFileResult =
     }
   | { readonly type: 'error'; readonly where: string; readonly message: string };
 
-const wrong = (where: string, message: string): ProgressFileResult => ({ type: 'error', where, message });
+const wrong = (where: string, message: string): ProgressFileResult => ({
+  type: 'error',
+  where,
+  message,
+});
 
 export function readProgressFile(text: string): ProgressFileResult {
   let file: Readonly<Record<string, unknown>>;

@@ -82,7 +82,10 @@ function extended(state: TerminalState, text: string): TerminalState {
   const block = state.blocks.at(-1);
   const line = block?.lines.at(-1);
   if (block === undefined || line === undefined) return state;
-  const lines = [...block.lines.slice(0, -1), { ...line, text: applyCarriageReturns(line.text + text) }];
+  const lines = [
+    ...block.lines.slice(0, -1),
+    { ...line, text: applyCarriageReturns(line.text + text) },
+  ];
   return { ...state, blocks: [...state.blocks.slice(0, -1), { ...block, lines }] };
 }
 

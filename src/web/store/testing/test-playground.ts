@@ -1,6 +1,6 @@
 /** Test store backed by a fake controller that records its calls. */
 import type { Environment } from '#web/store/actions/action-context.ts';
-import { DEFAULT_MEMBER_VIEW } from '#protocol/plain-member.ts';
+import { DEFAULT_MEMBER_VIEW } from '#protocol/default-member-view.ts';
 import type { SimController, Update } from '#protocol/controller.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 import type { Frame, MemberView } from '#protocol/frame.ts';

@@ -1,7 +1,11 @@
 /** Evaluates a jq filter, yielding its results in order. */
 
 import { callBuiltin, recurse, type FilterRunner } from '#terminal/shell/tools/jq/jq-functions.ts';
-import { evaluateAssignment, childPaths, callPathFunction } from '#terminal/shell/tools/jq/jq-paths.ts';
+import {
+  evaluateAssignment,
+  childPaths,
+  callPathFunction,
+} from '#terminal/shell/tools/jq/jq-paths.ts';
 import type { JqNode, JqPattern } from '#terminal/shell/tools/jq/jq-parse.ts';
 import { REGEX_FUNCTIONS, callRegexFunction } from '#terminal/shell/tools/jq/jq-search.ts';
 import {

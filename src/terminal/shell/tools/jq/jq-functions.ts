@@ -124,7 +124,9 @@ const PLAIN: Readonly<Record<string, (input: Json) => Json>> = {
   from_entries: (v) =>
     new Map(
       listOf(v).map((e) => [
-        textOf(indexValue(e, 'key', true) ?? indexValue(e, 'name', true) ?? indexValue(e, 'Key', true)),
+        textOf(
+          indexValue(e, 'key', true) ?? indexValue(e, 'name', true) ?? indexValue(e, 'Key', true),
+        ),
         indexValue(e, 'value', true) ?? indexValue(e, 'Value', true),
       ]),
     ),
@@ -162,7 +164,12 @@ function keyed(
  * Calls a built-in function.
  * @throws JqError
  */
-export function* callBuiltin(name: string, args: readonly JqNode[], input: Json, run: FilterRunner): JqResults {
+export function* callBuiltin(
+  name: string,
+  args: readonly JqNode[],
+  input: Json,
+  run: FilterRunner,
+): JqResults {
   const [a, b] = args;
   if (name.startsWith('@')) {
     yield applyFormat(name, input);

@@ -102,7 +102,9 @@ function tokensOf(text: string): readonly string[] {
     }
     const match = TOKEN.exec(text);
     if (match === null)
-      throw new JqSyntaxError(`syntax error at ${JSON.stringify(text.slice(at).trim().slice(0, 10))}`);
+      throw new JqSyntaxError(
+        `syntax error at ${JSON.stringify(text.slice(at).trim().slice(0, 10))}`,
+      );
     const token = match[0].trim();
     // A name is a field access only if it directly follows the dot, unlike in `else . end`.
     out.push(token === '.' && /\s/.test(text[TOKEN.lastIndex] ?? '') ? ALONE : token);
@@ -368,7 +370,8 @@ class Parser {
       return { type: 'try', body, handler: this.#take('catch') ? this.#postfix() : undefined };
     }
     if (token === 'reduce' || token === 'foreach') return this.#fold(token);
-    if (/^(import|include|label)$/.test(token)) throw new JqSyntaxError(`${token} is not supported here`);
+    if (/^(import|include|label)$/.test(token))
+      throw new JqSyntaxError(`${token} is not supported here`);
     if (/^[A-Za-z_]/.test(token)) return this.#call(token);
     throw new JqSyntaxError(`syntax error, unexpected ${token}`);
   }

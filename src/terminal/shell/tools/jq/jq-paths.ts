@@ -28,7 +28,11 @@ const LENGTH_MAX = 100_000;
  * Evaluates a filter as a path expression.
  * @throws JqError if the filter produces new values.
  */
-export function* evaluatePaths(node: JqNode, [path, value]: PathValue, run: FilterRunner): Generator<PathValue, void> {
+export function* evaluatePaths(
+  node: JqNode,
+  [path, value]: PathValue,
+  run: FilterRunner,
+): Generator<PathValue, void> {
   const of = (inner: JqNode, place: PathValue = [path, value]): Generator<PathValue, void> =>
     evaluatePaths(inner, place, run);
   switch (node.type) {
@@ -80,7 +84,9 @@ export function* evaluatePaths(node: JqNode, [path, value]: PathValue, run: Filt
     default: // not a path expression
       break;
   }
-  throw new JqError(`Invalid path expression with result ${describeJqValue(first(run(node, value)))}`);
+  throw new JqError(
+    `Invalid path expression with result ${describeJqValue(first(run(node, value)))}`,
+  );
 }
 
 /** Evaluates a function call as a path expression, or returns undefined if it is not one. */

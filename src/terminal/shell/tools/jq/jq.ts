@@ -20,7 +20,7 @@ import {
 } from '#terminal/shell/tools/jq/json-text.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import { CommandError } from '#terminal/shell/command-error.ts';
-import { preludeFunctions } from '#terminal/shell/tools/jq/jq-defined.ts';
+import { preludeFunctions } from '#terminal/shell/tools/jq/jq-prelude.ts';
 
 interface JqOptions {
   readonly filter: JqNode;

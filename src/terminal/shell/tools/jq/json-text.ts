@@ -57,7 +57,12 @@ const byText = ([a]: readonly [string, Json], [b]: readonly [string, Json]): num
   a < b ? -1 : a > b ? 1 : 0;
 
 /** @param indent Spaces per level, or 0 for compact output. */
-export function formatJqJson(value: Json, indent: number | 'tab', sorted = false, level = 1): string {
+export function formatJqJson(
+  value: Json,
+  indent: number | 'tab',
+  sorted = false,
+  level = 1,
+): string {
   if (typeof value === 'number' && value !== 0 && Math.abs(value) < 1e-4)
     return value.toExponential().replace(/-(\d)$/, '-0$1');
   if (value === null || typeof value === 'boolean' || typeof value === 'number')

@@ -3,7 +3,7 @@
 import { readOptions } from '#terminal/shell/commands/options.ts';
 import { basicToExtended, regexOf, type Regex } from '#terminal/shell/regex/regex.ts';
 import { matchesPattern } from '#terminal/shell/words/pattern.ts';
-import { escapeRegExp } from '#base/text/pattern-text.ts';
+import { escapeRegExp } from '#base/text/escape-regexp.ts';
 import { CommandError } from '#terminal/shell/command-error.ts';
 import { type ExecContext, print } from '#terminal/shell/exec-context.ts';
 import { readLine } from '#terminal/shell/streams.ts';

@@ -392,7 +392,8 @@ const tee: ShellCommand = function* (frame, args) {
     yield* print(frame, data);
     for (const sink of sinks) yield* writeTo(sink, data, write);
   }
-  for (const sink of sinks) yield* closeOutputSubstitutions({ ...frame.streams, stdout: sink }, frame);
+  for (const sink of sinks)
+    yield* closeOutputSubstitutions({ ...frame.streams, stdout: sink }, frame);
   return 0;
 };
 

@@ -8,7 +8,7 @@ import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
 import { print } from '#terminal/shell/exec-context.ts';
 import { openInputs, readLines } from '#terminal/shell/tools/inputs.ts';
 import { parseSizeArgument } from '#terminal/shell/tools/size-tools.ts';
-import { createShellPrng } from '#terminal/shell/words/chance.ts';
+import { createShellPrng } from '#terminal/shell/words/random.ts';
 
 const LINES_MAX = 1_000_000;
 

@@ -2,7 +2,7 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
 import type { ClientOperation } from '#protocol/explain/operations.ts';
-import type { LifecycleStage, RequestLifecycle } from '#protocol/explain/request-life.ts';
+import type { LifecycleStage, RequestLifecycle } from '#protocol/explain/request-lifecycle.ts';
 import { OperationsDrawing } from '#web/features/analysis/drawing/OperationsDrawing.tsx';
 import {
   linearizationPoints,

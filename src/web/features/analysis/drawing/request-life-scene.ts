@@ -2,7 +2,11 @@
  * Layout of a request's waterfall: one row per stage, with bars positioned by time since the call.
  */
 
-import type { LifecycleStage, LifecycleStageKind, RequestLifecycle } from '#protocol/explain/request-life.ts';
+import type {
+  LifecycleStage,
+  LifecycleStageKind,
+  RequestLifecycle,
+} from '#protocol/explain/request-lifecycle.ts';
 
 export const LIFE = { row: 22, bar: 10, axis: 22, labels: 158, least: 3 } as const;
 

@@ -9,10 +9,10 @@ import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { formatTime } from '#web/i18n/measure.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { useHoverHighlight } from '#web/shared/hooks/use-pointing.ts';
+import { useHoverHighlight } from '#web/shared/hooks/use-hover-highlight.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
-import { NonBreakingNames } from '#web/shared/components/Unbroken.tsx';
-import { useDeferredWhilePaused } from '#web/shared/hooks/use-later.ts';
+import { NonBreakingNames } from '#web/shared/components/NonBreakingNames.tsx';
+import { useDeferredWhilePaused } from '#web/shared/hooks/use-deferred-while-paused.ts';
 import {
   FEED_GROUPS,
   filterFeed,
@@ -20,7 +20,7 @@ import {
   NO_FILTER,
   type FeedFilter,
 } from '#web/features/analysis/explain/feed-filter.ts';
-import { notableEvents } from '#web/features/analysis/explain/worth-reading.ts';
+import { notableEvents } from '#web/features/analysis/explain/notable-events.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
 /** Maximum number of events rendered. */

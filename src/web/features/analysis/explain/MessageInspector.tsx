@@ -5,7 +5,7 @@
 
 import type { JSX } from 'react';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { useInspectMessages } from '#web/shared/text/inspect-words.ts';
+import { useInspectMessages } from '#web/shared/text/inspect-messages.ts';
 import { messageFaults } from '#web/features/menus/network-menu.ts';
 
 export function MessageInspector(): JSX.Element | undefined {

@@ -4,14 +4,17 @@
  */
 
 import { useMemo, useRef, useState, type JSX, type KeyboardEvent } from 'react';
-import type { LifecycleStage, RequestLifecycle as Life } from '#protocol/explain/request-life.ts';
+import type {
+  LifecycleStage,
+  RequestLifecycle as Life,
+} from '#protocol/explain/request-lifecycle.ts';
 import { formatShortDuration } from '#web/i18n/measure.ts';
 import { RequestLifeDrawing } from '#web/features/analysis/drawing/RequestLifeDrawing.tsx';
 import { requestLifeScene } from '#web/features/analysis/drawing/request-life-scene.ts';
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
-import { useLiveQuery } from '#web/shared/hooks/use-answer.ts';
+import { useLiveQuery } from '#web/shared/hooks/use-live-query.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
-import { useInspectMessages } from '#web/shared/text/inspect-words.ts';
+import { useInspectMessages } from '#web/shared/text/inspect-messages.ts';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 
 function Waterfall({ life }: { readonly life: Life }): JSX.Element {

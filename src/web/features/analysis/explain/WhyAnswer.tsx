@@ -8,12 +8,12 @@ import type { Selection } from '#protocol/selection.ts';
 import type { WhyExplanation as Answer, WhyReason } from '#protocol/explain/why.ts';
 import { formatTime } from '#web/i18n/measure.ts';
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
-import { useHoverHighlight } from '#web/shared/hooks/use-pointing.ts';
-import { NonBreakingNames } from '#web/shared/components/Unbroken.tsx';
-import { useLiveQuery } from '#web/shared/hooks/use-answer.ts';
-import { queryableOutcome, outcomeAt } from '#web/features/analysis/explain/asked-outcome.ts';
-import { DecisionPointButton } from '#web/features/analysis/explain/Decided.tsx';
-import { useExplainMessages } from '#web/features/analysis/explain/why-words.ts';
+import { useHoverHighlight } from '#web/shared/hooks/use-hover-highlight.ts';
+import { NonBreakingNames } from '#web/shared/components/NonBreakingNames.tsx';
+import { useLiveQuery } from '#web/shared/hooks/use-live-query.ts';
+import { queryableOutcome, outcomeAt } from '#web/features/analysis/explain/queryable-outcome.ts';
+import { DecisionPointButton } from '#web/features/analysis/explain/DecisionPointPanel.tsx';
+import { useExplainMessages } from '#web/features/analysis/explain/explain-messages.ts';
 import '#web/features/member/inspector.css';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 

@@ -1,7 +1,7 @@
 /** The Why tab: an explanation of the selection, followed by the event feed. */
 
 import type { JSX } from 'react';
-import { DecisionPointPanel } from '#web/features/analysis/explain/Decided.tsx';
+import { DecisionPointPanel } from '#web/features/analysis/explain/DecisionPointPanel.tsx';
 import { EventFeed } from '#web/features/analysis/explain/EventFeed.tsx';
 import { MessageInspector } from '#web/features/analysis/explain/MessageInspector.tsx';
 import { RequestLife } from '#web/features/analysis/explain/RequestLife.tsx';

@@ -50,7 +50,9 @@ function Lanes({ incident, words, chosen, onChoose }: LanesProps): JSX.Element {
   );
   const titleOf = (at: number): string => {
     const event = incident.events[at];
-    return event === undefined ? '' : `${formatLogTime(event.at).slice(11, 23)} ${words.event(event)}`;
+    return event === undefined
+      ? ''
+      : `${formatLogTime(event.at).slice(11, 23)} ${words.event(event)}`;
   };
   return (
     <>

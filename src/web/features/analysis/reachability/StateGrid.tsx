@@ -8,7 +8,7 @@ import {
   type StateSketch,
   type SketchMember,
 } from '#analysis/reachability/state-sketch.ts';
-import type { englishReachability } from '#web/i18n/en/learning/possible.ts';
+import type { englishReachability } from '#web/i18n/en/learning/reachability.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 import {
   withCommitted,
@@ -21,7 +21,7 @@ import {
   withRole,
   withTerm,
   type Cell,
-} from '#web/features/analysis/reachability/edit-drawing.ts';
+} from '#web/features/analysis/reachability/edit-sketch.ts';
 
 interface GridProps {
   readonly drawing: StateSketch;

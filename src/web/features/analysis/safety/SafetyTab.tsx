@@ -10,10 +10,13 @@ import { OperationsDrawing } from '#web/features/analysis/drawing/OperationsDraw
 import { operationsScene } from '#web/features/analysis/drawing/operations-scene.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
-import { useLiveQuery } from '#web/shared/hooks/use-answer.ts';
+import { useLiveQuery } from '#web/shared/hooks/use-live-query.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
-import { DecisionPointButton, DecisionPointPanel } from '#web/features/analysis/explain/Decided.tsx';
-import { useInspectMessages } from '#web/shared/text/inspect-words.ts';
+import {
+  DecisionPointButton,
+  DecisionPointPanel,
+} from '#web/features/analysis/explain/DecisionPointPanel.tsx';
+import { useInspectMessages } from '#web/shared/text/inspect-messages.ts';
 import '#web/features/analysis/safety/safety.css';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 
@@ -72,7 +75,10 @@ function Property({ view }: { readonly view: SafetyView }): JSX.Element {
             >
               {words.goTo(violation.at)}
             </button>
-            <DecisionPointButton asked={{ type: 'guarantee', property: view.property }} at={violation.at} />
+            <DecisionPointButton
+              asked={{ type: 'guarantee', property: view.property }}
+              at={violation.at}
+            />
           </div>
         )}
       </div>

@@ -189,9 +189,7 @@ describe.each([
     expect(clashes(sceneOf(count, 624, 208), false, lines).join('\n')).toBe('');
     for (const width of [358, 298])
       expect(
-        clashes(sceneOf(count, width, minClusterViewHeight(count, width)), false, lines).join(
-          '\n',
-        ),
+        clashes(sceneOf(count, width, minClusterViewHeight(count, width)), false, lines).join('\n'),
       ).toBe('');
   });
 

@@ -49,12 +49,7 @@ export function textBox(at: LabelPlace, text: string, size: number): Box {
 }
 
 /** Truncates a monospaced line so that it stays inside a view of the given width. */
-export function truncateToView(
-  text: string,
-  at: LabelPlace,
-  size: number,
-  width: number,
-): string {
+export function truncateToView(text: string, at: LabelPlace, size: number, width: number): string {
   const room =
     (at.anchor === 'start'
       ? width - at.x

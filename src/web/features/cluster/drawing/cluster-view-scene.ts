@@ -4,9 +4,9 @@
  */
 
 import type { Frame } from '#protocol/frame.ts';
-import { clientShapes, type ClientShape } from '#web/features/cluster/drawing/client-place.ts';
+import { clientShapes, type ClientShape } from '#web/features/cluster/drawing/client-layout.ts';
 import { cutShapes, type CutShape } from '#web/features/cluster/drawing/cut-line.ts';
-import { placeCutLabel } from '#web/features/cluster/drawing/cut-word.ts';
+import { placeCutLabel } from '#web/features/cluster/drawing/cut-label.ts';
 import {
   isSevered,
   linkShapes,
@@ -79,7 +79,9 @@ export function clusterViewScene(
     ring,
     members: shapes,
     links: alike ? links.map((link) => ({ ...link, note: '' })) : links,
-    cuts: cutShapes(ring, shapes, partition).map((cut) => placeCutLabel(cut, shapes, clients, ring)),
+    cuts: cutShapes(ring, shapes, partition).map((cut) =>
+      placeCutLabel(cut, shapes, clients, ring),
+    ),
     clients,
     everyLink: alike ? note.note : '',
   };

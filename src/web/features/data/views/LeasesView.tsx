@@ -6,7 +6,7 @@
 import { useState, type JSX, type SubmitEvent } from 'react';
 import { showBytes } from '#protocol/data/byte-text.ts';
 import type { LeaseRow } from '#protocol/data/data.ts';
-import { Collapsible } from '#web/features/data/parts/Fold.tsx';
+import { Collapsible } from '#web/features/data/parts/Collapsible.tsx';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
 import { Pager, useCursors } from '#web/features/data/parts/Pager.tsx';
 import { PutForm } from '#web/features/data/parts/PutForm.tsx';

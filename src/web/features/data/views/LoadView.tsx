@@ -1,7 +1,7 @@
 /** The load generator's settings and client-side statistics. */
 
 import type { JSX, SubmitEvent } from 'react';
-import { Collapsible } from '#web/features/data/parts/Fold.tsx';
+import { Collapsible } from '#web/features/data/parts/Collapsible.tsx';
 import { LoadCharts, LoadTotals } from '#web/features/data/LoadFigures.tsx';
 import {
   LOAD_PRESETS,
@@ -11,7 +11,7 @@ import {
 } from '#web/features/data/LoadSettings.tsx';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
 import { useData, useDataMessages, useViewCommands } from '#web/features/data/parts/use-data.ts';
-import { createPageStateHook } from '#web/features/data/parts/use-kept.ts';
+import { createPageStateHook } from '#web/features/data/parts/page-state.ts';
 
 const useSettings = createPageStateHook<LoadSettings>(LOAD_PRESETS.mixed);
 

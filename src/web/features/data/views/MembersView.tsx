@@ -9,7 +9,7 @@ import { etcdctlLine } from '#web/store/command-lines.ts';
 import { AddMember } from '#web/features/data/AddMember.tsx';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
-import { formatByteSize } from '#web/shared/text/size-text.ts';
+import { formatByteSize } from '#web/shared/text/format-byte-size.ts';
 import {
   useData,
   useDataMember,
@@ -153,7 +153,11 @@ function MemberRow({ row, cluster }: RowProps): JSX.Element {
 }
 
 /** Shows the next step in adding a member: add, start or promote. */
-export function AddMemberWizard({ cluster }: { readonly cluster: ClusterQueryResult }): JSX.Element {
+export function AddMemberWizard({
+  cluster,
+}: {
+  readonly cluster: ClusterQueryResult;
+}): JSX.Element {
   const words = useDataMessages();
   const { etcdctl, run } = useViewCommands('members');
   const { faults, internals } = useFlags();

@@ -8,7 +8,7 @@ import type { ClusterRow } from '#protocol/data/data.ts';
 import { etcdctlLine } from '#web/store/command-lines.ts';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
-import { formatByteSize } from '#web/shared/text/size-text.ts';
+import { formatByteSize } from '#web/shared/text/format-byte-size.ts';
 import { CheckField, TextField } from '#web/shared/components/TextField.tsx';
 import {
   useData,

@@ -6,8 +6,12 @@ import { parseTxnResult, txnInput, txnLine, type Txn } from '#protocol/data/txn-
 import { outputText } from '#web/store/terminal/terminal-history.ts';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
 import { TxnLists } from '#web/features/data/TxnLists.tsx';
-import { useDataMember, useDataMessages, useViewCommands } from '#web/features/data/parts/use-data.ts';
-import { createPageStateHook } from '#web/features/data/parts/use-kept.ts';
+import {
+  useDataMember,
+  useDataMessages,
+  useViewCommands,
+} from '#web/features/data/parts/use-data.ts';
+import { createPageStateHook } from '#web/features/data/parts/page-state.ts';
 import { useActions } from '#web/shared/hooks/playground-context.ts';
 
 const PRESETS: Readonly<Record<'create' | 'cas' | 'guard', Txn>> = {

@@ -5,7 +5,7 @@ import { shellWord } from '#protocol/data/byte-text.ts';
 import type { AuthQueryResult, AuthQuery, RoleView } from '#protocol/data/data.ts';
 import { utf8 } from '#base/bytes.ts';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
-import { formatKeyRange } from '#web/features/data/parts/range-text.ts';
+import { formatKeyRange } from '#web/features/data/parts/format-key-range.ts';
 import { Pager, useCursors } from '#web/features/data/parts/Pager.tsx';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
 import { CheckField, ChoiceField, TextField } from '#web/shared/components/TextField.tsx';

@@ -9,7 +9,7 @@ import {
   type LogRowShape,
   type LogScene,
 } from '#web/features/log/drawing/log-scene.ts';
-import type { RemovedCell } from '#web/features/log/drawing/fallen-cells.ts';
+import type { RemovedCell } from '#web/features/log/drawing/removed-cells.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 
 /** Pixels that a cell needs besides its label, and the width of one character. */

@@ -113,7 +113,9 @@ describe('Mermaid export', () => {
   });
 
   it("uses the page's language", () => {
-    expect(formatMermaid(history(), { ...setting, words: chinese })).toContain(chinese.roles.leader);
+    expect(formatMermaid(history(), { ...setting, words: chinese })).toContain(
+      chinese.roles.leader,
+    );
   });
 });
 

@@ -53,7 +53,10 @@ const GROUP_FORMS: Readonly<Record<Exclude<FlightGroup, 'all' | 'lost'>, readonl
     heartbeat: ['heartbeat'],
   };
 
-export function matchesFlightFilter(flight: FlightRecord, { only, group, text }: FlightFilter): boolean {
+export function matchesFlightFilter(
+  flight: FlightRecord,
+  { only, group, text }: FlightFilter,
+): boolean {
   if (only !== undefined && flight.from !== only && flight.to !== only) return false;
   if (
     group === 'lost'

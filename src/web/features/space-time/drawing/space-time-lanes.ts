@@ -5,7 +5,10 @@
 import type { ProcessStatus, MemberRole } from '#protocol/frame.ts';
 import type { SpaceTimeData } from '#protocol/space-time.ts';
 import { round } from '#web/shared/drawing/point.ts';
-import type { SpaceTimeScale, AxisTimeRange } from '#web/features/space-time/drawing/space-time-scale.ts';
+import type {
+  SpaceTimeScale,
+  AxisTimeRange,
+} from '#web/features/space-time/drawing/space-time-scale.ts';
 
 /** A lane segment in which a member's role, term and status are constant. */
 export interface LaneSpan {

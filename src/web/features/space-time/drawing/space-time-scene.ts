@@ -123,7 +123,9 @@ export function spaceTimeScene(
   const lanes = names.map(({ name, isClient }) =>
     laneOf({ name, isClient, y: yOf.get(name) ?? 0 }, history, now, scale),
   );
-  const lines = history.flights.flatMap((flight) => flightLineOf(flight, view, domain, x, yOf) ?? []);
+  const lines = history.flights.flatMap(
+    (flight) => flightLineOf(flight, view, domain, x, yOf) ?? [],
+  );
   return {
     width,
     height,

@@ -2,9 +2,12 @@
 
 import type { JSX } from 'react';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
-import { placeBandLabel } from '#web/features/timeline/drawing/band-words.ts';
-import type { DecisionPointScene } from '#web/features/timeline/drawing/decided-scene.ts';
-import type { TimelineHighlight, TimelineScene } from '#web/features/timeline/drawing/timeline-scene.ts';
+import { placeBandLabel } from '#web/features/timeline/drawing/band-label.ts';
+import type { DecisionPointScene } from '#web/features/timeline/drawing/decision-point-scene.ts';
+import type {
+  TimelineHighlight,
+  TimelineScene,
+} from '#web/features/timeline/drawing/timeline-scene.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 
 /** Heights of the marker label, term band and axis rows, in px. */
@@ -19,7 +22,11 @@ const PAST_WORDS = 190;
  * Plots an outcome's probability over time. Each curve is outlined in the card color so it is
  * visible over any term.
  */
-function OutcomeCurves({ scene: { lines, steps } }: { readonly scene: DecisionPointScene }): JSX.Element {
+function OutcomeCurves({
+  scene: { lines, steps },
+}: {
+  readonly scene: DecisionPointScene;
+}): JSX.Element {
   return (
     <g className="timeline-decided">
       {lines.map(({ line, path }) => (

@@ -1,6 +1,6 @@
 /** English messages for the inspectors, the request lifecycle view and the safety panel. */
 
-import type { LifecycleStage, RequestOutcome } from '#protocol/explain/request-life.ts';
+import type { LifecycleStage, RequestOutcome } from '#protocol/explain/request-lifecycle.ts';
 import type { LogLevelName } from '#protocol/explain/member-inspection.ts';
 import type { ClientOperation } from '#protocol/explain/operations.ts';
 import type { SafetyGroup, SafetyProperty } from '#protocol/safety.ts';
@@ -147,7 +147,9 @@ export const englishInspect = {
       `${formatBinaryBytes(total)}, ${formatBinaryBytes(used)} in use`,
     latency: 'A flush takes',
     latencyText: (least: number, most: number): string =>
-      least === most ? formatShortDuration(least) : `${formatShortDuration(least)} to ${formatShortDuration(most)}`,
+      least === most
+        ? formatShortDuration(least)
+        : `${formatShortDuration(least)} to ${formatShortDuration(most)}`,
     faults: 'Faults',
     noFaults: 'none',
     file: 'File',

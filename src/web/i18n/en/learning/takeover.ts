@@ -2,7 +2,12 @@
  * English messages for takeover mode, in which "you" refers to the member that the user controls.
  */
 
-import type { ManualAction, DecisionName, DefaultDecisionReason, ManualPromptKind } from '#base/manual-action.ts';
+import type {
+  ManualAction,
+  DecisionName,
+  DefaultDecisionReason,
+  ManualPromptKind,
+} from '#base/manual-action.ts';
 import type { DecisionPrompt, VerdictView } from '#protocol/takeover.ts';
 
 /** Joins names for use in a sentence. */

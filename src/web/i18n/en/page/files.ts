@@ -1,7 +1,7 @@
 /** English messages for files that could not be opened. */
 
-import { describeFileType, type UnsupportedFileType } from '#base/files/kind.ts';
-import { formatFileReadError } from '#base/files/problem.ts';
+import { describeFileType, type UnsupportedFileType } from '#base/files/file-type.ts';
+import { formatFileReadError } from '#base/files/read-error.ts';
 import type { OpenFileError } from '#protocol/shared-run.ts';
 
 /** Suggested next step for each unsupported file type, or an empty string if there is none. */

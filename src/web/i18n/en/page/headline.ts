@@ -47,7 +47,10 @@ export function englishHeadline(situation: ClusterSummary): RichText {
         ? ', and one more guarantee'
         : `, and ${broken.others} more guarantees`;
   return joinRichText(
-    [richText`Guarantee broken at ${formatTime(broken.at)} s: “${name}”${more}.`, clusterStatus(situation)],
+    [
+      richText`Guarantee broken at ${formatTime(broken.at)} s: “${name}”${more}.`,
+      clusterStatus(situation),
+    ],
     ' ',
   );
 }
@@ -78,7 +81,10 @@ function clusterStatus(situation: ClusterSummary): RichText {
         );
       if (headline.electing.length === 0)
         return joinRichText(
-          [richText`No leader. Everyone is waiting for an election timeout.`, ...troubles(situation)],
+          [
+            richText`No leader. Everyone is waiting for an election timeout.`,
+            ...troubles(situation),
+          ],
           ' ',
         );
       return joinRichText([asking(headline.electing), ...troubles(situation)], ' ');

@@ -1,7 +1,7 @@
 /** Chinese messages for the inspectors, the request lifecycle view and the safety panel. */
 
 import { violationInChinese } from '#web/i18n/zh-CN/cluster/violations.ts';
-import type { LifecycleStage, RequestOutcome } from '#protocol/explain/request-life.ts';
+import type { LifecycleStage, RequestOutcome } from '#protocol/explain/request-lifecycle.ts';
 import type { SafetyGroup } from '#protocol/safety.ts';
 import { formatBinaryBytes, type InspectMessages } from '#web/i18n/en/cluster/inspect.ts';
 import { CHINESE_PROPERTIES } from '#web/i18n/zh-CN/cluster/properties.ts';
@@ -121,7 +121,9 @@ export const chineseInspect: InspectMessages = {
     dbText: (total, used) => `${formatBinaryBytes(total)}，使用中 ${formatBinaryBytes(used)}`,
     latency: '一次落盘需要',
     latencyText: (least, most) =>
-      least === most ? formatShortDuration(least) : `${formatShortDuration(least)} 到 ${formatShortDuration(most)}`,
+      least === most
+        ? formatShortDuration(least)
+        : `${formatShortDuration(least)} 到 ${formatShortDuration(most)}`,
     faults: '已注入的故障',
     noFaults: '没有',
     file: '文件',

@@ -1,6 +1,11 @@
 /** Chinese messages for takeover mode, in which “你” refers to the member that the user controls. */
 
-import type { ManualAction, DecisionName, DefaultDecisionReason, ManualPromptKind } from '#base/manual-action.ts';
+import type {
+  ManualAction,
+  DecisionName,
+  DefaultDecisionReason,
+  ManualPromptKind,
+} from '#base/manual-action.ts';
 import type { DecisionPrompt, VerdictView } from '#protocol/takeover.ts';
 import type { TakeoverMessages } from '#web/i18n/en/learning/takeover.ts';
 

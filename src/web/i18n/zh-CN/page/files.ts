@@ -1,7 +1,7 @@
 /** 没有打开的文件。 */
 
-import type { UnsupportedFileType } from '#base/files/kind.ts';
-import type { CodePage, FileReadError } from '#base/files/problem.ts';
+import type { UnsupportedFileType } from '#base/files/file-type.ts';
+import type { CodePage, FileReadError } from '#base/files/read-error.ts';
 import type { OpenFileError } from '#protocol/shared-run.ts';
 import type { englishFiles } from '#web/i18n/en/page/files.ts';
 

@@ -27,7 +27,10 @@ export function chineseHeadline(situation: ClusterSummary): RichText {
   const name = CHINESE_PROPERTIES[broken.property].name;
   const more = broken.others === 0 ? '' : `等 ${broken.others + 1} 项`;
   return joinRichText(
-    [richText`${formatTime(broken.at)} s 时保证被破坏：“${name}”${more}。`, clusterStatus(situation)],
+    [
+      richText`${formatTime(broken.at)} s 时保证被破坏：“${name}”${more}。`,
+      clusterStatus(situation),
+    ],
     '',
   );
 }
@@ -56,7 +59,10 @@ function clusterStatus(situation: ClusterSummary): RichText {
       if (headline.electing.length === 0)
         return joinRichText([richText`没有领导者，都在等待选举超时。`, ...troubles(situation)], '');
       return joinRichText(
-        [richText`没有领导者。${chineseList(headline.electing)} 正在请求投票。`, ...troubles(situation)],
+        [
+          richText`没有领导者。${chineseList(headline.electing)} 正在请求投票。`,
+          ...troubles(situation),
+        ],
         '',
       );
     }

@@ -1,6 +1,6 @@
 /** An incident's time axis. It is linear, except that long idle periods are compressed. */
 
-import { firstFrom } from '#analysis/incident/record.ts';
+import { firstFrom } from '#analysis/incident/observation-index.ts';
 import { round } from '#web/shared/drawing/point.ts';
 
 export interface IncidentGap {

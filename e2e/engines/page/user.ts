@@ -1,0 +1,162 @@
+/**
+ * Drives the site in an iframe as a user would: finds elements by name, clicks them and waits for
+ * visible results.
+ */
+
+import { collectLayoutDefects } from '../../support/layout-defects.ts';
+
+const POLL_MILLIS = 50;
+/** Only catches hangs. A busy machine can be many times slower than an idle one. */
+const LIMIT_MILLIS = 60_000;
+
+const SITE = new URL('/etcd-playground/', location.href).href;
+
+export interface Leader {
+  readonly name: string;
+  readonly term: number;
+}
+
+export class User {
+  #frame = document.createElement('iframe');
+
+  get #document(): Document {
+    const { contentDocument } = this.#frame;
+    if (contentDocument === null) throw new Error('the frame has no page');
+    return contentDocument;
+  }
+
+  /** Polls `look` until it returns something other than undefined or false. */
+  async until<T>(what: string, look: () => T | undefined | false): Promise<T> {
+    const began = performance.now();
+    for (;;) {
+      const found = look();
+      if (found !== undefined && found !== false) return found;
+      if (performance.now() - began > LIMIT_MILLIS)
+        throw new Error(`waited for ${what}; the site says: ${this.#document.body.innerText}`);
+      await new Promise((resolve) => setTimeout(resolve, POLL_MILLIS));
+    }
+  }
+
+  /**
+   * Opens the site or a shared link.
+   * @returns wall-clock milliseconds from the start of navigation to the first leader
+   */
+  async open(address: string = SITE): Promise<number> {
+    // Use a new iframe each time, because navigating an existing one adds to the tab's history.
+    this.#frame.remove();
+    this.#frame = document.createElement('iframe');
+    this.#frame.src = address;
+    document.body.append(this.#frame);
+    return this.arrive();
+  }
+
+  async reload(): Promise<number> {
+    const old = this.#document;
+    this.#frame.contentWindow?.location.reload();
+    await this.until('another page', () => this.#document !== old);
+    return this.arrive();
+  }
+
+  async arrive(): Promise<number> {
+    await this.leader();
+    return Math.round(this.#frame.contentWindow?.performance.now() ?? 0);
+  }
+
+  /** Waits for a leader whose term is greater than `after`. */
+  leader(after = 0): Promise<Leader> {
+    return this.until(`a leader after term ${after}`, () => {
+      const headline =
+        this.#document.querySelector('header [role="status"]')?.getAttribute('aria-label') ?? '';
+      const [, name = '', term = '0'] = /^(\S+) leads term (\d+)\./.exec(headline) ?? [];
+      return Number(term) > after && { name, term: Number(term) };
+    });
+  }
+
+  /** Waits until the member's accessible name matches the pattern. */
+  member(name: string, says: RegExp): Promise<Element> {
+    return this.until(`${name} to be ${String(says)}`, () =>
+      [...this.#document.querySelectorAll('[role="button"]')].find((each) => {
+        const label = each.getAttribute('aria-label') ?? '';
+        return label.startsWith(`${name}, `) && says.test(label);
+      }),
+    );
+  }
+
+  async press(name: string): Promise<void> {
+    const button = await this.until(`the button ${name}`, () =>
+      [...this.#document.querySelectorAll('button')].find(
+        (each) =>
+          !each.disabled &&
+          (each.getAttribute('aria-label') ?? each.innerText).trim().startsWith(name),
+      ),
+    );
+    button.click();
+  }
+
+  async choose(member: string): Promise<void> {
+    (await this.member(member, /./)).dispatchEvent(new MouseEvent('click', { bubbles: true }));
+  }
+
+  /** Resizes the window (in px) and waits until nothing is clipped or covered. */
+  async fits(width: number, height: number): Promise<void> {
+    Object.assign(this.#frame.style, { width: `${width}px`, height: `${height}px` });
+    const view = this.#document.defaultView;
+    if (view === null) throw new Error('the frame has no window');
+    await this.until(
+      `a window of ${width} × ${height}`,
+      () => view.innerWidth === width && view.innerHeight === height,
+    );
+    // Let the drawings adapt to the new size.
+    await new Promise((resolve) =>
+      view.requestAnimationFrame(() => view.requestAnimationFrame(resolve)),
+    );
+    let faults: readonly string[] = [];
+    await this.until(
+      'a whole layout',
+      () => (faults = collectLayoutDefects({ fits: true }, view)).length === 0,
+    ).catch(() => {
+      throw new Error(`at ${width} × ${height}: ${faults.join('; ')}`);
+    });
+  }
+
+  /** Runs a command in the terminal. */
+  async type(line: string): Promise<void> {
+    const input = await this.field('Command line');
+    // Use the native setter. React ignores input events for values set through its own.
+    // An element's prototype is an object.
+    const prototype = Object.getPrototypeOf(input) as object;
+    Reflect.set(prototype, 'value', line, input);
+    input.dispatchEvent(new InputEvent('input', { bubbles: true }));
+    await this.until('the typed line', () => input.value === line);
+    input.dispatchEvent(
+      new KeyboardEvent('keydown', { key: 'Enter', bubbles: true, cancelable: true }),
+    );
+  }
+
+  field(label: string): Promise<HTMLInputElement> {
+    return this.until(
+      `the field ${label}`,
+      () => this.#document.querySelector<HTMLInputElement>(`[aria-label="${label}"]`) ?? undefined,
+    );
+  }
+
+  /** Waits for matching text in the elements that match the selector. */
+  async reads(selector: string, text: RegExp): Promise<string> {
+    return this.until(`${selector} to say ${String(text)}`, () => {
+      const all = [...this.#document.querySelectorAll<HTMLElement>(selector)]
+        .map((each) => each.innerText)
+        .join('\n');
+      return text.exec(all)?.[0];
+    });
+  }
+
+  get notices(): string {
+    return this.#document.querySelector<HTMLElement>('.notice')?.innerText ?? '';
+  }
+
+  /** The displayed virtual time, in seconds. */
+  get seconds(): number {
+    const tape = this.#document.querySelector('[role="slider"][aria-valuetext]');
+    return Number.parseFloat(tape?.getAttribute('aria-valuetext') ?? '');
+  }
+}

@@ -1,0 +1,88 @@
+/**
+ * Tests for "When was it decided?", which replays the run in the background and draws an outcome's
+ * decision points on the timeline.
+ */
+
+import { axeViolations } from '../support/accessibility.ts';
+import { expect, test } from '../support/playground.ts';
+
+test("attributes an election to the leader's death and to timeouts randomized much earlier", async ({
+  playground,
+  page,
+}) => {
+  await playground.openCluster(7);
+  const { leader } = await playground.waitForLeader();
+  await playground.openPanel('Details');
+  await playground.type('play kill leader');
+  await playground.waitForLeader({ after: 2 });
+  await playground.pause();
+  await page.getByRole('button', { name: 'When was it decided?' }).click();
+  const answer = page.getByRole('region', { name: 'When was it decided?' });
+  await expect(answer.getByRole('heading')).toHaveText(/^etcd-\d won the election in term 3$/);
+  // The cluster stays visible during the analysis.
+  await expect(playground.member(leader)).toBeVisible();
+  // The channel for the result must survive garbage collection.
+  await page.requestGC();
+  const death = answer.getByRole('listitem').filter({ hasText: 'play kill leader' });
+  await expect(death).toContainText('Before it, 0% of the replays end this way; after it, 100%.', {
+    timeout: 120_000,
+  });
+  await expect(answer.getByRole('table', { name: 'with everything done later' })).toBeAttached();
+  await expect(page.locator('.timeline-decided .decided-untouched')).toBeVisible();
+  await death.getByRole('button', { name: 'Go to just before' }).click();
+  await expect(page.getByText(/^The past: /)).toBeVisible();
+  // At that time the leader is still alive.
+  await expect(playground.member(leader)).toHaveAccessibleName(/leader, term 2/);
+  await answer.getByRole('button', { name: 'Close the answer' }).click();
+  await expect(page.locator('.timeline-decided')).toHaveCount(0);
+});
+
+test('a violation can be analyzed from the Safety panel on a phone, and the analysis canceled', async ({
+  playground,
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await playground.openCluster(1, { broken: ['compact-tombstone'] });
+  for (const line of [
+    'etcdctl put a 1',
+    'etcdctl del a',
+    'etcdctl compact 3',
+    'etcdctl watch a --rev=3 &',
+    'etcdctl put a 2',
+  ])
+    await playground.type(line);
+  await playground.openPanel('Details');
+  await page.getByRole('tab', { name: 'Safety' }).click();
+  const ask = page.getByRole('button', { name: 'When was it decided?' });
+  await ask.click();
+  const answer = page.getByRole('region', { name: 'When was it decided?' });
+  await answer.getByRole('button', { name: 'Cancel' }).click();
+  await expect(answer).toBeHidden();
+  await ask.click();
+  await expect(answer.getByRole('listitem').first()).toContainText(
+    'by this command: etcdctl compact 3',
+    { timeout: 120_000 },
+  );
+  await expect(page.locator('.timeline-decided')).toBeVisible();
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
+});
+
+test('a scenario offers the analysis and shows the result in its panel', async ({
+  playground,
+  page,
+}) => {
+  await playground.open();
+  await page.getByRole('button', { name: 'Help' }).click();
+  await page.getByRole('button', { name: 'Scenarios: short runs, one idea each' }).click();
+  const scenario = page
+    .getByRole('dialog', { name: 'Scenarios' })
+    .getByRole('listitem', { name: 'Decided long in advance' });
+  await scenario.getByRole('button', { name: 'Open' }).click();
+  const panel = page.getByRole('region', { name: 'Lesson' });
+  await panel.getByRole('button', { name: /^Next/ }).click({ timeout: 60_000 });
+  await panel.getByRole('button', { name: 'When was it decided?' }).click();
+  await expect(
+    panel.getByRole('listitem').filter({ hasText: 'by chance: etcd-2 voted for etcd-3' }),
+  ).toBeVisible({ timeout: 120_000 });
+  expect(await axeViolations(page)).toEqual([]);
+});

@@ -1,0 +1,337 @@
+/**
+ * Checks client guarantees on each response as it arrives. The checks are cheap enough for the page
+ * and do not inspect members, so they find only externally visible violations: stale responses, two
+ * writes with one revision, contradictory values, and leases that expire early. The complete
+ * checks, which know everything that was applied, are in analysis/checker/guarantees/all.ts.
+ */
+
+import { simTime } from '#base/brand.ts';
+import {
+  mayWrite,
+  operationName,
+  type Action,
+  type OperationResponse,
+  type Operation,
+  type TxnRequest,
+  type KeyVersion,
+} from '#analysis/checker/history/operations.ts';
+import { formatOperation, formatKeyVersion } from '#analysis/checker/history/format.ts';
+import { KnownChanges } from '#analysis/checker/live/known-changes.ts';
+import {
+  BoundedMap,
+  type SavedBlock,
+  type SavedMap,
+} from '#analysis/checker/report/bounded-map.ts';
+import type { PropertyTracker } from '#analysis/checker/report/property-tracker.ts';
+import type { Property } from '#analysis/checker/report/violation.ts';
+
+/** Maximum number of writes, sessions and leases to remember. The oldest are evicted. */
+const REMEMBERED_MAX = 5000;
+
+type Opened = Omit<Operation, 'outcome' | 'returnedAt'>;
+type TxnResult = Extract<OperationResponse, { readonly type: 'txn' }>;
+
+/** A completed operation, reduced to the fields that later checks and reports need. */
+interface Witness {
+  readonly name: string;
+  readonly text: string;
+  readonly revision: number;
+  readonly returnedAt: number;
+}
+
+/** The latest revision that any client has seen. */
+interface Floor {
+  readonly revision: number;
+  readonly by: string | undefined;
+}
+
+const NO_FLOOR: Floor = { revision: 0, by: undefined };
+
+interface Lease {
+  /** Earliest allowed expiry, in virtual µs. */
+  readonly until: number;
+  readonly by: string;
+}
+
+export interface SavedClientChecks {
+  readonly known: SavedMap;
+  readonly newest: Floor;
+  readonly floors: readonly (readonly [string, Floor])[];
+  readonly writers: SavedMap;
+  readonly sessions: SavedMap;
+  readonly leases: SavedMap;
+  readonly revoked: SavedMap;
+}
+
+/** The client checks for one cluster. */
+export class ClientChecks {
+  readonly known = new KnownChanges();
+  readonly #board: PropertyTracker;
+  readonly #clockRateMax: number;
+  #newest = NO_FLOOR;
+  /** The latest known revision at the start of each pending operation. */
+  readonly #floors = new Map<string, Floor>();
+  readonly #writers = new BoundedMap<number, Pick<Witness, 'name' | 'text'>>(REMEMBERED_MAX);
+  /** The last response in each client-member session. */
+  readonly #sessions = new BoundedMap<string, Witness>(REMEMBERED_MAX);
+  readonly #leases = new BoundedMap<bigint, Lease>(REMEMBERED_MAX);
+  /** Leases for which a revocation was requested. */
+  readonly #revoked = new BoundedMap<bigint, true>(REMEMBERED_MAX);
+
+  /**
+   * @param clockRateMax the fastest clock rate of any member, which determines the earliest lease
+   * expiry
+   */
+  constructor(board: PropertyTracker, clockRateMax = 1) {
+    this.#board = board;
+    this.#clockRateMax = clockRateMax;
+  }
+
+  /** Discards all state when the store is replaced, as after a restore or `--force-new-cluster`. */
+  forget(): void {
+    this.known.clear();
+    this.#newest = NO_FLOOR;
+    this.#writers.clear();
+    this.#sessions.clear();
+    this.#leases.clear();
+    for (const name of this.#floors.keys()) this.#floors.set(name, this.#newest);
+  }
+
+  save(blocks: SavedBlock[]): SavedClientChecks {
+    return {
+      known: this.known.save(blocks),
+      newest: this.#newest,
+      floors: [...this.#floors],
+      writers: this.#writers.save(blocks),
+      sessions: this.#sessions.save(blocks),
+      leases: this.#leases.save(blocks),
+      revoked: this.#revoked.save(blocks),
+    };
+  }
+
+  load(saved: SavedClientChecks, blocks: readonly SavedBlock[]): void {
+    this.known.load(saved.known, blocks);
+    this.#newest = saved.newest;
+    for (const [name, floor] of saved.floors) this.#floors.set(name, floor);
+    this.#writers.load(saved.writers, blocks);
+    this.#sessions.load(saved.sessions, blocks);
+    this.#leases.load(saved.leases, blocks);
+    this.#revoked.load(saved.revoked, blocks);
+  }
+
+  opened(op: Opened): void {
+    this.#floors.set(operationName(op), this.#newest);
+    if (op.request.type === 'lease-revoke') this.#revoked.set(op.request.id, true);
+  }
+
+  closed(op: Operation): void {
+    const name = operationName(op);
+    // A request that was sent before its member joined this cluster has no floor.
+    const floor = this.#floors.get(name) ?? NO_FLOOR;
+    this.#floors.delete(name);
+    const { outcome, request } = op;
+    if (outcome.type === 'failed' && outcome.code === 5) this.#checkLease(op);
+    if (outcome.type !== 'ok') return;
+    const { answer } = outcome;
+    if (request.type === 'lease-grant' || request.type === 'lease-renew')
+      this.#keepLease(op, answer);
+    if (answer.revision === 0) return;
+    const text = formatOperation(op);
+    this.#checkSession(op, { name, text, revision: answer.revision, returnedAt: op.returnedAt });
+    if (request.type === 'txn' && answer.type === 'txn')
+      this.#checkTxn(op, request, answer, floor, text);
+    if (answer.revision > this.#newest.revision)
+      this.#newest = { revision: answer.revision, by: text };
+  }
+
+  report(
+    property: Property,
+    at: number,
+    members: readonly string[],
+    detail: string,
+    events: readonly string[],
+  ): void {
+    this.#board.violated({ property, members, index: 0, at: simTime(at), detail, events });
+  }
+
+  #reportOperation(
+    property: Property,
+    op: Operation,
+    detail: string,
+    ...others: readonly (string | undefined)[]
+  ): void {
+    const events = others.filter((other) => other !== undefined);
+    this.report(property, op.returnedAt, [operationName(op)], detail, [
+      ...events,
+      formatOperation(op),
+    ]);
+  }
+
+  #checkTxn(
+    op: Operation,
+    request: TxnRequest,
+    answer: TxnResult,
+    floor: Floor,
+    text: string,
+  ): void {
+    const { revision } = answer;
+    const actions = answer.succeeded ? request.success : request.failure;
+    const writes = mayWrite(request) && hasWritten(actions, answer);
+    if (!request.serializable) {
+      this.#board.checked('linearizability', op.returnedAt);
+      if (revision < floor.revision || (writes && revision === floor.revision))
+        this.#reportOperation(
+          'linearizability',
+          op,
+          `answered with revision ${revision} though revision ${floor.revision} had been answered before it began`,
+          floor.by,
+        );
+    }
+    if (writes) this.#takeWrite(op, actions, answer, text);
+    else
+      for (const [i, action] of actions.entries())
+        this.#checkRead(op, request, action, answer.results[i], revision);
+  }
+
+  #takeWrite(
+    op: Operation,
+    actions: readonly Action[],
+    { revision, results }: TxnResult,
+    by: string,
+  ): void {
+    this.#board.checked('one-revision', op.returnedAt);
+    const other = this.#writers.get(revision);
+    if (other === undefined) this.#writers.set(revision, { name: operationName(op), text: by });
+    else
+      this.#reportOperation(
+        'one-revision',
+        op,
+        `revision ${revision} was given to ${other.name} too`,
+        other.text,
+      );
+    for (const [i, action] of actions.entries()) {
+      const result = results[i];
+      if (action.type === 'put') this.#learn(op, action.key, revision, action.value, undefined, by);
+      else if (
+        action.type === 'delete' &&
+        action.range.end === undefined &&
+        result?.type === 'delete' &&
+        result.deleted > 0
+      )
+        this.#learn(op, action.range.start, revision, undefined, undefined, by);
+    }
+  }
+
+  #learn(
+    op: Operation,
+    key: string,
+    revision: number,
+    value: string | undefined,
+    whole: KeyVersion | undefined,
+    by: string,
+  ): void {
+    const known = this.known.learn({ key, revision, value, whole, by });
+    if (known !== undefined)
+      this.#reportOperation(
+        'linearizability',
+        op,
+        `shows ${JSON.stringify(key)} of revision ${revision} as ${valueText(value)}, where it was seen as ${valueText(known.value)}`,
+        known.by,
+      );
+  }
+
+  #checkRead(
+    op: Operation,
+    request: TxnRequest,
+    action: Action,
+    result: TxnResult['results'][number] | undefined,
+    answered: number,
+  ): void {
+    if (action.type !== 'range' || result?.type !== 'range' || action.countOnly || action.keysOnly)
+      return;
+    const property = request.serializable ? 'serializable-read' : 'linearizability';
+    const at = action.revision === 0 ? answered : action.revision;
+    this.#board.checked(property, op.returnedAt);
+    let by: string | undefined;
+    for (const kv of result.kvs) {
+      const last = this.known.lastAt(kv.key, at);
+      if (kv.mod > at)
+        this.#reportOperation(
+          property,
+          op,
+          `shows ${JSON.stringify(kv.key)} of revision ${kv.mod}, asked at revision ${at}`,
+        );
+      else if (last !== undefined && last.revision > kv.mod)
+        this.#reportOperation(
+          property,
+          op,
+          `read ${JSON.stringify(kv.key)} as ${formatKeyVersion(kv)} at revision ${at}, after it had been changed at revision ${last.revision}`,
+          last.by,
+        );
+      this.#learn(op, kv.key, kv.mod, kv.value, kv, (by ??= formatOperation(op)));
+    }
+  }
+
+  /**
+   * Checks that the revisions one client sees from one member never decrease, even for serializable
+   * reads.
+   */
+  #checkSession(op: Operation, seen: Witness): void {
+    if (op.member === 0) return;
+    this.#board.checked('monotone-revision', op.returnedAt);
+    const session = `${op.client} ${op.member}`;
+    const before = this.#sessions.get(session);
+    const isBack = before !== undefined && seen.revision < before.revision;
+    if (!isBack) this.#sessions.set(session, seen);
+    else if (before.returnedAt < op.invokedAt)
+      this.#reportOperation(
+        'monotone-revision',
+        op,
+        `the member answered with revision ${seen.revision} after ${before.revision}`,
+        before.text,
+      );
+  }
+
+  /**
+   * Records a grant or renewal. The lease must live for at least its TTL from the time of the
+   * request.
+   */
+  #keepLease(op: Operation, answer: OperationResponse): void {
+    if (answer.type !== 'lease') return;
+    this.#board.checked('lease-floor', op.returnedAt);
+    const until = op.invokedAt + (Number(answer.ttl) * 1_000_000) / this.#clockRateMax;
+    const known = this.#leases.get(answer.id);
+    if (known === undefined || known.until < until)
+      this.#leases.set(answer.id, { until, by: formatOperation(op) });
+  }
+
+  /** Checks that a "lease not found" error did not come too early. */
+  #checkLease(op: Operation): void {
+    const { request } = op;
+    const ids = 'id' in request ? [request.id] : request.type === 'txn' ? leasesOf(request) : [];
+    for (const id of ids) {
+      const lease = this.#leases.get(id);
+      if (lease === undefined || this.#revoked.has(id) || op.returnedAt >= lease.until) continue;
+      this.#reportOperation(
+        'lease-floor',
+        op,
+        `lease ${id.toString(16)} was gone before its time at ${(lease.until / 1000).toFixed(3)} ms`,
+        lease.by,
+      );
+    }
+  }
+}
+
+const leasesOf = ({ success, failure }: TxnRequest): readonly bigint[] =>
+  [...success, ...failure].flatMap((action) =>
+    action.type === 'put' && action.lease !== 0n ? [action.lease] : [],
+  );
+
+const hasWritten = (actions: readonly Action[], { results }: TxnResult): boolean =>
+  actions.some(({ type }, i) => {
+    const result = results[i];
+    return type === 'put' || (type === 'delete' && result?.type === 'delete' && result.deleted > 0);
+  });
+
+const valueText = (value: string | undefined): string =>
+  value === undefined ? 'deleted' : JSON.stringify(value.slice(0, 24));

@@ -1,0 +1,65 @@
+/** Parses and checks a history file, for both the CLI and the page. */
+
+import {
+  checkClientHistory,
+  rulesFor,
+  type HistoryRules,
+  type HistoryVerdict,
+} from '#analysis/jepsen/check.ts';
+import { guessModel, firstUnsupported, type ModelName } from '#analysis/jepsen/model.ts';
+import type { ClientOperation } from '#analysis/jepsen/operation.ts';
+import { formatClientOperation } from '#analysis/jepsen/format-operation.ts';
+import { readHistory } from '#analysis/jepsen/read-history.ts';
+import { smallestPart } from '#analysis/jepsen/smallest-part.ts';
+import type { Value } from '#analysis/jepsen/value.ts';
+
+export interface HistoryCheckOptions {
+  /** If undefined, it is inferred from the operations. */
+  readonly model?: ModelName | undefined;
+  /** Candidate initial values. If undefined, the model's defaults apply. */
+  readonly initial?: readonly Value[] | undefined;
+}
+
+export type Judged =
+  | {
+      readonly type: 'judged';
+      readonly model: ModelName;
+      readonly operations: readonly ClientOperation[];
+      /** For a failing history, the rules under which its minimal part fails. */
+      readonly rules: HistoryRules;
+      /** For a failing history, `part` is the minimal failing part. */
+      readonly verdict: HistoryVerdict;
+    }
+  | { readonly type: 'error'; readonly line: number; readonly message: string };
+
+export function checkHistoryFile(
+  text: string,
+  { model, initial }: HistoryCheckOptions = {},
+): Judged {
+  const history = readHistory(text);
+  if (history.type === 'error') return history;
+  const { operations, isVersioned } = history;
+  const name = model ?? guessModel(operations, isVersioned);
+  const stranger = firstUnsupported(name, operations);
+  if (stranger !== undefined)
+    return {
+      type: 'error',
+      line: stranger.lines[0],
+      message: `a ${name} has no such operation: ${formatClientOperation(stranger)}`,
+    };
+  const rules: HistoryRules = {
+    ...rulesFor(name, history),
+    ...(initial === undefined ? {} : { initial }),
+  };
+  const verdict = checkClientHistory(operations, rules);
+  if (verdict.type !== 'not linearizable')
+    return { type: 'judged', model: name, operations, rules, verdict };
+  const smallest = smallestPart(verdict.part, rules);
+  return {
+    type: 'judged',
+    model: name,
+    operations,
+    rules: smallest.rules,
+    verdict: { ...verdict, part: smallest.part },
+  };
+}

@@ -1,0 +1,185 @@
+/** The leader's handling of peer responses and delivery reports (paper §5.3). */
+
+import type { LogIndex } from '#base/brand.ts';
+import { maybeCommit } from '#etcd/raft/replication/commit.ts';
+import type { RaftState, LeaderRole } from '#etcd/raft/core.ts';
+import type {
+  MsgAppResp,
+  MsgHeartbeatResp,
+  MsgSnapStatus,
+  MsgUnreachable,
+} from '#etcd/raft/message.ts';
+import {
+  becomeProbe,
+  becomeProbeAfterFailure,
+  becomeReplicate,
+  canBumpCommit,
+  unpause,
+  lowerNext,
+  pauseProbe,
+  raiseMatch,
+  type Progress,
+} from '#etcd/raft/replication/progress.ts';
+import { jointVote } from '#etcd/raft/membership/quorum.ts';
+import { respondToRead, releasePostponedReads } from '#etcd/raft/reads/reads.ts';
+import {
+  broadcastAppend,
+  maybeSendAppend,
+  peerProgressView,
+} from '#etcd/raft/replication/replicate.ts';
+import { continueTransfer } from '#etcd/raft/elections/transfer.ts';
+import { compareIds } from '#etcd/raft/membership/configuration.ts';
+
+/** Handles an append acknowledgment or rejection. */
+export function handleAppendResponse(
+  core: RaftState,
+  role: LeaderRole,
+  message: MsgAppResp,
+  progress: Progress,
+): void {
+  progress.recentActive = true;
+  if (message.reject) handleRejection(core, role, message, progress);
+  else handleAcknowledgement(core, role, message, progress);
+}
+
+function handleRejection(
+  core: RaftState,
+  role: LeaderRole,
+  message: MsgAppResp,
+  progress: Progress,
+): void {
+  const { from: peer, index, rejectHint, logTerm } = message;
+  core.emit({
+    type: 'append-rejection-received',
+    peer,
+    hint: rejectHint,
+    hintTerm: logTerm,
+    index,
+  });
+  // The peer has `logTerm` at the hint, so our log can match only where its term is no higher. This
+  // skips whole terms at once.
+  const hint: LogIndex =
+    logTerm > 0 ? core.log.findConflictByTerm(rejectHint, logTerm).index : rejectHint;
+  if (!lowerNext(progress, index, hint)) return;
+  core.emit({ type: 'progress-decreased', peer, progress: peerProgressView(core, peer, progress) });
+  if (progress.flow.type === 'replicate') {
+    becomeProbe(progress);
+    core.emit({
+      type: 'progress-changed',
+      peer,
+      progress: peerProgressView(core, peer, progress),
+      reason: 'rejected',
+    });
+  }
+  maybeSendAppend(core, role, peer, 'send');
+}
+
+function handleAcknowledgement(
+  core: RaftState,
+  role: LeaderRole,
+  message: MsgAppResp,
+  progress: Progress,
+): void {
+  const { from: peer, index } = message;
+  // Acknowledging the current match index still ends probing.
+  const isNews =
+    raiseMatch(progress, index) || (progress.match === index && progress.flow.type === 'probe');
+  if (!isNews) return;
+  resumeFlow(core, message, progress);
+  if (maybeCommit(core, role)) {
+    releasePostponedReads(core, role);
+    broadcastAppend(core, role);
+  } else if (peer !== core.id && canBumpCommit(progress, core.log.committed)) {
+    // The peer has the entries but does not know that they are committed.
+    maybeSendAppend(core, role, peer, 'send');
+  }
+  if (peer === core.id) return;
+  while (maybeSendAppend(core, role, peer, 'skip'));
+  continueTransfer(core, role, peer, progress);
+}
+
+/** Frees in-flight messages or switches the peer to replicate state after an acknowledgment. */
+export function resumeFlow(core: RaftState, message: MsgAppResp, progress: Progress): void {
+  const { from: peer, index } = message;
+  const { flow } = progress;
+  if (flow.type === 'replicate') {
+    flow.inflights.freeUpTo(index);
+    return;
+  }
+  if (flow.type === 'snapshot') {
+    // Any match from which the log can continue is enough. The peer may have received the entries
+    // another way.
+    if (progress.match + 1 < core.log.firstIndex()) return;
+    core.emit({
+      type: 'replication-resumed',
+      peer,
+      progress: peerProgressView(core, peer, progress),
+    });
+    becomeProbe(progress);
+  }
+  becomeReplicate(progress, core.inflightLimits);
+  core.emit({
+    type: 'progress-changed',
+    peer,
+    progress: peerProgressView(core, peer, progress),
+    reason: flow.type === 'snapshot' ? 'caught-up' : 'matched',
+  });
+}
+
+/**
+ * Marks the peer as active, resends anything that it may have missed, and counts the response
+ * toward pending reads.
+ */
+export function handleHeartbeatResponse(
+  core: RaftState,
+  role: LeaderRole,
+  message: MsgHeartbeatResp,
+  progress: Progress,
+): void {
+  const { from: peer, context } = message;
+  progress.recentActive = true;
+  unpause(progress);
+  if (progress.match < core.log.lastIndex() || progress.flow.type === 'probe')
+    maybeSendAppend(core, role, peer, 'send');
+  // The context is empty, and matches nothing, if no read is pending or reads are lease-based.
+  const acks = role.reads.acknowledge(peer, context);
+  if (acks === undefined || jointVote(core.config.voters, core.config.outgoing, acks) !== 'won')
+    return;
+  const ids = [...acks.keys()].sort(compareIds);
+  for (const { request, index } of role.reads.confirm(context))
+    respondToRead(core, request, index, ids);
+}
+
+/** Handles the application's report on a snapshot transfer. */
+export function handleSnapshotStatus(
+  core: RaftState,
+  message: MsgSnapStatus,
+  progress: Progress,
+): void {
+  if (progress.flow.type !== 'snapshot') return;
+  const { from: peer, reject } = message;
+  if (reject) becomeProbeAfterFailure(progress);
+  else becomeProbe(progress);
+  core.emit({
+    type: 'snapshot-reported',
+    peer,
+    failed: reject,
+    progress: peerProgressView(core, peer, progress),
+  });
+  // Wait for an append or heartbeat response before sending again.
+  pauseProbe(progress);
+}
+
+/**
+ * Handles a report of an undelivered message. In-flight entries may be lost, so fall back to
+ * probing.
+ */
+export function handleUnreachable(
+  core: RaftState,
+  message: MsgUnreachable,
+  progress: Progress,
+): void {
+  const { from: peer } = message;
+  if (progress.flow.type === 'replicate') becomeProbe(progress);
+  core.emit({ type: 'peer-unreachable', peer, progress: peerProgressView(core, peer, progress) });
+}

@@ -1,0 +1,50 @@
+/** Runs each known etcd issue and checks that it produces the behavior it describes. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+
+import { lintLesson } from '#runtime/lessons/lint.ts';
+import { playLessonSync } from '#runtime/lessons/check-lesson.ts';
+import { readLesson } from '#runtime/lessons/read-lesson.ts';
+import { KNOWN_ISSUE_IDS, knownIssueFile } from '#protocol/known-issues.ts';
+
+const FOLDER = new URL('../../../content/known-issues/', import.meta.url);
+
+/** Output that clients must receive, for issues whose script does not check it. */
+const EXPECTED_OUTPUT: Readonly<Record<string, RegExp>> = {
+  'issue-15271': /"mod_revision":"33"/,
+  'issue-18089': /^PUT\na\n2$/m,
+  'issue-8980': /no leader/,
+};
+/** Output that clients must not receive. */
+const FORBIDDEN_OUTPUT: Readonly<Record<string, RegExp>> = { 'issue-18089': /DELETE/ };
+
+describe('known issues', () => {
+  it('lists every file in the known-issues directory', () => {
+    const files = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' }).map((file) =>
+      file.replace('\\', '/'),
+    );
+    expect(files.toSorted()).toEqual(['mended', ...KNOWN_ISSUE_IDS.map(knownIssueFile)].toSorted());
+  });
+
+  it.each(KNOWN_ISSUE_IDS)('%s', (id) => {
+    const text = readFileSync(new URL(knownIssueFile(id), FOLDER), 'utf8');
+    expect(text).toMatch(/^see: Reported: /m);
+    expect(text, 'whether it is mended').toMatch(
+      /^because: .*(?:still (?:works )?so|no(?:t a)? defect|(?:mended in|since) 3\.\d)/im,
+    );
+    const read = readLesson(text);
+    if (read.type === 'error') throw new Error(`${id}:${read.line}: ${read.message}`);
+    const { lesson } = read;
+    const played = playLessonSync(lesson);
+    expect(played.problem).toBeUndefined();
+    expect(lesson.beats.map(({ type }) => type)).toEqual(['see', 'understand']);
+    expect(lesson.languages).toEqual(['en', 'zh-CN']);
+    expect(lintLesson(lesson, played)).toEqual([]);
+    expect(lesson.source?.['en']).toBe(
+      `https://github.com/etcd-io/etcd/issues/${id.replace('issue-', '')}`,
+    );
+    const heard = played.beats.flatMap((beat) => beat.heard.map(({ answer }) => answer)).join('\n');
+    expect(heard).toMatch(EXPECTED_OUTPUT[id] ?? /^/);
+    if (FORBIDDEN_OUTPUT[id] !== undefined) expect(heard).not.toMatch(FORBIDDEN_OUTPUT[id]);
+  });
+});

@@ -1,0 +1,75 @@
+/**
+ * Runs the etcdctl commands behind the remote cluster page's controls. Commands that modify the
+ * cluster wait for the user's confirmation.
+ */
+
+import type { EtcdctlResponse, EtcdctlQuery } from '#protocol/remote.ts';
+import type { TerminalEvent } from '#protocol/controller.ts';
+import type { PendingConfirmations } from '#web/features/remote/ConfirmCommand.tsx';
+
+/** The same exit code as Ctrl-C. */
+const NOT_SENT = 130;
+
+interface Waiting {
+  readonly line: string;
+  readonly answer: (agreed: boolean) => void;
+}
+
+/** Queue of commands awaiting confirmation. */
+export class RemoteCommandRunner implements PendingConfirmations {
+  readonly #query: (query: EtcdctlQuery) => Promise<EtcdctlResponse>;
+  readonly #emit: (events: readonly TerminalEvent[]) => void;
+  readonly #listeners = new Set<() => void>();
+  #waiting: readonly Waiting[] = [];
+
+  /** @param tell Receives each command's output and exit code. */
+  constructor(
+    ask: (query: EtcdctlQuery) => Promise<EtcdctlResponse>,
+    emit: (events: readonly TerminalEvent[]) => void,
+  ) {
+    this.#query = ask;
+    this.#emit = emit;
+  }
+
+  readonly subscribe = (listener: () => void): (() => void) => {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  };
+
+  readonly line = (): string | undefined => this.#waiting[0]?.line;
+
+  readonly answer = (agreed: boolean): void => {
+    const [first, ...others] = this.#waiting;
+    this.#wait(others);
+    first?.answer(agreed);
+  };
+
+  readonly execute = async (terminal: string, line: string): Promise<void> => {
+    try {
+      let answer = await this.#query({ type: 'line', line, agreed: false });
+      if (answer.changes) {
+        const agreed = await new Promise<boolean>((resolve) =>
+          this.#wait([...this.#waiting, { line, answer: resolve }]),
+        );
+        answer = agreed
+          ? await this.#query({ type: 'line', line, agreed })
+          : { printed: [], code: NOT_SENT, changes: false };
+      }
+      const output = answer.printed.map(
+        (printed) => ({ type: 'output', terminal, ...printed }) as const,
+      );
+      this.#emit([...output, { type: 'exit', terminal, code: answer.code }]);
+    } catch (error) {
+      const text = error instanceof Error ? error.message : String(error);
+      this.#emit([
+        { type: 'output', terminal, stderr: true, text },
+        { type: 'exit', terminal, code: 1 },
+      ]);
+    }
+  };
+
+  #wait(waiting: readonly Waiting[]): void {
+    this.#waiting = waiting;
+    for (const listener of this.#listeners) listener();
+  }
+}

@@ -1,0 +1,148 @@
+/**
+ * The "Can this happen?" dialog, where the user sketches a cluster state and checks whether it is
+ * reachable.
+ */
+
+import { useState, type JSX } from 'react';
+import { HOLE, type StateSketch } from '#analysis/reachability/state-sketch.ts';
+import { sketchFromText, EXAMPLE_NAMES, EXAMPLES } from '#analysis/reachability/examples.ts';
+import { chineseReachability } from '#web/i18n/zh-CN/learning/reachability.ts';
+import { englishReachability } from '#web/i18n/en/learning/reachability.ts';
+import { Dialog } from '#web/shared/components/Dialog.tsx';
+import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
+import {
+  withCommitted,
+  withoutEntry,
+  withTerm,
+  type Cell,
+} from '#web/features/analysis/reachability/edit-sketch.ts';
+import { ReachabilityResultView } from '#web/features/analysis/reachability/ReachabilityResultView.tsx';
+import { StateGrid } from '#web/features/analysis/reachability/StateGrid.tsx';
+import '#web/shared/styles/share.css';
+import '#web/features/analysis/reachability/reachability.css';
+
+interface ToolsProps {
+  readonly drawing: StateSketch;
+  readonly chosen: Cell | undefined;
+  readonly words: typeof englishReachability;
+}
+
+/** Buttons that edit the selected entry, for users without a keyboard. */
+function EntryTools({ drawing, chosen, words }: ToolsProps): JSX.Element {
+  const { draw } = useActions();
+  const member = drawing[chosen?.member ?? 0];
+  const term = member?.log?.[chosen?.entry ?? 0];
+  if (chosen === undefined || member === undefined || term === undefined)
+    return <p className="quiet state-tools">{words.noneChosen}</p>;
+  const tool = (
+    text: string,
+    label: string,
+    next: StateSketch,
+    isPressed?: boolean,
+  ): JSX.Element => (
+    <button
+      type="button"
+      className="button"
+      aria-label={label}
+      aria-pressed={isPressed}
+      onClick={() => draw(next)}
+    >
+      {text}
+    </button>
+  );
+  return (
+    <div
+      className="share-row state-tools"
+      role="group"
+      aria-label={words.chosen(member.name, chosen.entry + 1)}
+    >
+      <span>{words.chosen(member.name, chosen.entry + 1)}</span>
+      {tool('−', words.lower, withTerm(drawing, chosen, Math.max(1, term - 1)))}
+      {tool('+', words.higher, withTerm(drawing, chosen, term + 1))}
+      {tool(
+        words.commit,
+        words.commit,
+        withCommitted(drawing, chosen),
+        member.committed === chosen.entry + 1,
+      )}
+      {tool(words.hole, words.hole, withTerm(drawing, chosen, HOLE), term === HOLE)}
+      {tool(words.remove, words.remove, withoutEntry(drawing, chosen))}
+    </div>
+  );
+}
+
+export function ReachabilityDialog(): JSX.Element {
+  const words =
+    useAppState(({ language }) => language) === 'zh' ? chineseReachability : englishReachability;
+  const { drawing, about, answer } = useAppState((state) => state.possible);
+  const { draw, drawPresent, checkSketchReachability } = useActions();
+  const [chosen, setChosen] = useState<Cell>();
+  const refusal = typeof answer === 'object' && answer.type === 'impossible' ? answer : undefined;
+  const places = refusal === undefined ? [] : [refusal.breach, refusal.breach.other];
+  const broken = places.flatMap((place) =>
+    place === undefined
+      ? []
+      : [{ name: refusal?.part[place.member]?.name ?? '', entry: place.entry }],
+  );
+  const taken =
+    about === 'too-much'
+      ? words.tooMuch
+      : about === undefined
+        ? ''
+        : words.fromCluster(about.leftOut, about.lower);
+  return (
+    <Dialog title={words.title}>
+      <p className="quiet">{words.about}</p>
+      <div className="share-row state-from">
+        <button type="button" className="button" onClick={drawPresent}>
+          {words.present}
+        </button>
+        <select
+          aria-label={words.example}
+          value=""
+          onChange={({ target }) => {
+            const name = EXAMPLE_NAMES.find((one) => one === target.value);
+            if (name !== undefined) draw(sketchFromText(EXAMPLES[name]));
+          }}
+        >
+          <option value="">{words.example}</option>
+          {EXAMPLE_NAMES.map((name) => (
+            <option key={name} value={name}>
+              {words.examples[name]}
+            </option>
+          ))}
+        </select>
+      </div>
+      {taken !== '' && <p className="quiet">{taken}</p>}
+      <StateGrid
+        drawing={drawing}
+        words={words}
+        broken={broken}
+        chosen={chosen}
+        onChoose={setChosen}
+        onChange={draw}
+      />
+      <EntryTools drawing={drawing} chosen={chosen} words={words} />
+      <p className="quiet state-keys">{words.keys}</p>
+      <div className="share-row">
+        <button
+          type="button"
+          className="button button-strong"
+          disabled={answer === 'asked'}
+          onClick={checkSketchReachability}
+        >
+          {words.ask}
+        </button>
+        {answer === 'asked' && (
+          <>
+            <span role="status">{words.working}</span>
+            <button type="button" className="button" onClick={() => draw(drawing, about)}>
+              {words.cancel}
+            </button>
+          </>
+        )}
+      </div>
+      {typeof answer === 'object' && <ReachabilityResultView answer={answer} words={words} />}
+    </Dialog>
+  );
+}

@@ -1,0 +1,70 @@
+/**
+ * A one-sentence caption of the latest event. Its space is always reserved, and it changes only
+ * when something happens.
+ */
+
+import { useEffect, useState, type JSX } from 'react';
+import type { PlaygroundState } from '#web/store/state.ts';
+import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import { formatTime } from '#web/i18n/measure.ts';
+import { usePage, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useShrinkToFit } from '#web/shared/hooks/use-shrink-to-fit.ts';
+import {
+  EMPTY_CAPTION,
+  updateCaption,
+  type CaptionEvent,
+} from '#web/features/cluster/newest-event.ts';
+import { GlossaryText } from '#web/shared/glossary/GlossaryText.tsx';
+
+/** Wall-clock interval for rechecking events that were held back. */
+const POLL_MILLIS = 200;
+
+/** Returns the event to show in the caption. */
+function useNewestEvent(): CaptionEvent | undefined {
+  const { store } = usePage().playground;
+  const [event, setEvent] = useState<CaptionEvent>();
+  useEffect(() => {
+    let telling = EMPTY_CAPTION;
+    const look = ({ frame, feed }: PlaygroundState): void => {
+      if (frame === undefined) return;
+      const { now, playing, messages, run } = frame;
+      telling = updateCaption(
+        telling,
+        { now, playing, messages, generation: run.generation, feed },
+        performance.now(),
+      );
+      setEvent(telling.event);
+    };
+    look(store.getState());
+    const leave = store.subscribe(look);
+    const timer = window.setInterval(() => look(store.getState()), POLL_MILLIS);
+    return () => {
+      leave();
+      window.clearInterval(timer);
+    };
+  }, [store]);
+  return event;
+}
+
+function sentence(event: CaptionEvent, words: LocaleMessages): string {
+  return event.type === 'fact'
+    ? words.told.fact(event.item)
+    : words.told[event.type](event.message, words.kinds[event.message.kind]);
+}
+
+export function EventCaption(): JSX.Element {
+  const words = useMessages();
+  const event = useNewestEvent();
+  const text = event === undefined ? '' : sentence(event, words);
+  const ref = useShrinkToFit(text, 'what-happened-long');
+  return (
+    <p ref={ref} className="what-happened" aria-label={words.told.label}>
+      {event !== undefined && (
+        <>
+          <GlossaryText text={text} />{' '}
+          <span className="what-happened-at">{formatTime(event.at)} s</span>
+        </>
+      )}
+    </p>
+  );
+}

@@ -1,0 +1,37 @@
+/** A collapsible section, typically open when there is nothing else to show. */
+
+import { useState, type JSX, type ReactNode } from 'react';
+
+interface CollapsibleProps {
+  readonly title: string;
+  /** Whether it is open until the user toggles it. */
+  readonly open: boolean;
+  /** Keeps the content mounted while hidden, for a form that an outside button submits. */
+  readonly kept?: boolean;
+  readonly children: ReactNode;
+}
+
+export function Collapsible({
+  title,
+  open,
+  kept = false,
+  children,
+}: CollapsibleProps): JSX.Element {
+  const [chosen, setChosen] = useState<boolean>();
+  const isOpen = chosen ?? open;
+  return (
+    <section className="fold">
+      <button
+        type="button"
+        className="fold-head"
+        aria-expanded={isOpen}
+        onClick={() => {
+          setChosen(!isOpen);
+        }}
+      >
+        <span aria-hidden="true">{isOpen ? '▾' : '▸'}</span> {title}
+      </button>
+      {kept ? <div hidden={!isOpen}>{children}</div> : isOpen && children}
+    </section>
+  );
+}

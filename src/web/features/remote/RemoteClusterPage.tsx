@@ -1,0 +1,183 @@
+/** Remote cluster page: member ring, member status, sample history and data views. */
+
+import { useEffect, useMemo, useRef, useState, type JSX } from 'react';
+import type { RemoteClusterView } from '#protocol/remote.ts';
+import type { DataSource } from '#protocol/data/data.ts';
+import { chineseRemote } from '#web/i18n/zh-CN/page/remote.ts';
+import { englishRemote } from '#web/i18n/en/page/remote.ts';
+import { ConfirmCommand, type PendingConfirmations } from '#web/features/remote/ConfirmCommand.tsx';
+import { CopyForm, type CopyActions } from '#web/features/remote/CopyForm.tsx';
+import { PageTools } from '#web/features/remote/PageTools.tsx';
+import { leaderOf } from '#web/features/remote/remote-frame.ts';
+import { RemoteMembers, EndpointErrors, Warnings } from '#web/features/remote/RemoteMembers.tsx';
+import { RemoteRing } from '#web/features/remote/RemoteRing.tsx';
+import {
+  EMPTY_SAMPLE_HISTORY,
+  withEarlierSamples,
+  withSample,
+  type SampleStore,
+  type SampleHistory,
+} from '#web/features/remote/sample-history.ts';
+import { SampleTimeline } from '#web/features/remote/SampleTimeline.tsx';
+import { DataViews } from '#web/features/data/DataViews.tsx';
+import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
+import {
+  PlaygroundContext,
+  usePage,
+  useAppState,
+  useMessages,
+} from '#web/shared/hooks/playground-context.ts';
+import '#web/features/data/data.css';
+import '#web/features/remote/remote.css';
+
+/** Delay between a response and the next poll. */
+const POLL_MILLIS = 2000;
+
+interface PollState {
+  readonly tape: SampleHistory;
+  readonly isServerDown: boolean;
+}
+
+/** Polls the cluster while the page is visible, and immediately after each command. */
+function useCluster(look: () => Promise<RemoteClusterView>, kept: SampleStore): PollState {
+  const [seen, setSeen] = useState<PollState>({ tape: EMPTY_SAMPLE_HISTORY, isServerDown: false });
+  const isBegun = useRef(false);
+  const ended = useAppState(
+    ({ data }) => data.runs.filter(({ output }) => !output.busy).at(-1)?.id,
+  );
+  useEffect(() => {
+    let isOver = false;
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const again = (): void => {
+      if (!isOver) timer = setTimeout(ask, POLL_MILLIS);
+    };
+    const ask = (): void => {
+      if (document.visibilityState === 'hidden') {
+        again();
+        return;
+      }
+      look()
+        .then((cluster) => {
+          if (isOver) return;
+          const sample = { at: Date.now(), cluster };
+          setSeen(({ tape }) => ({ tape: withSample(tape, sample), isServerDown: false }));
+          if (!isBegun.current)
+            void kept
+              .earlier(cluster)
+              .then((earlier) =>
+                setSeen((now) => ({ ...now, tape: withEarlierSamples(now.tape, earlier) })),
+              );
+          isBegun.current = true;
+          void kept.keep(sample);
+        })
+        .catch(() => {
+          if (!isOver) setSeen((before) => ({ ...before, isServerDown: true }));
+        })
+        .finally(again);
+    };
+    ask();
+    return () => {
+      isOver = true;
+      clearTimeout(timer);
+    };
+  }, [look, kept, ended]);
+  return seen;
+}
+
+/** Renders the data views for the cluster's current state. */
+function RemoteDataViews({
+  sourceOf,
+  mayWrite,
+}: Pick<RemoteClusterPageProps, 'sourceOf'> & Pick<RemoteClusterView, 'mayWrite'>): JSX.Element {
+  const page = usePage();
+  const context = useMemo(
+    () => ({ ...page, playground: { ...page.playground, source: sourceOf(mayWrite) } }),
+    [page, sourceOf, mayWrite],
+  );
+  return (
+    <PlaygroundContext value={context}>
+      <DataViews />
+    </PlaygroundContext>
+  );
+}
+
+export interface RemoteClusterPageProps extends CopyActions {
+  readonly kept: SampleStore;
+  /** Fetches the cluster status and makes it available to the data views. */
+  readonly look: () => Promise<RemoteClusterView>;
+  readonly sourceOf: (mayWrite: boolean) => DataSource;
+  readonly agreement: PendingConfirmations;
+}
+
+export function RemoteClusterPage({
+  look,
+  kept,
+  sourceOf,
+  agreement,
+  ...copying
+}: RemoteClusterPageProps): JSX.Element {
+  const words = useAppState((state) => state.language) === 'zh' ? chineseRemote : englishRemote;
+  const { name } = useMessages();
+  const { tape, isServerDown } = useCluster(look, kept);
+  const [at, setAt] = useState<number>();
+  const newest = tape.samples.at(-1)?.cluster;
+  const past =
+    at === undefined ? undefined : tape.samples.find((sample) => sample.at === at)?.cluster;
+  const cluster = past ?? newest;
+  const leader = cluster === undefined ? undefined : leaderOf(cluster);
+  const isAnswered = cluster?.members.some(({ status }) => status !== undefined) === true;
+  const headline =
+    cluster === undefined
+      ? words.looking
+      : !isAnswered
+        ? words.nobody
+        : leader === undefined
+          ? words.noLeader
+          : words.leads(leader.name, leader.term);
+  const kind = newest?.mayWrite === true ? 'write' : 'read';
+  return (
+    <div className="attached">
+      <header className="attached-header">
+        <h1>{name}</h1>
+        <strong className="attached-kind">{words.title[kind]}</strong>
+        <p className="headline" role="status">
+          {headline}
+        </p>
+        <PageTools />
+      </header>
+      <main>
+        <p className="quiet">{words.explained[kind]}</p>
+        {isServerDown && (
+          <p className="data-error" role="alert">
+            {words.lost}
+          </p>
+        )}
+        {cluster !== undefined && <Warnings cluster={cluster} words={words} />}
+        {cluster !== undefined && <EndpointErrors cluster={cluster} words={words} />}
+        <div className="attached-parts">
+          <div className="attached-data">
+            {cluster !== undefined && cluster.members.length > 0 && (
+              <div className="card">
+                <RemoteRing cluster={cluster} words={words} />
+                <RemoteMembers cluster={cluster} words={words} />
+              </div>
+            )}
+            <SampleTimeline tape={tape} shown={at} onShow={setAt} words={words.tape} />
+          </div>
+          {past !== undefined && <p className="card quiet">{words.past}</p>}
+          {newest !== undefined && newest.members.length > 0 && (
+            <div className="attached-data" hidden={past !== undefined}>
+              <section className="card attached-views" aria-label={words.data}>
+                <ErrorBoundary>
+                  <RemoteDataViews sourceOf={sourceOf} mayWrite={newest.mayWrite} />
+                </ErrorBoundary>
+              </section>
+              <CopyForm {...copying} words={words} />
+            </div>
+          )}
+        </div>
+      </main>
+      <ConfirmCommand agreement={agreement} words={words.confirm} />
+    </div>
+  );
+}

@@ -1,0 +1,110 @@
+/** Slider over a remote cluster's recorded samples, with a list of the changes between them. */
+
+import type { JSX } from 'react';
+import type { RemoteMessages } from '#web/i18n/en/page/remote.ts';
+import type { Change, SampleHistory } from '#web/features/remote/sample-history.ts';
+
+/** A longer interval between two samples is reported as a gap. */
+const GAP_MILLIS_MIN = 6000;
+const LISTED_MAX = 100;
+
+const two = (value: number): string => String(value).padStart(2, '0');
+
+function timeText(at: number): string {
+  const time = new Date(at);
+  return `${two(time.getHours())}:${two(time.getMinutes())}:${two(time.getSeconds())}`;
+}
+
+function changeText(change: Change, words: RemoteMessages['tape']): string {
+  switch (change.type) {
+    case 'leader':
+      return words.leader(change.member, change.term);
+    case 'alarm':
+      return words.alarm(change.member, change.alarm);
+    case 'alarm-over':
+      return words.alarmOver(change.member, change.alarm);
+    case 'version':
+      return words.version(change.member, change.version);
+    default:
+      return words.changes[change.type](change.member);
+  }
+}
+
+interface SampleTimelineProps {
+  readonly tape: SampleHistory;
+  /** Timestamp of the displayed sample, or undefined to follow the latest. */
+  readonly shown: number | undefined;
+  readonly onShow: (at: number | undefined) => void;
+  readonly words: RemoteMessages['tape'];
+}
+
+export function SampleTimeline({
+  tape: { samples, changes },
+  shown,
+  onShow,
+  words,
+}: SampleTimelineProps): JSX.Element | null {
+  const last = samples.length - 1;
+  const found = shown === undefined ? -1 : samples.findIndex(({ at }) => at === shown);
+  const index = found === -1 ? last : found;
+  const sample = samples[index];
+  if (sample === undefined) return null;
+  const before = samples[index - 1];
+  const gap = before === undefined ? 0 : sample.at - before.at;
+  const show = (next: number): void => onShow(next >= last ? undefined : samples[next]?.at);
+  const place = new Map(samples.map(({ at }, each) => [at, each]));
+  return (
+    <section className="card seen-timeline" aria-label={words.title}>
+      <div className="watcher-head">
+        <h2>{words.title}</h2>
+        <output className="mono">
+          {words.sample(timeText(sample.at), index + 1, samples.length)}
+        </output>
+        <button
+          type="button"
+          className="button"
+          disabled={shown === undefined}
+          onClick={() => onShow(undefined)}
+        >
+          {words.now}
+        </button>
+      </div>
+      <div className="seen-marks" aria-hidden="true">
+        {[...new Set(changes.map(({ at }) => at))].map((at) => (
+          <i key={at} style={{ left: `${(100 * (place.get(at) ?? 0)) / Math.max(1, last)}%` }} />
+        ))}
+      </div>
+      <input
+        type="range"
+        min={0}
+        max={Math.max(1, last)}
+        value={index}
+        disabled={last < 1}
+        aria-label={words.slider}
+        aria-valuetext={timeText(sample.at)}
+        onChange={(event) => show(Number(event.target.value))}
+      />
+      <p className="quiet">
+        {gap > GAP_MILLIS_MIN ? words.gap(Math.round(gap / 1000)) : words.explained}
+      </p>
+      {changes.length > 0 && (
+        <ol className="seen-changes scroll" aria-label={words.list} tabIndex={0}>
+          {changes
+            .slice(-LISTED_MAX)
+            .toReversed()
+            .map(({ at, change }, each) => (
+              <li key={changes.length - each}>
+                <button
+                  type="button"
+                  className="link-button"
+                  onClick={() => show(place.get(at) ?? last)}
+                >
+                  <span className="mono">{timeText(at)}</span> {changeText(change, words)}
+                </button>
+              </li>
+            ))}
+        </ol>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,56 @@
+/**
+ * Outcome probability over time, as curves over the timeline. The bottom edge means no replays had
+ * the outcome, and the top edge means all did.
+ */
+
+import { curveLinear, line, scaleLinear } from 'd3';
+import type { DecisionPointResult, ReplayVariant } from '#protocol/explain/decision-point.ts';
+import { round } from '#web/shared/drawing/point.ts';
+import type { LinePoints } from '#web/features/timeline/drawing/band-label.ts';
+import { TIMELINE_EDGE, timelineDomain } from '#web/features/timeline/drawing/timeline-scene.ts';
+
+type Decided = Extract<DecisionPointResult, { readonly type: 'decided' }>;
+
+export interface DecisionPointScene {
+  readonly lines: readonly {
+    readonly line: ReplayVariant;
+    readonly path: string;
+    readonly points: LinePoints;
+  }[];
+  /** Decision points, at the top of each steep rise. */
+  readonly steps: readonly { readonly at: number; readonly x: number; readonly y: number }[];
+}
+
+/** @param rows top and bottom of the timeline's bands, in px */
+export function decisionPointScene(
+  { curves, steps }: Decided,
+  { head, now, width }: { readonly head: number; readonly now: number; readonly width: number },
+  rows: readonly [top: number, bottom: number],
+): DecisionPointScene {
+  const x = scaleLinear(
+    [...timelineDomain(head, now)],
+    [0, Math.max(1, width - TIMELINE_EDGE)],
+  ).clamp(true);
+  const y = scaleLinear([0, 1], [rows[1], rows[0]]);
+  const [from, to] = x.domain() as [number, number]; // the domain has two elements
+  const drawn = line<Decided['curves'][number]['points'][number]>(
+    (point) => round(x(point.at)),
+    (point) => round(y(point.yes / point.of)),
+  ).curve(curveLinear);
+  return {
+    lines: curves.map(({ line: name, points }) => {
+      // Keep only the nearest offscreen point on each side.
+      const seen = points.filter(
+        (_, i) => (points[i + 1]?.at ?? Infinity) >= from && (points[i - 1]?.at ?? -Infinity) <= to,
+      );
+      return {
+        line: name,
+        path: drawn(seen) ?? '',
+        points: seen.map(({ at, yes, of }) => [x(at), y(yes / of)] as const),
+      };
+    }),
+    steps: steps
+      .filter(({ at }) => at >= from && at <= to)
+      .map((step) => ({ at: step.at, x: round(x(step.at)), y: round(y(step.to)) })),
+  };
+}

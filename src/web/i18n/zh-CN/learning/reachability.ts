@@ -1,0 +1,124 @@
+/** 页面上的“这种状态可能吗？”。 */
+
+import { withoutVote } from '#analysis/reachability/format.ts';
+import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
+import type { RuleViolation, SketchLocation } from '#analysis/reachability/rules.ts';
+import type { englishReachability } from '#web/i18n/en/learning/reachability.ts';
+
+function neverThere(drawing: StateSketch, term: number): string {
+  const names = withoutVote(drawing, term);
+  return names.length === 0 ? '' : `${names.join('、')} 从未进入该任期。`;
+}
+
+function breach(drawing: StateSketch, found: RuleViolation): string {
+  const { rule, entry, term, other } = found;
+  const nameOf = (place: SketchLocation | undefined): string =>
+    drawing[place?.member ?? 0]?.name ?? '';
+  const name = nameOf(found);
+  const before = (place: SketchLocation | undefined): string =>
+    drawing[place?.member ?? 0]?.log?.slice(0, Math.max(0, (place?.entry ?? 0) - 1)).join(' ') ||
+    '空';
+  switch (rule) {
+    case 'no-holes':
+      return `${name} 缺少条目 ${entry}，后面却还有条目：成员只有在拥有前一个条目后才接收下一个。`;
+    case 'terms-never-fall':
+      return `${name} 的条目 ${entry} 属于任期 ${term}，却排在更高任期的条目之后：一份日志里任期从不变小。`;
+    case 'one-past':
+      return `${name} 的条目 ${entry} 和 ${nameOf(other)} 的条目 ${other?.entry} 都属于任期 ${term}，由同一个领导者写入同一份日志；但在该任期之前，${name} 的内容是 ${before(found)}，${nameOf(other)} 的是 ${before(other)}。`;
+    case 'one-leader':
+      return `${name} 和 ${nameOf(other)} 都是任期 ${term} 的领导者：每个成员在一个任期里只投一票，所以只有一个能得到多数派的选票。`;
+    case 'own-term': {
+      const leads = drawing[found.member]?.leads;
+      if (entry === 0)
+        return `${name} 领导任期 ${leads}，所以它自己的任期是 ${leads}，不是 ${term}。`;
+      return leads === undefined
+        ? `${name} 的条目 ${entry} 属于任期 ${term}：拥有它的成员已进入该任期，而成员自己的任期从不变小。`
+        : `${name} 的条目 ${entry} 属于任期 ${term}：拥有它的成员已进入该任期，不再领导更早的任期。`;
+    }
+    case 'leader-runs':
+      return `${name} 已停止，却领导任期 ${term}：没有运行的成员不领导任何任期。它可能直到停止前都是领导者：那就画成处于任期 ${term} 并已停止。`;
+    case 'leader-has-its-term':
+      return `${name} 的条目 ${entry} 属于任期 ${term}，而该任期的领导者 ${nameOf(other)} 没有它：新条目只由领导者写入。`;
+    case 'committed-stays':
+      return other === undefined
+        ? `${name} 的条目 ${entry} 不可能已提交：那样多数派和之后的每个领导者都会拥有它，而这样的运行得不到这些日志。`
+        : `${name} 的条目 ${entry} 标为已提交，而 ${nameOf(other)} 另一个不同的条目 ${other.entry} 也标为已提交。`;
+    case 'majority-elects':
+      return entry === 0
+        ? `${name} 不可能领导任期 ${term}：不可能有多数派把票投给它的日志。${neverThere(drawing, term)}`
+        : `${name} 的条目 ${entry} 属于任期 ${term}，但没有成员可能领导过该任期：之前的日志是 ${before(found)}，不可能得到多数派的选票。${neverThere(drawing, term)}`;
+  }
+}
+
+const entries = (from: number, to: number): string =>
+  from === to ? `条目 ${from}` : `条目 ${from} 到 ${to}`;
+
+export const chineseReachability: typeof englishReachability = {
+  title: '这种状态可能吗？',
+  about:
+    '画出一个集群的日志：每个数字是一个条目的任期。可以指定谁领导、成员处于哪个任期、谁已停止。结果是一次到达该状态的运行，或者禁止它的规则。',
+  keys: '在条目上按键：数字设定任期，+ 和 − 改变任期，c：提交到此处，Delete 删除，方向键移动。',
+  ask: '这可能发生吗？',
+  present: '画出当前集群',
+  example: '画一个例子…',
+  examples: {
+    'figure-7': '新领导者当选时的各份日志（论文图 7）',
+    'figure-8': '旧条目已在多数派上（图 8）',
+    'terms-fall': '任期变小的日志',
+    'two-leaders': '同时有两个领导者',
+    'lost-commit': '新领导者缺少已提交的条目',
+  },
+  addMember: '添加成员',
+  removeMember: (name) => `移除 ${name}`,
+  addEntry: (name) => `给 ${name} 添加条目`,
+  role: (name) => `${name} 的角色`,
+  anyRole: '领导与否均可',
+  inTerm: (term) => `处于任期 ${term}`,
+  dead: '已停止',
+  isDead: (name) => `${name} 已停止`,
+  anyLog: '日志不限',
+  leads: (term) => `领导任期 ${term}`,
+  entry: (name, index, term, isCommitted) =>
+    `${name}，条目 ${index}：${term === 0 ? '缺少' : `任期 ${term}`}${isCommitted ? '，已提交' : ''}`,
+  lower: '降低任期',
+  higher: '提高任期',
+  commit: '提交到此处',
+  hole: '缺少',
+  remove: '删除',
+  chosen: (name, index) => `${name}，条目 ${index}`,
+  noneChosen: '选择一个条目来修改。',
+  fromCluster: (leftOut, lower) =>
+    [
+      leftOut === 0 ? '' : `省略了所有成员共有的前 ${leftOut} 个条目。`,
+      lower === 0 ? '' : `任期比集群中的小 ${lower}。`,
+    ].join(''),
+  tooMuch: '当前集群各份日志的差别太大，无法画出。',
+  working: '正在寻找到达该状态的路径…',
+  cancel: '取消',
+  possible: '可能。这次运行会到达该状态：',
+  impossible: '不可能。',
+  notFound: (steps) =>
+    `在 ${steps} 步内，既没有找到到达该状态的运行，也没有证明它不存在。这不等于“不可能”。`,
+  notPlayed: '没有规则禁止它，但集群没有按应当到达该状态的运行进行。',
+  play: '重现这次运行',
+  playing: '正在重现…',
+  part: '其中已经不可能的最小部分：',
+  rules: {
+    'no-holes': '日志没有空洞。',
+    'terms-never-fall': '一份日志里任期从不变小。',
+    'one-past': '两份日志若有同一个条目，它之前的内容也相同。',
+    'one-leader': '一个任期最多有一个领导者。',
+    'own-term': '成员自己的任期不会落后于它的日志，领导者领导的是自己的任期。',
+    'leader-runs': '已停止的成员不是领导者。',
+    'leader-has-its-term': '领导者拥有其任期的全部条目。',
+    'committed-stays': '已提交的内容不会丢失。',
+    'majority-elects': '领导者由多数派选出，且日志不能落后于投票者。',
+  },
+  breach,
+  elected: (term, leader, voters) => `任期 ${term}：${voters.join('、')} 选出 ${leader}。`,
+  comesAlone: (name, term) => `${name} 进入任期 ${term}：它请求投票，但没有成员听到。`,
+  die: (names) => `${names.join('、')} 停止。`,
+  writes: (from, to) => (to < from ? '它没有写入条目。' : `它写入${entries(from, to)}。`),
+  reaches: (members, { length, commits }) =>
+    `${members.join('、')} 得到它的日志，直到条目 ${length}${commits ? '，该条目由此提交' : ''}。`,
+};

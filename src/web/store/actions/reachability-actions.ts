@@ -1,0 +1,60 @@
+/**
+ * Actions for "Can this happen?". The sketched state is checked in the background while the cluster
+ * keeps running.
+ */
+
+import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
+import { sketchFromText } from '#analysis/reachability/examples.ts';
+import type { ReachabilityResult } from '#analysis/reachability/check.ts';
+import type { ActionContext } from '#web/store/actions/action-context.ts';
+import { isLoadFailure } from '#web/store/load-failure.ts';
+import { sketchCluster } from '#web/store/sketch-cluster.ts';
+import type { ReachabilityState } from '#web/store/state.ts';
+
+export function reachabilityActions({ env, store, send }: ActionContext) {
+  let end: (() => void) | undefined;
+  const set = (possible: Partial<ReachabilityState>): void => {
+    store.setState((state) => ({ possible: { ...state.possible, ...possible } }));
+  };
+  const draw = (drawing: StateSketch, about?: ReachabilityState['about']): void => {
+    end?.();
+    set({ drawing, about, answer: undefined });
+  };
+  const drawPresent = async (): Promise<void> => {
+    const members = store.getState().frame?.members.filter(({ learner }) => !learner) ?? [];
+    const from = Math.max(1, ...members.map(({ firstIndex }) => firstIndex));
+    const to = Math.max(from, ...members.map(({ lastIndex }) => lastIndex));
+    const present = sketchCluster(members, await env.controller.log({ from, to }));
+    if (present === undefined) set({ about: 'too-much' });
+    else draw(present.drawing, { leftOut: present.leftOut, lower: present.lower });
+  };
+  return {
+    /** Replaces the sketch. */
+    draw,
+    /** Opens the sketch editor with a state given as text. */
+    drawText: (text: string) => {
+      draw(sketchFromText(text), undefined);
+      store.setState({ dialog: 'possible' });
+    },
+    /** Sketches the running cluster's state. */
+    drawPresent: () => send(drawPresent()),
+    /** Checks whether the sketched state is reachable. */
+    checkSketchReachability: () => {
+      const { drawing } = store.getState().possible;
+      end?.();
+      const asked = env.checkSketch(drawing);
+      end = asked.end;
+      set({ answer: 'asked' });
+      // Treat a failed search as inconclusive.
+      const found = asked.answer.catch((error: unknown): ReachabilityResult | undefined => {
+        if (!isLoadFailure(error)) return { type: 'not-found', steps: 0 };
+        store.setState({ loadFailed: true });
+        return undefined;
+      });
+      void found.then((answer) => {
+        // Ignore the result if the sketch has changed since.
+        if (store.getState().possible.drawing === drawing) set({ answer });
+      });
+    },
+  };
+}
