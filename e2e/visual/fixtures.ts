@@ -1,6 +1,6 @@
 /**
  * Compares a paused page and its components with their baselines, as text and as pixels. See
- * docs/visual-tests.md.
+ * docs/internals/testing.md.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

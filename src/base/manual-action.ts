@@ -109,7 +109,7 @@ export type DefaultDecisionReason =
   | 'asked-by-leader'
   | 'cannot-lead';
 
-/** Guarantees that a wrong decision can violate, named as in docs/checkers.md. */
+/** Guarantees that a wrong decision can violate, under the names that the checkers use. */
 export type Guarantee =
   | 'election-safety'
   | 'log-matching'

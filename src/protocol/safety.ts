@@ -1,7 +1,6 @@
 /**
  * Safety properties that the page monitors, with each one's status and first violation. Plain data;
- * the page supplies the wording. Names match the checkers (docs/checkers.md), so the page and the
- * CLI agree.
+ * the page supplies the wording. Names match the checkers, so the page and the CLI agree.
  */
 
 /** All monitored properties by topic, in display order. */

@@ -37,9 +37,12 @@ const IMPORTS = new Map(
 
 /** The groups that each group may import, according to the table in the architecture guide. */
 const GROUPS = new Map(
-  [...read('docs/ARCHITECTURE.md').matchAll(/^\| `([a-z]+)` \| [^|]+ \| ([^|]+) \|$/gm)].map(
-    ([, group = '', imports = '']) => [group, imports === 'nothing' ? [] : imports.split(', ')],
-  ),
+  [
+    ...read('docs/internals/architecture.md').matchAll(/^\| `([a-z]+)` \| [^|]+ \| ([^|]+) \|$/gm),
+  ].map(([, group = '', imports = '']) => [
+    group,
+    imports === 'nothing' ? [] : imports.split(', '),
+  ]),
 );
 
 function findCycle(graph: ReadonlyMap<string, Iterable<string>>): readonly string[] | undefined {

@@ -1,8 +1,8 @@
 /**
  * `npm run breaks [-- RULE…]`: breaks each named rule, or every rule that has a recipe. It shrinks
- * the first violation to a scenario, prints it and updates the rule's row in docs/checkers.md.
- * Scenarios for known etcd issues are saved to `testdata/regressions`. The last line is `N rules, M
- * not found`, and the exit code is 1 if M > 0.
+ * the first violation to a scenario, prints it and updates the rule's row in
+ * docs/internals/checkers.md. Scenarios for known etcd issues are saved to `testdata/regressions`.
+ * The last line is `N rules, M not found`, and the exit code is 1 if M > 0.
  */
 
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -14,11 +14,10 @@ import { formatViolation } from '#analysis/checker/report/violation.ts';
 import { BROKEN_RULES, type BrokenRule } from '#base/broken-rule.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 
-const DOCUMENT = fileURLToPath(new URL('../../../docs/checkers.md', import.meta.url));
+const DOCUMENT = fileURLToPath(new URL('../../../docs/internals/checkers.md', import.meta.url));
 const BEGIN = '<!-- table written by npm run breaks -->\n';
 const END = '<!-- end of the table -->';
-const HEAD =
-  '| rule | what holds without the break | faults | seeds needed | found by | commands of the run | of the scenario |\n|---|---|---|---|---|---|---|\n';
+const HEAD = '| Rule | Fault mix | First seed | Violation | Commands |\n|---|---|--:|---|--:|\n';
 
 /** Saves the scenario for a known etcd issue. known-issues.test.ts checks its result. */
 function saveKnownIssue(rule: BrokenRule, issue: number, said: string, text: string): void {
@@ -49,12 +48,10 @@ function rowOf(rule: BrokenRule): string | undefined {
     saveKnownIssue(rule, issue, recipe.rule, short.text);
   const cells = [
     `\`${rule}\``,
-    issue === undefined ? recipe.rule : `${recipe.rule} (etcd issue ${issue})`,
     recipe.mix,
     found.seed,
     violation.property,
-    spec.commands.length,
-    short?.commands ?? 'not shortened',
+    `${spec.commands.length} → ${short?.commands ?? 'not minimized'}`,
   ];
   return `| ${cells.join(' | ')} |\n`;
 }

@@ -1,6 +1,6 @@
 /**
  * Maps a wrong decision to the guarantee it puts at risk, if any, using the names in
- * docs/checkers.md.
+ * docs/internals/checkers.md.
  */
 
 import type {

@@ -35,7 +35,7 @@ interface Store {
 
 /**
  * All state that later verdicts depend on, except for the property tracker. This is persisted; see
- * docs/stored-runs.md.
+ * docs/internals/storage.md.
  */
 export interface SavedLiveChecks {
   readonly trace: SavedTraceChecks;

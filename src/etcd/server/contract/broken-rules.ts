@@ -2,7 +2,7 @@
  * Rules that a run can deliberately break, each at a single point in the code, to prove that the
  * checkers detect it and to show why the rule exists. None is broken by default. The Raft core has
  * its own flags ({@link CoreBroken}), and member code calls {@link isRuleDisabled} for rarely used
- * rules. `docs/checkers.md` lists which check detects each one.
+ * rules. `docs/internals/checkers.md` lists which check detects each one.
  */
 
 import type { BrokenRule } from '#base/broken-rule.ts';

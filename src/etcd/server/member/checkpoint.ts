@@ -59,8 +59,8 @@ import { V2Calls } from '#etcd/server/state/v2-calls.ts';
 import { PeerStats } from '#etcd/server/state/v2-stats.ts';
 
 /**
- * Oldest readable and current format versions. See "What is stored" in ARCHITECTURE.md before
- * changing a field.
+ * Oldest readable and current format versions. See docs/internals/storage.md before changing a
+ * field.
  */
 const FORMAT_VERSIONS = { oldest: 10, newest: 15 };
 /** First format with per-method call metrics. */
