@@ -102,7 +102,7 @@ export class Simulator {
   readonly #commands: TimedCommand[];
   /** Number of commands already applied. */
   #applied = 0;
-  /** See {@link Simulator.foresee}. */
+  /** See {@link Simulator.scheduleTentative}. */
   #tentative: readonly TimedCommand[] = [];
   /** Time of the last step, or -1 before the first. */
   #playedAt = -1;

@@ -63,7 +63,7 @@ describe('lesson actions', () => {
     });
     // This is the last lesson, so no other lesson follows.
     actions.nextStep();
-    expect(sent.at(-1)).toBe('nextBeat');
+    expect(sent.at(-1)).toBe('nextStep');
     actions.receive(update({ lesson: 'none' }));
     expect(store.getState()).toMatchObject({ lesson: undefined, firstAnswers: {} });
   });
