@@ -40,7 +40,9 @@ const beside = named('simulation-worker', 'node-worker', 'member-thread').flatMa
   ...withImports(path),
 ]);
 const ofCluster = controller === undefined ? [] : [controller, ...beside];
-const others = workers.filter((path) => !ofCluster.includes(path));
+const others = workers
+  .filter((path) => !ofCluster.includes(path))
+  .flatMap((path) => [...withImports(path)]);
 
 /**
  * size-limit takes glob patterns relative to this file, and those cannot contain Windows

@@ -47,7 +47,7 @@ for (const [part, file] of [
 
 for (const [part, file, address] of [
   ['the engine', 'calls', './'],
-  ['the page of a real cluster', 'attached', './?attached=x'],
+  ['the page of a real cluster', 'remote-page', './?attached=x'],
 ] as const) {
   test(`a reload is offered when ${part} fails to load`, FRESH_BROWSER, async ({ page }) => {
     await page.route(`**/assets/${file}-*.js`, (route) => route.fulfill({ status: 404 }));

@@ -8,11 +8,13 @@ import { App } from '#web/app/layout/App.tsx';
 import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
 import { createFrameTicker, reducedMotion } from '#web/shared/hooks/frame-ticker.ts';
 import { PlaygroundContext } from '#web/shared/hooks/playground-context.ts';
-import { findDecision } from '#runtime/browser/jobs/find-decision.ts';
-import { checkHistoryInWorker } from '#runtime/browser/jobs/check-history.ts';
-import { readIncident } from '#runtime/browser/jobs/read-incident.ts';
-import { readSnapshot } from '#runtime/browser/jobs/read-snapshot.ts';
-import { checkSketch } from '#runtime/browser/jobs/check-sketch.ts';
+import {
+  startDecisionPointSearch,
+  startHistoryCheck,
+  startIncidentImport,
+  startSketchCheck,
+  startSnapshotImport,
+} from '#runtime/browser/jobs/start-jobs.ts';
 import { openController } from '#runtime/browser/open-controller.ts';
 import { attachCluster } from '#web/app/attach-cluster.ts';
 import { startFromCopy } from '#web/app/cluster-copy.ts';
@@ -82,12 +84,12 @@ export function showPlayground(place: HTMLElement): void {
     deleteSiteData: scope === '' ? deleteSiteData : undefined,
     languages: navigator.languages,
     prefersDark: PREFERS_DARK.matches,
-    checkSketch: until(signal, checkSketch),
-    findDecision: until(signal, findDecision),
-    judgeHistory: until(signal, checkHistoryInWorker),
-    readSnapshot: until(signal, readSnapshot),
+    checkSketch: until(signal, startSketchCheck),
+    findDecision: until(signal, startDecisionPointSearch),
+    judgeHistory: until(signal, startHistoryCheck),
+    readSnapshot: until(signal, startSnapshotImport),
     attach: secret === null ? undefined : (query) => attachCluster(secret, query),
-    readIncident: until(signal, readIncident),
+    readIncident: until(signal, startIncidentImport),
     lessons: lessonFiles,
     wall: () => performance.now(),
     copy: copyText,

@@ -1,23 +1,23 @@
-/** Page-side client that checks a history in a separate, cancelable worker. */
+/** Checks an imported client history for linearizability. */
 
+import { formatFileReadError } from '#base/files/read-error.ts';
+import { readText } from '#base/files/text.ts';
+import { checkHistoryFile } from '#analysis/jepsen/check-history-file.ts';
+import { toDisplayHistory } from '#analysis/jepsen/display-history.ts';
+import { parseTypedValue } from '#analysis/jepsen/value.ts';
 import type { HistoryCheckResult, HistoryOptions } from '#protocol/explain/client-history.ts';
-import type { HistoryCheckRequest } from '#runtime/browser/jobs/history-worker.ts';
 
-export function checkHistoryInWorker(
+export function checkHistory(
   file: Uint8Array,
-  options: HistoryOptions,
-): { readonly answer: Promise<HistoryCheckResult>; readonly end: () => void } {
-  const worker = new Worker(new URL('./history-worker.ts', import.meta.url), { type: 'module' });
-  const answer = new Promise<HistoryCheckResult>((resolve) => {
-    const done = (found: HistoryCheckResult): void => {
-      worker.terminate();
-      resolve(found);
-    };
-    worker.onmessage = ({ data }: MessageEvent<HistoryCheckResult>) => done(data);
-    worker.onerror = ({ message }) =>
-      done({ type: 'error', line: 0, message: message || 'the checker could not be loaded' });
-  });
-  const question: HistoryCheckRequest = { file, ...options };
-  worker.postMessage(question);
-  return { answer, end: () => worker.terminate() };
+  { model, initial }: HistoryOptions,
+): HistoryCheckResult {
+  const text = readText(file);
+  return text.type === 'error'
+    ? { type: 'error', line: 0, message: formatFileReadError(text.problem) }
+    : toDisplayHistory(
+        checkHistoryFile(text.text, {
+          model,
+          initial: initial === undefined ? undefined : [parseTypedValue(initial)],
+        }),
+      );
 }

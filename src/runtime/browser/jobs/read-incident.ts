@@ -1,25 +1,44 @@
-/** Page-side client that parses logs in a separate, cancelable worker. */
+/** Reads the log files of an incident and analyzes them. */
 
-import type { IncidentReportResult } from '#analysis/incident/imported-logs.ts';
-import type { IncidentWorkerMessage } from '#runtime/browser/jobs/incident-worker.ts';
+import { isGzip } from '#base/files/is-gzip.ts';
+import {
+  analyzeImportedLogs,
+  type IncidentReportResult,
+} from '#analysis/incident/imported-logs.ts';
+import type { LogFile } from '#analysis/incident/log/read-logs.ts';
 
-/** @param onProgress receives the fraction of the files read, from 0 to 1 */
-export function readIncident(
+/** Minimum interval between progress messages, in milliseconds. */
+const PROGRESS_INTERVAL_MILLIS = 80;
+/** Approximate compression ratio of an etcd log. */
+const COMPRESSION_RATIO = 12;
+
+export async function readIncident(
   files: readonly File[],
   onProgress: (part: number) => void,
-): { readonly answer: Promise<IncidentReportResult>; readonly end: () => void } {
-  const worker = new Worker(new URL('./incident-worker.ts', import.meta.url), { type: 'module' });
-  const answer = new Promise<IncidentReportResult>((resolve, reject) => {
-    worker.onmessage = ({ data }: MessageEvent<IncidentWorkerMessage>) => {
-      if (data.type === 'progress') return onProgress(data.part);
-      worker.terminate();
-      resolve(data.answer);
-    };
-    worker.onerror = ({ message }) => {
-      worker.terminate();
-      reject(new Error(message || 'the reader of logs could not be loaded'));
-    };
-  });
-  worker.postMessage(files);
-  return { answer, end: () => worker.terminate() };
+): Promise<IncidentReportResult> {
+  const logs: LogFile[] = [];
+  for (const file of files) {
+    const bytes = await file.arrayBuffer().then(
+      (buffer) => new Uint8Array(buffer),
+      () => undefined,
+    );
+    if (bytes === undefined) throw new Error(`${file.name}: the browser cannot read this file`);
+    logs.push({ name: file.name, bytes });
+  }
+  const sizes = logs.map(({ bytes }) => bytes.length * (isGzip(bytes) ? COMPRESSION_RATIO : 1));
+  const all = sizes.reduce((sum, size) => sum + size, 0);
+  const year = new Date(
+    Math.max(...files.map(({ lastModified }) => lastModified)),
+  ).getUTCFullYear();
+  const steps = analyzeImportedLogs(logs, year);
+  let [reportedAt, most] = [0, 0];
+  for (let step = steps.next(); ; step = steps.next()) {
+    if (step.done === true) return step.value;
+    const { file, characters } = step.value;
+    const before = sizes.slice(0, file).reduce((sum, size) => sum + size, 0);
+    most = Math.max(most, (before + Math.min(characters, sizes[file] ?? 0)) / all);
+    if (performance.now() - reportedAt < PROGRESS_INTERVAL_MILLIS) continue;
+    reportedAt = performance.now();
+    onProgress(most);
+  }
 }

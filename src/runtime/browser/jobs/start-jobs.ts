@@ -1,0 +1,66 @@
+/** Starts slow jobs from the page, each in a new worker, so that they can be canceled. */
+
+import { proxy, type Remote } from 'comlink';
+import type { IncidentReportResult } from '#analysis/incident/imported-logs.ts';
+import type { ReachabilityResult } from '#analysis/reachability/check.ts';
+import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
+import type { SnapshotImportResult } from '#protocol/data/snapshot.ts';
+import type { HistoryCheckResult, HistoryOptions } from '#protocol/explain/client-history.ts';
+import type { DecisionPointResult, ReplayedRun } from '#protocol/explain/decision-point.ts';
+import type { Jobs } from '#runtime/browser/jobs/job-worker.ts';
+import { runJob, type Job } from '#runtime/browser/jobs/run-job.ts';
+import type { Replayer } from '#runtime/browser/simulation-thread.ts';
+import { startEngine } from '#runtime/browser/start-engine.ts';
+
+/** Receives the completed fraction of a job, from 0 to 1. */
+type OnProgress = (part: number) => void;
+
+function start<T>(call: (jobs: Remote<Jobs>) => Promise<T>): Job<T> {
+  const worker = new Worker(new URL('./job-worker.ts', import.meta.url), { type: 'module' });
+  const lost = new Promise<string>((resolve) => {
+    worker.onerror = ({ message }) => resolve(message || 'the worker could not be loaded');
+  });
+  return runJob({ connect: () => worker, lost, close: () => worker.terminate() }, call);
+}
+
+/** Turns a job's failure into a result. */
+const recover = <T>({ answer, end }: Job<T>, toResult: (message: string) => T): Job<T> => ({
+  answer: answer.catch((error: unknown) =>
+    toResult(error instanceof Error ? error.message : String(error)),
+  ),
+  end,
+});
+
+export const startSketchCheck = (sketch: StateSketch): Job<ReachabilityResult> =>
+  start<ReachabilityResult>((jobs) => jobs.checkSketch(sketch));
+
+export const startHistoryCheck = (
+  file: Uint8Array,
+  options: HistoryOptions,
+): Job<HistoryCheckResult> =>
+  recover(
+    start<HistoryCheckResult>((jobs) => jobs.checkHistory(file, options)),
+    (message) => ({ type: 'error', line: 0, message }),
+  );
+
+export const startIncidentImport = (
+  files: readonly File[],
+  onProgress: OnProgress,
+): Job<IncidentReportResult> =>
+  start<IncidentReportResult>((jobs) => jobs.readIncident(files, proxy(onProgress)));
+
+export const startSnapshotImport = (file: File, prefix: string): Job<SnapshotImportResult> =>
+  recover(
+    start<SnapshotImportResult>((jobs) => jobs.readSnapshot(file, prefix)),
+    // The worker most likely ran out of memory.
+    (detail) => ({ type: 'error', problem: 'unreadable', detail }),
+  );
+
+/** Replays the run many times, so it needs a worker with the whole engine. */
+export const startDecisionPointSearch = (
+  run: ReplayedRun,
+  onProgress: OnProgress,
+): Job<DecisionPointResult> =>
+  runJob<Replayer, DecisionPointResult>(startEngine(), (replayer) =>
+    replayer.findDecision(run, proxy(onProgress)),
+  );
