@@ -131,3 +131,13 @@ export class BlockCodec<T extends object> {
     return items;
   }
 }
+
+/** Writes the blocks of a checkpoint. */
+export function writeBlocks(w: Writer, blocks: readonly Bytes[]): void {
+  w.varint(blocks.length);
+  for (const block of blocks) w.bytes(block);
+}
+
+/** Reads blocks as copies, because they outlive the source buffer. */
+export const readBlocks = (r: Reader): readonly Bytes[] =>
+  Array.from({ length: r.varint() }, () => r.copy());

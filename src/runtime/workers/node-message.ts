@@ -22,7 +22,7 @@ import {
   writeStepOutput,
 } from '#runtime/workers/step-codec.ts';
 import type { DiskDamage } from '#etcd/wal/disk-faults.ts';
-import { readBlocks, writeBlocks } from '#sim/simulator/checkpoint.ts';
+import { readBlocks, writeBlocks } from '#base/blocks.ts';
 import type {
   DiskOnExit,
   MemberCheckpoint,

@@ -3,6 +3,7 @@
  * restored from it continues as if it had never stopped.
  */
 
+import { readBlocks, writeBlocks } from '#base/blocks.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { Reader, Writer } from '#base/codec.ts';
 import type { MemberCheckpoint, RestoreInfo, SyncNodeHost } from '#sim/state/member-host.ts';
@@ -56,16 +57,6 @@ function readMember(r: Reader): MemberCheckpoint {
     diskBlocks: readBlocks(r),
   };
 }
-
-/** Writes the blocks of a member's checkpoint. */
-export function writeBlocks(w: Writer, blocks: readonly Bytes[]): void {
-  w.varint(blocks.length);
-  for (const block of blocks) w.bytes(block);
-}
-
-/** Reads blocks as copies, because they outlive the source buffer. */
-export const readBlocks = (r: Reader): readonly Bytes[] =>
-  Array.from({ length: r.varint() }, () => r.copy());
 
 /** Takes a checkpoint. Must be called between steps. */
 export function takeCheckpoint(sim: Simulator, host: SyncNodeHost): Checkpoint {
