@@ -1,11 +1,6 @@
 /**
- * `npm run scenario -- FILE [--hash] [--trace FILE] [--check] [--calm] [--break RULE]`: plays a
- * scenario file headless, as fast as possible, and prints what the terminal would. The first failed
- * expectation ends the run with its line on standard error and exit code 1. With `--check` all
- * checks of chaos runs look on, and what they find is printed (exit code 1); `--calm` implies
- * `--check` and says that nothing but members that come back may disturb a leader. `--break` breaks
- * a rule on purpose. With `--hash` the last line is `trace sha256 HEX`. A lesson (docs/lessons.md)
- * is played and checked: every answer, every goal.
+ * `npm run scenario -- FILE`: runs a scenario as fast as possible and prints its terminal output,
+ * or checks every answer and goal of a lesson. See docs/reference/cli.md for flags and exit codes.
  */
 
 import { closeSync, openSync, readFileSync, writeFileSync } from 'node:fs';

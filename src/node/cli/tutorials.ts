@@ -1,14 +1,12 @@
-/**
- * `npm run tutorials`: generates docs/tutorials.md from the examples. A test checks that the file
- * is up to date and that every example has its documented outcome.
- */
+/** `npm run tutorials`: lists the tutorial examples and their expected results in a report. */
 
-import { writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 
 import { TUTORIAL_SECTIONS } from '#node/tutorials/examples.ts';
 import { tutorialsTable } from '#node/tutorials/table.ts';
 
-writeFileSync(
-  new URL('../../../docs/tutorials.md', import.meta.url),
-  tutorialsTable(TUTORIAL_SECTIONS),
-);
+const REPORTS = new URL('../../../reports/', import.meta.url);
+
+mkdirSync(REPORTS, { recursive: true });
+writeFileSync(new URL('tutorials.md', REPORTS), tutorialsTable(TUTORIAL_SECTIONS));
+console.log('Wrote reports/tutorials.md');

@@ -1,6 +1,6 @@
 /**
- * Examples copied verbatim from etcd tutorials, with their expected results in the playground. The
- * IDs refer to the checklist of real etcd behavior.
+ * Examples copied verbatim from etcd tutorials, with their expected results in the playground. An
+ * ID identifies the tutorial and the example within it.
  */
 
 /**

@@ -1,14 +1,16 @@
-/** Renders the examples as the tables in docs/tutorials.md. */
+/** Renders the examples as a Markdown report. */
 
 import type { Example, TutorialSection } from '#node/tutorials/examples.ts';
 
-const HEAD = `# Tutorials
+const HEAD = `# Tutorial examples
 
-Examples of etcd tutorials found in the wild, pasted into the terminal as they are printed (prompts, line numbers and all), and what comes of
-them. \`works\`: it does what real etcd does. \`explained\`: there is nothing to do here, or it is wrong there, and a sentence says so. Where
-a server is started, \`play kill all; play wipe all\` is typed first: the page's own members have the ports. The numbers are those of the checklist of what a real server answers.
+These examples come from public etcd tutorials. A test pastes each one into the terminal verbatim,
+including prompts and line numbers, and checks its output.
 
-This file is written by \`npm run tutorials\` from \`src/node/tutorials/examples.ts\`; a test pastes every example and holds its result.
+- \`works\`: the example behaves as it does with real etcd.
+- \`explained\`: it does not apply here or is wrong in the tutorial, and the output says why.
+
+Before an example starts a server, the test runs \`play kill all; play wipe all\` to free the ports.
 `;
 
 function row({ id, paste, outcome, says }: Example): string {
@@ -25,15 +27,15 @@ function cell(text: string, length: number): string {
   return `${fence}${short.replaceAll('|', '\\|').replaceAll('\t', ' ')}${fence}`;
 }
 
-/** Returns the contents of docs/tutorials.md. */
+/** Returns the report, with one table per section. */
 export function tutorialsTable(parts: readonly TutorialSection[]): string {
   const all = parts.flatMap((part) => part.examples);
   const count = (outcome: Example['outcome']): number =>
     all.filter((e) => e.outcome === outcome).length;
-  const total = `${all.length} examples: ${count('works')} work, ${count('explained')} explain themselves.\n`;
+  const total = `${all.length} examples: ${count('works')} work, ${count('explained')} print an explanation.\n`;
   const tables = parts.map(
     (part) =>
-      `\n## ${part.title}\n\n| # | pasted | result | it says |\n|---|---|---|---|\n${part.examples.map(row).join('\n')}\n`,
+      `\n## ${part.title}\n\n| ID | Input | Result | Output |\n|---|---|---|---|\n${part.examples.map(row).join('\n')}\n`,
   );
   return `${HEAD}\n${total}${tables.join('')}`;
 }

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { TUTORIAL_SECTIONS } from '#node/tutorials/examples.ts';
 import { tutorialsTable } from '#node/tutorials/table.ts';
@@ -16,9 +15,14 @@ describe('tutorial examples pasted verbatim', () => {
     ).toEqual([]);
   });
 
-  it('match the table in docs/tutorials.md', () => {
-    expect(readFileSync(new URL('../../../docs/tutorials.md', import.meta.url), 'utf8')).toBe(
-      tutorialsTable(TUTORIAL_SECTIONS),
+  it('each have a row in the report', () => {
+    const rows = tutorialsTable(TUTORIAL_SECTIONS).matchAll(
+      /^\| (\S[^|]*) \| .* \| (works|explained) \|/gm,
+    );
+    expect([...rows].map(([, id, outcome]) => ({ id, outcome }))).toEqual(
+      TUTORIAL_SECTIONS.flatMap(({ examples }) =>
+        examples.map(({ id, outcome }) => ({ id, outcome })),
+      ),
     );
   });
 });

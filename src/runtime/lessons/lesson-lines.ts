@@ -8,7 +8,7 @@ import { lastLineOfCommand } from '#terminal/shell/parse.ts';
 import type { LessonError } from '#runtime/lessons/lesson.ts';
 import type { LessonText } from '#protocol/lesson.ts';
 
-/** Directive keywords. See docs/lessons.md. */
+/** Directive keywords. See docs/reference/lesson-format.md. */
 const KEYWORDS = [
   'lesson',
   'chapter',

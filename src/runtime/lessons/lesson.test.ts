@@ -26,11 +26,11 @@ function play(text: string) {
 }
 
 describe('lessons', () => {
-  it('accept the example in docs/lessons.md', () => {
+  it('accept the example in the lesson format reference', () => {
     const [, example = ''] = readFileSync(
-      new URL('../../../docs/lessons.md', import.meta.url),
+      new URL('../../../docs/reference/lesson-format.md', import.meta.url),
       'utf8',
-    ).split('```\n');
+    ).split(/^```(?:play)?\r?\n/m);
     expect(play(example)).toBeTypeOf('object');
   });
 

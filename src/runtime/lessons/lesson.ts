@@ -1,7 +1,7 @@
 /**
- * Syntax tree of a lesson (see docs/lessons.md). A lesson is a scenario file that starts with
- * `lesson:` and mixes text and questions with commands. read-lesson.ts parses it and play-lesson.ts
- * runs it.
+ * Syntax tree of a lesson (see docs/reference/lesson-format.md). A lesson is a scenario file that
+ * starts with `lesson:` and mixes text and questions with commands. read-lesson.ts parses it and
+ * play-lesson.ts runs it.
  */
 
 import type { Predicate } from '#terminal/predicate/predicate.ts';

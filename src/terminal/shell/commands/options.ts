@@ -1,6 +1,6 @@
 /**
  * The option parser shared by all commands. Undeclared options are rejected. An option that is
- * declared but ignored must be harmless; docs/shell.md lists these and explains why.
+ * declared but ignored must be harmless; see "Ignored options" in docs/reference/shell.md.
  */
 
 import { CommandError } from '#terminal/shell/command-error.ts';
