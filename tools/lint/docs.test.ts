@@ -1,60 +1,163 @@
 /**
- * Checks that the paths, npm scripts and `play` commands in the docs exist, and that both READMEs
- * show the same commands.
+ * Checks the links, paths and npm scripts in the docs, and runs the examples of the README and the
+ * guide in the simulator.
+ *
+ * The language of a code block determines how it is tested:
+ *
+ * - `console` is a session in the playground's terminal. A page's sessions run in order on one
+ *   cluster. Lines that follow a `$ ` command must appear in its output; `…` matches any text.
+ * - `play` is a scenario or lesson file.
+ * - `sh` is for the reader's own shell, and is not run.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { parseScenarioLine } from '#terminal/scenario-line.ts';
+
+import { playLessonSync } from '#runtime/lessons/check-lesson.ts';
+import { isLesson } from '#runtime/lessons/lesson-lines.ts';
+import { lintLesson } from '#runtime/lessons/lint.ts';
+import { readLesson } from '#runtime/lessons/read-lesson.ts';
+import { Page } from '#runtime/testing/test-page.ts';
+import { FakeStorage } from '#runtime/testing/test-tab.ts';
+import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
+import { playScenarioSync } from '#sim/scenario/driver.ts';
+import { PROGRAMS } from '#sim/traffic/programs.ts';
+import { cleanPaste } from '#terminal/text/paste.ts';
 
 const ROOT = new URL('../../', import.meta.url);
-const PAGES = readdirSync(new URL('docs', ROOT)).filter((name) => name.endsWith('.md'));
-const DOCUMENTS = ['README.md', 'testdata/README.md', ...PAGES.map((name) => `docs/${name}`)];
-const read = (path: string): string => readFileSync(new URL(path, ROOT), 'utf8');
+const read = (path: string | URL): string => readFileSync(new URL(path, ROOT), 'utf8');
 const all = (text: string, pattern: RegExp): string[] =>
   [...text.matchAll(pattern)].map((match) => match[1] ?? '');
+
+const PAGES = readdirSync(new URL('docs', ROOT), { recursive: true, encoding: 'utf8' })
+  .filter((path) => path.endsWith('.md'))
+  .map((path) => `docs/${path.replaceAll('\\', '/')}`);
+const DOCUMENTS = ['README.md', 'testdata/README.md', ...PAGES];
+const TUTORIALS = ['README.md', ...PAGES.filter((path) => path.startsWith('docs/guide/'))];
 
 /** Returns a document's fenced code blocks in the given language, in order. */
 const blocks = (text: string, language: string): string[] =>
   all(text, new RegExp(`^\`\`\`${language}\\n([\\s\\S]*?)^\`\`\`$`, 'gm'));
 
+const withoutBlocks = (text: string): string => text.replace(/^```[\s\S]*?^```$/gm, '');
+
+/** Returns the anchors that GitHub generates for a document's headings. */
+const anchors = (text: string): string[] =>
+  all(withoutBlocks(text), /^#+ (.*)$/gm).map((heading) =>
+    heading
+      .toLowerCase()
+      .replace(/[^\p{L}\p{N} _-]/gu, '')
+      .replaceAll(' ', '-'),
+  );
+
+/** Returns the targets of a document's relative links. */
+const links = (document: string): URL[] =>
+  all(withoutBlocks(read(document)), /\]\(((?!https?:)[^)\s]+)\)/g).map(
+    (target) => new URL(target, new URL(document, ROOT)),
+  );
+
 describe.each(DOCUMENTS)('%s', (document) => {
   const text = read(document);
 
-  it('references only paths that exist', () => {
-    const paths = all(text, /`((?:src|content|tools|e2e|docs|public|testdata)\/[^`\s]*?)\/?`/g).map(
-      (path) => new URL(path, ROOT),
-    );
-    const links = all(text, /\]\(((?!https?:)[^)#]+)\)/g).map(
-      (path) => new URL(path, new URL(document, ROOT)),
-    );
-    expect([...paths, ...links].filter((path) => !existsSync(path)).map(String)).toEqual([]);
+  it('names only paths that exist', () => {
+    const paths = all(text, /`((?:src|content|tools|e2e|docs|public|testdata)\/[^`\s]*?)\/?`/g);
+    expect(paths.filter((path) => !existsSync(new URL(path, ROOT)))).toEqual([]);
   });
 
-  it('references only npm scripts that exist', () => {
+  it('links only to files and headings that exist', () => {
+    const broken = links(document).filter(
+      (link) =>
+        !existsSync(link) ||
+        (link.hash !== '' && !anchors(read(link)).includes(decodeURIComponent(link.hash.slice(1)))),
+    );
+    expect(broken.map(({ href }) => href.slice(ROOT.href.length))).toEqual([]);
+  });
+
+  it('names only npm scripts that exist', () => {
     const { scripts } = JSON.parse(read('package.json')) as {
       readonly scripts: Readonly<Record<string, string>>;
     };
-    expect(
-      all(text, /npm run ([a-z0-9:-]+)/g).filter((name) => scripts[name] === undefined),
-    ).toEqual([]);
+    const names = all(text, /npm run (?:--silent |-s )?([a-z0-9:-]+)/g);
+    expect(names.filter((name) => scripts[name] === undefined)).toEqual([]);
   });
 });
 
-describe('READMEs', () => {
-  it('show the same commands in both languages', () => {
-    expect(blocks(read('docs/README.zh-CN.md'), 'text')).toEqual(blocks(read('README.md'), 'text'));
-    const commands = (document: string): string[] =>
-      blocks(read(document), 'sh').flatMap((block) =>
-        all(block, /^((?:npm|cd) [^#\n]*?)\s*(?:#.*)?$/gm),
-      );
-    expect(commands('docs/README.zh-CN.md')).toEqual(commands('README.md'));
-  });
+it('the index links to every page', () => {
+  const linked = links('docs/README.md').map(({ href }) => href);
+  const unlisted = PAGES.filter((page) => !linked.includes(new URL(page, ROOT).href));
+  expect(unlisted.toSorted()).toEqual(['docs/README.md', 'docs/README.zh-CN.md']);
+});
 
-  it('show only scenario lines that parse', () => {
-    const lines = blocks(read('README.md'), 'text').flatMap((block) => block.trim().split('\n'));
-    expect(lines.length).toBeGreaterThan(0);
-    expect(
-      lines.map((line) => parseScenarioLine(line)).filter((line) => line.type === 'error'),
-    ).toEqual([]);
-  });
+it('both READMEs show the same commands', () => {
+  const commands = (document: string): string[] => [
+    ...blocks(read(document), 'sh').map((block) => block.replace(/#.*/g, '')),
+    ...blocks(read(document), 'console'),
+  ];
+  expect(commands('README.md')).not.toEqual([]);
+  expect(commands('docs/README.zh-CN.md')).toEqual(commands('README.md'));
+});
+
+describe('examples', () => {
+  /** Simulated wall time, so the result does not depend on the machine's speed. */
+  const COMMAND_TIMEOUT_MICROS = 60_000_000;
+  /** A command must succeed unless its sample output starts like this. */
+  const FAILURE = /^(?:Error|impossible):/;
+
+  /** Splits a session into commands, each with its sample output. */
+  const parseSession = (session: string): { command: string; output: string[] }[] =>
+    session.split(/^(?=\$ )/m).map((part) => {
+      const command = cleanPaste(part);
+      return { command, output: part.trimEnd().split('\n').slice(command.split('\n').length) };
+    });
+
+  /** Returns a pattern that matches the given whole lines in order, with any others between. */
+  const outputPattern = (lines: readonly string[]): RegExp =>
+    new RegExp(
+      lines
+        .map((line) => `^${line.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&').replaceAll('…', '.*')}$`)
+        .join('[^]*'),
+      'm',
+    );
+
+  it.each(TUTORIALS.filter((document) => blocks(read(document), 'console').length > 0))(
+    'the terminal sessions in %s print the output shown',
+    async (document) => {
+      const page = await new Page(new FakeStorage()).boot();
+      await page.run('play until leader', COMMAND_TIMEOUT_MICROS);
+      for (const { command, output } of blocks(read(document), 'console').flatMap(parseSession)) {
+        // A new cluster resets the speed, and a breakpoint pauses it.
+        await page.controller.setSpeed({ type: 'fixed', rate: 10 });
+        await page.controller.play();
+        const before = page.output().length;
+        await page.run(command, COMMAND_TIMEOUT_MICROS);
+        const printed = page.output().slice(before);
+        const message = `$ ${command}\n${printed}`;
+        expect(printed, message).toMatch(outputPattern(output));
+        expect(page.exits().at(-1) !== 0, message).toBe(FAILURE.test(output.join('\n')));
+      }
+      page.tab.close();
+    },
+  );
+
+  const files = TUTORIALS.flatMap((document) =>
+    blocks(read(document), 'play').map((text) => ({ document, text })),
+  );
+
+  it.each(files.filter(({ text }) => !isLesson(text)))(
+    'the scenario in $document passes',
+    ({ text }) => {
+      const setup = { text, programs: PROGRAMS, print: () => undefined, output: () => undefined };
+      expect(playScenarioSync(setup, createEtcdHost()).failure).toBeUndefined();
+    },
+  );
+
+  it.each(files.filter(({ text }) => isLesson(text)))(
+    'the lesson in $document runs without errors or warnings',
+    ({ text }) => {
+      const parsed = readLesson(text);
+      if (parsed.type === 'error') throw new Error(`line ${parsed.line}: ${parsed.message}`);
+      const played = playLessonSync(parsed.lesson, {});
+      expect(played.problem).toBeUndefined();
+      expect(lintLesson(parsed.lesson, played)).toEqual([]);
+    },
+  );
 });

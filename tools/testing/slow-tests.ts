@@ -12,6 +12,7 @@ export const SLOW_TESTS: readonly string[] = [
   'src/analysis/chaos/seeds/5-members-every-fault.test.ts',
   'src/runtime/share/released.test.ts',
   'src/node/cli/commands.test.ts',
+  'tools/lint/docs.test.ts',
   'src/analysis/chaos/seeds/coverage.test.ts',
   'src/runtime/run/fastest.test.ts',
   'src/runtime/time-travel/checkpoint-spacing.test.ts',

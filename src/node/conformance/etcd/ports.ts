@@ -35,7 +35,7 @@ import { ETCDCTL_RELEASES } from '#node/server/testing/etcd-releases.ts';
 
 /**
  * Skipped steps and the reason for each. None of them modifies the cluster. Also listed in
- * `docs/headless.md`.
+ * `docs/reference/compatibility.md`.
  */
 const SKIPPED_STEPS: readonly (readonly [RegExp, string])[] = [
   [/^curl [^']*:2[345]80\//, 'peer ports are not open'],
