@@ -1,7 +1,7 @@
 /**
  * Simulation worker. Owns the simulator and the member workers, and serves the page through Comlink
  * (open-controller.ts). A second instance with no run of its own performs replays
- * (find-decision.ts).
+ * (start-jobs.ts).
  */
 
 import { expose } from 'comlink';
