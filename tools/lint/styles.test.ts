@@ -45,3 +45,14 @@ describe('lazily loaded components', () => {
     expect(used.filter((name) => ruled.has(name) && !there.has(name))).toEqual([]);
   });
 });
+
+it("no feature imports another feature's stylesheet", () => {
+  const featureOf = (path: string): string | undefined =>
+    /^src\/web\/features\/([^/]+)/.exec(path)?.[1];
+  const sheets = files
+    .filter((path) => featureOf(path) !== undefined)
+    .flatMap((path) => importsOf(path).map((sheet) => ({ path, sheet })))
+    .filter(({ sheet }) => sheet.endsWith('.css') && featureOf(sheet) !== undefined);
+  expect(sheets.length).toBeGreaterThan(0);
+  expect(sheets.filter(({ path, sheet }) => featureOf(path) !== featureOf(sheet))).toEqual([]);
+});

@@ -55,7 +55,7 @@ const SnapshotDialog = lazy(async () => ({
   default: (await import('#web/features/share/SnapshotDialog.tsx')).SnapshotDialog,
 }));
 const HistoryDialog = lazy(async () => ({
-  default: (await import('#web/features/share/HistoryDialog.tsx')).HistoryDialog,
+  default: (await import('#web/features/analysis/safety/HistoryDialog.tsx')).HistoryDialog,
 }));
 const IncidentDialog = lazy(async () => ({
   default: (await import('#web/features/analysis/incident/IncidentDialog.tsx')).IncidentDialog,

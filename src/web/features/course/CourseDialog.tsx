@@ -10,6 +10,7 @@ import { useLessonSummaries } from '#web/features/course/use-lesson-summaries.ts
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { FileInput } from '#web/shared/components/FileInput.tsx';
 import { saveFile } from '#web/shared/save-file.ts';
+import '#web/shared/styles/prompt-panel.css';
 import '#web/features/course/lesson.css';
 
 function Lesson({ head }: { readonly head: LessonSummary }): JSX.Element {

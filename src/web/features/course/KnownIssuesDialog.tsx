@@ -7,6 +7,7 @@ import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { Sentence } from '#web/features/course/Sentence.tsx';
 import { useLessonSummaries } from '#web/features/course/use-lesson-summaries.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import '#web/shared/styles/prompt-panel.css';
 import '#web/features/course/lesson.css';
 import '#web/shared/styles/share.css';
 

@@ -16,6 +16,7 @@ import { localizeLessonText, Sentence } from '#web/features/course/Sentence.tsx'
 import { useNextLesson } from '#web/features/course/use-lesson-summaries.ts';
 import { LessonDecisionPoint } from '#web/features/course/LessonDecisionPoint.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import '#web/shared/styles/prompt-panel.css';
 import '#web/features/course/lesson.css';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 

@@ -20,6 +20,7 @@ import { V2View } from '#web/features/data/views/V2View.tsx';
 import { WatcherCounts } from '#web/features/data/WatcherCounts.tsx';
 import { WatchersView } from '#web/features/data/views/WatchersView.tsx';
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
+import '#web/shared/styles/forms.css';
 import '#web/features/data/data.css';
 
 /** Views that most runs never use. They stay hidden until requested or used. */

@@ -10,6 +10,7 @@ import { formatBinaryBytes } from '#web/i18n/en/cluster/inspect.ts';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useLiveQuery } from '#web/shared/hooks/use-live-query.ts';
 import { useInspectMessages } from '#web/shared/text/inspect-messages.ts';
+import '#web/shared/styles/sections.css';
 import '#web/features/member/inspector.css';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 import { DescriptionList } from '#web/shared/components/DescriptionList.tsx';

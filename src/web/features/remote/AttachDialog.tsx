@@ -9,7 +9,7 @@ import { englishRemote } from '#web/i18n/en/page/remote.ts';
 import { AttachForm } from '#web/features/remote/AttachForm.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
-import '#web/features/data/data.css';
+import '#web/shared/styles/forms.css';
 
 /** Relative to the main page. */
 const PAGE = './real.html';

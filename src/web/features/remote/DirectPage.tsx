@@ -7,7 +7,7 @@ import { englishRemote } from '#web/i18n/en/page/remote.ts';
 import { AttachForm } from '#web/features/remote/AttachForm.tsx';
 import { PageTools } from '#web/features/remote/PageTools.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import '#web/features/data/data.css';
+import '#web/shared/styles/forms.css';
 import '#web/features/remote/remote.css';
 
 interface DirectPageProps {

@@ -27,7 +27,7 @@ import {
   useAppState,
   useMessages,
 } from '#web/shared/hooks/playground-context.ts';
-import '#web/features/data/data.css';
+import '#web/shared/styles/forms.css';
 import '#web/features/remote/remote.css';
 
 /** Delay between a response and the next poll. */

@@ -11,7 +11,7 @@ import { formatByteSize } from '#web/shared/text/format-byte-size.ts';
 import { TextField } from '#web/shared/components/TextField.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
-import '#web/features/data/data.css';
+import '#web/shared/styles/forms.css';
 import '#web/shared/styles/share.css';
 
 export function SnapshotDialog({

@@ -5,7 +5,7 @@ import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts
 import { Game } from '#web/features/takeover/Game.tsx';
 import { useTakeoverMessages } from '#web/features/takeover/takeover-messages.ts';
 import { Turn } from '#web/features/takeover/Turn.tsx';
-import '#web/features/course/lesson.css';
+import '#web/shared/styles/prompt-panel.css';
 import '#web/features/takeover/takeover.css';
 
 export function TakeoverPanel(): JSX.Element | undefined {

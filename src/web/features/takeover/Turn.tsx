@@ -13,7 +13,7 @@ import { Clock } from '#web/features/takeover/Clock.tsx';
 import { LogRows } from '#web/features/takeover/LogRows.tsx';
 import { useTakeoverMessages } from '#web/features/takeover/takeover-messages.ts';
 import type { DecisionPrompt, TakeoverView, VerdictView } from '#protocol/takeover.ts';
-import '#web/features/course/lesson.css';
+import '#web/shared/styles/prompt-panel.css';
 import '#web/features/takeover/takeover.css';
 
 function DecisionPromptView({

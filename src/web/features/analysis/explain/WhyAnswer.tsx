@@ -14,7 +14,8 @@ import { useLiveQuery } from '#web/shared/hooks/use-live-query.ts';
 import { queryableOutcome, outcomeAt } from '#web/features/analysis/explain/queryable-outcome.ts';
 import { DecisionPointButton } from '#web/features/analysis/explain/DecisionPointPanel.tsx';
 import { useExplainMessages } from '#web/features/analysis/explain/explain-messages.ts';
-import '#web/features/member/inspector.css';
+import '#web/shared/styles/sections.css';
+import '#web/features/analysis/explain/explain.css';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
 /** Returns the selection that a reason links to. */

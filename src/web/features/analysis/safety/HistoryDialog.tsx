@@ -8,7 +8,8 @@ import { operationsScene } from '#web/features/analysis/drawing/operations-scene
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
-import '#web/features/member/inspector.css';
+import '#web/shared/styles/sections.css';
+import '#web/features/analysis/explain/explain.css';
 import '#web/features/analysis/safety/safety.css';
 import '#web/shared/styles/share.css';
 
