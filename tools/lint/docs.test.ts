@@ -104,8 +104,11 @@ describe('examples', () => {
 
   /** Splits a session into commands, each with its sample output. */
   const parseSession = (session: string): { command: string; output: string[] }[] =>
-    session.split(/^(?=\$ )/m).map((part) => {
+    session.split(/^(?=\$ )/m).map((part, index, parts) => {
       const command = cleanPaste(part);
+      // A reader who pastes the whole block would lose the commands after `play new`.
+      if (command.startsWith('play new') && index < parts.length - 1)
+        throw new Error(`"${command}" must be the last command of its block`);
       return { command, output: part.trimEnd().split('\n').slice(command.split('\n').length) };
     });
 
