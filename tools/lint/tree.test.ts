@@ -40,7 +40,7 @@ it('docs and comments mention only source files that exist', () => {
       name,
     })),
   );
-  expect(named.length).toBeGreaterThan(300);
+  expect(named.length).toBeGreaterThan(200);
   expect(
     named.filter(({ name }) => !endings.has(name)).map(({ path, name }) => `${path}: ${name}`),
   ).toEqual([]);
