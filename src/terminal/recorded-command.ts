@@ -93,7 +93,7 @@ function readExec({ words, flags }: PlayArgs, head: Word): Result {
     );
   const client = flagText(flags, 'client') ?? CLIENT;
   if (!/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/.test(client))
-    return problem(`${goQuote(client)} is no name of a client`, head.column);
+    return problem(`${goQuote(client)} is not a valid name for a client`, head.column);
   return sim({
     type: 'start',
     process: process.text,

@@ -28,7 +28,8 @@ export function planPartition(
   }
   const flat = named.flat();
   const twice = flat.find((actor, i) => flat.indexOf(actor) !== i);
-  if (twice !== undefined) return planError(`${actorName(core, twice)} stands on two sides`);
+  if (twice !== undefined)
+    return planError(`${actorName(core, twice)} is listed in more than one partition`);
   const members = core.slots.map((s) => s.actor);
   const before = core.links.sides.length === 0 ? [members] : core.links.sides;
   const sides =

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
 import { fromUtf8 } from '#base/bytes.ts';
@@ -148,5 +149,48 @@ play until "outcome w = unknown"
       'play new --nodes 5 --seed 3\nask 127.0.0.1:2579\nplay kill 2 --power-loss\nplay run 2s\nplay restart 2\nplay run 1s\n';
     expect(play(text).hash).toBe(play(text).hash);
     expect(play(text).hash).not.toBe(play(text.replace('--seed 3', '--seed 4')).hash);
+  });
+});
+
+describe('a scenario written for the legacy wording of play', () => {
+  const help = readFileSync(
+    new URL('../../../testdata/legacy-play-help.txt', import.meta.url),
+    'utf8',
+  );
+
+  it('matches every line of the legacy help, and prints the current help', () => {
+    const expectations = help.trimEnd().replace(/^/gm, 'expect ');
+    const { failure, printed } = play(`play help\n${expectations}\nexpect clear network faults`);
+    expect(failure).toBeUndefined();
+    expect(printed).not.toContain('mend the network');
+  });
+
+  it.each([
+    ['play kill %', 'play: "%" is no name of a member'],
+    ['play partition 1 / 1', 'play: 1 stands on two sides'],
+    ['@1s play partition etcd-1 / 1', 'play: etcd-1 stands on two sides'],
+    ['play kill 1 --term --power-loss', '--term lets a process end by itself: neither'],
+  ])('matches the legacy error of %s', (command, error) => {
+    expect(play(`${command}\nexpect ${error}`).failure).toBeUndefined();
+  });
+
+  it.each([
+    ['play help', 'mend the disks'],
+    ['play kill %', 'stands on two sides'],
+    ['play status', 'mend the network'],
+    ['echo 1 is listed in more than one partition', 'stands on two sides'],
+  ])('fails if %s never printed "%s"', (command, text) => {
+    expect(play(`${command}\nexpect ${text}`).failure).toMatchObject({ line: 2 });
+  });
+
+  it.each([
+    ['play help | grep -q "mend the network"', 0],
+    ['play help > help.txt; grep -q "mend the network" help.txt', 0],
+    ['echo "$(play help)" | grep -q "mend the network"', 0],
+    ['play help | grep -q "clear network faults"', 1],
+    ['! play help | grep -q "clear network faults"', 0],
+    ['play kill % 2>&1 | grep -q "not a valid name"', 1],
+  ])('keeps the exit code of %s', (command, code) => {
+    expect(play(`play new\n${command}\nexpect-exit ${code}`).failure).toBeUndefined();
   });
 });

@@ -23,6 +23,7 @@ import {
   type DriverGenerator,
   type DriverResponse,
 } from '#sim/hosts/driver-requests.ts';
+import { withLegacyWording } from '#terminal/play/legacy-wording.ts';
 import { parsePlay } from '#terminal/play/play-command.ts';
 import { lastLineOfCommand, parseShell } from '#terminal/shell/parse.ts';
 import { playWords } from '#terminal/shell/play-words.ts';
@@ -287,7 +288,8 @@ class Scenario {
         return 'input must follow a command';
       case 'expect':
         if (this.#last === undefined) return 'no command has finished yet';
-        return this.#last.output.includes(body.text)
+        return this.#last.output.includes(body.text) ||
+          withLegacyWording(this.#last.output).includes(body.text)
           ? undefined
           : `expected ${JSON.stringify(body.text)} in the output:\n${this.#last.output}`;
       case 'expect-exit':

@@ -31,6 +31,7 @@ import type { Serializable } from '#base/serializable.ts';
 import { withMemberEndpoint } from '#sim/shell/member-prefix.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
 import { withAbsolutePaths } from '#sim/files/process-files.ts';
+import { withLegacyWording } from '#terminal/play/legacy-wording.ts';
 import { playLine, type ReachabilityOutput } from '#sim/shell/play-line.ts';
 import { memberProcesses } from '#sim/shell/server/member-processes.ts';
 import { ServerJobs } from '#sim/shell/server/server-jobs.ts';
@@ -100,6 +101,8 @@ interface AttachedProcess {
 
 /** Mutable; owned by the simulator's driver. */
 export class ShellSession {
+  /** The sinks that the user reads, as opposed to pipes, files and `$(…)`. */
+  readonly #transcripts = new WeakSet<Sink>();
   readonly #setting: ShellSessionOptions;
   readonly #scheduler = new Scheduler<JobWait>();
   readonly #shared: SharedShellState<JobWait>;
@@ -160,6 +163,7 @@ export class ShellSession {
       stdout: sink(false),
       stderr: sink(true),
     };
+    this.#transcripts.add(streams.stdout).add(streams.stderr);
     const state = input.beside === undefined ? this.#state : fork(this.#state, group);
     if (input.beside === undefined) {
       this.#state.group = group;
@@ -281,8 +285,12 @@ export class ShellSession {
     words: Parameters<NonNullable<SharedShellState<JobWait>['host']['play']>>[0],
     streams: Streams,
   ): Task<number, JobWait> {
-    const say = (stderr: boolean, text: string): Task<void, JobWait> =>
-      this.#write(stderr ? streams.stderr : streams.stdout, bytesOfText(text));
+    const say = (stderr: boolean, text: string): Task<void, JobWait> => {
+      const sink = stderr ? streams.stderr : streams.stdout;
+      // A scenario may filter or store this text, so its result must not depend on a rewording.
+      const isCaptured = !this.#setting.interactive && !this.#transcripts.has(sink);
+      return this.#write(sink, bytesOfText(isCaptured ? withLegacyWording(text) : text));
+    };
     const file = (request: PlainFileRequest): Task<FileResponse, JobWait> =>
       sessionFile(this.#setting.sim(), withAbsolutePaths(request, this.folder));
     const read = (path: string): Task<FileResponse, JobWait> => file({ type: 'read', path });

@@ -442,7 +442,10 @@ describe('invalid commands are rejected with a reason', () => {
       { type: 'kill', nodes: ['etcd-1'], powerLoss: false, at: 'nowhere' },
       `no crash point "nowhere": there are ${CRASH_POINT_NAMES.join(', ')}`,
     ],
-    [{ type: 'partition', sides: [['etcd-1'], ['1', '2']] }, 'etcd-1 stands on two sides'],
+    [
+      { type: 'partition', sides: [['etcd-1'], ['1', '2']] },
+      'etcd-1 is listed in more than one partition',
+    ],
     [{ type: 'signal', process: 'x', signal: 'INT' }, 'no process "x" is running'],
     [
       {

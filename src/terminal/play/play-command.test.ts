@@ -108,7 +108,7 @@ describe('play', () => {
     ['until "term >"', /whole number/],
     ['until "leader on etcd-9"', /unexpected/],
     ['partition etcd-1 /', /each side/],
-    ['partition etcd-1 / etcd-1', /two sides/],
+    ['partition etcd-1 / etcd-1', /more than one partition/],
     ['link etcd-1 etcd-2 --cut', /two ends/],
     ['link etcd-1 > etcd-2', /needs --cut/],
     ['link etcd-1 > etcd-1 --cut', /different/],

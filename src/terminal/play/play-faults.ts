@@ -140,14 +140,11 @@ function readKill(split: PlayArgs, head: Word, context: PlayContext | undefined)
   const nodes = readNodes(split.words, head, context, at === undefined ? context?.clients : []);
   if (nodes.type === 'error') return nodes;
   if (at !== undefined && !/^\w{1,64}$/.test(at))
-    return problem(`${goQuote(at)} is no name of a crash point`, head.column);
+    return problem(`${goQuote(at)} is not a valid name for a crash point`, head.column);
   const powerLoss = flagBoolean(split.flags, 'power-loss') ?? false;
   const isAsked = flagBoolean(split.flags, 'term') ?? false;
   if (isAsked && (powerLoss || at !== undefined))
-    return problem(
-      '--term lets a process end by itself: neither --power-loss nor --at goes with it',
-      head.column,
-    );
+    return problem('--term cannot be combined with --power-loss or --at', head.column);
   return sim({
     type: 'kill',
     nodes: nodes.nodes,
@@ -184,7 +181,7 @@ function readPartition(split: PlayArgs, head: Word, context: PlayContext | undef
   }
   const seen = new Set<string>();
   for (const name of sides.flat()) {
-    if (seen.has(name)) return problem(`${name} stands on two sides`, head.column);
+    if (seen.has(name)) return problem(`${name} is listed in more than one partition`, head.column);
     seen.add(name);
   }
   return sim({ type: 'partition', sides });
@@ -303,7 +300,7 @@ function readClient(
   if (extra !== undefined)
     return problem(`play client takes one client, not ${goQuote(extra.text)} too`, extra.column);
   if (!/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/.test(name.text))
-    return problem(`${goQuote(name.text)} is no name of a client`, name.column);
+    return problem(`${goQuote(name.text)} is not a valid name for a client`, name.column);
   if (context?.members.includes(name.text) === true)
     return problem(`${name.text} is a member, not a client`, name.column);
   const retry = flagText(flags, 'retry');

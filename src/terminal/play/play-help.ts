@@ -4,36 +4,36 @@ export const PLAY_HELP = `play new [--nodes 3] [--seed 7] [--profile 3.5|3.6|3.4
          [--snapshot-count N] [--catch-up-entries N] [--storage sync|async] [--enable-v2] [--client-port N]     a new cluster
          [--break RULE,…]                      … that breaks rules of Raft or etcd on purpose: watch the checks find it
 play kill NODE… [--power-loss]                 the process dies; with --power-loss unflushed bytes too
-play kill NODE… --term                         it is asked to end: a leader hands its leadership over first
-play kill NODE… --at POINT [--power-loss]      it dies when it next comes there: raftBeforeSave, walBeforeSync, raftAfterSave,
+play kill NODE… --term                         graceful shutdown: a leader transfers leadership first
+play kill NODE… --at POINT [--power-loss]      crash at a failpoint: raftBeforeSave, walBeforeSync, raftAfterSave,
          raftBeforeLeaderSend, raftBeforeFollowerSend, playBeforeApply, beforeCommit … (docs/faults.md has all)
-play crash NODE… [--reason TEXT]               an assertion fails in it: it ends as by a defect of its own, with message and trace
+play crash NODE… [--reason TEXT]               fail an assertion, with a stack trace
 play restart|freeze|thaw|wipe NODE…            NODE: etcd-1, 1, leader, followers, all
-play restart NODE… --etcd 3.6                  with another release of its program, also where it runs: an upgrade, member by member
-play start NODE [--force-new-cluster] [--snapshot-count N] [--heartbeat 100ms] …     one that was added, or does not run
+play restart NODE… --etcd 3.6                  upgrade to a different etcd version
+play start NODE [--force-new-cluster] [--snapshot-count N] [--heartbeat 100ms] …     start an added or stopped member
 play partition etcd-1,etcd-2 / etcd-3 [/ …]    sides that do not reach each other
 play isolate NODE…                             cut off from all others
-play heal [--all]                              mend the network; with --all disks, clocks and whatever else is in force too
+play heal [--all]                              clear network faults; with --all, clear every active fault
 play link A > B --cut | --latency 50ms | --loss 10% | --duplicate 5% | --reorder 10% | --bandwidth 1MB     (<> both ways)
 play disk NODE… --latency 20ms | --backend-latency 20ms     RANGE: 20ms, 5ms..50ms, spiky:1ms..2s
 play disk NODE… --full | --fail-fsync          until --full=false, --fail-fsync=false
-play disk NODE… --tear BYTES                   what the next loss of power leaves of a write that was not flushed
+play disk NODE… --tear BYTES                   unsynced bytes that survive the next power loss
 play disk NODE… --corrupt[=OFFSET] [--file wal|snap|NAME]     flip a bit of the write-ahead log, or of a snapshot
 play trim NODE…                                take a Raft snapshot now and delete the log behind it
-play clock NODE… --rate 1.2 | --jump 5s        a clock that runs fast or slow, or tells another time of day (--jump=-5s)
+play clock NODE… --rate 1.2 | --jump 5s        a clock that runs fast or slow, or jumps (--jump=-5s)
 play timeout NODE… [--step-down]               an election timeout now; a leader gives up its role with --step-down
 play timers align|spread [NODE…]               election timers that fire together, or far apart
-play client CLIENT --retry none|blind          blind sends again what may have taken effect; kill, freeze, thaw, isolate,
+play client CLIENT --retry none|blind          blind also retries unknown outcomes; kill, freeze, thaw, isolate,
          link and clock take clients too
 play message EVENT --drop | --duplicate | --deliver | --delay 50ms     one message in flight
-play decide EVENT grant|refuse|ignore|append|… | commit INDEX     what a member does with a message, in place of its own step
+play decide EVENT grant|refuse|ignore|append|… | commit INDEX     override how a member handles a message
 play traffic start [--clients 4] [--rate 50] [--mix put:50,get:40,txn:10] [--keys 100] [--size 64] [--through NODE]
 play traffic stop                              load: requests a second of put, get, list, del, txn, watch, lease
 play run DURATION                              let time pass
 play until "CONDITION" [--within 60s]          until it holds: leader; term > 3; commit >= 10 on all; key "a" = "1"; faults = 0
-play break "CONDITION" | list | delete N|all | enable N | disable N    stop time when it comes to hold: steps-down; leaders >= 2
-play step                                      the next instant
-play status                                    one line a member, and the faults that are in force
+play break "CONDITION" | list | delete N|all | enable N | disable N    pause when the condition is met: steps-down; leaders >= 2
+play step                                      run one simulation step
+play status                                    list the members and active faults
 play script [> FILE]                           what was done in this run, as a scenario file
 play load FILE                                 a new run out of a scenario file
 play possible FILE                             can this happen? A run that leads there, or the rule that forbids it.

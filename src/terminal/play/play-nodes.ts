@@ -63,7 +63,7 @@ export function checkNode(
   clients: readonly string[] = [],
 ): LineSyntaxError | undefined {
   if (!/^[A-Za-z0-9][A-Za-z0-9._-]*$/.test(name))
-    return problem(`${goQuote(name)} is no name of a member`, column);
+    return problem(`${goQuote(name)} is not a valid name for a member`, column);
   if (
     context === undefined ||
     ROLES.has(name) ||

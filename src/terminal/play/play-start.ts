@@ -45,7 +45,7 @@ export function readStart(
   if (extra !== undefined)
     return problem(`play start takes one member, not ${goQuote(extra.text)} too`, extra.column);
   if (!/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/.test(node.text))
-    return problem(`${goQuote(node.text)} is no name of a member`, node.column);
+    return problem(`${goQuote(node.text)} is not a valid name for a member`, node.column);
   const changes = omitUndefined({
     forceNewCluster: flagBoolean(flags, 'force-new-cluster'),
     snapshotCount: flagNumber(flags, 'snapshot-count'),
