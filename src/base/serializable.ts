@@ -21,11 +21,25 @@ export type Serializable =
   | { readonly [key: string]: Serializable };
 
 /**
- * Casts a value of an interface type whose fields are all serializable. The compiler cannot infer
- * this, because interfaces have no index signature.
+ * The structure of `T`, with `never` in place of anything that cannot be encoded. Interfaces have
+ * no index signature, so they are not assignable to {@link Serializable} even if all their fields
+ * are. A parameter of type `T & SerializableShape<T>` checks them field by field instead.
  */
-// Interfaces have no index signature.
-export const asSerializable = (value: object): Serializable => value as unknown as Serializable;
+export type SerializableShape<T> = T extends Serializable
+  ? T
+  : T extends symbol | ((...args: never[]) => unknown)
+    ? never
+    : { [K in keyof T]: SerializableShape<T[K]> };
+
+/** Widens a value to {@link Serializable}. Fails to compile if a field cannot be encoded. */
+export const asSerializable = <T>(value: T & SerializableShape<T>): Serializable =>
+  value as Serializable; // The parameter type checks every field.
+
+/**
+ * Restores the type that a value had before it was widened or encoded. Nothing is checked at run
+ * time, so use this only for data that the playground wrote as a `T`, and validate anything else.
+ */
+export const fromSerializable = <T>(value: Serializable): T => value as T;
 
 /**
  * Equivalent to `{ ...base, ...more }`, for hot paths. V8 11 keeps creating new hidden classes for
@@ -156,8 +170,8 @@ function read(r: Reader, depth: number): Serializable {
 }
 
 /** Encodes plain data. The same value always produces the same bytes. */
-export function encodePlain(value: Serializable): Uint8Array<ArrayBuffer> {
-  return encodeWith(write, value);
+export function encodePlain<T>(value: T & SerializableShape<T>): Uint8Array<ArrayBuffer> {
+  return encodeWith(write, asSerializable<T>(value));
 }
 
 /**
@@ -170,6 +184,12 @@ export function decodePlain(bytes: Bytes): Serializable {
   if (!r.done) throw new DecodeError(`${bytes.length - r.offset} bytes after the value`);
   return value;
 }
+
+/**
+ * Decodes bytes that {@link encodePlain} produced from a `T`. The encoding is checked, but the type
+ * is trusted, as in {@link fromSerializable}.
+ */
+export const decodeAs = <T>(bytes: Bytes): T => fromSerializable<T>(decodePlain(bytes));
 
 /** Returns whether the value is a JSON-style object, not an array or null. */
 export const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>

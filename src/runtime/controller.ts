@@ -33,8 +33,7 @@ export function createController(
     session.boot(options, onUpdate).finally(begin);
   const later = (name: string): Call => {
     // Every property of `Calls` is a method.
-    return async (...args) =>
-      ((await calls) as unknown as Readonly<Record<string, Call>>)[name]?.(...args);
+    return async (...args) => ((await calls) as Readonly<Record<string, Call>>)[name]?.(...args);
   };
   // Hide `then`, or the proxy would be awaited as a promise.
   const get = (own: object, name: string | symbol): unknown =>

@@ -32,7 +32,7 @@ import {
 } from '#terminal/etcdctl/script.ts';
 import type { ServerLine } from '#terminal/etcd-flags/start.ts';
 import { fromUtf8 } from '#base/bytes.ts';
-import type { Serializable } from '#base/serializable.ts';
+import { fromSerializable, type Serializable } from '#base/serializable.ts';
 
 /** The internal subcommand of `etcd` that runs discovery. Users never type it. */
 export const JOIN_SUBCOMMAND = '(join)';
@@ -229,7 +229,7 @@ function* join(ctx: ScriptContext): Script {
       place: { ...place },
       ...(yield* checkCluster(ctx, place)),
       isFirst: true,
-    } as unknown as Serializable); // Contains only plain values.
+    });
   } catch (error) {
     return failed(ctx, error);
   }
@@ -244,10 +244,12 @@ function failed(ctx: ScriptContext, error: unknown): ReturnType<typeof exit> {
 /** Waits for the next member until all have registered. */
 function* wait(ctx: ScriptContext, plain: Serializable): Script {
   // Only this file enters the phase.
-  const data = plain as unknown as ClusterListing & {
-    readonly place: DiscoveryTarget;
-    readonly isFirst: boolean;
-  };
+  const data = fromSerializable<
+    ClusterListing & {
+      readonly place: DiscoveryTarget;
+      readonly isFirst: boolean;
+    }
+  >(plain);
   const { place, nodes, size, index, isFirst } = data;
   const url = place.endpoint.base;
   for (const { id } of isFirst ? nodes : nodes.slice(-1)) {
@@ -277,10 +279,10 @@ function* wait(ctx: ScriptContext, plain: Serializable): Script {
     const next = numberOf(fieldOf(fieldOf(news.body, 'node'), 'modifiedIndex'));
     return enterPhase('await', {
       ...data,
-      nodes: [...nodes, node],
+      nodes: nodes.concat(node),
       index: next,
       isFirst: false,
-    } as unknown as Serializable); // Contains only plain values.
+    });
   } catch (error) {
     return failed(ctx, error);
   }

@@ -7,7 +7,7 @@
 
 import type { Bytes } from '#base/bytes.ts';
 import type { SimTime } from '#base/brand.ts';
-import type { Serializable } from '#base/serializable.ts';
+import type { Serializable, SerializableShape } from '#base/serializable.ts';
 import type { FileResponse, FileRequest } from '#terminal/file-request.ts';
 import type { ConnectionFailure, TlsClient } from '#base/tls/handshake.ts';
 
@@ -159,18 +159,32 @@ export type ProgramEffect =
   | { readonly type: 'exit'; readonly code: number };
 
 /** The next state and the effects to perform. */
-export interface ProgramStep {
-  readonly state: Serializable;
+export interface ProgramStep<State = Serializable> {
+  /** May be null if the program exits in this step. */
+  readonly state: State | null;
   readonly effects: readonly ProgramEffect[];
 }
 
-export interface Program {
-  start(start: ProgramStart): ProgramStep;
-  step(state: Serializable, event: ProgramEvent, now: SimTime): ProgramStep;
+export interface Program<State = Serializable> {
+  start(start: ProgramStart): ProgramStep<State>;
+  step(state: State, event: ProgramEvent, now: SimTime): ProgramStep<State>;
   /**
    * Returns whether the program is waiting for stdin. Undefined for programs that never read it.
    */
-  readonly reads?: (state: Serializable) => boolean;
+  readonly reads?: (state: State) => boolean;
+}
+
+/**
+ * Hides a program's state type, so that different programs fit in one registry. This is safe
+ * because a program only ever receives a state that it returned. Fails to compile if the state
+ * cannot be checkpointed.
+ */
+export function defineProgram<State>(
+  program: Program<State> & { start(start: ProgramStart): ProgramStep<SerializableShape<State>> },
+): Program;
+/* @__NO_SIDE_EFFECTS__ */
+export function defineProgram(program: Program): Program {
+  return program;
 }
 
 /** Programs by command name. */

@@ -49,6 +49,11 @@ const FORBIDDEN: readonly Violation[] = [
     'export const x = (y: unknown): string => y as string;',
     'playground(reasoned-assertion)',
   ],
+  [
+    'src/etcd/raft/double-cast.ts',
+    'export const x = (y: number): string => y as unknown as string; // A reason is not enough.',
+    'playground(no-double-assertion)',
+  ],
   ['src/etcd/raft/todo.ts', '// TODO: finish\nexport const x = 1;', 'playground(planned-todo)'],
   [
     'src/etcd/raft/wide.ts',

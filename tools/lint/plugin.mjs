@@ -44,6 +44,26 @@ const reasonedAssertion = {
   },
 };
 
+/** Forbids `x as unknown as T`, which turns off the check that the two types are related. */
+const noDoubleAssertion = {
+  meta: {
+    type: 'problem',
+    messages: {
+      double:
+        'Fix the types instead of casting through unknown. For stored data, use decodeAs or fromSerializable.',
+    },
+  },
+  create(context) {
+    return {
+      TSAsExpression(node) {
+        const inner = node.expression;
+        if (inner.type === 'TSAsExpression' && inner.typeAnnotation.type === 'TSUnknownKeyword')
+          context.report({ node, messageId: 'double' });
+      },
+    };
+  },
+};
+
 /** Requires each TODO to reference an issue. */
 const plannedTodo = {
   meta: {
@@ -93,6 +113,7 @@ export default {
   meta: { name: 'playground' },
   rules: {
     'reasoned-assertion': reasonedAssertion,
+    'no-double-assertion': noDoubleAssertion,
     'planned-todo': plannedTodo,
     'short-comment': shortComment,
     'linear-regex': linearRegex,

@@ -6,7 +6,7 @@
 import { CRASH_POINT_NAMES } from '#etcd/server/contract/crash-points.ts';
 import { Reader } from '#base/codec.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { decodePlain } from '#base/serializable.ts';
+import { decodeAs } from '#base/serializable.ts';
 import { RAFT_EVENTS } from '#etcd/raft/event.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
 import type { TraceSink } from '#sim/state/trace-log.ts';
@@ -157,9 +157,7 @@ export class Coverage implements TraceSink {
         return;
       }
       case TRACE_SCHEMA.command.kind:
-        // The simulator wrote this record from a command.
-        for (const fault of faultsOf(decodePlain(r.bytes()) as unknown as Command))
-          this.add('fault', fault); // A command record holds an encoded command.
+        for (const fault of faultsOf(decodeAs<Command>(r.bytes()))) this.add('fault', fault);
         return;
       case TRACE_SCHEMA['crash-point-reached'].kind:
         r.varint(); // member

@@ -3,11 +3,12 @@
  * both key by key and by etcd's HashKV.
  */
 
+import { assertDefined } from '#base/assert.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
 import { equalBytes, fromUtf8, utf8 } from '#base/bytes.ts';
 import { encodePlain, type Serializable } from '#base/serializable.ts';
 import { presentMembers } from '#analysis/chaos/recovery.ts';
-import type { HashInspection } from '#etcd/server/contract/inspection.ts';
+import type { HashInspection, KeysInspection } from '#etcd/server/contract/inspection.ts';
 import type { SyncNodeHost } from '#sim/state/member-host.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
@@ -77,19 +78,12 @@ export function checkStores(
 }
 
 /** Formats a member's `HashInspection`. */
-function hashOf(answer: Serializable): string {
-  // A `hash` inspection returns this type.
-  const { hash, revision, compactRevision } = answer as unknown as HashInspection;
+function hashOf(answer: HashInspection | undefined): string {
+  const { hash, revision, compactRevision } = assertDefined(answer, 'hash of a running member');
   return `${hash} at revision ${revision}, compacted at ${compactRevision}`;
 }
 
-interface InspectedKey {
-  readonly key: Uint8Array;
-  readonly modRevision: number | bigint;
-}
-
-function revisionsOf(store: Serializable): ReadonlyMap<string, number> {
-  // A `keys` inspection returns this shape.
-  const keys = (store as { readonly keys?: readonly InspectedKey[] } | undefined)?.keys ?? [];
-  return new Map(keys.map((k) => [fromUtf8(k.key), Number(k.modRevision)]));
+function revisionsOf(store: KeysInspection | undefined): ReadonlyMap<string, number> {
+  const keys = store?.keys ?? [];
+  return new Map(keys.map((k) => [fromUtf8(k.key), k.modRevision]));
 }

@@ -5,10 +5,8 @@
  */
 
 import { FORCED_FAILURE } from '#etcd/server/member/halt.ts';
-import type { ChangesInspection } from '#etcd/server/contract/inspection.ts';
 import { describeEntry } from '#etcd/server/member/entry-label.ts';
 import { equalBytes } from '#base/bytes.ts';
-import type { Serializable } from '#base/serializable.ts';
 import type { Entry } from '#etcd/raft/log/entry.ts';
 import { checkHistory } from '#analysis/checker/guarantees/all.ts';
 import type { History } from '#analysis/checker/history/operations.ts';
@@ -63,12 +61,12 @@ export class RunChecks {
     this.#liveness = new LivenessMonitor(faults);
     this.#safety = new SafetyChecker(names, {
       cells: (actor, from, to) =>
-        entriesOf(host.inspect(actor, { type: 'entries', from, to })).map((entry) =>
+        (host.inspect(actor, { type: 'entries', from, to }) ?? []).map((entry) =>
           this.#cellOf(entry),
         ),
     });
     this.#replay = new ReplayRecorder(
-      (actor, from, to) => changesOf(host.inspect(actor, { type: 'changes', from, to })),
+      (actor, from, to) => host.inspect(actor, { type: 'changes', from, to }) ?? { changes: [] },
       (revision) => this.#live.reachedAt(revision),
     );
   }
@@ -192,14 +190,6 @@ function isUnexpectedCrash(slot: SimMember): boolean {
   if (ended === 'start' && disk.isCorrupt) return false;
   return isDataDirInitialized(slot);
 }
-
-// An `entries` inspection returns this type.
-const entriesOf = (answer: Serializable): readonly Entry[] =>
-  (answer as unknown as readonly Entry[] | undefined) ?? [];
-
-// A `changes` inspection returns this type.
-const changesOf = (answer: Serializable): ChangesInspection =>
-  (answer as unknown as ChangesInspection | undefined) ?? { changes: [] };
 
 /** FNV-1a. */
 function digestOf(text: string): number {

@@ -3,7 +3,6 @@
  * a replay.
  */
 
-import type { LogInspection } from '#etcd/server/contract/inspection.ts';
 import { LiveChecks } from '#analysis/checker/live/all.ts';
 import type { Property, Violation } from '#analysis/checker/report/violation.ts';
 import { Condition, type ConditionSetup } from '#sim/conditions/condition.ts';
@@ -213,8 +212,6 @@ function committedTerm(sim: Simulator, host: EtcdHost, index: number): number | 
 
 /** Returns the term of a running member's entry at an index, or undefined if its log has none. */
 export function termAt(host: EtcdHost, actor: number, index: number): number | undefined {
-  const log = host.inspect(actor, { type: 'log', from: index, to: index }) as unknown as
-    | LogInspection
-    | undefined; // A `log` inspection returns this type.
+  const log = host.inspect(actor, { type: 'log', from: index, to: index });
   return log?.cells[0]?.term;
 }

@@ -29,8 +29,9 @@ export class ObservationIndex {
   }
 
   all<T extends LogEvent['type']>(type: T): readonly OfType<T>[] {
+    const observations: readonly object[] = this.byType.get(type) ?? [];
     // The index is keyed by this exact type.
-    return (this.byType.get(type) ?? []) as unknown as readonly OfType<T>[];
+    return observations as readonly OfType<T>[];
   }
 
   /** Returns the observations from a member's own log. */

@@ -8,7 +8,13 @@ import { sha256 } from '@noble/hashes/sha2.js';
 
 import { base64, fromBase64 } from '#base/text/base64.ts';
 import { toHex, utf8, type Bytes } from '#base/bytes.ts';
-import { decodePlain, encodePlain, isPlainRecord, type Serializable } from '#base/serializable.ts';
+import {
+  decodePlain,
+  encodePlain,
+  fromSerializable,
+  isPlainRecord,
+  type Serializable,
+} from '#base/serializable.ts';
 
 /** A certificate's subject or issuer. */
 export type DistinguishedName = {
@@ -94,7 +100,7 @@ function contentOf({ data }: PemBlock): Serializable {
 export function decodeCertificateBlock(block: PemBlock): Certificate | undefined {
   const value = contentOf(block);
   return isPlainRecord(value) && typeof value['signedBy'] === 'string'
-    ? (value as unknown as Certificate)
+    ? fromSerializable<Certificate>(value)
     : undefined; // the hash shows that we encoded it
 }
 

@@ -19,7 +19,7 @@ export function rejectOnWorkerExit<T extends object>(
   ended: AbortSignal,
 ): T {
   // Comlink's proxy treats every property as a method.
-  const calls = remote as unknown as Readonly<Record<string, Call>>;
+  const calls = remote as Readonly<Record<string, Call>>;
   // Avoid Promise.race, because `death` would retain every result for as long as it is pending.
   const waiting = new Set<(error: unknown) => void>();
   let isDead = false;

@@ -5,7 +5,7 @@
  */
 
 import { equalBytes } from '#base/bytes.ts';
-import { encodePlain, type Serializable } from '#base/serializable.ts';
+import { encodePlain } from '#base/serializable.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import type { StoredRun } from '#runtime/run/stored-run.ts';
 import type { TimeTravel } from '#runtime/time-travel/time-travel.ts';
@@ -38,11 +38,8 @@ interface Earlier {
 
 const FIRST: RunEntry = { id: 0, given: [], instead: undefined };
 
-// Commands are plain data but lack an index signature.
 const isSame = (a: TimedCommand | undefined, b: TimedCommand | undefined): boolean =>
-  a !== undefined &&
-  b !== undefined &&
-  equalBytes(encodePlain(a as unknown as Serializable), encodePlain(b as unknown as Serializable));
+  a !== undefined && b !== undefined && equalBytes(encodePlain(a), encodePlain(b));
 
 /** Mutable; owned by the session. */
 export class EarlierRuns {

@@ -1,7 +1,6 @@
 /** Checks that a task preserved every acknowledged value that was not deliberately deleted. */
 
 import type { TimedCommand } from '#sim/run/spec.ts';
-import type { KeysInspection } from '#etcd/server/contract/inspection.ts';
 import { fromUtf8, utf8 } from '#base/bytes.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 
@@ -29,8 +28,7 @@ export async function keysOf(run: LiveRun): Promise<KeyRevisions | undefined> {
     (status?.role === 'leader' ? 1e15 : 0) + (status?.revision ?? 0);
   const [newest] = running.sort((a, b) => rank(b) - rank(a));
   if (newest === undefined) return undefined;
-  // A `keys` inspection returns this type.
-  const answer = (await run.ask(newest.actor, ALL)) as unknown as KeysInspection | undefined;
+  const answer = await run.ask(newest.actor, ALL);
   if (answer === undefined) return undefined;
   return new Map(answer.keys.map(({ key, modRevision }) => [fromUtf8(key), Number(modRevision)]));
 }

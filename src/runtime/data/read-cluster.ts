@@ -6,7 +6,7 @@
 import { responseBase, queryMember } from '#runtime/data/query-member.ts';
 import { idToHex } from '#runtime/frame/actor-names.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
-import type { DiskInspection, MembersInspection } from '#etcd/server/contract/inspection.ts';
+import type { MembersInspection } from '#etcd/server/contract/inspection.ts';
 import { nodeId, type NodeId } from '#base/brand.ts';
 import { memberTimeToSimTime, type SimMember } from '#sim/state/sim-member.ts';
 import type { ClusterQueryResult, ClusterQuery, ClusterRow } from '#protocol/data/data.ts';
@@ -19,11 +19,8 @@ export async function readCluster(
 ): Promise<ClusterQueryResult> {
   const asked = await queryMember(run, member, { type: 'members' });
   const { slots } = run.sim.core;
-  // A `members` inspection returns this type, and both sides are the same build.
   const known: MembersInspection =
-    'error' in asked
-      ? { version: '', alarms: [], raised: [], members: [] }
-      : (asked.answer as unknown as MembersInspection);
+    'error' in asked ? { version: '', alarms: [], raised: [], members: [] } : asked.answer;
   const leader = slots
     .filter((s) => s.life === 'up' && s.status?.role === 'leader')
     .sort((a, b) => (b.status?.term ?? 0) - (a.status?.term ?? 0))[0];
@@ -108,9 +105,8 @@ async function nonMemberRow(run: ReadableRun, slot: SimMember): Promise<ClusterR
 async function statusOf(run: ReadableRun, slot: SimMember): Promise<ClusterRow['status']> {
   const { status } = slot;
   if (status === undefined || (slot.life !== 'up' && slot.life !== 'frozen')) return undefined;
-  const answer = await run.ask(slot.actor, { type: 'disk' });
-  if (answer === undefined) return undefined;
-  const disk = answer as unknown as DiskInspection; // A `disk` inspection returns this type.
+  const disk = await run.ask(slot.actor, { type: 'disk' });
+  if (disk === undefined) return undefined;
   return {
     version: slot.config.profile,
     role: status.role,

@@ -3,7 +3,6 @@
 import { responseBase, queryMember } from '#runtime/data/query-member.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import { idToHex } from '#runtime/frame/actor-names.ts';
-import type { KeyChangesInspection, KeysInspection } from '#etcd/server/contract/inspection.ts';
 import { nodeId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import {
@@ -54,8 +53,7 @@ export async function readRange(run: ReadableRun, query: RangeQuery): Promise<Ra
   const limit = Math.min(KEYS_MAX, Math.max(1, query.limit));
   const asked = await queryMember(run, member, { type: 'keys', key, rangeEnd, revision, limit });
   if ('error' in asked) return { ...nothing, ...responseBase(run, member, asked.error) };
-  // A `keys` inspection returns this type, and both sides are the same build.
-  const found = asked.answer as unknown as KeysInspection;
+  const found = asked.answer;
   const at = { revision: found.revision, compactRevision: found.compactRevision };
   // Match what a client sees. The server prefixes store errors with its name.
   if (found.error !== '')
@@ -92,8 +90,7 @@ export async function readChanges(
       changes: [],
       ...responseBase(run, member, asked.error),
     };
-  // A `key-changes` inspection returns this type.
-  const found = asked.answer as unknown as KeyChangesInspection;
+  const found = asked.answer;
   const max =
     rangeEnd.length > 0 && found.changes.length > MANY ? LISTED_BYTES_MAX : VALUE_BYTES_MAX;
   return {

@@ -3,7 +3,6 @@
 import { responseBase, queryMember } from '#runtime/data/query-member.ts';
 import { idToHex } from '#runtime/frame/actor-names.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
-import type { LeasesInspection as MemberAnswer } from '#etcd/server/contract/inspection.ts';
 import { nodeId } from '#base/brand.ts';
 import { memberTimeToSimTime } from '#sim/state/sim-member.ts';
 import { LEASE_KEYS_MAX, type LeasesQueryResult, type LeasesQuery } from '#protocol/data/data.ts';
@@ -22,8 +21,7 @@ export async function readLeases(
       leases: [],
       ...responseBase(run, member, asked.error),
     };
-  // A `leases` inspection returns this type, and both sides are the same build.
-  const { isPrimary, leases } = asked.answer as unknown as MemberAnswer;
+  const { isPrimary, leases } = asked.answer;
   return {
     type: 'leases',
     isPrimary,

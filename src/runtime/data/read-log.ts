@@ -2,7 +2,6 @@
 
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import { EMPTY_DETAIL } from '#runtime/frame/member-detail.ts';
-import type { LogInspection } from '#etcd/server/contract/inspection.ts';
 import type { LogQuery, LogWindow } from '#protocol/controller.ts';
 import type { LogCell } from '#protocol/frame.ts';
 
@@ -21,8 +20,7 @@ export async function readLogWindow(
     run.sim.core.slots.map(async ({ actor, name, status }) => {
       // A stopped member does not respond, so fall back to the cells cached before it stopped.
       const answer = await run.ask(actor, { type: 'log', from, to });
-      // A `log` inspection returns this type (inspection.ts), and both sides are the same build.
-      const asked = answer === undefined ? undefined : (answer as unknown as LogInspection).cells;
+      const asked = answer?.cells;
       const known =
         asked ??
         (run.details.get(actor) ?? EMPTY_DETAIL).cells.filter(

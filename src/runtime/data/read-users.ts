@@ -2,10 +2,6 @@
 
 import { responseBase, queryMember } from '#runtime/data/query-member.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
-import type {
-  AuthInspection as MemberAuth,
-  V2KeysInspection,
-} from '#etcd/server/contract/inspection.ts';
 import type { AuthQueryResult, AuthQuery, V2QueryResult, V2Query } from '#protocol/data/data.ts';
 
 export async function readAuth(run: ReadableRun, { member }: AuthQuery): Promise<AuthQueryResult> {
@@ -19,8 +15,7 @@ export async function readAuth(run: ReadableRun, { member }: AuthQuery): Promise
       roles: [],
       ...responseBase(run, member, asked.error),
     };
-  // An `auth` inspection returns this type, and both sides are the same build.
-  const { enabled, revision, users, roles } = asked.answer as unknown as MemberAuth;
+  const { enabled, revision, users, roles } = asked.answer;
   return { type: 'auth', enabled, revision, users, roles, ...responseBase(run, member) };
 }
 
@@ -35,7 +30,6 @@ export async function readV2(run: ReadableRun, { member }: V2Query): Promise<V2Q
       nodes: [],
       ...responseBase(run, member, asked.error),
     };
-  // A `v2-keys` inspection returns this type.
-  const { enabled, index, more, nodes } = asked.answer as unknown as V2KeysInspection;
+  const { enabled, index, more, nodes } = asked.answer;
   return { type: 'v2', enabled, index, more, nodes, ...responseBase(run, member) };
 }

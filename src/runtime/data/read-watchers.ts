@@ -3,7 +3,6 @@
 import { responseBase } from '#runtime/data/query-member.ts';
 import { terminalOf } from '#runtime/frame/actor-names.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
-import type { WatchersInspection as MemberAnswer } from '#etcd/server/contract/inspection.ts';
 import { actorName } from '#sim/state/sim-state.ts';
 import type { WatcherView, WatchersQueryResult } from '#protocol/data/data.ts';
 
@@ -28,9 +27,7 @@ export async function readWatchers(run: ReadableRun): Promise<WatchersQueryResul
     if (slot.life !== 'up' && slot.life !== 'frozen') continue;
     const answer = await run.ask(slot.actor, { type: 'watchers' });
     if (answer === undefined) continue;
-    // A `watchers` inspection returns this type, and both sides are the same build.
-    const found = answer as unknown as MemberAnswer;
-    for (const watcher of found.watchers.slice(0, WATCHERS_MAX - watchers.length)) {
+    for (const watcher of answer.watchers.slice(0, WATCHERS_MAX - watchers.length)) {
       const { key, rangeEnd, call, watch } = watcher;
       const state = stateOf(watcher.state);
       const revision = slot.status?.revision ?? 0;

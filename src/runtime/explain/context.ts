@@ -3,7 +3,7 @@
  * state at that time.
  */
 
-import { decodePlain } from '#base/serializable.ts';
+import { decodeAs } from '#base/serializable.ts';
 import { nodeId, type NodeId } from '#base/brand.ts';
 import type { SimCommand } from '#terminal/sim-command.ts';
 import type { ActorNames } from '#runtime/frame/actor-names.ts';
@@ -148,9 +148,7 @@ export async function queryRaft(
   context: ExplainContext,
   slot: SimMember,
 ): Promise<RaftInspection | undefined> {
-  const answer = await context.run.ask(slot.actor, { type: 'raft' });
-  // A `raft` inspection returns this type, and both sides are the same build.
-  return answer === undefined ? undefined : (answer as unknown as RaftInspection);
+  return await context.run.ask(slot.actor, { type: 'raft' });
 }
 
 /** A sent message and its delivery or loss. */
@@ -214,5 +212,5 @@ export function deliveryReason(context: ExplainContext, journey: MessageDelivery
 export function commandOf(known: IndexedEvent): SimCommand | undefined {
   if (!isTrace(known, ['command'])) return undefined;
   // The simulator encoded this command.
-  return decodePlain(known.trace.command) as unknown as SimCommand;
+  return decodeAs<SimCommand>(known.trace.command);
 }

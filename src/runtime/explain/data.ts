@@ -1,7 +1,6 @@
 /** Explains a key's value, a lease's remaining time and a watch's state. */
 
 import { fromUtf8, toHex, utf8 } from '#base/bytes.ts';
-import type { KeysInspection, LeasesInspection } from '#etcd/server/contract/inspection.ts';
 import {
   eventReason,
   feedReasons,
@@ -47,8 +46,7 @@ export async function whyKey(context: ExplainContext, key: string): Promise<Expl
     revision: 0,
     limit: 1,
   });
-  // A `keys` inspection returns this type, and both sides are the same build.
-  const found = (answer as unknown as KeysInspection | undefined)?.keys[0];
+  const found = answer?.keys[0];
   const value = found === undefined ? undefined : fromUtf8(found.value);
   const now = stateReason(context, {
     type: 'key-state',
@@ -88,9 +86,7 @@ export async function whyLease(context: ExplainContext, lease: string): Promise<
   const slot = authoritativeMember(context);
   if (slot === undefined) return { question, reasons: [], root: undefined };
   const answer = await context.run.ask(slot.actor, { type: 'leases' });
-  const found = (answer as unknown as LeasesInspection | undefined)?.leases.find(
-    ({ id }) => id.toString(16) === lease.replace(/^0+/, ''),
-  ); // A `leases` inspection returns this type.
+  const found = answer?.leases.find(({ id }) => id.toString(16) === lease.replace(/^0+/, ''));
   if (found === undefined)
     return {
       question,

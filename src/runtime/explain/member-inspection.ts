@@ -5,7 +5,6 @@
 
 import { nodeId } from '#base/brand.ts';
 import { decodePlain, type Serializable } from '#base/serializable.ts';
-import type { DiskInspection } from '#etcd/server/contract/inspection.ts';
 import { LOG_LEVELS } from '#etcd/server/contract/log-lines.ts';
 import { logLine } from '#etcd/raft/text/log-text.ts';
 import {
@@ -34,13 +33,11 @@ export async function inspectMember(
 ): Promise<MemberInspection | undefined> {
   const slot = simMemberNamed(context, name);
   if (slot === undefined) return undefined;
-  const [raft, plain] = await Promise.all([
+  const [raft, disk] = await Promise.all([
     queryRaft(context, slot),
     context.run.ask(slot.actor, { type: 'disk' }),
   ]);
-  if (raft === undefined || plain === undefined) return undefined;
-  // A `disk` inspection returns this type, and both sides are the same build.
-  const disk = plain as unknown as DiskInspection;
+  if (raft === undefined || disk === undefined) return undefined;
   const wal = disk.files.filter((file) => file.name.endsWith('.wal'));
   const nameOrNone = (id: bigint): string | undefined =>
     id === 0n ? undefined : idName(context, id);
@@ -155,6 +152,5 @@ export async function memberMetrics(context: ExplainContext, member: string): Pr
   const slot = simMemberNamed(context, member);
   const answer =
     slot === undefined ? undefined : await context.run.ask(slot.actor, { type: 'metrics' });
-  // A `metrics` inspection returns this type, and both sides are the same build.
-  return (answer as unknown as { readonly text: string } | undefined)?.text ?? '';
+  return answer?.text ?? '';
 }

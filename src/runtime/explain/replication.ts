@@ -4,7 +4,7 @@
  */
 
 import { nodeId } from '#base/brand.ts';
-import type { LogInspection, RaftInspection } from '#etcd/server/contract/inspection.ts';
+import type { RaftInspection } from '#etcd/server/contract/inspection.ts';
 import { memberTimeToSimTime, type SimMember } from '#sim/state/sim-member.ts';
 import {
   isRaft,
@@ -88,9 +88,7 @@ async function termAt(
   slot: SimMember,
   index: number,
 ): Promise<number | undefined> {
-  const answer = await context.run.ask(slot.actor, { type: 'log', from: index, to: index });
-  // A `log` inspection returns this type, and both sides are the same build.
-  const log = answer as unknown as LogInspection | undefined;
+  const log = await context.run.ask(slot.actor, { type: 'log', from: index, to: index });
   const cells = log?.cells ?? context.run.details.get(slot.actor)?.cells ?? [];
   return cells.find((cell) => cell.index === index)?.term ?? appliedTerm(context, slot, index);
 }

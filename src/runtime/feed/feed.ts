@@ -13,7 +13,7 @@ import { externalRequestLabel } from '#sim/external-clients/labels.ts';
 import { memberOfEvent, type ActorNames } from '#runtime/frame/actor-names.ts';
 import { traceFeedEvent, type EventMemory } from '#runtime/feed/sim-feed-events.ts';
 import { newRaftMemory, raftFeedEvent, type RaftMemory } from '#runtime/feed/raft-feed-events.ts';
-import { decodePlain } from '#base/serializable.ts';
+import { decodeAs, decodePlain } from '#base/serializable.ts';
 import { decodeEvent } from '#etcd/raft/codec/event-codec.ts';
 import type { RaftEvent } from '#etcd/raft/event.ts';
 import {
@@ -319,8 +319,7 @@ export class FeedBuilder {
  */
 function ownLabel(event: TraceEvent): string | undefined {
   // Encoded by the simulator.
-  if (event.type === 'command')
-    return externalRequestLabel(decodePlain(event.command) as unknown as SimCommand);
+  if (event.type === 'command') return externalRequestLabel(decodeAs<SimCommand>(event.command));
   if (event.type !== 'process-started') return undefined;
   const argv = decodePlain(event.argv);
   return Array.isArray(argv) ? activityOf(argv.map(String)) : undefined;

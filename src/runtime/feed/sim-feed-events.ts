@@ -1,12 +1,12 @@
 /**
- * Converts simulator and member trace events into feed events. See raft-feed-events.ts for Raft core
- * events.
+ * Converts simulator and member trace events into feed events. See raft-feed-events.ts for Raft
+ * core events.
  */
 
 import { eventActor, nodeId, type EventId } from '#base/brand.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import { INNER_CLIENT } from '#etcd/server/state/outbox.ts';
-import { decodePlain } from '#base/serializable.ts';
+import { decodeAs } from '#base/serializable.ts';
 import { formatSimCommand } from '#terminal/sim-command-line.ts';
 import type { ActorNames } from '#runtime/frame/actor-names.ts';
 import type { SimCommand } from '#terminal/sim-command.ts';
@@ -79,7 +79,7 @@ function simFeedEvent(
   switch (event.type) {
     case 'command': {
       // Encoded by the simulator.
-      const line = formatSimCommand(decodePlain(event.command) as unknown as SimCommand);
+      const line = formatSimCommand(decodeAs<SimCommand>(event.command));
       return line === undefined ? undefined : { fact: { type: 'command', line } };
     }
     case 'member-started':

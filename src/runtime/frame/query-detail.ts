@@ -27,8 +27,7 @@ export async function queryMemberDetail(
     run.ask(actor, { type: 'raft' }),
   ]);
   if (log === undefined || raft === undefined) return undefined;
-  // The member returns these types (see inspection.ts), and both sides come from the same build.
-  return detailOf(log as unknown as LogInspection, raft as unknown as RaftInspection, actorNames);
+  return detailOf(log, raft, actorNames);
 }
 
 function detailOf(log: LogInspection, raft: RaftInspection, actorNames: ActorNames): MemberDetail {

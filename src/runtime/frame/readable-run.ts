@@ -3,10 +3,10 @@
  * storage.
  */
 
+import type { InspectResult } from '#etcd/server/contract/inspection.ts';
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import type { ActorNames } from '#runtime/frame/actor-names.ts';
 import type { MemberDetail } from '#runtime/frame/member-detail.ts';
-import type { Serializable } from '#base/serializable.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
@@ -24,5 +24,5 @@ export interface ReadableRun {
     folderOf(terminal: string): string;
   };
   /** Sends a read-only query to a member. */
-  ask(actor: number, question: InspectQuery): Promise<Serializable>;
+  ask<Query extends InspectQuery>(actor: number, question: Query): Promise<InspectResult<Query>>;
 }

@@ -4,6 +4,7 @@
  * interleaves with the two halves of a step.
  */
 
+import type { InspectResult } from '#etcd/server/contract/inspection.ts';
 import { actorNamesOf } from '#runtime/frame/build.ts';
 import type { ActorNames } from '#runtime/frame/actor-names.ts';
 import { FeedBuilder } from '#runtime/feed/feed.ts';
@@ -28,7 +29,7 @@ import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import type { BreakAction } from '#terminal/sim-command.ts';
 import { simTime, type SimTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
-import type { Serializable } from '#base/serializable.ts';
+import { asSerializable, type Serializable } from '#base/serializable.ts';
 import type { Checkpoint } from '#sim/simulator/checkpoint.ts';
 import type { BreakCommandResult } from '#sim/conditions/waits.ts';
 import type { MemberResult } from '#sim/state/member-host.ts';
@@ -357,7 +358,7 @@ export class LiveRun {
   }
 
   /** Queries a member. Resolves to undefined if it is not running. */
-  ask(actor: number, question: InspectQuery): Promise<Serializable> {
+  ask<Query extends InspectQuery>(actor: number, question: Query): Promise<InspectResult<Query>> {
     return this.host.inspect(actor, question);
   }
 
@@ -366,16 +367,12 @@ export class LiveRun {
     const members = await Promise.all(
       this.sim.core.slots.map((slot) => this.host.checkpoint(slot.actor)),
     );
-    // Plain data, but interfaces have no index signature.
-    const tape = this.tape.save() as unknown as Serializable;
-    // Plain data, but interfaces have no index signature.
-    const feed = this.#recent.slice(-RECENT_MAX) as unknown as Serializable;
+    const tape = asSerializable(this.tape.save());
+    const feed = asSerializable(this.#recent.slice(-RECENT_MAX));
     const silent = this.sim.core.slots
       .filter((slot) => slot.life !== 'up' && slot.life !== 'frozen')
       .map((slot) => slot.actor);
-    const details = [...this.details].filter(([actor]) =>
-      silent.includes(actor),
-    ) as unknown as Serializable; // Plain data, but interfaces have no index signature.
+    const details = asSerializable([...this.details].filter(([actor]) => silent.includes(actor)));
     return {
       checkpoint: { world: this.sim.save(), members },
       view: { feedSeq: this.feed.seq, tape, feed, details, ...this.safety.save() },

@@ -11,7 +11,7 @@ import type { Violation } from '#analysis/checker/report/violation.ts';
 import type { StoredRun, EngineHandover } from '#runtime/run/stored-run.ts';
 import type { TimelineState } from '#runtime/feed/timeline.ts';
 import type { ProgramRegistry } from '#terminal/program.ts';
-import type { Serializable } from '#base/serializable.ts';
+import { fromSerializable, type Serializable } from '#base/serializable.ts';
 import { restoreCheckpoint, takeCheckpoint } from '#sim/simulator/checkpoint.ts';
 import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
 import { InProcessHost, type MemberKind, type MemberMachine } from '#sim/hosts/in-process-host.ts';
@@ -148,7 +148,7 @@ export function parseCheckpointView(
   const details: ResumedRunState['details'] = Array.isArray(parts.details) ? parts.details : [];
   return {
     feedSeq,
-    tape: tape as unknown as TimelineState,
+    tape: fromSerializable<TimelineState>(tape),
     feed,
     details,
     safety: parts.safety,

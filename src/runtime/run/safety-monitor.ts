@@ -10,8 +10,9 @@
 import type { Bytes } from '#base/bytes.ts';
 import {
   asSerializable,
-  decodePlain,
+  decodeAs,
   encodePlain,
+  fromSerializable,
   isPlainRecord,
   type Serializable,
 } from '#base/serializable.ts';
@@ -86,8 +87,8 @@ interface State {
 /** A request to read the tail of a member's log. */
 export interface LogRead {
   readonly actor: number;
-  readonly question: InspectQuery;
-  readonly check: (answer: Serializable) => void;
+  readonly question: Extract<InspectQuery, { type: 'log' }>;
+  readonly check: (log: LogInspection | undefined) => void;
 }
 
 /** Mutable. One per run. */
@@ -126,7 +127,7 @@ export class SafetyMonitor {
     this.#logs = new LogCells(this.#checks.board);
     if (memory === undefined) return;
     // Written by `save` and protected by a CRC.
-    const state = decodePlain(memory.state) as unknown as State;
+    const state = decodeAs<State>(memory.state);
     this.#checks.load(state.checks, memory.blocks);
     this.#logs.load(state.logs, memory.blocks);
     for (const [actor, end] of state.logEnds) this.#logEnds.set(actor, end);
@@ -148,7 +149,7 @@ export class SafetyMonitor {
     };
     const memory: Memory = {
       form: MEMORY_VERSION,
-      state: encodePlain(asSerializable(state)),
+      state: encodePlain(state),
       blocks,
       operations: this.operations.save(),
     };
@@ -209,8 +210,7 @@ export class SafetyMonitor {
         lastIndex - CELLS_MAX + 1,
         hasOnlyGrown ? known.lastIndex : 0,
       );
-      const check = (answer: Serializable): void => {
-        const log = answer as unknown as LogInspection | undefined; // The result type of a `log` query.
+      const check = (log: LogInspection | undefined): void => {
         if (log !== undefined) this.checkLogTail(at, name, cluster?.id ?? '', log.cells);
       };
       return [{ actor, question: { type: 'log', from, to: lastIndex }, check }];
@@ -233,6 +233,6 @@ const NO_READS: readonly LogRead[] = [];
 
 function memoryOf(saved: Serializable): Memory | undefined {
   return isPlainRecord(saved) && saved['form'] === MEMORY_VERSION
-    ? (saved as unknown as Memory)
+    ? fromSerializable<Memory>(saved)
     : undefined; // Written by `save` and protected by a CRC.
 }

@@ -14,7 +14,7 @@
 
 import { EMPTY_BYTES, fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
 import { DecodeError, Reader, Writer } from '#base/codec.ts';
-import { asSerializable, decodePlain, encodePlain } from '#base/serializable.ts';
+import { asSerializable, decodeAs, decodePlain, encodePlain } from '#base/serializable.ts';
 import { branchesFrom, type BranchState } from '#runtime/run/branches.ts';
 import type { RecordStorage } from '#runtime/workers/environment.ts';
 import { sealCheckpoint, unsealCheckpoint } from '#runtime/run/checksummed.ts';
@@ -123,11 +123,11 @@ export class RunStore {
   }
 
   present(present: StoredPosition): void {
-    this.#changes.set('present', encodePlain(asSerializable(present)));
+    this.#changes.set('present', encodePlain(present));
   }
 
   branches(state: BranchState): void {
-    this.#changes.set('branches', encodePlain(asSerializable(state)));
+    this.#changes.set('branches', encodePlain(state));
   }
 
   /** Stores a checkpoint at the paused position. It is dropped when the commands branch. */
@@ -225,7 +225,7 @@ function readRecords(records: ReadonlyMap<string, Bytes>): StoredRun {
   const checkpoint = checkpointOf('checkpoint') ?? takeOver?.from ?? origin;
   return {
     spec,
-    present: decodePlain(read('present')) as unknown as StoredPosition, // Written by RunStore.present.
+    present: decodeAs<StoredPosition>(read('present')), // Written by RunStore.present.
     checkpoint,
     newest: stood !== undefined && stood.at > (checkpoint?.at ?? -1) ? stood : checkpoint,
     origin,

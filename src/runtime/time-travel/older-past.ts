@@ -15,7 +15,7 @@ import {
 } from '#runtime/time-travel/replay/replica.ts';
 import type { StoredCheckpoint } from '#runtime/run/stored-run.ts';
 import { equalBytes, type Bytes } from '#base/bytes.ts';
-import { encodePlain, type Serializable } from '#base/serializable.ts';
+import { encodePlain } from '#base/serializable.ts';
 import type { RunSpec, TimedCommand } from '#sim/run/spec.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 
@@ -115,8 +115,7 @@ export function sharesOlderPast(
   { head, commands }: Branch,
   { spec, from: { at } }: Pick<OlderSetup, 'spec' | 'from'>,
 ): boolean {
-  // Commands are plain data.
   const until = (all: readonly TimedCommand[]): Bytes =>
-    encodePlain(all.filter((each) => each.at <= at) as unknown as Serializable);
+    encodePlain(all.filter((each) => each.at <= at));
   return head >= at && equalBytes(until(commands), until(spec.commands));
 }

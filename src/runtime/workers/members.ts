@@ -6,10 +6,11 @@
  * If a worker crashes, its member is restored from the last checkpoint and its inputs are replayed.
  */
 
+import type { InspectResult } from '#etcd/server/contract/inspection.ts';
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import { assert, assertDefined } from '#base/assert.ts';
 import type { Bytes } from '#base/bytes.ts';
-import type { Serializable } from '#base/serializable.ts';
+import { fromSerializable } from '#base/serializable.ts';
 import {
   NodeClient,
   NodeError,
@@ -121,10 +122,15 @@ export class WorkerMemberHost implements MemberHost {
     return { actor: work.actor, outputs: reply.outputs };
   }
 
-  async inspect(actor: number, question: InspectQuery): Promise<Serializable> {
+  async inspect<Query extends InspectQuery>(
+    actor: number,
+    question: Query,
+  ): Promise<InspectResult<Query>> {
     const place = this.#place(actor);
     const reply = await this.#ask(place, { type: 'inspect', question }, 'answer');
-    return reply === undefined ? place.here.inspect(actor, question) : reply.answer;
+    return reply === undefined
+      ? place.here.inspect(actor, question)
+      : fromSerializable<InspectResult<Query>>(reply.answer);
   }
 
   async checkpoint(actor: number): Promise<MemberCheckpoint> {

@@ -8,7 +8,13 @@ import { unreachable } from '#base/assert.ts';
 import { eventIdFromNumber, simTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { DecodeError, Reader, Writer } from '#base/codec.ts';
-import { asSerializable, decodePlain, encodePlain, type Serializable } from '#base/serializable.ts';
+import {
+  asSerializable,
+  decodeAs,
+  decodePlain,
+  encodePlain,
+  type Serializable,
+} from '#base/serializable.ts';
 import type {
   InspectQuery,
   MemberConfig,
@@ -61,8 +67,6 @@ export type NodeReply =
 const REQUEST = { perform: 0, inspect: 1, checkpoint: 2, restore: 3 } as const;
 const REPLY = { done: 0, performed: 1, answer: 2, checkpoint: 3, failed: 4 } as const;
 
-// `InspectQuery` and `MemberConfig` are plain data, but interfaces have no index signature.
-
 const writePlain = (w: Writer, value: Serializable): Writer => w.bytes(encodePlain(value));
 const readPlain = (r: Reader): Serializable => decodePlain(r.bytes());
 
@@ -99,12 +103,12 @@ function readInfo(r: Reader): StartInfo {
     ...(wallOffset === 0 ? {} : { wallOffset }),
     cause: eventIdFromNumber(r.varint()),
     // Written by `writeInfo` in the same build.
-    remote: readPlain(r) as unknown as StartInfo['remote'],
+    remote: decodeAs<StartInfo['remote']>(r.bytes()),
   };
 }
 
 // Written by `writeOp` in the same build.
-const readConfig = (r: Reader): MemberConfig => readPlain(r) as unknown as MemberConfig;
+const readConfig = (r: Reader): MemberConfig => decodeAs<MemberConfig>(r.bytes());
 
 function writeOp(w: Writer, op: MemberOp): void {
   switch (op.type) {
@@ -142,7 +146,7 @@ function readOp(r: Reader): MemberOp {
       files: Array.from({ length: r.varint() }, () => ({ name: r.text(), bytes: r.bytes() })),
     };
   // Written by `writeOp` in the same build.
-  if (tag === 4) return { type: 'disk', damage: readPlain(r) as unknown as DiskDamage };
+  if (tag === 4) return { type: 'disk', damage: decodeAs<DiskDamage>(r.bytes()) };
   throw new DecodeError(`unknown member operation ${tag}`);
 }
 
@@ -253,7 +257,7 @@ function readRequest(r: Reader): NodeRequest {
       return { type: 'perform', ops: readOps(r) };
     case REQUEST.inspect:
       // Written by `encodeRequest` in the same build.
-      return { type: 'inspect', question: readPlain(r) as unknown as InspectQuery };
+      return { type: 'inspect', question: decodeAs<InspectQuery>(r.bytes()) };
     case REQUEST.checkpoint:
       return { type: 'checkpoint' };
     case REQUEST.restore:

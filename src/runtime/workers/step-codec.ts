@@ -26,7 +26,7 @@ import type {
 } from '#etcd/server/contract/step.ts';
 import { parseCrashPoint } from '#etcd/server/contract/crash-points.ts';
 import type { LogLineName } from '#etcd/server/contract/log-lines.ts';
-import { decodePlain, encodePlain, type Serializable } from '#base/serializable.ts';
+import { decodeAs, decodePlain, encodePlain, type Serializable } from '#base/serializable.ts';
 import { TextReader, TextWriter } from '#runtime/workers/text-table.ts';
 
 const ITEM = {
@@ -390,8 +390,7 @@ export function writeStepOutput(w: Writer, out: StepOutput): void {
   w.bytes(out.trace).varint(out.nextEvent);
   writeStatus(w, out.status);
   w.bool(out.cluster !== undefined);
-  // Plain data, but it has no index signature.
-  if (out.cluster !== undefined) w.bytes(encodePlain(out.cluster as unknown as Serializable));
+  if (out.cluster !== undefined) w.bytes(encodePlain(out.cluster));
   writeHalt(w, out.halt);
 }
 
@@ -414,7 +413,7 @@ export function readStepOutput(r: Reader): StepOutput {
   const nextEvent = r.varint();
   const status = readStatus(r);
   // Written by `writeStepOutput` in the same build.
-  const cluster = r.bool() ? (decodePlain(r.bytes()) as unknown as RemoteCluster) : undefined;
+  const cluster = r.bool() ? decodeAs<RemoteCluster>(r.bytes()) : undefined;
   const halt = readHalt(r);
   return {
     wakeAt: wake === 0 ? undefined : simTime(wake - 1),

@@ -4,7 +4,12 @@
  * directly through the simulator's listener (`clients.ts`).
  */
 
-import type { Program, ProgramEffect, ProgramStep } from '#terminal/program.ts';
+import {
+  defineProgram,
+  type Program,
+  type ProgramEffect,
+  type ProgramStep,
+} from '#terminal/program.ts';
 import { fromUtf8, utf8 } from '#base/bytes.ts';
 import { readExternalInput, type ExternalInput } from '#sim/external-clients/input.ts';
 
@@ -48,18 +53,17 @@ function effectsOf(endpoint: string, input: ExternalInput): readonly ProgramEffe
   }
 }
 
-const exit = (state: State, code: number): ProgramStep => ({
+const exit = (state: State, code: number): ProgramStep<State> => ({
   state: { ...state },
   effects: [{ type: 'exit', code }],
 });
 
-export const externalProgram: Program = {
+export const externalProgram: Program = defineProgram<State>({
   start: ({ argv }) => ({ state: { endpoint: argv[1] ?? '', begun: '' }, effects: [] }),
-  step: (plain, event) => {
-    const state = plain as unknown as State; // Produced by `start` and `step`.
+  step: (state, event) => {
     if (event.type === 'stdin-end') return exit(state, 0);
     if (event.type === 'signal') return exit(state, 130);
-    if (event.type !== 'stdin') return { state: plain, effects: [] };
+    if (event.type !== 'stdin') return { state, effects: [] };
     const data = fromUtf8(event.data);
     // A long line arrives in many pieces. Scan each piece only once.
     if (!data.includes('\n'))
@@ -79,4 +83,4 @@ export const externalProgram: Program = {
     });
     return { state: { endpoint: state.endpoint, begun }, effects };
   },
-};
+});

@@ -1,5 +1,6 @@
 /** Runs members synchronously in this thread, for tests, chaos runs, headless runs and seeks. */
 
+import type { InspectResult } from '#etcd/server/contract/inspection.ts';
 import type {
   InspectQuery,
   MemberConfig,
@@ -9,7 +10,7 @@ import type {
 } from '#etcd/server/contract/step.ts';
 import { assert, assertDefined } from '#base/assert.ts';
 import type { Bytes } from '#base/bytes.ts';
-import type { Serializable } from '#base/serializable.ts';
+import { fromSerializable, type Serializable } from '#base/serializable.ts';
 import type { DiskDamage } from '#etcd/wal/disk-faults.ts';
 import type {
   DiskOnExit,
@@ -144,7 +145,11 @@ export class InProcessHost<Machine extends MemberMachine, Disk> implements SyncN
     this.#kind.damage(this.#hosted(actor).disk, damage);
   }
 
-  inspect(actor: number, question: InspectQuery): Serializable {
+  inspect<Query extends InspectQuery>(actor: number, question: Query): InspectResult<Query> {
+    return fromSerializable(this.#inspect(actor, question));
+  }
+
+  #inspect(actor: number, question: InspectQuery): Serializable {
     const hosted = this.#byActor.get(actor);
     if (question.type === 'files')
       return hosted && this.#kind.readFiles?.(hosted.disk, question.folder, question.name);

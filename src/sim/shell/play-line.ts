@@ -1,5 +1,6 @@
 /** Runs a `play` command, which acts on the simulator or waits for it. */
 
+import { fromSerializable } from '#base/serializable.ts';
 import { parsePlay, PLAY_HELP } from '#terminal/play/play-command.ts';
 import type { PlayContext } from '#terminal/play/play-nodes.ts';
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
@@ -239,7 +240,7 @@ function* runUntil(
 function* breakpoints(action: BreakAction, place: PlayEnvironment): Task<number, JobWait> {
   const answer = yield wait({ type: 'break', action });
   // The driver always resolves a `break` wait with this type.
-  const { text, failed } = answer as unknown as BreakCommandResult;
+  const { text, failed } = fromSerializable<BreakCommandResult>(answer);
   yield* place.say(failed, failed ? `play: ${text}\n` : text);
   return failed ? FAILED : 0;
 }

@@ -6,7 +6,7 @@ import { assert } from '#base/assert.ts';
 import type { NodeId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { DecodeError } from '#base/codec.ts';
-import { decodePlain, encodePlain, type Serializable } from '#base/serializable.ts';
+import { decodeAs, encodePlain } from '#base/serializable.ts';
 import { TraceWriter } from '#etcd/trace/event.ts';
 import type { EventQueue } from '#sim/state/event-queue.ts';
 import { restoreClient, saveClient, type ClientState } from '#sim/state/client.ts';
@@ -62,8 +62,7 @@ export function saveSim(core: SimState, position: SimPosition): Bytes {
     files: core.files.save(),
     trace: core.trace.save(),
   };
-  // All parts are plain data, but interfaces have no index signature.
-  return encodePlain(state as unknown as Serializable);
+  return encodePlain(state);
 }
 
 /**
@@ -72,7 +71,7 @@ export function saveSim(core: SimState, position: SimPosition): Bytes {
  */
 export function loadSim(core: SimState, bytes: Bytes): SimPosition {
   // Validated below, as far as corruption can be detected.
-  const plain = decodePlain(bytes) as unknown as Partial<SavedSimState>;
+  const plain = decodeAs<Partial<SavedSimState>>(bytes);
   if (typeof plain !== 'object' || plain.format !== FORMAT)
     throw new DecodeError('not a saved world of this format');
   const state = plain as SavedSimState; // The format number shows that `saveSim` wrote it.

@@ -17,7 +17,7 @@ import type { StepOutput } from '#etcd/server/contract/step.ts';
 import { assert } from '#base/assert.ts';
 import { NO_EVENT, NO_NODE, simTime, type SimTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { encodePlain, type Serializable } from '#base/serializable.ts';
+import { encodePlain } from '#base/serializable.ts';
 import { applyCommand, checkCommand } from '#sim/simulator/apply-command.ts';
 import { deliver } from '#sim/clients/delivery.ts';
 import { haltMember, startMember } from '#sim/faults/processes.ts';
@@ -134,12 +134,10 @@ export class Simulator {
     const { engine, seed, options } = setup.spec;
     const core = createCore(seed, options, setup.programs);
     const sim = new Simulator(setup, core);
-    // `RunOptions` is plain data without an index signature.
-    const plain = options as unknown as Serializable;
     const started = core.events.emit('run-started', simTime(0), NO_EVENT, {
       engine,
       seed,
-      options: encodePlain(plain),
+      options: encodePlain(options),
     });
     for (const slot of core.slots) startMember(core, slot, started);
     return sim;
@@ -369,8 +367,7 @@ export class Simulator {
     ) {
       this.#applied++;
       const { command } = next;
-      // `SimCommand` is plain data without an index signature.
-      const bytes = encodePlain(command as unknown as Serializable);
+      const bytes = encodePlain(command);
       this.#appliedBytes += bytes.length;
       const event = core.events.emit('command', nowOf(core), NO_EVENT, { command: bytes });
       const refusal = checkCommand(core, command);

@@ -5,6 +5,7 @@
  * kinds must pass the same contract suite (hosts/contract.ts).
  */
 
+import type { InspectResult } from '#etcd/server/contract/inspection.ts';
 import type {
   InspectQuery,
   MemberConfig,
@@ -13,7 +14,6 @@ import type {
   StepOutput,
 } from '#etcd/server/contract/step.ts';
 import type { Bytes } from '#base/bytes.ts';
-import type { Serializable } from '#base/serializable.ts';
 import type { DiskDamage } from '#etcd/wal/disk-faults.ts';
 
 /**
@@ -95,7 +95,7 @@ export interface SyncNodeHost {
    * Runs a read-only query. Returns undefined for a stopped member, except for a database query
    * whose result is available.
    */
-  inspect(actor: number, question: InspectQuery): Serializable;
+  inspect<Query extends InspectQuery>(actor: number, question: Query): InspectResult<Query>;
   /** Captures the member's state for restoring in this or another host. */
   checkpoint(actor: number): MemberCheckpoint;
   /** Restores a member and its disk from a checkpoint. Without `state`, restores only the disk. */
@@ -111,7 +111,10 @@ export interface SyncNodeHost {
 export interface MemberHost {
   /** Performs one member's work for one step, in a single message. */
   perform(work: MemberWork): Promise<MemberResult>;
-  inspect(actor: number, question: InspectQuery): Promise<Serializable>;
+  inspect<Query extends InspectQuery>(
+    actor: number,
+    question: Query,
+  ): Promise<InspectResult<Query>>;
   checkpoint(actor: number): Promise<MemberCheckpoint>;
   restore(checkpoint: MemberCheckpoint, how: RestoreInfo): Promise<void>;
   dispose(): Promise<void>;

@@ -17,7 +17,7 @@ import { HOME, resolvePath } from '#terminal/file-request.ts';
 import type { LatencyRange } from '#terminal/sim-command.ts';
 import { simTime, type SimTime } from '#base/brand.ts';
 import { equalBytes, type Bytes } from '#base/bytes.ts';
-import { encodePlain, type Serializable } from '#base/serializable.ts';
+import { encodePlain } from '#base/serializable.ts';
 import { createPrng, restorePrng, type Prng } from '#base/prng.ts';
 import type { SimEvent } from '#sim/state/event-queue.ts';
 import type { DiskOnExit, MemberOp } from '#sim/state/member-host.ts';
@@ -290,8 +290,7 @@ export function memberTimeToSimTime(slot: { readonly clock: MemberClock }, time:
   return rate === 1 ? since + (time - base) : since + Math.ceil((time - base) / rate);
 }
 
-// Plain data, but interfaces have no index signature.
-const plainConfig = (config: MemberConfig): Bytes => encodePlain(config as unknown as Serializable);
+const plainConfig = (config: MemberConfig): Bytes => encodePlain(config);
 
 export type SimMemberState = Omit<SimMember, 'random' | 'ops' | 'inbox'> & {
   readonly random: readonly [number, number, number, number];

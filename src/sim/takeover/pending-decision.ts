@@ -4,7 +4,6 @@
  */
 
 import type { ProgramRegistry } from '#terminal/program.ts';
-import type { RaftInspection } from '#etcd/server/contract/inspection.ts';
 import { openEnvelope } from '#etcd/server/contract/envelope.ts';
 import type { InboxItem, MemberStatus, StepInput } from '#etcd/server/contract/step.ts';
 import type { ManualAction, ManualPromptKind } from '#base/manual-action.ts';
@@ -175,9 +174,8 @@ class MemberCopy {
 
   /** Processes a message and returns the decision it required, if any. */
   ask(item: InboxItem, message: Message): Omit<PendingDecision, 'event' | 'at'> | undefined {
-    // A `raft` query returns this type.
-    const raft = this.#host.inspect(this.#actor, { type: 'raft' }) as unknown as RaftInspection;
-    const standing = this.#status && { status: this.#status, raft };
+    const raft = this.#host.inspect(this.#actor, { type: 'raft' });
+    const standing = this.#status && raft && { status: this.#status, raft };
     const events = this.take(item);
     const kind = standing && decisionKindOf(message, standing);
     const own = kind && deriveDefaultAction(kind, message, standing, events);

@@ -17,7 +17,7 @@ import type {
 } from '#etcd/server/contract/step.ts';
 import { NO_NODE, nodeId, simTime, type SimTime } from '#base/brand.ts';
 import { fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
-import { decodePlain, encodePlain, type Serializable } from '#base/serializable.ts';
+import { decodeAs, encodePlain, type Serializable } from '#base/serializable.ts';
 import { TraceWriter } from '#etcd/trace/event.ts';
 import type { MemberKind, MemberMachine } from '#sim/hosts/in-process-host.ts';
 
@@ -164,7 +164,7 @@ export class ToyMember implements MemberMachine {
 export const TOY_KIND: MemberKind<ToyMember, ToyDisk> = {
   newDisk: () => ({ counts: [], flushed: 0 }),
   saveDisk: (disk) => encodePlain({ counts: disk.counts, flushed: disk.flushed }),
-  restoreDisk: (bytes) => decodePlain(bytes) as unknown as ToyDisk, // Written by `saveDisk`.
+  restoreDisk: (bytes) => decodeAs<ToyDisk>(bytes), // Written by `saveDisk`.
   losePower: (disk) => {
     disk.counts.length = disk.flushed;
   },
@@ -189,5 +189,5 @@ export const TOY_KIND: MemberKind<ToyMember, ToyDisk> = {
   },
   // Written by `save`.
   restore: (config, info, disk, state) =>
-    new ToyMember(config, info.actor, disk, decodePlain(state) as unknown as ToyState),
+    new ToyMember(config, info.actor, disk, decodeAs<ToyState>(state)),
 };

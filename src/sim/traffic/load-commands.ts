@@ -1,5 +1,6 @@
 /** Translates `play traffic` into recorded simulator commands: process starts and signals. */
 
+import { fromSerializable } from '#base/serializable.ts';
 import { endpointOf } from '#base/text/member-urls.ts';
 import { LOAD_CLIENT, LOAD_PROGRAM, loadArgv, type LoadSettings } from '#terminal/load-settings.ts';
 import type { SimCommand } from '#terminal/sim-command.ts';
@@ -17,8 +18,8 @@ export function loadProcesses(core: SimState): readonly Process[] {
 }
 
 /** Returns a load process's state, which holds its measurements. */
-// The load program's state has this type.
-export const loadStateOf = (process: Process): LoadState => process.state as unknown as LoadState;
+export const loadStateOf = (process: Process): LoadState =>
+  fromSerializable<LoadState>(process.state);
 
 /**
  * Returns the commands that apply `load`, in order.

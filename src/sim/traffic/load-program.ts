@@ -24,15 +24,15 @@ import {
   type LoadKind,
   type LoadMix,
 } from '#terminal/load-settings.ts';
-import type {
-  CallEvent,
-  Program,
-  ProgramEffect,
-  ProgramStart,
-  ProgramStep,
+import {
+  defineProgram,
+  type CallEvent,
+  type Program,
+  type ProgramEffect,
+  type ProgramStart,
+  type ProgramStep,
 } from '#terminal/program.ts';
 import { EMPTY_BYTES, utf8, type Bytes } from '#base/bytes.ts';
-import { asSerializable } from '#base/serializable.ts';
 import { createPrng, restorePrng, type Prng } from '#base/prng.ts';
 import {
   recordOutcome,
@@ -185,7 +185,7 @@ function request(
  * Sends a request and schedules the next one with up to half an interval of jitter, so that clients
  * don't synchronize.
  */
-function send(state: LoadState, now: number): ProgramStep {
+function send(state: LoadState, now: number): ProgramStep<LoadState> {
   const random = restorePrng(state.random);
   const { settings } = state;
   const due: ProgramEffect = {
@@ -199,11 +199,11 @@ function send(state: LoadState, now: number): ProgramStep {
   if (state.underWay.length >= IN_FLIGHT_MAX) {
     const stats = advanceBucket(state.stats, now);
     return {
-      state: asSerializable({
+      state: {
         ...state,
         random: random.save(),
         stats: { ...stats, skipped: stats.skipped + 1 },
-      }),
+      },
       effects: [due],
     };
   }
@@ -213,13 +213,13 @@ function send(state: LoadState, now: number): ProgramStep {
   const endpoint = settings.endpoints[state.endpoint % settings.endpoints.length] ?? '';
   const calls = [...state.underWay, { call, kind, since: now }];
   return {
-    state: asSerializable({
+    state: {
       ...state,
       random: random.save(),
       next: call + 1,
       underWay: calls,
       stats: recordInFlight(state.stats, calls.length, now),
-    }),
+    },
     effects: [
       { type: 'open', call, endpoint, method, body, token: '' },
       { type: 'timer', timer: TIMEOUTS_FROM + call, afterMicros: TIMEOUT_MICROS },
@@ -238,16 +238,16 @@ function finish(
   outcome: LoadRequestStatus,
   now: number,
   isMoving: boolean,
-): ProgramStep {
+): ProgramStep<LoadState> {
   const effects: ProgramEffect[] = [{ type: 'cancel-timer', timer: TIMEOUTS_FROM + call.call }];
   if (call.kind === 'watch' && outcome === 'ok') effects.push({ type: 'cancel', call: call.call });
   return {
-    state: asSerializable({
+    state: {
       ...state,
       endpoint: state.endpoint + (isMoving ? 1 : 0),
       underWay: state.underWay.filter((one) => one !== call),
       stats: recordOutcome(state.stats, call.kind, outcome, now - call.since, now),
-    }),
+    },
     effects,
   };
 }
@@ -262,12 +262,10 @@ function onCall(
   call: InFlightRequest,
   event: CallEvent,
   now: number,
-): ProgramStep {
+): ProgramStep<LoadState> {
   switch (event.type) {
     case 'message':
-      return call.kind === 'watch'
-        ? finish(state, call, 'ok', now, false)
-        : { state: asSerializable(state), effects: [] };
+      return call.kind === 'watch' ? finish(state, call, 'ok', now, false) : { state, effects: [] };
     case 'end':
       if (event.code === 0) return finish(state, call, 'ok', now, false);
       // After Unavailable, the proposal may still be in the log.
@@ -284,30 +282,26 @@ function onCall(
       return finish(state, call, statusOfLostResponse(call.kind), now, true);
     case 'http-head':
     case 'http-body':
-      return { state: asSerializable(state), effects: [] };
+      return { state, effects: [] };
   }
 }
 
-export const loadProgram: Program = {
+export const loadProgram: Program = defineProgram<LoadState>({
   start(start) {
     return send(initialState(start), start.now);
   },
 
-  step(plain, event, now) {
-    // This is the state that `start` or `step` returned.
-    const state = plain as unknown as LoadState;
+  step(state, event, now) {
     switch (event.type) {
       case 'call': {
         const call = state.underWay.find((one) => one.call === event.call);
-        return call === undefined
-          ? { state: plain, effects: [] }
-          : onCall(state, call, event.event, now);
+        return call === undefined ? { state, effects: [] } : onCall(state, call, event.event, now);
       }
       case 'timer': {
         if (event.timer === SEND_TIMER)
-          return state.sending ? send(state, now) : { state: plain, effects: [] };
+          return state.sending ? send(state, now) : { state, effects: [] };
         const call = state.underWay.find((one) => one.call === event.timer - TIMEOUTS_FROM);
-        if (call === undefined) return { state: plain, effects: [] };
+        if (call === undefined) return { state, effects: [] };
         const { state: after, effects } = finish(
           state,
           call,
@@ -319,11 +313,11 @@ export const loadProgram: Program = {
       }
       case 'signal':
         return {
-          state: asSerializable({ ...state, sending: false }),
+          state: { ...state, sending: false },
           effects: [{ type: 'cancel-timer', timer: SEND_TIMER }],
         };
       default:
-        return { state: plain, effects: [] };
+        return { state, effects: [] };
     }
   },
-};
+});

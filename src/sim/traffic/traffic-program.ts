@@ -14,16 +14,16 @@ import {
 } from '#etcd/api/gen/rpc.ts';
 import type { KeyValue } from '#etcd/api/gen/kv.ts';
 import { KVService, LeaseService } from '#etcd/api/rpc.ts';
-import type {
-  CallEvent,
-  Program,
-  ProgramEffect,
-  ProgramStart,
-  ProgramStep,
+import {
+  defineProgram,
+  type CallEvent,
+  type Program,
+  type ProgramEffect,
+  type ProgramStart,
+  type ProgramStep,
 } from '#terminal/program.ts';
 import { millis } from '#base/brand.ts';
 import { fromUtf8, type Bytes } from '#base/bytes.ts';
-import { asSerializable } from '#base/serializable.ts';
 import { createPrng, restorePrng } from '#base/prng.ts';
 import { pickTrafficCall, type TrafficMemory } from '#sim/traffic/traffic-mix.ts';
 
@@ -103,7 +103,7 @@ function pause(
   state: TrafficState,
   isMoving: boolean,
   effects: readonly ProgramEffect[] = [],
-): ProgramStep {
+): ProgramStep<TrafficState> {
   const { settings, random, memory, method } = state;
   const next: TrafficState = {
     settings,
@@ -114,7 +114,7 @@ function pause(
     endpoint: state.endpoint + (isMoving ? 1 : 0),
   };
   return {
-    state: asSerializable(next),
+    state: next,
     effects: [
       ...effects,
       { type: 'timer', timer: TIMER, afterMicros: Math.max(1000, state.settings.pauseMicros) },
@@ -122,7 +122,7 @@ function pause(
   };
 }
 
-function onCall(state: TrafficState, event: CallEvent): ProgramStep {
+function onCall(state: TrafficState, event: CallEvent): ProgramStep<TrafficState> {
   switch (event.type) {
     case 'message': {
       const { settings, random, call, method, endpoint } = state;
@@ -134,8 +134,7 @@ function onCall(state: TrafficState, event: CallEvent): ProgramStep {
         method,
         endpoint,
       };
-      if (state.method !== LeaseService.LeaseKeepAlive.path)
-        return { state: asSerializable(next), effects: [] };
+      if (state.method !== LeaseService.LeaseKeepAlive.path) return { state: next, effects: [] };
       return pause(next, false, [{ type: 'cancel', call: state.call }]);
     }
     case 'end':
@@ -148,7 +147,7 @@ function onCall(state: TrafficState, event: CallEvent): ProgramStep {
       return pause(state, true);
     case 'http-head':
     case 'http-body':
-      return { state: asSerializable(state), effects: [] };
+      return { state, effects: [] };
   }
 }
 
@@ -203,29 +202,25 @@ function learn(memory: TrafficMemory, method: string, body: Bytes): TrafficMemor
   }
 }
 
-export const trafficProgram: Program = {
+export const trafficProgram: Program = defineProgram<TrafficState>({
   start(start) {
     const { state, effects } = sendRequest(initialState(start));
-    return { state: asSerializable(state), effects };
+    return { state, effects };
   },
 
-  step(plain, event) {
-    // This is the state that `start` or `step` returned.
-    const state = plain as unknown as TrafficState;
+  step(state, event) {
     switch (event.type) {
       case 'call':
-        return event.call === state.call
-          ? onCall(state, event.event)
-          : { state: plain, effects: [] };
+        return event.call === state.call ? onCall(state, event.event) : { state, effects: [] };
       case 'timer': {
         if (state.call !== 0) return pause(state, true, [{ type: 'cancel', call: state.call }]);
         const next = sendRequest(state);
-        return { state: asSerializable(next.state), effects: next.effects };
+        return { state: next.state, effects: next.effects };
       }
       case 'signal':
         return { state: null, effects: [{ type: 'exit', code: 0 }] };
       default:
-        return { state: plain, effects: [] };
+        return { state, effects: [] };
     }
   },
-};
+});

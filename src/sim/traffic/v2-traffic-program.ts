@@ -5,10 +5,15 @@
  * next endpoint.
  */
 
-import type { CallEvent, Program, ProgramStart, ProgramStep } from '#terminal/program.ts';
+import {
+  defineProgram,
+  type CallEvent,
+  type Program,
+  type ProgramStart,
+  type ProgramStep,
+} from '#terminal/program.ts';
 import { millis } from '#base/brand.ts';
 import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
-import { asSerializable } from '#base/serializable.ts';
 import { createPrng, restorePrng, type Prng } from '#base/prng.ts';
 import { programFlag } from '#sim/traffic/traffic-program.ts';
 
@@ -58,7 +63,7 @@ function draw({ name, next }: V2State, random: Prng): V2TrafficRequest {
   return { method: 'GET', query: dice < 8 ? '?quorum=true' : '', form: '' };
 }
 
-function sendRequest(state: V2State): ProgramStep {
+function sendRequest(state: V2State): ProgramStep<V2State> {
   const random = restorePrng(state.random);
   const key = random.nextBelow(state.keys);
   const { method, query, form } = draw(state, random);
@@ -66,7 +71,7 @@ function sendRequest(state: V2State): ProgramStep {
   const call = state.next;
   const headers = form === '' ? [] : [FORM];
   return {
-    state: asSerializable({ ...state, random: random.save(), next: call + 1, call }),
+    state: { ...state, random: random.save(), next: call + 1, call },
     effects: [
       {
         type: 'open-http',
@@ -83,44 +88,41 @@ function sendRequest(state: V2State): ProgramStep {
 }
 
 /** Pauses before the next request. */
-const pause = (state: V2State, isMoving: boolean, cancels = false): ProgramStep => ({
-  state: asSerializable({ ...state, call: 0, endpoint: state.endpoint + (isMoving ? 1 : 0) }),
+const pause = (state: V2State, isMoving: boolean, cancels = false): ProgramStep<V2State> => ({
+  state: { ...state, call: 0, endpoint: state.endpoint + (isMoving ? 1 : 0) },
   effects: [
     ...(cancels ? [{ type: 'cancel' as const, call: state.call }] : []),
     { type: 'timer', timer: TIMER, afterMicros: state.pauseMicros },
   ],
 });
 
-function onCall(state: V2State, event: CallEvent): ProgramStep {
+function onCall(state: V2State, event: CallEvent): ProgramStep<V2State> {
   switch (event.type) {
     case 'http-body':
-      return event.last ? pause(state, false) : { state: asSerializable(state), effects: [] };
+      return event.last ? pause(state, false) : { state, effects: [] };
     case 'end':
     case 'refused':
     case 'broken':
       return pause(state, true);
     case 'message':
     case 'http-head':
-      return { state: asSerializable(state), effects: [] };
+      return { state, effects: [] };
   }
 }
 
-export const v2TrafficProgram: Program = {
+export const v2TrafficProgram: Program = defineProgram<V2State>({
   start: (start) => sendRequest(initialState(start)),
 
-  step(plain, event) {
-    const state = plain as unknown as V2State; // This is the state that `start` or `step` returned.
+  step(state, event) {
     switch (event.type) {
       case 'call':
-        return event.call === state.call
-          ? onCall(state, event.event)
-          : { state: plain, effects: [] };
+        return event.call === state.call ? onCall(state, event.event) : { state, effects: [] };
       case 'timer':
         return state.call === 0 ? sendRequest(state) : pause(state, true, true);
       case 'signal':
-        return { state: plain, effects: [{ type: 'exit', code: 0 }] };
+        return { state, effects: [{ type: 'exit', code: 0 }] };
       default:
-        return { state: plain, effects: [] };
+        return { state, effects: [] };
     }
   },
-};
+});

@@ -16,10 +16,15 @@ import {
   WatchResponse,
 } from '#etcd/api/gen/rpc.ts';
 import { WatchService } from '#etcd/api/rpc.ts';
-import type { CallEvent, Program, ProgramEffect, ProgramStep } from '#terminal/program.ts';
+import {
+  defineProgram,
+  type CallEvent,
+  type Program,
+  type ProgramEffect,
+  type ProgramStep,
+} from '#terminal/program.ts';
 import { millis } from '#base/brand.ts';
 import { EMPTY_BYTES, utf8, type Bytes } from '#base/bytes.ts';
-import { asSerializable } from '#base/serializable.ts';
 import { programFlag } from '#sim/traffic/traffic-program.ts';
 
 /** The program's state, as plain data. */
@@ -64,11 +69,11 @@ const PROGRESS_BODY = WatchRequest.encode({
   requestUnion: { type: 'progressRequest', value: WatchProgressRequest.create() },
 }).finish();
 
-function open(state: WatcherState): ProgramStep {
+function open(state: WatcherState): ProgramStep<WatcherState> {
   const call = state.nextCall;
   const endpoint = state.endpoints[state.endpoint % state.endpoints.length] ?? '';
   return {
-    state: asSerializable({ ...state, call, nextCall: call + 1 }),
+    state: { ...state, call, nextCall: call + 1 },
     effects: [
       {
         type: 'open',
@@ -89,9 +94,12 @@ function open(state: WatcherState): ProgramStep {
   };
 }
 
-function reconnect(state: WatcherState, effects: readonly ProgramEffect[]): ProgramStep {
+function reconnect(
+  state: WatcherState,
+  effects: readonly ProgramEffect[],
+): ProgramStep<WatcherState> {
   return {
-    state: asSerializable({ ...state, call: 0, endpoint: state.endpoint + 1 }),
+    state: { ...state, call: 0, endpoint: state.endpoint + 1 },
     effects: [
       ...effects,
       { type: 'cancel-timer', timer: PROGRESS },
@@ -100,7 +108,7 @@ function reconnect(state: WatcherState, effects: readonly ProgramEffect[]): Prog
   };
 }
 
-function onCall(state: WatcherState, event: CallEvent): ProgramStep {
+function onCall(state: WatcherState, event: CallEvent): ProgramStep<WatcherState> {
   if (event.type !== 'message') return reconnect(state, []);
   const { watchId, canceled, compactRevision, created, header, events } = WatchResponse.decode(
     event.body,
@@ -127,10 +135,10 @@ function onCall(state: WatcherState, event: CallEvent): ProgramStep {
   };
   return canceled
     ? reconnect(next, [{ type: 'cancel', call: state.call }])
-    : { state: asSerializable(next), effects: [] };
+    : { state: next, effects: [] };
 }
 
-export const watcherProgram: Program = {
+export const watcherProgram: Program = defineProgram<WatcherState>({
   start({ argv }) {
     const endpoints = programFlag(argv, 'endpoints', '127.0.0.1:2379').split(',');
     const pauseMicros = Math.max(1000, millis(Number(programFlag(argv, 'pause-ms', '100'))));
@@ -146,19 +154,15 @@ export const watcherProgram: Program = {
     });
   },
 
-  step(plain, event) {
-    // This is the state that `start` or `step` returned.
-    const state = plain as unknown as WatcherState;
+  step(state, event) {
     switch (event.type) {
       case 'call':
-        return event.call === state.call
-          ? onCall(state, event.event)
-          : { state: plain, effects: [] };
+        return event.call === state.call ? onCall(state, event.event) : { state, effects: [] };
       case 'timer':
         if (event.timer === PAUSE) return open(state);
-        if (state.call === 0) return { state: plain, effects: [] };
+        if (state.call === 0) return { state, effects: [] };
         return {
-          state: plain,
+          state,
           effects: [
             { type: 'send', call: state.call, body: PROGRESS_BODY },
             { type: 'timer', timer: PROGRESS, afterMicros: PROGRESS_MICROS },
@@ -167,7 +171,7 @@ export const watcherProgram: Program = {
       case 'signal':
         return { state: null, effects: [{ type: 'exit', code: 0 }] };
       default:
-        return { state: plain, effects: [] };
+        return { state, effects: [] };
     }
   },
-};
+});

@@ -10,16 +10,16 @@
 
 import { PutRequest, PutResponse, RangeRequest } from '#etcd/api/gen/rpc.ts';
 import { KVService } from '#etcd/api/rpc.ts';
-import type {
-  CallEvent,
-  Program,
-  ProgramEffect,
-  ProgramStart,
-  ProgramStep,
+import {
+  defineProgram,
+  type CallEvent,
+  type Program,
+  type ProgramEffect,
+  type ProgramStart,
+  type ProgramStep,
 } from '#terminal/program.ts';
 import { millis } from '#base/brand.ts';
 import { utf8, type Bytes } from '#base/bytes.ts';
-import { asSerializable } from '#base/serializable.ts';
 
 interface Settings {
   readonly endpoints: readonly string[];
@@ -159,12 +159,16 @@ function onCall(
   }
 }
 
-function finish(state: WriterState, effects: ProgramEffect[], code: number): ProgramStep {
+function finish(
+  state: WriterState,
+  effects: ProgramEffect[],
+  code: number,
+): ProgramStep<WriterState> {
   effects.push(line(`${state.acked} acknowledged`), { type: 'exit', code });
   return { state: null, effects };
 }
 
-export const writerProgram: Program = {
+export const writerProgram: Program = defineProgram<WriterState>({
   start(start) {
     const settings = readSettings(start);
     const lanes = Array.from({ length: settings.lanes }, (_, endpoint): Lane => ({
@@ -177,12 +181,10 @@ export const writerProgram: Program = {
     const state: WriterState = { settings, lanes, nextKey: 0, nextCall: 1, acked: 0 };
     const effects: ProgramEffect[] = [];
     for (let at = 0; at < settings.lanes; at++) put(state, at, effects);
-    return { state: asSerializable(state), effects };
+    return { state, effects };
   },
 
-  step(plain, event) {
-    // This is the state that `start` or `step` returned.
-    const old = plain as unknown as WriterState;
+  step(old, event) {
     const state: WriterState = {
       settings: old.settings,
       lanes: [...old.lanes],
@@ -216,6 +218,6 @@ export const writerProgram: Program = {
       state.settings.count > 0 &&
       state.nextKey >= state.settings.count &&
       state.lanes.every((lane) => lane.call === 0);
-    return done ? finish(state, effects, 0) : { state: asSerializable(state), effects };
+    return done ? finish(state, effects, 0) : { state, effects };
   },
-};
+});

@@ -6,7 +6,7 @@
 import { assert } from '#base/assert.ts';
 import type { SimTime } from '#base/brand.ts';
 import { bytesOfText, concatBytes, EMPTY_BYTES } from '#base/bytes.ts';
-import type { Serializable } from '#base/serializable.ts';
+import { asSerializable, fromSerializable, type Serializable } from '#base/serializable.ts';
 import type { ProgramEffect, ProgramEvent, ProgramStep } from '#terminal/program.ts';
 import type { Phase } from '#terminal/etcdctl/command.ts';
 import { takeIoResult } from '#terminal/etcdctl/connection/take-io-result.ts';
@@ -57,16 +57,14 @@ export function resume(
   event: ProgramEvent,
   now: SimTime,
 ): ProgramStep {
-  // This is the state that `launch` or `resume` returned.
-  const runner = new Runner(phases, { ...(state as unknown as RunnerState) }, now);
+  const runner = new Runner(phases, { ...fromSerializable<RunnerState>(state) }, now);
   runner.handle(event);
   return runner.result();
 }
 
 /** Returns whether the command is waiting for standard input. */
 export function readsInput(state: Serializable): boolean {
-  // This is the state that `launch` or `resume` returned.
-  const { ask } = state as unknown as RunnerState;
+  const { ask } = fromSerializable<RunnerState>(state);
   return (
     ask !== undefined &&
     (ask.type === 'input' || ask.type === 'line' || (ask.type === 'next' && ask.lines))
@@ -93,8 +91,7 @@ class Runner {
   }
 
   result(): ProgramStep {
-    // Contains only plain values.
-    return { state: this.#state as unknown as Serializable, effects: this.#effects };
+    return { state: asSerializable(this.#state), effects: this.#effects };
   }
 
   #emit(effect: ProgramEffect): void {

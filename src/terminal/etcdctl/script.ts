@@ -9,7 +9,7 @@
  */
 
 import type { Bytes } from '#base/bytes.ts';
-import type { Serializable } from '#base/serializable.ts';
+import { asSerializable, type Serializable, type SerializableShape } from '#base/serializable.ts';
 import { codeName, type ApiError } from '#etcd/api/errors.ts';
 import type { Method } from '#etcd/api/rpc.ts';
 import type { FileResponse, FileRequest } from '#terminal/file-request.ts';
@@ -168,10 +168,10 @@ export const stop = (code: number, stderr: string): never => {
 export const fail = (code: number, message: string): never => stop(code, `Error: ${message}\n`);
 
 export const exit = (code: number = Exit.Success): PhaseResult => ({ type: 'exit', code });
-export const enterPhase = (phase: string, data: Serializable): PhaseResult => ({
+export const enterPhase = <T>(phase: string, data: T & SerializableShape<T>): PhaseResult => ({
   type: 'become',
   phase,
-  data,
+  data: asSerializable<T>(data),
 });
 
 /** The result of a typed call. */

@@ -6,12 +6,13 @@
  */
 
 import type { FileResponse } from '#terminal/file-request.ts';
-import type {
-  Program,
-  ProgramRegistry,
-  ProgramEffect,
-  ProgramEvent,
-  ProgramStart,
+import {
+  defineProgram,
+  type Program,
+  type ProgramEffect,
+  type ProgramEvent,
+  type ProgramRegistry,
+  type ProgramStart,
 } from '#terminal/program.ts';
 import { TOOLS } from '#terminal/shell/commands/command-table.ts';
 import { quoteWords } from '#base/text/shell-quote.ts';
@@ -23,7 +24,6 @@ import { createState } from '#terminal/shell/state.ts';
 import { writeTo, type Sink, type Streams } from '#terminal/shell/streams.ts';
 import { Scheduler, type Task, type TaskGroup, type TaskHandle } from '#terminal/shell/task.ts';
 import { bytesOfText, EMPTY_BYTES, utf8, type Bytes } from '#base/bytes.ts';
-import { asSerializable } from '#base/serializable.ts';
 import { FileDates } from '#terminal/shell/file-dates.ts';
 
 /** Maximum number of events over a shell's lifetime. */
@@ -299,30 +299,29 @@ const LIVE = new WeakMap<object, ShellRun>();
 
 /** @param programs The programs that the shell can start. */
 export function shellProgram(programs: ProgramRegistry): Program {
-  return {
+  return defineProgram<ShellProgramState>({
     start(start) {
       const state: ShellProgramState = { start, events: [] };
       const run = new ShellRun(state, programs);
       LIVE.set(state, run);
-      return { state: asSerializable(state), effects: run.take() };
+      return { state, effects: run.take() };
     },
-    step(plain, event, now) {
-      const old = plain as unknown as ShellProgramState; // this program produced the state
+    step(old, event, now) {
       if (old.events.length >= EVENTS_MAX)
-        return { state: plain, effects: abortEffects('has run for too long') };
+        return { state: old, effects: abortEffects('has run for too long') };
       const run = LIVE.get(old) ?? replay(old, programs);
       LIVE.delete(old);
       if (run?.expects(event) !== true)
         return {
-          state: plain,
+          state: old,
           effects: abortEffects('was begun by another version of the playground: start it again'),
         };
       run.handle(event, now);
       const state: ShellProgramState = { ...old, events: [...old.events, [now, event]] };
       LIVE.set(state, run);
-      return { state: asSerializable(state), effects: run.take() };
+      return { state, effects: run.take() };
     },
-  };
+  });
 }
 
 const abortEffects = (why: string): readonly ProgramEffect[] => [

@@ -6,7 +6,7 @@
 
 import { assertDefined } from '#base/assert.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { asSerializable, decodePlain, encodePlain } from '#base/serializable.ts';
+import { decodeAs, encodePlain, type Serializable } from '#base/serializable.ts';
 
 const BLOCK_SIZE = 32;
 
@@ -87,8 +87,8 @@ export class BoundedMap<K extends string | number | bigint, V> {
     for (const block of this.#blocks)
       blocks.push(
         (block.saved ??= {
-          keys: encodePlain(block.keys),
-          values: encodePlain(asSerializable(valuesOf(block))),
+          keys: encodePlain<Serializable>(block.keys),
+          values: encodePlain(valuesOf(block) as Serializable[]), // Required by the class.
         }),
       );
     return [start, blocks.length];
@@ -98,7 +98,7 @@ export class BoundedMap<K extends string | number | bigint, V> {
     this.clear();
     for (const saved of blocks.slice(start, end)) {
       // Written by `save`.
-      const block: Block<K, V> = { keys: decodePlain(saved.keys) as K[], values: undefined, saved };
+      const block: Block<K, V> = { keys: decodeAs<K[]>(saved.keys), values: undefined, saved };
       this.#blocks.push(block);
       for (const key of block.keys) this.#blockOf.set(key, block);
     }
@@ -107,5 +107,5 @@ export class BoundedMap<K extends string | number | bigint, V> {
 
 function valuesOf<K, V>(block: Block<K, V>): V[] {
   // Written by `save`.
-  return (block.values ??= decodePlain(assertDefined(block.saved, 'a loaded block').values) as V[]);
+  return (block.values ??= decodeAs<V[]>(assertDefined(block.saved, 'a loaded block').values));
 }

@@ -1,6 +1,6 @@
 /** A property's status during a run: when and how often it was checked, and its first violation. */
 
-import type { Serializable } from '#base/serializable.ts';
+import { asSerializable, fromSerializable, type Serializable } from '#base/serializable.ts';
 import type { Property, Violation } from '#analysis/checker/report/violation.ts';
 
 export interface PropertyStatus {
@@ -59,17 +59,16 @@ export class PropertyTracker {
 
   /** Returns a copy for a checkpoint, which may be encoded after more checks have been counted. */
   save(): Serializable {
-    return [...this.#standings].map(([property, standing]) => [
-      property,
-      { ...standing },
-    ]) as unknown as Serializable; // Contains only plain values.
+    return asSerializable(
+      [...this.#standings].map(([property, standing]) => [property, { ...standing }]),
+    );
   }
 
   /** Loads the result of {@link save}. Ignores anything else. */
   load(saved: Serializable): void {
     if (!Array.isArray(saved)) return;
     // Written by `save` and protected by a CRC.
-    const standings = saved as unknown as readonly (readonly [Property, PropertyStatus])[];
+    const standings = fromSerializable<readonly (readonly [Property, PropertyStatus])[]>(saved);
     for (const [property, standing] of standings) this.#standings.set(property, { ...standing });
     this.#isClean = this.violations.length === 0;
   }

@@ -112,9 +112,7 @@ function readField(r: Reader, spec: FieldSpec): unknown {
 export function writeEvent(w: Writer, event: RaftEvent): void {
   const { id, fields } = assertDefined(LAYOUT_BY_TYPE.get(event.type), 'type of an event');
   w.varint(id);
-  // Fields are read by their names in the table.
-  const values = event as unknown as Readonly<Record<string, unknown>>;
-  for (const { name, spec } of fields) writeField(w, spec, values[name]);
+  for (const { name, spec } of fields) writeField(w, spec, Reflect.get(event, name));
 }
 
 export const encodeEvent = (event: RaftEvent): Bytes => encodeWith(writeEvent, event);
@@ -131,5 +129,5 @@ export function decodeEvent(bytes: Bytes): RaftEvent {
   const values: Record<string, unknown> = { type: layout.type };
   for (const { name, spec } of layout.fields) values[name] = readField(r, spec);
   if (!r.done) throw new DecodeError(`${bytes.length - r.offset} bytes after the event`);
-  return values as unknown as RaftEvent; // has exactly the fields listed for its type
+  return values as RaftEvent; // has exactly the fields listed for its type
 }

@@ -4,6 +4,35 @@
  */
 
 import type { Bytes } from '#base/bytes.ts';
+import type { Serializable, SerializableShape } from '#base/serializable.ts';
+import type { Entry } from '#etcd/raft/log/entry.ts';
+import type { InspectQuery } from '#etcd/server/contract/step.ts';
+
+/** The result type of each query type. */
+interface InspectResults {
+  readonly raft: RaftInspection;
+  readonly log: LogInspection;
+  readonly entries: readonly Entry[];
+  readonly keys: KeysInspection;
+  readonly 'key-changes': KeyChangesInspection;
+  readonly changes: ChangesInspection;
+  readonly hash: HashInspection;
+  readonly watchers: WatchersInspection;
+  readonly leases: LeasesInspection;
+  readonly auth: AuthInspection;
+  readonly 'v2-keys': V2KeysInspection;
+  readonly members: MembersInspection;
+  readonly disk: DiskInspection;
+  readonly database: Bytes;
+  readonly files: Serializable;
+  readonly metrics: { readonly text: string };
+  readonly digest: DigestInspection;
+}
+
+/** The result of a query, or undefined if the member is not running. */
+export type InspectResult<Query extends InspectQuery> =
+  | SerializableShape<InspectResults[Query['type']]>
+  | undefined;
 
 /** Result of the `raft` query. */
 export interface RaftInspection {

@@ -18,7 +18,7 @@ import {
 import { toHex, type Bytes } from '#base/bytes.ts';
 import { BlockSource } from '#base/blocks.ts';
 import { DecodeError, readFormatVersion, Reader, Writer } from '#base/codec.ts';
-import { decodePlain, encodePlain, type Serializable } from '#base/serializable.ts';
+import { decodeAs, decodePlain, encodePlain } from '#base/serializable.ts';
 import { decodeWatches, encodeWatches } from '#etcd/mvcc/watch/watch-codec.ts';
 import { WatchableStore } from '#etcd/mvcc/watch/watchable-store.ts';
 import { restoreState, saveState } from '#etcd/raft/codec/checkpoint.ts';
@@ -105,8 +105,7 @@ export function saveServerState(server: ServerState, blocks?: Bytes[]): Bytes {
   server.checks.save(w);
   server.v2.save(w);
   server.v2Stats.save(w);
-  // Inbox items are plain data, but their type has no index signature.
-  writeList(w, server.held, (out, item) => out.bytes(encodePlain(item as unknown as Serializable)));
+  writeList(w, server.held, (out, item) => out.bytes(encodePlain(item)));
   writeList(w, server.forwarded, (out, f) =>
     out
       .varint(f.call.client)
@@ -116,10 +115,7 @@ export function saveServerState(server: ServerState, blocks?: Bytes[]): Bytes {
       .bytes(encodePlain(f.question ?? null))
       .bool(f.isSent ?? false),
   );
-  // Lease waits are plain data, but their type has no index signature.
-  writeList(w, server.leaseWaits, (out, wait) =>
-    out.bytes(encodePlain(wait as unknown as Serializable)),
-  );
+  writeList(w, server.leaseWaits, (out, wait) => out.bytes(encodePlain(wait)));
   writeList(w, server.transfers, writeTransfer);
   writeList(w, server.loop.memberVersions, (out, { id, version }) => out.u64(id).text(version));
   w.bool(server.loop.isSnapshotForced).varint(server.loop.recoveredCommit);
@@ -195,10 +191,10 @@ export function restoreServerState(
     v2: V2Calls.restore(r),
     v2Stats: PeerStats.restore(r),
     // Written by `saveServerState`.
-    held: readList(r, (inner) => decodePlain(inner.copy()) as unknown as InboxItem),
+    held: readList(r, (inner) => decodeAs<InboxItem>(inner.copy())),
     forwarded: readList(r, readForwarded),
     // Written by `saveServerState`.
-    leaseWaits: readList(r, (inner) => decodePlain(inner.copy()) as unknown as LeaseWait),
+    leaseWaits: readList(r, (inner) => decodeAs<LeaseWait>(inner.copy())),
     transfers: readList(r, readTransfer),
     halt: undefined,
   });

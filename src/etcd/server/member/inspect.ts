@@ -2,7 +2,6 @@
 
 import { logIndex } from '#base/brand.ts';
 import { keyToBytes } from '#etcd/mvcc/keys/byte-key.ts';
-import { asSerializable, type Serializable } from '#base/serializable.ts';
 import { NO_LIMIT, type Entry } from '#etcd/raft/log/entry.ts';
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import { digestOf } from '#etcd/server/member/checkpoint.ts';
@@ -12,6 +11,7 @@ import type {
   DigestInspection,
   DiskInspection,
   HashInspection,
+  InspectResult,
   KeysInspection,
   LeasesInspection,
   LogInspection,
@@ -34,44 +34,34 @@ import { coreOf, type ServerState } from '#etcd/server/state/server-state.ts';
 /** Maximum number of log entries per result. */
 export const CELLS_MAX = 10_000;
 
-type SerializableResult<T> = { readonly [K in keyof T]: T[K] } & {
-  readonly [key: string]: Serializable;
-};
-/**
- * The result types are plain data, but interfaces have no index signature, so the compiler needs a
- * cast.
- */
-const plain = <T extends object>(answer: T): SerializableResult<T> =>
-  answer as SerializableResult<T>;
-
-export function inspect(server: ServerState, question: InspectQuery): Serializable {
+export function inspect(server: ServerState, question: InspectQuery): InspectResult<InspectQuery> {
   switch (question.type) {
     case 'raft':
-      return plain(inspectRaft(server));
+      return inspectRaft(server);
     case 'log':
-      return plain(inspectLog(server, question.from, question.to));
+      return inspectLog(server, question.from, question.to);
     case 'entries':
-      return asSerializable(entriesOf(server, question.from, question.to));
+      return entriesOf(server, question.from, question.to);
     case 'keys':
-      return plain(inspectKeys(server, question));
+      return inspectKeys(server, question);
     case 'changes':
-      return plain(inspectChanges(server, question.from, question.to));
+      return inspectChanges(server, question.from, question.to);
     case 'hash':
-      return plain(inspectHash(server, question.revision));
+      return inspectHash(server, question.revision);
     case 'watchers':
-      return plain(inspectWatchers(server));
+      return inspectWatchers(server);
     case 'leases':
-      return plain(inspectLeases(server));
+      return inspectLeases(server);
     case 'key-changes':
-      return plain(inspectKeyChanges(server, question));
+      return inspectKeyChanges(server, question);
     case 'auth':
-      return plain(inspectAuth(server));
+      return inspectAuth(server);
     case 'v2-keys':
-      return plain(inspectV2Keys(server));
+      return inspectV2Keys(server);
     case 'members':
-      return plain(inspectMembers(server));
+      return inspectMembers(server);
     case 'disk':
-      return plain(inspectDisk(server));
+      return inspectDisk(server);
     case 'database':
       return databaseFile(server);
     case 'files':
@@ -79,7 +69,7 @@ export function inspect(server: ServerState, question: InspectQuery): Serializab
     case 'metrics':
       return { text: formatMetrics(server) };
     case 'digest':
-      return plain<DigestInspection>({ digest: digestOf(server) });
+      return { digest: digestOf(server) } satisfies DigestInspection;
   }
 }
 

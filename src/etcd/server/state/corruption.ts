@@ -2,7 +2,7 @@
 
 import { type NodeId, simTime, type SimTime } from '#base/brand.ts';
 import type { Reader, Writer } from '#base/codec.ts';
-import { decodePlain, encodePlain, type Serializable } from '#base/serializable.ts';
+import { decodeAs, encodePlain } from '#base/serializable.ts';
 
 /** A hash comparison in progress. */
 export interface CheckRound {
@@ -71,8 +71,7 @@ export class CorruptionChecks {
     const { hashes, compactAt, checked } = this;
     const more = compactAt === 0 ? {} : { compactAt, checked };
     const state = isPlain ? (this.round ?? null) : { round: this.round ?? null, hashes, ...more };
-    // Plain data, but its types have no index signature.
-    w.bytes(encodePlain(state as unknown as Serializable));
+    w.bytes(encodePlain(state));
   }
 
   /** @throws DecodeError */
@@ -80,7 +79,7 @@ export class CorruptionChecks {
     const checks = new CorruptionChecks();
     checks.isInitialDue = r.bool();
     checks.at = simTime(r.varint());
-    const state = decodePlain(r.copy()) as unknown as Saved; // Written by `save`.
+    const state = decodeAs<Saved>(r.copy()); // Written by `save`.
     const isWhole = state !== null && 'hashes' in state;
     checks.round = (isWhole ? state.round : state) ?? undefined;
     checks.hashes = isWhole ? state.hashes : [];

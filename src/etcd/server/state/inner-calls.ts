@@ -11,7 +11,7 @@ import type { EventId } from '#base/brand.ts';
 import { assertDefined } from '#base/assert.ts';
 import type { Bytes } from '#base/bytes.ts';
 import type { Reader, Writer } from '#base/codec.ts';
-import { decodePlain, encodePlain, type Serializable } from '#base/serializable.ts';
+import { decodeAs, encodePlain } from '#base/serializable.ts';
 import { callKey, type OpenCall } from '#etcd/server/state/calls.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import { INNER_CLIENT, type InnerReply } from '#etcd/server/state/outbox.ts';
@@ -130,9 +130,7 @@ export class InnerCalls {
   /** The call queue is always empty between steps, so it is not saved. */
   save(w: Writer): void {
     w.varint(this.#lastCall).varint(this.#recipes.size);
-    // A recipe is plain data, but its type has no index signature.
-    for (const recipe of this.#recipes.values())
-      w.bytes(encodePlain(recipe as unknown as Serializable));
+    for (const recipe of this.#recipes.values()) w.bytes(encodePlain(recipe));
   }
 
   /** @throws DecodeError */
@@ -140,7 +138,7 @@ export class InnerCalls {
     const inner = new InnerCalls();
     inner.#lastCall = r.varint();
     // Written by `save`.
-    for (let n = r.varint(); n > 0; n--) inner.keep(decodePlain(r.copy()) as unknown as Recipe);
+    for (let n = r.varint(); n > 0; n--) inner.keep(decodeAs<Recipe>(r.copy()));
     return inner;
   }
 }

@@ -2,7 +2,7 @@
 
 import type { Reader, Writer } from '#base/codec.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { decodePlain, encodePlain, type Serializable } from '#base/serializable.ts';
+import { decodeAs, encodePlain } from '#base/serializable.ts';
 import type { V2Result } from '#etcd/v2store/store.ts';
 import { callKey } from '#etcd/server/state/calls.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
@@ -60,19 +60,20 @@ export class V2Calls {
 
   save(w: Writer): void {
     const rows = [...this.#open].map(([key, call]) => ({ key, call, id: this.#watches.get(key) }));
-    // Calls are plain data, but their type has no index signature.
-    w.bool(this.hasAuthDirectories).bytes(encodePlain(rows as unknown as Serializable));
+    w.bool(this.hasAuthDirectories).bytes(encodePlain(rows));
   }
 
   /** @throws DecodeError */
   static restore(r: Reader): V2Calls {
     const calls = new V2Calls();
     calls.hasAuthDirectories = r.bool();
-    const rows = decodePlain(r.copy()) as unknown as readonly {
-      key: string;
-      call: V2Call;
-      id: CallId | undefined;
-    }[]; // Written by `save`.
+    const rows = decodeAs<
+      readonly {
+        key: string;
+        call: V2Call;
+        id: CallId | undefined;
+      }[]
+    >(r.copy()); // Written by `save`.
     for (const { key, call, id } of rows) {
       calls.#open.set(key, call);
       if (id !== undefined) calls.#watches.set(key, id);

@@ -1,8 +1,8 @@
 /** The point in time that a claim describes: the events up to then and the state at that time. */
 
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
-import type { LogInspection, RaftInspection } from '#etcd/server/contract/inspection.ts';
-import type { Serializable } from '#base/serializable.ts';
+import type { InspectResult, RaftInspection } from '#etcd/server/contract/inspection.ts';
+import { fromSerializable, type Serializable } from '#base/serializable.ts';
 import type { RaftEventType } from '#etcd/raft/event.ts';
 import type { TraceKind } from '#etcd/trace/event.ts';
 import {
@@ -133,20 +133,19 @@ export class Moment {
     return ends.find(({ event }) => event.type === 'message-delivered') ?? ends[0];
   }
 
-  ask(name: string, question: InspectQuery): Promise<Serializable> {
-    return this.#ask(this.at, this.actor(name), question);
+  ask<Query extends InspectQuery>(name: string, question: Query): Promise<InspectResult<Query>> {
+    return this.#ask(this.at, this.actor(name), question).then(
+      fromSerializable<InspectResult<Query>>,
+    );
   }
 
   async raft(name: string): Promise<RaftInspection | undefined> {
-    // A `raft` inspection returns this type.
-    return (await this.ask(name, { type: 'raft' })) as unknown as RaftInspection | undefined;
+    return await this.ask(name, { type: 'raft' });
   }
 
   /** Returns the term of an entry in a member's log, or undefined if it is absent. */
   async termAt(name: string, index: number): Promise<number | undefined> {
-    const log = (await this.ask(name, { type: 'log', from: index, to: index })) as unknown as
-      | LogInspection
-      | undefined; // A `log` inspection returns this type.
+    const log = await this.ask(name, { type: 'log', from: index, to: index });
     return log?.cells.find((cell) => cell.index === index)?.term;
   }
 }

@@ -3,12 +3,7 @@
  */
 
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
-import type {
-  KeysInspection,
-  LeasesInspection,
-  LogInspection,
-  WatchersInspection,
-} from '#etcd/server/contract/inspection.ts';
+import type { InspectResult } from '#etcd/server/contract/inspection.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import type { Prng } from '#base/prng.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
@@ -122,19 +117,19 @@ async function storedIn(
   const last = status?.lastIndex ?? 0;
   // The caller names the result type that matches its query.
   // The result type matches the query.
-  const ask = async <T>(question: InspectQuery): Promise<T | undefined> =>
-    (await shown.ask(actor, question)) as unknown as T | undefined;
+  const ask = <Query extends InspectQuery>(question: Query): Promise<InspectResult<Query>> =>
+    shown.ask(actor, question);
   const all = new Uint8Array([0]);
-  const log = await ask<LogInspection>({ type: 'log', from: Math.max(1, last - 30), to: last });
-  const keys = await ask<KeysInspection>({
+  const log = await ask({ type: 'log', from: Math.max(1, last - 30), to: last });
+  const keys = await ask({
     type: 'keys',
     key: all,
     rangeEnd: all,
     revision: 0,
     limit: 20,
   });
-  const leases = await ask<LeasesInspection>({ type: 'leases' });
-  const watchers = await ask<WatchersInspection>({ type: 'watchers' });
+  const leases = await ask({ type: 'leases' });
+  const watchers = await ask({ type: 'watchers' });
   return [
     ...draw(random, log?.cells ?? [], 3).map(({ index, term }): Selection => ({
       type: 'entry',

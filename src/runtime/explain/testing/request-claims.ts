@@ -1,6 +1,5 @@
 /** Verifies reasons about requests, watches, keys and the network against the run. */
 
-import type { KeysInspection, LeasesInspection } from '#etcd/server/contract/inspection.ts';
 import { fromUtf8, utf8 } from '#base/bytes.ts';
 import type { Claims } from '#runtime/explain/testing/claim.ts';
 import { isSilent } from '#runtime/explain/testing/election-claims.ts';
@@ -124,27 +123,19 @@ export const REQUEST_CLAIMS: Claims<
       revision: 0,
       limit: 1,
     } as const;
-    // A `keys` inspection returns this type.
-    const [found] =
-      ((await m.ask(member, question)) as unknown as KeysInspection | undefined)?.keys ?? [];
+    const [found] = (await m.ask(member, question))?.keys ?? [];
     if (found === undefined) return value === undefined;
     return (
       fromUtf8(found.value) === value && found.modRevision === revision && found.version === version
     );
   },
   'lease-state': async ({ lease, member, keys }, m) => {
-    // A `leases` inspection returns this type.
-    const answer = (await m.ask(member, { type: 'leases' })) as unknown as
-      | LeasesInspection
-      | undefined;
+    const answer = await m.ask(member, { type: 'leases' });
     const found = answer?.leases.find(({ id }) => id.toString(16) === lease);
     return found !== undefined && sorted(found.keys.map((key) => fromUtf8(key))) === sorted(keys);
   },
   'lease-gone': async ({ lease, member }, m) => {
-    // A `leases` inspection returns this type.
-    const answer = (await m.ask(member, { type: 'leases' })) as unknown as
-      | LeasesInspection
-      | undefined;
+    const answer = await m.ask(member, { type: 'leases' });
     return answer?.leases.every(({ id }) => id.toString(16) !== lease) === true;
   },
 };

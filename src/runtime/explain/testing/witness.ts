@@ -162,20 +162,22 @@ export class Witness {
 
   /** Returns all events of a type, in order. */
   trace<K extends TraceKind>(type: K): readonly RecordedTraceEvent<K>[] {
+    const events: readonly object[] = this.#trace.get(type) ?? [];
     // Events are grouped by type when recorded.
-    return (this.#trace.get(type) ?? []) as unknown as readonly RecordedTraceEvent<K>[];
+    return events as readonly RecordedTraceEvent<K>[];
   }
 
   core<K extends RaftEventType>(type: K): readonly RecordedRaftEvent<K>[] {
+    const events: readonly object[] = this.#core.get(type) ?? [];
     // Events are grouped by type when recorded.
-    return (this.#core.get(type) ?? []) as unknown as readonly RecordedRaftEvent<K>[];
+    return events as readonly RecordedRaftEvent<K>[];
   }
 
   /** Returns the messages of one type that an actor sent, in order. */
   sentBy(actor: number, message: string): readonly RecordedTraceEvent<'message-sent'>[] {
     // Only `message-sent` events are stored here.
     return (this.#sent.get(`${actor}/${message}`) ??
-      []) as unknown as readonly RecordedTraceEvent<'message-sent'>[];
+      []) as readonly RecordedTraceEvent<'message-sent'>[];
   }
 
   /** Returns the deliveries and losses from one actor to another, in order. */
@@ -183,7 +185,7 @@ export class Witness {
     from: number,
     to: number,
   ): readonly RecordedTraceEvent<'message-delivered' | 'message-lost'>[] {
-    return (this.#ended.get(`${from}>${to}`) ?? []) as unknown as readonly RecordedTraceEvent<
+    return (this.#ended.get(`${from}>${to}`) ?? []) as readonly RecordedTraceEvent<
       'message-delivered' | 'message-lost'
     >[]; // Only deliveries and losses are stored here.
   }
@@ -191,8 +193,7 @@ export class Witness {
   /** Returns the leader messages delivered to an actor, in order. */
   leaderMessagesTo(actor: number): readonly RecordedTraceEvent<'message-delivered'>[] {
     // Only deliveries are stored here.
-    return (this.#heard.get(actor) ??
-      []) as unknown as readonly RecordedTraceEvent<'message-delivered'>[];
+    return (this.#heard.get(actor) ?? []) as readonly RecordedTraceEvent<'message-delivered'>[];
   }
 
   /** Returns the state at a time. If a step ran at that time, also returns the state before it. */

@@ -7,9 +7,9 @@ import { HeadlessRun } from '#runtime/time-travel/replay/headless-run.ts';
 import type { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import type { ReplayEnvironment } from '#runtime/time-travel/replay/replica.ts';
 import { traceLine } from '#runtime/time-travel/replay/trace-text.ts';
-import type { KeysInspection, LogInspection } from '#etcd/server/contract/inspection.ts';
+import type { LogInspection } from '#etcd/server/contract/inspection.ts';
 import { equalBytes, fromUtf8, toHex, type Bytes } from '#base/bytes.ts';
-import { encodePlain, type Serializable } from '#base/serializable.ts';
+import { encodePlain } from '#base/serializable.ts';
 import { isRunning } from '#sim/state/sim-state.ts';
 import type { RunSpec, TimedCommand } from '#sim/run/spec.ts';
 import { forEachRecord } from '#etcd/trace/event.ts';
@@ -58,11 +58,7 @@ export async function compareBranches(
 
 /** Returns the time of the first command that differs, in virtual µs. */
 function firstDivergingTime(a: readonly TimedCommand[], b: readonly TimedCommand[]): number {
-  const isSame = (i: number): boolean =>
-    equalBytes(
-      encodePlain(a[i] as unknown as Serializable),
-      encodePlain(b[i] as unknown as Serializable),
-    ); // Commands are plain data.
+  const isSame = (i: number): boolean => equalBytes(encodePlain(a[i]), encodePlain(b[i]));
   let i = 0;
   while (i < a.length && i < b.length && isSame(i)) i++;
   return Math.min(a[i]?.at ?? Infinity, b[i]?.at ?? Infinity);
@@ -182,7 +178,7 @@ function entriesOf(run: HeadlessRun, actor: number): ValuesByName {
     type: 'log',
     from: 0,
     to: Number.MAX_SAFE_INTEGER,
-  }) as unknown as LogInspection | undefined; // The result type of a `log` query (see inspect.ts).
+  });
   return new Map(
     answer?.cells.map((cell) => [`${cell.index}`, `term ${cell.term}: ${entryText(cell)}`]),
   );
@@ -195,8 +191,7 @@ const entryText = ({
 
 function keysOf(run: HeadlessRun, actor: number): ValuesByName {
   const all = { key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0), revision: 0, limit: KEYS_MAX };
-  // The result type of a `keys` query (see inspect.ts).
-  const answer = run.ask(actor, { type: 'keys', ...all }) as unknown as KeysInspection | undefined;
+  const answer = run.ask(actor, { type: 'keys', ...all });
   return new Map(
     answer?.keys.map(({ key, value, modRevision, version, lease }) => {
       const leased = lease === 0n ? '' : `, lease ${BigInt.asUintN(64, lease).toString(16)}`;

@@ -3,13 +3,13 @@
  * extra commands. Used for what-if queries. It never affects displayed or stored state.
  */
 
+import type { InspectResult } from '#etcd/server/contract/inspection.ts';
 import type { ReplayEnvironment } from '#runtime/time-travel/replay/replica.ts';
 import type { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import type { SimCommand } from '#terminal/sim-command.ts';
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import { simTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
-import type { Serializable } from '#base/serializable.ts';
 import { restoreCheckpoint } from '#sim/simulator/checkpoint.ts';
 import type { Condition } from '#sim/conditions/condition.ts';
 import { InProcessHost, type MemberMachine } from '#sim/hosts/in-process-host.ts';
@@ -125,7 +125,7 @@ export class HeadlessRun {
   }
 
   /** Queries a member. Returns undefined if it is not running. */
-  ask(actor: number, question: InspectQuery): Serializable {
+  ask<Query extends InspectQuery>(actor: number, question: Query): InspectResult<Query> {
     const life = this.sim.core.slots[actor - 1]?.life;
     return life === 'up' || life === 'frozen' ? this.#host.inspect(actor, question) : undefined;
   }

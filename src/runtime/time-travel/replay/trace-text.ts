@@ -4,7 +4,7 @@ import { formatSimCommand } from '#terminal/sim-command-line.ts';
 import type { SimCommand } from '#terminal/sim-command.ts';
 import { eventActor, NO_EVENT } from '#base/brand.ts';
 import { fromUtf8, toHex, type Bytes } from '#base/bytes.ts';
-import { decodePlain } from '#base/serializable.ts';
+import { decodeAs } from '#base/serializable.ts';
 import { decodeEvent } from '#etcd/raft/codec/event-codec.ts';
 import { decodeTraceEvent } from '#etcd/trace/event.ts';
 import type { TraceLine } from '#protocol/branch-comparison.ts';
@@ -26,7 +26,7 @@ export function traceLine(record: Bytes, nameOf: (actor: number) => string): Tra
   }
   if (type === 'command' && 'command' in fields && fields.command instanceof Uint8Array) {
     // Encoded by the simulator.
-    const command = decodePlain(fields.command) as unknown as SimCommand;
+    const command = decodeAs<SimCommand>(fields.command);
     return { ...own, kind: type, fields: [['line', formatSimCommand(command) ?? command.type]] };
   }
   const more: readonly (readonly [string, string])[] =

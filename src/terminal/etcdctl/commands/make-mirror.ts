@@ -39,7 +39,7 @@ import {
   type ScriptContext,
 } from '#terminal/etcdctl/script.ts';
 import { bytesOfText, concatBytes, type Bytes } from '#base/bytes.ts';
-import type { Serializable } from '#base/serializable.ts';
+import { fromSerializable, type Serializable } from '#base/serializable.ts';
 import { isAtLeastVersion } from '#base/etcd-version.ts';
 
 const COUNT_TIMER = 1;
@@ -169,7 +169,7 @@ const isLogin = (ctx: ScriptContext): ctx is LoginContext => 'setDestination' in
 
 /** Copies one key, or reads the next batch. */
 function* copy(ctx: ScriptContext, plain: Serializable): Script {
-  const data = plain as unknown as CopyState; // Only this file enters the phase.
+  const data = fromSerializable<CopyState>(plain); // Only this file enters the phase.
   const { kvs, at, next: key, revision, more, total } = data;
   const kv = kvs[at];
   if (kv !== undefined) {
@@ -184,7 +184,7 @@ function* copy(ctx: ScriptContext, plain: Serializable): Script {
       ...data,
       at: at + 1,
       total: total + 1,
-    } as unknown as Serializable); // Protobuf messages are plain data.
+    });
   }
   if (!more) {
     const mirror: Mirror = { total, revision };
@@ -207,7 +207,7 @@ function* copy(ctx: ScriptContext, plain: Serializable): Script {
     at: 0,
     next,
     more: answer.more,
-  } as unknown as Serializable); // Protobuf messages are plain data.
+  });
 }
 
 function watchFrom(ctx: ScriptContext, { revision }: Mirror): void {
