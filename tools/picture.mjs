@@ -32,17 +32,17 @@ async function type(page, line) {
  * is in flight.
  */
 async function play(page) {
-  await headline(page, /leads term/);
+  await headline(page, /is leader in term/);
   for (const panel of ['Log', 'Details', 'Terminal'])
     await page.getByRole('button', { name: panel, exact: true }).click();
   await type(page, 'play new --nodes 3 --seed 7');
-  await headline(page, /leads term 2/);
+  await headline(page, /is leader in term 2/);
   await type(page, 'etcdctl put a 1');
   await type(page, 'etcdctl --endpoints=127.0.0.1:2479 put b 2');
   await type(page, 'play kill leader');
-  await headline(page, /leads term 3/);
+  await headline(page, /is leader in term 3/);
   await type(page, 'play run 300ms');
-  await page.getByLabel('Pace').selectOption({ label: '1/200×' });
+  await page.getByLabel('Speed').selectOption({ label: '1/200×' });
   await page.getByRole('textbox', { name: 'Command line' }).fill('etcdctl put a 3');
   await page.keyboard.press('Enter');
   await page.getByText(/appended entry \d+ to its log: put a 3/).waitFor({ timeout: 60_000 });

@@ -34,7 +34,7 @@ test('renames, switches and deletes branches in an accessible dialog', async ({
   await page.getByRole('button', { name: /^2 branches/ }).click();
   // The current branch cannot be deleted, so wait for the switch to finish.
   await expect(dialog.getByRole('listitem').filter({ hasText: 'with the put' })).toContainText(
-    'you are here',
+    'current',
   );
   await dialog
     .getByRole('button', { name: /^Delete.*/ })

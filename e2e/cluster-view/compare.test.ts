@@ -22,10 +22,10 @@ test('comparing two branches shows where they diverge and how they differ', asyn
   await playground.pause();
   await page.getByRole('button', { name: /branches/ }).click();
   await page
-    .getByRole('button', { name: /^Compare with the current one/ })
+    .getByRole('button', { name: /^Compare with current/ })
     .first()
     .click();
-  const dialog = page.getByRole('dialog', { name: 'Two branches side by side' });
+  const dialog = page.getByRole('dialog', { name: 'Branch comparison' });
   await expect(dialog.getByText(/They diverge at/)).toBeVisible({ timeout: 20_000 });
   await expect(dialog.getByRole('img', { name: /Both branches on one timeline/ })).toBeVisible();
   await expect(dialog.getByText(/log entr(y|ies) differ/).first()).toBeVisible();

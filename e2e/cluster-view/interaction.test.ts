@@ -142,12 +142,12 @@ test.describe('menus and commands', () => {
   test('the Actions menu applies a fault preset', async ({ playground, page }) => {
     await playground.open();
     await page.getByRole('button', { name: 'Actions' }).click();
-    await page.getByRole('menuitem', { name: 'Ready-made faults…' }).click();
+    await page.getByRole('menuitem', { name: 'Fault presets…' }).click();
     await page.getByRole('menuitem', { name: 'Flaky network' }).click();
     await expect(playground.lastLine).toHaveText(
       'play link all <> all --loss 10% --latency 5ms..60ms',
     );
-    await expect(page.getByText('every link: 5ms..60ms, loss 10%')).toBeVisible();
+    await expect(page.getByText('all links: 5ms..60ms, loss 10%')).toBeVisible();
   });
 
   test('Ctrl-Z undoes the last action and keeps the original branch', async ({
@@ -321,7 +321,7 @@ test.describe('history', () => {
       timeout: 40_000,
     });
     await playground.pause();
-    const log = page.getByRole('region', { name: 'Log, scrolls sideways' });
+    const log = page.getByRole('region', { name: 'Log, scrolls horizontally' });
     await expect(log.getByRole('cell', { name: /key-120=v/ }).first()).toBeVisible();
     await expect(log.getByRole('cell', { name: /key-2=v/ })).toHaveCount(0);
     await log.evaluate((element) => {
@@ -344,14 +344,14 @@ test.describe('accessible alternatives', () => {
     // Pause so that newer events do not displace the expected announcement.
     await playground.pause();
     await page.keyboard.press('a');
-    const table = page.getByRole('region', { name: 'The ring as a table' });
+    const table = page.getByRole('region', { name: 'Cluster table' });
     const row = table.getByRole('table', { name: 'Members' }).getByRole('row', { name: /etcd-2/ });
     await expect(row).toContainText(/leader|follower/);
     await table.getByRole('button', { name: 'Actions: etcd-2' }).click();
     await page.getByRole('menuitem', { name: 'Freeze' }).click();
     await expect(playground.lastLine).toHaveText('play freeze etcd-2');
     await expect(row).toContainText('frozen');
-    await expect(page.getByRole('log', { name: 'What happens' })).toContainText('etcd-2', {
+    await expect(page.getByRole('log', { name: 'Cluster announcements' })).toContainText('etcd-2', {
       timeout: 10_000,
     });
   });
@@ -362,7 +362,7 @@ test.describe('accessible alternatives', () => {
   }) => {
     await playground.open();
     await playground.openPanel('Details');
-    const splitter = page.getByRole('separator', { name: 'Width of the side panels' });
+    const splitter = page.getByRole('separator', { name: 'Side panel width' });
     const rail = page.getByRole('region', { name: 'Details' });
     const before = (await rail.boundingBox())?.width ?? 0;
     await splitter.focus();

@@ -99,10 +99,10 @@ test.describe('a new user', () => {
     const { leader, term } = await playground.waitForLeader();
     // Wait until all three members have published their attributes. As in etcd, a member
     // partitioned before that serves no requests for seven seconds.
-    await expect(playground.headline).toContainText(/Committed up to (8|9|\d\d)\./, {
+    await expect(playground.headline).toContainText(/Commit index: (8|9|\d\d)\./, {
       timeout: 15_000,
     });
-    await page.getByRole('button', { name: 'Cut the network' }).click();
+    await page.getByRole('button', { name: 'Partition network' }).click();
     await playground.member(leader).click();
     // The clicked member has focus. Enter must confirm the partition rather than deselect the
     // member.
@@ -194,7 +194,7 @@ test.describe('keyboard navigation', () => {
     await expect(playground.terminal).toBeVisible();
     await page.keyboard.press('Escape');
     await page.keyboard.press('?');
-    await expect(page.getByRole('dialog')).toContainText('Kill the chosen member');
+    await expect(page.getByRole('dialog')).toContainText('Kill selected member');
     await page.keyboard.press('Escape');
     await expect(page.getByRole('dialog')).toBeHidden();
   });

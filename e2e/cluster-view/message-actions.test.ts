@@ -20,7 +20,7 @@ const LINK = pausedLink(
   { panels: 'why' },
 );
 
-const inspector = (page: Page): Locator => page.getByRole('region', { name: 'This message' });
+const inspector = (page: Page): Locator => page.getByRole('region', { name: 'Selected message' });
 const appends = (page: Page): Locator =>
   page.locator('[data-hit="message"]').filter({ hasText: /^append from/ });
 
@@ -67,7 +67,7 @@ async function fields(page: Page): Promise<Readonly<Record<string, string>>> {
 }
 
 const press = async (page: Page, name: string): Promise<void> =>
-  page.getByRole('group', { name: 'What can happen to it' }).getByRole('button', { name }).click();
+  page.getByRole('group', { name: 'Message actions' }).getByRole('button', { name }).click();
 
 test('shows every message field with a descriptive label', async ({ playground, page }) => {
   await chooseAppend(playground);
@@ -75,14 +75,14 @@ test('shows every message field with a descriptive label', async ({ playground, 
   const [, sender, receiver] =
     /^append from (\S+) to (etcd-\d)/.exec((await appends(page).first().textContent()) ?? '') ?? [];
   expect(said).toEqual({
-    'kind of message': 'MsgApp',
+    'message type': 'MsgApp',
     sender,
     receiver,
-    'term of the sender': '2',
-    'term of the preceding entry, or of the last one': '2',
-    'entry that it refers to': '8',
-    'entries that it carries': '1 (9..9)',
-    'committed, as far as the sender knows': '8',
+    'sender’s term': '2',
+    'term of the preceding or last entry': '2',
+    'log index': '8',
+    'log entries': '1 (9..9)',
+    'sender’s commit index': '8',
   });
 });
 
@@ -126,7 +126,7 @@ test('a dropped message is never delivered', async ({ playground, page }) => {
   await expect(playground.lastLine).toHaveText(/^play message \d+ --drop$/);
   await step(playground);
   // A dropped message has no actions.
-  await expect(page.getByRole('group', { name: 'What can happen to it' })).toBeHidden();
+  await expect(page.getByRole('group', { name: 'Message actions' })).toBeHidden();
   // The buttons also disappear when a message is delivered, so check that it was lost.
   await expect(page.getByRole('list', { name: 'Events' })).toContainText(
     /lost an append from etcd-\d to etcd-\d: you dropped it/,

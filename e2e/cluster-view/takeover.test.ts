@@ -6,14 +6,13 @@ import type { Page } from '@playwright/test';
 import { findLayoutDefects } from '../support/geometry.ts';
 import { expect, test } from '../support/playground.ts';
 
-const panelOf = (page: Page) =>
-  page.getByRole('region', { name: 'The member that you decide for' });
+const panelOf = (page: Page) => page.getByRole('region', { name: 'Manually controlled member' });
 const lessonOf = (page: Page) => page.getByRole('region', { name: 'Lesson' });
 
 /** Opens the lesson in which two candidates request the third member's vote. */
 async function openVote(page: Page): Promise<void> {
   await page.goto('./?lesson=two-candidates');
-  await expect(lessonOf(page)).toContainText('etcd-1 asks for your vote in term 2.', {
+  await expect(lessonOf(page)).toContainText('etcd-1 requests your vote in term 2.', {
     timeout: 60_000,
   });
 }
@@ -42,13 +41,13 @@ test('granting one vote by keyboard elects a leader, and each answer is explaine
   await page.keyboard.press('1');
   await expect(lessonOf(page)).toContainText('Right. You had not voted in this term');
   await page.keyboard.press('Enter');
-  await expect(lessonOf(page)).toContainText('etcd-2 asks for your vote in term 2.');
+  await expect(lessonOf(page)).toContainText('etcd-2 requests your vote in term 2.');
   await page.keyboard.press('2');
   await expect(lessonOf(page)).toContainText('Right. Your vote in this term went to etcd-1.');
   await expect(lessonOf(page).getByRole('button', { name: 'Next', exact: true })).toBeEnabled({
     timeout: 60_000,
   });
-  await expect(playground.headline).toContainText('etcd-1 leads term 2.');
+  await expect(playground.headline).toContainText('etcd-1 is leader in term 2.');
 });
 
 test('voting twice on a phone elects two leaders and violates election safety', async ({
@@ -57,20 +56,20 @@ test('voting twice on a phone elects two leaders and violates election safety', 
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openVote(page);
-  const vote = lessonOf(page).getByRole('button', { name: 'Vote for it' });
+  const vote = lessonOf(page).getByRole('button', { name: 'Grant vote' });
   await expectAllVisible(page);
   await vote.click();
-  await expect(playground.headline).not.toContainText('Guarantee broken');
+  await expect(playground.headline).not.toContainText('Guarantee violated');
   await lessonOf(page).getByRole('button', { name: 'Next decision' }).click();
   await vote.click();
-  await expect(lessonOf(page)).toContainText('“Refuse” was right.');
+  await expect(lessonOf(page)).toContainText('“Reject” was correct.');
   await expect(lessonOf(page)).toContainText('Now a term may have two leaders.');
   await expect(lessonOf(page).getByText(/^Broken:.*Election safety/)).toBeVisible();
-  await lessonOf(page).getByRole('button', { name: 'Start again' }).click();
-  await expect(lessonOf(page)).toContainText('etcd-1 asks for your vote in term 2.', {
+  await lessonOf(page).getByRole('button', { name: 'Retry step' }).click();
+  await expect(lessonOf(page)).toContainText('etcd-1 requests your vote in term 2.', {
     timeout: 60_000,
   });
-  await expect(lessonOf(page).getByText('Broken:')).toBeHidden();
+  await expect(lessonOf(page).getByText('Violated:')).toBeHidden();
 });
 
 test('a member taken over from its card supports turns and a time limit, and can be handed back', async ({
@@ -97,28 +96,28 @@ test('a member taken over from its card supports turns and a time limit, and can
   // The terminal connects to the first member, which forwards the write to the leader.
   expect(leader).not.toBe('etcd-1');
   await playground.type('etcdctl put a 1');
-  await panel.getByRole('button', { name: 'Append it and send it to everyone' }).click();
-  await expect(players.nth(0)).toContainText('1 of 1 right');
+  await panel.getByRole('button', { name: 'Append and replicate' }).click();
+  await expect(players.nth(0)).toContainText('1 of 1 correct');
   await expect(players.nth(1)).toHaveAttribute('aria-current', 'true');
   await next.click();
   await expect(panel).toContainText('Decision 2 · Ada');
-  await expect(panel).toContainText('How far is the log committed?');
+  await expect(panel).toContainText('What is the commit index?');
   // The index is typed in, and an out-of-range value cannot be submitted.
-  const index = panel.getByRole('spinbutton', { name: 'Committed up to entry' });
+  const index = panel.getByRole('spinbutton', { name: 'Commit up to entry' });
   const decide = panel.getByRole('button', { name: 'Decide' });
   await index.fill('99');
   await expect(decide).toBeDisabled();
   await index.fill((await index.getAttribute('max')) ?? '');
   await decide.click();
-  await expect(panel).toContainText('Right. A majority has it on disk.');
-  await expect(players.nth(1)).toContainText('1 of 1 right');
-  await panel.getByRole('button', { name: 'Against the clock' }).click();
+  await expect(panel).toContainText('Correct. A quorum has it on disk.');
+  await expect(players.nth(1)).toContainText('1 of 1 correct');
+  await panel.getByRole('button', { name: 'Timed' }).click();
   await playground.type('etcdctl put a 2');
   await expect(next.or(panel.getByRole('timer'))).toBeVisible();
   if (await next.isVisible()) await next.click();
   await expect(panel).toContainText('Too late:', { timeout: 60_000 });
-  await expect(players.nth(0)).toContainText('1 of 2 right');
-  await panel.getByRole('button', { name: 'Hand back' }).click();
+  await expect(players.nth(0)).toContainText('1 of 2 correct');
+  await panel.getByRole('button', { name: 'Release control' }).click();
   await expect(panel).toBeHidden();
   await playground.type('etcdctl get a --print-value-only');
   await expect(playground.output).toContainText(/--print-value-only2$/);

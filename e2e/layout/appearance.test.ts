@@ -45,7 +45,7 @@ const STATES: readonly (readonly [string, (playground: Playground) => Promise<vo
     async ({ page }) => {
       await page.keyboard.press('b');
       await page.keyboard.press('a');
-      await expect(page.getByRole('region', { name: 'The ring as a table' })).toBeVisible();
+      await expect(page.getByRole('region', { name: 'Cluster table' })).toBeVisible();
     },
   ],
   [
@@ -66,11 +66,13 @@ const STATES: readonly (readonly [string, (playground: Playground) => Promise<vo
       await expect(playground.answers).toContainText('OK');
       await playground.openPanel('Log');
       await playground.openPanel('Details');
-      await page.getByText('The life of a request').click();
-      const option = page.getByLabel('Which request').locator('option', { hasText: 'put foo bar' });
+      await page.getByText('Request lifecycle').click();
+      const option = page
+        .getByLabel('Request to inspect')
+        .locator('option', { hasText: 'put foo bar' });
       await expect(option).toHaveCount(1);
       await page
-        .getByLabel('Which request')
+        .getByLabel('Request to inspect')
         .selectOption((await option.getAttribute('value')) ?? '');
       await expect(
         page.getByRole('region', { name: 'Why', exact: true }).getByRole('heading'),
@@ -191,7 +193,7 @@ test.describe('responsive layout', () => {
       await expect
         .poll(async () => tooWide(page), { message: `${width} px` })
         .toBeLessThanOrEqual(0);
-      for (const name of ['Pace', 'Step size'])
+      for (const name of ['Speed', 'Step size'])
         await expect
           .poll(async () => rightOf(time.getByLabel(name)), { message: name })
           .toBeLessThanOrEqual(width);
@@ -206,7 +208,7 @@ test.describe('responsive layout', () => {
     await playground.open();
     await playground.openPanel('Terminal');
     await playground.openPanel('Log');
-    for (const name of ['Stage', 'Log', 'Terminal', 'Time']) {
+    for (const name of ['Cluster view', 'Log', 'Terminal', 'Time']) {
       await expect(page.getByRole('region', { name, exact: true })).toBeInViewport({ ratio: 1 });
     }
     // The log must not extend behind the timeline.
@@ -231,14 +233,14 @@ test.describe('responsive layout', () => {
     await playground.openPanel('Log');
     await playground.openPanel('Details');
     // It must not be covered or clipped by a card.
-    const hint = page.getByRole('region', { name: 'What to do next' });
+    const hint = page.getByRole('region', { name: 'Suggested next step' });
     for (const part of [playground.requestForm, playground.answers]) {
       await expect(part).toBeInViewport({ ratio: 1 });
       await expect
         .poll(async () => (await endOf(part)) - ((await hint.boundingBox())?.y ?? 0))
         .toBeLessThanOrEqual(0);
     }
-    for (const region of ['Log', 'Stage'])
+    for (const region of ['Log', 'Cluster view'])
       await expect(page.getByRole('region', { name: region, exact: true })).toBeInViewport({
         ratio: 1,
       });
@@ -250,7 +252,7 @@ test.describe('responsive layout', () => {
   }) => {
     await playground.open();
     const share = async (): Promise<number> => {
-      const box = await page.getByRole('region', { name: 'Stage' }).boundingBox();
+      const box = await page.getByRole('region', { name: 'Cluster view' }).boundingBox();
       return ((box?.width ?? 0) * (box?.height ?? 0)) / (1440 * 900);
     };
     await expect.poll(share).toBeGreaterThanOrEqual(0.6);

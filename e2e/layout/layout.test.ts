@@ -115,7 +115,7 @@ test("a short window shows the whole ring and every member's log", async ({ page
   await playground.openPanel('Log');
   await page.setViewportSize({ width: 1280, height: 600 });
   await expect(page.locator('.log-names li').nth(2)).toBeInViewport({ ratio: 1 });
-  await expect(page.getByRole('region', { name: 'Stage' })).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('region', { name: 'Cluster view' })).toBeInViewport({ ratio: 1 });
 });
 
 test('the safety panel, a long command and the member card fit a short window', async ({
@@ -148,14 +148,14 @@ test('on a phone, each hint scrolls its result into view', async ({ page, playgr
   // With this seed etcd-3 is the leader, so the put command includes an endpoint and wraps to two
   // lines.
   await playground.openCluster(7);
-  const next = page.getByRole('region', { name: 'What to do next' });
+  const next = page.getByRole('region', { name: 'Suggested next step' });
   await next.getByRole('button', { name: 'Not now' }).click();
   await next.getByRole('button', { name: 'Put a key' }).click();
   await expect(playground.answers.getByText('OK')).toBeInViewport({ ratio: 0.9 });
   await next.getByRole('button', { name: 'Show the logs' }).click();
   await expect(page.locator('.log-card')).toBeInViewport({ ratio: 0.9 });
   await next.getByRole('button', { name: /^Kill/ }).click();
-  await expect(page.getByRole('region', { name: 'Stage' })).toBeInViewport({ ratio: 0.9 });
+  await expect(page.getByRole('region', { name: 'Cluster view' })).toBeInViewport({ ratio: 0.9 });
 });
 
 const PROJECTORS = [

@@ -22,7 +22,7 @@ const VARIANTS = [
     locale: 'en-US',
     colorScheme: 'light',
     buttons: ['Log', 'Details', 'Terminal'],
-    present: 'Back to the present',
+    present: 'Return to present',
   },
   {
     language: 'Chinese',

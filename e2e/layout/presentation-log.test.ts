@@ -27,7 +27,7 @@ for (const [width, height] of [
   }) => {
     await page.setViewportSize({ width, height });
     await page.goto(`./#${LONG_LOG}`);
-    await expect(page.getByRole('slider', { name: 'Go to a moment of the run' })).toHaveAttribute(
+    await expect(page.getByRole('slider', { name: 'Timeline position' })).toHaveAttribute(
       'aria-valuetext',
       /^4\.500 s/,
       {

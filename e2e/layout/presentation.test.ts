@@ -30,7 +30,7 @@ for (const viewport of [
       await expect
         .poll(async () => renderedFontSize(playground.headline))
         .toBeGreaterThanOrEqual(40);
-      const stage = page.getByRole('region', { name: 'Stage' });
+      const stage = page.getByRole('region', { name: 'Cluster view' });
       await expect
         .poll(async () => renderedFontSize(stage.locator('.member-name').first()))
         .toBeGreaterThanOrEqual(40);
@@ -98,8 +98,9 @@ test('a presentation clicker steps through an election one state change at a tim
   let presses = 0;
   const ledTerm = async (): Promise<number> =>
     Number(
-      /leads term (\d+)/.exec((await playground.headline.getAttribute('aria-label')) ?? '')?.[1] ??
-        0,
+      /is leader in term (\d+)/.exec(
+        (await playground.headline.getAttribute('aria-label')) ?? '',
+      )?.[1] ?? 0,
     );
   // About one election in a hundred is a split vote, so the leader may come from a later term.
   while ((await ledTerm()) <= term) {
@@ -130,11 +131,11 @@ test(
     await page.goto('./course.html');
     for (const at of [0, 1]) {
       const inside = page.locator('iframe').nth(at).contentFrame();
-      await expect(inside.getByRole('status', { name: /leads term/ })).toBeVisible({
+      await expect(inside.getByRole('status', { name: /is leader in term/ })).toBeVisible({
         timeout: 60_000,
       });
       await expect(inside.getByText('Another tab')).toBeHidden();
-      await expect(inside.getByRole('button', { name: 'Back to the start' })).toBeVisible();
+      await expect(inside.getByRole('button', { name: 'Reset' })).toBeVisible();
     }
     await page.mouse.move(400, 250);
     await page.mouse.wheel(0, 100);
@@ -145,7 +146,7 @@ test(
         .locator('iframe')
         .first()
         .contentFrame()
-        .getByRole('button', { name: 'Open the full page' })
+        .getByRole('button', { name: 'Open full page' })
         .click(),
     ]);
     await expect(whole.getByRole('button', { name: 'Share' })).toBeVisible({ timeout: 60_000 });
@@ -157,11 +158,13 @@ test('an embed has its own cluster and shows only the cluster view, headline and
   page,
 }) => {
   await page.goto('./?embed');
-  await expect(page.getByRole('banner').getByRole('status', { name: /leads term/ })).toBeVisible({
+  await expect(
+    page.getByRole('banner').getByRole('status', { name: /is leader in term/ }),
+  ).toBeVisible({
     timeout: 15_000,
   });
   await expect(page.getByRole('button', { name: 'Share' })).toBeHidden();
-  await expect(page.getByRole('region', { name: 'Stage' })).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Cluster view' })).toBeVisible();
   await expect(page.getByRole('region', { name: 'Time' })).toBeVisible();
   expect(await axeViolations(page)).toEqual([]);
 });

@@ -114,12 +114,10 @@ for (const { name, viewport, address, present, phone } of SIZES) {
         .getByRole('menuitem', { name: 'Share' })
         .click();
       await expect(
-        page.getByRole('dialog').getByRole('textbox', { name: 'A link', exact: true }),
+        page.getByRole('dialog').getByRole('textbox', { name: 'Link', exact: true }),
       ).toHaveValue(/#run=/);
       await page.getByRole('button', { name: 'QR code' }).click();
-      const code = await page
-        .getByRole('img', { name: 'The link to this run as a QR code' })
-        .boundingBox();
+      const code = await page.getByRole('img', { name: 'QR code for this run' }).boundingBox();
       expect(Math.min(code?.width ?? 0, code?.height ?? 0)).toBeGreaterThanOrEqual(
         Math.min(viewport.width, viewport.height),
       );
@@ -143,19 +141,19 @@ for (const { name, viewport, address, present, phone } of SIZES) {
       playground,
     }) => {
       await cutTopOff(playground);
-      await expect(playground.headline).toHaveAccessibleName(/etcd-1 is cut off/);
+      await expect(playground.headline).toHaveAccessibleName(/etcd-1 is partitioned/);
       await (
         await menuAt(page, await emptySpot(playground))
       )
         .getByRole('menuitem', { name: 'Heal the network' })
         .click();
-      await expect(playground.headline).not.toHaveAccessibleName(/cut off/);
+      await expect(playground.headline).not.toHaveAccessibleName(/partitioned/);
       const { leader, term } = await playground.waitForLeader();
       await playground.clickMemberAction(leader, 'Kill');
       await expect(playground.member(leader)).toHaveAccessibleName(/down/);
       await playground.resume();
       await playground.waitForLeader({ after: term });
-      const discs = playground.page.getByRole('region', { name: 'Stage' }).locator('.disc');
+      const discs = playground.page.getByRole('region', { name: 'Cluster view' }).locator('.disc');
       await expect(discs).toHaveCount(3);
       for (const disc of await discs.all()) {
         const { x, y } = await middleOf(disc);

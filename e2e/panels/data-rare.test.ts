@@ -20,8 +20,7 @@ async function newCluster(playground: Playground, line: string): Promise<void> {
   await playground.setSpeed('1×');
 }
 
-const lastCommand = (page: Page): Locator =>
-  page.getByRole('region', { name: 'What the last click ran' });
+const lastCommand = (page: Page): Locator => page.getByRole('region', { name: 'Last command run' });
 
 test('exceeding the quota raises an alarm that is explained and can be disarmed', async ({
   playground,
@@ -29,16 +28,16 @@ test('exceeding the quota raises an alarm that is explained and can be disarmed'
 }) => {
   await newCluster(playground, 'play new --nodes 3 --seed 7 --quota-backend-bytes 32768');
   await openView(playground, 'Storage');
-  await expect(page.getByText('No alarm.')).toBeVisible();
+  await expect(page.getByText('No alarms.')).toBeVisible();
   await expect(await playground.request('put', 'big', { value: 'x'.repeat(20_000) })).toContainText(
     'etcdserver: mvcc: database space exceeded',
   );
   const alarm = page.getByRole('alert').filter({ hasText: 'NOSPACE' });
   await expect(alarm).toContainText(
-    'The cluster accepts no more writes: compact, defragment each member, then disarm.',
+    'The cluster is rejecting writes. Compact, defragment each member, then disarm the alarm.',
   );
   await alarm.getByRole('button', { name: 'Disarm' }).click();
-  await expect(page.getByText('No alarm.')).toBeVisible();
+  await expect(page.getByText('No alarms.')).toBeVisible();
   await expect(await playground.request('put', 'small', { value: '1' })).toContainText('OK');
 });
 
@@ -47,9 +46,9 @@ test('enabling authentication in the Users view rejects anonymous requests', asy
   page,
 }) => {
   await playground.open();
-  await page.getByLabel('Pace').selectOption('1');
+  await page.getByLabel('Speed').selectOption('1');
   await openView(playground, 'Users');
-  await expect(page.getByText('Authentication is off.')).toBeVisible();
+  await expect(page.getByText('Authentication is disabled.')).toBeVisible();
   const user = page.getByRole('form', { name: 'Add user' });
   await user.getByLabel('Name').fill('root');
   await user.getByLabel('Password').fill('secret');
@@ -58,17 +57,17 @@ test('enabling authentication in the Users view rejects anonymous requests', asy
   const role = page.getByRole('form', { name: 'Add role' });
   await role.getByLabel('Role').fill('root');
   await role.getByRole('button', { name: 'Add role' }).click();
-  const give = page.getByRole('group', { name: 'Give role root' });
+  const give = page.getByRole('group', { name: 'Assign role root' });
   await give.getByRole('button', { name: 'root' }).click();
   await expect(lastCommand(page)).toContainText('Role root is granted to user root');
-  await page.getByRole('button', { name: 'Turn on' }).click();
-  await expect(page.getByText('Authentication is on.')).toBeVisible();
+  await page.getByRole('button', { name: 'Enable' }).click();
+  await expect(page.getByText('Authentication is enabled.')).toBeVisible();
   await expect(await playground.request('put', 'a', { value: '1' })).toContainText(
     'etcdserver: user name is empty',
   );
   await page.getByLabel('Run commands as').fill('root:secret');
-  await page.getByRole('button', { name: 'Turn off' }).click();
-  await expect(page.getByText('Authentication is off.')).toBeVisible();
+  await page.getByRole('button', { name: 'Disable' }).click();
+  await expect(page.getByText('Authentication is disabled.')).toBeVisible();
   await expect(await playground.request('put', 'a', { value: '1' })).toContainText('OK');
 });
 
@@ -104,7 +103,7 @@ test('a defragmenting member shows how long it will be unresponsive', async ({
   // Defragmentation takes only milliseconds, so step one event at a time.
   await playground.pause();
   await page.getByRole('button', { name: 'Defragment etcd-1' }).click();
-  const meanwhile = page.getByText(/^defragmenting: no answers for another [\d.]+ s$/);
+  const meanwhile = page.getByText(/^defragmenting: blocked for another [\d.]+ s$/);
   await expect(async () => {
     if (!(await meanwhile.isVisible()))
       await page.getByRole('button', { name: 'Step', exact: true }).click();
@@ -121,7 +120,7 @@ test('a nested transaction with a prefix comparison runs through the gateway', a
   page,
 }) => {
   await playground.open();
-  await page.getByLabel('Pace').selectOption('1');
+  await page.getByLabel('Speed').selectOption('1');
   await openView(playground, 'Transaction');
   const form = page.getByRole('form', { name: 'Transaction' });
   await form.getByRole('region', { name: 'If' }).getByLabel('prefix').check();
@@ -131,7 +130,7 @@ test('a nested transaction with a prefix comparison runs through the gateway', a
   await nested.getByRole('button', { name: 'then: + Operation' }).click();
   await nested.getByLabel('Key').fill('inner');
   await nested.getByLabel('Value').fill('kept');
-  await expect(page.getByLabel('The same for the JSON gateway')).toContainText('request_txn');
+  await expect(page.getByLabel('Equivalent JSON gateway request')).toContainText('request_txn');
   await form.getByRole('button', { name: 'Run' }).click();
   const taken = form.getByRole('region', { name: 'then, taken' });
   await expect(taken).toContainText('SUCCESS');

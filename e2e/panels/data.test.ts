@@ -33,7 +33,7 @@ async function putKey(page: Page, key: string, value: string): Promise<void> {
   await form.getByLabel('Value').fill(value);
   await form.getByRole('button', { name: 'Put' }).click();
   await expect(
-    page.getByRole('region', { name: 'What the last click ran' }).getByRole('status'),
+    page.getByRole('region', { name: 'Last command run' }).getByRole('status'),
   ).toHaveText('done');
 }
 
@@ -122,7 +122,7 @@ test("a key's history shows diffs and the tombstone, and restores an old value",
   await expect(rows.nth(0)).toContainText('tombstone');
   await expect(rows.nth(1).getByRole('deletion')).toHaveText('removed red');
   await expect(rows.nth(1).getByRole('insertion')).toHaveText('added blue');
-  await rows.nth(2).getByRole('button', { name: 'Put back the value of revision 2' }).click();
+  await rows.nth(2).getByRole('button', { name: 'Restore the value from revision 2' }).click();
   await expect(rows).toHaveCount(4);
   await expect(rows.nth(0)).toContainText('dark red');
 });
@@ -148,7 +148,7 @@ test("the revision slider shows past revisions, and etcd's error for compacted o
   await expect(
     page.getByText('etcdserver: mvcc: required revision has been compacted'),
   ).toBeVisible();
-  await expect(page.getByText('This revision is gone')).toBeVisible();
+  await expect(page.getByText('This revision has been compacted')).toBeVisible();
 });
 
 test('a watch runs in its own terminal, is listed with its events, and can be stopped', async ({
@@ -161,7 +161,7 @@ test('a watch runs in its own terminal, is listed with its events, and can be st
   await form.getByRole('button', { name: 'Watch in a terminal' }).click();
   const watchers = page.getByRole('list', { name: 'Watchers' });
   await expect(watchers.getByText('synced')).toBeVisible();
-  await expect(watchers).toContainText('everything that starts with /w/');
+  await expect(watchers).toContainText('keys with prefix /w/');
   await playground.request('put', '/w/a', { value: 'x' });
   await playground.request('put', '/w/a', { value: 'y' });
   const told = page.getByRole('list', { name: 'Events, newest first' });
@@ -170,7 +170,7 @@ test('a watch runs in its own terminal, is listed with its events, and can be st
   await playground.openPanel('Terminal');
   await expect(playground.output).toContainText(/PUT\s*\/w\/a\s*x\s*PUT.*\/w\/a\s*y/);
   await page.getByRole('button', { name: /^Stop the watch on .* \(you\)$/ }).click();
-  await expect(page.getByText('Nobody is watching.')).toBeVisible();
+  await expect(page.getByText('No watchers.')).toBeVisible();
 });
 
 test('a lease counts down only on the leader and deletes its key on expiry', async ({
@@ -178,24 +178,24 @@ test('a lease counts down only on the leader and deletes its key on expiry', asy
   page,
 }) => {
   await open(playground, 'Leases');
-  await page.getByLabel('TTL, s').fill('60');
+  await page.getByLabel('TTL (s)').fill('60');
   await page.getByRole('button', { name: 'Grant', exact: true }).click();
   const leases = page.getByRole('list', { name: 'Leases' });
   await expect(leases.getByRole('meter')).toBeVisible();
   await expect(leases).toContainText(/s left of 60 s/);
-  await leases.getByRole('button', { name: /^Put a key with it/ }).click();
+  await leases.getByRole('button', { name: /^Attach a key/ }).click();
   await keyForm(page).getByLabel('Key').fill('mortal');
   await keyForm(page).getByRole('button', { name: 'Put' }).click();
   await expect(leases).toContainText('1 key');
   const { leader } = await playground.waitForLeader();
   const follower = ['etcd-1', 'etcd-2', 'etcd-3'].find((name) => name !== leader) ?? '';
-  await page.getByRole('combobox', { name: 'Ask' }).selectOption(follower);
+  await page.getByRole('combobox', { name: 'Endpoint', exact: true }).selectOption(follower);
   await expect(
     page.getByText(
-      `${follower} knows the leases but does not count them down: the leader, ${leader}, does.`,
+      `${follower} stores the leases, but the leader, ${leader}, tracks their expiry.`,
     ),
   ).toBeVisible();
-  await expect(leases).toContainText('not counted here');
+  await expect(leases).toContainText('tracked by the leader');
   await playground.setSpeed('as fast as possible');
   await expect(page.getByText('No leases. Grant one')).toBeVisible({ timeout: 30_000 });
   await openView(playground, 'Keys');
@@ -204,7 +204,7 @@ test('a lease counts down only on the leader and deletes its key on expiry', asy
 
 test('a transaction highlights the branch that was taken', async ({ playground, page }) => {
   await open(playground, 'Transaction');
-  await expect(page.getByLabel('The same for etcdctl')).toContainText('create("lock") = "0"');
+  await expect(page.getByLabel('Equivalent etcdctl command')).toContainText('create("lock") = "0"');
   await page.getByRole('button', { name: 'Run', exact: true }).last().click();
   await expect(page.getByText('All comparisons were true: “then” ran.')).toBeVisible();
   await expect(page.getByRole('region', { name: 'then, taken' })).toContainText('OK');
@@ -222,10 +222,10 @@ test('a learner can be added, started and promoted after catching up', async ({
   page,
 }) => {
   await open(playground, 'Members');
-  await expect(page.getByText('3 voters: a majority is 2.')).toBeVisible();
+  await expect(page.getByText('3 voters: quorum is 2.')).toBeVisible();
   // etcd rejects membership changes until its members have been connected for five seconds.
   await page.getByRole('button', { name: 'Add etcd-4 as a learner' }).click();
-  const said = page.getByRole('region', { name: 'What the last click ran' }).getByRole('status');
+  const said = page.getByRole('region', { name: 'Last command run' }).getByRole('status');
   await expect(said).toHaveText(/done|failed/);
   while ((await said.textContent()) !== 'done') {
     await expect(
@@ -235,12 +235,12 @@ test('a learner can be added, started and promoted after catching up', async ({
     await page.getByRole('button', { name: 'Add etcd-4 as a learner' }).click();
     await expect(said).toHaveText(/done|failed/);
   }
-  await expect(page.getByText('3 voters: a majority is 2.')).toBeVisible();
+  await expect(page.getByText('3 voters: quorum is 2.')).toBeVisible();
   await expect(page.getByText('added, not started')).toBeVisible();
   await page.getByRole('button', { name: 'Start etcd-4' }).click();
-  await expect(page.getByText('It has the whole log.')).toBeVisible({ timeout: 20_000 });
+  await expect(page.getByText('It has caught up.')).toBeVisible({ timeout: 20_000 });
   await page.getByRole('button', { name: 'Promote etcd-4' }).click();
-  await expect(page.getByText('4 voters: a majority is 3.')).toBeVisible();
+  await expect(page.getByText('4 voters: quorum is 3.')).toBeVisible();
   await expect(playground.member('etcd-4')).toBeVisible();
 });
 
@@ -259,19 +259,19 @@ test('leadership can be transferred, and a dead member is replaced by removing i
   await playground.clickMemberAction(leader, 'Kill');
   await openView(playground, 'Members');
   await page.getByRole('button', { name: `Replace ${leader}` }).click();
-  await expect(page.getByText('Remove it first, then add a new one')).toBeVisible();
+  await expect(page.getByText('Always remove it before adding its replacement')).toBeVisible();
   await page.getByRole('button', { name: `Remove ${leader} from the cluster` }).click();
-  await expect(page.getByText('2 voters: a majority is 2.')).toBeVisible();
+  await expect(page.getByText('2 voters: quorum is 2.')).toBeVisible();
   await expect(page.getByText('not in the cluster')).toBeVisible();
   await page.getByRole('button', { name: 'Add etcd-4 as a voter' }).click();
   await page.getByRole('button', { name: 'Start etcd-4' }).click();
-  await expect(page.getByText('3 voters: a majority is 2.')).toBeVisible();
+  await expect(page.getByText('3 voters: quorum is 2.')).toBeVisible();
   await expect(playground.member('etcd-4')).toHaveAccessibleName(/follower/, { timeout: 30_000 });
 });
 
 test('compaction and defragmentation reclaim space', async ({ playground, page }) => {
   await open(playground, 'Storage');
-  await expect(page.getByText('No alarm.')).toBeVisible();
+  await expect(page.getByText('No alarms.')).toBeVisible();
   const database = page
     .getByRole('list', { name: 'Storage' })
     .getByRole('listitem', { name: 'etcd-1' });
@@ -287,7 +287,7 @@ test('compaction and defragmentation reclaim space', async ({ playground, page }
     .getByRole('form', { name: 'Compact' })
     .getByRole('button', { name: 'Compact' })
     .click();
-  const said = page.getByRole('region', { name: 'What the last click ran' });
+  const said = page.getByRole('region', { name: 'Last command run' });
   await expect(said).toContainText(/compacted revision \d/);
   // Only defragmentation shrinks the file.
   expect(await fileSize()).toBeGreaterThan(100);
@@ -306,7 +306,7 @@ test('a load test reports metrics, counts unknown outcomes after the leader dies
   // after the leader dies.
   await page.getByRole('form', { name: 'Load' }).getByLabel('Requests per second').fill('20');
   await page.getByRole('button', { name: 'Start', exact: true }).click();
-  await expect(page.getByRole('img', { name: /^Answers per second: now [1-9]/ })).toBeVisible({
+  await expect(page.getByRole('img', { name: /^Responses per second: now [1-9]/ })).toBeVisible({
     timeout: 30_000,
   });
   await expect(page.getByRole('img', { name: /^Latency: now/ })).toBeVisible();
@@ -339,7 +339,7 @@ test('the users, roles and v2 views are hidden until requested', async ({ playgr
   await grant.getByLabel('Permission').selectOption('read');
   await grant.getByRole('textbox', { name: 'Key' }).fill('/app/');
   await grant.getByRole('button', { name: 'Grant' }).click();
-  await expect(page.getByText('may read everything that starts with /app/')).toBeVisible();
+  await expect(page.getByText('can read keys with prefix /app/')).toBeVisible();
   await openView(playground, 'v2 keys');
   await expect(page.getByText('This cluster runs without --enable-v2.')).toBeVisible();
 });
@@ -349,18 +349,18 @@ test('a linearizable read fails without a quorum', async ({ playground, page }) 
   await putKey(page, 'k', 'v');
   await page
     .getByRole('combobox', { name: 'Read' })
-    .selectOption({ label: 'through the quorum (linearizable)' });
-  await expect(page.getByText('A majority confirmed revision 2 for this read.')).toBeVisible();
+    .selectOption({ label: 'quorum (linearizable)' });
+  await expect(page.getByText('A quorum confirmed revision 2 for this read.')).toBeVisible();
   await expect(page.getByRole('treeitem').filter({ hasText: 'k' })).toBeVisible();
   await playground.clickMemberAction('etcd-2', 'Kill');
   await playground.clickMemberAction('etcd-3', 'Kill');
   await openView(playground, 'Keys');
-  await page.getByRole('combobox', { name: 'Ask' }).selectOption('etcd-1');
+  await page.getByRole('combobox', { name: 'Endpoint', exact: true }).selectOption('etcd-1');
   await expect(page.getByRole('treeitem').filter({ hasText: 'k' })).toBeVisible();
   await page
     .getByRole('combobox', { name: 'Read' })
-    .selectOption({ label: 'through the quorum (linearizable)' });
-  await expect(page.getByText('The quorum did not answer:')).toBeVisible({ timeout: 30_000 });
+    .selectOption({ label: 'quorum (linearizable)' });
+  await expect(page.getByText('The linearizable read failed:')).toBeVisible({ timeout: 30_000 });
 });
 
 test('axe finds no violations in any data view', async ({ playground, page }) => {

@@ -24,16 +24,19 @@ test("attributes an election to the leader's death and to timeouts randomized mu
   // The channel for the result must survive garbage collection.
   await page.requestGC();
   const death = answer.getByRole('listitem').filter({ hasText: 'play kill leader' });
-  await expect(death).toContainText('Before it, 0% of the replays end this way; after it, 100%.', {
-    timeout: 120_000,
-  });
-  await expect(answer.getByRole('table', { name: 'with everything done later' })).toBeAttached();
+  await expect(death).toContainText(
+    'Before this point, 0% of replays have this outcome. After it, 100% do.',
+    {
+      timeout: 120_000,
+    },
+  );
+  await expect(answer.getByRole('table', { name: 'with all later commands' })).toBeAttached();
   await expect(page.locator('.timeline-decided .decided-untouched')).toBeVisible();
-  await death.getByRole('button', { name: 'Go to just before' }).click();
-  await expect(page.getByText(/^The past: /)).toBeVisible();
+  await death.getByRole('button', { name: 'Rewind to just before' }).click();
+  await expect(page.getByText(/^Viewing the past: /)).toBeVisible();
   // At that time the leader is still alive.
   await expect(playground.member(leader)).toHaveAccessibleName(/leader, term 2/);
-  await answer.getByRole('button', { name: 'Close the answer' }).click();
+  await answer.getByRole('button', { name: 'Close result' }).click();
   await expect(page.locator('.timeline-decided')).toHaveCount(0);
 });
 
@@ -73,10 +76,10 @@ test('a scenario offers the analysis and shows the result in its panel', async (
 }) => {
   await playground.open();
   await page.getByRole('button', { name: 'Help' }).click();
-  await page.getByRole('button', { name: 'Scenarios: short runs, one idea each' }).click();
+  await page.getByRole('button', { name: 'Scenarios: short guided demos' }).click();
   const scenario = page
     .getByRole('dialog', { name: 'Scenarios' })
-    .getByRole('listitem', { name: 'Decided long in advance' });
+    .getByRole('listitem', { name: 'An election decided early' });
   await scenario.getByRole('button', { name: 'Open' }).click();
   const panel = page.getByRole('region', { name: 'Lesson' });
   await panel.getByRole('button', { name: /^Next/ }).click({ timeout: 60_000 });

@@ -9,8 +9,8 @@ test('a known issue opens from the list and links to the upstream report', async
 }) => {
   await playground.open();
   await page.getByRole('button', { name: 'Help' }).click();
-  await page.getByRole('button', { name: 'etcd defects and surprises, as short runs' }).click();
-  const dialog = page.getByRole('dialog', { name: 'etcd defects and surprises' });
+  await page.getByRole('button', { name: 'Known etcd bugs and pitfalls' }).click();
+  const dialog = page.getByRole('dialog', { name: 'etcd bugs and pitfalls' });
   await expect(dialog.getByRole('listitem')).toHaveCount(KNOWN_ISSUE_IDS.length);
   const defect = dialog.getByRole('listitem').filter({ hasText: 'Neither equal nor unequal' });
   await expect(defect.getByRole('link', { name: 'etcd issue 10566' })).toHaveAttribute(
@@ -23,7 +23,7 @@ test('a known issue opens from the list and links to the upstream report', async
   await expect(panel).toContainText('etcdctl get a', { timeout: 60_000 });
   await panel.getByRole('button', { name: /^Next/ }).click();
   await expect(panel.getByRole('link', { name: 'etcd issue 10566' })).toBeVisible();
-  await panel.getByRole('button', { name: 'All defects and surprises' }).click();
+  await panel.getByRole('button', { name: 'All bugs and pitfalls' }).click();
   await expect(dialog).toBeVisible();
 });
 

@@ -56,8 +56,8 @@ test.describe('a lesson', () => {
     await expect(lesson.next).toBeDisabled();
     await lesson.answer('All five must vote').click();
     await lesson.isSeen();
-    await expect(lesson.answer('All five must vote')).toContainText('This did not happen.');
-    await expect(lesson.answer('Three of five')).toContainText('This is what happened.');
+    await expect(lesson.answer('All five must vote')).toContainText('Not quite.');
+    await expect(lesson.answer('Three of five')).toContainText('Correct.');
     await expect(lesson.panel.getByText('Three of five is more than half.')).toBeInViewport({
       ratio: 1,
     });
@@ -84,7 +84,7 @@ test.describe('a lesson', () => {
     await lesson.open('04-leader-dies', 4);
     await page.keyboard.press('3');
     await lesson.isSeen();
-    await expect(lesson.panel).toContainText('This is what happened.');
+    await expect(lesson.panel).toContainText('Correct.');
     await page.reload();
     await lesson.isAt(4);
     await page.keyboard.press('1');
@@ -94,7 +94,7 @@ test.describe('a lesson', () => {
     const { leader } = await playground.waitForLeader();
     await page.keyboard.press(leader.replace('etcd-', ''));
     await lesson.isSeen();
-    await expect(lesson.panel).toContainText(`You chose ${leader}. This is what happened.`);
+    await expect(lesson.panel).toContainText(`You chose ${leader}. Correct.`);
   });
 
   // Keys to press at each step. Enter advances to the next step.
@@ -121,7 +121,7 @@ test.describe('a lesson', () => {
           await page.keyboard.press('k');
         } else for (const key of keys) await page.keyboard.press(key);
         await lesson.isSeen();
-        if (/^\d$/.test(keys)) await expect(lesson.panel).toContainText('This is what happened.');
+        if (/^\d$/.test(keys)) await expect(lesson.panel).toContainText('Correct.');
         await page.keyboard.press('Enter');
       }
       await expect(lesson.panel).toContainText(title, { timeout: 60_000 });
@@ -159,7 +159,7 @@ test.describe('a lesson', () => {
       await lesson.isSeen();
       await expect(
         answers.getByRole('button', { name: choice, pressed: true }),
-      ).toHaveAccessibleName(/This is what happened\.$/);
+      ).toHaveAccessibleName(/Correct\.$/);
       await expect(told).toContainText(because);
     });
 
@@ -191,7 +191,7 @@ test.describe('a lesson', () => {
   test('includes a black-on-white QR code in the printable plan', async ({ page }) => {
     await page.goto('./');
     await page.getByRole('button', { name: 'Course', exact: true }).click();
-    await page.getByRole('button', { name: 'For class: print the plan' }).first().click();
+    await page.getByRole('button', { name: 'Print lesson plan' }).first().click();
     await expect(page.getByRole('heading', { name: /One machine is not enough/ })).toBeVisible({
       timeout: 60_000,
     });
@@ -217,7 +217,9 @@ test.describe('a lesson', () => {
     await lesson.isSeen();
     await lesson.next.click();
     await lesson.isAt(6);
-    await expect(lesson.panel).toContainText('0 of 1 right on the first try.', { timeout: 30_000 });
+    await expect(lesson.panel).toContainText('0 of 1 correct on the first try.', {
+      timeout: 30_000,
+    });
     await lesson.panel.getByRole('button', { name: '4 The leader dies' }).first().click();
     await expect(lesson.panel).toContainText('The leader dies', { timeout: 60_000 });
   });
@@ -228,10 +230,10 @@ test.describe('a lesson', () => {
     await page.keyboard.press('w');
     await page.keyboard.press('1');
     await page.keyboard.type('9');
-    await lesson.panel.getByRole('spinbutton', { name: 'Hands for answer 2' }).fill('14');
-    await expect(lesson.panel).not.toContainText('This is what happened.');
-    await lesson.panel.getByRole('button', { name: 'Show what happens' }).click();
-    await expect(lesson.panel).toContainText('This is what happened.', { timeout: 60_000 });
+    await lesson.panel.getByRole('spinbutton', { name: 'Votes for answer 2' }).fill('14');
+    await expect(lesson.panel).not.toContainText('Correct.');
+    await lesson.panel.getByRole('button', { name: 'Reveal result' }).click();
+    await expect(lesson.panel).toContainText('Correct.', { timeout: 60_000 });
   });
 
   test('can be left at any step, keeping the cluster and offering a way back', async ({
@@ -244,7 +246,7 @@ test.describe('a lesson', () => {
     await expect(lesson.panel).toBeHidden();
     await expect(page.getByText('3 members · seed 7')).toBeVisible();
     await playground.waitForLeader();
-    await page.getByRole('button', { name: 'Back to lesson 4' }).click();
+    await page.getByRole('button', { name: 'Resume lesson 4' }).click();
     await lesson.isAt(4);
   });
 

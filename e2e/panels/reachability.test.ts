@@ -8,7 +8,7 @@ import { expect, test } from '../support/playground.ts';
 
 async function openQuestion(page: Page): Promise<Locator> {
   await page.getByRole('button', { name: 'Help' }).click();
-  await page.getByRole('button', { name: 'Can this happen? Draw a state and ask' }).click();
+  await page.getByRole('button', { name: 'Can this happen? Check a cluster state' }).click();
   return page.getByRole('dialog', { name: 'Can this happen?' });
 }
 
@@ -20,7 +20,7 @@ test('a sketch yields either a run that reaches it or the rule that forbids it',
   const dialog = await openQuestion(page);
   const ask = dialog.getByRole('button', { name: 'Can this happen?' });
   await dialog
-    .getByRole('combobox', { name: 'Draw an example…' })
+    .getByRole('combobox', { name: 'Load an example…' })
     .selectOption('A log whose terms decrease');
   await ask.click();
   await expect(dialog).toContainText(
@@ -39,10 +39,10 @@ test('a sketch yields either a run that reaches it or the rule that forbids it',
       .getByRole('button', { name: /entry \d/ }),
   ).toHaveText(['1', '1', '3', '4']);
   await ask.click();
-  await expect(dialog).toContainText('Yes. This run leads there:');
-  await dialog.getByRole('button', { name: 'Play this run' }).click();
+  await expect(dialog).toContainText('Yes. This run reaches the state:');
+  await dialog.getByRole('button', { name: 'Replay this run' }).click();
   await expect(dialog).toBeHidden();
-  await expect(page.getByText(/^The past: /)).toBeVisible();
+  await expect(page.getByText(/^Viewing the past: /)).toBeVisible();
   await expect(playground.member('etcd-1')).toBeVisible();
 });
 
@@ -54,32 +54,32 @@ test('a sketch can include dead members and the terms of non-leaders', async ({
   const dialog = await openQuestion(page);
   const ask = dialog.getByRole('button', { name: 'Can this happen?' });
   await dialog
-    .getByRole('combobox', { name: 'Draw an example…' })
+    .getByRole('combobox', { name: 'Load an example…' })
     .selectOption('Two leaders at once');
-  await dialog.getByRole('checkbox', { name: 'S2 is dead' }).click();
+  await dialog.getByRole('checkbox', { name: 'S2 is down' }).click();
   await ask.click();
   await expect(dialog).toContainText(
-    'No. A dead member does not lead. S2 is dead but leads term 3',
+    'No. A member that is down cannot be the leader. S2 is dead but leads term 3',
   );
   await dialog.getByRole('combobox', { name: 'Role of S2' }).selectOption('in term 3');
   // By keyboard.
-  await dialog.getByRole('checkbox', { name: 'S3 is dead' }).focus();
+  await dialog.getByRole('checkbox', { name: 'S3 is down' }).focus();
   await page.keyboard.press('Space');
   await dialog.getByRole('combobox', { name: 'Role of S3' }).selectOption('in term 4');
   await ask.click();
   await expect(dialog).toContainText(
-    'S3 moves to term 4: it asks for votes, but nobody hears it.S2, S3 die.',
+    'S3 moves to term 4: it starts an election, but its vote requests are lost.S2, S3 go down.',
   );
-  await dialog.getByRole('button', { name: 'Play this run' }).click();
+  await dialog.getByRole('button', { name: 'Replay this run' }).click();
   await expect(dialog).toBeHidden();
   // The run ends in the sketched state, so sketching the running cluster reproduces it.
   await page.keyboard.press('Control+k');
   await page.getByRole('combobox', { name: /command/i }).fill('Can this happen');
   await page.keyboard.press('Enter');
-  await dialog.getByRole('button', { name: 'Draw the running cluster' }).click();
+  await dialog.getByRole('button', { name: 'Load current cluster' }).click();
   for (const name of ['etcd-2', 'etcd-3'])
-    await expect(dialog.getByRole('checkbox', { name: `${name} is dead` })).toBeChecked();
-  await expect(dialog.getByRole('checkbox', { name: 'etcd-1 is dead' })).not.toBeChecked();
+    await expect(dialog.getByRole('checkbox', { name: `${name} is down` })).toBeChecked();
+  await expect(dialog.getByRole('checkbox', { name: 'etcd-1 is down' })).not.toBeChecked();
   await expect(dialog.getByRole('combobox', { name: 'Role of etcd-1' })).toHaveValue(/^\d+$/);
   await expect(dialog.getByRole('combobox', { name: 'Role of etcd-3' })).toHaveValue(/^in \d+$/);
 });
@@ -91,7 +91,7 @@ test.describe('on a phone', () => {
     await playground.open();
     await playground.waitForLeader();
     const dialog = await openQuestion(page);
-    await dialog.getByRole('button', { name: 'Draw the running cluster' }).tap();
+    await dialog.getByRole('button', { name: 'Load current cluster' }).tap();
     await dialog.getByRole('button', { name: /^etcd-2, entry 1: term 1/ }).tap();
     await dialog.getByRole('button', { name: 'Higher term' }).tap();
     await expect(dialog.getByRole('button', { name: /^etcd-2, entry 1: term 2/ })).toBeVisible();
@@ -116,5 +116,5 @@ test('a scenario opens a sketch that is unreachable only because of a commit mar
   await dialog.getByRole('button', { name: /^S1, entry 1: term 1/ }).focus();
   await page.keyboard.press('c');
   await ask.click();
-  await expect(dialog).toContainText('Yes. This run leads there:');
+  await expect(dialog).toContainText('Yes. This run reaches the state:');
 });

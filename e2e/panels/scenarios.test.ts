@@ -16,12 +16,10 @@ test('a scenario is found by name, opens just before its event, and explains it'
   await page.getByRole('combobox', { name: 'Commands' }).fill('scenarios');
   await page.keyboard.press('Enter');
   const dialog = page.getByRole('dialog', { name: 'Scenarios' });
-  const scenario = dialog.getByRole('listitem', { name: 'The leader dies' });
-  await expect(scenario).toContainText('asks for votes and leads the next term');
+  const scenario = dialog.getByRole('listitem', { name: 'Leader failure' });
+  await expect(scenario).toContainText('requests votes and becomes leader in the next term');
   await scenario.getByRole('button', { name: 'QR code' }).click();
-  await expect(
-    scenario.getByRole('img', { name: 'The link to “The leader dies” as a QR code' }),
-  ).toBeVisible();
+  await expect(scenario.getByRole('img', { name: 'QR code for “Leader failure”' })).toBeVisible();
   expect(await axeViolations(page)).toEqual([]);
   // The QR code fills the screen. Escape closes only the code, not the dialog.
   await page.keyboard.press('Escape');
@@ -50,21 +48,23 @@ test(
     });
     await playground.open();
     await page.getByRole('button', { name: 'Help' }).click();
-    await page.getByRole('button', { name: 'Scenarios: short runs, one idea each' }).click();
+    await page.getByRole('button', { name: 'Scenarios: short guided demos' }).click();
     await page
       .getByRole('dialog', { name: 'Scenarios' })
       .getByRole('button', { name: 'Close' })
       .click();
     await page.getByRole('button', { name: 'Share' }).click();
-    await page.getByRole('button', { name: 'Scenarios: short runs, one idea each' }).click();
+    await page.getByRole('button', { name: 'Scenarios: short guided demos' }).click();
     const scenario = page
       .getByRole('dialog', { name: 'Scenarios' })
-      .getByRole('listitem', { name: 'A rule is broken' });
-    await scenario.getByRole('button', { name: 'Copy the link' }).click();
+      .getByRole('listitem', { name: 'A safety violation' });
+    await scenario.getByRole('button', { name: 'Copy link' }).click();
     await expect(page.getByText('Copied.')).toBeVisible();
     const link = (await page.evaluate(() => (globalThis as { copied?: string }).copied)) ?? '';
     const other = new Playground(await page.context().newPage());
     await other.page.goto(link);
-    await expect(other.headline).toHaveAccessibleName(/^Guarantee broken at /, { timeout: 60_000 });
+    await expect(other.headline).toHaveAccessibleName(/^Guarantee violated at /, {
+      timeout: 60_000,
+    });
   },
 );

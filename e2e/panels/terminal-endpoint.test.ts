@@ -9,12 +9,12 @@ test.describe('a terminal', () => {
   }) => {
     await playground.open();
     await playground.openPanel('Terminal');
-    await expect(playground.terminal.getByText('is not answering')).toBeHidden();
+    await expect(playground.terminal.getByText('is not responding')).toBeHidden();
     const { leader, term } = await playground.waitForLeader();
     await playground.clickMemberAction('etcd-1', 'Kill');
-    await expect(playground.terminal.getByText('etcd-1 is not answering')).toBeVisible();
-    await playground.terminal.getByRole('button', { name: 'Talk to etcd-2' }).click();
-    await expect(playground.terminal.getByText('etcd-1 is not answering')).toBeHidden();
+    await expect(playground.terminal.getByText('etcd-1 is not responding')).toBeVisible();
+    await playground.terminal.getByRole('button', { name: 'Connect to etcd-2' }).click();
+    await expect(playground.terminal.getByText('etcd-1 is not responding')).toBeHidden();
     // As in etcd, a request forwarded to a leader that just died is lost, so the put would time
     // out.
     if (leader === 'etcd-1') await playground.waitForLeader({ after: term });

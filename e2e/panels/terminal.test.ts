@@ -109,7 +109,7 @@ test.describe('the terminal', () => {
 
   test('runs several shells side by side, each connected to its own member', async ({ page }) => {
     await page.getByRole('button', { name: 'New terminal' }).click();
-    await page.getByLabel('Which member etcdctl talks to').selectOption('etcd-2');
+    await page.getByLabel('etcdctl endpoint').selectOption('etcd-2');
     const second = page.getByRole('textbox', { name: 'Command line, terminal 2' });
     await expect(page.getByText('etcd-2 $').last()).toBeVisible();
     await second.fill('etcdctl watch foo');
@@ -154,9 +154,9 @@ test.describe('the terminal', () => {
     const more = page.getByRole('button', { name: 'More terminal actions' });
     await more.focus();
     await page.keyboard.press('Enter');
-    await expect(page.getByRole('menuitem', { name: 'Play a script…' })).toBeFocused();
+    await expect(page.getByRole('menuitem', { name: 'Run a script…' })).toBeFocused();
     await page.keyboard.press('ArrowDown');
-    await expect(page.getByRole('menuitem', { name: 'Save the transcript' })).toBeFocused();
+    await expect(page.getByRole('menuitem', { name: 'Save transcript' })).toBeFocused();
     const saved = page.waitForEvent('download');
     await page.keyboard.press('Enter');
     const chunks: Buffer[] = [];
@@ -173,7 +173,7 @@ test.describe('the terminal', () => {
   test('replaces the cluster with one from an uploaded script', async ({ playground, page }) => {
     const chosen = page.waitForEvent('filechooser');
     await page.getByRole('button', { name: 'More terminal actions' }).click();
-    await page.getByRole('menuitem', { name: 'Play a script…' }).click();
+    await page.getByRole('menuitem', { name: 'Run a script…' }).click();
     const buffer = Buffer.from('play new --nodes 5 --seed 11\n@3s play freeze etcd-5\n');
     await (await chosen).setFiles({ name: 'five members.play', mimeType: 'text/plain', buffer });
     await expect(playground.member('etcd-5')).toHaveAccessibleName(/frozen/, { timeout: 30_000 });
@@ -181,8 +181,8 @@ test.describe('the terminal', () => {
 
   test('announces long output as a line count and the last line', async ({ playground, page }) => {
     await playground.type('seq 1 2000');
-    const voice = page.getByRole('status', { name: 'What the terminal prints' });
-    await expect(voice).toHaveText(/^\d+ more lines, the last: 2000$/);
+    const voice = page.getByRole('status', { name: 'Terminal announcements' });
+    await expect(voice).toHaveText(/^\d+ more lines, ending with: 2000$/);
     await playground.type('echo few');
     await expect(voice).toHaveText('few');
   });
@@ -193,7 +193,9 @@ test.describe('the terminal', () => {
   }) => {
     await playground.pause();
     await playground.type('etcdctl put foo later');
-    await expect(page.getByText('Time is paused. Run it to get an answer.')).toBeVisible();
+    await expect(
+      page.getByText('Time is paused. Run the simulation to get a response.'),
+    ).toBeVisible();
     await page.getByRole('status').getByRole('button', { name: 'Run' }).click();
     await expect(playground.output).toContainText('OK');
   });
@@ -229,11 +231,11 @@ test.describe('the terminal', () => {
     await playground.begin(async () => page.goto(`./#${runToFragment(spec)}`));
     await playground.setSpeed('10×');
     const told = new RegExp(
-      String.raw`^${victim} stopped on a failed check: tocommit\(\d+\) is out of range`,
+      String.raw`^${victim} stopped because an assertion failed: tocommit\(\d+\) is out of range`,
     );
     await expect(page.getByText(told)).toBeVisible({ timeout: 15_000 });
     await expect(playground.member(victim)).toHaveAccessibleName(/crashed/);
-    await page.getByRole('button', { name: 'Copy the report' }).click();
+    await page.getByRole('button', { name: 'Copy report' }).click();
     await expect(page.getByRole('button', { name: 'Copied' })).toBeVisible();
     const report = await page.evaluate(async () => navigator.clipboard.readText());
     expect(report).toContain('"seed"');

@@ -36,13 +36,13 @@ async function waitUntilServing(playground: Playground, member: string): Promise
 async function openRequestStages(playground: Playground, line: string): Promise<Locator> {
   const { page } = playground;
   await playground.type(`etcdctl ${line}`);
-  await page.getByText('The life of a request').click();
-  const choice = page.getByLabel('Which request');
+  await page.getByText('Request lifecycle').click();
+  const choice = page.getByLabel('Request to inspect');
   const option = choice.locator('option', { hasText: line });
   await expect(option).toHaveCount(1);
   // Select by value, because the option's text changes as the request progresses.
   await choice.selectOption((await option.getAttribute('value')) ?? '');
-  return page.getByRole('table', { name: 'The life of a request' });
+  return page.getByRole('table', { name: 'Request lifecycle' });
 }
 
 /** Returns the center of an uncovered in-flight MsgApp, or undefined if there is none. */
@@ -65,9 +65,9 @@ test.describe('the Why panel', () => {
   }) => {
     const { leader } = await startCluster(playground, 3);
     await expect(why(playground).getByRole('heading')).toHaveText(
-      `Why does ${leader} lead term 2?`,
+      `Why is ${leader} the leader in term 2?`,
     );
-    await expect(why(playground)).toContainText('voted for it; a majority is 2.');
+    await expect(why(playground)).toContainText('voted for it; quorum is 2.');
     await expect(why(playground)).toContainText('Raft §5.2');
   });
 
@@ -82,8 +82,8 @@ test.describe('the Why panel', () => {
     await playground.setSpeed('1/50×');
     await playground.type(`play isolate ${leader}`);
     await playground.request('put', 'foo', { value: 'lost', through: leader });
-    await page.getByText('The life of a request').click();
-    const choice = page.getByLabel('Which request');
+    await page.getByText('Request lifecycle').click();
+    const choice = page.getByLabel('Request to inspect');
     await expect(choice.locator('option', { hasText: 'put foo lost' })).toHaveCount(1);
     await choice.selectOption({ index: 1 });
     await expect(why(playground).getByRole('heading')).toHaveText('Why is “put foo lost” hanging?');
@@ -91,7 +91,7 @@ test.describe('the Why panel', () => {
       'has not acknowledged it: the link to the leader is cut.',
     );
     await playground.pause();
-    await expect(why(playground)).toContainText('1 of 5; a majority is 3.');
+    await expect(why(playground)).toContainText('1 of 5; quorum is 3.');
     await expect(why(playground)).toContainText(`${leader} will step down at a quorum check in`);
   });
 
@@ -116,7 +116,7 @@ test.describe('the Why panel', () => {
     await expect(why(playground).getByRole('heading')).toHaveText(
       new RegExp(`^Why is entry \\d+ on ${leader} not committed\\?$`),
     );
-    await expect(why(playground)).toContainText('1 of 5; a majority is 3.');
+    await expect(why(playground)).toContainText('1 of 5; quorum is 3.');
   });
 
   test('jumps to the time of a clicked reason', async ({ playground, page }) => {
@@ -124,7 +124,7 @@ test.describe('the Why panel', () => {
     await why(playground)
       .getByRole('button', { name: /voted for it;/ })
       .click();
-    await expect(page.getByRole('button', { name: 'Back to the present' })).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Return to present' })).toBeVisible();
     await expect.poll(() => playground.seconds()).toBeLessThan(2);
   });
 
@@ -136,15 +136,17 @@ test.describe('the Why panel', () => {
     const other = ['etcd-1', 'etcd-2', 'etcd-3'].find((name) => name !== leader) ?? '';
     await playground.type(`play timeout ${other}`);
     await feed(playground)
-      .getByRole('button', { name: new RegExp(`would not vote for ${other}`) })
+      .getByRole('button', { name: new RegExp(`rejected ${other}’s pre-vote request`) })
       .first()
       .click();
     await expect(why(playground).getByRole('heading')).toHaveText(
-      new RegExp(`^Why would etcd-\\d not vote for ${other}\\?$`),
+      new RegExp(`^Why did etcd-\\d reject ${other}’s pre-vote request\\?$`),
     );
     await expect(why(playground)).toContainText('less than an election timeout');
     await page.keyboard.press('Escape');
-    await expect(why(playground).getByRole('heading')).toHaveText(/^Why does etcd-\d lead term/);
+    await expect(why(playground).getByRole('heading')).toHaveText(
+      /^Why is etcd-\d the leader in term/,
+    );
   });
 });
 
@@ -159,8 +161,8 @@ test('the event feed can be searched and filtered', async ({ playground, page })
     0,
   );
   await page.getByRole('searchbox', { name: 'Search' }).fill('');
-  await page.getByLabel('About').selectOption({ label: 'elections' });
-  await expect(feed(playground)).toContainText(`${leader} won term 2`);
+  await page.getByLabel('Source').selectOption({ label: 'elections' });
+  await expect(feed(playground)).toContainText(`${leader} became leader in term 2`);
   await expect(feed(playground)).not.toContainText('needle');
 });
 
@@ -171,11 +173,11 @@ test.describe('request lifecycle', () => {
     for (const stage of [
       /request to/,
       /appends/,
-      /flushes/,
+      /fsyncs/,
       /acknowledges/,
       /commits/,
       /applies/,
-      /^answer/,
+      /^response/,
     ])
       await expect(table.getByRole('rowheader', { name: stage }).first()).toBeAttached();
   });
@@ -186,13 +188,13 @@ test.describe('request lifecycle', () => {
   }) => {
     await startCluster(playground, 3);
     const table = await openRequestStages(playground, 'put a 1');
-    await expect(table.getByRole('rowheader', { name: /^answer/ })).toBeAttached();
+    await expect(table.getByRole('rowheader', { name: /^response/ })).toBeAttached();
     // Wait for the final stages so that the count is stable.
     await expect(table.getByRole('rowheader', { name: /applies$/ })).toHaveCount(3);
     await playground.pause();
     const stages = table.getByRole('rowheader').getByRole('button');
     const count = await stages.count();
-    await page.getByLabel('Which request').press('Tab');
+    await page.getByLabel('Request to inspect').press('Tab');
     await expect(stages.first()).toBeFocused();
     await page.keyboard.press('ArrowDown');
     await expect(stages.nth(1)).toBeFocused();
@@ -201,7 +203,7 @@ test.describe('request lifecycle', () => {
     await expect(stages.last()).toBeFocused();
     await page.keyboard.press('Home');
     await page.keyboard.press('Enter');
-    await expect(page.getByRole('button', { name: 'Back to the present' })).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Return to present' })).toBeVisible();
     await expect(stages).toHaveCount(count);
     await expect(stages.first()).toHaveAttribute('aria-pressed', 'true');
   });
@@ -263,12 +265,12 @@ test('a violation caused by a broken rule is reported and links to its time', as
   // Use a single command line so that the leader cannot step down in between.
   const port = 2279 + 100 * Number(leader.replace('etcd-', ''));
   await playground.type(`play isolate ${leader}; etcdctl --endpoints 127.0.0.1:${port} put a lost`);
-  await expect(page.getByText(/guarantees? (was|were) broken/)).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByText(/guarantees? (was|were) violated/)).toBeVisible({ timeout: 30_000 });
   await page
     .getByRole('button', { name: /^Go to / })
     .first()
     .click();
-  await expect(page.getByRole('button', { name: 'Back to the present' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Return to present' })).toBeVisible();
 });
 
 test('an in-flight message can be clicked and dropped', async ({ playground, page }) => {
@@ -285,9 +287,9 @@ test('an in-flight message can be clicked and dropped', async ({ playground, pag
     expect(append).toBeDefined();
   }).toPass({ timeout: 30_000 });
   await page.mouse.click(append?.x ?? 0, append?.y ?? 0);
-  await expect(page.getByRole('region', { name: 'This message' })).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Selected message' })).toBeVisible();
   await page
-    .getByRole('group', { name: 'What can happen to it' })
+    .getByRole('group', { name: 'Message actions' })
     .getByRole('button', { name: 'Drop' })
     .click();
   await expect(playground.lastLine).toHaveText(/^play message \d+ --drop$/);

@@ -27,7 +27,7 @@ async function run(playground: Playground, ...lines: readonly string[]): Promise
 /** Starts a new cluster from a command, at maximum speed. */
 async function startCluster(playground: Playground, line: string): Promise<void> {
   await playground.open();
-  await playground.page.getByLabel('Pace').selectOption('fastest');
+  await playground.page.getByLabel('Speed').selectOption('fastest');
   await playground.begin(async () => playground.type(line));
 }
 
@@ -52,7 +52,7 @@ async function saveShareFixtures(playground: Playground, name: string): Promise<
   const { page } = playground;
   await page.getByRole('button', { name: 'Share' }).click();
   const dialog = page.getByRole('dialog');
-  const link = dialog.getByRole('textbox', { name: 'A link', exact: true });
+  const link = dialog.getByRole('textbox', { name: 'Link', exact: true });
   await expect(link).toHaveValue(/#run=/);
   const fragment = async (): Promise<string> => (await link.inputValue()).replace(/^[^#]*#/, '');
   const stands = await fragment();
@@ -61,7 +61,7 @@ async function saveShareFixtures(playground: Playground, name: string): Promise<
   const runs = await fragment();
   const [download] = await Promise.all([
     page.waitForEvent('download'),
-    dialog.getByRole('button', { name: 'Save the run' }).click(),
+    dialog.getByRole('button', { name: 'Save run' }).click(),
   ]);
   writeFileSync(join(FOLDER, `${name}.run.json`), await readFile(await download.path()));
   writeFileSync(

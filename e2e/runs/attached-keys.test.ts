@@ -49,11 +49,11 @@ test('pages, searches and scans a large store, and reads only the visible values
   expect(new Set(valuesRead).size, 'only the changed value is read twice').toBe(
     valuesRead.length - 1,
   );
-  await expect(button(page, 'Count again')).toBeVisible();
+  await expect(button(page, 'Recount')).toBeVisible();
   expect(await axeViolationsInBothThemes(page)).toEqual([]);
 
   await page.getByRole('combobox', { name: 'Read' }).selectOption('linearizable');
-  await expect(page.getByText('A majority confirmed revision')).toBeVisible();
+  await expect(page.getByText('A quorum confirmed revision')).toBeVisible();
   await expect(row(page, '0501 changed')).toBeVisible();
   await page.getByRole('combobox', { name: 'Read' }).selectOption('serializable');
 

@@ -119,7 +119,7 @@ test('writes from an external client appear in the page, and vice versa', async 
   await expect(page.getByRole('treeitem', { name: /outside/ })).toContainText('hello');
   // The client appears by name in the cluster view.
   await expect(
-    page.getByRole('region', { name: 'Stage' }).getByRole('button', { name: /^shop-1/ }),
+    page.getByRole('region', { name: 'Cluster view' }).getByRole('button', { name: /^shop-1/ }),
   ).toBeVisible();
 
   await page.getByRole('button', { name: 'New key' }).first().click();
@@ -186,12 +186,12 @@ for (const { title, program, isMissing } of ETCDCTL_RELEASES)
     await playground.openPanel('Details');
     expect(await etcdctl('put', 'hello', 'world')).toBe('OK\n');
 
-    await page.getByText('The life of a request').click();
-    const choice = page.getByLabel('Which request');
+    await page.getByText('Request lifecycle').click();
+    const choice = page.getByLabel('Request to inspect');
     await choice.selectOption(
       (await choice.locator('option', { hasText: 'put hello world' }).getAttribute('value')) ?? '',
     );
-    const life = page.getByRole('table', { name: 'The life of a request' });
+    const life = page.getByRole('table', { name: 'Request lifecycle' });
     for (const stage of [/request to/, /appends/, /commits/, /applies/, /^answer/])
       await expect(life.getByRole('rowheader', { name: stage }).first()).toBeAttached();
 
@@ -217,9 +217,9 @@ test('an external client can be frozen, isolated and paused, and a rewind closes
   await watch.until(1);
   const name = `tester-1, a client: :${client.session.socket.localPort} tester/1`;
   await expect(
-    page.getByRole('region', { name: 'Stage' }).getByRole('button', { name }),
+    page.getByRole('region', { name: 'Cluster view' }).getByRole('button', { name }),
   ).toBeVisible();
-  await expect(page.getByLabel('Pace')).toHaveValue('1');
+  await expect(page.getByLabel('Speed')).toHaveValue('1');
 
   for (const [fault, remedy] of [
     ['play freeze tester-1', 'play thaw tester-1'],
@@ -238,7 +238,7 @@ test('an external client can be frozen, isolated and paused, and a rewind closes
 
   await playground.pause();
   const waiting = put();
-  await expect(page.getByText('Programs on this machine are waiting').first()).toBeVisible();
+  await expect(page.getByText('External clients are waiting').first()).toBeVisible();
   await playground.resume();
   expect(await waiting).toBe(0);
   await expect.poll(() => watch.messages.flatMap(({ events }) => events).length).toBe(3);

@@ -36,14 +36,14 @@ test.describe('error handling', () => {
       await page.goto('./blank');
       await damage(page);
       await page.goto('./');
-      const alert = page.getByRole('alert').filter({ hasText: 'The stored run cannot be read' });
+      const alert = page.getByRole('alert').filter({ hasText: 'The saved run cannot be read' });
       await expect(alert).toBeVisible();
       await playground.waitForLeader();
       await page.reload();
       await expect(alert).toBeVisible();
       await playground.begin(async () => alert.getByRole('button', { name: 'Start over' }).click());
       await page.reload();
-      await expect(page.getByText('You are back where you were')).toBeVisible();
+      await expect(page.getByText('Your run was restored')).toBeVisible();
       await expect(alert).toBeHidden();
     },
   );

@@ -15,7 +15,7 @@ test(
     const dialog = page.getByRole('dialog');
     await expect(dialog.getByRole('alert')).toContainText('could not be loaded');
     await dialog.getByRole('button', { name: 'Close' }).click();
-    await page.getByRole('button', { name: 'Help, legend and keys' }).click();
+    await page.getByRole('button', { name: 'Help, legend and shortcuts' }).click();
     await expect(dialog).toContainText('Legend');
     await dialog.getByRole('button', { name: 'Close' }).click();
 

@@ -17,7 +17,7 @@ test('an unrecognized file is rejected, a scenario replaces the cluster, and und
   const open = async (name: string, text: string): Promise<void> => {
     const chosen = page.waitForEvent('filechooser');
     await page.getByRole('button', { name: 'More terminal actions' }).click();
-    await page.getByRole('menuitem', { name: 'Play a script…' }).click();
+    await page.getByRole('menuitem', { name: 'Run a script…' }).click();
     await (
       await chosen
     ).setFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text, 'utf16le') });
@@ -29,7 +29,7 @@ test('an unrecognized file is rejected, a scenario replaces the cluster, and und
   await expect(playground.member('etcd-3')).toBeVisible();
   await open('one.play', '\ufeffplay new --nodes 1 --seed 11\r\nplay run 2s\r\n');
   await expect(playground.member('etcd-3')).toBeHidden();
-  await page.getByRole('button', { name: 'Bring the earlier cluster back' }).click();
+  await page.getByRole('button', { name: 'Restore previous cluster' }).click();
   await expect(playground.member('etcd-3')).toBeVisible();
   await playground.type('clear; etcdctl get mine');
   // The restored cluster is paused, so the terminal offers to resume it.
@@ -56,10 +56,10 @@ test('a client history is checked without replacing the cluster', async ({ playg
       buffer: Buffer.from(lines.join('\r\n')),
     });
   await open(operations);
-  const dialog = page.getByRole('dialog', { name: 'Client requests and answers: register.edn' });
+  const dialog = page.getByRole('dialog', { name: 'Client history: register.edn' });
   await expect(dialog.getByRole('status')).toContainText('Not linearizable: no order explains');
   await expect(dialog.getByRole('listitem').filter({ hasText: 'read → 2' })).toBeVisible();
-  await dialog.getByRole('combobox', { name: 'Checked against' }).selectOption({ label: 'a lock' });
+  await dialog.getByRole('combobox', { name: 'Model' }).selectOption({ label: 'mutex' });
   await expect(dialog.getByRole('status')).toContainText('Line 1: a mutex has no such operation');
   await dialog.getByRole('button', { name: 'Close' }).click();
   await page.getByRole('button', { name: 'Share' }).click();
@@ -106,7 +106,7 @@ test('imported etcd logs are analyzed without replacing the cluster and can be r
     line(2, 'b2 became leader at term 2'),
   );
   await page.getByLabel('Open a file…').setInputFiles([one]);
-  const dialog = page.getByRole('dialog', { name: 'What happened: one.log' });
+  const dialog = page.getByRole('dialog', { name: 'Incident report: one.log' });
   const killed = dialog
     .getByRole('listitem')
     .filter({ hasText: 'ends without logging a shutdown.' });
@@ -120,10 +120,10 @@ test('imported etcd logs are analyzed without replacing the cluster and can be r
   await dialog.getByRole('button', { name: 'Explain' }).click();
   await expect(dialog).toContainText('its heartbeats stopped');
   await expect(playground.runLine).toHaveText(run);
-  await dialog.getByRole('button', { name: 'Play this' }).click();
+  await dialog.getByRole('button', { name: 'Reproduce' }).click();
   await expect(dialog).toBeHidden();
   await expect(playground.runLine).not.toHaveText(run);
-  await page.getByRole('button', { name: 'Bring the earlier cluster back' }).click();
+  await page.getByRole('button', { name: 'Restore previous cluster' }).click();
   await expect(playground.runLine).toHaveText(run);
 });
 
@@ -188,9 +188,9 @@ test('an etcd snapshot file starts a cluster, and a corrupt one changes nothing'
 
   await open('backup.db.gz', gzipSync(file));
   await expect(dialog.getByRole('status')).toHaveText('etcd 3.5 at revision 127. 121 keys.');
-  await dialog.getByRole('textbox', { name: /begin with/ }).fill('gr');
-  await dialog.getByRole('button', { name: 'Choose' }).click();
-  await expect(dialog.getByRole('status')).toContainText('1 key that begins with gr.');
+  await dialog.getByRole('textbox', { name: /^Key prefix/ }).fill('gr');
+  await dialog.getByRole('button', { name: 'Filter' }).click();
+  await expect(dialog.getByRole('status')).toContainText('1 key with prefix gr.');
   await playground.begin(() =>
     dialog.getByRole('button', { name: 'Start with these keys' }).click(),
   );

@@ -37,13 +37,13 @@ function asOlder(files: StoredFiles): StoredFiles {
 /** Asserts that a session from the first release is fully restored. */
 async function expectEverything(playground: Playground): Promise<void> {
   const { page } = playground;
-  await expect(page.getByText('You are back where you were, at 460.105 s.')).toBeVisible({
+  await expect(page.getByText('Your run was restored at 460.105 s.')).toBeVisible({
     timeout: 60_000,
   });
   expect(await playground.seconds()).toBe(460.105);
   await expect(playground.member('etcd-4')).toHaveAccessibleName(/learner/);
   await expect(page.getByRole('button', { name: /^2 branches · 1 bookmark/ })).toBeVisible();
-  await page.getByLabel('Pace').selectOption('fastest');
+  await page.getByLabel('Speed').selectOption('fastest');
   await playground.resume();
   await playground.openPanel('Terminal');
   // The first terminal is still running the recorded watch.
@@ -68,14 +68,12 @@ test.describe('a session stored by the first release', FRESH_BROWSER, () => {
     await writeStorage(page, asOlder(unpack(released('everything.storage'))));
     await page.goto('./');
     await expect(
-      page
-        .getByRole('status')
-        .filter({ hasText: 'An earlier version of this page started the run' }),
+      page.getByRole('status').filter({ hasText: 'This run was created by an earlier version' }),
     ).toBeVisible({
       timeout: 60_000,
     });
     await expectEverything(playground);
-    await expect(page.getByText('this one would play it differently')).toBeVisible({
+    await expect(page.getByText('this version cannot reproduce that part')).toBeVisible({
       timeout: 120_000,
     });
   });

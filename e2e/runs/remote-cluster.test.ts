@@ -42,7 +42,7 @@ for (const release of ETCD_RELEASES)
       page,
     }) => {
       await page.goto(writingAddress);
-      await expect(page.getByText('A real cluster, writable')).toBeVisible();
+      await expect(page.getByText('Live cluster (writable)')).toBeVisible();
       const putKey = async (value: string): Promise<void> => {
         await page.getByRole('button', { name: 'New key' }).first().click();
         const form = page.getByRole('form', { name: 'New key' });
@@ -51,30 +51,30 @@ for (const release of ETCD_RELEASES)
         await form.getByRole('button', { name: 'Put' }).click();
       };
       await putKey('never');
-      const question = page.getByRole('dialog', { name: 'Change the real cluster?' });
+      const question = page.getByRole('dialog', { name: 'Modify the live cluster?' });
       await expect(question).toContainText(/etcdctl (?:--endpoints=\S+ )?put written never/);
       await question.getByRole('button', { name: 'Cancel' }).click();
       await expect(question).toHaveCount(0);
       await putKey('from the page');
-      await question.getByRole('button', { name: 'Send it' }).click();
+      await question.getByRole('button', { name: 'Send command' }).click();
       const row = page.getByRole('treeitem', { name: /written/ });
       await expect(row).toContainText('from the page');
 
       await page.getByRole('button', { name: 'Leases' }).click();
       await page.getByRole('button', { name: 'Grant', exact: true }).click();
-      await question.getByRole('button', { name: 'Send it' }).click();
+      await question.getByRole('button', { name: 'Send command' }).click();
       const lease = page.getByRole('list', { name: 'Leases' }).getByRole('listitem');
       await expect(lease).toContainText(/\d s left of 30 s/);
       await page.getByRole('button', { name: /Revoke lease/ }).click();
-      await question.getByRole('button', { name: 'Send it' }).click();
+      await question.getByRole('button', { name: 'Send command' }).click();
       await expect(lease).toHaveCount(0);
 
       await page.getByRole('button', { name: 'Watchers' }).click();
       await expect(page.getByRole('row', { name: /^real-1 0 / })).toBeVisible();
       await page.getByRole('button', { name: 'More…' }).click();
       await page.getByRole('button', { name: 'Users' }).click();
-      await page.getByRole('button', { name: 'Ask for users and roles' }).click();
-      await expect(page.getByText('Authentication is off.')).toBeVisible();
+      await page.getByRole('button', { name: 'Load users and roles' }).click();
+      await expect(page.getByText('Authentication is disabled.')).toBeVisible();
 
       await page
         .getByRole('navigation', { name: 'Data views' })
@@ -85,15 +85,15 @@ for (const release of ETCD_RELEASES)
         .getByRole('button', { name: /Transfer leadership/ })
         .first()
         .click();
-      await question.getByRole('button', { name: 'Send it' }).click();
+      await question.getByRole('button', { name: 'Send command' }).click();
       await expect(page.getByRole('status').first()).not.toHaveText(before);
 
       // Earlier samples are still available.
-      const changes = page.getByRole('list', { name: /What changed/ });
-      await expect(changes.getByRole('listitem').first()).toContainText('leads in term');
+      const changes = page.getByRole('list', { name: /Changes between samples/ });
+      await expect(changes.getByRole('listitem').first()).toContainText('is leader in term');
       await page.getByRole('slider', { name: 'Sample' }).fill('0');
       await expect(page.getByRole('status').first()).toHaveText(before);
-      await expect(page.getByText('The cluster as it was seen then.')).toBeVisible();
+      await expect(page.getByText('You are viewing an earlier sample.')).toBeVisible();
       await page.getByRole('button', { name: 'Now' }).click();
       await expect(page.getByRole('status').first()).not.toHaveText(before);
 
@@ -110,8 +110,8 @@ for (const release of ETCD_RELEASES)
     }) => {
       await put('copied', 'from a real cluster');
       await page.goto(address);
-      await page.getByRole('textbox', { name: /begin with/ }).fill('cop');
-      await page.getByRole('button', { name: 'Take a copy' }).click();
+      await page.getByRole('textbox', { name: /^Key prefix/ }).fill('cop');
+      await page.getByRole('button', { name: 'Copy keys' }).click();
       await expect(page).toHaveURL(/\/\?clients=\w+&client-port=\d+$/);
       const range = `http://127.0.0.1:${new URL(page.url()).searchParams.get('client-port')}/v3/kv/range`;
       await expect(async () => {
@@ -123,12 +123,12 @@ for (const release of ETCD_RELEASES)
       }).toPass();
       await page.getByRole('button', { name: 'Details' }).click();
       await page.getByRole('tab', { name: 'Data' }).click();
-      await page.getByLabel('Pace').selectOption('10');
+      await page.getByLabel('Speed').selectOption('10');
       await expect(page.getByRole('treeitem', { name: /copied/ })).toContainText(
         'from a real cluster',
       );
       await page.goBack();
-      await expect(page.getByText('A real cluster, read only')).toBeVisible();
+      await expect(page.getByText('Live cluster (read-only)')).toBeVisible();
     });
 
     test('the hosted site connects to a cluster directly if its CORS settings allow it', async ({
@@ -138,32 +138,32 @@ for (const release of ETCD_RELEASES)
       const strict = await startEtcd(1, ['--cors=http://elsewhere.example'], release.program);
       await page.goto('./');
       await page.getByRole('button', { name: 'New cluster' }).click();
-      await page.getByRole('button', { name: 'Show a real cluster…' }).click();
-      await page.getByRole('link', { name: 'Open that page' }).click();
+      await page.getByRole('button', { name: 'Connect to a live cluster…' }).click();
+      await page.getByRole('link', { name: 'Open connection page' }).click();
       await expect(
-        page.getByText(/unless it was started with a --cors that leaves out http:/),
+        page.getByText(/unless it was started with a --cors list that excludes http:/),
       ).toBeVisible();
-      const addresses = page.getByRole('textbox', { name: 'Addresses, as for etcdctl' });
+      const addresses = page.getByRole('textbox', { name: 'Endpoints (as in etcdctl)' });
       await addresses.fill(strict.endpoints.join(','));
-      await page.getByRole('button', { name: 'Show it' }).click();
-      await expect(
-        page.getByRole('region', { name: 'Addresses without a usable answer' }),
-      ).toContainText('its --cors leaves this site out');
+      await page.getByRole('button', { name: 'Connect' }).click();
+      await expect(page.getByRole('region', { name: 'Endpoint errors' })).toContainText(
+        'its --cors excludes this site',
+      );
       await strict.stop();
 
       await page.reload();
       await addresses.fill(etcd.endpoints.join(','));
-      await page.getByRole('button', { name: 'Show it' }).click();
-      await expect(page.getByRole('status').first()).toHaveText(/^real-\d leads in term \d+$/);
+      await page.getByRole('button', { name: 'Connect' }).click();
+      await expect(page.getByRole('status').first()).toHaveText(/^real-\d is leader in term \d+$/);
       await expect(page.getByRole('treeitem', { name: /direct/ })).toContainText(
         'from the browser',
       );
       await expect(page.getByRole('button', { name: 'New key' })).toHaveCount(0);
-      await page.getByRole('textbox', { name: /begin with/ }).fill('dir');
-      await page.getByRole('button', { name: 'Take a copy' }).click();
+      await page.getByRole('textbox', { name: /^Key prefix/ }).fill('dir');
+      await page.getByRole('button', { name: 'Copy keys' }).click();
       await page.getByRole('button', { name: 'Details' }).click();
       await page.getByRole('tab', { name: 'Data' }).click();
-      await page.getByLabel('Pace').selectOption('10');
+      await page.getByLabel('Speed').selectOption('10');
       await expect(page.getByRole('treeitem', { name: /direct/ })).toContainText(
         'from the browser',
       );
@@ -176,20 +176,22 @@ for (const release of ETCD_RELEASES)
       }) => {
         await page.goto(await servePage('--client-port', '0'));
         await page.getByRole('button', { name: 'New cluster' }).click();
-        await page.getByRole('button', { name: 'Show a real cluster…' }).click();
-        const form = page.getByRole('form', { name: 'Show a real cluster' });
-        const addresses = form.getByRole('textbox', { name: 'Addresses, as for etcdctl' });
+        await page.getByRole('button', { name: 'Connect to a live cluster…' }).click();
+        const form = page.getByRole('form', { name: 'Connect to a live cluster' });
+        const addresses = form.getByRole('textbox', { name: 'Endpoints (as in etcdctl)' });
         await addresses.fill('ftp://127.0.0.1');
-        await form.getByRole('button', { name: 'Show it' }).click();
+        await form.getByRole('button', { name: 'Connect' }).click();
         await expect(form.getByRole('alert')).toContainText(
           'One of the addresses is not a valid etcd endpoint.',
         );
         await addresses.fill(etcd.endpoints.join(','));
-        await form.getByRole('button', { name: 'Show it' }).click();
-        await expect(page.getByText('A real cluster, read only')).toBeVisible();
-        await expect(page.getByRole('status').first()).toHaveText(/^real-\d leads in term \d+$/);
+        await form.getByRole('button', { name: 'Connect' }).click();
+        await expect(page.getByText('Live cluster (read-only)')).toBeVisible();
+        await expect(page.getByRole('status').first()).toHaveText(
+          /^real-\d is leader in term \d+$/,
+        );
         await page.goBack();
-        await expect(page.getByRole('region', { name: 'Stage' })).toBeVisible();
+        await expect(page.getByRole('region', { name: 'Cluster view' })).toBeVisible();
       });
 
       test('on a phone, the pages open scrolled to the top and have side margins', async ({
@@ -200,13 +202,13 @@ for (const release of ETCD_RELEASES)
         expect((await page.getByRole('main').boundingBox())?.x).toBeGreaterThanOrEqual(8);
         await page.goto(address);
         await expect(page.getByRole('treeitem', { name: /^a b/ })).toBeVisible();
-        await expect(page.getByText('A real cluster, read only')).toBeInViewport();
+        await expect(page.getByText('Live cluster (read-only)')).toBeInViewport();
       });
 
       test('axe finds no violations on the remote cluster pages', async ({ page }) => {
         test.slow();
         await page.goto('./real.html');
-        await expect(page.getByRole('button', { name: 'Show it' })).toBeVisible();
+        await expect(page.getByRole('button', { name: 'Connect' })).toBeVisible();
         expect(await axeViolationsInBothThemes(page), 'real.html').toEqual([]);
         await page.goto(writingAddress);
         await expect(page.getByRole('treeitem', { name: /^a b/ })).toBeVisible();
@@ -223,10 +225,10 @@ for (const release of ETCD_RELEASES)
         ]) {
           await views.getByRole('button', { name: view }).click();
           if (view === 'Users')
-            await page.getByRole('button', { name: 'Ask for users and roles' }).click();
+            await page.getByRole('button', { name: 'Load users and roles' }).click();
           if (view === 'Leases')
             await page.getByRole('button', { name: 'Grant', exact: true }).click();
-          const question = page.getByRole('dialog', { name: 'Change the real cluster?' });
+          const question = page.getByRole('dialog', { name: 'Modify the live cluster?' });
           if (view === 'Leases') await expect(question).toBeVisible();
           await page.waitForTimeout(300);
           // The rest of the page is the same for every view, except when the confirmation dialog
@@ -247,8 +249,8 @@ for (const release of ETCD_RELEASES)
       page,
     }) => {
       await page.goto(address);
-      await expect(page.getByText('A real cluster, read only')).toBeVisible();
-      await expect(page.getByRole('status').first()).toHaveText(/^real-\d leads in term \d+$/);
+      await expect(page.getByText('Live cluster (read-only)')).toBeVisible();
+      await expect(page.getByRole('status').first()).toHaveText(/^real-\d is leader in term \d+$/);
       const members = page.getByRole('region', { name: 'Members' }).getByRole('row');
       await expect(members).toHaveCount(4);
       await expect(members.filter({ hasText: release.version })).toHaveCount(3);
@@ -266,11 +268,11 @@ for (const release of ETCD_RELEASES)
         await expect(page.getByRole('button', { name, exact: true })).toHaveCount(0);
 
       await etcd.kill(2);
-      await expect(
-        page.getByRole('region', { name: 'Addresses without a usable answer' }),
-      ).toContainText('nothing is listening there');
-      await expect(members.filter({ hasText: 'does not answer' })).toHaveCount(1);
-      await expect(page.getByRole('status').first()).toHaveText(/^real-\d leads in term \d+$/);
+      await expect(page.getByRole('region', { name: 'Endpoint errors' })).toContainText(
+        'refused the connection',
+      );
+      await expect(members.filter({ hasText: 'does not respond' })).toHaveCount(1);
+      await expect(page.getByRole('status').first()).toHaveText(/^real-\d is leader in term \d+$/);
 
       await page.getByRole('button', { name: '中文' }).click();
       await expect(page.getByText('真实集群，只读')).toBeVisible();

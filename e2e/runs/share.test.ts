@@ -56,7 +56,7 @@ test.describe('sharing', () => {
     );
     const shiviz = await savedBy(page, 'Save for ShiViz');
     expect(shiviz.bytes.toString('utf8')).toMatch(/\netcd-1 \{[^}]*"etcd-1":\d+/);
-    const trace = await savedBy(page, 'Save its trace (JSON)');
+    const trace = await savedBy(page, 'Save trace (JSON)');
     const file = JSON.parse(trace.bytes.toString('utf8')) as {
       events: { type: string }[];
       run: { commands: unknown[] };
@@ -67,9 +67,7 @@ test.describe('sharing', () => {
 
   test('shows the link as a QR code without accessibility violations', async ({ page }) => {
     await page.getByRole('button', { name: 'QR code' }).click();
-    await expect(
-      page.getByRole('img', { name: 'The link to this run as a QR code' }),
-    ).toBeVisible();
+    await expect(page.getByRole('img', { name: 'QR code for this run' })).toBeVisible();
     expect(await axeViolations(page)).toEqual([]);
   });
 
@@ -77,7 +75,7 @@ test.describe('sharing', () => {
     page,
     playground,
   }) => {
-    const trace = await savedBy(page, 'Save its trace (JSON)');
+    const trace = await savedBy(page, 'Save trace (JSON)');
     const open = async (name: string, buffer: Buffer): Promise<void> => {
       const [chooser] = await Promise.all([
         page.waitForEvent('filechooser'),
@@ -93,7 +91,7 @@ test.describe('sharing', () => {
     // The previous run was at the same time, so the past indicator confirms that the trace has
     // loaded.
     await expect(
-      page.getByText(`The past: ${instant.toFixed(3)} s of ${instant.toFixed(3)} s.`),
+      page.getByText(`Viewing the past: ${instant.toFixed(3)} s of ${instant.toFixed(3)} s.`),
     ).toBeVisible();
     await playground.resume();
     await expect(await playground.request('get', 'foo')).toContainText('bar');
@@ -109,7 +107,7 @@ test.describe('sharing', () => {
     await page.getByRole('tab', { name: 'Safety' }).click();
     const instant = await new Playground(page).seconds();
     await page.getByRole('button', { name: 'Share' }).click();
-    await page.getByRole('button', { name: 'Copy the link' }).click();
+    await page.getByRole('button', { name: 'Copy link' }).click();
     await expect(page.getByText('Copied.')).toBeVisible();
     const context = await browser.newContext(baseURL === undefined ? {} : { baseURL });
     const other = new Playground(await context.newPage());
@@ -142,7 +140,7 @@ test('changing the URL opens a link without a reload, and Back restores the stor
     .toContain('bookmarks');
 
   await page.goBack();
-  await expect(page.getByText('You are back where you were')).toBeVisible();
+  await expect(page.getByText('Your run was restored')).toBeVisible();
   await expect(await playground.request('get', 'foo')).toContainText('mine');
   await page.goForward();
   await expect(page.getByRole('button', { name: /1 bookmark/ })).toBeVisible();
@@ -167,9 +165,9 @@ test('a reload keeps a linked run with its bookmarks, and an opened scenario', a
   await expect(marks).toBeVisible({ timeout: 60_000 });
   await expect.poll(async () => playground.seconds()).toBeCloseTo(2, 2);
   await page.getByRole('button', { name: 'Share' }).click();
-  await page.getByRole('button', { name: 'Scenarios: short runs, one idea each' }).click();
+  await page.getByRole('button', { name: 'Scenarios: short guided demos' }).click();
   await page
-    .getByRole('listitem', { name: 'The leader dies' })
+    .getByRole('listitem', { name: 'Leader failure' })
     .getByRole('button', { name: 'Open' })
     .click();
   const panel = page.getByRole('region', { name: 'Lesson' });
@@ -192,7 +190,7 @@ for (const [line, warnings] of [
     };
     await playground.open(pausedLink(spec, 5_000_000, {}));
     await page.getByRole('button', { name: 'Share' }).click();
-    await expect(page.getByRole('button', { name: 'Copy the link' })).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Copy link' })).toBeVisible();
     await expect(page.getByRole('dialog').getByRole('alert')).toHaveText(warnings);
     expect(await axeViolations(page)).toEqual([]);
   });

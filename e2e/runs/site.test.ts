@@ -87,10 +87,10 @@ test.describe('the built site', () => {
     });
     await playground.pause();
     await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
-    await page.getByRole('button', { name: 'Help, legend and keys' }).click();
+    await page.getByRole('button', { name: 'Help, legend and shortcuts' }).click();
     await page.getByRole('button', { name: 'Delete all stored data' }).click();
     await playground.begin(async () =>
-      page.getByRole('button', { name: 'Really delete?' }).click(),
+      page.getByRole('button', { name: 'Confirm deletion' }).click(),
     );
     const stored = async () => ({
       caches: await caches.keys(),
@@ -115,7 +115,7 @@ test.describe('the built site', () => {
     );
     await new Playground(page).goOffline();
     await page.reload();
-    await page.getByRole('button', { name: 'Help, legend and keys' }).click();
+    await page.getByRole('button', { name: 'Help, legend and shortcuts' }).click();
     const opened = context.waitForEvent('page');
     await page.getByRole('link', { name: 'Third-party licenses' }).click();
     const notices = (await opened).locator('body');

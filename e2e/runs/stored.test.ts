@@ -21,9 +21,7 @@ test.describe('the stored cluster', () => {
     const instant = await playground.seconds();
 
     await page.reload();
-    await expect(
-      page.getByText(`You are back where you were, at ${String(instant)}`),
-    ).toBeVisible();
+    await expect(page.getByText(`Your run was restored at ${String(instant)}`)).toBeVisible();
     await expect(playground.member(leader)).toHaveAccessibleName(/down/);
     // The run was paused and stays paused.
     await expect.poll(() => playground.seconds()).toBe(instant);
@@ -45,12 +43,12 @@ test.describe('the stored cluster', () => {
     const answered = async (): Promise<number> =>
       ((await playground.output.textContent()) ?? '').match(/OK/g)?.length ?? 0;
     for (let round = 1; round <= 3; round++) {
-      await page.getByLabel('Pace').selectOption('fastest');
+      await page.getByLabel('Speed').selectOption('fastest');
       await playground.type(`for i in $(seq 1 2000); do etcdctl put r${String(round)}/k$i v; done`);
       await expect.poll(answered, { timeout: 60_000 }).toBeGreaterThan(30 * round);
       const oks = await answered();
       await page.reload();
-      await expect(page.getByText('You are back where you were')).toBeVisible();
+      await expect(page.getByText('Your run was restored')).toBeVisible();
       await playground.openPanel('Terminal');
       await playground.type(
         `echo keys $(etcdctl get r${String(round)}/ --prefix --keys-only | grep -c k)`,
@@ -70,12 +68,12 @@ test.describe('the stored cluster', () => {
     await expect(playground.answers).toContainText('OK');
     const second = await context.newPage();
     await second.goto('./');
-    await expect(second.getByText('Another tab has the stored cluster.')).toBeVisible({
+    await expect(second.getByText('Another tab is using the saved cluster.')).toBeVisible({
       timeout: 30_000,
     });
     await expect(second.getByRole('banner').getByRole('status')).toHaveAttribute(
       'aria-label',
-      /leads term/,
+      /is leader in term/,
       { timeout: 15_000 },
     );
     const other = new Playground(second);
@@ -92,10 +90,10 @@ test.describe('the stored cluster', () => {
     await playground.open();
     await playground.request('put', 'foo', { value: 'gone' });
     await expect(playground.answers).toContainText('OK');
-    await page.getByRole('button', { name: 'Help, legend and keys' }).click();
+    await page.getByRole('button', { name: 'Help, legend and shortcuts' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Delete all stored data' }).click();
     await playground.begin(async () =>
-      page.getByRole('dialog').getByRole('button', { name: 'Really delete?' }).click(),
+      page.getByRole('dialog').getByRole('button', { name: 'Confirm deletion' }).click(),
     );
     const answer = await playground.request('get', 'foo');
     await expect(answer).toContainText('done');
@@ -119,13 +117,13 @@ test.describe('the stored cluster', () => {
             caches.open('etcd-playground-old'),
           ])),
       );
-      await page.getByRole('button', { name: 'Help, legend and keys' }).click();
+      await page.getByRole('button', { name: 'Help, legend and shortcuts' }).click();
       await page
         .getByRole('dialog')
         .getByRole('button', { name: 'Delete all stored data' })
         .click();
       await playground.begin(async () =>
-        page.getByRole('dialog').getByRole('button', { name: 'Really delete?' }).click(),
+        page.getByRole('dialog').getByRole('button', { name: 'Confirm deletion' }).click(),
       );
       await expect.poll(() => page.evaluate(() => caches.keys())).toEqual(['another-project']);
     },
@@ -148,7 +146,9 @@ test.describe('a browser without storage', FRESH_BROWSER, () => {
         await route.fulfill({ response, body: refuse + (await response.text()) });
       });
       await playground.open();
-      await expect(page.getByText('this cluster lives in memory')).toBeVisible({ timeout: 30_000 });
+      await expect(page.getByText('This cluster is in memory only')).toBeVisible({
+        timeout: 30_000,
+      });
       await playground.request('put', 'foo', { value: 'bar' });
       await expect(playground.answers).toContainText('OK');
     });
@@ -203,7 +203,7 @@ test.describe('a shared link', () => {
     await expect(playground.answers).toContainText('OK');
     await page.goto('about:blank');
     await page.goto('./#run=%%%garbage');
-    await expect(page.getByRole('alert')).toContainText('The link does not contain a playable run');
+    await expect(page.getByRole('alert')).toContainText('The link does not contain a valid run');
     await playground.waitForLeader();
     await page.goto('about:blank');
     await page.goto('./');
@@ -227,7 +227,7 @@ test.describe('a shared link', () => {
       await playground.pause();
       const instant = await playground.seconds();
       await page.getByRole('button', { name: 'Share' }).click();
-      await page.getByRole('button', { name: 'Copy the link' }).click();
+      await page.getByRole('button', { name: 'Copy link' }).click();
       await expect(page.getByText('Copied.')).toBeVisible();
       const link = await page.evaluate(() => (globalThis as { copied?: string }).copied);
       const context = await browser.newContext(baseURL === undefined ? {} : { baseURL });

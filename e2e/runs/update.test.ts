@@ -37,7 +37,7 @@ test('a cached site picks up an update and then works offline again', async ({ p
     await page.evaluate(async () =>
       navigator.serviceWorker.getRegistration().then((registration) => registration?.update()),
     );
-    await expect(page.getByText('A newer version of this page is here.')).toBeVisible({
+    await expect(page.getByText('A new version is available.')).toBeVisible({
       timeout: 30_000,
     });
     await page.getByRole('button', { name: 'Reload' }).click();

@@ -73,10 +73,10 @@ test('each member has its own worker and recovers transparently when it crashes'
     await put(key);
   }
   // At maximum speed, which is too fast to watch, all members run in one thread.
-  await page.getByLabel('Pace').selectOption('fastest');
+  await page.getByLabel('Speed').selectOption('fastest');
   await expect.poll(async () => workers.list()).toHaveLength(0);
   await put('c');
-  await page.getByLabel('Pace').selectOption('1');
+  await page.getByLabel('Speed').selectOption('1');
   await expect.poll(async () => workers.list()).toHaveLength(3);
   await put('d');
   for (const name of ['etcd-1', 'etcd-2', 'etcd-3'])

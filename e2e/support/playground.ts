@@ -53,11 +53,11 @@ export class Playground {
    * no requests.
    */
   async #untilServing(members: number): Promise<void> {
-    const pace = this.page.getByLabel('Pace');
+    const pace = this.page.getByLabel('Speed');
     await pace.selectOption('2');
     // Each member has one entry that adds it and one that publishes it. The term's first entry and
     // the cluster version make two more.
-    await this.#untilHeadline('Committed up to (\\d+)\\.', 2 * members + 2, 60_000);
+    await this.#untilHeadline('Commit index: (\\d+)\\.', 2 * members + 2, 60_000);
     await pace.selectOption(this.#pace);
   }
 
@@ -70,7 +70,7 @@ export class Playground {
    */
   member(name: string): Locator {
     return this.page
-      .getByRole('region', { name: 'Stage' })
+      .getByRole('region', { name: 'Cluster view' })
       .getByRole('button', { name: new RegExp(`^${name}, `) });
   }
 
@@ -87,7 +87,7 @@ export class Playground {
     options: { readonly after?: number; readonly timeout?: number } = {},
   ): Promise<{ readonly leader: string; readonly term: number }> {
     const [, term = '', leader = ''] = await this.#untilHeadline(
-      '^(?=\\S+ leads term (\\d+)\\.)(\\S+)',
+      '^(?=\\S+ is leader in term (\\d+)\\.)(\\S+)',
       (options.after ?? 0) + 1,
       options.timeout ?? 30_000,
     );
@@ -155,14 +155,14 @@ export class Playground {
   }
 
   get answers(): Locator {
-    return this.page.getByRole('list', { name: 'Answers' });
+    return this.page.getByRole('list', { name: 'Responses' });
   }
 
   async openRequests(): Promise<void> {
     // Check the button rather than the form. The form may still be loading, and a second click
     // would close it.
     const button = this.page
-      .getByRole('toolbar', { name: 'Stage' })
+      .getByRole('toolbar', { name: 'Cluster view' })
       .getByRole('button', { name: 'Request' });
     if ((await button.getAttribute('aria-pressed')) === 'false') await button.click();
     await expect(this.requestForm).toBeVisible();
@@ -179,11 +179,10 @@ export class Playground {
   ): Promise<Locator> {
     await this.openRequests();
     const form = this.requestForm;
-    await form.getByLabel('What').selectOption({ label: what });
+    await form.getByLabel('Method').selectOption({ label: what });
     await form.getByLabel('Key', { exact: true }).fill(key);
     if (options.value !== undefined) await form.getByLabel('Value').fill(options.value);
-    if (options.through !== undefined)
-      await form.getByLabel('through').selectOption(options.through);
+    if (options.through !== undefined) await form.getByLabel('via').selectOption(options.through);
     await form.getByRole('button', { name: 'Send' }).click();
     // Until this request is listed, the first item is the previous one, whose text could satisfy an
     // assertion.
@@ -253,7 +252,7 @@ export class Playground {
 
   /** The timeline slider, whose value is the displayed virtual time. */
   get timeline(): Locator {
-    return this.page.getByRole('slider', { name: 'Go to a moment of the run' });
+    return this.page.getByRole('slider', { name: 'Timeline position' });
   }
 
   /** Returns the displayed virtual time in seconds. */
@@ -295,7 +294,7 @@ export class Playground {
   }
 
   async setSpeed(label: string): Promise<void> {
-    await this.page.getByLabel('Pace').selectOption({ label });
+    await this.page.getByLabel('Speed').selectOption({ label });
   }
 }
 

@@ -43,13 +43,13 @@ async function electFirstLeader(playground: Playground): Promise<string> {
   await dialog.getByRole('button', { name: 'Start' }).click();
   await expect(playground.runLine).toHaveText(/3 members · seed 7/);
   await playground.pause();
-  await stepUntil(playground, 'message', /leads term 2\. Committed/);
+  await stepUntil(playground, 'message', /is leader in term 2\. Commit index/);
   return (await playground.waitForLeader()).leader;
 }
 
 async function electSuccessor(playground: Playground): Promise<void> {
   await step(playground, 'term');
-  await stepUntil(playground, 'message', /leads term 3\. Committed/);
+  await stepUntil(playground, 'message', /is leader in term 3\. Commit index/);
 }
 
 test('draws the first leader', async ({ playground, expectVisuals }) => {
@@ -63,7 +63,7 @@ test('draws a write in flight and its uncommitted entry', async ({
   expectVisuals,
 }) => {
   await electFirstLeader(playground);
-  await stepUntil(playground, 'message', /Committed up to 8/);
+  await stepUntil(playground, 'message', /Commit index: 8/);
   await playground.request('put', 'foo', { value: 'bar', through: 'etcd-1' });
   await expect(page.locator('.cluster-view-drawing')).toContainText('put foo bar');
   await playground.openPanel('Log');
@@ -91,11 +91,11 @@ test('draws a killed leader and its successor in the dark theme', async ({
 test('draws a network partition on a phone', async ({ playground, page, expectVisuals }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const leader = await electFirstLeader(playground);
-  await page.getByRole('button', { name: 'Cut the network' }).click();
+  await page.getByRole('button', { name: 'Partition network' }).click();
   await playground.member(leader).click();
-  await page.getByRole('button', { name: 'Cut here' }).click();
+  await page.getByRole('button', { name: 'Split here' }).click();
   await expect(
-    page.getByRole('toolbar', { name: 'Stage' }).getByRole('button', { name: 'Heal' }),
+    page.getByRole('toolbar', { name: 'Cluster view' }).getByRole('button', { name: 'Heal' }),
   ).toBeVisible();
   await electSuccessor(playground);
   await expectVisuals('partition-phone', ['cluster', 'timeline']);

@@ -16,13 +16,16 @@ export function socialPicture(siteUrl: string | undefined): Plugin {
         ['og:type', 'website'],
         ['og:url', at('./')],
         ['og:title', 'etcd playground'],
-        ['og:description', 'An etcd cluster that lives in a browser tab, made to be broken.'],
+        [
+          'og:description',
+          'A simulated etcd cluster that runs in your browser. Inject faults and watch Raft recover.',
+        ],
         ['og:image', at('social.png')],
         ['og:image:width', '1200'],
         ['og:image:height', '630'],
         [
           'og:image:alt',
-          'Three members of an etcd cluster on a stage, one of them down, a request on its way, and the tape of time below',
+          'A simulated three-member etcd cluster with one member down, a request in flight, and a timeline below',
         ],
       ];
       const meta = tags.map(([property, content]) => ({

@@ -43,9 +43,9 @@ async function faults(): Promise<void> {
   await step('another leader after a kill');
   await user.press(`Restart ${first.name}`);
   await user.member(first.name, /follower, term \d+, up/);
-  await user.press('Cut the network');
+  await user.press('Partition network');
   await user.choose(second.name);
-  await user.press('Cut here');
+  await user.press('Split here');
   await user.leader(second.term);
   await step('another leader after a cut');
   await user.press('Heal');
@@ -75,18 +75,18 @@ async function layouts(): Promise<void> {
 
 async function link(run: string): Promise<void> {
   await user.press('Share');
-  const { value } = await user.field('A link');
+  const { value } = await user.field('Link');
   await user.open(value);
   await user.reads('.run-summary', new RegExp(`^${run}$`));
   await step('link');
 }
 
-const BACK = /You are back where you were/;
+const BACK = /Your run was restored/;
 /**
  * On a busy machine the database may time out, and the page reports that it is running without it.
  * The stored data is available again on the next load.
  */
-const UNANSWERED = /cluster lives in memory/;
+const UNANSWERED = /cluster is in memory only/;
 
 const isBack = async (): Promise<boolean> =>
   BACK.test(await user.reads('.notice', new RegExp(`${BACK.source}|${UNANSWERED.source}`)));

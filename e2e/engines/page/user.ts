@@ -67,7 +67,7 @@ export class User {
     return this.until(`a leader after term ${after}`, () => {
       const headline =
         this.#document.querySelector('header [role="status"]')?.getAttribute('aria-label') ?? '';
-      const [, name = '', term = '0'] = /^(\S+) leads term (\d+)\./.exec(headline) ?? [];
+      const [, name = '', term = '0'] = /^(\S+) is leader in term (\d+)\./.exec(headline) ?? [];
       return Number(term) > after && { name, term: Number(term) };
     });
   }

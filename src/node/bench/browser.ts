@@ -82,10 +82,10 @@ async function frames(browser: Browser, address: string): Promise<readonly Row[]
     await page.getByRole('button', { name: panel, exact: true }).click();
   await page.getByRole('textbox', { name: 'Command line' }).fill('play new --nodes 5 --seed 7');
   await page.keyboard.press('Enter');
-  await page.getByLabel('Pace').selectOption({ label: '1×' });
+  await page.getByLabel('Speed').selectOption({ label: '1×' });
   await page
     .getByRole('banner')
-    .getByRole('status', { name: /leads term/ })
+    .getByRole('status', { name: /is leader in term/ })
     .waitFor({ timeout: 60_000 });
   const windows: { readonly work: number; readonly gap: number }[] = [];
   for (let i = 0; i < WINDOWS; i++) {

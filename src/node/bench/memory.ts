@@ -93,12 +93,12 @@ async function hour(
   await type(page, `play new --nodes 5 --seed 7 ${flags}`);
   await page
     .getByRole('banner')
-    .getByRole('status', { name: /leads term/ })
+    .getByRole('status', { name: /is leader in term/ })
     .waitFor({ timeout: 60_000 });
   for (const line of lines) await type(page, line);
   const heap = await HeapUsage.of(browser, address);
   const samples: Sample[] = [];
-  await page.getByLabel('Pace').selectOption('fastest');
+  await page.getByLabel('Speed').selectOption('fastest');
   const [began, load1] = [performance.now(), loadavg()[0] ?? 0];
   for (let i = 1; i <= SAMPLES; i++) {
     const until = (i * MINUTES * 60_000) / SAMPLES;

@@ -34,10 +34,10 @@ async function open(browser: Browser, address: string): Promise<Page> {
   await page.goto(address);
   for (const panel of PANELS) await page.getByRole('button', { name: panel, exact: true }).click();
   await type(page, 'play new --nodes 7 --seed 7');
-  await page.getByLabel('Pace').selectOption({ label: '1×' });
+  await page.getByLabel('Speed').selectOption({ label: '1×' });
   await page
     .getByRole('banner')
-    .getByRole('status', { name: /leads term/ })
+    .getByRole('status', { name: /is leader in term/ })
     .waitFor({ timeout: 60_000 });
   return page;
 }
@@ -95,7 +95,7 @@ async function scrubs(page: Page): Promise<Row> {
     .getByRole('button', { name: 'Pause', exact: true })
     .click();
   await page.evaluate(WATCH);
-  await page.getByRole('slider', { name: 'Go to a moment of the run' }).focus();
+  await page.getByRole('slider', { name: 'Timeline position' }).focus();
   for (let i = 0; i < SCRUBS; i++) {
     await page.keyboard.press('PageDown');
     await page.waitForTimeout(400);
@@ -139,7 +139,7 @@ async function visits(browser: Browser, address: string): Promise<readonly Row[]
     await page.goto(address);
     await page
       .getByRole('banner')
-      .getByRole('status', { name: /leads term/ })
+      .getByRole('status', { name: /is leader in term/ })
       .waitFor({ timeout: 60_000 });
     for (const name of [...PANELS, ...PANELS]) {
       await page.getByRole('button', { name, exact: true }).click();

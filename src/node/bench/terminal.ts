@@ -68,7 +68,7 @@ async function measure(browser: Browser, address: string): Promise<readonly Row[
   const empty = await typing(page, 'empty scrollback');
   await run(page, 'seq 1 10100; echo filled', 'filled');
   const full = await typing(page, '10,000 lines');
-  await page.getByLabel('Pace').selectOption('fastest');
+  await page.getByLabel('Speed').selectOption('fastest');
   const samples: number[] = [];
   for (let i = 0; i < LOOPS; i++) {
     const millis = await run(

@@ -10,7 +10,7 @@ function sentences(value: unknown, path: string): readonly (readonly [string, st
   if (typeof value === 'function') {
     // Catalog functions only take numbers, strings and lists.
     const say = value as (...args: readonly unknown[]) => unknown;
-    const said = /roles/i.test(path.split('.').at(-1) ?? '') ? say(['r']) : say(3, 2, 1);
+    const said = /roles|^readable$/i.test(path.split('.').at(-1) ?? '') ? say(['r']) : say(3, 2, 1);
     return [[path, String(said)]];
   }
   if (typeof value === 'object' && value !== null)

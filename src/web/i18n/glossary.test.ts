@@ -11,9 +11,9 @@ const found = (text: string, glossary: Glossary): readonly string[] =>
 
 describe('glossary', () => {
   it('marks the first occurrence of each term without losing text', () => {
-    const text = 'etcd-2 leads term 3. A majority has term 3 in its log.';
+    const text = 'etcd-2 is leader in term 3. A majority has term 3 in its log.';
     expect(found(text, english.glossary.of)).toEqual([
-      'leader: leads',
+      'leader: leader',
       'term: term',
       'quorum: majority',
       'log: log',

@@ -244,16 +244,18 @@ describe('event and headline sentences', () => {
   it('include the actor, action, reason and citation', () => {
     expect(english.fact(item(FACTS['became-leader']))).toEqual({
       actor: 'etcd-1',
-      text: 'won term 3 with 2 of 3 votes',
+      text: 'became leader in term 3 with 2 of 3 votes',
       rule: 'Raft §5.2',
     });
     expect(english.fact(item(FACTS['vote-refused'])).text).toBe(
-      'refused to vote for etcd-2: it already voted for etcd-3 in this term',
+      'rejected etcd-2’s vote request: it already voted for etcd-3 in this term',
     );
     expect(english.fact(item(FACTS.committed)).text).toBe(
-      'committed up to 5: etcd-1 and etcd-2 have it, a majority',
+      'committed up to index 5: etcd-1 and etcd-2 have it, forming a quorum',
     );
-    expect(english.fact(item(FACTS['election-timeout'])).text).toContain('13 ticks, about 1.31 s');
+    expect(english.fact(item(FACTS['election-timeout'])).text).toContain(
+      '13 ticks without a leader, about 1.31 s',
+    );
   });
 
   it('do not blame the network for messages missed by a stopped member', () => {
@@ -265,7 +267,7 @@ describe('event and headline sentences', () => {
       reason: 'dead',
     });
     expect(english.told.fact(missed)).toBe(
-      'etcd-2 missed an append from etcd-1: it is not running.',
+      'etcd-2 missed an AppendEntries request from etcd-1: it is not running.',
     );
     expect(chinese.fact(missed).actor).toBe('etcd-2');
   });
@@ -283,7 +285,7 @@ describe('event and headline sentences', () => {
     const safety = [view('log-matching', 900_000), view('election-safety', 330_000)];
     const situation = summarizeCluster({ headline, members: [], partition: [], safety });
     expect(toPlainText(english.headline(situation))).toBe(
-      'Guarantee broken at 0.330 s: “Election safety”, and one more guarantee. etcd-4 leads term 3. Committed up to 18.',
+      'Guarantee violated at 0.330 s: “Election safety”, and one more guarantee. etcd-4 is leader in term 3. Commit index: 18.',
     );
     expect(toPlainText(chinese.headline(situation))).toContain('0.330 s 时保证被破坏：“选举安全');
   });
@@ -300,7 +302,7 @@ describe('event and headline sentences', () => {
       cutOff: ['etcd-1', 'etcd-2'],
     });
     expect(toPlainText(phrase)).toBe(
-      'etcd-4 leads term 3. Committed up to 18. etcd-1 and etcd-2 are cut off.',
+      'etcd-4 is leader in term 3. Commit index: 18. etcd-1 and etcd-2 are partitioned.',
     );
     expect(phrase.filter((part) => part.strong).map((part) => part.text)).toEqual([
       'etcd-4',
@@ -326,7 +328,7 @@ describe('event and headline sentences', () => {
       frozen: [],
       cutOff: [],
     });
-    expect(toPlainText(phrase)).toBe('etcd-4 leads term 3, but no majority follows it.');
+    expect(toPlainText(phrase)).toBe('etcd-4 is leader in term 3, but has no quorum.');
   });
 
   it.each([

@@ -207,7 +207,7 @@ describe('English explanations', () => {
         micros: undefined,
         loss: undefined,
       }).text,
-    ).toBe('An append from etcd-1 to etcd-2 is on its way.');
+    ).toBe('An AppendEntries request from etcd-1 to etcd-2 is in flight.');
     expect(englishWhy.reason(FACTS.ballot).text).toBe('etcd-1 voted for itself.');
   });
 

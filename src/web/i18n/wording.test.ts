@@ -40,8 +40,8 @@ describe('English catalog', () => {
 
   it('explains that the selected members will be cut off', () => {
     expect([english.actions.chooseSides, english.actions.chosen([])]).toEqual([
-      'Choose the members to cut off from the rest.',
-      'Choose the members to cut off from the rest.',
+      'Select the members to partition from the rest.',
+      'Select the members to partition from the rest.',
     ]);
   });
 
@@ -61,13 +61,13 @@ describe('English catalog', () => {
       skipped: true,
     });
     for (const { text } of [event, reason])
-      expect(text).toContain('; etcd shortens the first wait after a start');
+      expect(text).toContain('; etcd shortens the first timeout after startup');
   });
 
   it.each([
-    [[], 'Restarting a would restore a majority.'],
-    [['b'], 'Restarting both a and b would restore a majority.'],
-    [['b', 'c'], 'Restarting all of a, b and c would restore a majority.'],
+    [[], 'Restarting a would restore quorum.'],
+    [['b'], 'Restarting both a and b would restore quorum.'],
+    [['b', 'c'], 'Restarting all of a, b and c would restore quorum.'],
   ])('lists every member needed to restore quorum in the hint: a and %j', (others, advice) => {
     expect(english.hints['no-quorum'].text('a', others)).toContain(advice);
   });

@@ -13,11 +13,11 @@ import type { NoScenarioReason, ScenarioNotes } from '#analysis/incident/scenari
 
 const outcomes: Readonly<Record<Election['outcome'], string>> = {
   won: 'and was elected',
-  behind: 'and was refused: its log lacks entries that the others have',
-  leader: 'and was refused: the others were still hearing from a leader',
-  taken: 'and was refused: the others had given their votes to another member',
-  alone: 'and nobody answered',
-  unknown: 'and did not get a majority',
+  behind: 'and was rejected: its log lacks entries that the others have',
+  leader: 'and was rejected: the others still had an active leader',
+  taken: 'and was rejected: the others had voted for another member',
+  alone: 'and received no responses',
+  unknown: 'and did not reach a quorum',
 };
 
 function cause(why: ElectionCause): string {
@@ -25,31 +25,31 @@ function cause(why: ElectionCause): string {
     case 'first':
       return 'The cluster had just started and had no leader yet.';
     case 'anew':
-      return 'Members started with data restored from a snapshot, or with none → they are a new cluster → terms are counted from the beginning.';
+      return 'Members started from a restored snapshot or with no data → they formed a new cluster → terms restarted from the beginning.';
     case 'forced':
       return `${why.by} was started with \`--force-new-cluster\` → it dropped all other members → it elected itself.`;
     case 'killed':
       return `${why.leader}’s process ended without logging a shutdown → its heartbeats stopped → an election timeout passed → a new election.`;
     case 'stopped':
       return why.isHandedOver
-        ? `${why.leader} was told to stop → it handed over leadership before exiting, so nobody had to wait for a timeout.`
+        ? `${why.leader} was shut down → it transferred leadership before exiting, which avoided an election timeout.`
         : `${why.leader} stopped → its heartbeats stopped → a new election.`;
     case 'crashed':
       return `${why.leader} exited with an error → its heartbeats stopped → a new election.`;
     case 'removed':
-      return `${why.leader} was removed from the cluster while it led → the rest elected another leader after an election timeout.`;
+      return `${why.leader} was removed from the cluster while it was the leader → the remaining members elected a new leader after an election timeout.`;
     case 'cut':
-      return `The network cut ${why.leader} off from the majority → no heartbeat arrived → the majority elected another leader, and ${why.leader} stepped down or found out later.`;
+      return `A network partition separated ${why.leader} from the majority → no heartbeat arrived → the majority elected a new leader, and ${why.leader} stepped down or found out later.`;
     case 'frozen':
-      return `${why.leader}’s process stalled → it sent no heartbeats → the others elected another leader while it still believed that it led.`;
+      return `${why.leader}’s process stalled → it sent no heartbeats → the others elected a new leader while it still considered itself the leader.`;
     case 'slow-disk':
-      return `${why.leader}’s disk was slow → its loop waited for the disk and sent heartbeats late → the others elected another leader.`;
+      return `${why.leader}’s disk was slow → its Raft loop blocked on the disk and sent heartbeats late → the others elected a new leader.`;
     case 'no-majority':
-      return `No majority answered ${why.leader} → it stepped down → nobody led until enough members were back.`;
+      return `${why.leader} lost contact with a quorum → it stepped down → there was no leader until quorum was restored.`;
     case 'handed-over':
-      return `${why.leader} handed over leadership, as it does for \`etcdctl move-leader\`.`;
+      return `${why.leader} transferred leadership, as it does for \`etcdctl move-leader\`.`;
     case 'disturbed':
-      return `${why.by} was isolated and asked for votes in ever higher terms → when it came back, ${why.leader} heard of a higher term and stepped down → a new election.`;
+      return `${why.by} was isolated and kept starting elections with higher terms → when it rejoined, ${why.leader} saw a higher term and stepped down → a new election.`;
     case 'silent':
       return `${why.leader}’s heartbeats did not arrive in time; the logs do not say why.`;
   }
@@ -57,22 +57,22 @@ function cause(why: ElectionCause): string {
 
 const advice: Readonly<Record<ElectionCause['type'], string | undefined>> = {
   first: undefined,
-  anew: 'Writes after the snapshot are gone, and revisions may have gone back. Restart the clients that watch or cache keys.',
+  anew: 'Writes after the snapshot are lost, and the revision may have decreased. Restart the clients that watch or cache keys.',
   forced:
     'Writes that had not reached this member are lost. Remove the flag before the next start, and add the others one at a time, with empty data directories.',
   killed:
-    'Find out what ended it: the journal or the container’s last state shows whether it ran out of memory, failed a probe or crashed. With an odd number of members, one on each machine, the loss of one costs a second or two of writes.',
+    'Find out why the process ended: the journal or the container’s last state shows whether it ran out of memory, failed a probe or crashed. With an odd number of members, one on each machine, the loss of one costs a second or two of writes.',
   stopped:
     'Nothing is wrong. For maintenance, stop one member at a time and wait until it is healthy again; stop the leader last.',
   crashed:
-    'Its last lines name the error. If the disk is full, free space and start it again. If its data is damaged, remove the member and add it again.',
+    'Its last log lines show the error. If the disk is full, free space and start it again. If its data is corrupt, remove the member and add it again.',
   removed:
     'Transfer leadership to another member before you remove the leader: `etcdctl move-leader`.',
   cut: 'Measure the round-trip time and packet loss between the members. The heartbeat interval should be about the round-trip time, and the election timeout at least ten times as long.',
   frozen:
     'Look for a paused virtual machine, a frozen container, swapping or CPU starvation. Reserve CPU time for etcd.',
   'slow-disk':
-    'Give etcd a disk of its own, ideally an SSD, and a higher I/O priority. 99% of write-ahead log syncs should take less than 10 ms (`etcd_disk_wal_fsync_duration_seconds`). A longer election timeout hides the delay but does not fix it.',
+    'Give etcd a dedicated disk, ideally an SSD, and a higher I/O priority. 99% of write-ahead log syncs should take less than 10 ms (`etcd_disk_wal_fsync_duration_seconds`). A longer election timeout hides the delay but does not fix it.',
   'no-majority':
     'Take down one member at a time, and put members on machines that do not fail together. Three members can tolerate losing one; five can tolerate losing two.',
   'handed-over': undefined,
@@ -94,7 +94,7 @@ function event({
 }: IncidentEvent): string {
   switch (what) {
     case 'leader':
-      return `${member} leads in term ${term}.`;
+      return `${member} is leader in term ${term}.`;
     case 'start':
       return `${member}’s process starts${isForced === true ? ' with --force-new-cluster, as the only member' : ''}.`;
     case 'kill':
@@ -147,46 +147,44 @@ const notes: ScenarioNotes = {
 const spans: Readonly<Record<RoleSpan['role'], string>> = {
   leader: 'Leader',
   follower: 'Follower',
-  candidate: 'Asks for votes',
-  'pre-candidate': 'Asks whether it would be elected',
+  candidate: 'Candidate',
+  'pre-candidate': 'Pre-candidate',
   down: 'Down',
-  cut: 'Cut off',
+  cut: 'Partitioned',
   frozen: 'Frozen',
 };
 
 /** Messages for the incident dialog. */
 const page = {
   title: (files: readonly string[]): string =>
-    `What happened: ${files.length > 3 ? `${files.length} logs` : files.join(', ')}`,
+    `Incident report: ${files.length > 3 ? `${files.length} logs` : files.join(', ')}`,
   reading: 'Reading the logs. The cluster keeps running.',
-  private: 'The logs are read in this browser: nothing in them is sent anywhere.',
+  private: 'The logs are processed in your browser and are never uploaded.',
   cancel: 'Cancel',
   span: (day: string, members: number): string =>
     `${day}, times in UTC · ${members === 1 ? '1 member' : `${members} members`}`,
-  parts: (events: number): string =>
-    `${events} events, shown and played in parts. This one begins at`,
-  add: 'Add logs of other members',
+  parts: (events: number): string => `${events} events, split into parts. This part starts at`,
+  add: 'Add logs from other members',
   passedOver: (files: readonly string[]): string =>
     `Skipped, because they are not etcd logs: ${files.join(', ')}.`,
   explain: 'Explain',
-  play: 'Play this',
-  playing: 'Looking for a run that elects the same leaders…',
-  notPlayed: (why: string): string => `This cannot be played: ${why}`,
-  drawing: 'Who led when, and what happened to the members',
-  events: 'What happened, in order',
-  why: 'Why the leaders changed',
-  doubts: 'What remains in doubt',
-  noDoubts: 'Every log agrees with the others.',
+  play: 'Reproduce',
+  playing: 'Searching for a run that elects the same leaders…',
+  notPlayed: (why: string): string => `This incident cannot be reproduced: ${why}`,
+  drawing: 'Chart of leader changes and member events',
+  events: 'Sequence of events',
+  why: 'Causes of leader changes',
+  doubts: 'Uncertainties',
+  noDoubts: 'All logs are consistent.',
   suggested: 'probably',
-  onlySuggested: (event: string): string => `Suggested, not proven: ${event}`,
+  onlySuggested: (event: string): string => `Likely but unconfirmed: ${event}`,
   suggestedMeans:
-    'Dashed lines and “probably”: the logs suggest it, but something else could look the same.',
-  scrolls: 'Scroll the drawing sideways for the rest.',
-  rangeMeans:
-    'A thin bar on a marker: it happened somewhere in that span, as far as the logs and clocks show.',
+    'Dashed lines and “probably” mark events that the logs suggest but do not confirm.',
+  scrolls: 'Scroll the chart horizontally to see more.',
+  rangeMeans: 'A thin bar on a marker shows the time range in which the event occurred.',
   noLog: 'no log',
   lines: (count: number): string => (count === 1 ? '1 log line' : `${count} log lines`),
-  noLines: 'No log line says so: it is inferred from the others.',
+  noLines: 'No log line records this event. It is inferred from other lines.',
   earlier: 'before the logs begin',
   spans,
   term: (term: number): string => `term ${term}`,
@@ -199,20 +197,20 @@ export const englishIncident = {
   event,
   noScenario,
   onePart: (part: number, parts: number): string =>
-    `This is part ${part} of ${parts}; --part chooses another.`,
+    `This is part ${part} of ${parts}; use --part to select another.`,
   notes,
   page,
   cause,
   advice: (type: ElectionCause['type']): string | undefined => advice[type],
-  succession: (leader: string, term: number): string => `${leader} leads in term ${term}.`,
+  succession: (leader: string, term: number): string => `${leader} is leader in term ${term}.`,
   likely: 'Likely: ',
   advised: 'Advice: ',
   election: ({ member, tries, term, outcome }: Election, seconds: string): string =>
-    `${member} ${tries === 1 ? 'asked for votes' : `asked for votes ${tries} times in ${seconds} s`} (up to term ${term}), ${outcomes[outcome]}.`,
+    `${member} ${tries === 1 ? 'requested votes' : `requested votes ${tries} times in ${seconds} s`} (up to term ${term}), ${outcomes[outcome]}.`,
   clock: (member: string, shift: string, doubt: string | undefined): string =>
     `${member}’s clock was ${shift.replace('-', '')} ms ${shift.startsWith('-') ? 'ahead of' : 'behind'} the others and is corrected${doubt === undefined ? '' : `, to within ${doubt} ms`}.`,
   clockUnknown: (member: string): string =>
-    `No message ties ${member}’s clock to the others: its times may be off.`,
+    `${member}’s clock could not be aligned with the others, so its timestamps may be inaccurate.`,
   oneSided: (event: string, member: string): string => `Only in ${member}’s log: ${event}`,
   skipped: (count: number, lines: number, file: string): string =>
     `${file}: ${count} of ${lines} lines are not from etcd and were skipped.`,

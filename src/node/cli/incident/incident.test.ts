@@ -45,7 +45,7 @@ describe('an incident', () => {
 
   it('is explained in both languages', () => {
     expect(explain(incident, englishIncident).join('\n')).toMatch(
-      /db-1 leads in term 8\.\n {2}Likely: b2’s process ended without logging a shutdown/,
+      /db-1 is leader in term 8\.\n {2}Likely: b2’s process ended without logging a shutdown/,
     );
     expect(explain(incident, chineseIncident).join('\n')).toMatch(
       /db-1 在任期 8 担任领导者。\n {2}可能的原因：b2 的进程突然结束/,

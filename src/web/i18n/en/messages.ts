@@ -41,37 +41,39 @@ const LIVES: Readonly<Record<ProcessStatus, string>> = {
 
 const KINDS: Readonly<Record<MessageView['kind'], string>> = {
   append: 'append',
-  'append-ack': 'acknowledgement',
-  'append-nack': 'refusal',
+  'append-ack': 'acknowledgment',
+  'append-nack': 'append rejection',
   heartbeat: 'heartbeat',
-  'heartbeat-ack': 'heartbeat answer',
+  'heartbeat-ack': 'heartbeat response',
   vote: 'vote request',
   'vote-grant': 'vote',
-  'vote-refusal': 'vote refused',
+  'vote-refusal': 'vote rejection',
   'pre-vote': 'pre-vote request',
   'pre-vote-grant': 'pre-vote',
-  'pre-vote-refusal': 'pre-vote refused',
+  'pre-vote-refusal': 'pre-vote rejection',
   snapshot: 'snapshot',
-  'timeout-now': 'timeout now',
+  'timeout-now': 'TimeoutNow',
   forward: 'forwarded proposal',
-  'read-index': 'read-index request',
-  'read-index-answer': 'read-index answer',
+  'read-index': 'ReadIndex request',
+  'read-index-answer': 'ReadIndex response',
   call: 'request',
-  reply: 'answer',
+  reply: 'response',
   'watch-event': 'watch event',
 };
 
 /** Notices for a restored run that was created by a different engine version. */
 const OLDER = {
-  'goes-on': 'An earlier version of this page started the run, and this one continues it.',
+  'goes-on':
+    'This run was created by an earlier version of the playground and continues in this one.',
   'played-again':
-    'An earlier version of this page started the run, and this one has replayed its commands.',
+    'This run was created by an earlier version of the playground, so its commands were replayed.',
 };
 
 const RESULTS = {
   'no-storage':
-    'The browser’s storage is blocked or not responding: this cluster lives in memory, and a reload loses what happens from now on.',
-  'second-tab': 'Another tab has the stored cluster. This one has its own, which is not saved.',
+    'Browser storage is blocked or not responding. This cluster is in memory only, and new changes will be lost when you reload.',
+  'second-tab':
+    'Another tab is using the saved cluster. This tab has a separate cluster that will not be saved.',
 } as const;
 
 export const english = {
@@ -79,13 +81,13 @@ export const english = {
   languageName: 'English',
   you: 'you',
   network: 'network',
-  loading: 'Starting a cluster in this tab.',
+  loading: 'Starting a simulated etcd cluster.',
   slowStart: 'The cluster is taking a long time to start. Keep waiting, or try again.',
   tryAgain: 'Try again',
   run: (nodes: number, seed: number): string =>
     `${nodes === 1 ? '1 member' : `${nodes} members`} · seed ${seed} · `,
   release: (profile: string): string => `etcd ${profile}`,
-  otherRelease: 'New cluster with another etcd version',
+  otherRelease: 'New cluster with a different etcd version',
   headline: (situation: ClusterSummary): RichText => englishHeadline(situation),
   fact: (item: FeedItem): FactSentence => englishFact(item),
   list: (names: readonly string[]): string => englishList(names),
@@ -102,7 +104,7 @@ export const english = {
   spoken: (sentences: readonly string[]): string =>
     sentences.map((sentence) => `${sentence}.`).join(' '),
   told: englishEventCaptions,
-  glossary: { title: 'Words', of: englishGlossary },
+  glossary: { title: 'Glossary', of: englishGlossary },
   hints: englishHints,
   controls: englishControls,
   views: englishViews,
@@ -113,17 +115,17 @@ export const english = {
     newCluster: 'New cluster',
     share: 'Share',
     present: 'Present',
-    leaveRoom: 'End the presentation',
-    openAgain: 'Back to the start',
-    openWhole: 'Open the full page',
+    leaveRoom: 'Exit presentation',
+    openAgain: 'Reset',
+    openWhole: 'Open full page',
     language: '中文',
     languageLabel: 'Language: 中文',
     theme: { light: 'Light', dark: 'Dark' },
     themeLabel: (theme: string): string => `Theme: ${theme}`,
-    help: 'Help, legend and keys',
+    help: 'Help, legend and shortcuts',
   },
   stage: {
-    title: 'Stage',
+    title: 'Cluster view',
     ring: 'Members and messages',
     term: 'term',
     member: (name: string, role: string, term: number, life: string): string =>
@@ -137,20 +139,20 @@ export const english = {
       disk: 'disk',
       database: 'database',
       full: 'disk full',
-      fsync: 'flushes fail',
+      fsync: 'fsync fails',
       tear: 'torn write',
       corrupt: 'corrupt disk',
       clock: 'clock',
-      armed: (point: string): string => `dies at ${point}`,
+      armed: (point: string): string => `crashes at ${point}`,
     },
-    everyLink: (note: string): string => `every link: ${note}`,
+    everyLink: (note: string): string => `all links: ${note}`,
     bundle: (count: number, from: string, to: string): string =>
       `${count} messages from ${from} to ${to}`,
     clientLabel: (name: string, activity: string | undefined): string =>
       activity === undefined ? `${name}, a client` : `${name}, a client: ${activity}`,
     timeout: (micros: number): string => `times out in ${formatShortDuration(micros)}`,
     message: (kind: string, from: string, to: string): string => `${kind} from ${from} to ${to}`,
-    cut: 'cut',
+    cut: 'partition',
     sideB: 'other side',
     empty: 'No members yet.',
   },
@@ -158,7 +160,7 @@ export const english = {
     title: 'Legend',
     append: 'append',
     ack: 'ack',
-    nack: 'refused',
+    nack: 'rejected',
     vote: 'vote',
     heartbeat: 'heartbeat',
     snapshot: 'snapshot',
@@ -183,17 +185,17 @@ export const english = {
     inspect: 'Details',
     close: 'Close',
     request: 'Request',
-    cutNetwork: 'Cut the network',
+    cutNetwork: 'Partition network',
     heal: 'Heal',
-    cutHere: 'Cut here',
+    cutHere: 'Split here',
     cancel: 'Cancel',
-    chooseSides: 'Choose the members to cut off from the rest.',
+    chooseSides: 'Select the members to partition from the rest.',
     chosen: (names: readonly string[]): string =>
       names.length === 0
-        ? 'Choose the members to cut off from the rest.'
+        ? 'Select the members to partition from the rest.'
         : `${englishList(names)} | the rest`,
     lastCommand: 'Last command',
-    next: 'What to do next',
+    next: 'Suggested next step',
     start: 'Start',
     size: (nodes: number): string => (nodes === 1 ? '1 member' : `${nodes} members`),
     seed: 'Seed',
@@ -212,15 +214,15 @@ export const english = {
       state: 'one state change',
       term: 'one term',
     },
-    pace: 'Pace',
+    pace: 'Speed',
     adaptive: 'automatic',
     fastest: 'as fast as possible',
     rate: (rate: number): string => (rate >= 1 ? `${rate}×` : `1/${Math.round(1 / rate)}×`),
     now: (micros: number): string => `${formatTime(micros)} s`,
     timeline: 'Timeline',
     term: (term: number): string => `term ${term}`,
-    leads: (term: number, leader: string): string => `term ${term}, ${leader} leads`,
-    led: (term: number, leader: string): string => `term ${term}, ${leader} led`,
+    leads: (term: number, leader: string): string => `term ${term}, leader ${leader}`,
+    led: (term: number, leader: string): string => `term ${term}, former leader ${leader}`,
     marks: {
       election: 'election',
       leader: 'leader',
@@ -228,25 +230,25 @@ export const english = {
       restart: 'restart',
       freeze: 'freeze',
       thaw: 'thaw',
-      cut: 'cut',
+      cut: 'partition',
       heal: 'heal',
       violation: 'violation',
       command: 'command',
     },
-    needsTime: 'Time is paused. Run it to get an answer.',
+    needsTime: 'Time is paused. Run the simulation to get a response.',
     /** Shown when a taken-over member is waiting for the user's decision. */
     needsDecision: (member: string): string => `${member} is waiting for your decision.`,
     run: 'Run',
     stepBack: 'Step back',
-    scrub: 'Go to a moment of the run',
+    scrub: 'Timeline position',
     forgotten: 'history starts here',
     forgottenExplained:
-      'Only the recent part of a long run is kept in memory. A saved run or a link still has all of it.',
-    scrubHint: 'Drag to go back in time',
+      'Only the recent part of a long run is kept in memory. Saved runs and links include the full history.',
+    scrubHint: 'Drag to rewind',
     past: (now: number, head: number): string =>
-      `The past: ${formatTime(now)} s of ${formatTime(head)} s.`,
+      `Viewing the past: ${formatTime(now)} s of ${formatTime(head)} s.`,
     pastHint: 'Run to replay it, or change something to start a branch.',
-    present: 'Back to the present',
+    present: 'Return to present',
   },
   spaceTime: {
     title: 'Space-time diagram',
@@ -279,19 +281,19 @@ export const english = {
   branches: {
     title: 'Branches',
     open: (count: number): string => (count === 1 ? '1 branch' : `${count} branches`),
-    explained: 'Changing anything in the past starts a new branch. The run as it was is kept.',
+    explained: 'Changing anything in the past starts a new branch. The original run is kept.',
     name: (id: number, name: string): string => (name === '' ? `Branch ${id}` : name),
     span: (forkedAt: number, head: number): string =>
       `from ${formatTime(forkedAt)} s to ${formatTime(head)} s`,
-    here: 'you are here',
-    go: 'Go there',
+    here: 'current',
+    go: 'Switch',
     rename: 'Name',
     delete: 'Delete',
   },
   log: {
     title: 'Log',
-    explained: 'solid: committed · dashed: not yet · ✓ applied',
-    leaderKnows: (leader: string): string => `● match ▸ next, as ${leader} knows them`,
+    explained: 'solid: committed · dashed: uncommitted · ✓ applied',
+    leaderKnows: (leader: string): string => `● match ▸ next, as tracked by ${leader}`,
     bootstrap: 'bootstrap',
     compacted: 'compacted',
     cell: (index: number, term: number, label: string): string =>
@@ -300,20 +302,20 @@ export const english = {
     uncommitted: 'not committed',
     applied: 'applied',
     unstable: 'not on disk yet',
-    conflict: 'the leader has a different entry here',
+    conflict: 'conflicts with the leader’s entry',
     match: 'match',
     next: 'next',
     block: (what: string, from: number, to: number): string => `${what}, ${from} to ${to}`,
-    empty: 'Only the entries that set up the cluster are here. Put a key to see one arrive.',
+    empty: 'The log contains only bootstrap entries. Put a key to add an entry.',
     emptyEntry: '∅',
-    emptyEntryName: 'empty entry of a new leader',
-    scroll: 'Log, scrolls sideways',
+    emptyEntryName: 'no-op entry from a new leader',
+    scroll: 'Log, scrolls horizontally',
   },
   panels: {
     log: 'Log',
     details: 'Details',
     terminal: 'Terminal',
-    stage: 'Stage',
+    stage: 'Cluster',
     events: 'Events',
     member: 'Member',
     why: 'Why',
@@ -321,49 +323,49 @@ export const english = {
     safety: 'Safety',
   },
   events: {
-    empty: 'Nothing has happened yet.',
+    empty: 'No events yet.',
     newer: (count: number): string => (count === 1 ? '1 newer event' : `${count} newer events`),
-    quiet: 'Show everything',
-    quietExplained: 'acknowledgements, saves and lost heartbeats too',
-    time: 'time, s',
-    filter: 'Which events',
+    quiet: 'Show all events',
+    quietExplained: 'include acknowledgments, disk writes and lost heartbeats',
+    time: 'time (s)',
+    filter: 'Event type',
     search: 'Search',
-    about: 'About',
-    everyone: 'everyone',
+    about: 'Source',
+    everyone: 'all sources',
     groups: {
-      all: 'everything',
+      all: 'all types',
       election: 'elections',
-      log: 'the log',
+      log: 'replication',
       request: 'requests',
       fault: 'faults',
     },
     noMatch: 'No events match. Clear the search or the filters.',
-    cause: 'a cause',
-    effect: 'an effect',
+    cause: 'cause',
+    effect: 'effect',
   },
   member: {
-    choose: 'Choose a member on the stage, or press 1 to 9.',
+    choose: 'Select a member in the cluster view, or press 1–9.',
     role: 'Role',
     life: 'State',
     term: 'Term',
     vote: 'Voted for',
-    lead: 'Follows',
-    commit: 'Committed',
-    applied: 'Applied',
-    last: 'Last entry',
-    first: 'First entry',
+    lead: 'Leader',
+    commit: 'Commit index',
+    applied: 'Applied index',
+    last: 'Last index',
+    first: 'First index',
     revision: 'Revision',
     compacted: 'Compacted',
-    id: 'Id',
+    id: 'ID',
     client: 'Client URL',
     host: 'Host URL',
     peer: 'Peer URL',
-    runs: 'Runs',
+    runs: 'Start count',
     timer: 'Election timer',
     timerText: (left: number, ticks: number): string =>
       `${formatShortDuration(Math.max(0, left))} left of ${ticks} ticks`,
     none: '–',
-    progress: 'What it knows of the others',
+    progress: 'Replication progress',
     peerName: 'Member',
     state: 'State',
     states: { probe: 'probe', replicate: 'replicate', snapshot: 'snapshot' } satisfies Record<
@@ -373,40 +375,40 @@ export const english = {
     match: 'Match',
     next: 'Next',
     inflight: 'In flight',
-    inactive: 'silent',
+    inactive: 'inactive',
     saving: 'writing to disk',
-    crash: 'It crashed',
+    crash: 'Crash reason',
     votes: 'Votes',
-    voteStates: { granted: 'yes', refused: 'no', pending: 'not yet' },
+    voteStates: { granted: 'yes', refused: 'no', pending: 'pending' },
     lastTerm: (index: number, term: number): string => `${index} (term ${term})`,
   },
   request: {
     title: 'Request',
-    method: 'What',
+    method: 'Method',
     methods: { put: 'put', get: 'get', del: 'delete', watch: 'watch' },
     key: 'Key',
     value: 'Value',
-    through: 'through',
-    prefix: 'all keys that start with it',
+    through: 'via',
+    prefix: 'match as a prefix',
     send: 'Send',
     waiting: 'waiting',
     watching: 'watching',
     done: 'done',
     failed: 'failed',
     stop: 'Stop',
-    empty: 'Answers appear here.',
+    empty: 'Responses appear here.',
     clear: 'Clear',
-    answers: 'Answers',
+    answers: 'Responses',
     stopped: 'stopped',
   },
   terminal: {
     title: 'Terminal',
     input: 'Command line',
     output: 'Terminal output',
-    welcome: 'etcdctl and play commands run here. Try: etcdctl put foo bar, play status, play help',
+    welcome: 'Run etcdctl and play commands here. Try: etcdctl put foo bar, play status, play help',
     interrupt: 'Interrupt',
     clear: 'Clear',
-    fromPage: 'from a click',
+    fromPage: 'from the UI',
     running: 'running',
     tabs: 'Terminals',
     open: 'New terminal',
@@ -414,13 +416,14 @@ export const english = {
     numbered: (number: number): string => `terminal ${number}`,
     split: 'Side by side',
     more: 'More terminal actions',
-    save: 'Save the transcript',
-    load: 'Play a script…',
-    endpoint: 'Which member etcdctl talks to',
+    save: 'Save transcript',
+    load: 'Run a script…',
+    endpoint: 'etcdctl endpoint',
     talksTo: 'endpoint…',
     allMembers: 'all members',
-    silent: (member: string): string => `${member} is not answering: requests to it will time out.`,
-    talkTo: (member: string): string => `Talk to ${member}`,
+    silent: (member: string): string =>
+      `${member} is not responding. Requests to it will time out.`,
+    talkTo: (member: string): string => `Connect to ${member}`,
     searching: (text: string): string => `(history search) ${text}`,
     keyBar: 'Terminal keys',
     keys: {
@@ -431,8 +434,8 @@ export const english = {
       left: 'Left',
       right: 'Right',
     },
-    voice: 'What the terminal prints',
-    manyLines: (count: number, last: string): string => `${count} more lines, the last: ${last}`,
+    voice: 'Terminal announcements',
+    manyLines: (count: number, last: string): string => `${count} more lines, ending with: ${last}`,
   },
   notices: {
     text: (notice: Notice): string => {
@@ -441,56 +444,55 @@ export const english = {
         case 'second-tab':
           return RESULTS[notice.type];
         case 'restored':
-          return `You are back where you were, at ${formatTime(notice.now)} s.${notice.older === undefined ? '' : ` ${OLDER[notice.older]}`}`;
+          return `Your run was restored at ${formatTime(notice.now)} s.${notice.older === undefined ? '' : ` ${OLDER[notice.older]}`}`;
         case 'stored-run-broken':
-          return `The stored run cannot be read: ${notice.detail}`;
+          return `The saved run cannot be read: ${notice.detail}`;
         case 'bad-link':
-          return `The link does not contain a playable run: ${notice.detail}`;
+          return `The link does not contain a valid run: ${notice.detail}`;
         case 'other-engine':
           if (notice.isWhole) return OLDER['goes-on'];
-          return `This link was made by version ${notice.made} of the engine, and this page has version ${notice.present}: its commands are played, but the run may come out differently.`;
+          return `This link was created with engine version ${notice.made}, and this page uses version ${notice.present}. Its commands were replayed, but the results may differ.`;
         case 'trace-compared':
           return notice.same
-            ? `The run was made by version ${notice.made} of the engine, and its trace up to ${formatTime(notice.at)} s is still the same.`
-            : `The run comes out differently here than where it was made (engine version ${notice.made}): its trace up to ${formatTime(notice.at)} s differs.`;
+            ? `This run was created with engine version ${notice.made}, and its trace up to ${formatTime(notice.at)} s still matches.`
+            : `This run differs from the original (engine version ${notice.made}): its trace up to ${formatTime(notice.at)} s does not match.`;
         case 'past-forgotten':
-          return `Only the recent part of a long run is kept in memory: ${formatTime(notice.since)} s is now the earliest moment that you can go back to. A saved run or a link still has all of it.`;
+          return `Only the recent part of a long run is kept in memory: ${formatTime(notice.since)} s is now the earliest time you can rewind to. Saved runs and links include the full history.`;
         case 'older-past':
           return notice.isLost
-            ? `An earlier version of this page played the run up to ${formatTime(notice.since)} s, and this one would play it differently: that is now the earliest moment that you can go back to.`
-            : `An earlier version of this page played the run up to ${formatTime(notice.since)} s. Still checking whether this one can show what came before: try again in a moment.`;
+            ? `An earlier version of the playground simulated this run up to ${formatTime(notice.since)} s, and this version cannot reproduce that part. That is now the earliest time you can rewind to.`
+            : `An earlier version of the playground simulated this run up to ${formatTime(notice.since)} s. Still checking whether that part can be replayed. Try again in a moment.`;
         case 'branched':
           return notice.pending === 0
-            ? `You changed the past, so this is a new branch. The run as it was is kept as branch ${notice.left}.`
-            : `You acted before ${notice.pending === 1 ? 'a command' : `${notice.pending} commands`} of this run had played, so this is a new branch. The run with ${notice.pending === 1 ? 'it' : 'them'} is kept as branch ${notice.left}.`;
+            ? `You changed the past, so this is a new branch. The original run is kept as branch ${notice.left}.`
+            : `You acted before ${notice.pending === 1 ? 'a command' : `${notice.pending} commands`} in this run had executed, so this is a new branch. The original run is kept as branch ${notice.left}.`;
         case 'undone':
-          return `${englishControls.undone(notice.line)} The run with it is kept as branch ${notice.left}.`;
+          return `${englishControls.undone(notice.line)} The original run is kept as branch ${notice.left}.`;
         case 'replaced':
           return notice.back
-            ? 'The earlier cluster is back as you left it; time is paused.'
-            : 'This cluster replaced the one you had. Undo brings that back too.';
+            ? 'The previous cluster was restored. Time is paused.'
+            : 'This cluster replaced your previous one. Undo restores it.';
         case 'clients-wait':
-          return 'Programs on this machine are waiting for this cluster to answer. Let time run in the present.';
+          return 'External clients are waiting for a response. Return to the present and run the simulation.';
         case 'engine-failed':
-          return `${notice.member ?? 'The engine'} stopped on a failed check: ${notice.detail}`;
+          return `${notice.member ?? 'The engine'} stopped because an assertion failed: ${notice.detail}`;
       }
     },
     startOver: 'Start over',
     bringBack: (back: boolean): string =>
-      back ? 'Go to the other cluster' : 'Bring the earlier cluster back',
+      back ? 'Switch to the other cluster' : 'Restore previous cluster',
     goBackTo: (branch: number): string => `Go to branch ${branch}`,
-    copyReport: 'Copy the report',
-    copySensitiveReport: 'Copy the report (contains credentials or real data)',
+    copyReport: 'Copy report',
+    copySensitiveReport: 'Copy report (contains credentials or real data)',
     copied: 'Copied',
     dismiss: 'Dismiss',
-    update:
-      'A newer version of this page is here. Reload to use it: your cluster will be where you left it.',
+    update: 'A new version is available. Reload to update. Your cluster will be preserved.',
     reload: 'Reload',
     badParameter: {
       lesson: (_name: string, value: string): string =>
-        `The link names a lesson that does not exist: “${value}”.`,
+        `The link refers to a lesson that does not exist: “${value}”.`,
       step: (name: string, value: string): string =>
-        `The link names a lesson step that does not exist: “${name}=${value}”.`,
+        `The link refers to a lesson step that does not exist: “${name}=${value}”.`,
       port: (name: string, value: string): string =>
         `The link has an invalid port, which was ignored: “${name}=${value}”.`,
       unknown: (name: string, value: string): string =>
@@ -507,22 +509,22 @@ export const english = {
     reload: 'Reload',
   },
   help: {
-    title: 'What this is',
+    title: 'About the playground',
     about: [
-      'A real etcd cluster in this tab. Each member is a worker with a Raft core, a write-ahead log on its own disk and etcd’s key-value store. There is no server.',
+      'This is a simulated etcd cluster that runs entirely in your browser. Each member is a Web Worker with its own Raft state machine, write-ahead log, disk and key-value store.',
       'Time is virtual: pause it, step through it or speed it up. The same seed and the same commands always give the same run.',
-      'Break it: kill the leader, freeze a member, cut the network. Nothing that was acknowledged is lost.',
+      'Try killing the leader, freezing a member or partitioning the network. Acknowledged writes survive all of these faults.',
     ],
     legend: 'Legend',
-    keysTitle: 'Keys',
+    keysTitle: 'Keyboard shortcuts',
     notices: 'Third-party licenses',
     deleteStored: 'Delete all stored data',
     deleteExplained:
-      'The cluster, settings, course progress, history of real clusters and offline copy that this page keeps in your browser.',
-    deleteConfirm: 'Really delete?',
+      'This includes the cluster, settings, course progress, live cluster history and offline cache stored in your browser.',
+    deleteConfirm: 'Confirm deletion',
     close: 'Close',
     storage: {
-      browser: 'Nobody else can read them.',
+      browser: 'This data never leaves your browser.',
       memory: 'The current cluster is in memory only.',
     },
   },

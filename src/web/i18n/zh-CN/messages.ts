@@ -440,7 +440,7 @@ export const chinese: LocaleMessages = {
   help: {
     title: '这是什么',
     about: [
-      '一个真正的 etcd 集群，就在这个标签页里。每个成员 member 是一个 worker，有 Raft 核心、写在自己磁盘上的预写日志 WAL 和 etcd 的键值存储。没有服务器。',
+      '这是一个模拟的 etcd 集群，完全在你的浏览器中运行。每个成员 member 是一个 worker，有 Raft 核心、写在自己磁盘上的预写日志 WAL 和 etcd 的键值存储。没有服务器。',
       '时间是虚拟的：可以暂停、单步，也可以加速。种子和命令相同，每次运行的过程就完全相同。',
       '尽情破坏它：杀死领导者 leader，冻结一个成员，切断网络。已确认的内容不会丢失。',
     ],

@@ -244,8 +244,8 @@ describe('timeline', () => {
       />,
     );
     expect(svg).toContain('aria-label="Timeline: 4.500 s"');
-    expect(svg).toContain('term 2, etcd-1 leads');
-    expect(svg).toContain('>cut<');
+    expect(svg).toContain('term 2, leader etcd-1');
+    expect(svg).toContain('>partition<');
   });
 });
 

@@ -69,7 +69,7 @@ describe('Mermaid export', () => {
           Note over p1: leader, term 2
           p0->>p1: request: put foo bar, 0.996 s
           p1->>p2: append (term 2): put foo bar, 1.000 s
-          p2-->>p1: acknowledgement (term 2), 1.006 s
+          p2-->>p1: acknowledgment (term 2), 1.006 s
           p1-xp2: append (term 2): put foo bar, 1.020 s
           Note over p2: down
       "

@@ -18,24 +18,24 @@ const client = (name: string): string => (isUser(name) ? 'you' : name);
 function refusal({ reason, votedFor, leader }: FactOf<'vote-refused'>): string {
   switch (reason) {
     case 'already-voted':
-      return `it has voted for ${votedFor ?? 'another member'} in this term`;
+      return `it already voted for ${votedFor ?? 'another member'} in this term`;
     case 'log-behind':
-      return 'its own log is newer';
+      return 'its own log is more up to date';
     case 'lease':
-      return `it still hears from ${leader ?? 'a leader'}`;
+      return `it is still in contact with ${leader ?? 'a leader'}`;
     case 'lower-term':
-      return 'that term is over';
+      return 'the request has a stale term';
   }
 }
 
 function resignation({ reason, byMember }: FactOf<'stepped-down'>): string {
   switch (reason) {
     case 'quorum-lost':
-      return 'no longer hears from a majority, so it stops leading.';
+      return 'loses contact with a quorum and steps down.';
     case 'higher-term':
-      return `learns from ${byMember ?? 'another member'} that there is a newer term, so it stops leading.`;
+      return `sees a higher term from ${byMember ?? 'another member'} and steps down.`;
     case 'removed':
-      return 'no longer has a vote, so it stops leading.';
+      return 'is no longer a voting member and steps down.';
   }
 }
 
@@ -43,13 +43,13 @@ function resignation({ reason, byMember }: FactOf<'stepped-down'>): string {
 function raftStep(who: string, term: number | undefined, fact: FeedEvent): string | undefined {
   switch (fact.type) {
     case 'election-timeout':
-      return `${who} has not heard from a leader for too long.`;
+      return `${who} reaches its election timeout.`;
     case 'became-pre-candidate':
-      return `${who} asks the others whether they would vote for it.`;
+      return `${who} starts a pre-vote to check that it can win.`;
     case 'became-candidate':
-      return `${who} starts term ${term ?? '?'} and asks for votes.`;
+      return `${who} starts term ${term ?? '?'} and requests votes.`;
     case 'became-leader':
-      return `${who} has ${fact.votes} of ${fact.voters} votes and leads term ${term ?? '?'}.`;
+      return `${who} has ${fact.votes} of ${fact.voters} votes and becomes leader in term ${term ?? '?'}.`;
     case 'became-follower':
       return fact.lead === undefined
         ? `${who} waits for the leader of term ${term ?? '?'}.`
@@ -57,9 +57,9 @@ function raftStep(who: string, term: number | undefined, fact: FeedEvent): strin
     case 'stepped-down':
       return `${who} ${resignation(fact)}`;
     case 'vote-granted':
-      return fact.pre ? `${who} would vote for ${fact.to}.` : `${who} votes for ${fact.to}.`;
+      return fact.pre ? `${who} grants ${fact.to} a pre-vote.` : `${who} votes for ${fact.to}.`;
     case 'vote-refused':
-      return `${who} ${fact.pre ? 'would' : 'does'} not vote for ${fact.to}: ${refusal(fact)}.`;
+      return `${who} rejects ${fact.to}’s ${fact.pre ? 'pre-vote' : 'vote'} request: ${refusal(fact)}.`;
     default:
       return undefined;
   }
@@ -69,13 +69,13 @@ function raftStep(who: string, term: number | undefined, fact: FeedEvent): strin
 function logStep(who: string, fact: FeedEvent): string | undefined {
   switch (fact.type) {
     case 'appended':
-      return `${who} adds ${entries(fact.count, fact.index)} to its log${about(fact.label)}.`;
+      return `${who} appends ${entries(fact.count, fact.index)} to its log${about(fact.label)}.`;
     case 'replicated':
       return `${who} sends ${entries(fact.count, fact.index)} to ${englishList(fact.to)}.`;
     case 'saved':
-      return `${who} has its log on disk, up to entry ${fact.lastIndex}.`;
+      return `${who} syncs its log to disk, up to entry ${fact.lastIndex}.`;
     case 'acknowledged':
-      return `${who} hears that ${fact.from} has entry ${fact.index} on disk.`;
+      return `${who} learns that ${fact.from} has entry ${fact.index} on disk.`;
     case 'committed':
       return fact.holders.length === 0
         ? `${who} learns that entry ${fact.index} is committed.`
@@ -83,9 +83,9 @@ function logStep(who: string, fact: FeedEvent): string | undefined {
     case 'applied':
       return `${who} applies entry ${fact.index}${about(fact.label)}.`;
     case 'truncated':
-      return `${who} removes its entries from ${fact.from} on: the leader has different ones there.`;
+      return `${who} truncates its log from index ${fact.from}: those entries conflict with the leader’s.`;
     case 'append-refused':
-      return `${fact.from} cannot append what ${who} sent: the entry before it is missing or different.`;
+      return `${fact.from} rejects the entries from ${who}: the preceding entry is missing or different.`;
     default:
       return undefined;
   }
@@ -100,8 +100,8 @@ function clientStep(who: string, member: string | undefined, fact: FeedEvent): s
       return `${who} is not the leader, so it forwards the request to ${fact.to}.`;
     case 'answered':
       return fact.ok
-        ? `${who} answers ${client(fact.client)}: done${fact.label === '' ? '' : ` (${fact.label})`}.`
-        : `${who} answers ${client(fact.client)} with an error: ${fact.error}.`;
+        ? `${who} responds to ${client(fact.client)}: success${fact.label === '' ? '' : ` (${fact.label})`}.`
+        : `${who} responds to ${client(fact.client)} with an error: ${fact.error}.`;
     case 'watch-fired':
       return `${who} notifies ${client(fact.client)} of ${fact.events === 1 ? 'a change' : `${fact.events} changes`}, revision ${fact.revision}.`;
     default:
@@ -110,7 +110,7 @@ function clientStep(who: string, member: string | undefined, fact: FeedEvent): s
 }
 
 export const englishEventCaptions = {
-  label: 'What just happened',
+  label: 'Latest event',
   fact: (item: FeedItem): string => {
     const { fact, member, term } = item;
     const who = member ?? 'The network';

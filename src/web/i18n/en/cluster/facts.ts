@@ -25,7 +25,7 @@ const LOST: Readonly<Record<FactOf<'message-lost'>['reason'], string>> = {
   cut: 'the link is cut',
   loss: 'the network dropped it',
   dead: 'it is not running',
-  tls: 'the two ends could not agree on TLS',
+  tls: 'the TLS handshake failed',
   dropped: 'you dropped it',
 };
 
@@ -33,19 +33,19 @@ const whose = (client: string): string => (client === 'you' ? 'your' : `${client
 
 /** Descriptions keyed by etcd-io/raft message type. */
 const MESSAGES: Readonly<Record<string, string>> = {
-  MsgApp: 'an append',
-  MsgAppResp: 'an answer to an append',
+  MsgApp: 'an AppendEntries request',
+  MsgAppResp: 'an AppendEntries response',
   MsgHeartbeat: 'a heartbeat',
-  MsgHeartbeatResp: 'an answer to a heartbeat',
+  MsgHeartbeatResp: 'a heartbeat response',
   MsgVote: 'a vote request',
-  MsgVoteResp: 'a vote',
+  MsgVoteResp: 'a vote response',
   MsgPreVote: 'a pre-vote request',
-  MsgPreVoteResp: 'a pre-vote',
+  MsgPreVoteResp: 'a pre-vote response',
   MsgSnap: 'a snapshot',
   MsgProp: 'a forwarded proposal',
-  MsgReadIndex: 'a read-index request',
-  MsgReadIndexResp: 'a read-index answer',
-  MsgTimeoutNow: 'a timeout-now',
+  MsgReadIndex: 'a ReadIndex request',
+  MsgReadIndexResp: 'a ReadIndex response',
+  MsgTimeoutNow: 'a TimeoutNow message',
 };
 
 /** Reasons for a rejected append, keyed by whether the preceding entry is missing. */
@@ -61,12 +61,12 @@ function steppedDown(fact: FactOf<'stepped-down'>): Omit<FactSentence, 'actor'> 
   switch (fact.reason) {
     case 'quorum-lost':
       return {
-        text: 'stepped down: it has not heard from a majority for a whole election timeout',
+        text: 'stepped down: it lost contact with a quorum for a full election timeout',
         rule: RULE.checkQuorum,
       };
     case 'higher-term':
       return {
-        text: `stepped down: ${fact.byMember ?? 'another member'} is in a newer term${fact.newTerm === undefined ? '' : `, ${fact.newTerm}`}`,
+        text: `stepped down: ${fact.byMember ?? 'another member'} has a higher term${fact.newTerm === undefined ? '' : `, ${fact.newTerm}`}`,
         rule: RULE.terms,
       };
     case 'removed':
@@ -75,7 +75,9 @@ function steppedDown(fact: FactOf<'stepped-down'>): Omit<FactSentence, 'actor'> 
 }
 
 function voteRefused(fact: FactOf<'vote-refused'>): Omit<FactSentence, 'actor'> {
-  const refused = fact.pre ? `would not vote for ${fact.to}` : `refused to vote for ${fact.to}`;
+  const refused = fact.pre
+    ? `rejected ${fact.to}’s pre-vote request`
+    : `rejected ${fact.to}’s vote request`;
   switch (fact.reason) {
     case 'already-voted':
       return {
@@ -90,7 +92,7 @@ function voteRefused(fact: FactOf<'vote-refused'>): Omit<FactSentence, 'actor'> 
         rule: RULE.checkQuorum,
       };
     case 'lower-term':
-      return { text: `${refused}: the request comes from an older term`, rule: RULE.terms };
+      return { text: `${refused}: the request has a stale term`, rule: RULE.terms };
   }
 }
 
@@ -102,7 +104,7 @@ export function englishFact(item: FeedItem): FactSentence {
     case 'election-timeout':
       return {
         actor,
-        text: `did not hear from a leader for ${fact.ticks} ticks, about ${formatShortDuration(fact.afterMicros)} by its clock (drawn at random${fact.skipped ? '; etcd shortens the first wait after a start' : ''}): its election timer fired`,
+        text: `reached its election timeout after ${fact.ticks} ticks without a leader, about ${formatShortDuration(fact.afterMicros)} by its clock (randomized${fact.skipped ? '; etcd shortens the first timeout after startup' : ''})`,
         rule: RULE.election,
       };
     case 'became-follower':
@@ -120,19 +122,19 @@ export function englishFact(item: FeedItem): FactSentence {
     case 'became-pre-candidate':
       return {
         actor,
-        text: 'asks whether it could win an election, before it raises its term',
+        text: 'started a pre-vote to check that it can win before incrementing its term',
         rule: RULE.preVote,
       };
     case 'became-candidate':
       return {
         actor,
-        text: `started term ${item.term ?? '?'}, voted for itself and asked the others for their votes`,
+        text: `became a candidate in term ${item.term ?? '?'}, voted for itself and requested votes`,
         rule: RULE.election,
       };
     case 'became-leader':
       return {
         actor,
-        text: `won term ${item.term ?? '?'} with ${fact.votes} of ${fact.voters} votes`,
+        text: `became leader in term ${item.term ?? '?'} with ${fact.votes} of ${fact.voters} votes`,
         rule: RULE.election,
       };
     case 'stepped-down':
@@ -141,7 +143,7 @@ export function englishFact(item: FeedItem): FactSentence {
       return fact.pre
         ? {
             actor,
-            text: `would vote for ${fact.to}: it is not hearing from a leader, and the candidate’s log is at least as up to date`,
+            text: `granted ${fact.to} a pre-vote: it has no active leader, and the candidate’s log is at least as up to date`,
             rule: RULE.preVote,
           }
         : {
@@ -166,25 +168,25 @@ export function englishFact(item: FeedItem): FactSentence {
     case 'acknowledged':
       return {
         actor,
-        text: `learned that ${fact.from} holds the log up to ${fact.index}`,
+        text: `learned that ${fact.from} has replicated the log up to index ${fact.index}`,
         rule: RULE.replication,
       };
     case 'append-refused':
       return {
         actor,
-        text: `could not append to ${fact.from}’s log after ${fact.index}: ${NO_MATCH[String(fact.missing)] ?? ''}; ${fact.from} suggests retrying after ${fact.hint}`,
+        text: `could not append to ${fact.from}’s log after index ${fact.index}: ${NO_MATCH[String(fact.missing)] ?? ''}; ${fact.from} suggests retrying after ${fact.hint}`,
         rule: RULE.replication,
       };
     case 'truncated':
       return {
         actor,
-        text: `removed its entries from ${fact.from} on: they were from term ${fact.existingTerm}, the leader has term ${fact.newTerm} there`,
+        text: `truncated its log from index ${fact.from}: its entries from term ${fact.existingTerm} conflict with the leader’s from term ${fact.newTerm}`,
         rule: RULE.replication,
       };
     case 'committed':
       return {
         actor,
-        text: `committed up to ${fact.index}${fact.holders.length === 0 ? '' : `: ${englishList(fact.holders)} ${fact.holders.length === 1 ? 'has' : 'have'} it, a majority`}`,
+        text: `committed up to index ${fact.index}${fact.holders.length === 0 ? '' : `: ${englishList(fact.holders)} ${fact.holders.length === 1 ? 'has' : 'have'} it, forming a quorum`}`,
         rule: RULE.commit,
       };
     case 'applied':
@@ -195,7 +197,7 @@ export function englishFact(item: FeedItem): FactSentence {
     case 'saved':
       return {
         actor,
-        text: `flushed ${fact.bytes} bytes to its write-ahead log, up to entry ${fact.lastIndex}`,
+        text: `synced ${fact.bytes} bytes to its write-ahead log, up to entry ${fact.lastIndex}`,
         rule: RULE.persistence,
       };
     case 'forwarded':
@@ -213,28 +215,28 @@ export function englishFact(item: FeedItem): FactSentence {
       return fact.ok
         ? {
             actor,
-            text: `answered ${fact.client}: ${fact.label} is done${fact.revision > 0 ? `, revision ${fact.revision}` : ''}`,
+            text: `responded to ${fact.client}: ${fact.label} succeeded${fact.revision > 0 ? `, revision ${fact.revision}` : ''}`,
           }
         : { actor, text: `could not complete ${fact.label} for ${fact.client}: ${fact.error}` };
     case 'watch-created':
       return {
         actor,
-        text: `watches ${fact.label} for ${fact.client}${fact.startRevision > 0 ? `, from revision ${fact.startRevision}` : ''}`,
+        text: `created a watch on ${fact.label} for ${fact.client}${fact.startRevision > 0 ? `, from revision ${fact.startRevision}` : ''}`,
       };
     case 'watch-fired':
       return {
         actor,
-        text: `told ${whose(fact.client)} watch about ${fact.events === 1 ? 'one change' : `${fact.events} changes`}, revision ${fact.revision}`,
+        text: `notified ${whose(fact.client)} watch of ${fact.events === 1 ? 'one change' : `${fact.events} changes`}, revision ${fact.revision}`,
       };
     case 'watch-cancelled':
       return {
         actor,
-        text: `ended ${whose(fact.client)} watch${fact.reason === '' ? '' : `: ${fact.reason}`}`,
+        text: `canceled ${whose(fact.client)} watch${fact.reason === '' ? '' : `: ${fact.reason}`}`,
       };
     case 'snapshot-sent':
       return {
         actor,
-        text: `sent ${fact.to} a snapshot up to ${fact.index}: the entries it needs have been compacted`,
+        text: `sent ${fact.to} a snapshot up to index ${fact.index}: the entries it needs have been compacted`,
         rule: RULE.compaction,
       };
     case 'snapshot-applied':
@@ -246,31 +248,31 @@ export function englishFact(item: FeedItem): FactSentence {
     case 'log-compacted':
       return {
         actor,
-        text: `dropped its log up to entry ${fact.index}: a snapshot holds it`,
+        text: `compacted its log up to entry ${fact.index}: a snapshot covers those entries`,
         rule: RULE.compaction,
       };
     case 'recovered':
       return {
         actor,
-        text: `read ${fact.entries} entries back from its disk: the log ends at ${fact.lastIndex}, committed up to ${fact.commit}`,
+        text: `recovered ${fact.entries} entries from disk: last index ${fact.lastIndex}, commit index ${fact.commit}`,
         rule: RULE.persistence,
       };
     case 'started':
       return {
         actor,
-        text: fact.incarnation > 1 ? `started again (run ${fact.incarnation})` : 'started',
+        text: fact.incarnation > 1 ? `restarted (run ${fact.incarnation})` : 'started',
       };
     case 'killed':
       return {
         actor,
         text: fact.powerLoss
-          ? 'lost power: what was not flushed is gone'
-          : 'was killed: its memory is gone, its disk stays',
+          ? 'lost power: unsynced writes are lost'
+          : 'was killed: in-memory state is lost, but its disk is intact',
       };
     case 'frozen':
-      return { actor, text: 'was frozen: it is paused and does not know it' };
+      return { actor, text: 'was frozen: its process is suspended' };
     case 'thawed':
-      return { actor, text: 'was thawed: it continues where it left off' };
+      return { actor, text: 'was thawed: its process resumed' };
     case 'wiped':
       return { actor, text: 'lost its disk' };
     case 'crashed':
@@ -288,10 +290,10 @@ export function englishFact(item: FeedItem): FactSentence {
     case 'partitioned':
       return {
         actor: 'the network',
-        text: `is cut: ${fact.sides.map((side) => englishList(side)).join(' | ')}`,
+        text: `is partitioned: ${fact.sides.map((side) => englishList(side)).join(' | ')}`,
       };
     case 'healed':
-      return { actor: 'the network', text: 'is whole again: everyone can reach everyone' };
+      return { actor: 'the network', text: 'is healed: all members can reach each other' };
     case 'message-lost':
       // The recipient is down, so do not attribute the loss to the network.
       if (fact.reason === 'dead')
@@ -313,7 +315,7 @@ export function englishFact(item: FeedItem): FactSentence {
     case 'violated':
       return {
         actor: 'the checker',
-        text: `found a broken guarantee, “${englishPropertyName(fact.property)}”: ${fact.detail}`,
+        text: `found a violation of “${englishPropertyName(fact.property)}”: ${fact.detail}`,
       };
   }
 }

@@ -24,37 +24,37 @@ export type FaultFact = Extract<
 /** Descriptions of the crash points that learners encounter first. */
 const POINTS: Readonly<Record<string, string>> = {
   raftBeforeSave: 'just before it writes entries to its log',
-  walBeforeSync: 'after writing its log but before flushing it',
-  walAfterSync: 'just after flushing its log',
-  raftAfterSave: 'after saving entries but before telling anyone',
+  walBeforeSync: 'after writing its log but before fsync',
+  walAfterSync: 'just after syncing its log',
+  raftAfterSave: 'after saving entries but before sending messages',
   raftBeforeLeaderSend: 'just before it sends entries to its followers',
-  raftBeforeFollowerSend: 'just before it answers its leader',
+  raftBeforeFollowerSend: 'just before it responds to the leader',
   playBeforeApply: 'just before it applies committed entries',
-  playAfterApply: 'after applying entries but before answering anyone',
+  playAfterApply: 'after applying entries but before responding to clients',
 };
 
 const point = (name: string): string =>
   POINTS[name] === undefined ? `at ${name}` : `${POINTS[name]} (${name})`;
 
 function diskPhrase({ name, value, text }: FaultSetting): string {
-  const spiky = value.startsWith('spiky:') ? ', sometimes far longer,' : '';
+  const spiky = value.startsWith('spiky:') ? ', sometimes much longer,' : '';
   switch (name) {
     case 'walLatency':
-      return `needs ${text}${spiky} to flush its log`;
+      return `takes ${text}${spiky} to fsync the WAL`;
     case 'backendLatency':
-      return `needs ${text}${spiky} to commit its backend`;
+      return `takes ${text}${spiky} to commit its backend`;
     case 'full':
-      return value === 'true' ? 'is full' : 'has space again';
+      return value === 'true' ? 'is full' : 'has free space again';
     case 'failFsync':
-      return value === 'true' ? 'fails every flush' : 'flushes again';
+      return value === 'true' ? 'fails every fsync' : 'can fsync again';
     case 'tear':
       return value === 'false'
         ? 'will not tear a write'
-        : `will keep ${value} bytes of an unflushed write when the power goes`;
+        : `will keep ${value} bytes of an unsynced write on power loss`;
     case 'corrupt':
-      return 'has a flipped bit: the checksum will show it at the next start';
+      return 'has a flipped bit: the checksum will detect it at the next start';
     case 'corruptFile':
-      return `the bit is in ${value === 'snap' ? 'the newest snapshot, if there is one' : value === 'wal' ? 'the newest segment of the log' : value}`;
+      return `the bit is in ${value === 'snap' ? 'the newest snapshot, if there is one' : value === 'wal' ? 'the newest WAL segment' : value}`;
     default:
       return `${name} ${text}`;
   }
@@ -72,15 +72,15 @@ function linkPhrase({ name, value, text }: FaultSetting): string {
     case 'cut':
       return value === 'true' ? 'is cut' : 'is connected again';
     case 'latency':
-      return `takes ${text}${value.startsWith('spiky:') ? ', sometimes far longer' : ''}`;
+      return `has a latency of ${text}${value.startsWith('spiky:') ? ', sometimes much longer' : ''}`;
     case 'loss':
-      return `loses ${text} of its messages`;
+      return `drops ${text} of its messages`;
     case 'duplicate':
       return `duplicates ${text}`;
     case 'reorder':
       return `reorders ${text}`;
     case 'bandwidth':
-      return value === '0' ? 'has no bandwidth limit' : `carries ${value} bytes a second`;
+      return value === '0' ? 'has no bandwidth limit' : `is limited to ${value} bytes per second`;
     default:
       return `${name} ${text}`;
   }
@@ -90,7 +90,7 @@ const phrases = (setting: string, say: (each: FaultSetting) => string): string =
   parseFaultSettings(setting).map(say).join('; ');
 
 const RECOVERY =
-  'it will not start on this disk again. To get it back: etcdctl member remove it, play wipe its disk, etcdctl member add it, play start it';
+  'it cannot start from this disk. To recover it, run etcdctl member remove, play wipe, etcdctl member add and play start';
 
 /** Matches etcd's error for a WAL checksum mismatch. */
 const isCorrupt = (reason: string): boolean => reason.startsWith('walpb: crc mismatch');
@@ -108,7 +108,7 @@ export function englishFault(fact: FaultFact, actor: string): FactSentence {
     case 'crash-point':
       return {
         actor,
-        text: `was killed ${point(fact.point)}: ${fact.powerLoss ? 'it lost power too, and what was not flushed is gone' : 'everything that it had sent and written before that still counts'}`,
+        text: `was killed ${point(fact.point)}: ${fact.powerLoss ? 'it also lost power, so unsynced writes are lost' : 'its earlier messages and writes are unaffected'}`,
         rule: RULE.persistence,
       };
     case 'crashed':
@@ -123,21 +123,21 @@ export function englishFault(fact: FaultFact, actor: string): FactSentence {
     case 'timer-set':
       return {
         actor,
-        text: `restarted its election timer: it fires after ${fact.ticks} ticks`,
+        text: `reset its election timer to ${fact.ticks} ticks`,
         rule: RULE.election,
       };
     case 'client-changed':
       return {
         actor: fact.client,
         text: fact.blind
-          ? 'will retry everything that gets no answer'
-          : 'will not retry what may already have been done',
+          ? 'will retry every request that gets no response'
+          : 'will not retry requests that may have taken effect',
         rule: RULE.clients,
       };
     case 'retried':
       return {
         actor: fact.client,
-        text: `sent its request to ${fact.endpoint} again: it does not know whether it was done`,
+        text: `retried its request on ${fact.endpoint}: the outcome of the previous attempt is unknown`,
         rule: RULE.clients,
       };
     case 'link-changed':

@@ -18,7 +18,7 @@ const OUTCOMES: Readonly<Record<RequestOutcome, string>> = {
   waiting: 'waiting',
   done: 'done',
   failed: 'failed',
-  'given-up': 'given up',
+  'given-up': 'timed out',
 };
 
 function stage({ kind, lane, origin }: LifecycleStage): string {
@@ -30,7 +30,7 @@ function stage({ kind, lane, origin }: LifecycleStage): string {
     case 'append':
       return `${lane} appends`;
     case 'save':
-      return `${lane} flushes`;
+      return `${lane} fsyncs`;
     case 'replicate':
       return `entry to ${lane}`;
     case 'acknowledge':
@@ -42,29 +42,29 @@ function stage({ kind, lane, origin }: LifecycleStage): string {
     case 'apply':
       return `${lane} applies`;
     case 'read-index':
-      return `${lane} asks for an index`;
+      return `${lane} requests a read index`;
     case 'answer':
-      return 'answer';
+      return 'response';
     case 'watch':
       return `watch at ${origin ?? lane}`;
   }
 }
 
 const FIELDS: Readonly<Record<string, string>> = {
-  type: 'kind of message',
+  type: 'message type',
   from: 'sender',
   to: 'receiver',
-  term: 'term of the sender',
-  logTerm: 'term of the preceding entry, or of the last one',
-  index: 'entry that it refers to',
-  entries: 'entries that it carries',
-  commit: 'committed, as far as the sender knows',
-  reject: 'refused',
-  rejectHint: 'where to try next',
-  context: 'read that it belongs to',
-  'snapshot index': 'the snapshot goes up to entry',
-  'snapshot term': 'term of that entry',
-  method: 'method that is called',
+  term: 'sender’s term',
+  logTerm: 'term of the preceding or last entry',
+  index: 'log index',
+  entries: 'log entries',
+  commit: 'sender’s commit index',
+  reject: 'rejected',
+  rejectHint: 'suggested retry index',
+  context: 'read request ID',
+  'snapshot index': 'last index in the snapshot',
+  'snapshot term': 'last term in the snapshot',
+  method: 'RPC method',
 };
 
 const BYTES = ['B', 'KiB', 'MiB', 'GiB'];
@@ -88,16 +88,16 @@ const times = (count: number): string =>
 
 export const englishInspect = {
   message: {
-    title: 'This message',
+    title: 'Selected message',
     field: (name: string): string => FIELDS[name] ?? name,
     sent: (at: number, arrives: number): string =>
       `sent at ${formatTime(at)} s, arrives at ${formatTime(arrives)} s`,
-    actions: 'What can happen to it',
+    actions: 'Message actions',
   },
   life: {
-    title: 'The life of a request',
-    choose: 'Which request',
-    newest: 'Choose a request …',
+    title: 'Request lifecycle',
+    choose: 'Request to inspect',
+    newest: 'Select a request…',
     empty:
       'No request has been sent yet. Send one with “Request” (n), or type etcdctl in the terminal.',
     outcome: (outcome: RequestOutcome, micros: number | undefined): string =>
@@ -111,25 +111,25 @@ export const englishInspect = {
         : to === from
           ? `at ${formatTime(from)} s`
           : `${formatTime(from)} s to ${formatTime(to)} s`,
-    decisive: 'filled: the answer waited for it · outlined: it did not',
+    decisive: 'filled: on the critical path · outlined: off the critical path',
     lost: 'lost',
-    columns: { stage: 'Stage', time: 'Time', took: 'Took' },
+    columns: { stage: 'Stage', time: 'Time', took: 'Duration' },
   },
   member: {
     state: 'State and queues',
-    hard: 'On disk',
+    hard: 'Hard state',
     hardText: (term: number, vote: string | undefined, commit: number): string =>
-      `term ${term}, vote ${vote ?? 'nobody'}, commit ${commit}`,
-    stable: 'Flushed up to entry',
+      `term ${term}, vote ${vote ?? 'none'}, commit ${commit}`,
+    stable: 'Durable index',
     timer: 'Election timer',
     timerText: (elapsed: number, timeout: number, tick: number): string =>
       `${elapsed} of ${timeout} ticks of ${formatShortDuration(tick)}`,
     voters: 'Voters',
     learners: 'Learners',
-    transferee: 'Handing over to',
-    queues: 'Waiting',
+    transferee: 'Transfer target',
+    queues: 'Pending',
     queuesText: (proposals: number, reads: number, unapplied: number): string =>
-      `${proposals} for an entry to commit, ${reads} for a read index, ${unapplied} to be applied`,
+      `${proposals} awaiting commit, ${reads} awaiting a read index, ${unapplied} awaiting apply`,
     saves: 'Disk writes in progress',
     savesText: (writes: number, entries: number): string =>
       writes === 0 ? 'none' : `${writes} with ${entries === 1 ? '1 entry' : `${entries} entries`}`,
@@ -145,7 +145,7 @@ export const englishInspect = {
     db: 'Database',
     dbText: (total: number, used: number): string =>
       `${formatBinaryBytes(total)}, ${formatBinaryBytes(used)} in use`,
-    latency: 'A flush takes',
+    latency: 'fsync latency',
     latencyText: (least: number, most: number): string =>
       least === most
         ? formatShortDuration(least)
@@ -168,25 +168,25 @@ export const englishInspect = {
     noLines: 'No lines match.',
     metrics: 'Metrics',
     allMetrics: 'All of /metrics',
-    notRunning: 'It is not running. Its disk is still there: restart it to look inside.',
+    notRunning: 'This member is not running. Its disk is intact. Restart it to inspect its state.',
   },
   safety: {
     title: 'Guarantees',
     kept: (checks: number): string =>
       `Every guarantee has held so far: ${checks.toLocaleString('en')} checks.`,
     broken: (count: number): string =>
-      count === 1 ? 'A guarantee was broken.' : `${count} guarantees were broken.`,
+      count === 1 ? 'A guarantee was violated.' : `${count} guarantees were violated.`,
     /** Formats a violation and the members involved, matching the CLI output. */
     found: (members: readonly string[], index: number, detail: string): string =>
       `${members.join(' and ')}${index === 0 ? '' : `, index ${index}`}: ${detail}`,
-    states: { holds: 'holds', violated: 'broken', unchecked: 'nothing to check yet' },
+    states: { holds: 'holds', violated: 'violated', unchecked: 'nothing to check yet' },
     times,
     group: (group: SafetyGroup): string => GROUPS[group],
     property: (property: SafetyProperty): PropertyMessages => ENGLISH_PROPERTIES[property],
     goTo: (at: number): string => `Go to ${formatTime(at)} s`,
-    shows: 'The evidence',
-    history: 'What clients asked for, and when it took effect',
-    explained: '| when it took effect, in revision order · open on the right: outcome unknown',
+    shows: 'Evidence',
+    history: 'Client operation history',
+    explained: '| linearization point, in revision order · open-ended: outcome unknown',
     historyLimit: (count: number, seconds: number): string =>
       `Shows up to ${count} requests from the last ${seconds} s.`,
     recordedSince: (since: number): string =>
@@ -197,12 +197,12 @@ export const englishInspect = {
     noHistory: (since: number): string =>
       `No client has sent a request ${since > 0 ? `since ${formatTime(since)} s` : 'yet'}. Send one to see it here.`,
     operation: ({ text, outcome, revision, member }: ClientOperation): string =>
-      `${text}${member === undefined ? '' : ` at ${member}`}: ${{ open: 'not answered yet', ok: revision > 0 ? `revision ${revision}` : 'done', failed: 'failed', unknown: 'may or may not have happened' }[outcome]}`,
+      `${text}${member === undefined ? '' : ` at ${member}`}: ${{ open: 'no response yet', ok: revision > 0 ? `revision ${revision}` : 'done', failed: 'failed', unknown: 'outcome unknown' }[outcome]}`,
     interval: (from: number, to: number | undefined): string =>
       `${formatTime(from)} s to ${to === undefined ? '…' : `${formatTime(to)} s`}`,
     columns: { client: 'Client', operation: 'Operation', time: 'Time' },
     breakHint:
-      'Every run is checked. To see a guarantee break, start a run that breaks a rule on purpose:',
+      'Every run is checked. To see a violation, start a run that deliberately breaks a Raft rule:',
     breakLine: 'play new --break commit-without-majority',
   },
 };

@@ -19,13 +19,13 @@ export const ENGLISH_PROPERTIES: Readonly<Record<SafetyProperty, PropertyMessage
   },
   'leader-append-only': {
     name: 'Leader append-only',
-    meaning: 'A leader never changes or removes entries of its own log; it only adds.',
+    meaning: 'A leader only appends to its log. It never overwrites or deletes entries.',
     source: `${RAFT}, §5.3`,
   },
   'log-matching': {
     name: 'Log matching',
     meaning:
-      'If two logs have an entry with the same index and term, everything before it is the same too.',
+      'If two logs have an entry with the same index and term, they are identical up to that index.',
     source: `${RAFT}, §5.3`,
   },
   'leader-completeness': {
@@ -39,8 +39,8 @@ export const ENGLISH_PROPERTIES: Readonly<Record<SafetyProperty, PropertyMessage
     source: `${RAFT}, §5.4.3`,
   },
   'monotone-term': {
-    name: 'Terms only grow',
-    meaning: 'A member never goes back to an older term, not even after a restart.',
+    name: 'Monotonic terms',
+    meaning: 'A member’s term never decreases, even across restarts.',
     source: 'Raft, figure 2, §5.1',
   },
   'monotone-vote': {
@@ -49,95 +49,97 @@ export const ENGLISH_PROPERTIES: Readonly<Record<SafetyProperty, PropertyMessage
     source: 'Raft §5.2',
   },
   'monotone-commit': {
-    name: 'Commits only grow',
-    meaning: 'What a member knows to be committed is never taken back while it runs.',
+    name: 'Monotonic commit index',
+    meaning: 'A running member’s commit index never decreases.',
     source: 'Raft, figure 2',
   },
   'durable-before-sent': {
-    name: 'On disk before it is sent',
-    meaning: 'A member sends a vote or an acknowledgement only after flushing what it promises.',
+    name: 'Durable before sending',
+    meaning: 'A member syncs a vote or log entry to disk before granting or acknowledging it.',
     source: 'Raft, figure 2',
   },
   linearizability: {
     name: 'Linearizability',
     meaning:
-      'Every request seems to happen at one instant between its start and its answer, and all clients see that order.',
+      'Every operation appears to take effect atomically between its request and its response, in an order that all clients agree on.',
     source: 'Raft §8; Herlihy and Wing',
   },
   'serializable-read': {
     name: 'Serializable reads',
-    meaning: 'A read of one member’s own store shows a state that really existed.',
+    meaning:
+      'A read from a member’s local store may be stale, but always returns a state that existed.',
     source: 'etcd, KV API guarantees',
   },
   'one-revision': {
-    name: 'One revision, one state',
-    meaning: 'Everyone who reads a revision sees the same keys and values.',
+    name: 'Consistent revisions',
+    meaning: 'All reads at the same revision return the same keys and values.',
     source: 'etcd, data model',
   },
   'monotone-revision': {
-    name: 'Revisions only grow',
+    name: 'Monotonic revisions',
     meaning:
-      'Once a client has seen a revision, its linearizable requests are never answered from an older one.',
+      'Once a client has seen a revision, its linearizable requests never return an older one.',
     source: 'etcd, KV API guarantees',
   },
   'lease-floor': {
-    name: 'Leases last long enough',
-    meaning: 'A lease never expires before its time to live is over.',
+    name: 'No early lease expiry',
+    meaning: 'A lease never expires before its TTL has elapsed.',
     source: 'etcd, lease API',
   },
   'v2-order': {
     name: 'v2 ordering',
-    meaning: 'The indices of the v2 store only grow, for every client.',
+    meaning: 'The v2 store index that a client sees never decreases.',
     source: 'etcd v2 API',
   },
   'watch-filter': {
-    name: 'Watch: only its own keys',
-    meaning: 'A watch only gets changes to keys in its range.',
+    name: 'Watch: key range',
+    meaning: 'A watch only receives events for keys in its range.',
     source: 'etcd, watch API guarantees',
   },
   'watch-ordered': {
-    name: 'Watch: in order',
-    meaning: 'Events come in the order of their revisions.',
+    name: 'Watch: ordered',
+    meaning: 'Events are delivered in revision order.',
     source: 'etcd, watch API guarantees',
   },
   'watch-unique': {
-    name: 'Watch: no duplicates',
-    meaning: 'A watch never gets the same event twice.',
+    name: 'Watch: unique',
+    meaning: 'A watch never receives the same event twice.',
     source: 'etcd, watch API guarantees',
   },
   'watch-atomic': {
-    name: 'Watch: whole revisions',
+    name: 'Watch: atomic',
     meaning: 'All events of one revision arrive together.',
     source: 'etcd, watch API guarantees',
   },
   'watch-bookmarkable': {
-    name: 'Watch: accurate progress',
-    meaning: 'After a progress notice, no event from an older revision arrives.',
+    name: 'Watch: bookmarkable',
+    meaning: 'After a progress notification, no event from an older revision arrives.',
     source: 'etcd, watch API guarantees',
   },
   'watch-resumable': {
     name: 'Watch: resumable',
-    meaning: 'A watch that starts at a revision that is not compacted gets everything since.',
+    meaning:
+      'A watch that starts at an uncompacted revision receives every event from that revision on.',
     source: 'etcd, watch API guarantees',
   },
   'watch-reliable': {
-    name: 'Watch: nothing is left out',
-    meaning: 'Between two events that arrive, none is missing.',
+    name: 'Watch: reliable',
+    meaning: 'No event is skipped between two delivered events.',
     source: 'etcd, watch API guarantees',
   },
   'watch-prev-kv': {
     name: 'Watch: previous value',
-    meaning: 'The previous value in an event is the one that was really there.',
+    meaning: 'The previous value in an event matches the key’s value before the change.',
     source: 'etcd, watch API guarantees',
   },
   'watch-is-create': {
-    name: 'Watch: new or changed',
-    meaning: 'An event says correctly whether it created its key or changed it.',
+    name: 'Watch: create or update',
+    meaning: 'An event correctly reports whether it created or updated its key.',
     source: 'etcd, watch API guarantees',
   },
   'hash-kv': {
-    name: 'Same entries, same store',
-    meaning: 'Members that have applied the same entries have the same hash of their keys.',
+    name: 'Consistent KV hash',
+    meaning: 'Members that have applied the same entries have the same key-value store hash.',
     source: 'etcd, HashKV',
   },
 };

@@ -23,24 +23,24 @@ export interface WhySentence {
 type Kind = MessageView['kind'];
 
 const KINDS: Readonly<Record<Kind, string>> = {
-  append: 'append',
-  'append-ack': 'acknowledgement',
-  'append-nack': 'refusal of an append',
+  append: 'AppendEntries request',
+  'append-ack': 'acknowledgment',
+  'append-nack': 'AppendEntries rejection',
   heartbeat: 'heartbeat',
-  'heartbeat-ack': 'answer to a heartbeat',
+  'heartbeat-ack': 'heartbeat response',
   vote: 'vote request',
   'vote-grant': 'vote',
-  'vote-refusal': 'refusal of a vote',
+  'vote-refusal': 'vote rejection',
   'pre-vote': 'pre-vote request',
   'pre-vote-grant': 'pre-vote',
-  'pre-vote-refusal': 'refusal of a pre-vote',
+  'pre-vote-refusal': 'pre-vote rejection',
   snapshot: 'snapshot',
-  'timeout-now': 'order to campaign now',
+  'timeout-now': 'TimeoutNow message',
   forward: 'forwarded proposal',
-  'read-index': 'read-index request',
-  'read-index-answer': 'read-index answer',
+  'read-index': 'ReadIndex request',
+  'read-index-answer': 'ReadIndex response',
   call: 'request',
-  reply: 'answer',
+  reply: 'response',
   'watch-event': 'watch event',
 };
 
@@ -62,7 +62,7 @@ function silent(member: string, to: string, reason: SilenceReason): string {
     case 'not-leading':
       return `${member} is no longer the leader`;
     case 'unknown':
-      return `${to} has not heard from ${member}`;
+      return `${to} has received nothing from ${member}`;
   }
 }
 
@@ -73,9 +73,9 @@ const NO_BALLOT: Readonly<Record<BallotReason, string>> = {
   cut: 'the link between them is cut',
   lost: 'a message between them was lost',
   missed: 'it was down when the request arrived',
-  'not-asked': 'it has not been asked yet',
+  'not-asked': 'no request has been sent to it yet',
   unknown: 'it has not decided yet',
-  'on-the-way': 'the request is on its way',
+  'on-the-way': 'the request is in flight',
 };
 
 const MISSING: Readonly<Record<MissingReason, string>> = {
@@ -83,19 +83,19 @@ const MISSING: Readonly<Record<MissingReason, string>> = {
   crashed: 'it has crashed',
   frozen: 'it is frozen',
   cut: 'the link to the leader is cut',
-  'on-the-way': 'a message is on its way',
-  saving: 'its disk is still writing, and it answers only after the flush',
+  'on-the-way': 'a message is in flight',
+  saving: 'it is still writing to disk, and responds only after fsync',
   snapshot: 'it needs a snapshot first',
   behind: 'the leader has not replicated that far to it yet',
-  unanswered: 'the leader has sent it and is waiting for the answer',
-  lost: 'the last message about it was lost, and another will follow',
-  missed: 'it was down when the leader last sent it a message, and another will follow',
+  unanswered: 'the leader has sent it and is waiting for a response',
+  lost: 'the last message about it was lost, and the leader will retry',
+  missed: 'it was down when the leader last sent it a message, and the leader will retry',
 };
 
 const of = (n: number, word: string, many = `${word}s`): string =>
   n === 1 ? `1 ${word}` : `${n} ${many}`;
 /** Prepends a capitalized indefinite article. */
-const a = (what: string): string => `${/^[aeiou]/.test(what) ? 'An' : 'A'} ${what}`;
+const a = (what: string): string => `${/^[aeiou]/i.test(what) ? 'An' : 'A'} ${what}`;
 const client = (name: string): string => (name === 'you' ? 'your client' : name);
 const Client = (name: string): string => (name === 'you' ? 'Your client' : name);
 const has = (names: readonly string[]): string => (names.length === 1 ? 'has' : 'have');
@@ -106,7 +106,7 @@ function question(asked: WhyQuestion): string {
     case 'no-leader':
       return 'Why is there no leader?';
     case 'leads':
-      return `Why does ${asked.leader} lead term ${asked.term}?`;
+      return `Why is ${asked.leader} the leader in term ${asked.term}?`;
     case 'booting':
       return 'Why is there no leader yet?';
     case 'member':
@@ -118,13 +118,13 @@ function question(asked: WhyQuestion): string {
         waiting: `Why is “${asked.label}” hanging?`,
         done: `Why did “${asked.label}” succeed?`,
         failed: `Why did “${asked.label}” fail?`,
-        'given-up': `Why did “${asked.label}” get no answer in time?`,
+        'given-up': `Why did “${asked.label}” time out?`,
         streams: `Why is “${asked.label}” still open?`,
         closed: `Why did “${asked.label}” end?`,
       }[asked.state];
     case 'message':
       return {
-        travels: `Why is this ${KINDS[asked.kind]} on its way from ${asked.from} to ${asked.to}?`,
+        travels: `Why is this ${KINDS[asked.kind]} in flight from ${asked.from} to ${asked.to}?`,
         arrived: `Why did ${asked.from} send ${asked.to} this ${KINDS[asked.kind]}?`,
         lost: `Why was the ${KINDS[asked.kind]} from ${asked.from} to ${asked.to} lost?`,
       }[asked.state];
@@ -132,7 +132,7 @@ function question(asked: WhyQuestion): string {
       return eventQuestion(asked);
     case 'link':
       return {
-        cut: `Why does nothing get from ${asked.from} to ${asked.to}?`,
+        cut: `Why can’t messages get from ${asked.from} to ${asked.to}?`,
         changed: `What was changed on the link from ${asked.from} to ${asked.to}?`,
         whole: `The link from ${asked.from} to ${asked.to} works normally`,
       }[asked.state];
@@ -161,13 +161,13 @@ function memberQuestion({
 }: Extract<WhyQuestion, { readonly type: 'member' }>): string {
   switch (state) {
     case 'leader':
-      return `Why does ${member} lead term ${term}?`;
+      return `Why is ${member} the leader in term ${term}?`;
     case 'stale-leader':
-      return `Why does ${member} lead without a quorum?`;
+      return `Why is ${member} still the leader without a quorum?`;
     case 'candidate':
       return `Why is ${member} a candidate in term ${term}?`;
     case 'pre-candidate':
-      return `Why is ${member} asking whether it could win?`;
+      return `Why is ${member} running a pre-vote?`;
     case 'leaderless':
       return `Why does ${member} not know of a leader?`;
     case 'behind':
@@ -209,11 +209,11 @@ function eventQuestion({ item }: Extract<WhyQuestion, { readonly type: 'event' }
     case 'election-timeout':
       return `Why did ${who}’s election timer fire?`;
     case 'became-pre-candidate':
-      return `Why is ${who} asking whether it could win?`;
+      return `Why is ${who} running a pre-vote?`;
     case 'became-candidate':
       return `Why did ${who} become a candidate in term ${item.term ?? '?'}?`;
     case 'became-leader':
-      return `Why did ${who} win term ${item.term ?? '?'}?`;
+      return `Why did ${who} become leader in term ${item.term ?? '?'}?`;
     case 'became-follower':
       return fact.lead === undefined
         ? `Why did ${who} become a follower?`
@@ -222,20 +222,20 @@ function eventQuestion({ item }: Extract<WhyQuestion, { readonly type: 'event' }
       return `Why did ${who} step down?`;
     case 'vote-granted':
       return fact.pre
-        ? `Why would ${who} vote for ${fact.to}?`
+        ? `Why did ${who} grant ${fact.to} a pre-vote?`
         : `Why did ${who} vote for ${fact.to}?`;
     case 'vote-refused':
       return fact.pre
-        ? `Why would ${who} not vote for ${fact.to}?`
-        : `Why did ${who} refuse to vote for ${fact.to}?`;
+        ? `Why did ${who} reject ${fact.to}’s pre-vote request?`
+        : `Why did ${who} reject ${fact.to}’s vote request?`;
     case 'append-refused':
-      return `Why did ${fact.from} refuse an append?`;
+      return `Why did ${fact.from} reject an AppendEntries request?`;
     case 'truncated':
-      return `Why did ${who} remove entries from ${fact.from} on?`;
+      return `Why did ${who} truncate its log from index ${fact.from}?`;
     case 'committed':
       return `Why was ${who} able to commit entry ${fact.index}?`;
     case 'snapshot-sent':
-      return `Why does ${fact.to} get a snapshot?`;
+      return `Why does ${fact.to} need a snapshot?`;
     case 'watch-cancelled':
       return 'Why did this watch end?';
     case 'message-lost':
@@ -253,13 +253,13 @@ function reason(fact: WhyFact): WhySentence {
   switch (fact.type) {
     case 'happened': {
       if (fact.item.fact.type === 'command')
-        return { text: 'You gave the command', code: fact.item.fact.line };
+        return { text: 'You ran the command', code: fact.item.fact.line };
       const { actor, text, rule } = englishFact(fact.item);
       return { text: `${actor} ${text}`, rule };
     }
     case 'message': {
       const what = `${KINDS[fact.kind]} from ${fact.from} to ${fact.to}`;
-      if (fact.state === 'travels') return { text: `${a(what)} is on its way.` };
+      if (fact.state === 'travels') return { text: `${a(what)} is in flight.` };
       const took = fact.micros === undefined ? '' : ` after ${formatShortDuration(fact.micros)}`;
       return {
         text:
@@ -268,14 +268,14 @@ function reason(fact: WhyFact): WhySentence {
     }
     case 'timed-out':
       return {
-        text: `${fact.member} did not hear from a leader for ${of(fact.ticks, 'tick')}, about ${formatShortDuration(fact.micros)} by its clock: that is its election timeout, drawn at random${fact.skipped ? '; etcd shortens the first wait after a start' : ''}.`,
+        text: `${fact.member} received nothing from a leader for ${of(fact.ticks, 'tick')}, about ${formatShortDuration(fact.micros)} by its clock. That is its randomized election timeout${fact.skipped ? '; etcd shortens the first timeout after startup' : ''}.`,
         rule: RULE.election,
       };
     case 'asked-to-campaign':
       return fact.by === 'visitor'
-        ? { text: `You told ${fact.member} to time out now.` }
+        ? { text: `You triggered an election timeout on ${fact.member}.` }
         : {
-            text: `The leader handed over to ${fact.member} and told it to campaign at once.`,
+            text: `The leader transferred leadership to ${fact.member}, which starts an election immediately.`,
             rule: RULE.transfer,
           };
     case 'last-heard':
@@ -283,33 +283,33 @@ function reason(fact: WhyFact): WhySentence {
         text: `${fact.member} last heard from ${fact.leader} ${formatShortDuration(fact.before)} earlier.`,
       };
     case 'never-heard':
-      return { text: `${fact.member} had not heard of any leader since it started.` };
+      return { text: `${fact.member} had not seen a leader since it started.` };
     case 'silent':
       return { text: `${silent(fact.member, fact.to, fact.reason)}.` };
     case 'pre-vote-won':
       return {
-        text: `${fact.granted} of ${fact.voters} would vote for ${fact.member}, so it raised its term.`,
+        text: `${fact.granted} of ${fact.voters} granted ${fact.member} a pre-vote, so it incremented its term.`,
         rule: RULE.preVote,
       };
     case 'ballot':
       return {
         text: fact.pre
-          ? `${fact.voter} ${fact.granted ? 'would' : 'would not'} vote for ${fact.candidate}.`
+          ? `${fact.voter} ${fact.granted ? 'granted' : 'rejected'} ${fact.candidate}’s pre-vote request.`
           : `${fact.voter} ${fact.granted ? 'voted' : 'did not vote'} for ${fact.voter === fact.candidate ? 'itself' : fact.candidate}.`,
         rule: fact.pre ? RULE.preVote : RULE.election,
       };
     case 'no-ballot':
       return {
-        text: `${fact.voter} has not answered ${fact.candidate}: ${NO_BALLOT[fact.reason]}.`,
+        text: `${fact.voter} has not responded to ${fact.candidate}: ${NO_BALLOT[fact.reason]}.`,
       };
     case 'majority':
       return {
-        text: `${fact.have} of ${fact.of} voted for it; a majority is ${fact.needed}.`,
+        text: `${fact.have} of ${fact.of} voted for it; quorum is ${fact.needed}.`,
         rule: RULE.election,
       };
     case 'voted-for':
       return {
-        text: `${fact.voter} had voted for ${fact.voter === fact.votedFor ? 'itself' : fact.votedFor} in term ${fact.term}, and has only one vote per term.`,
+        text: `${fact.voter} had voted for ${fact.voter === fact.votedFor ? 'itself' : fact.votedFor} in term ${fact.term}, and can vote only once per term.`,
         rule: RULE.election,
       };
     case 'compared-logs':
@@ -321,20 +321,23 @@ function reason(fact: WhyFact): WhySentence {
       return {
         text:
           fact.voter === fact.leader
-            ? `${fact.voter} leads, and had heard from a majority less than an election timeout earlier.`
-            : `${fact.voter} had heard from ${fact.leader ?? 'a leader'} ${fact.micros === undefined ? '' : `${formatShortDuration(fact.micros)} earlier, `}less than an election timeout${fact.micros === undefined ? ' earlier by its clock' : ''}: it does not disturb a live leader.`,
+            ? `${fact.voter} is the leader and had heard from a quorum less than an election timeout earlier.`
+            : `${fact.voter} had heard from ${fact.leader ?? 'a leader'} ${fact.micros === undefined ? '' : `${formatShortDuration(fact.micros)} earlier, `}less than an election timeout${fact.micros === undefined ? ' earlier by its clock' : ''}. Members reject vote requests while they have an active leader.`,
         rule: RULE.checkQuorum,
       };
     case 'older-term':
-      return { text: `${fact.from} asked from a term older than ${fact.own}.`, rule: RULE.terms };
+      return {
+        text: `${fact.from} sent its request with a term lower than ${fact.own}.`,
+        rule: RULE.terms,
+      };
     case 'newer-term':
       return {
-        text: `${fact.kind === undefined ? 'A message' : a(KINDS[fact.kind])} from ${fact.from} carried term ${fact.term}; its own was ${fact.own}. A member that sees a newer term adopts it.`,
+        text: `${fact.kind === undefined ? 'A message' : a(KINDS[fact.kind])} from ${fact.from} carried term ${fact.term}; its own was ${fact.own}. A member that sees a higher term adopts it.`,
         rule: RULE.terms,
       };
     case 'quorum-check':
       return {
-        text: `In a whole election timeout it heard from ${fact.active.length === 0 ? 'no other voter' : `no voter but ${englishList(fact.active)}`}. Counting itself, that is ${fact.active.length + 1} of ${fact.of}; a majority is ${fact.needed}.`,
+        text: `During a full election timeout, it heard from ${fact.active.length === 0 ? 'no other voter' : `only ${englishList(fact.active)}`}. Counting itself, that is ${fact.active.length + 1} of ${fact.of}; quorum is ${fact.needed}.`,
         rule: RULE.checkQuorum,
       };
     case 'will-step-down':
@@ -344,7 +347,7 @@ function reason(fact: WhyFact): WhySentence {
       };
     case 'claims':
       return {
-        text: `${fact.member} leads term ${fact.term}, but is in touch with ${fact.hears.length === 0 ? 'no other voter' : `no voter but ${englishList(fact.hears)}`}.`,
+        text: `${fact.member} is leader in term ${fact.term}, but is in contact with ${fact.hears.length === 0 ? 'no other voter' : `only ${englishList(fact.hears)}`}.`,
       };
     case 'follows':
       return {
@@ -353,14 +356,14 @@ function reason(fact: WhyFact): WhySentence {
       };
     case 'holders':
       return {
-        text: `${fact.holders.length === 0 ? `The leader knows of nobody who has entry ${fact.index} on disk` : `As far as the leader knows, ${englishList(fact.holders)} ${has(fact.holders)} entry ${fact.index} on disk`}: ${fact.holders.length} of ${fact.of}; a majority is ${fact.needed}.`,
+        text: `${fact.holders.length === 0 ? `As far as the leader knows, no member has entry ${fact.index} on disk` : `As far as the leader knows, ${englishList(fact.holders)} ${has(fact.holders)} entry ${fact.index} on disk`}: ${fact.holders.length} of ${fact.of}; quorum is ${fact.needed}.`,
         rule: RULE.replication,
       };
     case 'missing-ack':
       return { text: `${fact.voter} has not acknowledged it: ${MISSING[fact.reason]}.` };
     case 'own-term-rule':
       return {
-        text: `A majority holds it, but it is from term ${fact.entryTerm}: a leader of term ${fact.leaderTerm} counts replicas only for entries of its own term; older ones are committed along with those.`,
+        text: `A quorum has the entry, but it is from term ${fact.entryTerm}. The leader of term ${fact.leaderTerm} counts replicas only for entries from its own term. Older entries are committed along with those.`,
         rule: RULE.ownTerm,
       };
     case 'covered-by-own-term':
@@ -370,55 +373,55 @@ function reason(fact: WhyFact): WhySentence {
       };
     case 'other-leader':
     case 'leads-elsewhere':
-      return { text: `${fact.leader} leads term ${fact.term}.`, rule: RULE.terms };
+      return { text: `${fact.leader} is leader in term ${fact.term}.`, rule: RULE.terms };
     case 'will-be-replaced':
       return {
-        text: `${fact.leader} ${fact.theirTerm === undefined ? `has no entry ${fact.index}` : `has an entry of term ${fact.theirTerm} at ${fact.index}`}: once they are in touch, its log wins and this entry is replaced.`,
+        text: `${fact.leader} ${fact.theirTerm === undefined ? `has no entry ${fact.index}` : `has an entry of term ${fact.theirTerm} at index ${fact.index}`}. Once they reconnect, the leader will overwrite this entry.`,
         rule: RULE.replication,
       };
     case 'not-told':
       return {
-        text: `${fact.leader} has committed up to ${fact.commit}; ${fact.member} will learn that from the next message that reaches it.`,
+        text: `${fact.leader} has committed up to index ${fact.commit}; ${fact.member} will learn that from the next message that reaches it.`,
         rule: RULE.replication,
       };
     case 'not-applied':
-      return { text: `${fact.member} has applied up to ${fact.applied} so far.` };
+      return { text: `${fact.member} has applied up to index ${fact.applied} so far.` };
     case 'log-mismatch':
       return {
         text:
           fact.ownTerm === 0
             ? `${fact.follower} has no entry ${fact.index}, and ${fact.leader} tried to append after it.`
-            : `${fact.follower} has an entry of term ${fact.ownTerm} at ${fact.index}, ${fact.leader} has one of term ${fact.leaderTerm}: the logs must agree before it appends.`,
+            : `${fact.follower} has an entry of term ${fact.ownTerm} at index ${fact.index}, but ${fact.leader} has one of term ${fact.leaderTerm}. The logs must match there before new entries can be appended.`,
         rule: RULE.replication,
       };
     case 'backs-up':
       return {
-        text: `${fact.leader} goes back to ${fact.to} and tries again from there.`,
+        text: `${fact.leader} retries from index ${fact.to}.`,
         rule: RULE.replication,
       };
     case 'conflict':
       return {
-        text: `At ${fact.index} ${fact.member} had an entry of term ${fact.ownTerm}, the leader has one of term ${fact.newTerm}: the leader’s log wins.`,
+        text: `At index ${fact.index}, ${fact.member} had an entry of term ${fact.ownTerm}, but the leader has one of term ${fact.newTerm}. The leader’s entry overwrites it.`,
         rule: RULE.replication,
       };
     case 'never-committed':
       return {
-        text: `The entries from ${fact.index} on were never committed, so nobody was told that they succeeded.`,
+        text: `The entries from index ${fact.index} onward were never committed, so they were never acknowledged to a client.`,
         rule: RULE.commit,
       };
     case 'told-commit':
       return {
-        text: `${fact.leader} told ${fact.member} that everything up to ${fact.index} is committed.`,
+        text: `${fact.leader} sent commit index ${fact.index} to ${fact.member}.`,
         rule: RULE.replication,
       };
     case 'needs-snapshot':
       return {
-        text: `${fact.member} needs the log from ${fact.next} on, and the leader’s log begins at ${fact.first}: what came before is in a snapshot.`,
+        text: `${fact.member} needs entries from index ${fact.next}, but the leader’s log starts at ${fact.first}. Earlier entries were compacted into a snapshot.`,
         rule: RULE.compaction,
       };
     case 'behind':
       return {
-        text: `The leader’s log ends at ${fact.last}, and it knows that ${fact.member} has it up to ${fact.match}: ${of(fact.by, 'entry', 'entries')} behind.`,
+        text: `The leader’s last index is ${fact.last}, and ${fact.member}’s match index is ${fact.match}, so it is ${of(fact.by, 'entry', 'entries')} behind.`,
       };
     case 'alive':
       return {
@@ -430,17 +433,17 @@ function reason(fact: WhyFact): WhySentence {
       };
     case 'split':
       return {
-        text: `The network is cut. The running voters are split into ${fact.sides.map((side) => (side.length === 0 ? 'nobody' : englishList(side))).join(' | ')}: no side has the ${fact.needed} needed for a majority.`,
+        text: `The network is partitioned. The running voters are split into ${fact.sides.map((side) => (side.length === 0 ? 'none' : englishList(side))).join(' | ')}: no side has the ${fact.needed} needed for a quorum.`,
         rule: RULE.election,
       };
     case 'minority-side':
       return {
-        text: `The network is cut, and ${fact.member} is on the smaller side: of ${fact.of} voters ${fact.side.length === 0 ? 'none is running' : `only ${englishList(fact.side)} ${are(fact.side)} running`} there; a majority is ${fact.needed}.`,
+        text: `The network is partitioned, and ${fact.member} is on the minority side. Of ${fact.of} voters, ${fact.side.length === 0 ? 'none is running' : `only ${englishList(fact.side)} ${are(fact.side)} running`} there; quorum is ${fact.needed}.`,
         rule: RULE.election,
       };
     case 'split-vote':
       return {
-        text: `${englishList(fact.candidates)} are asking for votes in the same term, ${fact.term}: the votes may split, and then another timeout decides.`,
+        text: `${englishList(fact.candidates)} are candidates in the same term, ${fact.term}. A split vote would require another election.`,
         rule: RULE.election,
       };
     case 'next-timeout':
@@ -453,20 +456,20 @@ function reason(fact: WhyFact): WhySentence {
     case 'link-setting':
       return { text: `The link from ${fact.from} to ${fact.to} was set to ${fact.setting}.` };
     case 'by-chance':
-      return { text: `The link from ${fact.from} to ${fact.to} loses messages at random.` };
+      return { text: `The link from ${fact.from} to ${fact.to} drops messages at random.` };
     case 'dropped-by-visitor':
       return { text: 'You dropped it.' };
     case 'inbox-full':
-      return { text: `${fact.member} is not reading, and its queue is full.` };
+      return { text: `${fact.member} is not processing messages, and its queue is full.` };
     case 'endpoint-silent':
       return { text: `It was sent to ${fact.member}, which ${DOWN[fact.reason]}.` };
     case 'held-by-network':
       return {
-        text: `The link between ${client(fact.client)} and ${fact.member} is cut: what was sent waits there.`,
+        text: `The link between ${client(fact.client)} and ${fact.member} is cut, so the data is queued until it reconnects.`,
       };
     case 'waits-for-leader':
       return {
-        text: `${fact.member} does not know of a leader, so it has nowhere to send the request and holds it.`,
+        text: `${fact.member} does not know of a leader, so it holds the request until it finds one.`,
         rule: RULE.clients,
       };
     case 'not-serving': {
@@ -492,52 +495,54 @@ function reason(fact: WhyFact): WhySentence {
       return {
         text:
           fact.leader === undefined
-            ? `A linearizable read needs an index from a leader, and ${fact.member} does not know of one.`
-            : `A linearizable read waits until ${fact.leader} has heard from a majority that it still leads.`,
+            ? `A linearizable read needs a read index from a leader, and ${fact.member} does not know of one.`
+            : `A linearizable read waits until ${fact.leader} has confirmed its leadership with a quorum.`,
         rule: RULE.readIndex,
       };
     case 'waits-to-apply':
       return {
-        text: `It needs ${fact.member} to apply entry ${fact.index}; so far it has applied up to ${fact.applied}.`,
+        text: `It needs ${fact.member} to apply entry ${fact.index}; so far it has applied up to index ${fact.applied}.`,
         rule: RULE.readIndex,
       };
     case 'answer-on-the-way':
       return {
-        text: `${fact.member} has answered; the answer is on its way to ${client(fact.client)}.`,
+        text: `${fact.member} has responded, and the response is in flight to ${client(fact.client)}.`,
       };
     case 'streams':
-      return { text: 'It is a stream: it stays open until somebody ends it.' };
+      return {
+        text: 'This is a streaming request. It stays open until the client or server closes it.',
+      };
     case 'error':
       return {
         text:
           fact.effect === 'unknown'
-            ? `“${fact.text}”: whether it took effect is not known, and it still might.`
+            ? `“${fact.text}”: the outcome is unknown, and the request may still take effect.`
             : `“${fact.text}”`,
       };
     case 'deadline':
       return {
-        text: `${Client(fact.client)} reached its timeout and gave up. Whether it took effect is not known.`,
+        text: `${Client(fact.client)} timed out. The request may or may not have taken effect.`,
       };
     case 'watch-from':
       return {
         text:
           fact.revision > 0
-            ? `It was asked to start at revision ${fact.revision}.`
+            ? `The client requested events starting at revision ${fact.revision}.`
             : `It watches ${fact.key} from the moment it was created.`,
       };
     case 'compacted':
       return {
-        text: `Everything below revision ${fact.revision} is compacted on ${fact.member}: the changes that it asked for are gone.`,
+        text: `${fact.member} has compacted revisions below ${fact.revision}, so the requested events are no longer available.`,
       };
     case 'closed-by-client':
-      return { text: `${Client(fact.client)} ended it.` };
+      return { text: `${Client(fact.client)} canceled it.` };
     case 'server-refused':
-      return { text: `etcd refused: “${fact.text}”` };
+      return { text: `etcd rejected the request: “${fact.text}”` };
     case 'crash':
       return { text: `${fact.member} stopped with: ${fact.reason}` };
     case 'restart-helps':
       return {
-        text: `Its disk is still there: once restarted, ${fact.member} reads it back and catches up.`,
+        text: `Its disk is intact. When restarted, ${fact.member} recovers from it and catches up.`,
         rule: RULE.persistence,
       };
     case 'key-state':
@@ -548,7 +553,7 @@ function reason(fact: WhyFact): WhySentence {
           };
     case 'lease-state':
       return {
-        text: `It was granted for ${fact.ttlSeconds} s${fact.leftMicros === undefined ? '; only the leader counts it down' : `, with ${formatShortDuration(fact.leftMicros)} left`}. ${fact.keys.length === 0 ? 'No keys are attached to it.' : `When it ends, ${englishList(fact.keys)} will be deleted.`}`,
+        text: `It was granted for ${fact.ttlSeconds} s${fact.leftMicros === undefined ? '; only the leader tracks its expiry' : `, with ${formatShortDuration(fact.leftMicros)} left`}. ${fact.keys.length === 0 ? 'No keys are attached to it.' : `When it expires, ${englishList(fact.keys)} will be deleted.`}`,
       };
     case 'lease-gone':
       return {
@@ -562,17 +567,15 @@ export const englishWhy = {
   reason,
   title: 'Why',
   /** Heading of the causal chain. */
-  chain: 'How it came to this',
-  nothingSelected:
-    'Select anything to ask about it: a member, a message, an entry, or an event below.',
-  forgotten:
-    'It happened too long ago to be kept in memory. Go back on the timeline to see it again.',
-  noReasons: 'Nothing more is known about it.',
+  chain: 'Causal chain',
+  nothingSelected: 'Select a member, message, log entry or event to see an explanation.',
+  forgotten: 'This event is too old to be kept in memory. Rewind the timeline to see it again.',
+  noReasons: 'No further explanation is available.',
   letGo: 'Deselect',
   /** Prefix for a reason that describes an earlier state. */
   asOf: (instant: string): string => `At ${instant}:`,
   goThere: (text: string): string => `Go to: ${text}`,
-  followed: 'The life of this request',
+  followed: 'Lifecycle of this request',
 };
 
 export type ExplainMessages = typeof englishWhy;

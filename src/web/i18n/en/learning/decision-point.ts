@@ -5,7 +5,7 @@ import type { SafetyProperty } from '#protocol/safety.ts';
 import { formatTime, formatPercent } from '#web/i18n/measure.ts';
 
 const LINES: Readonly<Record<ReplayVariant, string>> = {
-  recorded: 'with everything done later',
+  recorded: 'with all later commands',
   untouched: 'without later faults and maintenance',
 };
 
@@ -14,7 +14,7 @@ export const englishDecisionPoint = {
   outcome: (asked: QueriedOutcome, nameOf: (property: SafetyProperty) => string): string => {
     switch (asked.type) {
       case 'guarantee':
-        return `Broken: ${nameOf(asked.property)}`;
+        return `Violated: ${nameOf(asked.property)}`;
       case 'leader':
         return `${asked.member} won the election in term ${asked.term}`;
       case 'entry':
@@ -23,26 +23,26 @@ export const englishDecisionPoint = {
         return `“${asked.label}” failed`;
     }
   },
-  working: 'Replaying the run with different random choices…',
+  working: 'Replaying the run with different random seeds…',
   cancel: 'Cancel',
-  close: 'Close the answer',
+  close: 'Close result',
   /** Used when a command decided the outcome. */
   byCommand: (at: number): string => `At ${formatTime(at)} s, by this command:`,
   /** Used when different latencies or election timeouts would have changed the outcome. */
   byChance: (at: number): string => `At ${formatTime(at)} s, by chance:`,
   /** Explains the sources of randomness. */
   drawn:
-    'Chance decides latencies, losses, and the election timeout that a member draws when it becomes a follower.',
+    'Latencies, message loss and election timeouts are random. A member picks a new timeout when it becomes a follower.',
   likely: (from: number, to: number): string =>
-    `Before it, ${formatPercent(from)} of the replays end this way; after it, ${formatPercent(to)}.`,
-  before: 'Go to just before',
+    `Before this point, ${formatPercent(from)} of replays have this outcome. After it, ${formatPercent(to)} do.`,
+  before: 'Rewind to just before',
   beginning: (at: number): string =>
-    `As early as ${formatTime(at)} s, nearly every replay ended this way.`,
-  gradually: 'Not at one instant: it became likely little by little.',
-  absent: 'This cannot be answered: that part of the run is no longer in memory.',
+    `As early as ${formatTime(at)} s, nearly every replay had this outcome.`,
+  gradually: 'There was no single decision point. The outcome became more likely over time.',
+  absent: 'That part of the run is no longer in memory, so it cannot be analyzed.',
   failed: (detail: string): string => `The run could not be replayed: ${detail}`,
   lines: LINES,
   replays: (count: number): string =>
-    `${count} replays. Above the timeline: how many end this way, starting from each instant`,
-  columns: { at: 'Instant', share: 'Replays that end this way' },
+    `${count} replays. The chart above the timeline shows the share with this outcome from each starting time`,
+  columns: { at: 'Time', share: 'Replays with this outcome' },
 };

@@ -1,105 +1,102 @@
-/** English glossary. Each definition is one plain-language sentence. */
+/** English glossary. Definitions are short and use plain language. */
 
 import type { Glossary } from '#web/i18n/glossary.ts';
 
 export const englishGlossary: Glossary = {
   leader: {
     name: 'leader',
-    means: 'The one member that decides the order of all writes; the others copy its log.',
+    means: 'The member that orders all writes and replicates its log to the followers.',
     found: String.raw`\b(?:leaders?|leads)\b`,
   },
   term: {
     name: 'term',
-    means:
-      'A number that rises with each election: it says which leader is the newest, and no term has two.',
+    means: 'A number that increases with each election. Each term has at most one leader.',
     found: String.raw`\bterms?\b`,
   },
   candidate: {
     name: 'candidate',
-    means: 'A member that asks the others for their votes.',
+    means: 'A member that has started an election and is requesting votes.',
     found: String.raw`\bcandidates?\b`,
   },
   'pre-candidate': {
     name: 'pre-candidate',
     means:
-      'A member that first asks whether it could win, so that it does not disturb a leader that the others still hear from.',
+      'A member that checks whether it could win before starting an election, so it does not disrupt a healthy leader.',
     found: String.raw`\bpre-(?:candidates?|votes?)\b`,
   },
   quorum: {
     name: 'quorum',
     means:
-      'More than half of the members: two of three, three of five. Any two majorities share a member, so nothing they agreed on is forgotten.',
+      'A majority of the voting members, such as two of three. Any two quorums overlap, so committed entries are never lost.',
     found: String.raw`\b(?:quorum|majority)\b`,
   },
   log: {
     name: 'log',
-    means:
-      'The list of all changes, in order; each member has a copy on its disk, and each change in it is an entry.',
+    means: 'The ordered list of changes, called entries. Each member keeps a copy on disk.',
     found: String.raw`\blogs?\b`,
   },
   committed: {
     name: 'committed',
-    means: 'A majority has the entry on disk, so no later leader can lose it.',
-    found: String.raw`\bcommitted\b`,
+    means: 'The leader has replicated the entry to a quorum, so every later leader will have it.',
+    found: String.raw`\bcommit(?:ted| index)\b`,
   },
   applied: {
     name: 'applied',
-    means:
-      'The member has carried out the committed entry: the change is in the data that it answers from.',
+    means: 'The member has executed the committed entry against its key-value store.',
     found: String.raw`\bappl(?:ied|ies)\b`,
   },
   heartbeat: {
     name: 'heartbeat',
     means:
-      'A short message from the leader to say that it is still there; if none comes for a while, somebody asks for votes.',
+      'A periodic message from the leader. A follower that receives none before its election timeout starts an election.',
     found: String.raw`\bheartbeats?\b`,
   },
   match: {
     name: 'match (●)',
-    means: 'The last entry that the leader knows is on this member’s disk.',
+    means: 'The highest log index that the leader knows is replicated on this member.',
     found: String.raw`● match`,
   },
   next: {
     name: 'next (▸)',
-    means: 'The entry that the leader will send this member next.',
+    means: 'The index of the next entry that the leader will send to this member.',
     found: String.raw`▸ next`,
   },
   bootstrap: {
     name: 'bootstrap',
-    means: 'The first entries of every log: they say who the members of the new cluster are.',
+    means: 'The first entries of every log, which define the cluster’s initial membership.',
     found: String.raw`\bbootstrap\b`,
   },
   publish: {
     name: 'publish',
-    means:
-      'An entry that a member writes after starting, to tell the others its name and where clients can reach it.',
+    means: 'An entry that a member proposes at startup to announce its name and client URLs.',
     found: String.raw`\bpublish(?:es)?\b`,
   },
   empty: {
     name: '∅',
     means:
-      'An empty entry: a new leader writes one first, because committing it also commits everything before it.',
+      'A no-op entry. A new leader appends one because committing it also commits all earlier entries.',
     found: '∅',
   },
   snapshot: {
     name: 'snapshot',
-    means: 'A copy of all data at one entry; the log before it can be thrown away.',
+    means: 'A copy of the state at a log index, which allows earlier entries to be compacted.',
     found: String.raw`\bsnapshots?\b`,
   },
   revision: {
     name: 'revision',
     means:
-      'A number that rises with each change to the data; you can read the data as it was at an earlier one.',
+      'A counter that increases with each change to the store. You can read earlier revisions until they are compacted.',
     found: String.raw`\brevisions?\b`,
   },
   lease: {
     name: 'lease',
-    means: 'A time limit for keys: they are deleted when nobody renews it in time.',
+    means:
+      'A time to live (TTL) for keys. If the lease is not renewed, it expires and its attached keys are deleted.',
     found: String.raw`\bleases?\b`,
   },
   watch: {
     name: 'watch',
-    means: 'A request that stays open: the client is told about every change to a key, in order.',
+    means: 'A streaming request that delivers every change to a key or range, in order.',
     found: String.raw`\b(?:your|a|the) watch\b`,
   },
 };

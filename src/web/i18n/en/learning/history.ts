@@ -9,45 +9,44 @@ import type {
 type Judged = Extract<HistoryCheckResult, { readonly type: 'judged' }>;
 
 const MODELS: Readonly<Record<HistoryModel, string>> = {
-  register: 'one value: read and write',
-  'cas-register': 'one value: read, write, compare and set',
-  'multi-register': 'several values, some changed at once',
-  kv: 'keys with values that can be appended to',
-  mutex: 'a lock',
+  register: 'register: read and write',
+  'cas-register': 'register: read, write, compare-and-set',
+  'multi-register': 'multiple registers with atomic updates',
+  kv: 'key-value store with append',
+  mutex: 'mutex',
   etcd: 'etcd: keys and revisions',
 };
 
 export const englishHistory = {
-  title: (name: string): string => `Client requests and answers: ${name}`,
-  working: 'Looking for an order that explains every answer. The cluster keeps running.',
+  title: (name: string): string => `Client history: ${name}`,
+  working: 'Searching for a valid linearization. The cluster keeps running.',
   verdict: ({ verdict, count, operations }: Judged): string => {
     switch (verdict) {
       case 'linearizable':
-        return 'Linearizable: there is an order of all operations that explains every answer.';
+        return 'Linearizable: there is an order of all operations that explains every response.';
       case 'not linearizable':
         if (operations.length === 1)
-          return `Not linearizable: no order explains this one of ${count} operations, whatever the others did.`;
-        return `Not linearizable: no order explains these ${operations.length} of ${count} operations. Remove any one of them, along with whatever saw its value, and an order exists.`;
+          return `Not linearizable: no order explains this operation (1 of ${count}), regardless of the others.`;
+        return `Not linearizable: no order explains these ${operations.length} of ${count} operations. Remove any one of them, along with any operations that observed its value, and an order exists.`;
       case 'undecided':
-        return 'Undecided: the search gave up because there are too many possible orders.';
+        return 'Undecided: the search stopped because there are too many possible orders.';
     }
   },
   explained: {
-    linearizable:
-      '| when each could have taken effect · open on the right: nobody knows whether it happened',
-    'not linearizable': '| the longest order found · red: none of these can be next',
-    undecided: 'open on the right: nobody knows whether it happened',
+    linearizable: '| possible linearization point · open-ended: outcome unknown',
+    'not linearizable': '| longest valid order found · red: none of these can be next',
+    undecided: 'open-ended: outcome unknown',
   } satisfies Record<Judged['verdict'], string>,
   begins: (initial: readonly string[]): string => `Initial value: ${initial.join(' or ')}.`,
   shown: (shown: number, count: number): string => `The first ${shown} of ${count} operations.`,
   failed: (line: number, message: string): string =>
     `${line === 0 ? '' : `Line ${line}: `}${message}.`,
-  model: 'Checked against',
+  model: 'Model',
   initial: 'Initial value',
   initialHint: '0, text, nil; ? if unknown',
   place: ({ by, begin, end }: HistoryPosition): string =>
-    `${by} ${begin}${end === undefined ? ', no answer' : ` to ${end}`}`,
-  guessed: 'whichever fits the operations',
+    `${by} ${begin}${end === undefined ? ', no response' : ` to ${end}`}`,
+  guessed: 'detect automatically',
   models: MODELS,
   process: (name: string): string => `process ${name}`,
 };

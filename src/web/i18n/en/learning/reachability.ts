@@ -15,16 +15,17 @@ const EXAMPLES: Readonly<Record<ExampleName, string>> = {
 
 /** General statement of each rule, independent of where it is violated. */
 const RULES: Readonly<Record<Rule, string>> = {
-  'no-holes': 'A log has no holes.',
+  'no-holes': 'A log has no gaps.',
   'terms-never-fall': 'Terms never decrease within a log.',
   'one-past': 'Logs that share an entry agree on everything before it.',
-  'one-leader': 'A term has one leader at most.',
+  'one-leader': 'A term has at most one leader.',
   'own-term':
-    'A member’s own term is never behind its log, and a leader is in the term that it leads.',
-  'leader-runs': 'A dead member does not lead.',
+    'A member’s term is at least the term of its last entry, and a leader’s term is the one it was elected in.',
+  'leader-runs': 'A member that is down cannot be the leader.',
   'leader-has-its-term': 'A leader has all entries of its term.',
-  'committed-stays': 'What is committed stays.',
-  'majority-elects': 'A leader needs the votes of a majority whose logs are not ahead of its own.',
+  'committed-stays': 'Committed entries are never lost.',
+  'majority-elects':
+    'A leader needs votes from a quorum whose logs are no more up to date than its own.',
 };
 
 const entries = (from: number, to: number): string =>
@@ -33,11 +34,11 @@ const entries = (from: number, to: number): string =>
 export const englishReachability = {
   title: 'Can this happen?',
   about:
-    'Draw the logs of a cluster: each number is the term of an entry. Say who leads, which term each member is in, and who is dead. The answer is a run that leads there, or the rule that forbids it.',
-  keys: 'Keys on an entry: digits set its term, + and − change it, c: committed up to here, Delete removes it, arrows move.',
+    'Sketch each member’s log, where each number is an entry’s term. Set the roles and terms, and mark members that are down. The result is a run that reaches this state, or the Raft rule that prevents it.',
+  keys: 'With an entry selected, type a digit to set its term, + or − to change it, c to commit up to it, or Delete to remove it. Arrow keys move the selection.',
   ask: 'Can this happen?',
-  present: 'Draw the running cluster',
-  example: 'Draw an example…',
+  present: 'Load current cluster',
+  example: 'Load an example…',
   examples: EXAMPLES,
   addMember: 'Add a member',
   removeMember: (name: string): string => `Remove ${name}`,
@@ -45,47 +46,47 @@ export const englishReachability = {
   role: (name: string): string => `Role of ${name}`,
   anyRole: 'any role',
   inTerm: (term: number): string => `in term ${term}`,
-  dead: 'dead',
-  isDead: (name: string): string => `${name} is dead`,
+  dead: 'down',
+  isDead: (name: string): string => `${name} is down`,
   anyLog: 'any log',
-  leads: (term: number): string => `leads term ${term}`,
+  leads: (term: number): string => `leader in term ${term}`,
   entry: (name: string, index: number, term: number, isCommitted: boolean): string =>
     `${name}, entry ${index}: ${term === 0 ? 'missing' : `term ${term}`}${isCommitted ? ', committed' : ''}`,
   lower: 'Lower term',
   higher: 'Higher term',
-  commit: 'Committed up to here',
+  commit: 'Commit up to here',
   hole: 'Missing',
   remove: 'Remove',
   chosen: (name: string, index: number): string => `${name}, entry ${index}`,
-  noneChosen: 'Choose an entry to change it.',
+  noneChosen: 'Select an entry to edit it.',
   fromCluster: (leftOut: number, lower: number): string =>
     [
-      leftOut === 0 ? '' : `The first ${leftOut} entries, which all members share, are left out.`,
+      leftOut === 0 ? '' : `The first ${leftOut} entries, which all members share, are omitted.`,
       lower === 0 ? '' : `Terms are ${lower} lower than in the cluster.`,
     ]
       .filter(Boolean)
       .join(' '),
-  tooMuch: 'The logs of the running cluster differ by more than a drawing can hold.',
-  working: 'Looking for a way there…',
+  tooMuch: 'The current cluster’s logs differ by too many entries to fit in the editor.',
+  working: 'Searching for a run…',
   cancel: 'Cancel',
-  possible: 'Yes. This run leads there:',
+  possible: 'Yes. This run reaches the state:',
   impossible: 'No.',
   notFound: (steps: number): string =>
-    `In ${steps} steps, the search found neither a run that leads there nor a proof that none exists. It may still be possible.`,
-  notPlayed: 'No rule forbids it, but the cluster did not follow the run that should lead there.',
-  play: 'Play this run',
-  playing: 'Playing it…',
-  part: 'The smallest part that is already impossible:',
+    `In ${steps} steps, the search found neither a run that reaches this state nor a proof that none exists. It may still be possible.`,
+  notPlayed: 'No rule forbids it, but the simulator could not reproduce the run that was found.',
+  play: 'Replay this run',
+  playing: 'Replaying…',
+  part: 'The smallest impossible subset:',
   rules: RULES,
   breach: formatRuleViolation,
   elected: (term: number, leader: string, voters: readonly string[]): string =>
     `Term ${term}: ${voters.join(', ')} elect ${leader}.`,
   comesAlone: (name: string, term: number): string =>
-    `${name} moves to term ${term}: it asks for votes, but nobody hears it.`,
+    `${name} moves to term ${term}: it starts an election, but its vote requests are lost.`,
   die: (names: readonly string[]): string =>
-    `${names.join(', ')} ${names.length === 1 ? 'dies' : 'die'}.`,
+    `${names.join(', ')} ${names.length === 1 ? 'goes down' : 'go down'}.`,
   writes: (from: number, to: number): string =>
-    to < from ? 'It writes nothing.' : `It writes ${entries(from, to)}.`,
+    to < from ? 'It appends no entries.' : `It appends ${entries(from, to)}.`,
   reaches: (members: readonly string[], { length, commits }: ReplicationStep): string =>
-    `${members.join(', ')} ${members.length === 1 ? 'gets' : 'get'} its log up to entry ${length}${commits ? ', which commits it' : ''}.`,
+    `${members.join(', ')} ${members.length === 1 ? 'receives' : 'receive'} its log up to entry ${length}${commits ? ', which commits it' : ''}.`,
 };

@@ -10,75 +10,74 @@ export interface ScenarioMessages {
 
 const SCENARIOS: Readonly<Record<ScenarioId, ScenarioMessages>> = {
   'leader-killed': {
-    name: 'The leader dies',
+    name: 'Leader failure',
     shows:
-      'Three members lose their leader; one of the others runs out of patience, asks for votes and leads the next term.',
+      'The leader of a three-member cluster fails. A follower times out, requests votes and becomes leader in the next term.',
   },
   'decided-early': {
-    name: 'Decided long in advance',
+    name: 'An election decided early',
     shows:
-      'The next leader was settled seconds before the old one died. Replays with different random choices show when, as a line above the timeline.',
+      'The next leader is determined seconds before the old one fails. Replays with different random seeds show when, in a chart above the timeline.',
   },
   'two-leaders': {
     name: 'Two leaders',
     shows:
-      'The network splits 2 | 3: the old leader continues its term on the minority side, while a new one leads the majority.',
+      'The network is partitioned 2 | 3. The old leader remains on the minority side while the majority elects a new one.',
   },
   'log-truncated': {
-    name: 'An entry is taken back',
+    name: 'Log truncation',
     shows:
-      'An entry that never reached a majority is cut off the log when the network heals, and what the new leader committed takes its place.',
+      'An entry never reaches a quorum. When the partition heals, the new leader’s entries overwrite it.',
   },
   'snapshot-installed': {
-    name: 'A snapshot',
+    name: 'Catching up by snapshot',
     shows:
-      'A member was away for so long that the entries that it lacks are compacted: the leader sends it a snapshot instead.',
+      'A member is down for so long that the entries it needs are compacted, so the leader sends it a snapshot.',
   },
   'quorum-lost': {
     name: 'No quorum',
-    shows:
-      'Two of three members die. The last one asks for votes in vain, and a put waits until its client gives up.',
+    shows: 'Two of three members fail. The last one cannot win an election, and a put times out.',
   },
   'stale-read': {
-    name: 'An old answer',
+    name: 'Stale read',
     shows:
-      'On the minority side of a split, a read with --consistency=s answers with the old value; a linearizable one gets no answer at all.',
+      'On the minority side of a partition, a serializable read (--consistency=s) returns stale data, and a linearizable read gets no response.',
   },
   'lease-survives': {
     name: 'A lease outlives its leader',
     shows:
-      'The leader that counts down a lease dies. The next one starts the countdown again, so the key lives longer, never shorter.',
+      'The leader fails while tracking a lease. The new leader resets the TTL, so the key may expire late but never early.',
   },
   'watch-goes-on': {
-    name: 'A watch goes on',
+    name: 'A watch survives failover',
     shows:
-      'A client watches through a follower; the leader dies, and the watch still gets the next change, as if nothing had happened.',
+      'A client watches a key on a follower. The leader fails, and the watch still receives the next change.',
   },
   'rule-broken': {
-    name: 'A rule is broken',
+    name: 'A safety violation',
     shows:
-      'Members forget whom they voted for: one term gets two leaders, and the checkers report it.',
+      'Members forget their votes, so two leaders are elected in one term. The safety checks report the violation.',
   },
   'two-candidates': {
-    name: 'You have the vote',
+    name: 'Cast the deciding vote',
     shows:
-      'Two members want to lead, and you are the third. Vote once, and there is a leader. Vote twice, and there are two.',
+      'Two members are candidates, and you control the third. Vote once to elect a leader, or vote twice to elect two.',
   },
   'two-pasts': {
-    name: 'Two logs, two stories',
+    name: 'Divergent logs',
     shows:
-      'Logs disagree, and nothing is wrong. Draw a stranger state, and ask whether it can happen.',
+      'Logs can diverge without violating Raft. Sketch another state and check whether it is reachable.',
   },
 };
 
 export const englishScenarios = {
   title: 'Scenarios',
   about:
-    'Each shows one thing in two steps: what to watch, and what it showed. It opens just before it happens.',
+    'Each scenario demonstrates one concept in two steps: a setup and an explanation. It opens just before the key event.',
   open: 'Open',
-  copyLink: 'Copy the link',
+  copyLink: 'Copy link',
   qr: 'QR code',
-  qrLabel: (name: string): string => `The link to “${name}” as a QR code`,
-  more: 'Scenarios: short runs, one idea each',
+  qrLabel: (name: string): string => `QR code for “${name}”`,
+  more: 'Scenarios: short guided demos',
   of: SCENARIOS,
 };

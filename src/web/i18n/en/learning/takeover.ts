@@ -24,33 +24,33 @@ const holders = ({ others }: DecisionPrompt, index: number): number =>
 
 const QUESTIONS: Readonly<Record<ManualPromptKind, (asked: DecisionPrompt) => string>> = {
   vote: ({ from, term, place }) =>
-    `${from} asks for your vote in term ${term}. Its log ends with entry ${place.index} of term ${place.term}.`,
+    `${from} requests your vote in term ${term}. Its log ends with entry ${place.index} of term ${place.term}.`,
   'pre-vote': ({ from, term, place }) =>
-    `${from} asks whether you would vote for it in term ${term}. Its log ends with entry ${place.index} of term ${place.term}.`,
+    `${from} requests your pre-vote for term ${term}. Its log ends with entry ${place.index} of term ${place.term}.`,
   votes: ({ from, votes, majority }) =>
-    `${from} has answered. A majority is ${majority}; you have ${votes.length}${votes.length === 0 ? '' : `, from ${listed(votes)}`}.`,
+    `${from} has responded. Quorum is ${majority}; you have ${votes.length}${votes.length === 0 ? '' : `, from ${listed(votes)}`}.`,
   append: (asked) =>
     asked.entries.length === 0
-      ? `${asked.from} leads term ${asked.term}, and asks whether your log has entry ${asked.place.index} of term ${asked.place.term}.`
-      : `${asked.from} leads term ${asked.term}, and sends ${entries(asked)}, to follow entry ${asked.place.index} of term ${asked.place.term}.`,
+      ? `${asked.from} is leader in term ${asked.term} and checks whether your log has entry ${asked.place.index} of term ${asked.place.term}.`
+      : `${asked.from} is leader in term ${asked.term} and sends ${entries(asked)} to follow entry ${asked.place.index} of term ${asked.place.term}.`,
   'old-leader': ({ from, term, self }) =>
     `${from} claims to be the leader of term ${term}. You are in term ${self.term}.`,
   'other-leader': ({ from, term, self }) =>
     term > self.term
       ? `A message from ${from} carries term ${term}. You are in term ${self.term}.`
-      : `${from} says that it leads term ${term}.`,
+      : `${from} claims to be the leader of term ${term}.`,
   commit: ({ from, place }) =>
-    `${from} has stored everything up to entry ${place.index}. How far is the log committed?`,
+    `${from} has stored everything up to entry ${place.index}. What is the commit index?`,
   refused: ({ from, place }) =>
-    `${from} refuses what you sent: it does not have your entry ${place.index}.`,
+    `${from} rejects your AppendEntries request: it does not have your entry ${place.index}.`,
   snapshot: ({ from, place, self }) =>
     `${from} sends a snapshot of everything up to entry ${place.index}. Your log ends at ${self.last.index}.`,
   read: ({ from }) => `${from} has a client’s read request. How far must it apply the log first?`,
   proposal: ({ from }) => `${from} forwards a client’s write.`,
-  'timeout-now': ({ from }) => `${from} hands its leadership over to you.`,
+  'timeout-now': ({ from }) => `${from} is transferring leadership to you.`,
 };
 
-const IGNORE = { text: 'Say nothing', because: 'It will ask again.' };
+const IGNORE = { text: 'Ignore', because: 'The sender will retry.' };
 
 /** Choices for each prompt, each with a rationale that may be right or wrong. */
 const CHOICES: Readonly<
@@ -61,78 +61,87 @@ const CHOICES: Readonly<
 > = {
   vote: {
     grant: {
-      text: 'Vote for it',
+      text: 'Grant vote',
       because: 'I have not voted in this term, and its log is not behind mine.',
     },
-    refuse: { text: 'Refuse', because: 'I have already voted in this term, or my log is newer.' },
-    ignore: { text: 'Say nothing', because: 'There is a leader, or that term is over.' },
+    refuse: {
+      text: 'Reject',
+      because: 'I have already voted in this term, or my log is more up to date.',
+    },
+    ignore: { text: 'Ignore', because: 'There is a leader, or the term is stale.' },
   },
   'pre-vote': {
     grant: {
-      text: 'Yes, I would',
-      because: 'I am not hearing from a leader either, and its log is not behind mine.',
+      text: 'Grant pre-vote',
+      because: 'I have no active leader either, and its log is not behind mine.',
     },
-    refuse: { text: 'No', because: 'My log is newer.' },
-    ignore: { text: 'Say nothing', because: 'There is a leader.' },
+    refuse: { text: 'No', because: 'My log is more up to date.' },
+    ignore: { text: 'Ignore', because: 'There is a leader.' },
   },
   votes: {
-    lead: { text: 'Go ahead', because: 'A majority supports me.' },
+    lead: { text: 'Proceed', because: 'A quorum voted for me.' },
     wait: { text: 'Wait', because: 'More votes may still come.' },
-    'step-down': { text: 'Give up', because: 'A majority is against me.' },
+    'step-down': { text: 'Step down', because: 'A quorum rejected me.' },
   },
   append: {
-    append: { text: 'Store what it sends', because: 'I have the preceding entry.' },
-    refuse: { text: 'Refuse', because: 'I do not have the preceding entry.' },
+    append: { text: 'Append the entries', because: 'I have the preceding entry.' },
+    refuse: { text: 'Reject', because: 'I do not have the preceding entry.' },
     acknowledge: {
-      text: 'Say yes, and store nothing',
-      because: 'That is faster. There is time for it later.',
+      text: 'Acknowledge without storing',
+      because: 'That is faster. I can store them later.',
     },
     ignore: IGNORE,
   },
   'old-leader': {
-    append: { text: 'Obey', because: 'It was elected.' },
-    refuse: { text: 'Tell it the new term', because: 'Its term is over, and it should know.' },
-    acknowledge: { text: 'Say yes, and store nothing', because: 'That does no harm.' },
-    ignore: { text: 'Say nothing', because: 'Its term is over.' },
+    append: { text: 'Accept', because: 'It was elected.' },
+    refuse: {
+      text: 'Reply with the new term',
+      because: 'Its term is stale, so it needs to step down.',
+    },
+    acknowledge: { text: 'Acknowledge without storing', because: 'That does no harm.' },
+    ignore: { text: 'Ignore', because: 'Its term is stale.' },
   },
   'other-leader': {
     'step-down': { text: 'Step down and follow', because: 'There cannot be two leaders.' },
-    lead: { text: 'Lead', because: 'I was there first.' },
+    lead: { text: 'Act as leader', because: 'I was there first.' },
     ignore: IGNORE,
   },
   commit: {},
   refused: {
     resend: {
-      text: 'Go back, and send earlier entries too',
-      because: 'Further back our logs agree.',
+      text: 'Retry with earlier entries',
+      because: 'Our logs match at an earlier index.',
     },
     count: { text: 'Count it anyway', because: 'It will have them soon.' },
     ignore: IGNORE,
   },
   snapshot: {
     append: { text: 'Install it', because: 'My log ends before it.' },
-    acknowledge: { text: 'Say yes, and keep my log', because: 'The rest will come by itself.' },
+    acknowledge: { text: 'Acknowledge and keep my log', because: 'The rest will arrive later.' },
     ignore: IGNORE,
   },
   read: {
-    answer: { text: 'Answer at once', because: 'I lead: nobody knows more.' },
-    ask: { text: 'Ask the others first', because: 'Somebody else may lead by now.' },
+    answer: { text: 'Respond immediately', because: 'I am the leader, so my data is current.' },
+    ask: {
+      text: 'Confirm with a quorum first',
+      because: 'Another member may be the leader by now.',
+    },
     ignore: IGNORE,
   },
   proposal: {
     append: {
-      text: 'Append it and send it to everyone',
-      because: 'It counts once a majority has it.',
+      text: 'Append and replicate',
+      because: 'It is committed once a quorum has it.',
     },
     commit: {
-      text: 'Append it and call it committed',
-      because: 'I lead: what I write is decided.',
+      text: 'Append and commit immediately',
+      because: 'I am the leader, so my writes are final.',
     },
     ignore: { text: 'Drop it', because: 'The client can try again.' },
   },
   'timeout-now': {
-    campaign: { text: 'Ask for votes now', because: 'The leader wants it.' },
-    ignore: { text: 'Say nothing', because: 'My timer has not run out.' },
+    campaign: { text: 'Start an election now', because: 'The leader requested it.' },
+    ignore: { text: 'Ignore', because: 'My timer has not expired.' },
   },
 };
 
@@ -140,7 +149,7 @@ const CHOICES: Readonly<
 const PROBE_CHOICES: (typeof CHOICES)['append'] = {
   append: { text: 'Yes', because: 'I have that entry.' },
   refuse: { text: 'No', because: 'I do not have that entry.' },
-  acknowledge: { text: 'Say yes anyway', because: 'It will send the rest anyway.' },
+  acknowledge: { text: 'Acknowledge anyway', because: 'It will send the rest anyway.' },
   ignore: IGNORE,
 };
 
@@ -159,45 +168,49 @@ const REASONS: Readonly<Record<DefaultDecisionReason, (asked: DecisionPrompt) =>
   free: ({ kind }) =>
     kind === 'vote'
       ? 'You had not voted in this term, and its log is not behind yours.'
-      : 'You are not hearing from a leader, and its log is not behind yours.',
-  again: () => 'You already voted for it in this term. Saying so again changes nothing.',
+      : 'You have no active leader, and its log is not behind yours.',
+  again: () => 'You already voted for it in this term. Repeating the vote changes nothing.',
   'voted-for-other': ({ self }) =>
     `Your vote in this term went to ${self.vote ?? 'another member'}. You have one vote per term.`,
-  'follows-a-leader': ({ self }) => `${self.lead ?? 'Another member'} already leads this term.`,
+  'follows-a-leader': ({ self }) =>
+    `${self.lead ?? 'Another member'} is already the leader in this term.`,
   'log-not-up-to-date': () =>
-    'Your log is newer. Whoever leads must have everything that is committed.',
-  'lower-term': ({ term }) => `Term ${term} is over.`,
+    'Your log is more up to date. A leader must have every committed entry.',
+  'lower-term': ({ term }) => `Term ${term} is stale.`,
   'in-lease': ({ self }) =>
-    `You heard from ${self.lead ?? 'a leader'} a moment ago. While there is a leader, nobody elects another.`,
+    `You heard from ${self.lead ?? 'a leader'} a moment ago. Members reject vote requests while they have an active leader.`,
   fits: () => 'Your log has the preceding entry.',
   conflict: () =>
-    'Your log has the preceding entry. What came after it was never committed, and is replaced.',
-  'has-it-all': () => 'You have it all already, and say so.',
+    'Your log has the preceding entry. The conflicting entries after it were never committed and are overwritten.',
+  'has-it-all': () => 'You already have these entries, so you acknowledge them.',
   'no-match': ({ place }) =>
-    `Your entry ${place.index} is a different one: the logs agree only further back.`,
+    `Your entry ${place.index} has a different term, so the logs match only at an earlier index.`,
   gap: ({ self }) =>
     `Your log ends at ${self.last.index}. An entry cannot be added without the one before it.`,
   'old-term': ({ term, from }) =>
-    `Term ${term} is over, and its messages no longer count. Your answer lets ${from} know.`,
-  'higher-term': ({ term }) => `Term ${term} has begun. Whoever leads an earlier one steps down.`,
-  elected: ({ from }) => `A majority has elected ${from} in this term.`,
+    `Term ${term} is stale, so its messages are rejected. Your response tells ${from} the current term.`,
+  'higher-term': ({ term }) =>
+    `Term ${term} has begun. A leader from an earlier term must step down.`,
+  elected: ({ from }) => `A quorum has elected ${from} in this term.`,
   majority: ({ kind }) =>
-    kind === 'votes' ? 'A majority supports you.' : 'A majority has it on disk.',
+    kind === 'votes' ? 'A quorum voted for you.' : 'A quorum has it on disk.',
   'no-majority': ({ kind }) =>
-    kind === 'votes' ? 'You do not have a majority yet.' : 'No majority has more than that.',
-  lost: () => 'A majority is against you.',
+    kind === 'votes' ? 'You do not have a quorum yet.' : 'No later entry has reached a quorum.',
+  lost: () => 'A quorum rejected you.',
   'older-term': () =>
-    'A majority has it, but it is from an earlier term: it is committed only along with an entry of your own.',
-  'goes-back': () => 'Somewhere further back your logs agree. From there on it copies yours.',
+    'A quorum has it, but it is from an earlier term: it is committed only along with an entry from your own term.',
+  'goes-back': () =>
+    'Your logs match at an earlier index. The follower copies your entries from there.',
   behind: () => 'The leader no longer has the entries that you lack.',
   'may-be-deposed': () =>
-    'Another member may be leading without your knowing. A majority has to confirm that it still follows you.',
+    'A new leader may have been elected. A quorum must confirm that you are still the leader.',
   'first-commit': () =>
-    'You have committed nothing in your term yet, so you may not know all that is committed.',
-  'leader-appends': () => 'An entry is committed once a majority has it.',
-  'handing-over': () => 'You are handing over, and take no more writes.',
-  'asked-by-leader': () => 'The leader asks for it, so there is no timer to wait for.',
-  'cannot-lead': () => 'You cannot lead now.',
+    'You have committed nothing in your term yet, so your commit index may be out of date.',
+  'leader-appends': () => 'An entry is committed once a quorum has it.',
+  'handing-over': () => 'You are transferring leadership, so you cannot accept writes.',
+  'asked-by-leader': () =>
+    'A leadership transfer starts an election without waiting for a timeout.',
+  'cannot-lead': () => 'You cannot become the leader now.',
 };
 
 /** Describes the possible consequence of a wrong choice. */
@@ -210,74 +223,73 @@ function consequence({ asked: { kind }, chosen, risk }: VerdictView): string {
     case 'leader-completeness':
       return kind === 'vote'
         ? 'Now a member that lacks committed entries may become the leader.'
-        : 'Now something may count as committed that no majority has. The next leader may lack it.';
+        : 'Now an entry may be committed without a quorum, and the next leader may not have it.';
     case 'state-machine-safety':
       return 'Now two members may apply different entries at the same index.';
     case 'linearizability':
-      return 'Now a client may read what was overwritten long ago.';
+      return 'Now a client may read stale data.';
     case undefined:
       return harmless(kind, chosen?.does);
   }
 }
 
 function harmless(kind: ManualPromptKind, does: DecisionName | undefined): string {
-  if (does === 'ignore') return 'Nothing breaks: messages get lost anyway, and are sent again.';
+  if (does === 'ignore') return 'This is safe: Raft tolerates lost messages and retries them.';
   if (does === 'acknowledge')
-    return 'A member must never acknowledge what it has not stored. The leader will soon refer to entries that you lack, and then etcd stops itself.';
+    return 'A member must never acknowledge entries that it has not stored. The leader will soon refer to entries that you lack, and etcd will panic.';
   if (kind === 'vote' || kind === 'pre-vote' || kind === 'votes')
     return does === 'grant'
-      ? 'Nothing breaks: at worst there is an election that nobody needed.'
-      : 'Nothing breaks: the election takes longer.';
-  if (kind === 'append') return 'Nothing breaks: the leader goes back, and sends them again.';
+      ? 'This is safe: at worst there is an unnecessary election.'
+      : 'This is safe: the election takes longer.';
+  if (kind === 'append') return 'This is safe: the leader retries from an earlier index.';
   return kind === 'commit'
-    ? 'Nothing breaks: it is committed a little later.'
-    : 'Nothing breaks: it takes a little longer.';
+    ? 'This is safe: it is committed a little later.'
+    : 'This is safe: it takes a little longer.';
 }
 
 export const englishTakeover = {
-  region: 'The member that you decide for',
+  region: 'Manually controlled member',
   title: (member: string): string => `You are ${member}`,
-  handBack: 'Hand back',
-  grades: { help: 'With reasons', free: 'No hints', clock: 'Against the clock' },
+  handBack: 'Release control',
+  grades: { help: 'With hints', free: 'No hints', clock: 'Timed' },
   grade: 'Difficulty',
   players: 'Players',
   player: (number: number): string => `Player ${number}`,
   nameOf: (number: number): string => `Name of player ${number}`,
   score: (right: number, answers: number): string =>
-    answers === 0 ? '' : `${right} of ${answers} right`,
+    answers === 0 ? '' : `${right} of ${answers} correct`,
   round: (round: number): string => `Decision ${round}`,
-  waits:
-    'Time runs until a message needs your decision: when a client writes, or when somebody wants to lead.',
+  waits: 'Time runs until a message needs your decision, such as a client write or a vote request.',
   paused: 'Time is paused.',
-  past: 'This is the past. Go back to the present to decide, or let time run from here.',
-  down: (member: string): string => `${member} is not running, so it gets no messages.`,
+  past: 'You are viewing the past. Return to the present to decide, or run from here.',
+  down: (member: string): string => `${member} is not running, so it receives no messages.`,
   self: ({ self }: DecisionPrompt): readonly (readonly [string, string])[] => [
     ['Term', `${self.term}`],
     ['Your vote', self.vote ?? 'not cast'],
     ['Leader', self.lead ?? 'none'],
-    ['Log ends', `${self.last.index}, term ${self.last.term}`],
-    ['Committed', `${self.commit}`],
+    ['Last entry', `${self.last.index}, term ${self.last.term}`],
+    ['Commit index', `${self.commit}`],
   ],
   question: (asked: DecisionPrompt): string => QUESTIONS[asked.kind](asked),
-  yours: 'Yours',
-  choices: 'What you can do',
+  yours: 'Your log',
+  choices: 'Available actions',
   choice: choiceText,
   chosen: (asked: DecisionPrompt, chosen: ManualAction): string => `${choiceText(asked, chosen)}.`,
   because: (asked: DecisionPrompt, { does, index = 0 }: ManualAction): string =>
     asked.kind === 'commit'
       ? `${holders(asked, index)} of ${asked.others.length + 1} have it.`
       : (choicesOf(asked)[does]?.because ?? ''),
-  upTo: 'Committed up to entry',
+  upTo: 'Commit up to entry',
   decide: 'Decide',
   left: (seconds: number): string => `${seconds} s`,
-  right: 'Right.',
-  wrong: ({ asked, own }: VerdictView): string => `“${choiceText(asked, own)}” was right.`,
+  right: 'Correct.',
+  wrong: ({ asked, own }: VerdictView): string => `“${choiceText(asked, own)}” was correct.`,
   late: ({ asked, own }: VerdictView): string =>
-    `Too late: “${choiceText(asked, own)}” was right, and was done.`,
+    `Too late: “${choiceText(asked, own)}” was correct and was chosen for you.`,
   goOn: 'Next decision',
   reason: ({ asked, reason }: VerdictView): string => REASONS[reason](asked),
   consequence,
-  broken: 'Broken:',
+  broken: 'Violated:',
 };
 
 export type TakeoverMessages = typeof englishTakeover;

@@ -7,13 +7,13 @@ import type { OpenFileError } from '#protocol/shared-run.ts';
 /** Suggested next step for each unsupported file type, or an empty string if there is none. */
 const SUGGESTIONS: Readonly<Record<UnsupportedFileType, string>> = {
   snapshot: '',
-  'simulated-snapshot': ' `etcdctl snapshot status` says what is in it.',
+  'simulated-snapshot': ' Use `etcdctl snapshot status` to inspect it.',
   history: '',
   'member-log': '',
   configuration:
-    ' Write it to a file in the terminal (`cat > etcd.yml <<EOF`), and `etcd --config-file etcd.yml` starts a member with it.',
+    ' Write it to a file in the terminal (`cat > etcd.yml <<EOF`), then start a member with `etcd --config-file etcd.yml`.',
   image: '',
-  archive: ' Unpack it, and open what is in it.',
+  archive: ' Extract it, then open the files inside.',
   document: '',
   page: ' To open a run from a link, paste the link into the address bar.',
   data: '',
@@ -33,7 +33,7 @@ function reasonText(reason: OpenFileError): string {
     case 'run':
       return `${reason.where === '' ? '' : `${reason.where}: `}${reason.message}.`;
     case 'script':
-      return `it was read as a scenario or a lesson, and one of its lines cannot be played. ${reason.message}`;
+      return `it was read as a scenario or a lesson, and one of its lines is invalid. ${reason.message}`;
   }
 }
 

@@ -13,8 +13,8 @@ const are = (names: readonly string[], what: string): RichText => [
 
 const asking = (names: readonly string[]): RichText =>
   names.length === 1
-    ? richText`No leader. ${names[0] ?? ''} is asking for votes.`
-    : richText`No leader. ${englishList(names)} are asking for votes.`;
+    ? richText`No leader. ${names[0] ?? ''} is requesting votes.`
+    : richText`No leader. ${englishList(names)} are requesting votes.`;
 
 /** Returns up to two problems, most severe first. */
 function troubles(situation: ClusterSummary): readonly RichText[] {
@@ -26,10 +26,10 @@ function troubles(situation: ClusterSummary): readonly RichText[] {
   if (stale.length > 0)
     all.push(
       stale.length === 1
-        ? richText`${englishList(stale)} still thinks it leads.`
-        : richText`${englishList(stale)} still think they lead.`,
+        ? richText`${englishList(stale)} is a stale leader.`
+        : richText`${englishList(stale)} are stale leaders.`,
     );
-  if (cutOff.length > 0) all.push(are(cutOff, 'cut off'));
+  if (cutOff.length > 0) all.push(are(cutOff, 'partitioned'));
   if (dead.length > 0) all.push(are(dead, 'down'));
   if (frozen.length > 0) all.push(are(frozen, 'frozen'));
   return all.slice(0, 2);
@@ -48,7 +48,7 @@ export function englishHeadline(situation: ClusterSummary): RichText {
         : `, and ${broken.others} more guarantees`;
   return joinRichText(
     [
-      richText`Guarantee broken at ${formatTime(broken.at)} s: “${name}”${more}.`,
+      richText`Guarantee violated at ${formatTime(broken.at)} s: “${name}”${more}.`,
       clusterStatus(situation),
     ],
     ' ',
@@ -74,17 +74,14 @@ function clusterStatus(situation: ClusterSummary): RichText {
       if (claims !== undefined)
         return joinRichText(
           [
-            richText`${claims.name} leads term ${claims.term}, but no majority follows it.`,
+            richText`${claims.name} is leader in term ${claims.term}, but has no quorum.`,
             ...troubles(situation),
           ],
           ' ',
         );
       if (headline.electing.length === 0)
         return joinRichText(
-          [
-            richText`No leader. Everyone is waiting for an election timeout.`,
-            ...troubles(situation),
-          ],
+          [richText`No leader. Waiting for an election timeout.`, ...troubles(situation)],
           ' ',
         );
       return joinRichText([asking(headline.electing), ...troubles(situation)], ' ');
@@ -92,7 +89,7 @@ function clusterStatus(situation: ClusterSummary): RichText {
     case 'leader':
       return joinRichText(
         [
-          richText`${headline.leader} leads term ${headline.term}. Committed up to ${headline.commit}.`,
+          richText`${headline.leader} is leader in term ${headline.term}. Commit index: ${headline.commit}.`,
           ...troubles(situation),
         ],
         ' ',

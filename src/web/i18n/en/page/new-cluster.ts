@@ -3,11 +3,11 @@
 export const englishNewCluster = {
   more: 'More settings',
   profile: 'etcd version',
-  snapshotCount: 'Snapshot after … entries',
+  snapshotCount: 'Entries between snapshots',
   snapshotDefault: 'etcd default',
   latency: 'Network latency',
-  preVote: 'PreVote: a member asks whether it could win before it raises the term',
-  checkQuorum: 'CheckQuorum: a leader steps down if it does not hear from a majority',
-  enableV2: 'The v2 API (--enable-v2)',
-  async: 'Asynchronous storage: a slow disk does not hold up the Raft loop',
+  preVote: 'PreVote: a member checks that it can win before incrementing its term',
+  checkQuorum: 'CheckQuorum: a leader steps down if it loses contact with a quorum',
+  enableV2: 'v2 API (--enable-v2)',
+  async: 'Asynchronous storage: a slow disk does not block the Raft loop',
 };

@@ -5,9 +5,9 @@ import type { SnapshotErrorKind } from '#protocol/data/snapshot.ts';
 const PROBLEMS: Readonly<Record<SnapshotErrorKind, string>> = {
   'no-snapshot': 'This is not an etcd snapshot.',
   'cut-off': 'This snapshot is truncated: part of the file is missing.',
-  'wrong-hash': 'This snapshot is damaged: its SHA-256 does not match the one at its end.',
-  damaged: 'This snapshot is damaged.',
-  'damaged-gzip': 'This snapshot is truncated or damaged: it cannot be decompressed.',
+  'wrong-hash': 'This snapshot is corrupt: its SHA-256 checksum does not match.',
+  damaged: 'This snapshot is corrupt.',
+  'damaged-gzip': 'This snapshot is truncated or corrupt: it cannot be decompressed.',
   'too-large': 'This snapshot is too large for a browser tab.',
   unreadable: 'The browser cannot read this file.',
 };
@@ -20,12 +20,12 @@ export const englishSnapshot = {
   found: (version: string, revision: number): string =>
     `etcd${version === '' ? '' : ` ${version}`} at revision ${revision}.`,
   count: (count: number, prefix: string): string =>
-    `${count === 1 ? '1 key' : `${count} keys`}${prefix === '' ? '' : ` that begin${count === 1 ? 's' : ''} with ${prefix}`}.`,
+    `${count === 1 ? '1 key' : `${count} keys`}${prefix === '' ? '' : ` with prefix ${prefix}`}.`,
   cut: (copied: number): string => `Only the first ${copied} fit.`,
   explained: (keys: number, bytes: string): string =>
-    `A new cluster in this tab starts with the newest value of each key, so you can break it safely. Up to ${keys} keys and ${bytes}; leases, users and older revisions are not copied.`,
-  prefix: 'Keys that begin with (empty: all)',
-  choose: 'Choose',
+    `Start a simulated cluster with the latest value of each key so you can experiment safely. The limit is ${keys} keys and ${bytes}; leases, users and older revisions are not copied.`,
+  prefix: 'Key prefix (empty for all)',
+  choose: 'Filter',
   begin: 'Start with these keys',
 };
 

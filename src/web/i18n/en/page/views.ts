@@ -13,16 +13,16 @@ export const englishViews = {
   search: 'Key or text',
   follow: 'Follow',
   panned:
-    'Space-time diagram: arrow keys move it, + and − zoom, End follows the present, a double click goes to a moment',
+    'Space-time diagram: use the arrow keys to pan, + and − to zoom, and End to follow the present. Double-click to jump to a time',
   several: (count: number): string => `${count} messages`,
   appliedFrom: (first: number, last: number): string => `applied ${first} to ${last}`,
   breakpoints: 'Breakpoints',
   breakpointsExplained:
-    'Time stops as soon as a condition becomes true. Conditions are the same as for “play until”.',
+    'The simulation pauses when a condition becomes true. Conditions use the same syntax as “play until”.',
   condition: 'Condition',
   addBreakpoint: 'Add',
   ideas: 'Examples',
-  noBreakpoints: 'None yet.',
+  noBreakpoints: 'No breakpoints yet.',
   hits: (count: number): string =>
     count === 0 ? 'never hit' : count === 1 ? 'hit once' : `hit ${count} times`,
   lastHit: (at: string): string => `last at ${at}`,

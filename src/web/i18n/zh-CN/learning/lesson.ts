@@ -74,7 +74,7 @@ export const chineseLesson: typeof englishLesson = {
   begin: '开始第 1 课',
   decline: '以后再说',
   goOn: (number) => `回到第 ${number} 课`,
-  about: '每课大约五分钟，在真正的集群上进行。先提问，再解释，答案由集群给出。',
+  about: '每课大约五分钟，先预测模拟的 etcd 集群会怎样，再看它实际运行。',
   done: '已完成',
   begun: '已开始',
   open: '开始',
