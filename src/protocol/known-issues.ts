@@ -38,6 +38,6 @@ export const KNOWN_ISSUE_IDS = [
 
 /** Returns the lesson's path relative to content/known-issues. */
 export const knownIssueFile = (id: string): string =>
-  `${FIXED_ISSUE_IDS.includes(id) ? 'mended/' : ''}${id}.play`;
+  `${FIXED_ISSUE_IDS.includes(id) ? 'fixed/' : ''}${id}.play`;
 
 export const isKnownIssue = (name: string): boolean => name.startsWith('issue-');

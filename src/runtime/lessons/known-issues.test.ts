@@ -23,13 +23,13 @@ describe('known issues', () => {
     const files = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' }).map((file) =>
       file.replace('\\', '/'),
     );
-    expect(files.toSorted()).toEqual(['mended', ...KNOWN_ISSUE_IDS.map(knownIssueFile)].toSorted());
+    expect(files.toSorted()).toEqual(['fixed', ...KNOWN_ISSUE_IDS.map(knownIssueFile)].toSorted());
   });
 
   it.each(KNOWN_ISSUE_IDS)('%s', (id) => {
     const text = readFileSync(new URL(knownIssueFile(id), FOLDER), 'utf8');
     expect(text).toMatch(/^see: Reported: /m);
-    expect(text, 'whether it is mended').toMatch(
+    expect(text, 'whether it is fixed').toMatch(
       /^because: .*(?:still (?:works )?so|no(?:t a)? defect|(?:mended in|since) 3\.\d)/im,
     );
     const read = readLesson(text);
