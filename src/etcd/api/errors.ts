@@ -140,8 +140,6 @@ export const ERRORS = {
   ElectionNoLeader: definite(Code.Unknown, 'election: no leader'),
 } as const satisfies Readonly<Record<string, ApiError>>;
 
-export type ErrorName = keyof typeof ERRORS;
-
 /**
  * Returns gRPC's error for an unknown path.
  * @param path `/package.Service/Method`

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { logIndex, nodeId, term } from '#base/brand.ts';
 import { toHex } from '#base/bytes.ts';
-import { DecodeError } from '#base/codec.ts';
+import { DecodeError, encodeWith } from '#base/codec.ts';
 import type { ConfChange } from '#etcd/raft/membership/conf-change-entry.ts';
 import type { Entry } from '#etcd/raft/log/entry.ts';
 import { RAFT_EVENTS, type RaftEvent, type RaftEventType } from '#etcd/raft/event.ts';
@@ -123,10 +123,14 @@ describe('the Raft codecs', () => {
   it('round-trip states, entries and snapshots', () => {
     fc.assert(
       fc.property(entry, hardState, snapshot, (a, b, c) => {
-        expect(codec.decodeEntry(codec.encodeEntry(a))).toEqual(a);
-        expect(codec.decodeHardState(codec.encodeHardState(b))).toEqual(b);
-        expect(codec.decodeSnapshot(codec.encodeSnapshot(c))).toEqual(c);
-        expect(codec.decodeConfState(codec.encodeConfState(c.confState))).toEqual(c.confState);
+        expect(codec.decodeWith(codec.readEntry, encodeWith(codec.writeEntry, a))).toEqual(a);
+        expect(codec.decodeWith(codec.readHardState, encodeWith(codec.writeHardState, b))).toEqual(
+          b,
+        );
+        expect(codec.decodeWith(codec.readSnapshot, encodeWith(codec.writeSnapshot, c))).toEqual(c);
+        expect(
+          codec.decodeWith(codec.readConfState, encodeWith(codec.writeConfState, c.confState)),
+        ).toEqual(c.confState);
       }),
     );
   });
@@ -160,11 +164,13 @@ describe('the Raft codecs', () => {
       index: logIndex(3),
       data: Uint8Array.of(1),
     };
-    expect(() => codec.decodeEntry(more(codec.encodeEntry(of)))).toThrow('1 bytes after the value');
-    expect(() => codec.decodeEntry(Uint8Array.of(3, 2, 3, 0))).toThrow(
+    expect(() => codec.decodeWith(codec.readEntry, more(encodeWith(codec.writeEntry, of)))).toThrow(
+      '1 bytes after the value',
+    );
+    expect(() => codec.decodeWith(codec.readEntry, Uint8Array.of(3, 2, 3, 0))).toThrow(
       'unknown entry type 3 at offset 0',
     );
-    expect(() => codec.decodeEntry(Uint8Array.of(2, 2, 3, 4))).toThrow(
+    expect(() => codec.decodeWith(codec.readEntry, Uint8Array.of(2, 2, 3, 4))).toThrow(
       'need 4 bytes at offset 4, have 0',
     );
     expect(() => decodeMessage(more(encodeMessage(BEAT)))).toThrow('1 bytes after the value');
@@ -222,8 +228,8 @@ describe('the Raft codecs', () => {
       },
       data: seven,
     };
-    const buffer = codec.encodeSnapshot(state).slice();
-    const decoded = codec.decodeSnapshot(buffer);
+    const buffer = encodeWith(codec.writeSnapshot, state).slice();
+    const decoded = codec.decodeWith(codec.readSnapshot, buffer);
     buffer.fill(0);
     expect(decoded.data).toEqual(seven);
   });
@@ -235,7 +241,8 @@ describe('the Raft codecs', () => {
         for (const part of [{ term: b.term }, { vote: b.vote }, { commit: b.commit }]) {
           const other = { ...a, ...part };
           expect(isSameHardState(a, other)).toBe(
-            toHex(codec.encodeHardState(a)) === toHex(codec.encodeHardState(other)),
+            toHex(encodeWith(codec.writeHardState, a)) ===
+              toHex(encodeWith(codec.writeHardState, other)),
           );
         }
       }),

@@ -5,7 +5,7 @@
 
 import { logIndex, nodeId, term, type LogIndex, type NodeId, type Term } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { DecodeError, encodeWith, Reader, type Writer } from '#base/codec.ts';
+import { DecodeError, Reader, type Writer } from '#base/codec.ts';
 import type { Entry, EntryType } from '#etcd/raft/log/entry.ts';
 import type { ConfState, HardState, Snapshot } from '#etcd/raft/state.ts';
 
@@ -130,16 +130,3 @@ export function decodeWith<T>(read: (r: Reader) => T, bytes: Bytes): T {
   if (!r.done) throw new DecodeError(`${bytes.length - r.offset} bytes after the value`);
   return value;
 }
-
-export const encodeEntry = (entry: Entry): Bytes => encodeWith(writeEntry, entry);
-/** @throws DecodeError */
-export const decodeEntry = (bytes: Bytes): Entry => decodeWith(readEntry, bytes);
-export const encodeHardState = (state: HardState): Bytes => encodeWith(writeHardState, state);
-/** @throws DecodeError */
-export const decodeHardState = (bytes: Bytes): HardState => decodeWith(readHardState, bytes);
-export const encodeConfState = (state: ConfState): Bytes => encodeWith(writeConfState, state);
-/** @throws DecodeError */
-export const decodeConfState = (bytes: Bytes): ConfState => decodeWith(readConfState, bytes);
-export const encodeSnapshot = (snapshot: Snapshot): Bytes => encodeWith(writeSnapshot, snapshot);
-/** @throws DecodeError */
-export const decodeSnapshot = (bytes: Bytes): Snapshot => decodeWith(readSnapshot, bytes);
