@@ -35,7 +35,7 @@ test(
       ...newRunSpec(1, defaultRunOptions()),
       commands: [etcdctlAt(15_000_000, 'put', 'late', 'from-the-link')],
     };
-    // Without this file the conductor shows the start of the run, but cannot replay it yet.
+    // Without this file the controller shows the start of the run, but cannot replay it yet.
     let release = (): void => undefined;
     const released = new Promise<void>((resolve) => (release = resolve));
     await page.route(/\/assets\/calls-[^/]*\.js$/, (route) =>

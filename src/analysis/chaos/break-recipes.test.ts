@@ -44,9 +44,9 @@ describe('shrinking', () => {
     const found =
       recipe === undefined ? undefined : findBreak('no-check-quorum', recipe, createEtcdHost);
     if (found === undefined) throw new Error('nothing found');
-    const { spec, endedAt, mendedAt } = found.result;
+    const { spec, endedAt, healedAt } = found.result;
     const short = shrink(
-      { spec, property: 'stale-leader', endedAt, mendedAt, disruption: false },
+      { spec, property: 'stale-leader', endedAt, healedAt, disruption: false },
       createEtcdHost,
     );
     expect(short?.commands).toBeLessThan(spec.commands.length);

@@ -31,11 +31,11 @@ export interface CheckedScenario {
   /** The fastest clock rate of any member. Defaults to 1. */
   readonly clockRateMax?: number;
   /**
-   * Whether to check at the end that members hold every acknowledged write. With `mended`, the
+   * Whether to check at the end that members hold every acknowledged write. With `healed`, the
    * scenario heals all faults, so the members must also have converged. With `if-level`, the check
    * runs only if they have.
    */
-  readonly atEnd: 'mended' | 'if-level' | 'nothing';
+  readonly atEnd: 'healed' | 'if-level' | 'nothing';
   /** Receives terminal output. */
   readonly print?: (text: string) => void;
   /** Receives program output. */
@@ -116,7 +116,7 @@ export function finalViolations(
   sim: Simulator,
   host: SyncNodeHost,
   checks: RunChecks,
-  atEnd: 'mended' | 'if-level',
+  atEnd: 'healed' | 'if-level',
 ): readonly Violation[] {
   if (hasConverged(sim, checks.commitMax))
     return checkStores(sim, host, acknowledgedPuts(checks.history()));

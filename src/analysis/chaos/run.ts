@@ -68,7 +68,7 @@ export interface ChaosResult extends ChaosCounts {
   readonly spec: RunSpec;
   readonly hash: string;
   /** Virtual time at which all faults were healed, or Infinity if the run ended earlier. */
-  readonly mendedAt: number;
+  readonly healedAt: number;
   /** Virtual time at the end. */
   readonly endedAt: SimTime;
 }
@@ -100,7 +100,7 @@ class ChaosRun {
   #changes = 0;
   #transfers = 0;
   #installs = 0;
-  #mendedAt = Infinity;
+  #healedAt = Infinity;
   readonly #random: ReturnType<typeof createPrng>;
 
   constructor(plan: ChaosPlan, host: SyncNodeHost) {
@@ -144,7 +144,7 @@ class ChaosRun {
       operations: this.#checks.history().operations.length,
       spec: this.#sim.spec(),
       hash: this.#sim.traceHash().hash,
-      mendedAt: this.#mendedAt,
+      healedAt: this.#healedAt,
       endedAt: this.#sim.now,
     };
   }
@@ -264,7 +264,7 @@ class ChaosRun {
 
   /** Heals all faults, stops the writers, and waits for the members to converge. */
   #recover(): void {
-    this.#mendedAt = this.#sim.now;
+    this.#healedAt = this.#sim.now;
     for (const command of healingCommands(this.#sim, this.#plan.options.walLatency))
       this.#submit(command);
     const limit = this.#sim.now + RECOVERY_MICROS;

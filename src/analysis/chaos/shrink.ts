@@ -36,7 +36,7 @@ export interface FailingRun {
    * Virtual time (µs) at which all faults were healed. End-of-run properties need the commands from
    * then on.
    */
-  readonly mendedAt: number;
+  readonly healedAt: number;
 }
 
 export interface ShrunkScenario {
@@ -80,7 +80,7 @@ class Shrinker {
     const first = this.#play(all, endAt);
     if (first === undefined) return undefined;
     const isFinal = FINAL_PROPERTIES.has(this.#finding.property);
-    this.#tail = isFinal ? all.filter(({ at }) => at >= this.#finding.mendedAt) : [];
+    this.#tail = isFinal ? all.filter(({ at }) => at >= this.#finding.healedAt) : [];
     let lines = this.#leaveOut(
       all.filter((line) => !this.#tail.includes(line)),
       endAt,
@@ -157,7 +157,7 @@ class Shrinker {
       broken: spec.options.broken,
       disruption,
       clockRateMax,
-      atEnd: FINAL_PROPERTIES.has(property) ? 'mended' : 'nothing',
+      atEnd: FINAL_PROPERTIES.has(property) ? 'healed' : 'nothing',
     };
     const { violations, failure } = runCheckedScenario(scenario, this.#newHost());
     return failure === undefined

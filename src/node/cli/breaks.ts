@@ -35,9 +35,9 @@ function rowOf(rule: BrokenRule): string | undefined {
   const found = recipe === undefined ? undefined : findBreak(rule, recipe, createEtcdHost);
   const [violation] = found?.result.violations ?? [];
   if (recipe === undefined || found === undefined || violation === undefined) return undefined;
-  const { spec, endedAt, mendedAt } = found.result;
+  const { spec, endedAt, healedAt } = found.result;
   const short = shrink(
-    { spec, property: violation.property, endedAt, mendedAt, disruption: found.disruption },
+    { spec, property: violation.property, endedAt, healedAt, disruption: found.disruption },
     createEtcdHost,
   );
   console.log(

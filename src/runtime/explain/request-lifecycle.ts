@@ -3,7 +3,6 @@
 import { nameOf, type ExplainContext, type MessageDelivery } from '#runtime/explain/context.ts';
 import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
 import {
-  isStreamCall,
   outcomeOf,
   traceRequest,
   type RequestTrace,
@@ -16,6 +15,7 @@ import type {
   RequestLifecycle,
   RequestSummary,
 } from '#protocol/explain/request-lifecycle.ts';
+import { isStreamCall } from '#runtime/frame/stream-calls.ts';
 
 /** Maximum requests to list. */
 const LISTED_MAX = 40;

@@ -405,11 +405,6 @@ function confirmedBy(
     : undefined;
 }
 
-const STREAMS = ['/Watch', '/LeaseKeepAlive', '/Observe', '/Snapshot'];
-/** Returns whether a method is a long-lived stream. */
-export const isStreamCall = (method: string): boolean =>
-  STREAMS.some((end) => method.endsWith(end));
-
 /** Returns a request's outcome. `given-up` means that the client stopped waiting. */
 export function outcomeOf(
   trace: Pick<RequestTrace, 'answered' | 'ended' | 'cancelled' | 'failed'>,

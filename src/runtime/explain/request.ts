@@ -23,15 +23,11 @@ import {
   silenceOf,
 } from '#runtime/explain/connectivity.ts';
 import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
-import {
-  isStreamCall,
-  outcomeOf,
-  traceRequest,
-  type RequestTrace,
-} from '#runtime/explain/request-trace.ts';
+import { outcomeOf, traceRequest, type RequestTrace } from '#runtime/explain/request-trace.ts';
 import { whyEntryNow, whyNoLeader } from '#runtime/explain/cluster.ts';
 import { hasLostQuorum, whyCommitted, whyStale } from '#runtime/explain/replication.ts';
 import type { WhyQuestion, WhyReason } from '#protocol/explain/why.ts';
+import { isStreamCall } from '#runtime/frame/stream-calls.ts';
 
 interface Explanation {
   readonly question: WhyQuestion;

@@ -3,6 +3,7 @@
 import { FlightView, type FollowedMessage } from '#runtime/frame/flight-view.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import type { MessageOverflowView, MessageView } from '#protocol/frame.ts';
+import { isStreamCall } from '#runtime/frame/stream-calls.ts';
 
 /** Mutable. One per run. */
 export class RunFlights {
@@ -35,7 +36,7 @@ export class RunFlights {
   get callOpenedAt(): number | undefined {
     for (const client of this.#run.sim.core.clients.values())
       for (const call of client.calls.values())
-        if (!isStream(call.method)) return this.#newestCallAt;
+        if (!isStreamCall(call.method)) return this.#newestCallAt;
     return undefined;
   }
 
@@ -52,11 +53,8 @@ export class RunFlights {
   #hasStream(process: string): boolean {
     for (const client of this.#run.sim.core.clients.values()) {
       for (const call of client.calls.values())
-        if (call.process === process && isStream(call.method)) return true;
+        if (call.process === process && isStreamCall(call.method)) return true;
     }
     return false;
   }
 }
-
-const STREAMS = ['/Watch', '/LeaseKeepAlive', '/Observe', '/Snapshot'];
-const isStream = (method: string): boolean => STREAMS.some((end) => method.endsWith(end));

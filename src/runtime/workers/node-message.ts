@@ -28,7 +28,7 @@ import {
   writeStepOutput,
 } from '#runtime/workers/step-codec.ts';
 import type { DiskDamage } from '#etcd/wal/disk-faults.ts';
-import { readBlocks, writeBlocks } from '#base/blocks.ts';
+import { readMemberCheckpoint, writeMemberCheckpoint } from '#sim/state/member-checkpoint-codec.ts';
 import type {
   DiskOnExit,
   MemberCheckpoint,
@@ -158,25 +158,6 @@ function writeOps(w: Writer, ops: readonly MemberOp[]): void {
 const readOps = (r: Reader): readonly MemberOp[] =>
   Array.from({ length: r.varint() }, () => readOp(r));
 
-function writeCheckpoint(w: Writer, c: MemberCheckpoint): void {
-  w.varint(c.actor).bool(c.state !== undefined);
-  if (c.state !== undefined) w.bytes(c.state);
-  w.bytes(c.disk);
-  writeBlocks(w, c.stateBlocks);
-  writeBlocks(w, c.diskBlocks);
-}
-
-function readCheckpoint(r: Reader): MemberCheckpoint {
-  const actor = r.varint();
-  return {
-    actor,
-    state: r.bool() ? r.bytes() : undefined,
-    disk: r.bytes(),
-    stateBlocks: readBlocks(r),
-    diskBlocks: readBlocks(r),
-  };
-}
-
 function writeSent(w: Writer, c: SentCheckpoint): void {
   w.varint(c.actor).bool(c.state !== undefined);
   if (c.state !== undefined) w.bytes(c.state);
@@ -223,7 +204,7 @@ export function encodeRequest(number: number, request: NodeRequest): Uint8Array<
       writePlain(w, asSerializable(request.question));
       break;
     case 'restore':
-      writeCheckpoint(w, request.checkpoint);
+      writeMemberCheckpoint(w, request.checkpoint);
       w.bool(request.how !== undefined);
       if (request.how === undefined) break;
       writePlain(w, asSerializable(request.how.config));
@@ -263,7 +244,7 @@ function readRequest(r: Reader): NodeRequest {
     case REQUEST.restore:
       return {
         type: 'restore',
-        checkpoint: readCheckpoint(r),
+        checkpoint: readMemberCheckpoint(r),
         how: r.bool() ? { config: readConfig(r), info: readInfo(r) } : undefined,
       };
     default:

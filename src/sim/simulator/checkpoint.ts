@@ -3,11 +3,11 @@
  * restored from it continues as if it had never stopped.
  */
 
-import { readBlocks, writeBlocks } from '#base/blocks.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { Reader, Writer } from '#base/codec.ts';
 import type { MemberCheckpoint, RestoreInfo, SyncNodeHost } from '#sim/state/member-host.ts';
 import { Simulator, type SimSetup } from '#sim/simulator/simulator.ts';
+import { readMemberCheckpoint, writeMemberCheckpoint } from '#sim/state/member-checkpoint-codec.ts';
 
 export interface Checkpoint {
   /** The result of `Simulator.save()`. */
@@ -28,13 +28,7 @@ export function encodeCheckpoint(checkpoint: Checkpoint): Bytes {
     parts.reduce((sum, part) => sum + (part?.length ?? 0) + 8, checkpoint.world.length + 64),
   );
   w.bytes(checkpoint.world).varint(checkpoint.members.length);
-  for (const member of checkpoint.members) {
-    w.varint(member.actor).bool(member.state !== undefined);
-    if (member.state !== undefined) w.bytes(member.state);
-    w.bytes(member.disk);
-    writeBlocks(w, member.stateBlocks);
-    writeBlocks(w, member.diskBlocks);
-  }
+  for (const member of checkpoint.members) writeMemberCheckpoint(w, member);
   return w.finish();
 }
 
@@ -43,19 +37,8 @@ export function decodeCheckpoint(bytes: Bytes): Checkpoint {
   const r = new Reader(bytes);
   const world = r.bytes();
   const members: MemberCheckpoint[] = [];
-  for (let n = r.varint(); n > 0; n--) members.push(readMember(r));
+  for (let n = r.varint(); n > 0; n--) members.push(readMemberCheckpoint(r));
   return { world, members };
-}
-
-function readMember(r: Reader): MemberCheckpoint {
-  const actor = r.varint();
-  return {
-    actor,
-    state: r.bool() ? r.bytes() : undefined,
-    disk: r.bytes(),
-    stateBlocks: readBlocks(r),
-    diskBlocks: readBlocks(r),
-  };
 }
 
 /** Takes a checkpoint. Must be called between steps. */

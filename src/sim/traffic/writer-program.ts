@@ -20,6 +20,7 @@ import {
 } from '#terminal/program.ts';
 import { millis } from '#base/brand.ts';
 import { utf8, type Bytes } from '#base/bytes.ts';
+import { programFlag } from '#sim/traffic/traffic-program.ts';
 
 interface Settings {
   readonly endpoints: readonly string[];
@@ -57,21 +58,16 @@ interface WriterState {
 /** Returns the lane of a call or timer, whose number is congruent to the lane's index. */
 const laneOf = (state: WriterState, number: number): number => number % state.settings.lanes;
 
-function flag(argv: readonly string[], name: string, fallback: string): string {
-  const at = argv.indexOf(`--${name}`);
-  return at === -1 ? fallback : (argv[at + 1] ?? fallback);
-}
-
 function readSettings({ argv }: ProgramStart): Settings {
-  const value = new Uint8Array(Number(flag(argv, 'bytes', '256'))).fill(120);
+  const value = new Uint8Array(Number(programFlag(argv, 'bytes', '256'))).fill(120);
   return {
-    endpoints: flag(argv, 'endpoints', '127.0.0.1:2379').split(','),
-    lanes: Math.max(1, Number(flag(argv, 'lanes', '1'))),
-    count: Number(flag(argv, 'count', '0')),
-    prefix: flag(argv, 'prefix', 'k'),
+    endpoints: programFlag(argv, 'endpoints', '127.0.0.1:2379').split(','),
+    lanes: Math.max(1, Number(programFlag(argv, 'lanes', '1'))),
+    count: Number(programFlag(argv, 'count', '0')),
+    prefix: programFlag(argv, 'prefix', 'k'),
     report: argv.includes('--report'),
-    timeoutMicros: millis(Number(flag(argv, 'timeout-ms', '5000'))),
-    pauseMicros: millis(Number(flag(argv, 'pause-ms', '100'))),
+    timeoutMicros: millis(Number(programFlag(argv, 'timeout-ms', '5000'))),
+    pauseMicros: millis(Number(programFlag(argv, 'pause-ms', '100'))),
     value,
     ...(argv.includes('--get') ? { gets: true } : {}),
   };

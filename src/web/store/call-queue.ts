@@ -1,7 +1,7 @@
 /**
- * Holds back calls to the conductor while a run is being opened. The page replays a link by seeking
- * to its moment; a command sent before that has finished would cancel the seek and branch the run
- * at an earlier moment.
+ * Holds back calls to the controller while a run is being opened. The page replays a link by
+ * seeking to its moment; a command sent before that has finished would cancel the seek and branch
+ * the run at an earlier moment.
  */
 
 import type { SimController } from '#protocol/controller.ts';
@@ -14,7 +14,7 @@ const OPENING_CALLS: ReadonlySet<string> = new Set<keyof SimController>(['openRu
 export interface CallQueue {
   readonly controller: SimController;
   /**
-   * Runs `work` with direct access to the conductor. Other calls wait until it ends, and then go
+   * Runs `work` with direct access to the controller. Other calls wait until it ends, and then go
    * out in order.
    */
   readonly exclusively: <T>(work: (direct: SimController) => Promise<T>) => Promise<T>;
@@ -43,7 +43,7 @@ export function queueCalls(direct: SimController, onError: (error: unknown) => v
   const queued =
     (name: string): Call =>
     (...args) => {
-      // A conductor has only calls.
+      // A controller has only calls.
       const call = async (): Promise<unknown> => (Reflect.get(direct, name) as Call)(...args);
       const start = (): Promise<unknown> => (OPENING_CALLS.has(name) ? exclusively(call) : call());
       const answer =

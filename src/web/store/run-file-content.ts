@@ -9,6 +9,6 @@ type RunFile = { readonly commands: Parameters<typeof sensitiveContent>[0] };
 export function sensitiveInRunFile(text: string): readonly SensitiveKind[] {
   const start = text.lastIndexOf('{\n "etcd-playground run"');
   if (start === -1) return [];
-  // The conductor has just written it.
+  // The controller has just written it.
   return sensitiveContent((JSON.parse(text.slice(start)) as RunFile).commands);
 }

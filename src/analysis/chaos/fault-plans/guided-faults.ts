@@ -9,6 +9,7 @@ import type { SimMember } from '#sim/state/sim-member.ts';
 import { leaderSimMember } from '#sim/state/names.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
+import { shuffle } from '#analysis/chaos/fault-plans/random-choice.ts';
 
 type Command = TimedCommand['command'];
 
@@ -137,11 +138,4 @@ export function* doubleVote(sim: Simulator, random: Prng): Generator<GuidedStep,
     );
     yield pause(between(random, 50_000, 500_000), { type: 'timeout', nodes: [second.name] });
   }
-}
-
-function shuffle<T>(list: readonly T[], random: Prng): readonly T[] {
-  const rest = [...list];
-  const out: T[] = [];
-  while (rest.length > 0) out.push(...rest.splice(random.nextBelow(rest.length), 1));
-  return out;
 }

@@ -12,11 +12,10 @@ import { leaderSimMember } from '#sim/state/names.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
 import { isRunning } from '#sim/state/sim-state.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
+import { pick } from '#analysis/chaos/fault-plans/random-choice.ts';
 
 type Command = TimedCommand['command'];
 
-const pick = <T>(random: Prng, list: readonly T[]): T | undefined =>
-  list.length === 0 ? undefined : list[random.nextBelow(list.length)];
 const running = ({ core }: Simulator): readonly SimMember[] => core.slots.filter(isRunning);
 
 /** Arms a random crash point on a random member. */

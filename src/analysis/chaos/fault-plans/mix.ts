@@ -39,6 +39,7 @@ import { leaderSimMember } from '#sim/state/names.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
+import { pick } from '#analysis/chaos/fault-plans/random-choice.ts';
 
 type Command = TimedCommand['command'];
 
@@ -72,7 +73,7 @@ export interface FaultMix {
   readonly crashPoint: number;
   readonly full: number;
   readonly failFsync: number;
-  readonly mendDisks: number;
+  readonly healDisks: number;
   readonly tear: number;
   readonly flipBit: number;
   readonly slowness: number;
@@ -114,7 +115,7 @@ const NONE: FaultMix = {
   crashPoint: 0,
   full: 0,
   failFsync: 0,
-  mendDisks: 0,
+  healDisks: 0,
   tear: 0,
   flipBit: 0,
   slowness: 0,
@@ -166,7 +167,7 @@ export const EVERY_FAULT: FaultMix = {
   crashPoint: 6,
   full: 0.5,
   failFsync: 0.5,
-  mendDisks: 3,
+  healDisks: 3,
   tear: 1,
   flipBit: 0.5,
   slowness: 2,
@@ -259,9 +260,6 @@ export const FAULT_MIXES: Readonly<Record<string, FaultMix>> = {
   restarts: { ...NONE, name: 'restarts', quietMs: [200, 2500], kill: 4, powerLoss: 3, restart: 12 },
 };
 
-const pick = <T>(random: Prng, list: readonly T[]): T | undefined =>
-  list.length === 0 ? undefined : list[random.nextBelow(list.length)];
-
 /** Returns the delay before the next fault, in µs. */
 export function quietMicros(mix: FaultMix, random: Prng): number {
   const [low, high] = mix.quietMs;
@@ -332,7 +330,7 @@ export function pickFault(mix: FaultMix, sim: Simulator, random: Prng): readonly
     [mix.crashPoint, () => crashPoint(sim, random)],
     [mix.full, () => failDisk(sim, random, 'full')],
     [mix.failFsync, () => failDisk(sim, random, 'failFsync')],
-    [mix.mendDisks, () => healDisks(sim)],
+    [mix.healDisks, () => healDisks(sim)],
     [mix.tear, () => tear(sim, random)],
     [mix.flipBit, () => [...flipBit(sim, random), ...removeCorruptedMember(sim)]],
     [mix.slowness, () => slow(sim, random)],

@@ -33,6 +33,7 @@ import type { SimMember } from '#sim/state/sim-member.ts';
 import { leaderSimMember } from '#sim/state/names.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
+import { pick, shuffle } from '#analysis/chaos/fault-plans/random-choice.ts';
 
 type Command = TimedCommand['command'];
 type Steps = Generator<GuidedStep, void, void>;
@@ -46,8 +47,6 @@ const LEADERLESS_CHECKS = 4;
 /** Virtual time within which an armed crash point is reached, in µs. */
 const POINT_MICROS = 4 * SECOND;
 
-const pick = <T>(random: Prng, list: readonly T[]): T | undefined =>
-  list.length === 0 ? undefined : list[random.nextBelow(list.length)];
 const up = ({ core }: Simulator): readonly SimMember[] =>
   core.slots.filter(({ life }) => life === 'up');
 const followers = (sim: Simulator): readonly SimMember[] =>
@@ -146,17 +145,10 @@ const SCRIPTS: readonly FaultScript[] = [
   losesLeadership,
 ];
 
-function shuffled<T>(list: readonly T[], random: Prng): readonly T[] {
-  const rest = [...list];
-  const out: T[] = [];
-  while (rest.length > 0) out.push(...rest.splice(random.nextBelow(rest.length), 1));
-  return out;
-}
-
 /** The plan for the `points` mix. */
 export function* crashPointsPlan(sim: Simulator, random: Prng): Steps {
   for (;;) {
-    for (const tell of shuffled(SCRIPTS, random)) {
+    for (const tell of shuffle(SCRIPTS, random)) {
       yield until(() => leaderSimMember(sim.core) !== undefined, 10 * SECOND, ...healCluster(sim));
       if (random.nextBelow(3) === 0)
         yield pause(between(random, 0, SECOND / 2), ...disturb(sim, random));

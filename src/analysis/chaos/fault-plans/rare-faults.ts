@@ -31,6 +31,7 @@ import type { SimMember } from '#sim/state/sim-member.ts';
 import { leaderSimMember } from '#sim/state/names.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
+import { pick } from '#analysis/chaos/fault-plans/random-choice.ts';
 
 type Command = TimedCommand['command'];
 type Steps = Generator<GuidedStep, void, void>;
@@ -43,8 +44,6 @@ export const CALM_MICROS = 6 * SECOND;
 /** Maximum factor by which clocks run fast or slow. */
 export const RARE_CLOCK_RATE_MAX = 1.2;
 
-const pick = <T>(random: Prng, list: readonly T[]): T | undefined =>
-  list.length === 0 ? undefined : list[random.nextBelow(list.length)];
 const pointsOf = (area: (typeof CRASH_POINTS)[keyof typeof CRASH_POINTS]['area']) =>
   CRASH_POINT_NAMES.filter((name) => CRASH_POINTS[name].area === area);
 const SNAPSHOT_POINTS = pointsOf('snapshot');

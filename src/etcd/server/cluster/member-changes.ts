@@ -14,7 +14,12 @@ import {
   type ConfChangeSingle,
 } from '#etcd/raft/membership/conf-change-entry.ts';
 import { progressOf } from '#etcd/raft/status.ts';
-import { respondUnary, fail, headerWithoutRevision } from '#etcd/server/responses/respond.ts';
+import {
+  respondUnary,
+  fail,
+  failIfError,
+  headerWithoutRevision,
+} from '#etcd/server/responses/respond.ts';
 import { checkMembershipPermission } from '#etcd/server/auth/permissions.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
@@ -146,15 +151,6 @@ function proposeChange(
 
 const waiterOf = ({ id }: OpenCall): Waiter => ({ type: 'call', call: id });
 
-/**
- * Fails the call if there is an error.
- * @returns whether the call was rejected
- */
-function isRefused(server: ServerState, call: OpenCall, refusal: MembershipCheckResult): boolean {
-  if (refusal !== undefined) fail(server, call.id, refusal, call.event);
-  return refusal !== undefined;
-}
-
 const NO_MAJORITY_TEXT =
   'rejecting member add request; local member has not been connected to majority peers, reconfigure breaks active quorum';
 
@@ -162,7 +158,7 @@ const memberAdd: Handler = (server, call, body) => {
   const { peerURLs, isLearner } = rpc.MemberAddRequest.decode(body);
   const parsed = parseUrls(peerURLs);
   if (!parsed.ok) return fail(server, call.id, ERRORS.MemberBadURLs, call.event);
-  if (isRefused(server, call, checkMembershipPermission(server, call))) return;
+  if (failIfError(server, call, checkMembershipPermission(server, call))) return;
   const peerUrls = parsed.urls;
   const seconds = Math.floor(wallMillis(server) / 1000);
   const id = memberIdOf(peerUrls, '', seconds);
@@ -195,7 +191,7 @@ const memberAdd: Handler = (server, call, body) => {
 const memberRemove: Handler = (server, call, body) => {
   const id = nodeId(rpc.MemberRemoveRequest.decode(body).ID);
   if (
-    isRefused(
+    failIfError(
       server,
       call,
       checkMembershipPermission(server, call) ?? strictly(server, () => validateRemove(server, id)),
@@ -213,7 +209,7 @@ const memberRemove: Handler = (server, call, body) => {
 
 const memberUpdate: Handler = (server, call, body) => {
   const { ID, peerURLs } = rpc.MemberUpdateRequest.decode(body);
-  if (isRefused(server, call, checkMembershipPermission(server, call))) return;
+  if (failIfError(server, call, checkMembershipPermission(server, call))) return;
   const id = nodeId(ID);
   const context = encodeMember({
     id,
@@ -227,9 +223,9 @@ const memberUpdate: Handler = (server, call, body) => {
 
 export const memberPromote: Handler = (server, call, body) => {
   const id = nodeId(rpc.MemberPromoteRequest.decode(body).ID);
-  if (isRefused(server, call, checkMembershipPermission(server, call))) return;
+  if (failIfError(server, call, checkMembershipPermission(server, call))) return;
   if (!isLeader(server)) return forwardPromotion(server, call, id);
-  if (!isRefused(server, call, validatePromote(server, id)))
+  if (!failIfError(server, call, validatePromote(server, id)))
     promote(server, waiterOf(call), id, call.event);
 };
 

@@ -14,11 +14,11 @@ import {
   WatchService,
   methodByPath,
 } from '#etcd/api/rpc.ts';
-import { Code, ERRORS, unimplemented, type ApiError } from '#etcd/api/errors.ts';
+import { Code, ERRORS, unimplemented } from '#etcd/api/errors.ts';
 import { WireError } from '#etcd/api/wire.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { extended } from '#base/serializable.ts';
-import { fail, isCounted } from '#etcd/server/responses/respond.ts';
+import { fail, failIfError, isCounted } from '#etcd/server/responses/respond.ts';
 import { checkMaintenancePermission } from '#etcd/server/auth/permissions.ts';
 import { AUTH_HANDLERS } from '#etcd/server/requests/auth.ts';
 import { startDefragment } from '#etcd/server/apply/queue.ts';
@@ -129,7 +129,7 @@ export function openCall(
     counts.received++;
   }
   if (
-    isRefused(
+    failIfError(
       server,
       call,
       checkLearnerSupport(server, call, body) ?? checkRequiredLeader(server, call),
@@ -150,7 +150,7 @@ export function openCall(
     return;
   }
   guarded(server, call, () => {
-    if (!isRefused(server, call, checkMethodAccess(server, call, body)))
+    if (!failIfError(server, call, checkMethodAccess(server, call, body)))
       handler(server, call, body);
   });
 }
@@ -260,19 +260,9 @@ function dropWork(server: ServerState, call: OpenCall, cause: EventId): void {
   if (call.http?.kind === 'v2') dropV2(server, id);
 }
 
-/** Fails the call if there is an error, and returns whether it did. */
-function isRefused(
-  server: ServerState,
-  call: OpenCall,
-  refusal: RequestCheckResult | ApiError,
-): boolean {
-  if (refusal !== undefined) fail(server, call.id, refusal, call.event);
-  return refusal !== undefined;
-}
-
 function range(server: ServerState, call: OpenCall, body: Bytes): void {
   const request = rpc.RangeRequest.decode(body);
-  if (isRefused(server, call, checkRange(request, versionRules(server.config)))) return;
+  if (failIfError(server, call, checkRange(request, versionRules(server.config)))) return;
   if (request.serializable)
     serveRead(server, {
       type: 'call',
@@ -287,7 +277,7 @@ function range(server: ServerState, call: OpenCall, body: Bytes): void {
 function put(server: ServerState, call: OpenCall, body: Bytes): void {
   const request = rpc.PutRequest.decode(body);
   if (
-    isRefused(server, call, checkPut(request)) ||
+    failIfError(server, call, checkPut(request)) ||
     rejectIfOverQuota(server, call, { put: request })
   )
     return;
@@ -296,14 +286,18 @@ function put(server: ServerState, call: OpenCall, body: Bytes): void {
 
 function deleteRange(server: ServerState, call: OpenCall, body: Bytes): void {
   const request = rpc.DeleteRangeRequest.decode(body);
-  if (!isRefused(server, call, checkDelete(request)))
+  if (!failIfError(server, call, checkDelete(request)))
     proposeBody(server, call.id, 'deleteRange', body, call.event);
 }
 
 function txn(server: ServerState, call: OpenCall, body: Bytes): void {
   const request = rpc.TxnRequest.decode(body);
   if (
-    isRefused(server, call, checkTxn(request, server.config.maxTxnOps, versionRules(server.config)))
+    failIfError(
+      server,
+      call,
+      checkTxn(request, server.config.maxTxnOps, versionRules(server.config)),
+    )
   )
     return;
   if (isReadOnlyTxn(request)) {
@@ -342,7 +336,7 @@ function memberList(server: ServerState, call: OpenCall, body: Bytes): void {
 const guardedMaintenance =
   (handler: Handler): Handler =>
   (server, call, body) => {
-    if (!isRefused(server, call, checkMaintenancePermission(server, call)))
+    if (!failIfError(server, call, checkMaintenancePermission(server, call)))
       handler(server, call, body);
   };
 

@@ -130,6 +130,16 @@ export function fail(
   server.calls.close(id);
 }
 
+/** Fails the call if there is an error, and returns whether it did. */
+export function failIfError(
+  server: ServerState,
+  call: OpenCall,
+  error: Pick<ApiError, 'code' | 'message'> | undefined,
+): boolean {
+  if (error !== undefined) fail(server, call.id, error, call.event);
+  return error !== undefined;
+}
+
 /** Sends one response on an open stream. */
 export function stream<Response extends object>(
   server: ServerState,

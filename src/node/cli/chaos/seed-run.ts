@@ -58,7 +58,7 @@ export function runSeed(args: ChaosArguments, seed: number): SeedReport {
   const coverage = new Coverage();
   const result = runChaos({ ...plan, sink: coverage }, createEtcdHost());
   const [first] = result.violations;
-  const { spec, endedAt, mendedAt, acknowledged, changes, transfers, joins, installs, operations } =
+  const { spec, endedAt, healedAt, acknowledged, changes, transfers, joins, installs, operations } =
     result;
   const short =
     first === undefined || !args.shrinks
@@ -68,7 +68,7 @@ export function runSeed(args: ChaosArguments, seed: number): SeedReport {
             spec,
             property: first.property,
             endedAt,
-            mendedAt,
+            healedAt,
             disruption: plan.mix.disruption,
             clockRateMax: plan.mix.clockRateMax,
           },
