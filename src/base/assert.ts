@@ -31,3 +31,10 @@ export function assertDefined<T>(value: T | undefined, what: string | (() => str
     throw new AssertionError(typeof what === 'string' ? `missing ${what}` : `missing ${what()}`);
   return value;
 }
+
+/** Returns the element at an index that must be in range. */
+export function elementAt<T>(items: ArrayLike<T>, index: number): T {
+  const item = items[index];
+  if (item === undefined) throw new AssertionError(`missing element ${index} of ${items.length}`);
+  return item;
+}

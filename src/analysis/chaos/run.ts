@@ -4,6 +4,7 @@
  * commands, so the run can be replayed like any other.
  */
 
+import { elementAt } from '#base/assert.ts';
 import { endpointOf } from '#base/text/member-urls.ts';
 import {
   hasConverged,
@@ -183,7 +184,7 @@ class ChaosRun {
     if (text.startsWith('Leadership transferred')) this.#transfers++;
     if (/^Member +[0-9a-f]+ (?:added|removed|promoted)/.test(text)) this.#changes++;
     const ack = /^ack (\S+) (\d+)$/.exec(text.trim());
-    if (ack !== null) this.#acknowledged.push({ key: ack[1] ?? '', revision: Number(ack[2]) });
+    if (ack !== null) this.#acknowledged.push({ key: elementAt(ack, 1), revision: Number(ack[2]) });
   }
 
   #startWriters(): void {

@@ -6,6 +6,7 @@
  * faults and maintenance shows what they decided.
  */
 
+import { elementAt } from '#base/assert.ts';
 import {
   evenlySpaced,
   RISE_MIN,
@@ -174,7 +175,7 @@ function around(
   const some =
     times.length <= INTERVENTIONS
       ? times
-      : evenlySpaced(times.length, INTERVENTIONS).map((i) => times[i] ?? 0);
+      : evenlySpaced(times.length, INTERVENTIONS).map((i) => elementAt(times, i));
   return some.flatMap((at) => {
     const instant = instants.findIndex((time) => time >= at);
     return [instant, Math.max(0, instant - 1)];
@@ -191,14 +192,13 @@ function stepsOf(
     const step = steepest(points);
     if (step === undefined || step.rise < RISE_MIN) return [];
     const [before, at] = [instants[step.from.instant] ?? 0, instants[step.to.instant] ?? 0];
-    const [from, to] = [step.from, step.to].map(({ yes, of }) => yes / of);
     return [
       {
         line,
         before,
         at,
-        from: from ?? 0,
-        to: to ?? 0,
+        from: step.from.yes / step.from.of,
+        to: step.to.yes / step.to.of,
         interventions: interventions.filter(
           (intervention) => intervention.at > before && intervention.at <= at,
         ),

@@ -1,5 +1,6 @@
 /** Static Raft rules that a state can violate regardless of how it arose (paper §5, figure 3). */
 
+import { elementAt } from '#base/assert.ts';
 import { HOLE, type StateSketch } from '#analysis/reachability/state-sketch.ts';
 
 /** Rule names as printed. The last two require the search. */
@@ -60,7 +61,7 @@ function withinLogs(drawing: StateSketch): Found {
         member,
         entry: fall + 1,
         other: { member, entry: fall },
-        term: log[fall] ?? 0,
+        term: elementAt(log, fall),
       };
   }
   return undefined;
@@ -124,7 +125,7 @@ function ofMembers(drawing: StateSketch): Found {
         member,
         entry: later + 1,
         other: { member, entry: 0 },
-        term: log[later] ?? 0,
+        term: elementAt(log, later),
       };
     if (own !== undefined && own !== last)
       return { rule: 'own-term', member, entry: 0, other: undefined, term: own };

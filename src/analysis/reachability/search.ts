@@ -11,7 +11,7 @@
  * exists. Leaders that left no entries may have led unsketched terms between and after the others.
  */
 
-import { assertDefined } from '#base/assert.ts';
+import { assertDefined, elementAt } from '#base/assert.ts';
 import { lastTermOf, type StateSketch } from '#analysis/reachability/state-sketch.ts';
 import { bit, type Prefixes } from '#analysis/reachability/prefixes.ts';
 
@@ -318,7 +318,7 @@ class Search {
       if (members.length === this.#others) return next(now, members);
       const seen = new Set<string>();
       for (let place = from; place < narrowed.length; place++) {
-        const member = narrowed[place] ?? 0;
+        const member = elementAt(narrowed, place);
         const set = now[member] ?? 0n;
         const name = this.#nameOf(set, member);
         if (seen.has(name)) continue;

@@ -1,5 +1,6 @@
 /** Go's `%q` verb, which etcd and its tools use to print their input. */
 
+import { elementAt } from '#base/assert.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 
@@ -47,7 +48,7 @@ export function goQuoteBytes(bytes: Bytes): string {
   for (let at = 0; at < bytes.length;) {
     const n = characterLength(bytes, at);
     if (n === 0) {
-      text += `\\x${hex(bytes[at] ?? 0, 2)}`;
+      text += `\\x${hex(elementAt(bytes, at), 2)}`;
       at += 1;
     } else {
       text += quoteCharacter(fromUtf8(bytes.subarray(at, at + n)));

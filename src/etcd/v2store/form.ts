@@ -3,6 +3,7 @@
  * processed as bytes, since it need not be valid text.
  */
 
+import { elementAt } from '#base/assert.ts';
 import { goQuoteBytes } from '#base/text/go-quote.ts';
 import { bytesOfText, textOfBytes, utf8, type Bytes } from '#base/bytes.ts';
 
@@ -35,7 +36,7 @@ function hexDigit(byte: number | undefined): number {
 function unescape(bytes: Bytes, plusIsSpace: boolean): Unescaped {
   const out: number[] = [];
   for (let i = 0; i < bytes.length; i++) {
-    const byte = bytes[i] ?? 0;
+    const byte = elementAt(bytes, i);
     if (byte === PERCENT) {
       const [high, low] = [hexDigit(bytes[i + 1]), hexDigit(bytes[i + 2])];
       if (high < 0 || low < 0)

@@ -14,13 +14,9 @@ export const segmentName = (sequence: number, index: number): string =>
 
 /** Returns undefined if `name` is not a segment name. */
 export function parseSegmentName(name: string): SegmentName | undefined {
-  const match = /^wal\/([0-9a-f]{16})-([0-9a-f]{16})\.wal$/.exec(name);
-  if (match === null) return undefined;
-  return {
-    name,
-    sequence: Number.parseInt(match[1] ?? '', 16),
-    index: Number.parseInt(match[2] ?? '', 16),
-  };
+  const [, sequence, index] = /^wal\/([0-9a-f]{16})-([0-9a-f]{16})\.wal$/.exec(name) ?? [];
+  if (sequence === undefined || index === undefined) return undefined;
+  return { name, sequence: Number.parseInt(sequence, 16), index: Number.parseInt(index, 16) };
 }
 
 export const snapshotName = (term: number, index: number): string =>
@@ -30,7 +26,7 @@ export const snapshotName = (term: number, index: number): string =>
 export function parseSnapshotName(
   name: string,
 ): { readonly term: number; readonly index: number } | undefined {
-  const match = /^snap\/([0-9a-f]{16})-([0-9a-f]{16})\.snap$/.exec(name);
-  if (match === null) return undefined;
-  return { term: Number.parseInt(match[1] ?? '', 16), index: Number.parseInt(match[2] ?? '', 16) };
+  const [, term, index] = /^snap\/([0-9a-f]{16})-([0-9a-f]{16})\.snap$/.exec(name) ?? [];
+  if (term === undefined || index === undefined) return undefined;
+  return { term: Number.parseInt(term, 16), index: Number.parseInt(index, 16) };
 }

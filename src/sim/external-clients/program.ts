@@ -4,6 +4,7 @@
  * directly through the simulator's listener (`clients.ts`).
  */
 
+import { assertDefined } from '#base/assert.ts';
 import {
   defineProgram,
   type Program,
@@ -69,7 +70,7 @@ export const externalProgram: Program = defineProgram<State>({
     if (!data.includes('\n'))
       return { state: { endpoint: state.endpoint, begun: state.begun + data }, effects: [] };
     const lines = `${state.begun}${data}`.split('\n');
-    const begun = lines.pop() ?? '';
+    const begun = assertDefined(lines.pop(), 'last line');
     const effects = lines.flatMap((line): readonly ProgramEffect[] => {
       const input = readExternalInput(line);
       return input === undefined

@@ -4,6 +4,7 @@
  * follows it. Other programs may fail freely.
  */
 
+import { elementAt } from '#base/assert.ts';
 import { parseScenarioLine, type ScenarioBody } from '#terminal/scenario-line.ts';
 import type { ProgramRegistry } from '#terminal/program.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
@@ -331,7 +332,7 @@ class Scenario {
   /** Returns the time of the next non-blank line, if it has one. */
   #nextTime(): number | undefined {
     for (let at = this.#at + 1; at < this.#lines.length; at++) {
-      const parsed = parseScenarioLine(this.#lines[at] ?? '');
+      const parsed = parseScenarioLine(elementAt(this.#lines, at));
       if (parsed.type === 'error') return undefined;
       if (parsed.body.type !== 'blank') return parsed.atMicros;
     }
@@ -385,7 +386,7 @@ class Scenario {
   /** Returns whether the next non-blank line is an expectation. */
   #isExpected(): boolean {
     for (let at = this.#at + 1; at < this.#lines.length; at++) {
-      const parsed = parseScenarioLine(this.#lines[at] ?? '');
+      const parsed = parseScenarioLine(elementAt(this.#lines, at));
       if (parsed.type === 'error') return false;
       if (parsed.body.type !== 'blank')
         return parsed.body.type === 'expect' || parsed.body.type === 'expect-exit';

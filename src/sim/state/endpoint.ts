@@ -13,12 +13,13 @@ const LOCAL = new Set(['', 'localhost', '127.0.0.1', '[::1]', '0.0.0.0']);
  * neither an address nor an HTTP(S) URL.
  */
 function normalizeEndpoint(endpoint: string): string | undefined {
-  const match = /^(?:(?:https?|unix|unixs):\/\/)?(\[[0-9a-fA-F:]+\]|[^/:@\s]*):(\d{1,5})\/*$/.exec(
-    endpoint.trim(),
-  );
-  if (match === null) return undefined;
-  const host = (match[1] ?? '').toLowerCase().replace(/\.$/, '');
-  return `${LOCAL.has(host) ? '127.0.0.1' : host}:${match[2] ?? ''}`;
+  const [, name, port] =
+    /^(?:(?:https?|unix|unixs):\/\/)?(\[[0-9a-fA-F:]+\]|[^/:@\s]*):(\d{1,5})\/*$/.exec(
+      endpoint.trim(),
+    ) ?? [];
+  if (name === undefined || port === undefined) return undefined;
+  const host = name.toLowerCase().replace(/\.$/, '');
+  return `${LOCAL.has(host) ? '127.0.0.1' : host}:${port}`;
 }
 
 /**

@@ -5,6 +5,7 @@
  * its measurements until the next load replaces it.
  */
 
+import { elementAt } from '#base/assert.ts';
 import {
   Compare_CompareResult,
   Compare_CompareTarget,
@@ -210,7 +211,7 @@ function send(state: LoadState, now: number): ProgramStep<LoadState> {
   const kind = pick(settings.mix, random);
   const { method, body } = request(kind, state, random);
   const call = state.next;
-  const endpoint = settings.endpoints[state.endpoint % settings.endpoints.length] ?? '';
+  const endpoint = elementAt(settings.endpoints, state.endpoint % settings.endpoints.length);
   const calls = [...state.underWay, { call, kind, since: now }];
   return {
     state: {

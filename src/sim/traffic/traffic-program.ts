@@ -5,6 +5,7 @@
  * endpoint.
  */
 
+import { elementAt } from '#base/assert.ts';
 import {
   LeaseGrantResponse,
   LeaseKeepAliveResponse,
@@ -77,7 +78,7 @@ function sendRequest(state: TrafficState): {
   const { settings, memory } = state;
   const random = restorePrng(state.random);
   const { method, body } = pickTrafficCall(settings.mix, settings.keys, memory, random);
-  const endpoint = settings.endpoints[state.endpoint % settings.endpoints.length] ?? '';
+  const endpoint = elementAt(settings.endpoints, state.endpoint % settings.endpoints.length);
   const { client, next: call, revision, seen, lease } = memory;
   return {
     state: {

@@ -5,6 +5,7 @@
  * next endpoint.
  */
 
+import { elementAt } from '#base/assert.ts';
 import {
   defineProgram,
   type CallEvent,
@@ -67,7 +68,7 @@ function sendRequest(state: V2State): ProgramStep<V2State> {
   const random = restorePrng(state.random);
   const key = random.nextBelow(state.keys);
   const { method, query, form } = draw(state, random);
-  const endpoint = state.endpoints[state.endpoint % state.endpoints.length] ?? '';
+  const endpoint = elementAt(state.endpoints, state.endpoint % state.endpoints.length);
   const call = state.next;
   const headers = form === '' ? [] : [FORM];
   return {

@@ -8,6 +8,7 @@
  * client requests progress periodically and runs until it receives a signal.
  */
 
+import { elementAt } from '#base/assert.ts';
 import {
   WatchCreateRequest,
   WatchCreateRequest_FilterType,
@@ -71,7 +72,7 @@ const PROGRESS_BODY = WatchRequest.encode({
 
 function open(state: WatcherState): ProgramStep<WatcherState> {
   const call = state.nextCall;
-  const endpoint = state.endpoints[state.endpoint % state.endpoints.length] ?? '';
+  const endpoint = elementAt(state.endpoints, state.endpoint % state.endpoints.length);
   return {
     state: { ...state, call, nextCall: call + 1 },
     effects: [

@@ -8,6 +8,7 @@
  * no limit) or on a signal.
  */
 
+import { elementAt } from '#base/assert.ts';
 import { PutRequest, PutResponse, RangeRequest } from '#etcd/api/gen/rpc.ts';
 import { KVService } from '#etcd/api/rpc.ts';
 import {
@@ -98,7 +99,7 @@ function put(state: WriterState, at: number, effects: ProgramEffect[]): void {
           KVService.Put.path,
           PutRequest.encode(PutRequest.create({ key, value: settings.value })).finish(),
         ];
-  const endpoint = settings.endpoints[lane.endpoint % settings.endpoints.length] ?? '';
+  const endpoint = elementAt(settings.endpoints, lane.endpoint % settings.endpoints.length);
   effects.push(
     { type: 'open', call, endpoint, method, body, token: '' },
     { type: 'timer', timer: at, afterMicros: settings.timeoutMicros },

@@ -4,6 +4,7 @@
  * reproduced with its quirks: a boolean flag moves together with the next word.
  */
 
+import { elementAt } from '#base/assert.ts';
 import { goQuote } from '#base/text/go-quote.ts';
 import { parseDuration } from '#terminal/text/duration.ts';
 import { isList, type FlagValue } from '#terminal/etcdctl/flags.ts';
@@ -134,7 +135,7 @@ export function parseV2Flags(
   let help = false;
   let i = 0;
   for (; i < words.length; i++) {
-    const word = words[i] ?? '';
+    const word = elementAt(words, i);
     if (!word.startsWith('-') || word === '-') break;
     if (word === '--') {
       i++;

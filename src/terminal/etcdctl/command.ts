@@ -1,5 +1,6 @@
 /** The command tree and cobra-style command lookup, with prefix matching, suggestions and help. */
 
+import { elementAt } from '#base/assert.ts';
 import type { Serializable } from '#base/serializable.ts';
 import { parseFlags, type FlagSpec, type FlagValue } from '#terminal/etcdctl/flags.ts';
 import type { Script, ScriptContext } from '#terminal/etcdctl/script.ts';
@@ -54,7 +55,7 @@ const isBoolean = (name: string, flags: readonly FlagSpec[]): boolean =>
 /** Returns the index of the first word that is neither a flag nor a flag value, or -1. */
 function firstArgument(words: readonly string[], flags: readonly FlagSpec[]): number {
   for (let i = 0; i < words.length; i++) {
-    const word = words[i] ?? '';
+    const word = elementAt(words, i);
     if (word === '--') return -1;
     if (word.startsWith('--')) {
       if (!word.includes('=') && !isBoolean(word.slice(2), flags)) i++;

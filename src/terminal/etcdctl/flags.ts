@@ -3,6 +3,7 @@
  * `-wjson`). Flags may appear anywhere before `--`. Error messages match pflag's.
  */
 
+import { elementAt } from '#base/assert.ts';
 import { formatDuration } from '#base/text/go-duration.ts';
 import { goQuote } from '#base/text/go-quote.ts';
 import { parseDuration } from '#terminal/text/duration.ts';
@@ -177,7 +178,7 @@ export function parseFlags(
   let help = false;
   let dash = -1;
   for (let i = 0; i < words.length; i++) {
-    const word = words[i] ?? '';
+    const word = elementAt(words, i);
     if (word === '--') {
       dash = args.length;
       args.push(...words.slice(i + 1));

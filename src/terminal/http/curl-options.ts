@@ -1,5 +1,6 @@
 /** Parses the curl options commonly used with etcd. Other options are rejected by name. */
 
+import { elementAt } from '#base/assert.ts';
 import { percentEncode } from '#terminal/http/url.ts';
 
 /** A URL, possibly with globs, and the destination of its responses, as plain data. */
@@ -275,7 +276,7 @@ export function parseCurl(words: readonly string[]): CurlParse {
     switches: new Set(),
   };
   for (let i = 0; i < words.length; i++) {
-    const word = words[i] ?? '';
+    const word = elementAt(words, i);
     if (!word.startsWith('-') || word === '-') {
       draft.urls.push(word);
       continue;
@@ -292,7 +293,7 @@ export function parseCurl(words: readonly string[]): CurlParse {
       continue;
     }
     for (let k = 1; k < word.length; k++) {
-      const name = SHORT[word[k] ?? ''];
+      const name = SHORT[word.charAt(k)];
       if (name === undefined) return unknown(`-${word[k] ?? ''}`);
       if (!WITH_VALUE.has(name)) {
         if (name === 'remote-name') draft.outputs.push(undefined);

@@ -3,6 +3,7 @@
  * tutorials.
  */
 
+import { elementAt } from '#base/assert.ts';
 import { base64 } from '#base/text/base64.ts';
 import { scanJson, type JsonNode } from '#etcd/api/json/scan.ts';
 import { concatBytes, EMPTY_BYTES, fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
@@ -108,7 +109,7 @@ function withoutCertificates(all: readonly string[]): {
   const found = new Map<string, string>();
   const words: string[] = [];
   for (let i = 0; i < all.length; i++) {
-    const [, name, glued] = /^--(verify|cert|cert-key)(?:=(.*))?$/s.exec(all[i] ?? '') ?? [];
+    const [, name, glued] = /^--(verify|cert|cert-key)(?:=(.*))?$/s.exec(elementAt(all, i)) ?? [];
     if (name === undefined) words.push(all[i] ?? '');
     else found.set(name, glued ?? all[++i] ?? '');
   }

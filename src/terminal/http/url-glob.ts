@@ -45,7 +45,7 @@ export function parseUrlGlob(url: string): UrlGlobResult {
   let text = '';
   let count = 1;
   for (let at = 0; at < url.length;) {
-    const ch = url[at] ?? '';
+    const ch = url.charAt(at);
     const literal = literalAt(url, at);
     if (literal !== undefined) {
       text += literal.text;
@@ -123,7 +123,7 @@ function readSet(url: string, start: number): GlobRead {
   const values: string[] = [];
   let value = '';
   for (let at = start + 1; at < url.length; at++) {
-    const ch = url[at] ?? '';
+    const ch = url.charAt(at);
     if (ch === '}') {
       if (values.length === 0 && value === '') return failed('empty string within braces', at + 1);
       return { type: 'ok', glob: { type: 'set', values: [...values, value] }, end: at + 1 };

@@ -3,6 +3,7 @@
  * time.
  */
 
+import { elementAt } from '#base/assert.ts';
 import { parse, type ParsedScript } from 'unbash';
 
 /**
@@ -74,7 +75,7 @@ export function lastLineOfCommand(
 ): number | string {
   let [source, closer, parsedLength] = [start, '', 0];
   for (let at = first; at < lines.length; at++) {
-    const line = lines[at] ?? '';
+    const line = elementAt(lines, at);
     if (at > first) source += `\n${line}`;
     if (!line.includes(closer)) continue;
     const parsed = parseShell(source);

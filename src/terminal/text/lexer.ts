@@ -58,7 +58,7 @@ export function lex(line: string, lookup?: VariableLookup): LexResult {
   const tokens: Token[] = [];
   let at = 0;
   while (at < line.length) {
-    const ch = line[at] ?? '';
+    const ch = line.charAt(at);
     if (/\s/.test(ch)) {
       at++;
       continue;
@@ -87,7 +87,7 @@ function readWord(
   let quoted = false;
   let at = start;
   while (at < line.length) {
-    const ch = line[at] ?? '';
+    const ch = line.charAt(at);
     if (/\s/.test(ch) || OPERATORS.some((o) => o === ch)) break;
     let piece: QuotedPart;
     if (ch === "'") piece = readSingleQuoted(line, at);
@@ -122,7 +122,7 @@ function readDoubleQuoted(
   let text = '';
   let at = start + 1;
   while (at < line.length) {
-    const ch = line[at] ?? '';
+    const ch = line.charAt(at);
     if (ch === '"') return { type: 'piece', text, end: at + 1 };
     const next = line[at + 1] ?? '';
     if (ch === '\\' && next !== '' && '"\\$`'.includes(next)) {

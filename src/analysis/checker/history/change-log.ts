@@ -4,6 +4,7 @@
  * after each step, and all members must agree on each revision.
  */
 
+import { elementAt } from '#base/assert.ts';
 import { isInRange, type KeyRange } from '#etcd/mvcc/keys/byte-key.ts';
 import type { KeyVersion } from '#analysis/checker/history/operations.ts';
 
@@ -105,7 +106,7 @@ export class ChangeLog {
     const found: KeyVersion[] = [];
     const keys = this.#sorted();
     for (let i = lowerBound(keys, range.start); i < keys.length; i++) {
-      const key = keys[i] ?? '';
+      const key = elementAt(keys, i);
       if (!isInRange(key, range)) break;
       const version = this.at(key, revision);
       if (version !== undefined) found.push(version);
@@ -141,7 +142,7 @@ function lowerBound(keys: readonly string[], key: string): number {
   let high = keys.length;
   while (low < high) {
     const mid = (low + high) >> 1;
-    if ((keys[mid] ?? '') < key) low = mid + 1;
+    if (elementAt(keys, mid) < key) low = mid + 1;
     else high = mid;
   }
   return low;

@@ -3,6 +3,7 @@
  * formats), 3.5, 3.6 and the Raft library.
  */
 
+import { elementAt } from '#base/assert.ts';
 import { field, type LogLine } from '#analysis/incident/log/log-line.ts';
 import { goMillis } from '#analysis/incident/log/time.ts';
 
@@ -227,7 +228,7 @@ function readRaft(message: string): ParsedLogEvent | undefined {
   const speaker = SPEAKER.exec(message);
   if (speaker === null) return undefined;
   const rest = message.slice(speaker[0].length);
-  const id = speaker[1] ?? '';
+  const id = elementAt(speaker, 1);
   for (const [looks, build] of RAFT) {
     const found = looks.exec(rest);
     if (found === null) continue;

@@ -4,6 +4,7 @@
  * to 3.6), capnslog (3.4), or the Raft library's format. Either end may be truncated.
  */
 
+import { elementAt } from '#base/assert.ts';
 import { unwrapped } from '#analysis/incident/log/wrapped-line.ts';
 
 export interface LogLine {
@@ -53,7 +54,7 @@ function sourceOf(prefix: string): string {
       .replace(/^\[?(?:pod\/)?/, '')
       .replace(/(?<![\]:|])[\]:|]+$/, '')
       .replace(/(\.\w+)[:-]\d+-?$/, '$1');
-    return name.split('/')[0] ?? '';
+    return elementAt(name.split('/'), 0);
   }
   return '';
 }
@@ -145,7 +146,7 @@ export function readLine(text: string): LogLine | undefined {
     );
   }
   const crash = CRASH.exec(text);
-  if (crash !== null) return etcd(text.slice(0, crash.index), '', crash[1] ?? '', '');
+  if (crash !== null) return etcd(text.slice(0, crash.index), '', elementAt(crash, 1), '');
   return readJournal(text);
 }
 

@@ -3,6 +3,7 @@
  * any resulting error shows up as a clock offset.
  */
 
+import { elementAt } from '#base/assert.ts';
 import { civilDate, civilDays } from '#base/calendar.ts';
 
 export interface LogTimestamp {
@@ -74,7 +75,7 @@ export function parseLogTimestamp(text: string): LogTimestamp | undefined {
   }
   const syslog = SYSLOG.exec(text);
   if (syslog !== null) {
-    const name = syslog[1] ?? '';
+    const name = elementAt(syslog, 1);
     const month = name.endsWith('月') ? Number(name.slice(0, -1)) : MONTHS.indexOf(name) / 3 + 1;
     const part = fraction(syslog[6]);
     const day = DAY * civilDays({ year: NO_YEAR, month, day: Number(syslog[2]) });

@@ -4,6 +4,7 @@
  * ignored.
  */
 
+import { elementAt } from '#base/assert.ts';
 import { EMPTY_BYTES, fromUtf8, utf8 } from '#base/bytes.ts';
 import { goQuote } from '#base/text/go-quote.ts';
 import { fromBase64 } from '#base/text/base64.ts';
@@ -101,7 +102,7 @@ class Tokens {
   /** Formats a position as `line 1:9`, counting characters from the start of the value. */
   place(at: number): string {
     const before = this.#text.slice(0, at).split('\n');
-    return `line ${before.length}:${[...(before.at(-1) ?? '')].length + 1}`;
+    return `line ${before.length}:${[...elementAt(before, before.length - 1)].length + 1}`;
   }
 
   unexpected({ raw, at }: Token): never {
@@ -183,7 +184,7 @@ function readList(field: FieldSchema, tokens: Tokens): readonly unknown[] {
 
 /** @returns undefined for an unknown enum name, which is treated as unset */
 function readValue(field: FieldSchema, tokens: Tokens): unknown {
-  if (field.kind === 'message') return readMessage(field.type ?? '', tokens);
+  if (field.kind === 'message') return readMessage(field.type, tokens);
   const token = tokens.take();
   const value = readScalar(field, token);
   if (value === INVALID)
@@ -212,7 +213,7 @@ function readScalar(field: FieldSchema, token: Token): unknown {
       return numberOr(readInteger(token, 0n, 2n ** 32n - 1n));
     case 'enum':
       return isText
-        ? ENUMS[field.type ?? '']?.[textOf(token)]
+        ? ENUMS[field.type]?.[textOf(token)]
         : numberOr(readInteger(token, -(2n ** 31n), 2n ** 31n - 1n));
     case 'message':
       return INVALID;

@@ -96,7 +96,7 @@ function readMessage(type: string, node: JsonNode): Message {
 function readScalar(field: FieldSchema, node: JsonNode): unknown {
   switch (field.kind) {
     case 'message':
-      return readMessage(field.type ?? '', node);
+      return readMessage(field.type, node);
     case 'bytes': {
       if (node.type === 'null') return EMPTY_BYTES;
       // Go also accepts an array of numbers as bytes.
@@ -118,7 +118,7 @@ function readScalar(field: FieldSchema, node: JsonNode): unknown {
     case 'uint32':
       return Number(readInteger(node, 'uint32', 0n, 2n ** 32n - 1n));
     case 'enum':
-      return readEnum(field.type ?? '', node);
+      return readEnum(field.type, node);
   }
 }
 

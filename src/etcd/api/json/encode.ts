@@ -91,7 +91,7 @@ function valueToJson(field: FieldSchema, value: unknown, style: Style): string {
   if (typeof value === 'bigint') return `"${value}"`;
   if (typeof value === 'boolean') return String(value);
   if (typeof value === 'number') {
-    const name = field.kind === 'enum' ? ENUM_NAMES.get(field.type ?? '')?.get(value) : undefined;
+    const name = field.kind === 'enum' ? ENUM_NAMES.get(field.type)?.get(value) : undefined;
     return name === undefined ? String(value) : `"${name}"`;
   }
   return typeof value === 'object' && value !== null

@@ -76,8 +76,8 @@ export const GATEWAY_ROUTES: ReadonlyMap<string, Method> = new Map<string, Metho
  * Returns the method for a full path such as `/v3/kv/put`, or undefined if there is no such route.
  */
 export function gatewayMethod(path: string): Method | undefined {
-  const match = /^\/v3(?:beta)?(\/.*)$/.exec(path);
-  return match === null ? undefined : GATEWAY_ROUTES.get(match[1] ?? '');
+  const route = /^\/v3(?:beta)?(\/.*)$/.exec(path)?.[1];
+  return route === undefined ? undefined : GATEWAY_ROUTES.get(route);
 }
 
 type Status = Pick<ApiError, 'code' | 'message'>;

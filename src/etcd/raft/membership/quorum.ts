@@ -3,6 +3,7 @@
  * of a joint configuration agrees with everything.
  */
 
+import { elementAt } from '#base/assert.ts';
 import type { NodeId } from '#base/brand.ts';
 
 export type VoteResult = 'pending' | 'lost' | 'won';
@@ -33,11 +34,15 @@ export function majorityCommitted(
     const index = acked(id) ?? 0;
     // Insertion sort, since there are few voters.
     let at = count;
-    for (; at > 0 && (ascending[at - 1] ?? 0) > index; at--) ascending[at] = ascending[at - 1] ?? 0;
+    for (; at > 0; at--) {
+      const previous = elementAt(ascending, at - 1);
+      if (previous <= index) break;
+      ascending[at] = previous;
+    }
     ascending[at] = index;
     count += 1;
   }
-  return ascending[n - majorityOf(n)] ?? 0;
+  return elementAt(ascending, n - majorityOf(n));
 }
 
 /** Returns the highest index committed in both halves. */

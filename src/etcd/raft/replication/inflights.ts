@@ -3,7 +3,7 @@
  * oldest first. Limited by message count and bytes. Owned by one progress.
  */
 
-import { assert } from '#base/assert.ts';
+import { assert, elementAt } from '#base/assert.ts';
 
 export interface InflightLimits {
   /** At least 1. */
@@ -12,11 +12,16 @@ export interface InflightLimits {
   readonly bytesMax: number;
 }
 
+interface Inflight {
+  /** Index of the message's last entry. */
+  readonly index: number;
+  readonly bytes: number;
+}
+
 export class Inflights {
   readonly #limits: InflightLimits;
-  #indexes: number[] = [];
-  #sizes: number[] = [];
-  /** Position of the oldest message in both arrays. */
+  #messages: Inflight[] = [];
+  /** Position of the oldest unacknowledged message. */
   #start = 0;
   #bytes = 0;
 
@@ -25,7 +30,7 @@ export class Inflights {
   }
 
   get count(): number {
-    return this.#indexes.length - this.#start;
+    return this.#messages.length - this.#start;
   }
 
   /** Whether no more messages may be sent. */
@@ -43,35 +48,33 @@ export class Inflights {
       () =>
         `cannot add index ${index} to a full window of ${this.count} messages and ${this.#bytes} bytes`,
     );
-    const last = this.#indexes.at(-1);
+    const last = this.#messages.at(-1)?.index;
     assert(
       last === undefined || last <= index,
       () => `inflight index ${index} below the last one ${last}`,
     );
-    this.#indexes.push(index);
-    this.#sizes.push(bytes);
+    this.#messages.push({ index, bytes });
     this.#bytes += bytes;
   }
 
   /** Frees all messages that end at or before `index`. */
   freeUpTo(index: number): void {
-    while (this.#start < this.#indexes.length && (this.#indexes[this.#start] ?? 0) <= index) {
-      this.#bytes -= this.#sizes[this.#start] ?? 0;
+    while (this.count > 0) {
+      const oldest = elementAt(this.#messages, this.#start);
+      if (oldest.index > index) break;
+      this.#bytes -= oldest.bytes;
       this.#start += 1;
     }
     // Trim only when half of the array is unused. Shifting for every message would take linear
     // time.
-    if (this.#start * 2 >= this.#indexes.length) {
-      this.#indexes = this.#indexes.slice(this.#start);
-      this.#sizes = this.#sizes.slice(this.#start);
+    if (this.#start * 2 >= this.#messages.length) {
+      this.#messages = this.#messages.slice(this.#start);
       this.#start = 0;
     }
   }
 
   /** Returns the in-flight messages, oldest first, for checkpoints. */
-  items(): readonly { readonly index: number; readonly bytes: number }[] {
-    return this.#indexes
-      .slice(this.#start)
-      .map((index, i) => ({ index, bytes: this.#sizes[this.#start + i] ?? 0 }));
+  items(): readonly Inflight[] {
+    return this.#messages.slice(this.#start);
   }
 }

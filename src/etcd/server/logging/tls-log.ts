@@ -58,9 +58,9 @@ export function logTls(config: MemberConfig, out: Outbox, kind: PortKind): void 
     trusted = '',
     asksClients,
   } = tls;
-  const shown = isMade ? [cert, key] : ['', ''];
+  const [clientCert, clientKey] = isMade ? [cert, key] : ['', ''];
   const own = versionRules(config).hasNewMethods
-    ? ` client-cert=${shown[0] ?? ''}, client-key=${shown[1] ?? ''},`
+    ? ` client-cert=${clientCert}, client-key=${clientKey},`
     : '';
   out.log(kind === 'peer' ? 'peer-tls' : 'client-tls', {
     'tls-info': `cert = ${cert}, key = ${key},${own} trusted-ca = ${trusted}, client-cert-auth = ${asksClients}, crl-file = `,

@@ -3,6 +3,7 @@
  * from the member's state on request.
  */
 
+import { elementAt } from '#base/assert.ts';
 import { nodeId, type NodeId } from '#base/brand.ts';
 import type { Reader, Writer } from '#base/codec.ts';
 
@@ -84,7 +85,7 @@ function observeIn(histogram: Observed, bounds: readonly number[], micros: numbe
   histogram.count++;
   histogram.sumMicros += micros;
   for (let i = 0; i < bounds.length; i++)
-    if (micros <= (bounds[i] ?? 0)) histogram.counts[i] = (histogram.counts[i] ?? 0) + 1;
+    if (micros <= elementAt(bounds, i)) histogram.counts[i] = (histogram.counts[i] ?? 0) + 1;
 }
 
 function saveHistogram(w: Writer, { counts, count, sumMicros }: Histogram): void {

@@ -4,6 +4,7 @@
  * All but the last have `fragment` set.
  */
 
+import { elementAt } from '#base/assert.ts';
 import { Event } from '#etcd/api/gen/kv.ts';
 import type { WatchResponse } from '#etcd/api/gen/rpc.ts';
 import { WatchService } from '#etcd/api/rpc.ts';
@@ -31,8 +32,8 @@ export function fragmentsOf(whole: Response, limit: number): readonly Response[]
   const pieces: Response[] = [];
   for (let at = 0; at < events.length;) {
     const first = at++;
-    for (let size = empty + (sizes[first] ?? 0); at < events.length; at++) {
-      size += sizes[at] ?? 0;
+    for (let size = empty + elementAt(sizes, first); at < events.length; at++) {
+      size += elementAt(sizes, at);
       if (size >= limit) break;
     }
     pieces.push({ ...whole, events: events.slice(first, at), fragment: at < events.length });

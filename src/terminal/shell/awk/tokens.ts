@@ -32,7 +32,7 @@ export function awkTokens(text: string): readonly AwkToken[] {
   const out: AwkToken[] = [];
   let at = 0;
   while (at < text.length) {
-    const ch = text[at] ?? '';
+    const ch = text.charAt(at);
     if (ch === ' ' || ch === '\t' || ch === '\r') at++;
     else if (ch === '\\' && /^\\\r?\n/.test(text.slice(at, at + 3)))
       at = text.indexOf('\n', at) + 1;

@@ -3,6 +3,7 @@
  * this shell, and other subcommands print an explanation.
  */
 
+import { elementAt } from '#base/assert.ts';
 import { unsupported } from '#terminal/shell/commands/options.ts';
 import { inSingleQuotes } from '#base/text/shell-quote.ts';
 import { CommandError } from '#terminal/shell/command-error.ts';
@@ -91,7 +92,7 @@ const containers: ShellCommand = function* (frame, words, name) {
         after[i - 1] === '-e' || after[i - 1] === '--env'
           ? /^(\w+)=(.*)$/s.exec(word)
           : /^(?:--env=|-e=?)(\w+)=(.*)$/s.exec(word);
-      if (match !== null) variables[match[1] ?? ''] = match[2] ?? '';
+      if (match !== null) variables[elementAt(match, 1)] = elementAt(match, 2);
     }
     const argv = withoutOptions(rest, VALUES);
     if (argv.length === 0) throw new CommandError(`${name} exec: a command must follow`);

@@ -3,6 +3,7 @@
  * declared but ignored must be harmless; see "Ignored options" in docs/reference/shell.md.
  */
 
+import { elementAt } from '#base/assert.ts';
 import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 
@@ -112,6 +113,6 @@ export function splitAssignments(args: readonly string[]): {
     match !== null;
     match = /^([A-Za-z_]\w*)=(.*)$/s.exec(args[++i] ?? '')
   )
-    env[match[1] ?? ''] = match[2] ?? '';
+    env[elementAt(match, 1)] = elementAt(match, 2);
   return { env, argv: args.slice(i) };
 }

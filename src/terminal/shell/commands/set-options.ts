@@ -1,5 +1,6 @@
 /** The `set`, `shopt`, `umask` and `ulimit` builtins. */
 
+import { elementAt } from '#base/assert.ts';
 import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
@@ -48,7 +49,7 @@ export const setOptions: ShellCommand = function* (frame, args) {
     yield* print(frame, lines.sort().join(''));
   }
   for (let i = 0; i < args.length; i++) {
-    const arg = args[i] ?? '';
+    const arg = elementAt(args, i);
     const [, sign, letters = ''] = /^([-+])([A-Za-z]+)$/.exec(arg) ?? [];
     if (sign === undefined) {
       if (/^--./.test(arg)) readOptions('set', [arg], SET_LETTERS);

@@ -3,6 +3,7 @@
  * certs`), plus `rand` and `base64`.
  */
 
+import { elementAt } from '#base/assert.ts';
 import { sha1 } from '@noble/hashes/legacy.js';
 
 import { readOptions, unsupported, type Options } from '#terminal/shell/commands/options.ts';
@@ -97,7 +98,7 @@ function* x509<W>(frame: ExecContext<W>, args: readonly string[]): Task<number, 
     true,
   ];
   for (let i = 0; i < args.length; i++) {
-    const name = (args[i] ?? '').replace(/^--?/, '');
+    const name = elementAt(args, i).replace(/^--?/, '');
     const field = Object.hasOwn(FIELDS, name) ? FIELDS[name] : undefined;
     if (field !== undefined) shown.push(field);
     else if (name === 'in') path = args[++i];

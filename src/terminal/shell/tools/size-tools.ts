@@ -1,5 +1,6 @@
 /** Size-related tools: numfmt, truncate and split. */
 
+import { elementAt } from '#base/assert.ts';
 import { resolvePath } from '#terminal/file-request.ts';
 import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
@@ -25,7 +26,7 @@ const UNITS: Readonly<Record<string, number>> = {
 export function parseSizeArgument(text: string): number {
   const match = /^([+-]?\d+)([kKMGb]?)$/.exec(text);
   if (match === null) throw new CommandError(`invalid number: '${text}'`);
-  return Number(match[1]) * (UNITS[match[2] ?? ''] ?? 1);
+  return Number(match[1]) * (UNITS[elementAt(match, 2)] ?? 1);
 }
 
 const POWERS = ['', 'K', 'M', 'G', 'T', 'P', 'E'];

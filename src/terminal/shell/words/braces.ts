@@ -1,5 +1,6 @@
 /** Brace expansion (`{a,b}` and `{1..5}`), which runs before all other expansions. */
 
+import { elementAt } from '#base/assert.ts';
 import { CommandError } from '#terminal/shell/command-error.ts';
 import { parse, type Word } from 'unbash';
 
@@ -53,7 +54,11 @@ function alternatives(text: string): readonly string[] | undefined {
   const inner = text.slice(1, -1);
   const range = /^(-?\d+|[A-Za-z])\.\.(-?\d+|[A-Za-z])(?:\.\.(-?\d+))?$/.exec(inner);
   if (range !== null)
-    return sequence(range[1] ?? '', range[2] ?? '', Math.abs(Number(range[3] ?? '1')) || 1);
+    return sequence(
+      elementAt(range, 1),
+      elementAt(range, 2),
+      Math.abs(Number(range[3] ?? '1')) || 1,
+    );
   const choices = splitTop(inner);
   return choices.length > 1 ? choices : undefined;
 }
@@ -83,7 +88,7 @@ function splitTop(text: string): readonly string[] {
   let quote = '';
   let start = 0;
   for (let at = 0; at < text.length; at++) {
-    const ch = text[at] ?? '';
+    const ch = text.charAt(at);
     if (quote !== '') {
       if (ch === quote) quote = '';
     } else if (ch === '"' || ch === "'") quote = ch;

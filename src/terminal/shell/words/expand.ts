@@ -79,7 +79,7 @@ class Fields {
       piece = '';
     };
     for (let at = 0; at < text.length;) {
-      const ch = text[at] ?? '';
+      const ch = text.charAt(at);
       if (!separators.includes(ch)) {
         piece += ch;
         at++;

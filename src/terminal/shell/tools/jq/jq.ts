@@ -3,6 +3,7 @@
  * interpolation, comparisons, arithmetic, and the functions needed for etcd's JSON output.
  */
 
+import { elementAt } from '#base/assert.ts';
 import { readOptions } from '#terminal/shell/commands/options.ts';
 import { printError, print, type ExecContext } from '#terminal/shell/exec-context.ts';
 import { loginEnvironment } from '#terminal/shell/state.ts';
@@ -56,7 +57,7 @@ export function* jq<W>(
   ]);
   const plain: string[] = [];
   for (let i = 0; i < args.length; i++) {
-    const arg = args[i] ?? '';
+    const arg = elementAt(args, i);
     if (arg === '--arg' || arg === '--argjson') {
       const [name = '', value = ''] = [args[++i], args[++i]];
       const read = arg === '--arg' ? value : tryRead(value)?.[0];
