@@ -42,7 +42,7 @@ function platformOf(name) {
   const os = words.find((word) => SYSTEMS.includes(word));
   const cpu = words.map((word) => PROCESSORS[word]).find((word) => word !== undefined);
   if (os === undefined || cpu === undefined)
-    throw new Error(`cannot tell the platform of ${name} from its name`);
+    throw new Error(`cannot determine the platform of ${name} from its name`);
   const libc =
     words.includes('musl') || words.includes('musleabihf')
       ? ['musl']
@@ -61,7 +61,7 @@ function missingEntries(packages) {
       const top = `node_modules/${name}`;
       if (packages[nested] !== undefined || packages[top] !== undefined) continue;
       if (!/^\d+\.\d+\.\d+/.test(version))
-        throw new Error(`${name} is wanted as ${version}, not as one exact version`);
+        throw new Error(`${name} must be pinned to an exact version, got ${version}`);
       missing.set(top, {
         version,
         ...platformOf(name),
@@ -84,11 +84,11 @@ const foreign = Object.values(lock.packages).filter(
 if (process.argv.includes('--check')) {
   if (missing.size > 0)
     console.error(
-      `package-lock.json lacks ${missing.size} packages of other platforms: run npm run lock`,
+      `package-lock.json is missing ${missing.size} packages for other platforms: run npm run lock`,
     );
   if (foreign.length > 0)
     console.error(
-      `package-lock.json names another registry than the public one for ${foreign.length} packages`,
+      `package-lock.json resolves ${foreign.length} packages from a registry other than the public one`,
     );
   process.exitCode = missing.size + foreign.length === 0 ? 0 : 1;
 } else if (missing.size > 0) {
@@ -96,5 +96,5 @@ if (process.argv.includes('--check')) {
   const [root, ...rest] = Object.entries(lock.packages);
   lock.packages = Object.fromEntries([root, ...rest.sort(([a], [b]) => a.localeCompare(b, 'en'))]);
   writeFileSync(path, `${JSON.stringify(lock, null, 2)}\n`);
-  console.log(`added ${missing.size} packages of other platforms to package-lock.json`);
+  console.log(`added ${missing.size} packages for other platforms to package-lock.json`);
 }

@@ -108,7 +108,7 @@ function runSuites(kind, suites) {
     );
   }
   if (failing.size !== Number(counts[2]))
-    return { broken: `it counts ${counts[2]} failures and names ${failing.size}` };
+    return { broken: `it reports ${counts[2]} failures but lists ${failing.size}` };
   return { passed: Number(counts[1]), failing };
 }
 
@@ -151,12 +151,12 @@ if (process.argv.includes('--update') && problems === 0) {
   for (const name of failing.keys()) {
     if (known.has(name)) continue;
     problems += 1;
-    console.error(`fails and is not on the list: ${name}`);
+    console.error(`unexpected failure: ${name}`);
   }
   for (const name of known.keys()) {
     if (failing.has(name)) continue;
     problems += 1;
-    console.error(`is on the list and passes: ${name}`);
+    console.error(`listed as a known failure but passes: ${name}`);
   }
 }
 process.exitCode = problems === 0 ? 0 : 1;

@@ -55,7 +55,7 @@ async function play(page) {
 }
 
 if (!existsSync(join(ROOT, 'dist', 'index.html'))) {
-  console.error('dist holds no site; run npm run build first');
+  console.error('dist has no built site; run npm run build first');
   process.exit(1);
 }
 const executablePath = await ensureChromium();

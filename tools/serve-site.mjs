@@ -82,7 +82,7 @@ if (
   const dir = resolvePath(ROOT, option('--dir', 'dist'));
   const base = option('--base', '/etcd-playground/');
   if (!existsSync(join(dir, 'index.html'))) {
-    console.error(`${dir} holds no site; run npm run build first`);
+    console.error(`${dir} has no built site; run npm run build first`);
     process.exit(1);
   }
   const server = await serveSite({ dir, base, port: Number(option('--port', '4173')) });

@@ -52,18 +52,18 @@ const patterns = (paths) => paths.map((path) => `../dist/assets/${basename(path)
 
 export default [
   {
-    name: "the page's entry",
+    name: 'page entry',
     path: entry.length > 0 ? patterns(entry) : ['../dist/index.html'],
     gzip: true,
     limit: '220 KiB',
   },
   ...(ofCluster.length > 0
-    ? [{ name: 'workers of the cluster', path: patterns(ofCluster), gzip: true, limit: '440 KiB' }]
+    ? [{ name: 'cluster workers', path: patterns(ofCluster), gzip: true, limit: '440 KiB' }]
     : []),
   ...(later.length > 0
     ? [
         {
-          name: 'what can be asked of the conductor',
+          name: 'lazy chunks of the simulation worker',
           path: patterns(later),
           gzip: true,
           limit: '304 KiB',

@@ -60,7 +60,9 @@ test('a client history is checked without replacing the cluster', async ({ playg
   await expect(dialog.getByRole('status')).toContainText('Not linearizable: no order explains');
   await expect(dialog.getByRole('listitem').filter({ hasText: 'read → 2' })).toBeVisible();
   await dialog.getByRole('combobox', { name: 'Model' }).selectOption({ label: 'mutex' });
-  await expect(dialog.getByRole('status')).toContainText('Line 1: a mutex has no such operation');
+  await expect(dialog.getByRole('status')).toContainText(
+    'Line 1: the mutex model does not support this operation',
+  );
   await dialog.getByRole('button', { name: 'Close' }).click();
   await page.getByRole('button', { name: 'Share' }).click();
   await open(operations.slice(0, 2));

@@ -45,7 +45,7 @@ export interface DiskSettings {
   /** Whether all writes fail for lack of space. */
   readonly full?: boolean;
   readonly failFsync?: boolean;
-  /** Number of unsynced bytes that survive the next power loss. `false` makes it random again. */
+  /** Number of unsynced bytes kept on power loss. `false` makes it random again. */
   readonly tear?: number | false;
   /** Flips one bit in a file, at a given byte offset or at random. */
   readonly corrupt?: number | 'random';

@@ -15,7 +15,7 @@ const reasonedAssertion = {
   meta: {
     type: 'problem',
     messages: {
-      bare: 'Give the reason for this type assertion in a comment on or above its line, or do without it.',
+      bare: 'Explain this type assertion in a comment on or above its line, or remove it.',
     },
   },
   create(context) {
@@ -68,7 +68,7 @@ const noDoubleAssertion = {
 const plannedTodo = {
   meta: {
     type: 'problem',
-    messages: { unplanned: 'Say where this is planned, such as TODO(#12), or do it now.' },
+    messages: { unplanned: 'Link this TODO to an issue, as in TODO(#12), or resolve it.' },
   },
   create(context) {
     return {

@@ -15,7 +15,7 @@ if (major < 20 || (major === 20 && minor < 19)) {
   process.exitCode = 1;
 } else if (!existsSync(built)) {
   console.error(
-    'etcd-playground: this is a checkout that has not been built; build it with: node tools/package/prepare.mjs --now',
+    'etcd-playground: this checkout has not been built. Run: node tools/package/prepare.mjs --now',
   );
   process.exitCode = 1;
 } else await import(built.href);

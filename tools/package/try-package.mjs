@@ -96,7 +96,8 @@ async function tryInstalled(name, source) {
     ['--headless', '--nodes', '1', '--client-port', '0', '--', ...client],
     folder,
   );
-  if (said !== 'put and read\n') throw new Error(`the client said ${JSON.stringify(said)}`);
+  if (said !== 'put and read\n')
+    throw new Error(`unexpected client output: ${JSON.stringify(said)}`);
   const installed = join(folder, 'node_modules', 'etcd-playground');
   checkNotices('command', readFileSync(join(installed, 'dist-node', NOTICES_FILE), 'utf8'));
   await tryPage(installed);

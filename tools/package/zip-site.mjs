@@ -8,7 +8,7 @@ import { ROOT } from '../setup.mjs';
 
 const DIST = join(ROOT, 'dist');
 if (!existsSync(join(DIST, 'index.html'))) {
-  console.error('dist holds no site; run npm run build first');
+  console.error('dist has no built site; run npm run build first');
   process.exit(1);
 }
 

@@ -17,5 +17,5 @@ test('leaves Chinese catalogs and pure ASCII scripts unchanged', () => {
 });
 
 test('throws when a non-ASCII character follows a backslash', () => {
-  expect(() => toAscii(`const said = '\\é${rest}';`)).toThrow('a backslash stands before');
+  expect(() => toAscii(`const said = '\\é${rest}';`)).toThrow('follows a backslash');
 });

@@ -15,7 +15,7 @@ export function toAscii(code: string): string | undefined {
   if (others === 0 || others > code.length / 200) return undefined;
   const [unclear] = /(?<!\\)(?:\\\\)*\\[^\0-\x7F]/.exec(code) ?? [];
   if (unclear !== undefined)
-    throw new Error(`a backslash stands before a character that is to be escaped: ${unclear}`);
+    throw new Error(`cannot escape a character that follows a backslash: ${unclear}`);
   return code.replaceAll(/[^\0-\x7F]/g, escaped);
 }
 

@@ -68,7 +68,7 @@ function publicFiles(dir: string): string[] {
  * Registration script. Pages are fetched network-first, so an update found during load is already
  * running. Only later updates notify the user.
  */
-const REGISTRATION = `// Keeps the site for use without a network; the page works without it.
+const REGISTRATION = `// Caches the site for offline use. The page also works without this script.
 if ('serviceWorker' in navigator) {
   const HOUR = 60 * 60 * 1000;
   const told = () => {
@@ -93,7 +93,7 @@ if ('serviceWorker' in navigator) {
     });
   };
   const keep = () => {
-    // Asked for at once: by itself the browser looks for an update only when the page is quiet, and this one seldom is.
+    // Check for updates explicitly: browsers only check when the page is idle, which is rare here.
     navigator.serviceWorker
       .register('./sw.js')
       .then((registration) =>
@@ -104,7 +104,7 @@ if ('serviceWorker' in navigator) {
       )
       .catch(() => undefined);
   };
-  // Fetching and compiling every file takes a processor for a second: on the first visit the cluster starts first.
+  // Caching every file takes about a second of CPU, so let the cluster start first on a first visit.
   addEventListener('load', () => setTimeout(keep, navigator.serviceWorker.controller === null ? 5000 : 0));
 }
 `;

@@ -80,59 +80,74 @@ const SLOW_DELETES: Partial<TrafficPlan> = {
 };
 
 export const BREAK_RECIPES: Readonly<Partial<Record<BrokenRule, BreakRecipe>>> = {
-  'forget-vote-on-restart': recipe('a vote is remembered over a restart (paper §5.2)', {
+  'forget-vote-on-restart': recipe('a vote persists across a restart (paper §5.2)', {
     mix: 'double-vote',
     seen: ['monotone-vote'],
   }),
-  'vote-twice': recipe('one vote a term (§5.2)', { seen: ['monotone-vote'] }),
-  'vote-for-outdated-log': recipe('nobody votes for a log that is behind its own (§5.4.1)', {}),
+  'vote-twice': recipe('a member votes at most once per term (§5.2)', { seen: ['monotone-vote'] }),
+  'vote-for-outdated-log': recipe(
+    'a member rejects a candidate whose log is behind its own (§5.4.1)',
+    {},
+  ),
   'commit-older-term': recipe(
-    'only entries of the own term are committed by counting (§5.4.2, figure 8)',
+    'a leader commits only entries of its current term by counting replicas (§5.4.2, figure 8)',
     { mix: 'figure-8' },
   ),
-  'commit-without-majority': recipe('an entry is committed when a majority holds it (§5.3)', {}),
+  'commit-without-majority': recipe('an entry is committed once a quorum has it (§5.3)', {}),
   'ack-before-flush': recipe('an entry is acknowledged only when it is on disk (§5.3)', {
     mix: 'power',
   }),
-  'keep-conflicting': recipe("a follower's entries give way to its leader's (§5.3)", {}),
-  'lead-into-higher-term': recipe('a leader that hears of a higher term steps down (§5.1)', {}),
+  'keep-conflicting': recipe(
+    "a leader's entries overwrite a follower's conflicting entries (§5.3)",
+    {},
+  ),
+  'lead-into-higher-term': recipe('a leader steps down when it sees a higher term (§5.1)', {}),
   'read-without-quorum': recipe(
-    'a leader asks a quorum before it answers a read (dissertation §6.4)',
+    'a leader confirms its leadership with a quorum before serving a read (dissertation §6.4)',
     {
       mix: 'isolated-leader',
       options: { checkQuorum: false, preVote: false },
       seen: ['linearizability'],
     },
   ),
-  'many-conf-changes': recipe('one change of the members at a time (dissertation §4.1)', {
-    mix: 'two-removals',
-  }),
+  'many-conf-changes': recipe(
+    'only one membership change is pending at a time (dissertation §4.1)',
+    {
+      mix: 'two-removals',
+    },
+  ),
   'count-learners': recipe("a learner's acknowledgement does not count (dissertation §4.2.1)", {
     mix: 'learning-member',
   }),
-  'no-pre-vote': recipe('a member that comes back asks before it campaigns (dissertation §9.6)', {
-    mix: 'returning-member',
-    options: WITH_PRE_VOTE,
-    seen: ['disruption'],
-  }),
-  'no-check-quorum': recipe('a leader that no quorum hears steps down (dissertation §6.2)', {
-    mix: 'isolated-leader',
-    seen: ['stale-leader', 'linearizability'],
-  }),
-  'lease-clock': recipe('a new leader gives every lease its full time again', {
+  'no-pre-vote': recipe(
+    'a member runs a pre-vote before starting an election (dissertation §9.6)',
+    {
+      mix: 'returning-member',
+      options: WITH_PRE_VOTE,
+      seen: ['disruption'],
+    },
+  ),
+  'no-check-quorum': recipe(
+    'a leader steps down when it loses contact with a quorum (dissertation §6.2)',
+    {
+      mix: 'isolated-leader',
+      seen: ['stale-leader', 'linearizability'],
+    },
+  ),
+  'lease-clock': recipe('a new leader resets every lease to its full TTL', {
     seen: ['lease-floor'],
   }),
-  'swap-applies': recipe('entries are applied in the order of the log (§5.3)', {
+  'swap-applies': recipe('entries are applied in log order (§5.3)', {
     seen: [...LOST, 'lease-floor'],
   }),
-  'watch-resume': recipe('a watch begins at the revision that it asks for', {
+  'watch-resume': recipe('a watch starts at the requested revision', {
     seen: ['watch-resumable', 'watch-reliable'],
   }),
-  'compact-too-far': recipe('a compaction keeps what is needed to read at its own revision', {
+  'compact-too-far': recipe('the compaction revision remains readable', {
     seen: ['linearizability', 'serializable-read'],
   }),
   'watch-back-in-time': recipe(
-    'a watch of revisions to come hears of no older ones after a snapshot',
+    'a watch on a future revision receives no older events after a snapshot',
     {
       issue: 15271,
       mix: 'lagging-member',
@@ -149,24 +164,21 @@ export const BREAK_RECIPES: Readonly<Partial<Record<BrokenRule, BreakRecipe>>> =
     writers: 0,
     seen: ['watch-resumable', 'watch-reliable'],
   }),
-  'ack-alone': recipe('a member that is alone acknowledges only what is on its disk too', {
+  'ack-alone': recipe('a single-member cluster acknowledges only durable writes', {
     issue: 14370,
     mix: 'power',
     nodes: 1,
     seen: LOST,
   }),
-  'watch-skip-slow': recipe(
-    'a watcher that its client is slow to read is told of every event, or of its end',
-    {
-      issue: 17529,
-      mix: 'slow-reader',
-      traffic: { mix: 'large', watchers: 2, keys: 3, compactMs: 500 },
-      writers: 0,
-      seen: ['watch-reliable', 'watch-resumable'],
-    },
-  ),
+  'watch-skip-slow': recipe('a slow watcher receives every event or is canceled', {
+    issue: 17529,
+    mix: 'slow-reader',
+    traffic: { mix: 'large', watchers: 2, keys: 3, compactMs: 500 },
+    writers: 0,
+    seen: ['watch-reliable', 'watch-resumable'],
+  }),
   'revision-regression': recipe(
-    'the revision does not fall when its last change was compacted away',
+    'the revision does not decrease when the latest change is compacted',
     {
       issue: 17780,
       mix: 'restarts',

@@ -128,7 +128,7 @@ export function finalViolations(
       members,
       index: 0,
       at: sim.now,
-      detail: 'no level cluster after everything was mended',
+      detail: 'the cluster did not converge after all faults were healed',
     },
   ];
 }

@@ -45,7 +45,7 @@ export function checkStores(
     for (const { key, revision } of acknowledged) {
       const found = revisions.get(key);
       if (found === revision) continue;
-      const detail = `${key} was acknowledged at revision ${revision}, ${found === undefined ? 'and is not there' : `and is there at revision ${found}`}`;
+      const detail = `${key} was acknowledged at revision ${revision}, ${found === undefined ? 'but is missing' : `but was found at revision ${found}`}`;
       violations.push({
         property: 'durability',
         members: [slot.name],
@@ -63,7 +63,7 @@ export function checkStores(
         members: [first.name, slot.name],
         index: 0,
         at: sim.now,
-        detail: 'the keys that they hold differ',
+        detail: 'their keys differ',
       });
     else if (first.hash !== hash)
       violations.push({
@@ -71,7 +71,7 @@ export function checkStores(
         members: [first.name, slot.name],
         index: 0,
         at: sim.now,
-        detail: `HashKV: ${first.hash} against ${hash}`,
+        detail: `HashKV mismatch: ${first.hash} vs. ${hash}`,
       });
   }
   return violations;

@@ -289,7 +289,7 @@ class ChaosRun {
         members: this.#sim.core.slots.map((s) => s.name),
         index: 0,
         at: this.#sim.now,
-        detail: `no level cluster ${RECOVERY_MICROS / 1_000_000} s after everything was mended`,
+        detail: `the cluster did not converge within ${RECOVERY_MICROS / 1_000_000} s after all faults were healed`,
       });
   }
 }

@@ -14,8 +14,7 @@ import type { Simulator } from '#sim/simulator/simulator.ts';
 
 function createChecks(): CompleteChecks {
   let checks: RunChecks | undefined;
-  const attached = (): RunChecks =>
-    assertDefined(checks, () => 'the checks of a course that has begun');
+  const attached = (): RunChecks => assertDefined(checks, () => 'checks of a started run');
   return {
     listener: {
       call: (client, number, event, at) => attached().listener.call(client, number, event, at),

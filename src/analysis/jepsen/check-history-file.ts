@@ -45,7 +45,7 @@ export function checkHistoryFile(
     return {
       type: 'error',
       line: stranger.lines[0],
-      message: `a ${name} has no such operation: ${formatClientOperation(stranger)}`,
+      message: `the ${name} model does not support this operation: ${formatClientOperation(stranger)}`,
     };
   const rules: HistoryRules = {
     ...rulesFor(name, history),

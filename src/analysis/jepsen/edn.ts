@@ -63,7 +63,7 @@ function untagged(edn: Edn): Plain {
 const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|\\.|;[^\n]*|[{}]/gs;
 /** Text allowed between maps: comments, record tags and list brackets. */
 const AROUND = /;.*|#[\w.$/-]+|[\s,[\]()]/g;
-const NO_HISTORY = 'neither a list of operations nor one a line';
+const NO_HISTORY = 'expected a list of operations, or one operation per line';
 
 const lineEnds = (text: string): number => text.split('\n').length - 1;
 
@@ -98,7 +98,7 @@ export function readEdn(text: string): ReadEventsResult {
     }
   }
   if (depth > 0)
-    return { type: 'error', line, message: 'the operation that begins here has no end' };
+    return { type: 'error', line, message: 'the operation that starts here is not closed' };
   return strange(text.length) ?? { type: 'ok', events };
 }
 

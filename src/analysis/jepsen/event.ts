@@ -37,7 +37,7 @@ export function eventOf(
     return `a value is nested more than ${DEPTH_MAX} levels deep`;
   const kind = textOf(type)?.replace(/^:/, '');
   if (kind === undefined || !TYPES.has(kind))
-    return `type is ${textOf(type) ?? 'missing'}: there are invoke, ok, fail and info`;
+    return `type is ${textOf(type) ?? 'missing'}: expected invoke, ok, fail or info`;
   if (process === undefined || process === null) return 'process is missing';
   const hasError = error !== undefined && error !== null;
   const common = {

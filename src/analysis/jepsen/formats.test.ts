@@ -292,7 +292,7 @@ describe('JSON', () => {
   it.each([
     ['{"client":"c1","begin":0,"op":"jump"}', /^line 1: op: .*"jump"/],
     ['{"client":"c1","begin":"today","op":"put"}', 'line 1: begin: a number'],
-    ['{"client":{},"begin":0,"op":"put"}', 'line 1: client: a text or a number'],
+    ['{"client":{},"begin":0,"op":"put"}', 'line 1: client: a string or a number'],
     ['{"client":"c1","op":"put"}', /^line 1: begin: /],
   ])('rejects %s and names the field', (text, message) => {
     expect(judge(text)).toMatch(message);
@@ -317,7 +317,9 @@ describe('detects a stale read', () => {
   it('with correct line numbers among comments and multiline maps', () => {
     const spread = maps.replaceAll('}', '\n :node "{"} ; }');
     expect(judge(`[#_{:no 1}\n${spread}\n]`)).toContain('process 1: read → 1, line 10 to 12');
-    expect(judge(`${maps}\n{:type :inv`)).toBe('line 7: the operation that begins here has no end');
+    expect(judge(`${maps}\n{:type :inv`)).toBe(
+      'line 7: the operation that starts here is not closed',
+    );
   });
 
   it('in a full log, between the setup and the analysis', () => {

@@ -163,7 +163,7 @@ describe("a history in the playground's JSON Lines format", () => {
   });
 
   it.each([
-    [json({ ...put, begin: 5, end: 3 }), 'line 1: it ends (3) before it begins (5)'],
+    [json({ ...put, begin: 5, end: 3 }), 'line 1: the end time (3) is before the start time (5)'],
     ['{"client":"a"', /^line 1: .*JSON/],
     [json(put, { ...put, op: 'jump' }), /^line 2: /],
   ])('rejects %s with its line number', (text, message) => {
@@ -212,12 +212,12 @@ describe("a history in Jepsen's notation", () => {
   it.each([
     [
       '{:process 0, :type :begin, :f :write, :value 3}',
-      'line 1: type is begin: there are invoke, ok, fail and info',
+      'line 1: type is begin: expected invoke, ok, fail or info',
     ],
     ['[{:process 0, :type :invoke, :f :jump, :value 3}]', /^line 1: unknown operation jump/],
     ['[{:process 0, :type :invoke, :f :txn, :value [[:inc 1 2]]}]', /^line 1: unknown transaction/],
-    ['hello', 'line 1: neither a list of operations nor one a line'],
-    ['[]', 'line 1: no operation of a client is in it'],
+    ['hello', 'line 1: expected a list of operations, or one operation per line'],
+    ['[]', 'line 1: the history contains no client operations'],
   ])('rejects %s with its line number', (text, message) => {
     expect(judge(text)).toMatch(message);
   });

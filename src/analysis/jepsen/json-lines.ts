@@ -32,9 +32,9 @@ const time = v.union(
   ],
   'a number',
 );
-const name = v.pipe(v.union([text, v.number()], 'a text or a number'), v.transform(String));
+const name = v.pipe(v.union([text, v.number()], 'a string or a number'), v.transform(String));
 const value = v.nullable(
-  v.union([text, v.number(), v.boolean()], 'a text, a number, true, false or null'),
+  v.union([text, v.number(), v.boolean()], 'a string, a number, true, false or null'),
 );
 const step = v.object({
   op: v.picklist(['put', 'get', 'delete', 'cas', 'append']),
@@ -84,7 +84,7 @@ function operationOf(json: unknown, at: number, since: bigint): ClientOperation 
       .join('; ');
   const { client, begin, end, revision } = parsed.output;
   const isKnown = end !== undefined && end !== null;
-  if (isKnown && end < begin) return `it ends (${end}) before it begins (${begin})`;
+  if (isKnown && end < begin) return `the end time (${end}) is before the start time (${begin})`;
   const counted = (instant: number | bigint): number =>
     typeof instant === 'bigint' ? Number(instant - since) : instant - Number(since);
   const steps = ('ops' in parsed.output ? parsed.output.ops : [parsed.output]).map((one) =>

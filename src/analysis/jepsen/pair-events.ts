@@ -69,7 +69,7 @@ function stepsOf(
       return [{ type: f, key }];
     case 'txn':
       if (!isList(value) || !value.every(isPart))
-        return `unknown transaction ${textOf(value) ?? 'nil'}: its parts are r, w and append, each with a key and a value`;
+        return `unknown transaction ${textOf(value) ?? 'nil'}: expected r, w or append, each with a key and a value`;
       return list(value).map((one): OperationStep => {
         const [what, name, wanted] = list(one);
         const at = textOf(name) ?? '';
@@ -84,7 +84,7 @@ function stepsOf(
         return { type: action === 'append' ? 'append' : 'write', key: at, value: valueOf(wanted) };
       });
     default:
-      return `${asked.f === '' ? 'f is missing' : `unknown operation ${asked.f}`}: there are read, write, cas, get, put, append, delete, txn, acquire and release`;
+      return `${asked.f === '' ? 'f is missing' : `unknown operation ${asked.f}`}: expected read, write, cas, get, put, append, delete, txn, acquire or release`;
   }
 }
 
@@ -131,7 +131,7 @@ export function operationsOf(
         return {
           type: 'error',
           line: event.line,
-          message: `process ${event.process} begins before it has ended`,
+          message: `process ${event.process} starts an operation before its previous one has completed`,
         };
       open.set(event.process, [event, at]);
       continue;

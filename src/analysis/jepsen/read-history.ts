@@ -8,7 +8,7 @@ import type { HistoryResult } from '#analysis/jepsen/operation.ts';
 export function readHistory(text: string): HistoryResult {
   const result = read(text);
   return result.type === 'ok' && result.operations.length === 0
-    ? { type: 'error', line: 1, message: 'no operation of a client is in it' }
+    ? { type: 'error', line: 1, message: 'the history contains no client operations' }
     : result;
 }
 

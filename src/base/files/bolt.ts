@@ -87,10 +87,7 @@ export class BoltFile {
     const [newest] = found.toSorted((a, b) => Number(b.transaction - a.transaction));
     if (newest === undefined) {
       if (looksLikeBolt(file))
-        throw new BoltError(
-          file.length < 2 * 4096 ? 'cut-off' : 'damaged',
-          'no meta page is whole',
-        );
+        throw new BoltError(file.length < 2 * 4096 ? 'cut-off' : 'damaged', 'no valid meta page');
       throw new BoltError('no-database', 'no meta page');
     }
     if (newest.pages * newest.pageSize > file.length)
@@ -110,7 +107,7 @@ export class BoltFile {
     for (const { key, value, isBucket } of this.#walk(this.#meta.root, 0, new Set())) {
       if (!isBucket || key.length !== name.length || !key.every((byte, i) => byte === name[i]))
         continue;
-      if (value.length < BUCKET_HEAD) throw new BoltError('damaged', 'a bucket without a head');
+      if (value.length < BUCKET_HEAD) throw new BoltError('damaged', 'a bucket has no header');
       const root = Number(new DataView(value.buffer, value.byteOffset).getBigUint64(0, true));
       // A small bucket stores its only page inline.
       const at = root === 0 ? value.byteOffset - this.#view.byteOffset + BUCKET_HEAD : undefined;
@@ -136,7 +133,7 @@ export class BoltFile {
     const flags = this.#u16(at + 8);
     const count = this.#u16(at + 10);
     if ((flags & (BRANCH | LEAF)) === 0)
-      throw new BoltError('damaged', `page ${page} is no part of a tree`);
+      throw new BoltError('damaged', `page ${page} is not a branch or leaf page`);
     for (let i = 0; i < count; i++) {
       const element = at + PAGE_HEAD + i * ELEMENT_BYTES;
       if ((flags & BRANCH) !== 0) {

@@ -44,7 +44,7 @@ export function rows(): readonly Row[] {
     .map((member) => ({ type: 'leader', member, term: 3 }) as const)
     .find((each) => runBaseline(run, each));
   const course = outcome && runBaseline(run, outcome);
-  if (outcome === undefined || course === undefined) throw new Error('nobody leads at the end');
+  if (outcome === undefined || course === undefined) throw new Error('no leader at the end');
   const { instants } = course;
   const times: number[] = [];
   for (let repetition = 0; repetition < REPETITIONS; repetition++) {
@@ -64,7 +64,7 @@ export function rows(): readonly Row[] {
       `decided: ${REPLAYS} replays of a run of 10 s, 3 members`,
       's',
       times,
-      'processor time; the first with cold code',
+      'CPU time; the first sample includes warm-up',
     ),
   ];
 }

@@ -35,7 +35,7 @@ async function leaderOf(endpoints: readonly string[]): Promise<string> {
     }
     await new Promise((resolve) => setTimeout(resolve, 200));
   }
-  throw new Error('the real etcd has no leader after half a minute');
+  throw new Error('the real etcd elected no leader within 30 s');
 }
 
 /** Measures the requests per second served by a real etcd member. */
@@ -73,8 +73,7 @@ async function loadReal(endpoint: string, clients: number, gets: boolean): Promi
 
 /** Rows for `npm run bench`. */
 export async function rows(): Promise<readonly Row[]> {
-  if (!hasEtcd)
-    throw new Error('there is no etcd on this machine: install one, or name one by ETCD');
+  if (!hasEtcd) throw new Error('etcd was not found. Install it, or set ETCD to its path.');
   const real = await startEtcd(3);
   const harness = await openHarness();
   const all: Row[] = [];

@@ -117,7 +117,7 @@ async function hour(
     rowOf(`${name}: growth of the second half`, 'MiB', [
       (half.at(-1) ?? 0) - (held[SAMPLES / 2 - 1] ?? 0),
     ]),
-    rowOf(`${name}: speed`, 'virtual s/s', [speed], `load ${load1.toFixed(0)} at the beginning`),
+    rowOf(`${name}: speed`, 'virtual s/s', [speed], `system load ${load1.toFixed(0)} at the start`),
   ];
 }
 

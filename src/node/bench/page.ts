@@ -108,7 +108,7 @@ async function scrubs(page: Page): Promise<Row> {
     'page: from a key on the tape to another instant shown, 7 members',
     'ms',
     samples,
-    'a second back each time, idle cluster',
+    'one second back per key press, idle cluster',
   );
 }
 
@@ -166,7 +166,7 @@ async function visits(browser: Browser, address: string): Promise<readonly Row[]
       'page: from a click to the frame that shows it, worst of a visit',
       'ms',
       found.map(({ events }) => Math.max(0, ...events)),
-      'each panel opened and closed, code and all; in steps of 8 ms, as browsers tell',
+      'opens and closes each panel, including code loading; browsers round to 8 ms',
     ),
   ];
 }

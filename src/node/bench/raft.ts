@@ -184,7 +184,7 @@ function commitRows(count: number, batch: number, total: number): Row[] {
       `${name}, allocated`,
       'bytes/commit',
       commitBytes(count, batch),
-      'on all members together',
+      'total across all members',
     ),
   ];
 }

@@ -50,7 +50,7 @@ async function typing(page: Page, what: string): Promise<Row> {
     `terminal: key to the end of its frame, ${what}`,
     'ms',
     times,
-    `${times.length} keys, a cluster of three playing`,
+    `${times.length} keys, with a three-member cluster running`,
   );
 }
 

@@ -118,14 +118,14 @@ export async function rows(): Promise<readonly Row[]> {
       `travel: processor time of an instant of ${run}`,
       'ms',
       cpu,
-      'collection of garbage included',
+      'includes garbage collection',
     ),
     rowOf(`travel: replay of all of ${run}`, 's', [whole], 'with its checkpoints'),
     rowOf(
       `travel: checkpoints of ${run}`,
       'MiB',
       [pool.size / MEBIBYTE],
-      `${past.times.length} of them`,
+      `${past.times.length} checkpoints`,
     ),
   ];
 }

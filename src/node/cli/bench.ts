@@ -74,7 +74,7 @@ async function main(args: readonly string[]): Promise<number> {
   const unknown = args.find((arg) => arg.startsWith('-') && arg !== '--json');
   if (unknown !== undefined) {
     console.error(
-      `no option ${unknown}; usage: npm run bench [-- NAME… --json], with NAMEs of: ${names.join(', ')}`,
+      `unknown option ${unknown}; usage: npm run bench [-- NAME… --json], where NAME is one of: ${names.join(', ')}`,
     );
     return 2;
   }
@@ -83,7 +83,9 @@ async function main(args: readonly string[]): Promise<number> {
       ? names
       : names.filter((name) => wanted.some((word) => name.includes(word)));
   if (chosen.length === 0) {
-    console.error(`no benchmark ${wanted.join(', ')}; there are: ${names.join(', ') || 'none'}`);
+    console.error(
+      `unknown benchmark ${wanted.join(', ')}; available benchmarks: ${names.join(', ') || 'none'}`,
+    );
     return 1;
   }
   const rows: Row[] = [];

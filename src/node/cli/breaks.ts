@@ -21,7 +21,7 @@ const HEAD = '| Rule | Fault mix | First seed | Violation | Commands |\n|---|---
 
 /** Saves the scenario for a known etcd issue. known-issues.test.ts checks its result. */
 function saveKnownIssue(rule: BrokenRule, issue: number, said: string, text: string): void {
-  const head = `# etcd's issue ${issue}, brought back by --break ${rule}. What holds without it: ${said}.\n`;
+  const head = `# Reproduces etcd issue ${issue} with --break ${rule}. Expected behavior: ${said}.\n`;
   const play = `# npm run scenario -- testdata/regressions/${rule}.play --check --break ${rule}\n`;
   writeFileSync(
     fileURLToPath(new URL(`../../../testdata/regressions/${rule}.play`, import.meta.url)),
@@ -73,7 +73,7 @@ function main(names: readonly string[]): number {
   const unknown = names.find((name) => !BROKEN_RULES.some((rule) => rule === name));
   if (unknown !== undefined) {
     console.error(
-      `no rule ${unknown}: there are ${BROKEN_RULES.join(', ')}\nusage: npm run breaks [-- RULE…]`,
+      `unknown rule ${unknown}: expected one of ${BROKEN_RULES.join(', ')}\nusage: npm run breaks [-- RULE…]`,
     );
     return 2;
   }

@@ -69,7 +69,7 @@ async function main(args: readonly string[]): Promise<number> {
   });
   printCoverage(coverage);
   console.error(
-    `${sums.acknowledged} acknowledged writes, ${sums.operations} operations of clients checked, ${sums.transfers} leadership transfers, ` +
+    `${sums.acknowledged} acknowledged writes, ${sums.operations} client operations checked, ${sums.transfers} leadership transfers, ` +
       `${sums.changes} configuration changes, ${sums.joins} members joined, ${sums.installs} snapshots installed`,
   );
   console.log(`${sums.seeds} seeds, ${sums.violations} violations`);

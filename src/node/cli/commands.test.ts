@@ -85,8 +85,8 @@ describe('npm run scenario', () => {
   });
 
   it.each([
-    [[], 'a file is missing'],
-    [['a', 'b'], 'one file at a time'],
+    [[], 'missing FILE argument'],
+    [['a', 'b'], 'pass only one file'],
     [['--fast'], 'unknown flag --fast'],
     [['/nowhere/x.play'], 'cannot read /nowhere/x.play'],
   ])('rejects %j', (args, message) => {
@@ -120,11 +120,11 @@ describe('npm run decided', () => {
   });
 
   it.each([
-    [[], 'a file is missing'],
+    [[], 'missing FILE argument'],
     [['/nowhere/x.play'], 'cannot read /nowhere/x.play'],
-    [['x', '--replays', 'many'], '--replays: a whole number'],
+    [['x', '--replays', 'many'], '--replays must be an integer'],
     [['x', '--fast'], "Unknown option '--fast'"],
-    [['x', '--break', 'nothing'], '--break: one of'],
+    [['x', '--break', 'nothing'], '--break must be one of'],
   ])('rejects %j', (args, message) => {
     const { status, stderr } = run('decided', ...args);
     expect(status).toBe(2);
@@ -171,12 +171,12 @@ describe('npm run chaos', () => {
   });
 
   it.each([
-    [['--shrink', 'maybe'], '--shrink: on or off'],
-    [['--seeds', 'x'], '--seeds: A..B'],
-    [['--nodes', '12'], '--nodes: from 1 to 9'],
+    [['--shrink', 'maybe'], '--shrink must be on or off'],
+    [['--seeds', 'x'], '--seeds must be a range'],
+    [['--nodes', '12'], '--nodes must be between 1 and 9'],
     [['--for', '60'], 'a time needs a unit'],
-    [['--mix', 'wild'], '--mix: one of default'],
-    [['--break', 'nothing'], '--break: one of'],
+    [['--mix', 'wild'], '--mix must be one of default'],
+    [['--break', 'nothing'], '--break must be one of'],
   ])('rejects %j', (args, message) => {
     expect(readArguments(args)).toContain(message);
   });
@@ -184,6 +184,6 @@ describe('npm run chaos', () => {
   it('prints the error and usage and exits with 2 on invalid arguments', () => {
     const { status, stderr } = run('chaos', '--seeds', 'x');
     expect(status).toBe(2);
-    expect(stderr).toMatch(/^--seeds: A\.\.B.*\nusage: /);
+    expect(stderr).toMatch(/^--seeds must be a range.*\nusage: /);
   });
 });

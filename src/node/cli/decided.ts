@@ -38,29 +38,32 @@ import { loadScenario } from '#sim/scenario/load.ts';
 import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
 
 const USAGE =
-  'usage: npm run decided -- FILE [CONDITION] [--break RULE] [--replays N] [--seed N] [--json]      (--help explains them)';
+  'usage: npm run decided -- FILE [CONDITION] [--break RULE] [--replays N] [--seed N] [--json]      (see --help)';
 
 const HELP = `${USAGE}
 
-When was it decided? FILE is a scenario or a lesson. CONDITION says how it ends, in the words of "play until":
+Finds the point in a run at which its outcome became likely. FILE is a scenario or a lesson.
+CONDITION describes the outcome, using the syntax of "play until":
 
-  violated                     a guarantee fell (if no condition is given)
-  leader = etcd-2              who leads at the end
-  key "a" absent on all        what the cluster holds
-  outcome write = failed       what became of "&write etcdctl put a 1"
+  violated                     a guarantee was violated (default)
+  leader = etcd-2              etcd-2 is the final leader
+  key "a" absent on all        no member has the key
+  outcome write = failed       the command "&write etcdctl put a 1" failed
 
-The run is played again from many of its instants, each time with other luck: other latencies, other election timeouts. What the file does comes at its
-times. Where something was broken or maintained, that is done once more without these commands. Each line says how often it ended so.
+The run is replayed from many points in time with different random latencies and election timeouts.
+Commands keep their original times. If the run has faults or maintenance commands, it is also replayed
+without them. Each output line shows the percentage of replays that reached the outcome.
 
-The last line is the answer:
-  decided TIME     exit code 0   there it became likely at once; above it what happened
-  not at once      0             it was so from the beginning, or became so little by little
-  absent           1             the run itself does not end so
+The last line is the result:
+  decided TIME     exit code 0   the outcome became likely at TIME; the events are listed above it
+  not at once      0             the outcome was likely from the start, or became likely gradually
+  absent           1             the original run does not have this outcome
 
-  --break RULE  with a rule broken on purpose, as npm run chaos has it
-  --replays N   at most so many (${REPLAYS}; up to ${REPLAYS_MAX})
-  --seed N      other luck; the same seed gives the same answer
-  --json        the curves and the steps as JSON`;
+Options:
+  --break RULE  disable a Raft or etcd rule, as in npm run chaos
+  --replays N   maximum number of replays (default ${REPLAYS}, at most ${REPLAYS_MAX})
+  --seed N      random seed for the replays; the same seed gives the same result
+  --json        print the curves and steps as JSON`;
 
 const EXITS = { answered: 0, absent: 1, unread: 2 } as const;
 const BAR = 24;
@@ -96,7 +99,7 @@ function readRun(file: string, broken: readonly BrokenRule[]): ReplayableRun {
   const last = beats.at(-1);
   if (problem !== undefined || last === undefined)
     throw new InputError(
-      `${file}:${problem?.line ?? 1}: ${problem?.message ?? 'nothing is played'}`,
+      `${file}:${problem?.line ?? 1}: ${problem?.message ?? 'the file does not start a run'}`,
     );
   return { spec: last.spec, programs: LOAD_PROGRAMS, base: undefined, until: last.to };
 }
@@ -110,7 +113,8 @@ function readOutcome(text: string, run: ReplayableRun): TargetOutcome | undefine
   if (parsed.type === 'error')
     throw new InputError(`${text}: ${parsed.message} (at ${parsed.column})`);
   const condition = parsed.predicate;
-  if (hasMomentaryPart(condition)) throw new InputError(`${text}: a moment is not how a run ends`);
+  if (hasMomentaryPart(condition))
+    throw new InputError(`${text}: expected a final state, not an event`);
   if (condition.type !== 'violated') return { type: 'condition', condition };
   const property = firstViolatedProperty(run, condition.property);
   return property === undefined
@@ -124,9 +128,7 @@ const percent = (share: number): string => `${Math.round(share * 100)}%`;
 function curveLines({ curves }: DecisionPoint): readonly string[] {
   return curves.flatMap(({ line, points }) => [
     '',
-    line === 'recorded'
-      ? 'with all that was done after it'
-      : 'without faults and maintenance after it',
+    line === 'recorded' ? 'with all later commands' : 'without later faults and maintenance',
     ...points.map(({ at, yes, of }) =>
       `${seconds(at).padStart(14)}  ${percent(yes / of).padStart(5)}  ${'█'.repeat(Math.round((yes / of) * BAR))}`.trimEnd(),
     ),
@@ -138,7 +140,7 @@ function stepLines(
   run: ReplayableRun,
   { at, before, from, to, interventions }: DecisiveStep,
 ): readonly string[] {
-  const head = `${seconds(at)}: ${percent(from)} before, ${percent(to)} after; just before is ${seconds(before)}`;
+  const head = `${seconds(at)}: ${percent(from)} before, ${percent(to)} after; the previous step is at ${seconds(before)}`;
   if (interventions.length > 0)
     return [
       '',
@@ -192,15 +194,16 @@ function main(args: readonly string[]): number {
     return EXITS.answered;
   }
   const [file, ...words] = positionals;
-  if (file === undefined) throw new UsageError('a file is missing');
+  if (file === undefined) throw new UsageError('missing FILE argument');
   const [most, seed] = [Number(values.replays), Number(values.seed)];
   if (!Number.isInteger(most) || most < 1 || most > REPLAYS_MAX)
-    throw new UsageError(`--replays: a whole number from 1 to ${REPLAYS_MAX}`);
+    throw new UsageError(`--replays must be an integer between 1 and ${REPLAYS_MAX}`);
   if (!Number.isSafeInteger(seed) || seed < 0)
-    throw new UsageError('--seed: a whole number from 0');
+    throw new UsageError('--seed must be a non-negative integer');
   const broken = values.break.map((name) => {
     const rule = BROKEN_RULES.find((known) => known === name);
-    if (rule === undefined) throw new UsageError(`--break: one of ${BROKEN_RULES.join(', ')}`);
+    if (rule === undefined)
+      throw new UsageError(`--break must be one of ${BROKEN_RULES.join(', ')}`);
     return rule;
   });
   const run = readRun(file, broken);
@@ -230,7 +233,7 @@ function report(
       : text;
   const [first] = steps;
   const lines = [
-    `${what}: so from ${seconds(outcomeAt)} on; ${replays} replays`,
+    `${what}: true from ${seconds(outcomeAt)}; ${replays} replays`,
     ...curveLines(decision),
     ...steps.flatMap((step) => stepLines(run, step)),
     '',

@@ -51,17 +51,19 @@ function readArguments(args: readonly string[]): Arguments | string {
   const seeds = /^(\d{1,15})(?:\.\.(\d{1,15}))?$/.exec(flags.get('seeds') ?? '1..20');
   const first = Number(seeds?.[1] ?? NaN);
   const last = Number(seeds?.[2] ?? seeds?.[1] ?? NaN);
-  if (!(first <= last)) return `--seeds: A..B, such as 1..200, not ${flags.get('seeds') ?? ''}`;
+  if (!(first <= last))
+    return `--seeds must be a range such as 1..200, got ${flags.get('seeds') ?? ''}`;
   const operations = Number(flags.get('ops') ?? '60');
   if (!Number.isInteger(operations) || operations < 1 || operations > OPERATIONS_MAX)
-    return `--ops: from 1 to ${OPERATIONS_MAX}`;
+    return `--ops must be between 1 and ${OPERATIONS_MAX}`;
   const profile = SEQUENCE_PROFILES.find((name) => name === flags.get('profile'));
   if (profile === undefined && flags.has('profile'))
-    return `--profile: one of ${SEQUENCE_PROFILES.join(', ')}`;
+    return `--profile must be one of ${SEQUENCE_PROFILES.join(', ')}`;
   const port = Number(flags.get('port') ?? '0');
-  if (!Number.isInteger(port) || port < 0 || port > 65_534) return '--port: from 0 to 65534';
+  if (!Number.isInteger(port) || port < 0 || port > 65_534)
+    return '--port must be between 0 and 65534';
   const shrinks = flags.get('shrink') ?? 'yes';
-  if (shrinks !== 'yes' && shrinks !== 'no') return '--shrink: yes or no';
+  if (shrinks !== 'yes' && shrinks !== 'no') return '--shrink must be yes or no';
   return {
     first,
     last,
@@ -90,7 +92,7 @@ async function runSeed(a: Arguments, seed: number, etcd: SimulatedEtcd): Promise
   if (played.stopped) {
     const fatal = operations[played.steps];
     console.log(
-      `seed ${seed}: real etcd stopped or hung at step ${played.steps + 1}; the rest was not played`,
+      `seed ${seed}: real etcd stopped or hung at step ${played.steps + 1}; the rest was skipped`,
     );
     if (fatal !== undefined) console.log(`  ${formatOperation(fatal, BASE)}`);
   }
@@ -116,12 +118,12 @@ async function main(args: readonly string[]): Promise<number> {
   const version = versionOfEtcd(read.program);
   if (version === undefined) {
     console.error(
-      `differential: there is no ${read.program}; it needs a real etcd (Debian: apt-get install etcd-server), in PATH or named by --etcd`,
+      `differential: ${read.program} was not found. Install etcd (Debian: apt-get install etcd-server), then add it to PATH or pass --etcd.`,
     );
     return 1;
   }
   if (version !== '3.4.23' && !version.startsWith('3.5.')) {
-    console.error(`differential: that is etcd ${version}; 3.4.23 and 3.5 are modelled`);
+    console.error(`differential: etcd ${version} is not supported; use 3.4.23 or 3.5`);
     return 1;
   }
   const etcd = { version, gateway: await gatewayOfEtcd(read.program) };

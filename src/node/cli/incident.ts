@@ -27,16 +27,19 @@ const USAGE =
 
 const HELP = `${USAGE}
 
-Tells from the logs of one or all members of a real etcd cluster what happened, a line for each thing known, in order.
-A question mark stands before what the logs only suggest. Files of etcd 3.4 to 3.6, also from journalctl, kubectl logs,
-docker compose logs, compressed by gzip, with several members in one; a folder is taken as its log files.
+Builds a timeline from the logs of one or more members of a real etcd cluster, with one event per line.
+A question mark precedes events that are inferred rather than logged.
 
-  --explain    why each leader was followed by another, and what etcd's documentation advises
-  --lang zh    in Chinese: what explains, and the comments of a scenario
-  --scenario   a scenario that makes the same happen in the simulated cluster (npm run scenario -- FILE)
-  --part N     of a long incident, the part that the scenario plays; the first by default
-  --json       all that is known, with the lines that it rests on
-  --help       this text`;
+Reads logs of etcd 3.4 to 3.6, including the output of journalctl, kubectl logs and docker compose logs.
+A file may be gzipped and may contain several members. Pass a folder to read the log files in it.
+
+Options:
+  --explain    explain each leader change, with advice from the etcd documentation
+  --lang zh    write explanations and scenario comments in Chinese
+  --scenario   print a scenario that reproduces the incident (run it with npm run scenario -- FILE)
+  --part N     the part of a long incident to reproduce (default 1)
+  --json       print the full analysis as JSON, with the supporting log lines
+  --help       show this help`;
 
 /** File names that count as logs when scanning a folder. */
 const LOG_NAME = /\.(?:(?:log|txt)(?:[.-][\w.-]{0,254}[\w-])?|gz)$/i;
@@ -99,7 +102,7 @@ function analyzeFiles(paths: readonly string[]): Incident {
       files.some(({ file, isFound }) => file === result.file && isFound) &&
       ['no-log', 'empty'].includes(result.problem.type);
     if (!isOther || logs.length === 1) throw new InputError(message);
-    console.error(`${message}, passed over`);
+    console.error(`${message}, skipped`);
     logs = logs.filter(({ name }) => name !== result.file);
   }
 }
@@ -136,7 +139,7 @@ function main(args: readonly string[]): number {
     console.log(HELP);
     return 0;
   }
-  if (values.lang !== 'en' && values.lang !== 'zh') throw new Error('--lang: en or zh');
+  if (values.lang !== 'en' && values.lang !== 'zh') throw new Error('--lang must be en or zh');
   if (positionals.length === 0) throw new Error('no file');
   const incident = analyzeFiles(positionals);
   const words = values.lang === 'zh' ? chineseIncident : englishIncident;
@@ -145,7 +148,7 @@ function main(args: readonly string[]): number {
   else if (values.scenario === true) {
     const [part, parts] = [Number(values.part), partStartTimes(incident).length];
     if (!Number.isInteger(part) || part < 1 || part > parts)
-      throw new Error(`--part: from 1 to ${parts} for these logs`);
+      throw new Error(`--part must be between 1 and ${parts} for these logs`);
     if (parts > 1) console.error(words.onePart(part, parts));
     const scenario = reproducibleScenario(reproduciblePart(incident, part - 1), words.notes);
     if (scenario.type === 'error') {

@@ -59,7 +59,7 @@ function checkFile(
       return {
         lines: [
           `${file}: undecided`,
-          `  as a ${judged.model}, ${operations.length} operations: given up after ${verdict.steps} steps`,
+          `  as a ${judged.model}, ${operations.length} operations: gave up after ${verdict.steps} steps`,
         ],
         verdict: verdict.type,
       };
@@ -71,11 +71,11 @@ function checkFile(
         only?.steps.some(({ type }) => type === 'read' || type === 'cas') === true;
       const rest = part.some(({ revision }) => revision !== undefined)
         ? 'with their revisions'
-        : 'and without any one of them (and what saw its value) there is one';
+        : 'and removing any one of them (with the reads of its value) makes them linearizable';
       const which =
         others.length > 0
           ? `no order explains these ${part.length} of ${operations.length} operations, ${rest}:`
-          : `no order explains this one of ${operations.length} operations${isStrange ? `: nobody wrote what it saw. What was there before can be said by --initial, or --initial '?'` : ''}:`;
+          : `no order explains this one of ${operations.length} operations${isStrange ? `: it read a value that was never written. Set the initial value with --initial, or use --initial '?' if it is unknown` : ''}:`;
       const head = `  as a ${judged.model}, ${which}`;
       return {
         lines: [
@@ -97,7 +97,7 @@ function main(args: readonly string[]): number {
   });
   const model = MODELS.find((name) => name === values.model);
   if (values.model !== undefined && model === undefined)
-    throw new Error(`no model ${values.model}: there are ${MODELS.join(', ')}`);
+    throw new Error(`unknown model ${values.model}: expected one of ${MODELS.join(', ')}`);
   if (files.length === 0) throw new Error('no file');
   let [wrong, unchecked] = [0, 0];
   for (const file of files) {

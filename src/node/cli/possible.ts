@@ -21,11 +21,12 @@ import {
 } from '#analysis/reachability/play-command/run.ts';
 
 const USAGE =
-  'usage: npm run possible -- FILE      (- reads standard input, --help explains the file)';
+  'usage: npm run possible -- FILE      (use - for standard input; see --help for the format)';
 
 const HELP = `${USAGE}
 
-Can this state of a Raft cluster happen? The file has a member a line, with the terms of the entries of its log:
+Checks whether a Raft cluster can reach a given state. Each line of FILE describes one member and lists
+the terms of its log entries:
 
   # figure 8 (c) of the Raft paper
   S1 leader 4: 1 2 4
@@ -34,22 +35,24 @@ Can this state of a Raft cluster happen? The file has a member a line, with the 
   S4: 1*
   S5: 1 3
 
-  leader TERM   it leads in this term now; without it, it may lead or not
-  term TERM     it has come to this term and no further; without it, to any
-  dead          it does not run, and its disk has this log; without it, it runs
-  *             after an entry that is committed; without it, it may be or not
-  _             an entry that is missing
-  ?             instead of the terms: the log may be any
+  leader TERM   the member is the leader of this term (default: any role)
+  term TERM     the member's current term (default: any term)
+  dead          the member is stopped, with this log on its disk (default: running)
+  *             marks the preceding entry as committed (other entries may or may not be)
+  _             a missing entry
+  ?             an unknown log, in place of the terms
 
-Three lines or more are a whole cluster. One or two are members of a larger one (of 3 and 5), whose other logs may be any.
+Three or more lines describe a whole cluster. One or two lines describe part of a cluster of 3 or 5
+members whose other logs are unknown.
 
-The last line is the answer, the exit code says the same:
-  possible           0   before it: a scenario that ends in this state, for npm run scenario
-  impossible: RULE   1   before it: what breaks the rule, and the smallest part that is already impossible
-  not found          2   neither a run nor a proof that there is none
+The last line and the exit code give the result:
+  possible           0   preceded by a scenario that reaches this state, for npm run scenario
+  impossible: RULE   1   preceded by the violation and the smallest impossible part of the state
+  not found          2   the search found neither a run nor a proof that none exists
 
 Rules: ${RULES.join(', ')}.
-Limits: ${MEMBERS_MAX} members, ${ENTRIES_MAX} entries each, terms to ${TERM_MAX}, ${STEPS_MAX} steps of the search. The membership does not change, and no log is compacted.`;
+Limits: ${MEMBERS_MAX} members, ${ENTRIES_MAX} entries each, terms up to ${TERM_MAX}, ${STEPS_MAX} search steps.
+Membership changes and log compaction are not modeled.`;
 
 function main(args: readonly string[]): number {
   if (args.includes('--help') || args.includes('-h')) {
@@ -63,8 +66,8 @@ function main(args: readonly string[]): number {
       flag !== undefined
         ? `unknown flag ${flag}`
         : file === undefined
-          ? 'a file is missing'
-          : `one file at a time, not ${more[0]} too`;
+          ? 'missing FILE argument'
+          : `unexpected argument ${more[0]}: pass only one file`;
     console.error(`${problem}\n${USAGE}`);
     return REACHABILITY_EXIT_CODES.unread;
   }

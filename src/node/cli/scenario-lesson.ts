@@ -31,7 +31,7 @@ export function reportLesson(file: string, text: string, broken: readonly Broken
   if (played.problem !== undefined) return reportErrors(file, [played.problem]);
   if (broken.length > 0) return 0;
   for (const { line, message } of lintLesson(lesson, played))
-    console.log(`${file}:${line}: could be better: ${message}`);
+    console.log(`${file}:${line}: suggestion: ${message}`);
   return reportErrors(file, checkRules(lesson, played));
 }
 

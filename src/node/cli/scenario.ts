@@ -49,17 +49,17 @@ export function readArguments(args: readonly string[]): Arguments | string {
     else if (arg === '--break') {
       const name = args[++i];
       const rule = BROKEN_RULES.find((known) => known === name);
-      if (rule === undefined) return `--break: one of ${BROKEN_RULES.join(', ')}`;
+      if (rule === undefined) return `--break must be one of ${BROKEN_RULES.join(', ')}`;
       broken.push(rule);
     } else if (arg === '--trace') {
       trace = args[++i];
       if (trace === undefined) return '--trace needs a file';
     } else if (arg.startsWith('-')) return `unknown flag ${arg}`;
-    else if (file !== undefined) return `one file at a time, not ${arg} too`;
+    else if (file !== undefined) return `unexpected argument ${arg}: pass only one file`;
     else file = arg;
   }
   return file === undefined
-    ? 'a file is missing'
+    ? 'missing FILE argument'
     : { file, hash, trace, check: check || calm, calm, broken };
 }
 

@@ -98,7 +98,7 @@ class RealEtcd extends HttpTarget {
     throw new Error(
       this.#child.exitCode === null
         ? 'etcd is not ready'
-        : `etcd ended with ${this.#child.exitCode}`,
+        : `etcd exited with code ${this.#child.exitCode}`,
     );
   }
 

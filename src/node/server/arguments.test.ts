@@ -48,13 +48,13 @@ describe('readArguments', () => {
   });
 
   it.each([
-    [['--port', 'x'], '--port: a whole number from 0 to 65535, not "x"'],
-    [['--headless', '--nodes', '10'], '--nodes: a whole number from 1 to 9, not "10"'],
-    [['--headless', '--profile', '3.7'], '--profile: 3.4.23, 3.5 or 3.6, not "3.7"'],
+    [['--port', 'x'], '--port must be an integer between 0 and 65535, got "x"'],
+    [['--headless', '--nodes', '10'], '--nodes must be an integer between 1 and 9, got "10"'],
+    [['--headless', '--profile', '3.7'], '--profile must be 3.4.23, 3.5 or 3.6, got "3.7"'],
     [['--seed', '7'], '--seed needs --headless'],
-    [['--headless', '--port', '1'], '--port is nothing for --headless'],
+    [['--headless', '--port', '1'], '--port cannot be used with --headless'],
     [['a.play'], '"a.play": files and commands need --headless'],
-    [['--headless', 'a', 'b'], 'one scenario file, not "b" too'],
+    [['--headless', 'a', 'b'], 'unexpected argument "b": pass only one scenario file'],
     [['--headless', '--'], 'a command must follow --'],
     [['--nothing'], "Unknown option '--nothing'"],
   ])('rejects %j with an explanation', (args, message) => {

@@ -97,7 +97,7 @@ function parseIntegerFlag(
   const value = /^\d{1,16}$/.test(text) ? Number(text) : NaN;
   if (!(value >= min && value <= max))
     throw new UsageError(
-      `--${name}: a whole number from ${min} to ${max}, not ${JSON.stringify(text)}`,
+      `--${name} must be an integer between ${min} and ${max}, got ${JSON.stringify(text)}`,
     );
   return value;
 }
@@ -123,7 +123,7 @@ function accessOf(flags: AccessArguments, env: Environment): AccessArguments {
     flagOrVariable(name, flags, env);
   const files = { cacert: read('cacert'), cert: read('cert'), key: read('key') };
   if ((files.cert === undefined) !== (files.key === undefined))
-    throw new UsageError('--cert and --key need each other');
+    throw new UsageError('--cert and --key must be used together');
   const [user, password] = [read('user'), read('password')];
   if (user === undefined) {
     if (flags.password !== undefined) throw new UsageError('--password needs --user');
@@ -183,7 +183,7 @@ export function readArguments(args: readonly string[], env: Environment = {}): A
     );
     if (misplaced !== undefined)
       throw new UsageError(
-        `--${misplaced} ${isHeadless ? 'is nothing for --headless' : 'needs --headless'}`,
+        `--${misplaced} ${isHeadless ? 'cannot be used with --headless' : 'needs --headless'}`,
       );
     const clientPort = parseIntegerFlag('client-port', values['client-port'], 0, CLIENT_PORT_MAX);
     if (!isHeadless) {
@@ -195,7 +195,7 @@ export function readArguments(args: readonly string[], env: Environment = {}): A
         values.attach === undefined ? {} : attachOf(values.attach, values, env);
       if (attach !== undefined && !LOCAL.includes(host))
         throw new UsageError(
-          '--attach shows a real cluster to this machine alone: leave out --host',
+          '--attach cannot be combined with --host, because a real cluster is only shown on this machine',
         );
       const accessFlag = Object.keys(ACCESS).find((name) => Object.hasOwn(values, name));
       if (attach === undefined && accessFlag !== undefined)
@@ -212,15 +212,19 @@ export function readArguments(args: readonly string[], env: Environment = {}): A
       };
     }
     if (positionals.length > 1)
-      throw new UsageError(`one scenario file, not ${JSON.stringify(positionals[1])} too`);
+      throw new UsageError(
+        `unexpected argument ${JSON.stringify(positionals[1])}: pass only one scenario file`,
+      );
     if (cut !== -1 && command.length === 0) throw new UsageError('a command must follow --');
     const profile = profileOf(values.profile);
     if (values.profile !== undefined && profile === undefined)
       throw new UsageError(
-        `--profile: ${PROFILE_CHOICES_TEXT}, not ${JSON.stringify(values.profile)}`,
+        `--profile must be ${PROFILE_CHOICES_TEXT}, got ${JSON.stringify(values.profile)}`,
       );
     if (values['enable-v2'] === true && profile === '3.6')
-      throw new UsageError('--enable-v2: etcd 3.6 has no v2 API any more');
+      throw new UsageError(
+        '--enable-v2 is not available in etcd 3.6, which removed the v2 API. Use --profile 3.5.',
+      );
     const cluster = {
       seed: parseIntegerFlag('seed', values.seed, 0, Number.MAX_SAFE_INTEGER),
       nodes: parseIntegerFlag('nodes', values.nodes, 1, NODES_MAX),
@@ -247,39 +251,39 @@ export function readArguments(args: readonly string[], env: Environment = {}): A
 
 export const USAGE = `Usage:
   etcd-playground [--port N] [--host ADDRESS] [--no-open]
-      serves the playground on this machine and opens it in the browser; while it is open,
-      its cluster serves etcdctl and programs of your own at 127.0.0.1:2379, 2479, 2579, …
+      Serve the playground and open it in a browser. While the page is open, etcdctl and
+      other clients can connect to its cluster at 127.0.0.1:2379, 2479, 2579, …
 
   etcd-playground --attach ENDPOINTS [--write] [--client-port N]
-      shows a real cluster in the same way: its members, leader, indexes, sizes and keys; read only without --write;
-      ENDPOINTS as for etcdctl: http://127.0.0.1:2379,http://127.0.0.1:2479
+      Show the members, leader, indexes, sizes and keys of a real cluster. Read-only by default.
+      ENDPOINTS uses the etcdctl format: http://127.0.0.1:2379,http://127.0.0.1:2479
 
   etcd-playground --headless [FILE] [-- COMMAND …]
-      an etcd cluster without a browser, for real clients: 127.0.0.1:2379, 2479, 2579, …
-      FILE is a scenario file, whose faults come by the clock; COMMAND runs while the cluster does,
-      and its exit code is that of this command
+      Run a simulated cluster without a browser, serving clients at 127.0.0.1:2379, 2479, 2579, …
+      FILE is a scenario whose faults are injected in real time. If COMMAND is given, run it
+      against the cluster and exit with its exit code.
 
-  --client-port N   port of the first member for clients (2379), each further one 100 higher;
-                    0 takes free ones, as a copy of an attached cluster does by default
+  --client-port N   client port of the first member (default 2379); each further member adds 100
+                    0 picks free ports, which is the default for a copy of an attached cluster
 
 Page:
-  --port N          port of the page (5170, with npm start 5173; the next free one if it is taken)
-  --host ADDRESS    where the page is served (127.0.0.1: this machine alone)
-  --no-open         do not open the browser
+  --port N          port to serve on (default 5170, or 5173 with npm start; the next free port if in use)
+  --host ADDRESS    address to serve on (default 127.0.0.1, reachable only from this machine)
+  --no-open         do not open a browser
 
 Headless:
-  --seed N          seed of the run (1)
-  --nodes N         members, 1 to 9 (3)
-  --profile V       etcd 3.5, 3.6 or 3.4.23
-  --enable-v2       serve the v2 API too
-  --save FILE       write the run as a scenario file at the end: it plays again without the clients
-  --trace FILE      write the trace
+  --seed N          random seed (default 1)
+  --nodes N         number of members, 1 to 9 (default 3)
+  --profile V       etcd version: 3.5, 3.6 or 3.4.23
+  --enable-v2       also serve the v2 API
+  --save FILE       on exit, save the run as a scenario that replays without the clients
+  --trace FILE      write the trace to FILE
 
 Attached:
-  --write           let pages change real clusters, too: they show each command, and send it when you agree
-  --cacert FILE     trust servers with certificates of this authority
+  --write           allow changes to real clusters; the page asks you to confirm each command
+  --cacert FILE     verify server certificates with this CA bundle
   --cert FILE, --key FILE
-                    certificate and key to show to servers
+                    client certificate and key
   --user NAME[:PASSWORD], --password PASSWORD
                     authenticate as NAME
   ETCDCTL_CACERT, ETCDCTL_CERT, ETCDCTL_KEY, ETCDCTL_USER and ETCDCTL_PASSWORD can replace these flags.

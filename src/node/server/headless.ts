@@ -104,7 +104,7 @@ export class HeadlessCluster {
     );
     this.#ports = new MemberPorts(backend, (port, error) => {
       this.#portFailure ??= new Error(
-        `port ${port} of 127.0.0.1 cannot be opened: ${error.message}; --client-port takes others`,
+        `cannot listen on 127.0.0.1:${port}: ${error.message}. Use --client-port to choose different ports.`,
       );
       this.stop();
     });
@@ -253,9 +253,7 @@ export class HeadlessCluster {
     if (this.#setup.recordedBytesMax === undefined || sim.isRecorded || this.#hasWarnedOfLength)
       return;
     this.#hasWarnedOfLength = true;
-    this.#setup.print(
-      'The run has become too long to be recorded; it goes on, and cannot be played again.\n',
-    );
+    this.#setup.print('The run is too long to record. It will continue, but cannot be replayed.\n');
   }
 
   #backend(): Backend {

@@ -53,7 +53,7 @@ export function startEngine(): StartedEngine {
 
   function connect(): MessagePort {
     const { port1, port2 } = new MessageChannel();
-    port1.onmessageerror = () => lose('a message of the engine could not be read');
+    port1.onmessageerror = () => lose('a message from the engine could not be read');
     void begun.then((worker) => worker.postMessage(port2, [port2]));
     return port1;
   }

@@ -29,7 +29,7 @@ async function openDatabase(name: string): Promise<IDBPDatabase> {
 function withTimeout<T>(answer: Promise<T>): Promise<T> {
   return new Promise((resolve, reject) => {
     const timer = setTimeout(
-      () => reject(new Error('the database does not answer')),
+      () => reject(new Error('the database is not responding')),
       TIMEOUT_MILLIS,
     );
     answer.then(resolve, reject).finally(() => clearTimeout(timer));

@@ -34,7 +34,7 @@ export function runControls(session: Session): RunControls {
   const requireCommandsLead = (): void => {
     if (keeper.isFromDisks)
       throw new Error(
-        'it began from the disks of an earlier run, and its commands alone do not lead to it',
+        "it started from an earlier run's disks, so its commands cannot reproduce it",
       );
   };
 

@@ -31,7 +31,7 @@ export async function planLesson(
     if (++instants > STEPS_MAX)
       return {
         beats: [],
-        problem: { type: 'error', line: 1, message: 'the lesson takes too long to play' },
+        problem: { type: 'error', line: 1, message: 'the lesson takes too long to run' },
       };
     if (environment.now() - turn < TURN_MICROS) continue;
     await new Promise<void>((resolve) => environment.after(0, resolve));

@@ -33,9 +33,7 @@ export function checkRules(lesson: Lesson, played: PlayedLesson): readonly Lesso
     )
       return [];
     const found =
-      broken === undefined
-        ? 'the lesson does not come to this question'
-        : 'the same answer is true';
+      broken === undefined ? 'the lesson never reaches this question' : 'the same answer is true';
     return [{ type: 'error', line: beat.line, message: `with ${beat.rule} broken ${found}` }];
   });
 }

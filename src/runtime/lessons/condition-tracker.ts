@@ -27,8 +27,7 @@ export class ConditionTracker {
       const look = this.#condition.look(sim);
       if (look.type === 'value') return look.holds;
       const supply = yield { type: 'ask', questions: look.questions };
-      if (supply.type !== 'answers')
-        throw new TypeError(`answers were asked for, not ${supply.type}`);
+      if (supply.type !== 'answers') throw new TypeError(`expected answers, got ${supply.type}`);
       for (const [i, question] of look.questions.entries())
         this.#condition.answer(question, supply.answers[i]);
     }

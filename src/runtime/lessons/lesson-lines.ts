@@ -110,7 +110,7 @@ export function parseLessonLines(text: string): LessonLines | LessonError {
     }
     const [, name = '', value = ''] = found;
     script[at] = '';
-    if (value.trim() === '') return problem(at + 1, `something must follow ${name}:`);
+    if (value.trim() === '') return problem(at + 1, `${name}: needs a value`);
     const word = wordOf(name);
     const last = said.at(-1);
     if (word !== undefined)
@@ -124,7 +124,7 @@ export function parseLessonLines(text: string): LessonLines | LessonError {
     else
       return problem(
         at + 1,
-        `${name}: is no word of a lesson, nor a language of its title. The words are ${KEYWORDS.join(', ')}`,
+        `${name}: is not a keyword or a language of the title: use ${KEYWORDS.join(', ')}`,
       );
   }
   const own = said.find(({ word }) => word === 'language')?.value ?? FIRST_LANGUAGE;

@@ -43,7 +43,7 @@ const problem = (line: number, message: string): LessonError => ({
   line,
   message,
 });
-const NO_CLUSTER = 'a lesson begins with its cluster: play new must stand before its first beat';
+const NO_CLUSTER = 'play new must come before the first step';
 
 /** Mutable. Owned by the code that runs the lesson. */
 export class LessonRecorder {
@@ -86,7 +86,7 @@ export class LessonRecorder {
       this.fail(
         problem(
           this.#line,
-          'another cluster begins unseen, between two beats: put a line --- right before play new',
+          'a new cluster starts between two steps: add a --- line right before play new',
         ),
       );
     this.#violations.begun(sim);
@@ -127,7 +127,7 @@ export class LessonRecorder {
   ): DriverGenerator<DriverResponse> {
     const known = sim.spec().commands;
     if (JSON.stringify(known) !== JSON.stringify(commands.slice(0, known.length)))
-      this.fail(problem(this.#line, 'the cluster had left the way of the lesson before this beat'));
+      this.fail(problem(this.#line, 'the run left the lesson before this step'));
     else {
       for (const timed of commands.slice(known.length)) {
         if (timed.at > sim.now) yield* this.#watching(playBefore(sim, simTime(timed.at)));
@@ -164,7 +164,7 @@ export class LessonRecorder {
       const watch = createConditionTracker(beat.goal.text, sim, this.#violations.names);
       if (typeof watch === 'string') return this.fail(problem(beat.goal.line, watch));
       if (yield* watch.holds(sim))
-        return this.fail(problem(beat.goal.line, 'this goal is reached before anything was done'));
+        return this.fail(problem(beat.goal.line, 'this goal is already met'));
       goal = watch;
     }
     this.#setting.heard.take();
@@ -210,9 +210,9 @@ export class LessonRecorder {
     if (beat.type === 'predict') this.#checkOneCorrect(beat, choices);
     if (this.#setting.done.some((each) => each.beat === this.#beats.length - 1)) return;
     if (goal?.hasHeld === false && beat.type === 'do')
-      this.fail(problem(beat.goal.line, 'this goal is not reached by the commands of its beat'));
+      this.fail(problem(beat.goal.line, 'the commands of this step do not reach its goal'));
     if (beat.moment !== undefined && moment === undefined)
-      this.fail(problem(beat.moment.line, 'this moment never comes'));
+      this.fail(problem(beat.moment.line, 'this moment is never reached'));
   }
 
   /** Checks that exactly one answer is correct. */
@@ -221,9 +221,9 @@ export class LessonRecorder {
     if (right.length === 1) return;
     const found =
       right.length === 0
-        ? 'no answer comes out true'
-        : `${right.length} answers come out true: ${right.join(', ')}`;
-    this.fail(problem(beat.line, `${found}. One must`));
+        ? 'no answer is true'
+        : `${right.length} answers are true: ${right.join(', ')}`;
+    this.fail(problem(beat.line, `${found}. Exactly one must be true`));
   }
 
   /** Called when the script ends or fails. */

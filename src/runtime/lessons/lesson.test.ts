@@ -66,7 +66,7 @@ describe('lessons', () => {
     expect(read).toEqual({
       type: 'error',
       line: 8,
-      message: expect.stringContaining('en: is no word of a lesson') as string,
+      message: expect.stringContaining('en: is not a keyword') as string,
     });
     const right = readLesson(
       'lesson: Ein Titel\n  fr: Un titre\nlanguage: de\nsee: Schau\n  fr: Regarde',
@@ -156,7 +156,7 @@ describe('lessons', () => {
     expect(view(0).asked).toEqual([]);
     expect(readLesson('lesson: One\nsee: Look\nagain: 01-one')).toMatchObject({
       line: 3,
-      message: expect.stringContaining('does not belong') as string,
+      message: expect.stringContaining('is not allowed') as string,
     });
   });
 
@@ -196,22 +196,26 @@ describe('lessons', () => {
   });
 
   it.each([
-    ['without a beat', 'lesson: A title\nplay new', /^1: a lesson needs a beat/],
-    ['without a cluster', 'lesson: A title\nsee: Look', /^2: a lesson begins with its cluster/],
+    ['without a beat', 'lesson: A title\nplay new', /^1: a lesson needs a step/],
+    [
+      'without a cluster',
+      'lesson: A title\nsee: Look',
+      /^2: play new must come before the first step/,
+    ],
     [
       'with a word that is none',
       lessonOf('see: Look', 'becuase: No'),
-      /^6: becuase: is no word of a lesson/,
+      /^6: becuase: is not a keyword/,
     ],
     [
       'with a word at the wrong place',
       lessonOf('see: Look', 'goal: leader'),
-      /^6: goal: does not belong in the beat see/,
+      /^6: goal: is not allowed in the step see/,
     ],
     [
       'with a word twice',
       lessonOf('see: Look', 'because: One', 'because: Two'),
-      /^7: because: stands there twice/,
+      /^7: because: appears twice/,
     ],
     [
       'with an answer that nobody can check',
@@ -237,32 +241,32 @@ describe('lessons', () => {
     [
       'whose question has no true answer',
       lessonOf('predict: Who?\nanswer: a\n if: leaders = 3\nanswer: b\n if: leaders = 2'),
-      /^5: no answer comes out true/,
+      /^5: no answer is true/,
     ],
     [
       'whose question has two',
       lessonOf('predict: Who?\nanswer: a\n if: leader\nanswer: b\n if: leaders = 1'),
-      /^5: 2 answers come out true: 1, 2/,
+      /^5: 2 answers are true: 1, 2/,
     ],
     [
       'whose goal is there already',
       lessonOf('do: Try', 'goal: leader'),
-      /^6: this goal is reached before/,
+      /^6: this goal is already met/,
     ],
     [
       'whose goal its own way does not reach',
       lessonOf('do: Try', 'goal: dead etcd-1', 'play kill etcd-2'),
-      /^6: this goal is not reached/,
+      /^6: the commands of this step do not reach its goal/,
     ],
     [
       'whose moment never comes',
       lessonOf('see: Look', 'moment: leaders = 3', 'play run 1s'),
-      /^6: this moment never comes/,
+      /^6: this moment is never reached/,
     ],
     [
       'with another cluster in the middle of a beat',
       lessonOf('see: Look', 'play run 1s', 'play new --nodes 1'),
-      /^7: another cluster begins unseen/,
+      /^7: a new cluster starts between two steps/,
     ],
   ])('reject a lesson %s and report the line', (_, text, message) => {
     expect(play(text)).toMatch(message);
@@ -278,6 +282,6 @@ describe('lessons', () => {
       lintLesson(found.lesson, found.played).map(
         ({ line, message }) => `${line} ${message.slice(0, 15)}`,
       ),
-    ).toEqual(['5 a long sentence', '8 idea: is missin']);
+    ).toEqual(['5 sentence is too', '8 this wrong answ']);
   });
 });

@@ -20,29 +20,29 @@ export function lintLesson(lesson: Lesson, { beats }: PlayedLesson): readonly Le
     void advice.push({ type: 'error', line, message });
   const extra = lesson.beats[STEPS_MAX];
   if (extra !== undefined)
-    say(extra.line, `${lesson.beats.length} beats: ${STEPS_MAX} are enough for one lesson`);
+    say(extra.line, `${lesson.beats.length} steps: keep a lesson to at most ${STEPS_MAX}`);
   for (const { line, text } of [
     { line: 1, text: lesson.title },
     ...lesson.beats.flatMap(textsOf),
   ]) {
     for (const language of lesson.languages) {
       const said = text[language];
-      if (said === undefined) say(line, `not said in ${language}`);
+      if (said === undefined) say(line, `missing translation: ${language}`);
       else
         for (const sentence of sentencesOf(said))
-          if (wordsOf(sentence) > WORDS_MAX) say(line, `a long sentence: ${sentence}`);
+          if (wordsOf(sentence) > WORDS_MAX) say(line, `sentence is too long: ${sentence}`);
     }
   }
   for (const { line, text } of lesson.beats)
     for (const said of Object.values(text))
-      if (wordsOf(said) > STEP_WORDS_MAX) say(line, `more than one breath: ${said}`);
+      if (wordsOf(said) > STEP_WORDS_MAX) say(line, `text is too long: ${said}`);
   for (const [i, beat] of lesson.beats.entries()) {
     if (beat.type !== 'predict') continue;
     const wrong = beat.answers.filter(
       ({ idea }, n) => idea === undefined && beats[i]?.choices[n]?.isTrue === false,
     );
     for (const { line } of wrong)
-      say(line, 'idea: is missing, which says what those thought who choose this');
+      say(line, 'this wrong answer needs an idea: line that explains the misconception');
   }
   return advice;
 }

@@ -73,10 +73,10 @@ export function readLesson(text: string): LessonResult {
     const firstStep = said.findIndex(({ word }) => isStep(word));
     const [title, ...head] = said.slice(0, firstStep === -1 ? undefined : firstStep);
     if (title?.word !== 'lesson')
-      throw new LessonSyntaxError(1, 'a lesson begins with lesson: and its title');
-    checkDirectives([title, ...head], HEAD, 'before the first beat');
+      throw new LessonSyntaxError(1, 'a lesson must start with lesson: TITLE');
+    checkDirectives([title, ...head], HEAD, 'before the first step');
     if (firstStep === -1)
-      throw new LessonSyntaxError(title.line, `a lesson needs a beat: ${STEPS.join(', ')}`);
+      throw new LessonSyntaxError(title.line, `a lesson needs a step: ${STEPS.join(', ')}`);
     const beats: LessonStep[] = [];
     for (let at = firstStep; at < said.length;) {
       const next = said.findIndex(({ word }, i) => i > at && isStep(word));
@@ -87,16 +87,12 @@ export function readLesson(text: string): LessonResult {
     if (beats.length > STEPS_MAX)
       throw new LessonSyntaxError(
         beats[STEPS_MAX]?.line ?? 1,
-        `a lesson has at most ${STEPS_MAX} beats`,
+        `a lesson has at most ${STEPS_MAX} steps`,
       );
     const idle = separators.find(
       (line) => line < (beats[0]?.line ?? 0) || line > (beats.at(-1)?.line ?? 0),
     );
-    if (idle !== undefined)
-      throw new LessonSyntaxError(
-        idle,
-        '--- stands between two beats: what follows it is played unseen, up to the next',
-      );
+    if (idle !== undefined) throw new LessonSyntaxError(idle, '--- must be between two steps');
     const of = (word: LessonKeyword) => head.find((each) => each.word === word)?.text;
     const lesson = {
       title: title.text,
@@ -124,18 +120,18 @@ function checkDirectives(
 ): void {
   for (const [i, { word, line }] of said.entries()) {
     if (!allowed.includes(word))
-      throw new LessonSyntaxError(line, `${word}: does not belong ${where}`);
+      throw new LessonSyntaxError(line, `${word}: is not allowed ${where}`);
     const isSecond = said.slice(0, i).some((each) => each.word === word);
     if (isSecond && !REPEATED.includes(word))
-      throw new LessonSyntaxError(line, `${word}: stands there twice`);
+      throw new LessonSyntaxError(line, `${word}: appears twice`);
   }
 }
 
 function readStep([first, ...rest]: readonly LessonDirective[]): LessonStep {
   if (first === undefined || !isStep(first.word))
-    throw new TypeError('a beat begins with its word');
+    throw new TypeError('a step must start with a keyword');
   const { word: type, line, text } = first;
-  checkDirectives(rest, [...OF_EACH_STEP, ...OF_STEP[type]], `in the beat ${type}:`);
+  checkDirectives(rest, [...OF_EACH_STEP, ...OF_STEP[type]], `in the step ${type}:`);
   const find = (word: LessonKeyword): LessonDirective | undefined =>
     rest.find((each) => each.word === word);
   const [moment, pace, show, draw] = [find('moment'), find('pace'), find('show'), find('draw')];
@@ -160,7 +156,7 @@ function readStep([first, ...rest]: readonly LessonDirective[]): LessonStep {
       if (goal === undefined) throw new LessonSyntaxError(line, 'do: needs a goal:');
       const keep = find('keep');
       if (keep !== undefined && keep.value !== 'data')
-        throw new LessonSyntaxError(keep.line, 'keep: is data: no confirmed value may be lost');
+        throw new LessonSyntaxError(keep.line, 'keep: must be data');
       const hint = find('hint')?.text;
       return {
         type,
@@ -191,10 +187,7 @@ function readCondition({ value, line }: LessonDirective): LessonCondition {
 
 function readMember(take: LessonDirective | undefined): string | undefined {
   if (take !== undefined && !/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/.test(take.value))
-    throw new LessonSyntaxError(
-      take.line,
-      'take: is the name of the member that the learner decides for, such as etcd-3',
-    );
+    throw new LessonSyntaxError(take.line, 'take: must be a member, such as etcd-3');
   return take?.value;
 }
 
@@ -202,10 +195,7 @@ function readSpeed({ value, line }: LessonDirective): number {
   const [, over = '', under = '1'] = /^(\d{1,4}(?:\.\d{1,4})?)(?:\/(\d{1,4}))?$/.exec(value) ?? [];
   const pace = Number(over) / Number(under);
   if (over === '' || !Number.isFinite(pace) || pace < 0.0001 || pace > 100)
-    throw new LessonSyntaxError(
-      line,
-      'pace: is a number or a fraction, such as 1/50: virtual seconds in one second',
-    );
+    throw new LessonSyntaxError(line, 'pace: must be a number or a fraction, such as 1/50');
   return pace;
 }
 
@@ -223,7 +213,10 @@ function readSketchDirective({ value, line }: LessonDirective): string {
 function readDecided({ value, line }: LessonDirective): DecisionPointQuestion {
   const question = DECISION_POINT_QUESTIONS.find((each) => each === value);
   if (question === undefined)
-    throw new LessonSyntaxError(line, `decided: is one of ${DECISION_POINT_QUESTIONS.join(', ')}`);
+    throw new LessonSyntaxError(
+      line,
+      `decided: must be one of ${DECISION_POINT_QUESTIONS.join(', ')}`,
+    );
   return question;
 }
 
@@ -232,7 +225,10 @@ function readPanels({ value, line }: LessonDirective): readonly LessonPanel[] {
   return listOf(value, ',').map((name) => {
     const panel = LESSON_PANELS.find((each) => each === name);
     if (panel === undefined)
-      throw new LessonSyntaxError(line, `show: is stage, or some of ${LESSON_PANELS.join(', ')}`);
+      throw new LessonSyntaxError(
+        line,
+        `show: must be stage, or any of ${LESSON_PANELS.join(', ')}`,
+      );
     return panel;
   });
 }
@@ -240,7 +236,7 @@ function readPanels({ value, line }: LessonDirective): readonly LessonPanel[] {
 function readRule(said: LessonDirective | undefined): (typeof BROKEN_RULES)[number] | undefined {
   const rule = BROKEN_RULES.find((each) => each === said?.value);
   if (said !== undefined && rule === undefined)
-    throw new LessonSyntaxError(said.line, `rule: is one of ${BROKEN_RULES.join(', ')}`);
+    throw new LessonSyntaxError(said.line, `rule: must be one of ${BROKEN_RULES.join(', ')}`);
   return rule;
 }
 
@@ -249,10 +245,7 @@ function readNames(said: LessonDirective | undefined): readonly string[] {
   const names = said === undefined ? [] : listOf(said.value, ',');
   const wrong = names.find((name) => !/^[\w-]+$/.test(name));
   if (said !== undefined && wrong !== undefined)
-    throw new LessonSyntaxError(
-      said.line,
-      'again: names lessons of the course, such as 03-first-election',
-    );
+    throw new LessonSyntaxError(said.line, 'again: must list lessons, such as 03-first-election');
   return names;
 }
 
@@ -275,27 +268,24 @@ function readAnswers(
     if (conditions.length === 0)
       throw new LessonSyntaxError(
         first.line,
-        `${first.word}: needs a condition below it: if:, ever: or never:. The run decides what is true`,
+        `${first.word}: needs a condition below it: if:, ever: or never:`,
       );
     const idea = own.find(({ word }) => word === 'idea')?.text;
     if (first.word === 'answer')
       answers.push({ line: first.line, text: first.text, conditions, idea });
     else if (first.value === 'member' || first.value === 'entry')
       click = { line: first.line, on: first.value, conditions, idea };
-    else throw new LessonSyntaxError(first.line, 'click: is member or entry');
+    else throw new LessonSyntaxError(first.line, 'click: must be member or entry');
   }
   const stray = said.find(
     (each) => ['if', 'ever', 'never', 'idea'].includes(each.word) && !owned.has(each),
   );
   if (stray !== undefined)
-    throw new LessonSyntaxError(stray.line, `${stray.word}: belongs below an answer:`);
+    throw new LessonSyntaxError(stray.line, `${stray.word}: must follow an answer:`);
   if (click !== undefined && answers.length > 0)
-    throw new LessonSyntaxError(
-      click.line,
-      'a question is answered by a click or by one of its answers',
-    );
+    throw new LessonSyntaxError(click.line, 'a question cannot have both click: and answer:');
   if (click === undefined && answers.length < 2)
-    throw new LessonSyntaxError(line, 'predict: needs two answers at least, or a click:');
+    throw new LessonSyntaxError(line, 'predict: needs at least two answers, or a click:');
   if (answers.length > ANSWERS_MAX)
     throw new LessonSyntaxError(line, `a question has at most ${ANSWERS_MAX} answers`);
   return { answers, click };
@@ -307,10 +297,7 @@ function conditionOf(
 ): readonly AnswerCondition[] {
   if (word !== 'if' && word !== 'ever' && word !== 'never') return [];
   if (of.word === 'click' && !IT.test(value))
-    throw new LessonSyntaxError(
-      line,
-      'the condition of a click says it for what was clicked: leader = it',
-    );
+    throw new LessonSyntaxError(line, 'the condition of a click: must use it, as in leader = it');
   const parsed = parsePredicate(substituteClicked(value, '1'), { events: EVENT_KINDS });
   if (parsed.type === 'error') throw new LessonSyntaxError(line, parsed.message);
   return [{ when: word, line, text: value }];

@@ -42,7 +42,7 @@ export async function callMember<Request extends object, Response>(
   if (given.type === 'trouble') return { trouble: given };
   const answer = fromJson(method, given.text);
   return answer === undefined
-    ? { trouble: { type: 'trouble', kind: 'not-etcd', detail: 'its answer is none of etcd' } }
+    ? { trouble: { type: 'trouble', kind: 'not-etcd', detail: 'the response is not from etcd' } }
     : { answer };
 }
 

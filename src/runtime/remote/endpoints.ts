@@ -45,7 +45,7 @@ function readEndpoint(text: string, scheme: string, usesTls: boolean): string {
     `${url.search}${url.hash}${url.username}${url.password}` === '';
   if (!isAddress)
     throw new Error(
-      `${JSON.stringify(text)} is no address of an etcd, such as http://127.0.0.1:2379`,
+      `${JSON.stringify(text)} is not an etcd endpoint. Use a URL such as http://127.0.0.1:2379`,
     );
   if (usesTls && url.protocol === 'http:')
     throw new Error(

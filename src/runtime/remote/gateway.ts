@@ -79,7 +79,7 @@ export const TOO_LARGE: GatewayFailure = {
 export const timedOut = (millis: number): GatewayFailure => ({
   type: 'trouble',
   kind: 'silent',
-  detail: `no answer in ${millis} ms`,
+  detail: `no response within ${millis} ms`,
 });
 
 /** Whether a request failed with this error of etcd. */

@@ -19,7 +19,7 @@ type Wanted = Omit<RangeQuery, 'type'>;
 const NOT_UNDERSTOOD: GatewayFailure = {
   type: 'trouble',
   kind: 'not-etcd',
-  detail: 'its answer is none of etcd',
+  detail: 'the response is not from etcd',
 };
 
 /** Sends one Range request. A limit of 0 only counts. */

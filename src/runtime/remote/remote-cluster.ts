@@ -42,7 +42,7 @@ const ALARM = /memberID:(\d+) alarm:(\w+)/;
 const NOT_ETCD: GatewayFailure = {
   type: 'trouble',
   kind: 'not-etcd',
-  detail: 'its answer is none of etcd',
+  detail: 'the response is not from etcd',
 };
 
 type Status = v.InferOutput<typeof statusResponseSchema>;

@@ -42,7 +42,7 @@ export function runLine(
   const words = read.tokens.flatMap((token) => (token.type === 'word' ? [token.text] : []));
   if (words.length < read.tokens.length || words[0] !== 'etcdctl')
     return Promise.resolve(
-      failure('etcd-playground: a real cluster is sent single commands of etcdctl'),
+      failure('etcd-playground: only single etcdctl commands can be sent to a real cluster'),
     );
   // Bash would cut the word at the NUL and name a different key.
   if (words.some((word) => word.includes('\0')))
@@ -114,7 +114,7 @@ class LineRun {
   #print(stderr: boolean, text: string): void {
     this.#size += text.length;
     if (this.#size <= OUTPUT_MAX) this.#printed.push({ stderr, text });
-    else this.#fail('this command prints too much for a page');
+    else this.#fail('the output is too large for the page');
   }
 
   #fail(why: string): void {
@@ -184,8 +184,8 @@ class LineRun {
       : undefined;
     if (method === undefined || asked === undefined) {
       const message = isSupported
-        ? `${endpoint} is none of the addresses that were given`
-        : `${path} is not carried to a real cluster`;
+        ? `${endpoint} is not one of the configured endpoints`
+        : `${path} is not supported on a real cluster`;
       this.#receive(call, { type: 'end', code: Code.Unimplemented, message });
       return;
     }

@@ -59,7 +59,7 @@ type SignedIn = { readonly token: string | undefined } | { readonly refused: Gat
 const READ_ONLY_ERROR: GatewayResult = {
   type: 'trouble',
   kind: 'said',
-  detail: 'etcd-playground reads only: start it with --write to change this cluster',
+  detail: 'etcd-playground is read-only: start it with --write to change this cluster',
 };
 
 /** Sends all requests to a remote cluster. Mutable: caches a token for each endpoint. */

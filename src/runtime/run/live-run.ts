@@ -163,7 +163,7 @@ export class LiveRun {
         onNewRun: setup.onNewRun,
         onBreak:
           setup.onBreak ??
-          (() => Promise.resolve({ text: 'not while looking back', failed: true })),
+          (() => Promise.resolve({ text: 'not available while viewing the past', failed: true })),
         violations: () => this.violations,
         isFromDisks: setup.isFromDisks ?? (() => false),
       },

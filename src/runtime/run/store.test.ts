@@ -101,7 +101,7 @@ describe('RunStore', () => {
   it('reports unreadable records and leaves them unchanged', async () => {
     for (const [name, detail] of [
       ['spec', 'stored run'],
-      ['form', 'a later version'],
+      ['form', 'a newer version'],
       ['checkpoint', 'bytes'],
     ] as const) {
       const { storage, store } = await stored();

@@ -201,7 +201,7 @@ function readRecords(records: ReadonlyMap<string, Bytes>): StoredRun {
   const read = (name: string): Bytes => records.get(name) ?? EMPTY_BYTES;
   const form = fromUtf8(read('form'));
   if (form !== FORMAT_VERSION)
-    throw new DecodeError(`a later version of this page stored it, in form ${form}`);
+    throw new DecodeError(`it was saved by a newer version, in format ${form}`);
   const decoded = decodeRunSpec(read('spec'));
   if (decoded.type === 'error')
     throw new DecodeError(`the stored run: ${decoded.where} ${decoded.message}`.trim());

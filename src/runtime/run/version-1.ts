@@ -100,7 +100,7 @@ function readPresent(bytes: Bytes): StoredPosition {
       intact(() => readCell(bytes.subarray(cell * CELL_BYTES, (cell + 1) * CELL_BYTES))) ?? [],
   );
   const newest = cells.sort((a, b) => b.sequence - a.sequence)[0];
-  if (newest === undefined) throw new DecodeError('the stored present cannot be read');
+  if (newest === undefined) throw new DecodeError('the stored state cannot be read');
   return newest.present;
 }
 
@@ -120,7 +120,7 @@ function readCommands(bytes: Bytes): unknown[] {
     if (record === undefined) break;
     const plain = decodePlain(unseal(record, `stored command ${commands.length + 1}`));
     if (!Array.isArray(plain))
-      throw new DecodeError(`stored command ${commands.length + 1} is no pair`);
+      throw new DecodeError(`stored command ${commands.length + 1} is not a pair`);
     // Array.isArray narrows to any[]. The whole spec is validated later.
     commands.push({ at: plain[0] as unknown, command: plain[1] as unknown });
   }

@@ -22,8 +22,8 @@ export function inflate(bytes: Bytes): Bytes | string {
       stream.push(bytes.slice(at, at + CHUNK), at + CHUNK >= bytes.length);
   } catch (error) {
     if (error instanceof RangeError)
-      return `the run behind the link is larger than ${RUN_BYTES_MAX / 1024 / 1024} MiB`;
-    return 'the link is cut off or damaged';
+      return `the linked run is larger than ${RUN_BYTES_MAX / 1024 / 1024} MiB`;
+    return 'the link is truncated or damaged';
   }
   return concatBytes(parts);
 }

@@ -65,8 +65,7 @@ export function fragmentToRun(fragment: string): SharedRunResult | undefined {
   const part = parts.find((p) => p.startsWith(PREFIX));
   if (part === undefined) return undefined;
   const bytes = fromBase64url(part.slice(PREFIX.length));
-  if (bytes === undefined || bytes.length === 0)
-    return failed('the link is cut off or holds characters that do not belong there');
+  if (bytes === undefined || bytes.length === 0) return failed('the link is truncated or invalid');
   const inflated = inflate(bytes);
   if (typeof inflated === 'string') return failed(inflated);
   const decoded = decodeRunSpec(inflated);
@@ -82,7 +81,7 @@ export function fragmentToRun(fragment: string): SharedRunResult | undefined {
   for (const each of parts.filter((p) => p.startsWith(VIEW))) {
     const [name = '', value = ''] = each.slice(VIEW.length).split('=');
     const read = fromPercent(value);
-    if (read === undefined) return failed('holds a % that begins no character', `view.${name}`);
+    if (read === undefined) return failed('contains an invalid % escape', `view.${name}`);
     view[name] = read;
   }
   const marks = parts.find((p) => p.startsWith(MARKS));
@@ -120,7 +119,7 @@ function fromPercent(text: string): string | undefined {
 
 function fileToRun(text: string): SharedRunResult {
   if (text.length > FILE_CHARACTERS_MAX)
-    return failed(`the file is longer than ${FILE_CHARACTERS_MAX / 1024 / 1024} Mi characters`);
+    return failed(`the file is larger than ${FILE_CHARACTERS_MAX / 1024 / 1024} MiB`);
   let json: unknown;
   try {
     json = JSON.parse(text);
@@ -146,21 +145,21 @@ function lineOfPosition(text: string, message: string): string {
 }
 
 function readFile(json: unknown): SharedRunResult {
-  if (!isRecord(json)) return failed('not a run: no object at the top');
+  if (!isRecord(json)) return failed('not a run: expected a JSON object');
   if (json[TRACE_MARK] !== undefined) return readTraceFile(json);
   const { [FILE_MARK]: form, head: stood, view, options, bookmarks, state, ...spec } = json;
   if (form === undefined) return failed(`not a run: "${FILE_MARK}" is missing`);
   if (typeof form === 'object') return failed('must be a number', FILE_MARK);
   if (form !== FILE_FORMAT_VERSION)
     return failed(
-      `form ${JSON.stringify(form)} is not known, this page reads ${FILE_FORMAT_VERSION}`,
+      `unsupported format ${JSON.stringify(form)}, expected ${FILE_FORMAT_VERSION}`,
       FILE_MARK,
     );
   const checked = checkSpec(spec, options);
   if (checked.type === 'error') return checked;
   const head = stood === undefined ? { type: 'ok' as const, head: undefined } : checkHead(stood);
   if (head.type === 'error') return head;
-  if (state !== undefined && typeof state !== 'string') return failed('must be a text', 'state');
+  if (state !== undefined && typeof state !== 'string') return failed('must be a string', 'state');
   const given = assembleRun(
     checked.spec,
     head.head,
@@ -223,9 +222,9 @@ function checkView(view: unknown): { readonly type: 'ok'; readonly view: ViewOpt
   const checked: [string, string][] = [];
   for (const [name, value] of entries) {
     if (!/^[A-Za-z][A-Za-z0-9-]{0,31}$/.test(name))
-      return failed(`${JSON.stringify(name)} is no name of an entry`, 'view');
+      return failed(`${JSON.stringify(name)} is not a valid entry name`, 'view');
     if (typeof value !== 'string' || value.length > VIEW_VALUE_MAX)
-      return failed(`must be a text of at most ${VIEW_VALUE_MAX} characters`, `view.${name}`);
+      return failed(`must be a string of at most ${VIEW_VALUE_MAX} characters`, `view.${name}`);
     checked.push([name, value]);
   }
   return { type: 'ok', view: Object.fromEntries(checked) };

@@ -65,7 +65,7 @@ function keyIn(encoded: Bytes): Bytes {
   const reader = new BinaryReader(encoded);
   if (reader.uint32() !== KEY_TAG) throw new WireError('a value without its key');
   const length = reader.uint32();
-  if (reader.pos + length > encoded.length) throw new WireError('a key that is cut off');
+  if (reader.pos + length > encoded.length) throw new WireError('a truncated key');
   return encoded.subarray(reader.pos, reader.pos + length);
 }
 

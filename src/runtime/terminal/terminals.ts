@@ -168,7 +168,7 @@ export class Terminals {
     }
     if (terminal.foreground !== undefined || terminal === this.#leaving) {
       if (terminal.queue.length < QUEUE_MAX) terminal.queue.push(line);
-      else this.#emitOutput(name, true, `too many lines wait: at most ${QUEUE_MAX}\n`);
+      else this.#emitOutput(name, true, `too many queued lines: at most ${QUEUE_MAX}\n`);
       return;
     }
     if (!this.#start(terminal, line)) return;
@@ -400,7 +400,7 @@ export class Terminals {
     this.#emitOutput(
       terminal.name,
       true,
-      `\n… more output of this line is not shown (over ${OUTPUT_MAX / 1024 / 1024} MiB); it runs on, Ctrl-C ends it\n`,
+      `\n… output truncated at ${OUTPUT_MAX / 1024 / 1024} MiB; the command is still running (Ctrl-C stops it)\n`,
     );
   }
 

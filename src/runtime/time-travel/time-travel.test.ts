@@ -183,7 +183,7 @@ describe('viewing the past', () => {
     await page.until(() => page.frame.now >= head, 60 * SECOND);
     note.mockRestore();
     expect(told()).toEqual([
-      `Error: the run played again up to ${tampered} µs has another trace than it had`,
+      `Error: replay to ${tampered} µs: the trace differs from the original`,
     ]);
     expect(page.branches).toHaveLength(1);
   });

@@ -195,7 +195,7 @@ export class TimeTravel {
   passes(run: LiveRun, before: number): void {
     const missed = this.past.marks.missed(before, run.played, () => run.sim.traceHash().hash);
     if (missed !== undefined)
-      this.#onDiffers(`the run played again up to ${missed.at} µs has another trace than it had`);
+      this.#onDiffers(`replay to ${missed.at} µs: the trace differs from the original`);
   }
 
   /**
@@ -261,9 +261,9 @@ export class TimeTravel {
       onDiffers: this.#onDiffers,
     });
     const until = Math.min(now, this.whole.headOf(run));
-    // `replaySharedRun` adds checkpoints concurrently, and a replay from one of them knows less about
-    // earlier events. Replay the first seek from the start, so that a link shows the same page on
-    // fast and slow machines.
+    // `replaySharedRun` adds checkpoints concurrently, and a replay from one of them knows less
+    // about earlier events. Replay the first seek from the start, so that a link shows the same
+    // page on fast and slow machines.
     const isFirstLook = this.#unseenPast === this.past && this.whole.recordedHead >= 0;
     this.#unseenPast = undefined;
     const found = await replayTo(until, {

@@ -75,7 +75,7 @@ export class NodeClient {
 
   /** Terminates the worker and rejects pending requests. */
   terminate(): void {
-    this.#die('the worker was ended');
+    this.#die('the worker was terminated');
   }
 
   #receive(bytes: Bytes): void {
@@ -95,7 +95,7 @@ export class NodeClient {
     this.#cancelWatch = this.#after(RESPONSE_TIMEOUT_MILLIS, () => {
       this.#cancelWatch = undefined;
       for (const number of this.#pending.keys())
-        if (number < first) return this.#die(`no answer for ${RESPONSE_TIMEOUT_MILLIS / 1000} s`);
+        if (number < first) return this.#die(`no response for ${RESPONSE_TIMEOUT_MILLIS / 1000} s`);
       if (this.#pending.size > 0) this.#watch();
     });
   }

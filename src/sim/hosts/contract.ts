@@ -173,35 +173,35 @@ export function nodeHostContract(setup: ContractSetup): readonly ContractCase[] 
   };
   return [
     {
-      name: 'gives the trace of in-process members',
+      name: 'produces the same trace as in-process members',
       play: () => sameTrace(begin, referenceRun, setup.load),
     },
     {
-      name: 'gives it through kills, a loss of power, freezes and a partition',
+      name: 'produces the same trace with kills, a power loss, freezes and a partition',
       play: () => sameTrace(begin, referenceRun, [...setup.load, ...FAULTS]),
     },
     {
-      name: 'gives it when a member is started that was not there',
+      name: 'produces the same trace when a new member starts',
       play: () => sameTrace(begin, referenceRun, [...setup.load, ...LAUNCHES]),
     },
     {
-      name: 'gives it when a member is wiped while it is down',
+      name: 'produces the same trace when a stopped member is wiped',
       play: () => sameTrace(begin, referenceRun, [...setup.load, ...WIPE]),
     },
     {
-      name: 'gives it through crash points, failing and damaged disks, clocks and thin links',
+      name: 'produces the same trace with crash points, disk faults, clock faults and slow links',
       play: () => sameTrace(begin, referenceRun, [...setup.load, ...DISK_FAULTS]),
     },
     {
-      name: 'goes on from a checkpoint in which a member has died at a crash point and disks fail',
+      name: 'resumes from a checkpoint with a crashed member and failing disks',
       play: () => continues(begin, referenceRun, setup, [...setup.load, ...DISK_FAULTS]),
     },
     {
-      name: 'goes on from a checkpoint as if it had never stopped',
+      name: 'resumes from a checkpoint with an identical trace',
       play: () => continues(begin, referenceRun, setup, [...setup.load, ...FAULTS, ...LAUNCHES]),
     },
     {
-      name: 'answers questions without changing anything',
+      name: 'answers queries without changing state',
       play: () => inspects(begin, referenceRun, setup.load),
     },
   ];

@@ -73,7 +73,7 @@ export function* playNext(sim: Simulator): DriverGenerator<void> {
   yield* passed(sim, next);
   const instant = sim.collect();
   const supply = yield { type: 'work', instant, sim };
-  if (supply.type !== 'results') throw new TypeError(`results were asked for, not ${supply.type}`);
+  if (supply.type !== 'results') throw new TypeError(`expected results, got ${supply.type}`);
   sim.complete(supply.results);
   yield { type: 'played', instant, sim };
 }
@@ -93,8 +93,7 @@ export function* holds(sim: Simulator, condition: Condition): DriverGenerator<bo
     const look = condition.look(sim);
     if (look.type === 'value') return look.holds;
     const supply = yield { type: 'ask', questions: look.questions };
-    if (supply.type !== 'answers')
-      throw new TypeError(`answers were asked for, not ${supply.type}`);
+    if (supply.type !== 'answers') throw new TypeError(`expected answers, got ${supply.type}`);
     for (const [i, question] of look.questions.entries())
       condition.answer(question, supply.answers[i]);
   }

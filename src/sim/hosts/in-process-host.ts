@@ -102,7 +102,7 @@ export class InProcessHost<Machine extends MemberMachine, Disk> implements SyncN
 
   start(actor: number, config: MemberConfig, info: StartInfo): StepOutput {
     const { machine: running, disk } = this.#hosted(actor);
-    assert(running === undefined, () => `member ${actor} is started while it runs`);
+    assert(running === undefined, () => `member ${actor} is already running`);
     const { machine, output } = this.#kind.start(config, info, disk);
     this.#byActor.set(actor, { machine, disk });
     return output;
@@ -136,7 +136,7 @@ export class InProcessHost<Machine extends MemberMachine, Disk> implements SyncN
 
   putFiles(actor: number, folder: string, files: readonly NewFile[]): void {
     const { machine, disk } = this.#hosted(actor);
-    assert(machine === undefined, () => `member ${actor} is given files while it runs`);
+    assert(machine === undefined, () => `cannot replace the files of running member ${actor}`);
     this.#kind.putFiles(disk, folder, files);
     this.#byActor.set(actor, { machine, disk });
   }

@@ -395,7 +395,7 @@ class Scenario {
   }
 
   #present(): Simulator {
-    if (this.#sim === undefined) throw new TypeError('a command runs in a world');
+    if (this.#sim === undefined) throw new TypeError('the simulator has not started');
     return this.#sim;
   }
 

@@ -88,8 +88,7 @@ function* checkWait(
       };
     case 'ask': {
       const supply = yield { type: 'ask', questions: [wait.question] };
-      if (supply.type !== 'answers')
-        throw new TypeError(`answers were asked for, not ${supply.type}`);
+      if (supply.type !== 'answers') throw new TypeError(`expected answers, got ${supply.type}`);
       return { answer: supply.answers[0] };
     }
   }

@@ -42,10 +42,10 @@ interface SavedSimState {
 }
 
 export function saveSim(core: SimState, position: SimPosition): Bytes {
-  assert(position.playedAt >= 0, 'a world is saved after its first instant');
+  assert(position.playedAt >= 0, 'cannot save before the first step');
   assert(
     core.slots.every((s) => s.ops.length === 0 && s.inbox.length === 0),
-    'no work is left between instants',
+    'cannot save with work pending',
   );
   const state: SavedSimState = {
     format: FORMAT,
@@ -73,11 +73,11 @@ export function loadSim(core: SimState, bytes: Bytes): SimPosition {
   // Validated below, as far as corruption can be detected.
   const plain = decodeAs<Partial<SavedSimState>>(bytes);
   if (typeof plain !== 'object' || plain.format !== FORMAT)
-    throw new DecodeError('not a saved world of this format');
+    throw new DecodeError('unsupported simulator state format');
   const state = plain as SavedSimState; // The format number shows that `saveSim` wrote it.
   if (state.seats.length < core.slots.length)
     throw new DecodeError(
-      `a world of ${state.seats.length} members, expected at least ${core.slots.length}`,
+      `the saved state has ${state.seats.length} members, expected at least ${core.slots.length}`,
     );
   core.now = state.now;
   core.events = new TraceWriter(0, state.nextEvent);

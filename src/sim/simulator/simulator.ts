@@ -77,7 +77,7 @@ export interface Endless {
 
 function canonicalTimed({ at, command }: TimedCommand): TimedCommand {
   const canonical = canonicalCommand(command);
-  assert(canonical.type === 'ok', () => `the command at ${at} µs is sound`);
+  assert(canonical.type === 'ok', () => `the command at ${at} µs must be valid`);
   return canonical.type === 'ok' ? { at, command: canonical.command } : { at, command };
 }
 
@@ -159,7 +159,7 @@ export class Simulator {
 
   /** Serializes the simulator's own state between steps. Member state comes from the host. */
   save(): Bytes {
-    assert(this.#awaiting === undefined, 'a world is saved between instants');
+    assert(this.#awaiting === undefined, 'cannot save during a step');
     return saveSim(this.#core, { applied: this.#applied, playedAt: this.#playedAt });
   }
 
@@ -243,7 +243,7 @@ export class Simulator {
    * listener is notified.
    */
   submit(given: SimCommand): SubmitResult {
-    assert(this.#awaiting === undefined, 'commands come between instants');
+    assert(this.#awaiting === undefined, 'cannot submit a command during a step');
     const canonical = canonicalCommand(given);
     if (canonical.type === 'error') return canonical;
     const { command } = canonical;
@@ -280,7 +280,7 @@ export class Simulator {
   scheduleTentative(commands: readonly TimedCommand[]): void {
     assert(
       this.#applied === this.#commands.length,
-      'what is foreseen comes after all that was done',
+      'scheduled commands must follow all applied commands',
     );
     this.#tentative = commands.map(canonicalTimed);
   }
@@ -290,7 +290,7 @@ export class Simulator {
    * future commands that `stays` accepts. The host is responsible for reseeding running members.
    */
   divert(seed: number, stays: (command: TimedCommand) => boolean): void {
-    assert(this.#awaiting === undefined, 'a run takes another course between instants');
+    assert(this.#awaiting === undefined, 'cannot branch during a step');
     this.#commands.push(...this.#commands.splice(this.#applied).filter(stays));
     this.#core.links.reseed(seed);
     for (const slot of this.#core.slots) reseedSimMember(slot, seed);
@@ -320,7 +320,8 @@ export class Simulator {
     const next = this.nextStepAt();
     assert(
       at >= this.#core.now && (next === undefined || at <= next),
-      () => `time goes from ${this.#core.now} to ${at}, the next instant is at ${next ?? 'never'}`,
+      () =>
+        `cannot advance from ${this.#core.now} to ${at}: the next step is at ${next ?? 'never'}`,
     );
     this.#core.now = at;
   }
@@ -330,10 +331,10 @@ export class Simulator {
    * {@link Simulator.complete}.
    */
   collect(): StepBatch {
-    assert(this.#awaiting === undefined, 'an instant is completed before the next is collected');
+    assert(this.#awaiting === undefined, 'the previous step has not completed');
     const core = this.#core;
     const at = this.nextStepAt();
-    assert(at !== undefined, 'there is a next instant');
+    assert(at !== undefined, 'no step is scheduled');
     core.now = at ?? core.now;
     if (this.#tentative.length > 0) {
       const due = this.#tentative.filter((command) => command.at <= core.now);

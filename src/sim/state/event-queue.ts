@@ -164,7 +164,10 @@ export class EventQueue {
    * client is sending requests without bound.
    */
   add(at: number, item: SimEvent): void {
-    assert(this.#heap.size < ENTRIES_MAX, () => `the agenda holds at most ${ENTRIES_MAX} entries`);
+    assert(
+      this.#heap.size < ENTRIES_MAX,
+      () => `the event queue holds at most ${ENTRIES_MAX} entries`,
+    );
     this.#heap.push({ at, seq: this.#next++, item });
   }
 

@@ -9,26 +9,23 @@ import { PLAY_HELP } from '#terminal/play/play-help.ts';
 type Rewordings = readonly (readonly [current: string, legacy: string])[];
 
 const HELP: Rewordings = [
-  [
-    'graceful shutdown: a leader transfers leadership first',
-    'it is asked to end: a leader hands its leadership over first',
-  ],
+  ['graceful shutdown', 'it is asked to end: a leader hands its leadership over first'],
   ['crash at a failpoint', 'it dies when it next comes there'],
   [
-    'fail an assertion, with a stack trace',
+    'fail an assertion in the process',
     'an assertion fails in it: it ends as by a defect of its own, with message and trace',
   ],
   [
-    'upgrade to a different etcd version',
+    'change the etcd version',
     'with another release of its program, also where it runs: an upgrade, member by member',
   ],
   ['start an added or stopped member', 'one that was added, or does not run'],
   [
-    'clear network faults; with --all, clear every active fault',
+    'clear network faults, or all faults with --all',
     'mend the network; with --all disks, clocks and whatever else is in force too',
   ],
   [
-    'unsynced bytes that survive the next power loss',
+    'unsynced bytes kept on power loss',
     'what the next loss of power leaves of a write that was not flushed',
   ],
   ['jumps', 'tells another time of day'],
@@ -37,9 +34,9 @@ const HELP: Rewordings = [
     'override how a member handles a message',
     'what a member does with a message, in place of its own step',
   ],
-  ['pause when the condition is met', 'stop time when it comes to hold'],
-  ['run one simulation step', 'the next instant'],
-  ['list the members and active faults', 'one line a member, and the faults that are in force'],
+  ['pause on a condition', 'stop time when it comes to hold'],
+  ['run one step', 'the next instant'],
+  ['list members and faults', 'one line a member, and the faults that are in force'],
 ];
 
 const ERRORS: Rewordings = [

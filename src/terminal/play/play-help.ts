@@ -4,20 +4,20 @@ export const PLAY_HELP = `play new [--nodes 3] [--seed 7] [--profile 3.5|3.6|3.4
          [--snapshot-count N] [--catch-up-entries N] [--storage sync|async] [--enable-v2] [--client-port N]     a new cluster
          [--break RULE,…]                      … that breaks rules of Raft or etcd on purpose: watch the checks find it
 play kill NODE… [--power-loss]                 the process dies; with --power-loss unflushed bytes too
-play kill NODE… --term                         graceful shutdown: a leader transfers leadership first
+play kill NODE… --term                         graceful shutdown
 play kill NODE… --at POINT [--power-loss]      crash at a failpoint: raftBeforeSave, walBeforeSync, raftAfterSave,
          raftBeforeLeaderSend, raftBeforeFollowerSend, playBeforeApply, beforeCommit … (docs/faults.md has all)
-play crash NODE… [--reason TEXT]               fail an assertion, with a stack trace
+play crash NODE… [--reason TEXT]               fail an assertion in the process
 play restart|freeze|thaw|wipe NODE…            NODE: etcd-1, 1, leader, followers, all
-play restart NODE… --etcd 3.6                  upgrade to a different etcd version
+play restart NODE… --etcd 3.6                  change the etcd version
 play start NODE [--force-new-cluster] [--snapshot-count N] [--heartbeat 100ms] …     start an added or stopped member
 play partition etcd-1,etcd-2 / etcd-3 [/ …]    sides that do not reach each other
 play isolate NODE…                             cut off from all others
-play heal [--all]                              clear network faults; with --all, clear every active fault
+play heal [--all]                              clear network faults, or all faults with --all
 play link A > B --cut | --latency 50ms | --loss 10% | --duplicate 5% | --reorder 10% | --bandwidth 1MB     (<> both ways)
 play disk NODE… --latency 20ms | --backend-latency 20ms     RANGE: 20ms, 5ms..50ms, spiky:1ms..2s
 play disk NODE… --full | --fail-fsync          until --full=false, --fail-fsync=false
-play disk NODE… --tear BYTES                   unsynced bytes that survive the next power loss
+play disk NODE… --tear BYTES                   unsynced bytes kept on power loss
 play disk NODE… --corrupt[=OFFSET] [--file wal|snap|NAME]     flip a bit of the write-ahead log, or of a snapshot
 play trim NODE…                                take a Raft snapshot now and delete the log behind it
 play clock NODE… --rate 1.2 | --jump 5s        a clock that runs fast or slow, or jumps (--jump=-5s)
@@ -31,9 +31,9 @@ play traffic start [--clients 4] [--rate 50] [--mix put:50,get:40,txn:10] [--key
 play traffic stop                              load: requests a second of put, get, list, del, txn, watch, lease
 play run DURATION                              let time pass
 play until "CONDITION" [--within 60s]          until it holds: leader; term > 3; commit >= 10 on all; key "a" = "1"; faults = 0
-play break "CONDITION" | list | delete N|all | enable N | disable N    pause when the condition is met: steps-down; leaders >= 2
-play step                                      run one simulation step
-play status                                    list the members and active faults
+play break "CONDITION" | list | delete N|all | enable N | disable N    pause on a condition: steps-down; leaders >= 2
+play step                                      run one step
+play status                                    list members and faults
 play script [> FILE]                           what was done in this run, as a scenario file
 play load FILE                                 a new run out of a scenario file
 play possible FILE                             can this happen? A run that leads there, or the rule that forbids it.

@@ -53,7 +53,7 @@ describe('violationInChinese', () => {
     expect(violationInChinese('put "a" of revision 9 came twice')).toBe(
       '修订版本 9 的 put "a" 到了两次',
     );
-    expect(violationInChinese('they applied the same entry with another outcome')).not.toMatch(
+    expect(violationInChinese('they applied the same entry with different results')).not.toMatch(
       /[a-z]/,
     );
   });

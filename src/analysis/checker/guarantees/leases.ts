@@ -78,7 +78,7 @@ function revokedWithKeys(operations: readonly Operation[], replay: ChangeLog): V
     const { revision } = outcome.answer;
     const left = replay.leaseKeys(request.id, revision);
     const name = `lease ${request.id.toString(16)}`;
-    const detail = `${name} was revoked, and at revision ${revision} ${left.join(', ')} still hung on it`;
+    const detail = `${name} was revoked, and at revision ${revision} ${left.join(', ')} were still attached to it`;
     return left.length === 0
       ? []
       : [
@@ -140,7 +140,7 @@ export function checkLeases(
       members: [`lease ${lease.toString(16)}`],
       index: 0,
       at,
-      detail: `it ended at ${(step.at / 1000).toFixed(3)} ms and was to live until ${(floor.until / 1000).toFixed(3)} ms at least`,
+      detail: `it expired at ${(step.at / 1000).toFixed(3)} ms but should have lasted until at least ${(floor.until / 1000).toFixed(3)} ms`,
       events: [formatOperation(floor.sign), ...shown],
     });
   }

@@ -207,7 +207,7 @@ function violationOf(
     at: simTime(
       first === undefined || first.returnedAt === Infinity ? 0 : Math.floor(first.returnedAt),
     ),
-    detail: `no order of ${operations.length} operations explains all answers: after ${best.length} of them, none of those that had begun can come next`,
+    detail: `no ordering of ${operations.length} operations explains all responses: after ${best.length} of them, no pending operation can come next`,
     events: [...before, ...open].map(formatOperation),
   };
 }

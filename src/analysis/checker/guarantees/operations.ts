@@ -83,7 +83,7 @@ export function claimRevisions(
         operationViolation(
           'linearizability',
           op,
-          `answered with revision ${answer.revision}; no member has got beyond ${replay.revision}`,
+          `returned revision ${answer.revision}, but no member has passed revision ${replay.revision}`,
         ),
       );
   }
@@ -146,7 +146,7 @@ function claim(
       operationViolation(
         'one-revision',
         op,
-        `revision ${step.revision} was given to ${operationName(other)} too`,
+        `revision ${step.revision} was also assigned to ${operationName(other)}`,
         [stepText(step), formatOperation(other)],
       ),
     );
@@ -165,21 +165,21 @@ function mismatchText(
 ): string {
   const writes = read.changes.length > 0;
   if (writes && step === undefined)
-    return `answered with revision ${answer.revision}, which nobody has applied`;
-  if (writes) return `answered with revision ${answer.revision}, which changed something else`;
-  if (answer.type !== 'txn') return 'an answer of another kind';
+    return `returned revision ${answer.revision}, which no member has applied`;
+  if (writes) return `returned revision ${answer.revision}, which contains a different change`;
+  if (answer.type !== 'txn') return 'the response type does not match the request';
   if (answer.succeeded !== read.succeeded)
     return `its comparisons ${answer.succeeded ? 'held' : 'did not hold'}; at revision ${answer.revision} they ${read.succeeded ? 'do' : 'do not'}`;
   for (const [i, wanted] of read.results.entries()) {
     const got = answer.results[i];
     if (wanted?.type !== 'range' || got?.type !== 'range') continue;
     if (got.count !== wanted.count)
-      return `counted ${got.count} keys at revision ${answer.revision}, where there are ${wanted.count}`;
+      return `counted ${got.count} keys at revision ${answer.revision}, expected ${wanted.count}`;
     const at = wanted.kvs.findIndex(
       (kv, k) => formatKeyVersion(kv) !== formatKeyVersion(got.kvs[k]),
     );
     if (at !== -1)
-      return `read ${JSON.stringify(got.kvs[at]?.key ?? '')} as ${formatKeyVersion(got.kvs[at])} at revision ${answer.revision}, where it is ${formatKeyVersion(wanted.kvs[at])}`;
+      return `read ${JSON.stringify(got.kvs[at]?.key ?? '')} as ${formatKeyVersion(got.kvs[at])} at revision ${answer.revision}, expected ${formatKeyVersion(wanted.kvs[at])}`;
   }
-  return `its answer is not what revision ${answer.revision} holds (${request.success.length} operations)`;
+  return `the response does not match the data at revision ${answer.revision} (${request.success.length} operations)`;
 }

@@ -75,7 +75,7 @@ export function checkOrder(
         operationViolation(
           'linearizability',
           op,
-          `answered with revision ${revision} before any member had applied it`,
+          `returned revision ${revision} before any member had applied it`,
         ),
       );
     const isWrite = claims.byRevision.get(revision) === op;
@@ -84,13 +84,13 @@ export function checkOrder(
         operationViolation(
           'linearizability',
           op,
-          `revision ${revision} was applied before it was asked for`,
+          `revision ${revision} was applied before the request was sent`,
         ),
       );
     const floor = floors.get(op);
     if (floor?.by === undefined || !isLinearizable(op)) continue;
     if (revision > floor.revision || (revision === floor.revision && !isWrite)) continue;
-    const detail = `answered with revision ${revision} though revision ${floor.revision} had been answered before it began`;
+    const detail = `returned revision ${revision}, but revision ${floor.revision} was returned before the request started`;
     violations.push(operationViolation('linearizability', op, detail, [formatOperation(floor.by)]));
   }
   return [...violations, ...checkSessions(operations)];
@@ -116,7 +116,7 @@ function checkSessions(operations: readonly Operation[]): readonly Violation[] {
       if (before === undefined || revisionOf(op) >= revisionOf(before)) last.set(session, op);
       continue;
     }
-    const detail = `the member answered with revision ${revisionOf(op)} after ${revisionOf(before)}`;
+    const detail = `the member returned revision ${revisionOf(op)} after ${revisionOf(before)}`;
     violations.push(operationViolation('monotone-revision', op, detail, [formatOperation(before)]));
   }
   return violations;

@@ -72,7 +72,7 @@ export function checkRejections(
           operationViolation(
             'linearizability',
             op,
-            `refused as compacted; nobody had compacted beyond ${compacted}`,
+            `rejected as compacted, but the latest compaction was at revision ${compacted}`,
           ),
         );
     } else if (message === ERRORS.FutureRev.message) {
@@ -84,7 +84,7 @@ export function checkRejections(
           operationViolation(
             'linearizability',
             op,
-            `refused as a revision to come, and it had passed`,
+            'rejected as a future revision, but that revision already existed',
             [formatOperation(floor.by)],
           ),
         );
@@ -143,8 +143,11 @@ function missedLease(
   return sign === undefined
     ? []
     : [
-        operationViolation('lease-floor', op, `lease ${lease.toString(16)} was said to be gone`, [
-          formatOperation(sign),
-        ]),
+        operationViolation(
+          'lease-floor',
+          op,
+          `lease ${lease.toString(16)} was incorrectly reported as not found`,
+          [formatOperation(sign)],
+        ),
       ];
 }

@@ -61,7 +61,7 @@ export function checkUnclaimed(
       index: 0,
       at: simTime(step.at),
       detail:
-        'nobody asked for it: it is no answered write, no unanswered one that has not been applied already, and no end of a lease',
+        'unexplained change: it matches no acknowledged write, pending write or lease expiration',
       events: [step.changes.map(formatKeyChange).join(', ')],
     });
   }

@@ -67,7 +67,7 @@ const eventText = ({ type, kv }: WatchedEvent): string =>
 function checkFilter(watch: Watch, delivered: readonly Delivered[], report: Report): void {
   for (const { event, at } of delivered) {
     if (!isInRange(event.kv.key, watch.range))
-      report('watch-filter', at, `${eventText(event)} lies outside of its range`);
+      report('watch-filter', at, `${eventText(event)} is outside the watched range`);
     if (event.type === 'put' ? watch.noPut : watch.noDelete)
       report('watch-filter', at, `${eventText(event)} was filtered out`);
   }
@@ -96,7 +96,7 @@ function checkAtomic(answers: readonly RecordedWatchResponse[], report: Report):
     if (answer.events.length === 0) continue;
     const last = open?.events.at(-1)?.kv.mod;
     if (open !== undefined && !open.fragment && last === answer.events[0]?.kv.mod)
-      report('watch-atomic', answer.at, `revision ${last ?? 0} was split over two answers`);
+      report('watch-atomic', answer.at, `revision ${last ?? 0} was split across two responses`);
     open = answer;
   }
 }
@@ -123,7 +123,7 @@ function checkBookmarks(watch: Watch, replay: ChangeLog, report: Report): void {
         report(
           'watch-bookmarkable',
           at,
-          `${eventText(event)} came after a notice of revision ${bookmark}`,
+          `${eventText(event)} came after a progress notification for revision ${bookmark}`,
         );
     }
     if (events.length > 0) continue;
@@ -133,7 +133,7 @@ function checkBookmarks(watch: Watch, replay: ChangeLog, report: Report): void {
       report(
         'watch-bookmarkable',
         at,
-        `a notice of revision ${revision} came before ${JSON.stringify(missing.key)} of revision ${missing.revision}`,
+        `a progress notification for revision ${revision} came before ${JSON.stringify(missing.key)} of revision ${missing.revision}`,
       );
   }
 }
@@ -186,7 +186,7 @@ function checkContent(
   const { kv, type, previous } = event;
   const change = replay.step(kv.mod)?.changes.find(({ key }) => key === kv.key);
   if (kv.mod < firstRevision(watch))
-    report('watch-resumable', at, `${eventText(event)} lies before its start`);
+    report('watch-resumable', at, `${eventText(event)} precedes the start revision`);
   if (change === undefined || (type === 'delete') !== (change.after === undefined)) {
     report('watch-reliable', at, `${eventText(event)} did not happen`);
     return;
@@ -210,6 +210,6 @@ function checkContent(
     report(
       'watch-prev-kv',
       at,
-      `${eventText(event)} shows ${formatKeyVersion(previous)} before it, not ${formatKeyVersion(wanted)}`,
+      `${eventText(event)} has previous value ${formatKeyVersion(previous)}, expected ${formatKeyVersion(wanted)}`,
     );
 }

@@ -80,7 +80,7 @@ export class ReplayRecorder {
       const step = this.replay.step(main);
       if (step === undefined) {
         if (main !== this.replay.revision + 1 || changes.length === 0) {
-          this.#report(at, name, `shows nothing of revision ${main}, which nobody else has shown`);
+          this.#report(at, name, `is missing revision ${main}, which no other member has reported`);
           return;
         }
         this.replay.append(main, changes, Math.min(at, this.#reachedAt(main) ?? at));
@@ -97,10 +97,15 @@ export class ReplayRecorder {
             after: tombstone ? undefined : version,
           }),
         );
-        this.#report(at, name, `shows another revision ${main} than was shown before`, [
-          `before: ${step.changes.map(formatKeyChange).join(', ')}`,
-          `${name}: ${text.length === 0 ? 'nothing' : text.join(', ')}`,
-        ]);
+        this.#report(
+          at,
+          name,
+          `reports different changes for revision ${main} than were seen earlier`,
+          [
+            `before: ${step.changes.map(formatKeyChange).join(', ')}`,
+            `${name}: ${text.length === 0 ? 'nothing' : text.join(', ')}`,
+          ],
+        );
         return;
       }
     }

@@ -183,7 +183,7 @@ export class ClientChecks {
         this.#reportOperation(
           'linearizability',
           op,
-          `answered with revision ${revision} though revision ${floor.revision} had been answered before it began`,
+          `returned revision ${revision}, but revision ${floor.revision} was returned before the request started`,
           floor.by,
         );
     }
@@ -206,7 +206,7 @@ export class ClientChecks {
       this.#reportOperation(
         'one-revision',
         op,
-        `revision ${revision} was given to ${other.name} too`,
+        `revision ${revision} was also assigned to ${other.name}`,
         other.text,
       );
     for (const [i, action] of actions.entries()) {
@@ -235,7 +235,7 @@ export class ClientChecks {
       this.#reportOperation(
         'linearizability',
         op,
-        `shows ${JSON.stringify(key)} of revision ${revision} as ${valueText(value)}, where it was seen as ${valueText(known.value)}`,
+        `shows ${JSON.stringify(key)} of revision ${revision} as ${valueText(value)}, but it was previously ${valueText(known.value)}`,
         known.by,
       );
   }
@@ -259,7 +259,7 @@ export class ClientChecks {
         this.#reportOperation(
           property,
           op,
-          `shows ${JSON.stringify(kv.key)} of revision ${kv.mod}, asked at revision ${at}`,
+          `shows ${JSON.stringify(kv.key)} of revision ${kv.mod} in a read at revision ${at}`,
         );
       else if (last !== undefined && last.revision > kv.mod)
         this.#reportOperation(
@@ -287,7 +287,7 @@ export class ClientChecks {
       this.#reportOperation(
         'monotone-revision',
         op,
-        `the member answered with revision ${seen.revision} after ${before.revision}`,
+        `the member returned revision ${seen.revision} after ${before.revision}`,
         before.text,
       );
   }
@@ -315,7 +315,7 @@ export class ClientChecks {
       this.#reportOperation(
         'lease-floor',
         op,
-        `lease ${id.toString(16)} was gone before its time at ${(lease.until / 1000).toFixed(3)} ms`,
+        `lease ${id.toString(16)} expired before its deadline of ${(lease.until / 1000).toFixed(3)} ms`,
         lease.by,
       );
     }

@@ -178,7 +178,7 @@ export class V2Checks {
         this.#report(
           request,
           at,
-          `the member answered with index ${index} after ${before.index}`,
+          `the member returned index ${index} after ${before.index}`,
           before.by,
           text,
         );
@@ -195,13 +195,19 @@ export class V2Checks {
   ): void {
     const other = this.#writers.get(modified);
     if (other !== undefined)
-      this.#report(request, at, `index ${modified} was given to another write too`, other, text);
+      this.#report(
+        request,
+        at,
+        `index ${modified} was also assigned to a different write`,
+        other,
+        text,
+      );
     this.#writers.set(modified, text);
     if (modified <= request.floor.index)
       this.#report(
         request,
         at,
-        `wrote at index ${modified} though index ${request.floor.index} had been answered before it began`,
+        `wrote at index ${modified}, but index ${request.floor.index} was returned before the request started`,
         request.floor.by,
         text,
       );
@@ -226,7 +232,7 @@ export class V2Checks {
       this.#report(
         request,
         at,
-        `shows ${key} of index ${revision} otherwise than it was seen before`,
+        `the value of ${key} at index ${revision} differs from an earlier response`,
         known.by,
         text,
       );
@@ -243,7 +249,7 @@ export class V2Checks {
       this.#report(
         request,
         at,
-        `a quorum read at index ${index} though index ${floor.index} had been answered before it began`,
+        `a quorum read returned index ${index}, but index ${floor.index} was returned before it started`,
         floor.by,
         text,
       );

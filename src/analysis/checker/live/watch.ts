@@ -80,7 +80,7 @@ export class WatchChecks {
         'watch-atomic',
         progress,
         at,
-        `revision ${progress.last} was split over two answers`,
+        `revision ${progress.last} was split across two responses`,
       );
     for (const event of events) this.#checkEvent(watch, progress, event, at, known);
     for (const property of ALWAYS) this.#board.checked(property, at);
@@ -116,7 +116,7 @@ export class WatchChecks {
     const { kv, type } = event;
     const text = eventText(type, kv);
     if (!isInRange(kv.key, watch.range))
-      this.#report('watch-filter', progress, at, `${text} lies outside of its range`);
+      this.#report('watch-filter', progress, at, `${text} is outside the watched range`);
     if (type === 'put' ? watch.noPut : watch.noDelete)
       this.#report('watch-filter', progress, at, `${text} was filtered out`);
     if (kv.mod < progress.last)
@@ -124,13 +124,13 @@ export class WatchChecks {
     if (kv.mod === progress.last && progress.lastKeys.has(kv.key))
       this.#report('watch-unique', progress, at, `${text} came twice`);
     if (kv.mod < (watch.startRevision > 0 ? watch.startRevision : watch.createdRevision + 1))
-      this.#report('watch-resumable', progress, at, `${text} lies before its start`);
+      this.#report('watch-resumable', progress, at, `${text} precedes the start revision`);
     if (kv.mod <= progress.bookmark)
       this.#report(
         'watch-bookmarkable',
         progress,
         at,
-        `${text} came after a notice of revision ${progress.bookmark}`,
+        `${text} came after a progress notification for revision ${progress.bookmark}`,
       );
     this.#checkContent(watch, progress, event, at, known);
     if (kv.mod > progress.last) {
@@ -190,7 +190,7 @@ export class WatchChecks {
         'watch-reliable',
         progress,
         at,
-        `${text} is told otherwise than it was seen before`,
+        `${text} differs from an earlier response`,
         other.by,
       );
   }

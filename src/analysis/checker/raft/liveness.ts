@@ -88,7 +88,7 @@ export class LivenessMonitor {
       members: [slot.name],
       index: 0,
       at: simTime(now),
-      detail: `still leads in term ${known.term}, ${limit / 1_000_000} s after the last moment when a quorum could hear it`,
+      detail: `is still the leader of term ${known.term}, ${limit / 1_000_000} s after losing contact with a quorum`,
     });
   }
 
@@ -103,7 +103,7 @@ export class LivenessMonitor {
       members: [slot.name],
       index: 0,
       at: sim.now,
-      detail: `lost the leadership of term ${leadership.term} though a quorum had heard it since ${(leadership.heardSince / 1000).toFixed(3)} ms`,
+      detail: `lost leadership in term ${leadership.term} despite being in contact with a quorum since ${(leadership.heardSince / 1000).toFixed(3)} ms`,
     });
   }
 }

@@ -151,7 +151,7 @@ export class SafetyChecker {
         at,
         [member.name],
         0,
-        `term fell from ${before.term} to ${now.term}`,
+        `term decreased from ${before.term} to ${now.term}`,
       );
     if (now.commit < before.commit)
       this.#report(
@@ -159,7 +159,7 @@ export class SafetyChecker {
         at,
         [member.name],
         now.commit,
-        `commit index fell from ${before.commit} to ${now.commit}`,
+        `commit index decreased from ${before.commit} to ${now.commit}`,
       );
     if (now.applied < before.applied)
       this.#report(
@@ -167,7 +167,7 @@ export class SafetyChecker {
         at,
         [member.name],
         now.applied,
-        `applied index fell from ${before.applied} to ${now.applied}`,
+        `applied index decreased from ${before.applied} to ${now.applied}`,
       );
     if (now.revision < before.revision)
       this.#report(
@@ -175,7 +175,7 @@ export class SafetyChecker {
         at,
         [member.name],
         now.applied,
-        `revision fell from ${before.revision} to ${now.revision}`,
+        `revision decreased from ${before.revision} to ${now.revision}`,
       );
   }
 
@@ -237,7 +237,7 @@ export class SafetyChecker {
         at,
         [known.by, member.name],
         index,
-        `both have an entry of term ${term} there, and their logs up to it differ`,
+        `both have an entry of term ${term} at this index, but their earlier entries differ`,
       );
   }
 
@@ -251,7 +251,7 @@ export class SafetyChecker {
           at,
           [member.name],
           index,
-          `committed without an entry there (its log ends at ${status.lastIndex})`,
+          `committed past the end of its log (last index ${status.lastIndex})`,
         );
       } else if (known === undefined) {
         this.#committed.set(index, { term: place.term, chain: place.chain, by: member.name });
@@ -290,7 +290,7 @@ export class SafetyChecker {
         at,
         [known.by, member.name],
         status.applied,
-        `revision ${known.revision} against ${status.revision} after the same entries`,
+        `revision ${known.revision} vs. ${status.revision} after the same entries`,
       );
   }
 

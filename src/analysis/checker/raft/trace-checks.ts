@@ -206,20 +206,20 @@ export class TraceChecks {
 
   #checkMonotone({ name }: TracedMember, before: Status, now: Status): void {
     if (now.term < before.term)
-      this.#report('monotone-term', [name], 0, `term fell from ${before.term} to ${now.term}`);
+      this.#report('monotone-term', [name], 0, `term decreased from ${before.term} to ${now.term}`);
     if (now.commit < before.commit)
       this.#report(
         'monotone-commit',
         [name],
         now.commit,
-        `commit index fell from ${before.commit} to ${now.commit}`,
+        `commit index decreased from ${before.commit} to ${now.commit}`,
       );
     if (now.applied < before.applied)
       this.#report(
         'monotone-commit',
         [name],
         now.applied,
-        `applied index fell from ${before.applied} to ${now.applied}`,
+        `applied index decreased from ${before.applied} to ${now.applied}`,
       );
     if (now.term === before.term && before.vote !== NO_NODE && now.vote !== before.vote)
       this.#report(
@@ -289,21 +289,21 @@ export class TraceChecks {
           'monotone-term',
           [who.name],
           0,
-          `came back with term ${term}, after term ${durable.term} was on disk`,
+          `restarted with term ${term}, but term ${durable.term} was on disk`,
         );
       if (commit < durable.commit)
         this.#report(
           'monotone-commit',
           [who.name],
           commit,
-          `came back with commit index ${commit}, after ${durable.commit} was on disk`,
+          `restarted with commit index ${commit}, but ${durable.commit} was on disk`,
         );
       if (last < durable.to)
         this.#report(
           'durable-before-sent',
           [who.name],
           last,
-          `came back with entries up to ${last}, after ${durable.to} were on disk`,
+          `restarted with entries up to ${last}, but entries up to ${durable.to} were on disk`,
         );
     }
     const vote = durable.term === term ? durable.vote : undefined;
@@ -380,7 +380,7 @@ export class TraceChecks {
       'leader-append-only',
       [who.name],
       index,
-      `as leader of term ${member.leads} it replaced entries of its own log from ${index} on`,
+      `as leader of term ${member.leads}, it overwrote its own log from index ${index}`,
     );
   }
 
@@ -397,7 +397,7 @@ export class TraceChecks {
           'durable-before-sent',
           [who.name],
           index,
-          `counted itself for entry ${index}, which is not on its disk (that has up to ${member.durable.to})`,
+          `counted itself toward the quorum for entry ${index}, but its disk only has entries up to ${member.durable.to}`,
         );
     }
   }
@@ -445,7 +445,7 @@ export class TraceChecks {
         'durable-before-sent',
         [who.name],
         0,
-        `sent ${what} to ${this.#memberText(to)} when ${this.#memberText(durable.vote)} had it on its disk`,
+        `sent ${what} to ${this.#memberText(to)}, but the vote on its disk was for ${this.#memberText(durable.vote)}`,
       );
   }
 
@@ -473,9 +473,9 @@ export class TraceChecks {
         [by, who.name],
         index,
         firstTerm === term
-          ? 'they applied the same entry with another outcome'
+          ? 'they applied the same entry with different results'
           : `one applied an entry of term ${firstTerm}, the other of term ${term}`,
-        [`${by} applied it first`, `${who.name} applied something else`],
+        [`${by} applied it first`, `${who.name} applied a different entry`],
       );
   }
 }

@@ -12,7 +12,8 @@ const SAMPLES = 15;
 function exposedGc(): () => void {
   setFlagsFromString('--expose-gc');
   const gc: unknown = runInNewContext('gc');
-  if (typeof gc !== 'function') throw new Error('this Node cannot be asked to collect garbage');
+  if (typeof gc !== 'function')
+    throw new Error('this version of Node cannot trigger garbage collection');
   return gc as () => void; // V8's `gc` function has no type declaration.
 }
 
@@ -41,6 +42,6 @@ export function allocatedBytes(calls: number, run: () => void): number[] {
     (bytes) => bytes >= 0,
   );
   if (samples.length === 0)
-    throw new Error('the heap shrank in every sample: fewer calls are needed');
+    throw new Error('the heap shrank in every sample; reduce the number of calls');
   return samples.map((bytes) => Math.max(0, bytes - idle) / calls);
 }

@@ -7,8 +7,8 @@ import { PROFILE_CHOICES_TEXT, profileOf, type EtcdVersion } from '#base/etcd-ve
 
 /** Error for a rule that no cluster run can violate, so the search is not started. */
 const NO_WHOLE_CLUSTER =
-  '--break ignore-outgoing: etcd’s server proposes no joint change, so no run of a whole cluster can show it. ' +
-  'The search over bare cores does, and prints a shortened script: npx vitest run src/etcd/raft/membership/joint-quorum.test.ts';
+  '--break ignore-outgoing has no effect on a full cluster, because the etcd server never proposes joint changes. ' +
+  'To find the violation in the Raft library and print a minimal script, run: npx vitest run src/etcd/raft/membership/joint-quorum.test.ts';
 
 export const USAGE = `usage: npm run chaos -- --seeds A..B --nodes N --for 60s [--break RULE] [--mix ${Object.keys(FAULT_MIXES).join('|')}] [--profile 3.4.23|3.5|3.6] [--jobs N] [--shrink off] [--write FOLDER]`;
 
@@ -62,7 +62,7 @@ function countOf(
   const count = Number(text);
   return Number.isInteger(count) && count >= 1 && count <= max
     ? count
-    : `--${name}: from 1 to ${max}, not ${text}`;
+    : `--${name} must be between 1 and ${max}, got ${text}`;
 }
 
 /** Parses the arguments, or returns an error message. */
@@ -72,26 +72,27 @@ export function readArguments(args: readonly string[]): ChaosArguments | string 
   const seeds = /^(\d{1,15})(?:\.\.(\d{1,15}))?$/.exec(flags.get('seeds') ?? '1..20');
   const first = Number(seeds?.[1] ?? NaN);
   const last = Number(seeds?.[2] ?? seeds?.[1] ?? NaN);
-  if (!(first <= last)) return `--seeds: A..B, such as 1..200, not ${flags.get('seeds') ?? ''}`;
+  if (!(first <= last))
+    return `--seeds must be a range such as 1..200, got ${flags.get('seeds') ?? ''}`;
   const nodes = countOf(flags, 'nodes', 9);
   if (typeof nodes === 'string') return nodes;
   const jobs = countOf(flags, 'jobs', 64);
   if (typeof jobs === 'string') return jobs;
   const time = parseMicros(flags.get('for') ?? '60s');
   if (time.type === 'error') return `--for: ${time.message}`;
-  if (time.micros <= 0) return '--for: must be longer than 0s';
+  if (time.micros <= 0) return '--for must be longer than 0s';
   const mix = flags.get('mix');
   if (mix !== undefined && FAULT_MIXES[mix] === undefined)
-    return `--mix: one of ${Object.keys(FAULT_MIXES).join(', ')}`;
+    return `--mix must be one of ${Object.keys(FAULT_MIXES).join(', ')}`;
   const profile = profileOf(flags.get('profile'));
   if (flags.has('profile') && profile === undefined) return `--profile: ${PROFILE_CHOICES_TEXT}`;
   const name = flags.get('break');
   const broken = BROKEN_RULES.find((known) => known === name);
   if (name !== undefined && broken === undefined)
-    return `--break: one of ${BROKEN_RULES.join(', ')}`;
+    return `--break must be one of ${BROKEN_RULES.join(', ')}`;
   if (broken === 'ignore-outgoing') return NO_WHOLE_CLUSTER;
   const shrink = flags.get('shrink') ?? 'on';
-  if (shrink !== 'on' && shrink !== 'off') return `--shrink: on or off, not ${shrink}`;
+  if (shrink !== 'on' && shrink !== 'off') return `--shrink must be on or off, got ${shrink}`;
   return {
     first,
     last,

@@ -52,7 +52,7 @@ function distributeSeeds(
     for (const child of children) {
       child.on('error', reject);
       child.on('exit', (code, signal) =>
-        reject(new Error(`a process of the chaos runner ended: ${signal ?? code ?? ''}`)),
+        reject(new Error(`a chaos worker process exited unexpectedly: ${signal ?? code ?? ''}`)),
       );
       child.on('message', (message) => {
         const done = message as SeedReport; // seed-worker.ts only sends reports.

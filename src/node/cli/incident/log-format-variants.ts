@@ -99,7 +99,7 @@ export const LOG_FORMAT_VARIANTS: readonly LogFormatVariant[] = [
     files(({ member, time, text }) => `${syslogTime(time)} ${member} etcd[812]: ${text}`),
   ],
   [
-    'from syslog as RFC 5424 has it',
+    'from syslog in RFC 5424 format',
     files(({ member, time, text }) => `<30>1 ${time}Z ${member} etcd 812 - - ${text}`),
   ],
   [
@@ -117,7 +117,7 @@ export const LOG_FORMAT_VARIANTS: readonly LogFormatVariant[] = [
     ),
   ],
   [
-    'with the addresses of the machines in front',
+    'prefixed with host addresses',
     together(({ member, text }) => `10.0.0.${member.slice(-1)}: ${text}`),
   ],
   [
@@ -133,9 +133,9 @@ export const LOG_FORMAT_VARIANTS: readonly LogFormatVariant[] = [
       })),
   ],
   ['copied from a web page', files(({ text }) => text.replaceAll(' ', '\u00a0'))],
-  ['of a container runtime', files(({ time, text }) => `${time}Z stderr F ${text}`)],
+  ['from a container runtime', files(({ time, text }) => `${time}Z stderr F ${text}`)],
   [
-    'of docker, written anew with blanks',
+    'from docker, reformatted with spaces',
     files(
       ({ time, text }) =>
         `{"log": ${JSON.stringify(`${text}\n`)}, "stream": "stderr", "time": "${time}Z"}`,
@@ -161,11 +161,11 @@ export const LOG_FORMAT_VARIANTS: readonly LogFormatVariant[] = [
     together(({ member, time, text }) => `${time}Z,${member},"${text.replaceAll('"', '""')}"`),
   ],
   [
-    'written anew by jq',
+    'reformatted by jq',
     files(({ text }) => (text.startsWith('{"') ? JSON.stringify(JSON.parse(text), null, 2) : text)),
   ],
   [
-    'from tail, with the names of the files',
+    'from tail, with file names',
     (recording) => [
       {
         name: 'all.log',
@@ -178,7 +178,7 @@ export const LOG_FORMAT_VARIANTS: readonly LogFormatVariant[] = [
     ],
   ],
   [
-    'as PowerShell saves them',
+    'saved by PowerShell',
     (recording) =>
       plainLogs(recording).map(({ name }, at) => {
         const text = `\ufeff${recording.logs[at]?.text.replaceAll('\n', '\r\n') ?? ''}`;

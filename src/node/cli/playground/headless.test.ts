@@ -160,7 +160,7 @@ describe('headless exit code', () => {
 
   it.each([
     [1, 'wait job', 'still waiting for its condition'],
-    [0, '', 'is done'],
+    [0, '', 'has finished'],
   ])('is %d if a background watch is followed by %j', async (code, line, message) => {
     const file = script('background.play', `&job etcdctl watch cue\n${line}\n`);
     expect(await run(file, '--', process.execPath, '-e', '')).toBe(code);
@@ -173,7 +173,7 @@ describe('headless exit code', () => {
     const address = taken.address();
     const port = typeof address === 'object' && address !== null ? address.port : 0;
     expect(await run('--client-port', String(port), '--', process.execPath, '-e', WAIT)).toBe(1);
-    expect(said).toContain(`port ${port} of 127.0.0.1 cannot be opened`);
+    expect(said).toContain(`cannot listen on 127.0.0.1:${port}`);
     await new Promise((resolve) => taken.close(resolve));
   });
 

@@ -113,7 +113,7 @@ export async function runHeadless(given: HeadlessArguments): Promise<number> {
     if (!(await cluster.ready()) || isOver) return;
     const endpoints = cluster.endpoints;
     print(
-      `A cluster of ${endpoints.length} serves clients:\n  etcdctl --endpoints=${endpoints.join(',')} put hello world\n`,
+      `A ${endpoints.length}-member cluster is serving clients:\n  etcdctl --endpoints=${endpoints.join(',')} put hello world\n`,
     );
     if (given.command.length === 0) return;
     beside = runCommand(given.command, endpoints);
@@ -125,7 +125,7 @@ export async function runHeadless(given: HeadlessArguments): Promise<number> {
     const end = await cluster.play(() => {
       if (given.file !== undefined)
         print(
-          `${given.file} is done; the cluster goes on${given.command.length > 0 ? '' : ' until Ctrl-C'}.\n`,
+          `${given.file} has finished; the cluster keeps running${given.command.length > 0 ? '' : ' until Ctrl-C'}.\n`,
         );
     });
     isOver = true;

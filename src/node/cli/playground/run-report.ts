@@ -59,7 +59,7 @@ function saveRun(file: string, sim: Simulator): boolean {
       ? `the run was too long to be recorded (the limits are ${COMMANDS_MAX} commands and ${FILE_BYTES_MAX / 1024 / 1024} MiB)`
       : whyUnreadable(script);
   if (script !== undefined && problem === undefined) writeFileSync(file, script);
-  else console.error(`${file} is not written: ${problem}`);
+  else console.error(`${file} was not written: ${problem}`);
   return problem === undefined;
 }
 

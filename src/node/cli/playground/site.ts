@@ -48,16 +48,16 @@ function addressesOf(host: string, port: number, loopback: string): readonly str
 }
 
 function printPorts(ports: readonly number[]): void {
-  if (ports.length === 0) console.log('No cluster is open for clients.');
+  if (ports.length === 0) console.log('No cluster is serving clients.');
   else
     console.log(
-      `The cluster of the page serves clients: etcdctl --endpoints=${ports.map((port) => `127.0.0.1:${port}`).join(',')} put hello world`,
+      `The playground cluster is serving clients: etcdctl --endpoints=${ports.map((port) => `127.0.0.1:${port}`).join(',')} put hello world`,
     );
 }
 
 function printPortFailure(port: number, error: Error): void {
-  console.log(`Port ${port} cannot be opened for clients (${error.message}).`);
-  console.log('Start with --client-port 12379 to have others.');
+  console.log(`Cannot open client port ${port} (${error.message}).`);
+  console.log('Use --client-port 12379 to choose different ports.');
 }
 
 function printRefusedPorts(ports: readonly number[]): void {
@@ -117,13 +117,13 @@ function introduction(
 ): readonly string[] {
   if (attach !== undefined)
     return [
-      `It shows the real cluster at ${attach.join(', ')}, and changes ${write ? 'it when you agree to a command' : 'nothing there'}.`,
+      `Attached to the real cluster at ${attach.join(', ')}. ${write ? 'Commands that change it require your confirmation' : 'Access is read-only'}.`,
     ];
   return [
-    'Break a cluster: kill its leader, cut the network, freeze a disk, and go back in time.',
+    'Kill the leader, partition the network or slow down a disk, then rewind to see how Raft recovered.',
     hasClientPorts
       ? 'While the page is open, etcdctl and your own programs can use its cluster.'
-      : 'Client ports need a page at 127.0.0.1: --host 0.0.0.0 serves that one too.',
+      : 'Client ports require a page served at 127.0.0.1. Use --host 0.0.0.0 to include that address.',
   ];
 }
 
@@ -168,7 +168,7 @@ export async function runSite(
     return 1;
   }
   if (wanted !== 0 && site.port !== wanted)
-    console.log(`Port ${wanted} is taken; ${site.port} is the next free one.`);
+    console.log(`Port ${wanted} is in use. Using port ${site.port} instead.`);
   const [plain = '', ...others] = addressesOf(given.host, site.port, loopback);
   const query = Object.entries({
     attached: secret,
@@ -185,14 +185,14 @@ export async function runSite(
       `etcd playground ${version}`,
       ...introduction(given, LOCAL.test(plain)),
       ...others.map((other) => `From other machines: ${other}`),
-      'Ctrl-C ends it. Open:',
+      'Press Ctrl-C to stop. Open:',
       '',
       address,
     ].join('\n'),
   );
   if (given.open)
     await open(address).catch(() =>
-      console.log('No browser could be opened: open the address yourself.'),
+      console.log('Could not open a browser. Open the address manually.'),
     );
   await done;
   await connection.close();

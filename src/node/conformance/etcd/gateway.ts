@@ -29,7 +29,7 @@ interface RecordedRequest {
 function parseRecorded(line: string): RecordedRequest {
   const value: unknown = JSON.parse(line);
   if (!isRecord(value) || typeof value['path'] !== 'string' || typeof value['status'] !== 'number')
-    throw new Error(`no recorded request: ${line}`);
+    throw new Error(`not a recorded request: ${line}`);
   return { path: value['path'], status: value['status'], req: value['req'], resp: value['resp'] };
 }
 
@@ -40,7 +40,7 @@ function parseRecorded(line: string): RecordedRequest {
 export function difference(expected: unknown, actual: unknown, where = ''): string | undefined {
   if (Array.isArray(expected) && Array.isArray(actual)) {
     if (expected.length !== actual.length)
-      return `${where}: ${expected.length} items, not ${actual.length}`;
+      return `${where}: expected ${expected.length} items, got ${actual.length}`;
     for (const [i, item] of expected.entries()) {
       const found = difference(item, actual[i], `${where}[${i}]`);
       if (found !== undefined) return found;
@@ -62,7 +62,7 @@ export function difference(expected: unknown, actual: unknown, where = ''): stri
   }
   return expected === actual
     ? undefined
-    : `${where}: ${JSON.stringify(expected)}, not ${JSON.stringify(actual)}`;
+    : `${where}: expected ${JSON.stringify(expected)}, got ${JSON.stringify(actual)}`;
 }
 
 /**

@@ -41,7 +41,7 @@ const SKIPPED_STEPS: readonly (readonly [RegExp, string])[] = [
   [/^curl [^']*:2[345]80\//, 'peer ports are not open'],
   [
     /(?:^curl [^']*|--endpoints=\S*):(?!2[345]79)\d|--endpoints=""/,
-    'it dials an address outside the cluster',
+    'it connects to an address outside the cluster',
   ],
 ];
 
@@ -294,7 +294,7 @@ async function replay(
   const etcdctl = ETCDCTL_RELEASES.find(
     ({ version, isMissing }) => version === recorded.version && !isMissing,
   )?.program;
-  if (etcdctl === undefined) return [`etcdctl ${recorded.version} is not on this machine`];
+  if (etcdctl === undefined) return [`etcdctl ${recorded.version} is not installed`];
   const ports = new PortMapping(await freeClientPort(MEMBERS_MAX, SHORT_PORTS));
   const lab = new ReplayCluster({ ...options, clientPort: ports.first });
   const served = new ReplayPorts(lab);

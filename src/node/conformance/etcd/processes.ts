@@ -37,7 +37,7 @@ function readCommand(stream: Readable): Promise<{ readonly text: string; readonl
   return new Promise((resolve, reject) => {
     let all = Buffer.alloc(0);
     const closed = (): void =>
-      reject(new Error(`it did not end, and printed: ${decodeOutput([all])}`));
+      reject(new Error(`the process did not exit. Output: ${decodeOutput([all])}`));
     const read = (data: Buffer): void => {
       all = Buffer.concat([all, data]);
       const at = all.length - END.length - CODE_DIGITS;

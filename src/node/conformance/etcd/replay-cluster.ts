@@ -72,7 +72,7 @@ export function replayOptions({
   args,
 }: RecordedCluster): RunOptions | string {
   const profile = profileOfVersion(version);
-  if (profile === undefined) return `etcd ${version} is not modelled`;
+  if (profile === undefined) return `etcd ${version} is not modeled`;
   const one = { minMicros: MILLI, maxMicros: MILLI };
   let options: RunOptions = {
     ...defaultRunOptions(profile),
@@ -90,7 +90,7 @@ export function replayOptions({
       continue;
     }
     const quota = /^--quota-backend-bytes=(\d+)$/.exec(arg);
-    if (quota === null) return `${arg} is not modelled`;
+    if (quota === null) return `${arg} is not modeled`;
     options = { ...options, quotaBackendBytes: Number(quota[1]) };
   }
   return options;
@@ -253,7 +253,7 @@ export class ReplayCluster {
     const argv: string[] = [];
     const env: Record<string, string> = { ETCDCTL_API: '3' };
     for (const token of lexed.tokens) {
-      if (token.type === 'operator') throw new Error(`${token.text} is no word of a command`);
+      if (token.type === 'operator') throw new Error(`unexpected token ${token.text} in a command`);
       const variable = argv.length === 0 ? /^([A-Z][A-Z0-9_]*)=(.*)$/s.exec(token.text) : null;
       if (variable === null) argv.push(token.text);
       else env[variable[1] ?? ''] = variable[2] ?? '';
@@ -349,6 +349,6 @@ export class ReplayCluster {
       'move-leader',
       wanted.toString(16),
     ]);
-    if (!this.#until(isDone, READY_MICROS_MAX)) throw new Error(`${name} does not lead`);
+    if (!this.#until(isDone, READY_MICROS_MAX)) throw new Error(`${name} is not the leader`);
   }
 }

@@ -39,7 +39,7 @@ describe('replayTranscript', () => {
   it.each([
     ['a program that is not there', '$ nosuch\n= 0\n', 'command not found'],
     ['a line before any step', '1 text\n', 'before the first step'],
-    ['a flag that is not modelled', '@args --no-such-flag\n$ etcdctl version\n', 'not modelled'],
+    ['a flag that is not modeled', '@args --no-such-flag\n$ etcdctl version\n', 'not modeled'],
     ['a name that is not bound', '$ etcdctl get {{hexid X}}\n', 'X is not bound'],
   ])('reports %s', (_name, text, problem) => {
     expect(replayTranscript(text).join('\n')).toContain(problem);
@@ -80,9 +80,9 @@ describe('output normalization', () => {
       difference({ header: { revision: '1' } }, { header: { revision: '1', member_id: '5' } }),
     ).toBeUndefined();
     expect(difference({ header: { revision: '1' } }, { header: { revision: '2' } })).toBe(
-      '.header.revision: "1", not "2"',
+      '.header.revision: expected "1", got "2"',
     );
     expect(difference({ TTL: '100' }, { TTL: '97' })).toBeUndefined();
-    expect(difference([1], [1, 2])).toBe(': 1 items, not 2');
+    expect(difference([1], [1, 2])).toBe(': expected 1 items, got 2');
   });
 });

@@ -90,7 +90,7 @@ const deliverMessages: Command = (env, directive) => {
   }
   const getters = new Set(recipients.filter(({ isDropping }) => !isDropping).map(({ id }) => id));
   if (recipients.some(({ id, isDropping }) => isDropping && getters.has(id)))
-    throw new ScriptError('a node cannot both get and lose messages');
+    throw new ScriptError('a node cannot both receive and drop messages');
   if (deliver(env, recipients, type) === 0) env.write('no messages\n');
   return undefined;
 };

@@ -99,7 +99,10 @@ function committedOf(
   const others = [jointCommitted(outgoing, incoming, lookup)];
   if (outgoing.length === 0) others.push(jointCommitted(incoming, incoming, lookup));
   for (const other of others)
-    if (other !== index) throw new ScriptError(`committed index ${index}, seen otherwise ${other}`);
+    if (other !== index)
+      throw new ScriptError(
+        `committed index ${index} differs from the alternative computation, ${other}`,
+      );
   return index;
 }
 
@@ -129,7 +132,7 @@ function runVote(directive: Directive): string {
   if (jointVote(outgoing, incoming, votes) !== result)
     throw new ScriptError('the vote depends on the order of the halves');
   if (outgoing.length === 0 && jointVote(incoming, incoming, votes) !== result)
-    throw new ScriptError('joint with itself, the vote is another');
+    throw new ScriptError('the vote changes when the configuration is joined with itself');
   return `${RESULT_TEXTS[result]}\n`;
 }
 

@@ -143,7 +143,7 @@ describe('script errors', () => {
     [
       'a node that gets and loses',
       'deliver-msgs 1 drop=(1)\n----\nok\n',
-      '+ScriptError: a node cannot both get and lose messages',
+      '+ScriptError: a node cannot both receive and drop messages',
     ],
     [
       'half a parenthesis',

@@ -97,7 +97,7 @@ describe('access flags', () => {
 
   it.each([
     [['--user', 'root'], '--user needs --attach'],
-    [['--attach', 'a:1', '--cert', 'x'], '--cert and --key need each other'],
+    [['--attach', 'a:1', '--cert', 'x'], '--cert and --key must be used together'],
     [['--attach', 'a:1', '--cacert', ''], '--cacert must not be empty'],
     [['--attach', 'a:1', '--password', 'p'], '--password needs --user'],
     [
@@ -108,7 +108,7 @@ describe('access flags', () => {
       ['--attach', 'a:1', '--user', ':p'],
       '--user needs a name and a password. Set ETCDCTL_PASSWORD, or use NAME:PASSWORD.',
     ],
-    [['--headless', '--cacert', 'x'], '--cacert is nothing for --headless'],
+    [['--headless', '--cacert', 'x'], '--cacert cannot be used with --headless'],
   ])('rejects %j with an explanation', (args, message) => {
     expect(readArguments(args)).toMatchObject({ type: 'error', message });
   });

@@ -66,12 +66,12 @@ describe('endpoints', () => {
   });
 
   it.each([
-    [['--attach', ''], '"" is no address'],
-    [['--attach', 'http://a:1,ftp://b'], '"ftp://b" is no address'],
-    [['--attach', 'http://a:1/v3'], '"http://a:1/v3" is no address'],
-    [['--attach', 'http://root:secret@a:1'], 'is no address'],
-    [['--attach', 'a:1', '--host', '0.0.0.0'], 'to this machine alone'],
-    [['--attach', 'a:1', '--headless'], '--attach is nothing for --headless'],
+    [['--attach', ''], '"" is not an etcd endpoint'],
+    [['--attach', 'http://a:1,ftp://b'], '"ftp://b" is not an etcd endpoint'],
+    [['--attach', 'http://a:1/v3'], '"http://a:1/v3" is not an etcd endpoint'],
+    [['--attach', 'http://root:secret@a:1'], 'is not an etcd endpoint'],
+    [['--attach', 'a:1', '--host', '0.0.0.0'], 'cannot be combined with --host'],
+    [['--attach', 'a:1', '--headless'], '--attach cannot be used with --headless'],
   ])('rejects invalid arguments: %j', (args, message) => {
     expect(readArguments(args)).toMatchObject({
       type: 'error',
@@ -143,10 +143,10 @@ describe('remote cluster API', () => {
     expect(await ask(address, { origin: site })).toEqual([200, JSON.stringify(nothing)]);
     expect(await ask(address, { origin: 'http://elsewhere.example' })).toEqual([
       403,
-      'only the page of this server may ask for this\n',
+      'only the page served by this server may make this request\n',
     ]);
     expect(await ask(`${site}${ATTACHED_PATH}?secret=${'0'.repeat(32)}`, { origin: site })).toEqual(
-      [403, 'the secret is not that of the printed address\n'],
+      [403, 'the secret does not match the one in the printed address\n'],
     );
     for (const body of [
       '',

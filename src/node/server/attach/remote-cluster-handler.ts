@@ -131,7 +131,10 @@ export class RemoteClusterHandler {
     const refusals = secrets.map((secret) => checkPageAccess(request, secret, path));
     const at = refusals.indexOf(undefined);
     if (at === -1) {
-      const { status, message } = refusals[0] ?? { status: '403', message: 'no cluster is shown' };
+      const { status, message } = refusals[0] ?? {
+        status: '403',
+        message: 'no cluster is attached',
+      };
       response
         .writeHead(Number.parseInt(status, 10), {
           'content-type': 'text/plain',

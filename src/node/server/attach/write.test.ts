@@ -24,7 +24,7 @@ describe('--write', () => {
     expect(readArguments(['--attach', 'a:1'])).toMatchObject({ type: 'site', write: false });
     expect(readArguments(['--write', '--headless'])).toMatchObject({
       type: 'error',
-      message: '--write is nothing for --headless',
+      message: '--write cannot be used with --headless',
     });
   });
 
@@ -75,15 +75,15 @@ describe('--write', () => {
   });
 
   it.each([
-    ['play kill leader', 'single commands of etcdctl'],
-    ['etcdctl get a | sh', 'single commands of etcdctl'],
+    ['play kill leader', 'single etcdctl commands'],
+    ['etcdctl get a | sh', 'single etcdctl commands'],
     ["etcdctl get 'a", "missing closing '"],
     ["etcdctl del $'a\\x00b'", 'an argument cannot contain a NUL byte'],
-    ['etcdctl txn <<EOF\n\ndel $key\n\n\nEOF', 'single commands of etcdctl'],
+    ['etcdctl txn <<EOF\n\ndel $key\n\n\nEOF', 'single etcdctl commands'],
     ['etcdctl snapshot save /tmp/x', 'use etcdctl in a terminal'],
     [
       'etcdctl --endpoints=127.0.0.1:36999 get a',
-      '127.0.0.1:36999 is none of the addresses that were given',
+      '127.0.0.1:36999 is not one of the configured endpoints',
     ],
   ])(
     'rejects anything but a supported etcdctl command for the attached cluster: %s',

@@ -26,12 +26,18 @@ export function checkPageAccess(
       message: `the host ${JSON.stringify(host)} is not this machine`,
     };
   if (headers.origin !== `http://${host}`)
-    return { status: '403 Forbidden', message: 'only the page of this server may ask for this' };
+    return {
+      status: '403 Forbidden',
+      message: 'only the page served by this server may make this request',
+    };
   const [given, known] = [
     Buffer.from(new URLSearchParams(query).get('secret') ?? ''),
     Buffer.from(secret),
   ];
   if (given.length !== known.length || !timingSafeEqual(given, known))
-    return { status: '403 Forbidden', message: 'the secret is not that of the printed address' };
+    return {
+      status: '403 Forbidden',
+      message: 'the secret does not match the one in the printed address',
+    };
   return undefined;
 }

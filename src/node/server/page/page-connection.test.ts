@@ -192,16 +192,20 @@ describe('cluster in a tab', () => {
     [
       { host: 'localhost:80', origin: 'http://localhost:81' },
       `/clients?secret=${SECRET}`,
-      'only the page of this server',
+      'only the page served by this server',
     ],
-    [{ host: 'localhost:80' }, `/clients?secret=${SECRET}`, 'only the page of this server'],
+    [{ host: 'localhost:80' }, `/clients?secret=${SECRET}`, 'only the page served by this server'],
     [
       { host: 'localhost:80', origin: 'http://localhost:80' },
       `/clients?secret=${SECRET.slice(1)}`,
-      'the secret is not',
+      'the secret does not match',
     ],
     [{ host: 'localhost:80', origin: 'http://localhost:80' }, '//', 'there is nothing here'],
-    [{ host: 'localhost:80', origin: 'http://localhost:80' }, '/clients', 'the secret is not'],
+    [
+      { host: 'localhost:80', origin: 'http://localhost:80' },
+      '/clients',
+      'the secret does not match',
+    ],
     [
       { host: 'localhost:80', origin: 'http://localhost:80' },
       `/other?secret=${SECRET}`,

@@ -42,5 +42,5 @@ export async function freeClientPort(
     await Promise.all(open.map(close));
     if (open.length === members) return first;
   }
-  throw new Error(`no ${members} free ports, each ${STEP} above the one before, were found`);
+  throw new Error(`could not find ${members} free ports spaced ${STEP} apart`);
 }

@@ -77,16 +77,14 @@ describe('a replay', () => {
     const mark = past.marks.after(10 * SECOND);
     // There is no checkpoint between the put and the mark.
     await replayTo(mark?.at ?? 0, other(replay));
-    expect(told).toEqual([expect.stringContaining(`up to ${mark?.at} µs`)]);
+    expect(told).toEqual([expect.stringContaining(`replay to ${mark?.at} µs`)]);
   });
 
   it('reports members whose state differs from the next checkpoint', async () => {
     const { replay, past, told } = await played();
     const gap = past.takeUnverified(past.times.findLast((time) => time < 10 * SECOND) ?? 0);
     if (gap !== undefined) await verifyInterval(gap, other(replay));
-    expect(told.filter((detail) => detail.endsWith('is not what was recorded of it'))).toHaveLength(
-      3,
-    );
+    expect(told.filter((detail) => detail.endsWith('differs from the recording'))).toHaveLength(3);
   });
 });
 

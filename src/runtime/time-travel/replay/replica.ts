@@ -119,7 +119,7 @@ export async function verifyInterval(
     );
     if (!equalBytes(encodePlain(there), encodePlain(here)))
       onDiffers?.(
-        `the replay of the run to ${to} µs: ${kept.actorNames.actorName(actor)} is not what was recorded of it`,
+        `replay to ${to} µs: ${kept.actorNames.actorName(actor)} differs from the recording`,
       );
   }
 }
@@ -163,7 +163,7 @@ async function advanceReplica(
     if (Math.floor(before / FEED_MICROS) !== Math.floor(run.played / FEED_MICROS)) run.feed.take();
     const missed = past.marks.missed(before, run.played, () => run.sim.traceHash().hash);
     if (missed !== undefined)
-      onDiffers?.(`the replay of the run up to ${missed.at} µs has another trace than the run had`);
+      onDiffers?.(`replay to ${missed.at} µs: the trace differs from the original`);
     if (spacing.isDue(run, past)) await spacing.take(run, past);
     if (environment.now() - turn > pace.turnMicros) {
       await new Promise<void>((resolve) => environment.after(pace.restMillis, resolve));

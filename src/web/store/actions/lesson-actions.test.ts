@@ -103,10 +103,10 @@ describe('lesson actions', () => {
     controller.openLesson = async () => ({
       type: 'error',
       line: 4,
-      message: 'no answer comes out true',
+      message: 'no answer is true',
     });
     actions.openFile(new File(['lesson: Mine'], 'mine.play'));
-    const reason = { type: 'script', message: 'mine.play:4: no answer comes out true' };
+    const reason = { type: 'script', message: 'mine.play:4: no answer is true' };
     await vi.waitFor(
       () => expect(store.getState().unopened).toEqual({ name: 'mine.play', reason }),
       PATIENCE,

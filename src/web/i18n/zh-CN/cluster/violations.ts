@@ -24,10 +24,10 @@ function sentText(what = ''): string {
 
 const OF_RAFT: readonly Translation[] = [
   [/^both led in term (\d+)$/, (term) => `两者都在任期 ${term} 中当过领导者`],
-  [/^term fell from (\d+) to (\d+)$/, (from, to) => `任期从 ${from} 退到 ${to}`],
-  [/^commit index fell from (\d+) to (\d+)$/, (from, to) => `提交索引从 ${from} 退到 ${to}`],
-  [/^applied index fell from (\d+) to (\d+)$/, (from, to) => `应用索引从 ${from} 退到 ${to}`],
-  [/^revision fell from (\d+) to (\d+)$/, (from, to) => `修订版本从 ${from} 退到 ${to}`],
+  [/^term decreased from (\d+) to (\d+)$/, (from, to) => `任期从 ${from} 退到 ${to}`],
+  [/^commit index decreased from (\d+) to (\d+)$/, (from, to) => `提交索引从 ${from} 退到 ${to}`],
+  [/^applied index decreased from (\d+) to (\d+)$/, (from, to) => `应用索引从 ${from} 退到 ${to}`],
+  [/^revision decreased from (\d+) to (\d+)$/, (from, to) => `修订版本从 ${from} 退到 ${to}`],
   [
     /^in term (\d+) it voted for (\S+), then for (\S+)$/,
     (term, one, other) => `在任期 ${term} 中先投给 ${voteText(one)}，又投给 ${voteText(other)}`,
@@ -37,15 +37,15 @@ const OF_RAFT: readonly Translation[] = [
     (term, vote) => `任期 ${term} 的选票已经落盘，现在却是 ${voteText(vote)}`,
   ],
   [
-    /^came back with term (\d+), after term (\d+) was on disk$/,
+    /^restarted with term (\d+), but term (\d+) was on disk$/,
     (term, durable) => `任期 ${durable} 已经落盘，重启后却是任期 ${term}`,
   ],
   [
-    /^came back with commit index (\d+), after (\d+) was on disk$/,
+    /^restarted with commit index (\d+), but (\d+) was on disk$/,
     (commit, durable) => `提交索引 ${durable} 已经落盘，重启后却是 ${commit}`,
   ],
   [
-    /^came back with entries up to (\d+), after (\d+) were on disk$/,
+    /^restarted with entries up to (\d+), but entries up to (\d+) were on disk$/,
     (last, durable) => `到 ${durable} 为止的条目已经落盘，重启后却只到 ${last}`,
   ],
   [
@@ -57,15 +57,15 @@ const OF_RAFT: readonly Translation[] = [
     (what, to) => `发送${sentText(what)}时，磁盘上的条目只到 ${to}`,
   ],
   [
-    /^sent (.+) to (\S+) when (\S+) had it on its disk$/,
+    /^sent (.+) to (\S+), but the vote on its disk was for (\S+)$/,
     (what, to, vote) => `把${sentText(what)}发给 ${to} 时，磁盘上记的是 ${voteText(vote)}`,
   ],
   [
-    /^counted itself for entry (\d+), which is not on its disk \(that has up to (\d+)\)$/,
+    /^counted itself toward the quorum for entry (\d+), but its disk only has entries up to (\d+)$/,
     (index, to) => `为条目 ${index} 把自己算作已有，而它的磁盘只到 ${to}`,
   ],
   [
-    /^as leader of term (\d+) it replaced entries of its own log from (\d+) on$/,
+    /^as leader of term (\d+), it overwrote its own log from index (\d+)$/,
     (term, index) => `身为任期 ${term} 的领导者，却替换了自己日志中从 ${index} 起的条目`,
   ],
   [
@@ -74,11 +74,11 @@ const OF_RAFT: readonly Translation[] = [
       `任期 ${term} 的领导者缺少任期 ${committed} 中已提交的条目：它的日志${end === undefined ? ` ${has}` : `只到 ${end}`}`,
   ],
   [
-    /^both have an entry of term (\d+) there, and their logs up to it differ$/,
+    /^both have an entry of term (\d+) at this index, but their earlier entries differ$/,
     (term) => `两者在该处都有任期 ${term} 的条目，到它为止的日志却不相同`,
   ],
   [
-    /^committed without an entry there \(its log ends at (\d+)\)$/,
+    /^committed past the end of its log \(last index (\d+)\)$/,
     (end) => `提交到了没有条目的地方（日志只到 ${end}）`,
   ],
   [
@@ -89,13 +89,13 @@ const OF_RAFT: readonly Translation[] = [
     /^one applied an entry of term (\d+), the other of term (\d+)$/,
     (one, other) => `一个应用了任期 ${one} 的条目，另一个应用了任期 ${other} 的`,
   ],
-  [/^they applied the same entry with another outcome$/, () => '它们应用了同一条目，结果却不同'],
+  [/^they applied the same entry with different results$/, () => '它们应用了同一条目，结果却不同'],
   [
     /^applied (\d+), committed only (\d+)$/,
     (applied, commit) => `应用到了 ${applied}，而只提交到 ${commit}`,
   ],
   [
-    /^revision (\d+) against (\d+) after the same entries$/,
+    /^revision (\d+) vs\. (\d+) after the same entries$/,
     (one, other) => `同样的条目之后，一个的修订版本是 ${one}，另一个是 ${other}`,
   ],
   [
@@ -106,11 +106,11 @@ const OF_RAFT: readonly Translation[] = [
 
 const OF_WATCHES: readonly Translation[] = [
   [
-    /^revision (\d+) was split over two answers$/,
+    /^revision (\d+) was split across two responses$/,
     (revision) => `修订版本 ${revision} 被拆到两次推送里`,
   ],
   [
-    new RegExp(`^${EVENT} lies outside of its range$`),
+    new RegExp(`^${EVENT} is outside the watched range$`),
     (event) => `${eventText(event)} 不在它的范围内`,
   ],
   [new RegExp(`^${EVENT} was filtered out$`), (event) => `${eventText(event)} 本该被过滤掉`],
@@ -119,9 +119,12 @@ const OF_WATCHES: readonly Translation[] = [
     (event, revision) => `${eventText(event)} 在修订版本 ${revision} 之后才到`,
   ],
   [new RegExp(`^${EVENT} came twice$`), (event) => `${eventText(event)} 到了两次`],
-  [new RegExp(`^${EVENT} lies before its start$`), (event) => `${eventText(event)} 早于它的起点`],
   [
-    new RegExp(`^${EVENT} came after a notice of revision (\\d+)$`),
+    new RegExp(`^${EVENT} precedes the start revision$`),
+    (event) => `${eventText(event)} 早于它的起点`,
+  ],
+  [
+    new RegExp(`^${EVENT} came after a progress notification for revision (\\d+)$`),
     (event, revision) => `${eventText(event)} 在修订版本 ${revision} 的进度通知之后才到`,
   ],
   [
@@ -133,7 +136,7 @@ const OF_WATCHES: readonly Translation[] = [
     (event, version) => `${eventText(event)} 所示的是 ${version}`,
   ],
   [
-    new RegExp(`^${EVENT} is told otherwise than it was seen before$`),
+    new RegExp(`^${EVENT} differs from an earlier response$`),
     (event) => `${eventText(event)} 与先前看到的不同`,
   ],
   [
@@ -145,20 +148,23 @@ const OF_WATCHES: readonly Translation[] = [
 
 const OF_V2: readonly Translation[] = [
   [
-    /^the member answered with index (\d+) after (\d+)$/,
+    /^the member returned index (\d+) after (\d+)$/,
     (index, before) => `成员先响应索引 ${before}，又响应 ${index}`,
   ],
-  [/^index (\d+) was given to another write too$/, (index) => `索引 ${index} 也给了另一次写入`],
   [
-    /^wrote at index (\d+) though index (\d+) had been answered before it began$/,
+    /^index (\d+) was also assigned to a different write$/,
+    (index) => `索引 ${index} 也给了另一次写入`,
+  ],
+  [
+    /^wrote at index (\d+), but index (\d+) was returned before the request started$/,
     (index, floor) => `写在索引 ${index}，而它开始之前已经响应过索引 ${floor}`,
   ],
   [
-    /^a quorum read at index (\d+) though index (\d+) had been answered before it began$/,
+    /^a quorum read returned index (\d+), but index (\d+) was returned before it started$/,
     (index, floor) => `多数派读在索引 ${index}，而它开始之前已经响应过索引 ${floor}`,
   ],
   [
-    /^shows (.+) of index (\d+) otherwise than it was seen before$/,
+    /^the value of (.+) at index (\d+) differs from an earlier response$/,
     (key, index) => `索引 ${index} 的 ${key} 与先前看到的不同`,
   ],
   [
