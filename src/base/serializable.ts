@@ -32,8 +32,7 @@ export type SerializableShape<T> = T extends Serializable
     : { [K in keyof T]: SerializableShape<T[K]> };
 
 /** Widens a value to {@link Serializable}. Fails to compile if a field cannot be encoded. */
-export const asSerializable = <T>(value: T & SerializableShape<T>): Serializable =>
-  value as Serializable; // The parameter type checks every field.
+export const asSerializable = <T>(value: T & SerializableShape<T>): Serializable => value;
 
 /**
  * Restores the type that a value had before it was widened or encoded. Nothing is checked at run
