@@ -19,8 +19,7 @@ import type { LogFile, LogReadError } from '#analysis/incident/log/read-logs.ts'
 import { partStartTimes, reproduciblePart } from '#analysis/incident/parts.ts';
 import { analyzeIncident } from '#analysis/incident/analyze.ts';
 import { formatLogTime } from '#analysis/incident/log/time.ts';
-import { chineseIncident } from '#analysis/incident/messages/zh.ts';
-import { englishIncident } from '#analysis/incident/messages/en.ts';
+import { INCIDENT_MESSAGES } from '#analysis/incident/messages/by-language.ts';
 
 const USAGE =
   'usage: npm run incident -- [--json | --explain [--lang en|zh] | --scenario [--part N]] FILE…';
@@ -139,10 +138,10 @@ function main(args: readonly string[]): number {
     console.log(HELP);
     return 0;
   }
-  if (values.lang !== 'en' && values.lang !== 'zh') throw new Error('--lang must be en or zh');
+  const words = INCIDENT_MESSAGES.get(values.lang);
+  if (words === undefined) throw new Error('--lang must be en or zh');
   if (positionals.length === 0) throw new Error('no file');
   const incident = analyzeFiles(positionals);
-  const words = values.lang === 'zh' ? chineseIncident : englishIncident;
   if (values.json === true) console.log(asJson(incident));
   else if (values.explain === true) console.log(explain(incident, words).join('\n'));
   else if (values.scenario === true) {

@@ -1,13 +1,15 @@
 /** Entry point. Shows the page that the URL selects. */
 
 import { createRoot } from 'react-dom/client';
-import { languageFor, readPreferences } from '#web/store/saved/preferences.ts';
+import { readPreferences } from '#web/store/saved/preferences.ts';
 import { FailureMessage } from '#web/shared/components/ErrorBoundary.tsx';
-import { messagesFor } from '#web/shared/hooks/playground-context.ts';
 import { engine } from '#web/app/engine.ts';
 import { PREFERS_DARK } from '#web/app/sync-document.ts';
 import { localPreferences } from '#web/app/local-preferences.ts';
 import { showPlayground } from '#web/app/show-playground.tsx';
+import { languageFor } from '#web/i18n/registry/language.ts';
+import { messagesFor } from '#web/i18n/registry/translations.ts';
+import { whenLanguageReady } from '#web/app/when-language-ready.ts';
 import '#web/app/styles.ts';
 
 /**
@@ -25,11 +27,11 @@ function closeWhenCached(end: () => void): void {
 
 /** There is no store yet, so the language is read here. */
 function showLoadFailure(root: HTMLElement): void {
-  const words = messagesFor(
-    readPreferences(localPreferences()).language ?? languageFor(navigator.languages),
-  ).failedPart;
+  const language = readPreferences(localPreferences()).language ?? languageFor(navigator.languages);
   document.documentElement.dataset['theme'] = PREFERS_DARK.matches ? 'dark' : 'light';
-  createRoot(root).render(<FailureMessage words={words} />);
+  whenLanguageReady(language, () =>
+    createRoot(root).render(<FailureMessage words={messagesFor(language).failedPart} />),
+  );
 }
 
 function main(): void {

@@ -31,6 +31,7 @@ import { PREFERS_DARK, syncDocument } from '#web/app/sync-document.ts';
 import { localPreferences } from '#web/app/local-preferences.ts';
 import { RemoteCommandRunner } from '#web/app/remote-command-runner.ts';
 import { createSampleStore } from '#web/app/sample-store.ts';
+import { whenLanguageReady } from '#web/app/when-language-ready.ts';
 
 const nothing = { answer: new Promise<never>(() => undefined), end: () => undefined };
 const now = (): number => Math.round(performance.now() * 1000);
@@ -91,12 +92,14 @@ export function openRemotePage(element: HTMLElement): RemotePageHandle {
   });
   const ticker = createFrameTicker(playground.clock);
   const render = (content: JSX.Element): void =>
-    root.render(
-      <StrictMode>
-        <PlaygroundContext value={{ playground, ticker }}>
-          <ErrorBoundary>{content}</ErrorBoundary>
-        </PlaygroundContext>
-      </StrictMode>,
+    whenLanguageReady(playground.store.getState().language, () =>
+      root.render(
+        <StrictMode>
+          <PlaygroundContext value={{ playground, ticker }}>
+            <ErrorBoundary>{content}</ErrorBoundary>
+          </PlaygroundContext>
+        </StrictMode>,
+      ),
     );
   syncDocument(playground);
   return {

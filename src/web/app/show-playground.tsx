@@ -27,6 +27,7 @@ import { connectExternalClients } from '#web/app/external-clients.ts';
 import { localPreferences } from '#web/app/local-preferences.ts';
 import { persistRunInTab, loadTabRun } from '#web/app/tab-run.ts';
 import { deleteSiteData } from '#web/app/site-data.ts';
+import { whenLanguageReady } from '#web/app/when-language-ready.ts';
 
 /**
  * One shared handler, because a `then` per playground on the pending promise would keep them all in
@@ -101,15 +102,18 @@ export function showPlayground(place: HTMLElement): void {
   syncDocument(playground, { signal });
   const context = { playground, ticker: createFrameTicker(playground.clock, signal) };
   const root = createRoot(place);
-  root.render(
-    <StrictMode>
-      <PlaygroundContext value={context}>
-        <ErrorBoundary>
-          <App />
-        </ErrorBoundary>
-      </PlaygroundContext>
-    </StrictMode>,
-  );
+  whenLanguageReady(playground.store.getState().language, () => {
+    if (signal.aborted) return;
+    root.render(
+      <StrictMode>
+        <PlaygroundContext value={context}>
+          <ErrorBoundary>
+            <App />
+          </ErrorBoundary>
+        </PlaygroundContext>
+      </StrictMode>,
+    );
+  });
   onEngineLost = playground.actions.fail;
   const linked = location.hash.slice(1);
   const fragment = embedded ? linked : (loadTabRun() ?? linked);

@@ -1,11 +1,17 @@
 import type { Playground } from '#web/store/playground.ts';
-import { messagesFor } from '#web/shared/hooks/playground-context.ts';
+import { DEFAULT_LOCALE, localeOf } from '#web/i18n/registry/language.ts';
+import {
+  isLanguageReady,
+  loadedTranslations,
+  loadLanguage,
+  messagesFor,
+} from '#web/i18n/registry/translations.ts';
 
 export const PREFERS_DARK = window.matchMedia('(prefers-color-scheme: dark)');
 
 /**
- * Applies the language, title and theme to the document, and follows the system's theme and other
- * tabs.
+ * Applies the language, title and theme to the document, loads a newly selected language, and
+ * follows the system's theme and other tabs.
  */
 export function syncDocument(
   { store, actions, readStorage }: Playground,
@@ -13,12 +19,14 @@ export function syncDocument(
 ): void {
   const apply = (): void => {
     const { language, theme, mode } = store.getState();
-    document.documentElement.lang = language === 'zh' ? 'zh-CN' : 'en';
+    const shown = isLanguageReady(language) ? localeOf(language) : DEFAULT_LOCALE;
+    document.documentElement.lang = shown.tag;
     document.documentElement.dataset['theme'] = theme;
     document.documentElement.dataset['mode'] = mode;
     document.title = messagesFor(language).name;
   };
   apply();
+  loadedTranslations.subscribe(apply);
   PREFERS_DARK.addEventListener(
     'change',
     ({ matches }) => actions.setSystemTheme(matches ? 'dark' : 'light'),
@@ -30,6 +38,7 @@ export function syncDocument(
   };
   window.addEventListener('storage', onStorage, listening);
   store.subscribe((state, before) => {
+    if (state.language !== before.language) void loadLanguage(state.language);
     if (
       state.language !== before.language ||
       state.theme !== before.theme ||

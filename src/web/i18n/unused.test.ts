@@ -11,7 +11,8 @@ const namesOf = (words: object): readonly string[] =>
 
 it('every message key is referenced in the source', () => {
   const files = readdirSync('src', { recursive: true, encoding: 'utf8' }).filter(
-    (file) => /\.tsx?$/.test(file) && !/\b(?:en|zh-CN)\b|unused\.test\.ts$/.test(file),
+    (file) =>
+      /\.tsx?$/.test(file) && !/i18n[\\/].*[\\/]|\b(?:en|zh-CN)\b|unused\.test\.ts$/.test(file),
   );
   const written = new Set(
     files.flatMap((file) => readFileSync(`src/${file}`, 'utf8').match(/[\w-]+/g) ?? []),

@@ -10,7 +10,7 @@ import { createActions, type Actions } from '#web/store/actions/actions.ts';
 import type { Environment, LessonFiles, ActionContext } from '#web/store/actions/action-context.ts';
 import { simulatedSource } from '#web/store/actions/data-actions.ts';
 import { readProgress } from '#web/store/saved/course-progress.ts';
-import { languageFor, readPreferences } from '#web/store/saved/preferences.ts';
+import { readPreferences } from '#web/store/saved/preferences.ts';
 import { syncWithStorage } from '#web/store/saved/sync.ts';
 import { followRelated } from '#web/store/actions/related-events.ts';
 import { queueCalls } from '#web/store/call-queue.ts';
@@ -19,6 +19,7 @@ import { initialPlaygroundState, type PlaygroundState } from '#web/store/state.t
 import { withClick } from '#web/store/terminal/terminal-tabs.ts';
 import { PAGE_TERMINAL } from '#web/store/updates.ts';
 import { createVirtualClock, type VirtualClock } from '#web/store/virtual-clock.ts';
+import { languageFor } from '#web/i18n/registry/language.ts';
 
 export interface Playground {
   readonly store: StoreApi<PlaygroundState>;

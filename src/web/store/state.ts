@@ -21,11 +21,12 @@ import type { RelatedEntry, RelatedTime } from '#protocol/explain/why.ts';
 import type { RequestInput } from '#web/store/command-lines.ts';
 import type { CourseProgress, FirstAnswers } from '#web/store/saved/course-progress.ts';
 import { INITIAL_DATA_STATE, type DataState } from '#web/store/data-state.ts';
-import type { Language, Preferences, StepChoice, Theme } from '#web/store/saved/preferences.ts';
+import type { Preferences, StepChoice, Theme } from '#web/store/saved/preferences.ts';
 import type { SnapshotImportResult } from '#protocol/data/snapshot.ts';
 import { INITIAL_GAME, type TakeoverGame } from '#web/store/takeover-game.ts';
 import type { TerminalState } from '#web/store/terminal/terminal-history.ts';
 import { INITIAL_TABS, type TerminalTabs } from '#web/store/terminal/terminal-tabs.ts';
+import type { Language } from '#web/i18n/locales.ts';
 
 /** Maximum number of feed items. The oldest are dropped. */
 export const FEED_MAX = 600;

@@ -4,7 +4,7 @@ import { describe, expect, it, vi } from 'vitest';
 import type { FeedItem } from '#protocol/feed.ts';
 import { quoteWord } from '#base/text/shell-quote.ts';
 import { partitionLine, requestLine } from '#web/store/command-lines.ts';
-import { languageFor, readPreferences } from '#web/store/saved/preferences.ts';
+import { readPreferences } from '#web/store/saved/preferences.ts';
 import { FEED_MAX } from '#web/store/state.ts';
 import { keepUnchanged } from '#web/store/structural-share.ts';
 import { linesOf, outputText } from '#web/store/terminal/terminal-history.ts';
@@ -18,6 +18,7 @@ import {
   update,
   PATIENCE,
 } from '#web/store/testing/test-playground.ts';
+import { languageFor } from '#web/i18n/registry/language.ts';
 
 describe('a shared run', () => {
   it('is marked as shared until the user returns to the stored cluster', () => {

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { chinese } from '#web/i18n/zh-CN/messages.ts';
 import { english } from '#web/i18n/en/messages.ts';
 import { SAMPLE_DRAWINGS } from '#web/app/gallery/drawings.tsx';
+import { chineseIncident } from '#analysis/incident/messages/zh.ts';
 
 describe('the drawing of', () => {
   it.each(SAMPLE_DRAWINGS.map(({ name, draw }) => [name, draw] as const))('%s', (_, draw) => {
@@ -13,7 +14,9 @@ describe('the drawing of', () => {
   it.each(SAMPLE_DRAWINGS.map(({ name, draw }) => [name, draw] as const))(
     '%s contains no invalid numbers in Chinese',
     (_, draw) => {
-      expect(renderToStaticMarkup(draw(chinese))).not.toMatch(/NaN|undefined|Infinity/);
+      expect(renderToStaticMarkup(draw(chinese, chineseIncident))).not.toMatch(
+        /NaN|undefined|Infinity/,
+      );
     },
   );
 });

@@ -8,8 +8,6 @@ import type { BookmarkView, BranchView } from '#protocol/controller.ts';
 import type { TimelineItem } from '#protocol/feed.ts';
 import type { LogCell, MemberView } from '#protocol/frame.ts';
 import type { FlightRecord, SpaceTimeData } from '#protocol/space-time.ts';
-import { chineseIncident } from '#analysis/incident/messages/zh.ts';
-import { chinese } from '#web/i18n/zh-CN/messages.ts';
 import { englishIncident } from '#analysis/incident/messages/en.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { IncidentDrawing } from '#web/features/analysis/incident/drawing/IncidentDrawing.tsx';
@@ -37,7 +35,7 @@ import { sampleMember, sampleMembers, sampleMessage } from '#web/shared/testing/
 
 export interface SampleDrawing {
   readonly name: string;
-  readonly draw: (words: LocaleMessages) => JSX.Element;
+  readonly draw: (words: LocaleMessages, incidentMessages?: typeof englishIncident) => JSX.Element;
 }
 
 const SECOND = 1_000_000;
@@ -421,10 +419,10 @@ const messages: readonly SampleDrawing[] = [
 
 const incident: SampleDrawing = {
   name: 'incident of a real cluster',
-  draw: (words) => (
+  draw: (_page, incidentMessages = englishIncident) => (
     <IncidentDrawing
       scene={incidentScene(sampleIncident(), 8, 720, 1)}
-      words={words === chinese ? chineseIncident : englishIncident}
+      words={incidentMessages}
       titleOf={String}
       onChoose={nothing}
     />

@@ -7,6 +7,7 @@ import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { RichTextView } from '#web/shared/glossary/RichTextView.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useShrinkToFit } from '#web/shared/hooks/use-shrink-to-fit.ts';
+import { useLanguageButton } from '#web/shared/text/use-language-button.ts';
 
 function Headline(): JSX.Element {
   const words = useMessages();
@@ -77,7 +78,7 @@ function EmbedTools(): JSX.Element {
 export function Header(): JSX.Element {
   const words = useMessages();
   const run = useAppState((state) => state.frame?.run);
-  const language = useAppState((state) => state.language);
+  const language = useLanguageButton();
   const theme = useAppState((state) => state.theme);
   const mode = useAppState((state) => state.mode);
   const { show } = useActions();
@@ -107,12 +108,8 @@ export function Header(): JSX.Element {
         <CommandButton id="room" className="text-button present-button">
           {words.header.present}
         </CommandButton>
-        <CommandButton
-          id="language"
-          lang={language === 'en' ? 'zh-CN' : 'en'}
-          aria-label={words.header.languageLabel}
-        >
-          {words.header.language}
+        <CommandButton id="language" lang={language.next.tag} aria-label={language.label}>
+          {language.next.name}
         </CommandButton>
         <CommandButton id="theme" aria-label={words.header.themeLabel(words.header.theme[other])}>
           {words.header.theme[other]}

@@ -5,7 +5,7 @@ import { progressToFile } from '#web/store/saved/progress-file.ts';
 import type { LessonSummary } from '#protocol/lesson.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { lessonNumber } from '#web/features/course/Invitation.tsx';
-import { localizeLessonText, Sentence } from '#web/features/course/Sentence.tsx';
+import { Sentence, useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
 import { useLessonSummaries } from '#web/features/course/use-lesson-summaries.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { FileInput } from '#web/shared/components/FileInput.tsx';
@@ -73,12 +73,12 @@ function Progress(): JSX.Element {
 
 export function CourseDialog(): JSX.Element {
   const words = useMessages().lesson;
-  const language = useAppState((state) => state.language);
+  const localize = useLocalizeLessonText();
   const { showSheets } = useActions();
   const heads = useLessonSummaries();
   const loadFailed = useAppState((state) => state.loadFailed);
   const chapterOf = ({ chapter }: LessonSummary): string =>
-    chapter === undefined ? '' : localizeLessonText(chapter, language)[1];
+    chapter === undefined ? '' : localize(chapter)[1];
   const chapters = [...new Set(heads?.map(chapterOf))];
   return (
     <Dialog title={words.course} isTall>

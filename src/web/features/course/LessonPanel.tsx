@@ -12,13 +12,14 @@ import { DrillSolutions, DrillLoss } from '#web/features/course/DrillSolutions.t
 import { Poll } from '#web/features/course/Poll.tsx';
 import { QuizResult } from '#web/features/course/QuizResult.tsx';
 import { scrollToNew } from '#web/features/course/scroll-to-new.ts';
-import { localizeLessonText, Sentence } from '#web/features/course/Sentence.tsx';
+import { Sentence, useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
 import { useNextLesson } from '#web/features/course/use-lesson-summaries.ts';
 import { LessonDecisionPoint } from '#web/features/course/LessonDecisionPoint.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import '#web/shared/styles/prompt-panel.css';
 import '#web/features/course/lesson.css';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
+import { DEFAULT_LOCALE } from '#web/i18n/registry/language.ts';
 
 const Turn = lazy(async () => ({
   default: (await import('#web/features/takeover/Turn.tsx')).Turn,
@@ -99,11 +100,11 @@ function Help({ lesson }: { readonly lesson: LessonView }): JSX.Element {
 /** Renders a source reference, as a link if it is an etcd issue URL. */
 function Source({ text }: { readonly text: LessonText }): JSX.Element {
   const { issue } = useMessages().lesson.defects;
-  const [, number] =
-    /^https:\/\/github\.com\/etcd-io\/etcd\/issues\/(\d+)$/.exec(text['en'] ?? '') ?? [];
+  const url = text[DEFAULT_LOCALE.tag] ?? '';
+  const [, number] = /^https:\/\/github\.com\/etcd-io\/etcd\/issues\/(\d+)$/.exec(url) ?? [];
   if (number === undefined) return <Sentence text={text} />;
   return (
-    <a href={text['en']} target="_blank" rel="noreferrer">
+    <a href={url} target="_blank" rel="noreferrer">
       {issue(number)}
     </a>
   );
@@ -176,7 +177,7 @@ function LessonFooter({ lesson }: { readonly lesson: LessonView }): JSX.Element 
   const { leaveLesson, nextStep, revealAnswer, show } = useActions();
   const waits = useAppState((state) => state.mode === 'room' && state.lesson?.phase === 'asking');
   const opening = useAppState((state) => state.lessonOpening !== undefined);
-  const language = useAppState((state) => state.language);
+  const localize = useLocalizeLessonText();
   const { beat, beats, phase, name } = lesson;
   const isLast = beat + 1 === beats;
   const list =
@@ -186,7 +187,7 @@ function LessonFooter({ lesson }: { readonly lesson: LessonView }): JSX.Element 
     ? words.next
     : next === undefined
       ? words.end
-      : words.nextLesson(localizeLessonText(next.title, language)[1]);
+      : words.nextLesson(localize(next.title)[1]);
   return (
     <footer>
       {isLast && (

@@ -1,27 +1,23 @@
 /** Renders lesson text in the page's language if available, and otherwise in the lesson's own. */
 
 import type { JSX } from 'react';
-import type { Language } from '#web/store/saved/preferences.ts';
 import type { LessonText } from '#protocol/lesson.ts';
-import { useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useTranslation } from '#web/shared/hooks/playground-context.ts';
+import { localizeLessonText, type LocalizedText } from '#web/i18n/registry/lesson-text.ts';
 
-/** Returns the language tag and text of the best available translation. */
-export function localizeLessonText(
-  text: LessonText,
-  language: Language,
-): readonly [tag: string, said: string] {
-  const said = Object.entries(text);
-  return said.find(([tag]) => tag.split('-')[0] === language) ?? said[0] ?? [language, ''];
+/** Returns a function that finds the best available translation of a lesson's text. */
+export function useLocalizeLessonText(): (text: LessonText) => LocalizedText {
+  const language = useAppState((state) => state.language);
+  const lessons = useTranslation()?.lessons;
+  return (text) => localizeLessonText(text, language, lessons);
 }
 
 /** Matches member names, which must not wrap at the hyphen. */
 const NAME = /(etcd-\d+)/u;
 
 export function Sentence({ text }: { readonly text: LessonText }): JSX.Element {
-  const [tag, said] = localizeLessonText(
-    text,
-    useAppState((state) => state.language),
-  );
+  const localize = useLocalizeLessonText();
+  const [tag, said] = localize(text);
   return (
     <span lang={tag}>
       {said.split(NAME).map((part, at) =>

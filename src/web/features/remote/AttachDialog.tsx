@@ -4,19 +4,17 @@
  */
 
 import type { JSX } from 'react';
-import { chineseRemote } from '#web/i18n/zh-CN/page/remote.ts';
 import { englishRemote } from '#web/i18n/en/page/remote.ts';
 import { AttachForm } from '#web/features/remote/AttachForm.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
-import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useNamespace } from '#web/shared/hooks/playground-context.ts';
 import '#web/shared/styles/forms.css';
 
 /** Relative to the main page. */
 const PAGE = './real.html';
 
 export function AttachDialog(): JSX.Element {
-  const { attach: words } =
-    useAppState((state) => state.language) === 'zh' ? chineseRemote : englishRemote;
+  const { attach: words } = useNamespace('remote', englishRemote);
   const { attach } = useActions();
   return (
     <Dialog title={words.title}>

@@ -2,11 +2,10 @@
 
 import type { JSX } from 'react';
 import type { AttachResponse, AttachQuery } from '#protocol/remote.ts';
-import { chineseRemote } from '#web/i18n/zh-CN/page/remote.ts';
 import { englishRemote } from '#web/i18n/en/page/remote.ts';
 import { AttachForm } from '#web/features/remote/AttachForm.tsx';
 import { PageTools } from '#web/features/remote/PageTools.tsx';
-import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useMessages, useNamespace } from '#web/shared/hooks/playground-context.ts';
 import '#web/shared/styles/forms.css';
 import '#web/features/remote/remote.css';
 
@@ -17,8 +16,7 @@ interface DirectPageProps {
 }
 
 export function DirectPage({ origin, attach }: DirectPageProps): JSX.Element {
-  const { attach: words } =
-    useAppState((state) => state.language) === 'zh' ? chineseRemote : englishRemote;
+  const { attach: words } = useNamespace('remote', englishRemote);
   const { name } = useMessages();
   return (
     <div className="attached">

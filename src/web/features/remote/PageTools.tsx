@@ -2,10 +2,11 @@
 
 import type { JSX } from 'react';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useLanguageButton } from '#web/shared/text/use-language-button.ts';
 
 export function PageTools(): JSX.Element {
   const { header, name } = useMessages();
-  const language = useAppState((state) => state.language);
+  const language = useLanguageButton();
   const other = useAppState((state) => state.theme) === 'light' ? 'dark' : 'light';
   const { setLanguage, setTheme } = useActions();
   return (
@@ -13,11 +14,11 @@ export function PageTools(): JSX.Element {
       <button
         type="button"
         className="text-button"
-        lang={language === 'en' ? 'zh-CN' : 'en'}
-        aria-label={header.languageLabel}
-        onClick={() => setLanguage(language === 'en' ? 'zh' : 'en')}
+        lang={language.next.tag}
+        aria-label={language.label}
+        onClick={() => setLanguage(language.next.id)}
       >
-        {header.language}
+        {language.next.name}
       </button>
       <button
         type="button"

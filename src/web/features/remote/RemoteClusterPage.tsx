@@ -3,7 +3,6 @@
 import { useEffect, useMemo, useRef, useState, type JSX } from 'react';
 import type { RemoteClusterView } from '#protocol/remote.ts';
 import type { DataSource } from '#protocol/data/data.ts';
-import { chineseRemote } from '#web/i18n/zh-CN/page/remote.ts';
 import { englishRemote } from '#web/i18n/en/page/remote.ts';
 import { ConfirmCommand, type PendingConfirmations } from '#web/features/remote/ConfirmCommand.tsx';
 import { CopyForm, type CopyActions } from '#web/features/remote/CopyForm.tsx';
@@ -26,6 +25,7 @@ import {
   usePage,
   useAppState,
   useMessages,
+  useNamespace,
 } from '#web/shared/hooks/playground-context.ts';
 import '#web/shared/styles/forms.css';
 import '#web/features/remote/remote.css';
@@ -116,7 +116,7 @@ export function RemoteClusterPage({
   agreement,
   ...copying
 }: RemoteClusterPageProps): JSX.Element {
-  const words = useAppState((state) => state.language) === 'zh' ? chineseRemote : englishRemote;
+  const words = useNamespace('remote', englishRemote);
   const { name } = useMessages();
   const { tape, isServerDown } = useCluster(look, kept);
   const [at, setAt] = useState<number>();

@@ -4,13 +4,12 @@
 
 import { useState, type JSX } from 'react';
 import { COPY_BYTES_MAX, COPY_KEYS_MAX, SNAPSHOT_BYTES_MAX } from '#protocol/data/snapshot.ts';
-import { chineseSnapshot } from '#web/i18n/zh-CN/page/snapshot.ts';
 import { englishSnapshot } from '#web/i18n/en/page/snapshot.ts';
 import type { SnapshotState } from '#web/store/state.ts';
 import { formatByteSize } from '#web/shared/text/format-byte-size.ts';
 import { TextField } from '#web/shared/components/TextField.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
-import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useNamespace } from '#web/shared/hooks/playground-context.ts';
 import '#web/shared/styles/forms.css';
 import '#web/shared/styles/share.css';
 
@@ -19,7 +18,7 @@ export function SnapshotDialog({
 }: {
   readonly snapshot: SnapshotState;
 }): JSX.Element {
-  const words = useAppState((state) => state.language) === 'zh' ? chineseSnapshot : englishSnapshot;
+  const words = useNamespace('snapshot', englishSnapshot);
   const { readSnapshot, openCopy } = useActions();
   const [typed, setTyped] = useState(prefix);
   return (

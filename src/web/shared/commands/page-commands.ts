@@ -13,9 +13,10 @@ import type { PlaybackSpeed } from '#protocol/frame.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { NARROW } from '#web/shared/hooks/use-media.ts';
 import { togglePanel, type Panel } from '#web/shared/commands/panels.ts';
-import { messagesFor } from '#web/shared/hooks/playground-context.ts';
 import { MEMBER_VERBS } from '#web/shared/commands/member-verbs.ts';
 import { keyboardMenuPosition } from '#web/shared/hooks/pointer-position.ts';
+import { nextLocale } from '#web/i18n/registry/language.ts';
+import { messagesFor } from '#web/i18n/registry/translations.ts';
 
 export type PageCommand = keyof LocaleMessages['controls']['commands'];
 
@@ -164,8 +165,7 @@ export const COMMANDS: Readonly<Record<PageCommand, CommandDefinition>> = {
       actions.setTheme(store.getState().theme === 'light' ? 'dark' : 'light'),
   },
   language: {
-    run: ({ store, actions }) =>
-      actions.setLanguage(store.getState().language === 'en' ? 'zh' : 'en'),
+    run: ({ store, actions }) => actions.setLanguage(nextLocale(store.getState().language).id),
   },
   help: dialog('help', '?'),
   close: { key: 'Esc', run: undefined },

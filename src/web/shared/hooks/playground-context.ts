@@ -6,9 +6,9 @@
 import { createContext, use } from 'react';
 import { useStore } from 'zustand';
 import { assertDefined } from '#base/assert.ts';
-import { chinese } from '#web/i18n/zh-CN/messages.ts';
 import { english, type LocaleMessages } from '#web/i18n/en/messages.ts';
-import type { Language } from '#web/store/saved/preferences.ts';
+import type { Namespaces, Translation } from '#web/i18n/registry/namespaces.ts';
+import { loadedTranslations, translate } from '#web/i18n/registry/translations.ts';
 import type { Actions } from '#web/store/actions/actions.ts';
 import type { Playground } from '#web/store/playground.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
@@ -35,11 +35,23 @@ export function useActions(): Actions {
   return usePage().playground.actions;
 }
 
-/** Returns the message catalog for a language. */
-export function messagesFor(language: Language): LocaleMessages {
-  return language === 'zh' ? chinese : english;
+/** Returns the current language's translation. Undefined for English and while it loads. */
+export function useTranslation(): Translation | undefined {
+  const language = useAppState((state) => state.language);
+  return useStore(loadedTranslations, (loaded) => loaded[language]);
+}
+
+/**
+ * Returns a namespace's messages in the current language. The caller passes the English ones, so
+ * that they are bundled with its feature instead of the page.
+ */
+export function useNamespace<Name extends keyof Namespaces>(
+  name: Name,
+  fallback: Namespaces[Name],
+): Namespaces[Name] {
+  return translate(name, fallback, useTranslation());
 }
 
 export function useMessages(): LocaleMessages {
-  return messagesFor(useAppState((state) => state.language));
+  return useNamespace('page', english);
 }

@@ -9,15 +9,11 @@ import { isProgressFile, joinProgress, readProgressFile } from '#web/store/saved
 import { incidentActions } from '#web/store/actions/incident-actions.ts';
 import { historyActions } from '#web/store/actions/history-actions.ts';
 import { lessonActions } from '#web/store/actions/lesson-actions.ts';
-import {
-  deletePreferences,
-  readPreferences,
-  type Language,
-  type Theme,
-} from '#web/store/saved/preferences.ts';
+import { deletePreferences, readPreferences, type Theme } from '#web/store/saved/preferences.ts';
 import { isSnapshot, snapshotActions } from '#web/store/actions/snapshot-actions.ts';
 import { viewOf } from '#web/store/shared-view.ts';
 import { INITIAL_TABS } from '#web/store/terminal/terminal-tabs.ts';
+import type { Language } from '#web/i18n/locales.ts';
 
 export function pageActions(tools: ActionContext) {
   const { env, store, send, prefer } = tools;

@@ -2,8 +2,9 @@
 
 import { fieldsOf } from '#base/serializable.ts';
 import { MILESTONES, type Milestone } from '#web/store/milestones.ts';
+import { supportedLanguages } from '#web/i18n/registry/language.ts';
+import type { Language } from '#web/i18n/locales.ts';
 
-export type Language = 'en' | 'zh';
 export type Theme = 'light' | 'dark';
 export type SidePanelTab = 'why' | 'member' | 'data' | 'safety';
 export const SIDE_PANEL_TABS: readonly SidePanelTab[] = ['why', 'member', 'data', 'safety'];
@@ -111,7 +112,7 @@ export function readPreferences(storage: PreferenceStorage | undefined): Prefere
   const stored = parse(text);
   const seen: readonly unknown[] = Array.isArray(stored['seen']) ? stored['seen'] : [];
   return {
-    language: oneOf(stored['language'], ['en', 'zh']),
+    language: oneOf(stored['language'], supportedLanguages()),
     theme: oneOf(stored['theme'], ['light', 'dark']),
     log: typeof stored['log'] === 'boolean' ? stored['log'] : undefined,
     rail: flag(stored['rail'], false),
@@ -147,13 +148,4 @@ export function deletePreferences(storage: PreferenceStorage | undefined): void 
   } catch {
     // Storage is blocked, so nothing was stored.
   }
-}
-
-/** Returns the first supported language in the browser's preference list. */
-export function languageFor(languages: readonly string[]): Language {
-  for (const language of languages) {
-    if (/^zh\b/i.test(language)) return 'zh';
-    if (/^en\b/i.test(language)) return 'en';
-  }
-  return 'en';
 }

@@ -9,11 +9,15 @@ import type {
   DecisionPointResult,
   DecisionPointView,
 } from '#protocol/explain/decision-point.ts';
-import { chineseDecisionPoint } from '#web/i18n/zh-CN/learning/decision-point.ts';
 import { englishDecisionPoint } from '#web/i18n/en/learning/decision-point.ts';
 import { formatTime } from '#web/i18n/measure.ts';
 import { useInspectMessages } from '#web/shared/text/inspect-messages.ts';
-import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import {
+  useActions,
+  useAppState,
+  useMessages,
+  useNamespace,
+} from '#web/shared/hooks/playground-context.ts';
 import { notableEvents } from '#web/features/analysis/explain/notable-events.ts';
 import '#web/features/analysis/explain/decision-point.css';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
@@ -25,7 +29,7 @@ type Decided = Extract<DecisionPointResult, { readonly type: 'decided' }>;
 const NEARLY_ALL = 0.75;
 
 const useDecisionPointMessages = (): typeof englishDecisionPoint =>
-  useAppState((state) => state.language) === 'zh' ? chineseDecisionPoint : englishDecisionPoint;
+  useNamespace('decisionPoint', englishDecisionPoint);
 
 /** @param at Approximate virtual time of the outcome, in microseconds. */
 export function DecisionPointButton({

@@ -5,7 +5,6 @@ import type { Incident } from '#analysis/incident/incident.ts';
 import { partStartTimes, partOf, reproduciblePart } from '#analysis/incident/parts.ts';
 import { SEEDS, writeScenario } from '#analysis/incident/scenario.ts';
 import { formatLogTime } from '#analysis/incident/log/time.ts';
-import { chineseIncident } from '#analysis/incident/messages/zh.ts';
 import { englishIncident } from '#analysis/incident/messages/en.ts';
 import type { IncidentState } from '#web/store/state.ts';
 import { IncidentDrawing } from '#web/features/analysis/incident/drawing/IncidentDrawing.tsx';
@@ -13,7 +12,7 @@ import { INCIDENT, incidentScene } from '#web/features/analysis/incident/drawing
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { EventList } from '#web/features/analysis/incident/EventList.tsx';
 import { Explanation } from '#web/features/analysis/incident/Explanation.tsx';
-import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useMessages, useNamespace } from '#web/shared/hooks/playground-context.ts';
 import { FileInput } from '#web/shared/components/FileInput.tsx';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 import '#web/shared/styles/share.css';
@@ -190,8 +189,7 @@ function IncidentReport({
 }
 
 export function IncidentDialog({ incident }: { readonly incident: IncidentState }): JSX.Element {
-  const words =
-    useAppState(({ language }) => language) === 'zh' ? chineseIncident : englishIncident;
+  const words = useNamespace('incident', englishIncident);
   const { show } = useActions();
   const { files, part, answer } = incident;
   return (

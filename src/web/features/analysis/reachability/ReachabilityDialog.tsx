@@ -6,10 +6,9 @@
 import { useState, type JSX } from 'react';
 import { HOLE, type StateSketch } from '#analysis/reachability/state-sketch.ts';
 import { sketchFromText, EXAMPLE_NAMES, EXAMPLES } from '#analysis/reachability/examples.ts';
-import { chineseReachability } from '#web/i18n/zh-CN/learning/reachability.ts';
 import { englishReachability } from '#web/i18n/en/learning/reachability.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
-import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useNamespace } from '#web/shared/hooks/playground-context.ts';
 import {
   withCommitted,
   withoutEntry,
@@ -72,8 +71,7 @@ function EntryTools({ drawing, chosen, words }: ToolsProps): JSX.Element {
 }
 
 export function ReachabilityDialog(): JSX.Element {
-  const words =
-    useAppState(({ language }) => language) === 'zh' ? chineseReachability : englishReachability;
+  const words = useNamespace('reachability', englishReachability);
   const { drawing, about, answer } = useAppState((state) => state.possible);
   const { draw, drawPresent, checkSketchReachability } = useActions();
   const [chosen, setChosen] = useState<Cell>();

@@ -9,17 +9,21 @@ import type { ResponseFor, DataFlags, DataQuery } from '#protocol/data/data.ts';
 import type { DataView } from '#protocol/data/data-view.ts';
 import type { MemberView } from '#protocol/frame.ts';
 import { selectedMember } from '#protocol/selection.ts';
-import { chineseData } from '#web/i18n/zh-CN/cluster/data.ts';
 import { englishData, type DataMessages } from '#web/i18n/en/cluster/data.ts';
 import { etcdctlLine } from '#web/store/command-lines.ts';
 import { lastRun, type RunState } from '#web/store/data-state.ts';
-import { useActions, usePage, useAppState } from '#web/shared/hooks/playground-context.ts';
+import {
+  useActions,
+  usePage,
+  useAppState,
+  useNamespace,
+} from '#web/shared/hooks/playground-context.ts';
 
 /** Minimum interval between queries. */
 const REFETCH_MS = 200;
 
 export function useDataMessages(): DataMessages {
-  return useAppState((state) => state.language) === 'zh' ? chineseData : englishData;
+  return useNamespace('data', englishData);
 }
 
 /** Serializes a query as an ID. Queries with the same ID have the same result. */

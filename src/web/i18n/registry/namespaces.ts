@@ -1,0 +1,39 @@
+/** The shape of a translation. The English catalogs define the keys and their types. */
+
+import type { englishIncident } from '#analysis/incident/messages/en.ts';
+import type { DataMessages } from '#web/i18n/en/cluster/data.ts';
+import type { InspectMessages } from '#web/i18n/en/cluster/inspect.ts';
+import type { ExplainMessages } from '#web/i18n/en/cluster/why.ts';
+import type { englishDecisionPoint } from '#web/i18n/en/learning/decision-point.ts';
+import type { englishReachability } from '#web/i18n/en/learning/reachability.ts';
+import type { TakeoverMessages } from '#web/i18n/en/learning/takeover.ts';
+import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import type { RemoteMessages } from '#web/i18n/en/page/remote.ts';
+import type { SnapshotMessages } from '#web/i18n/en/page/snapshot.ts';
+
+/** The English text of `page` is in the entry bundle. The others load with their features. */
+export interface Namespaces {
+  readonly page: LocaleMessages;
+  readonly data: DataMessages;
+  readonly decisionPoint: typeof englishDecisionPoint;
+  readonly incident: typeof englishIncident;
+  readonly inspect: InspectMessages;
+  readonly reachability: typeof englishReachability;
+  readonly remote: RemoteMessages;
+  readonly snapshot: SnapshotMessages;
+  readonly takeover: TakeoverMessages;
+  readonly why: ExplainMessages;
+}
+
+/** Makes every key optional at any depth. Functions and arrays are translated as a whole. */
+type PartialMessages<T> = T extends ((...args: never[]) => unknown) | readonly unknown[]
+  ? T
+  : T extends object
+    ? { readonly [Key in keyof T]?: PartialMessages<T[Key]> }
+    : T;
+
+/** Maps a lesson's file name, without `.play`, to its English texts and their translations. */
+export type LessonTranslations = Readonly<Record<string, Readonly<Record<string, string>>>>;
+
+/** A language's text. Anything that it omits is shown in English. */
+export type Translation = PartialMessages<Namespaces> & { readonly lessons?: LessonTranslations };

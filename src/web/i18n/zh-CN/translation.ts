@@ -1,0 +1,27 @@
+/** Simplified Chinese. Its lessons are translated inline, in the `zh-CN:` lines of each file. */
+
+import { chineseIncident } from '#analysis/incident/messages/zh.ts';
+import type { Namespaces } from '#web/i18n/registry/namespaces.ts';
+import { chineseData } from '#web/i18n/zh-CN/cluster/data.ts';
+import { chineseInspect } from '#web/i18n/zh-CN/cluster/inspect.ts';
+import { chineseWhy } from '#web/i18n/zh-CN/cluster/why.ts';
+import { chineseDecisionPoint } from '#web/i18n/zh-CN/learning/decision-point.ts';
+import { chineseReachability } from '#web/i18n/zh-CN/learning/reachability.ts';
+import { chineseTakeover } from '#web/i18n/zh-CN/learning/takeover.ts';
+import { chinese } from '#web/i18n/zh-CN/messages.ts';
+import { chineseRemote } from '#web/i18n/zh-CN/page/remote.ts';
+import { chineseSnapshot } from '#web/i18n/zh-CN/page/snapshot.ts';
+
+/** Typed as `Namespaces` instead of `Translation`, so that a missing message fails to compile. */
+export const translation: Namespaces = {
+  page: chinese,
+  data: chineseData,
+  decisionPoint: chineseDecisionPoint,
+  incident: chineseIncident,
+  inspect: chineseInspect,
+  reachability: chineseReachability,
+  remote: chineseRemote,
+  snapshot: chineseSnapshot,
+  takeover: chineseTakeover,
+  why: chineseWhy,
+};

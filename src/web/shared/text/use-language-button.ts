@@ -1,0 +1,10 @@
+import { nextLocale } from '#web/i18n/registry/language.ts';
+import type { Locale } from '#web/i18n/locales.ts';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+
+/** Returns the locale that the language button switches to, and the button's accessible name. */
+export function useLanguageButton(): { readonly next: Locale; readonly label: string } {
+  const { header } = useMessages();
+  const next = nextLocale(useAppState((state) => state.language));
+  return { next, label: header.languageLabel.replace(header.language, next.name) };
+}
