@@ -106,7 +106,7 @@ describe('a shared run', () => {
     ['hello', '', /neither a link/],
     ['{', '', /not JSON.*line 1/],
     ['{}', '', /"etcd-playground run" is missing/],
-    ['{"etcd-playground run": 9}', 'etcd-playground run', /form 9/],
+    ['{"etcd-playground run": 9}', 'etcd-playground run', /format 9/],
     [runToFile(spec).replace('"seed": 42', '"seed": -1'), 'seed (line 4)', /./],
     [runToFile(spec).replace('"seed": 42,', ''), 'seed (line 1)', /./],
     [
@@ -128,7 +128,7 @@ describe('a shared run', () => {
     [
       runToFile(spec, given).replace('"view":"space-time"', '"view":7'),
       'view.view (line 7)',
-      /text/,
+      /must be a string/,
     ],
   ])('is rejected with the location and cause of the error: %#', (text, where, message) => {
     expect(parseSharedRun(text)).toEqual({
